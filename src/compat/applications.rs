@@ -5,21 +5,21 @@ use std::sync::Arc;
 use crate::{
     application::{among, environment_clients, variables_of},
     client::attach,
-    document::Document,
+    document::{Document, Host},
 };
 
 /// The document with Spring's clients as its parts. `under` are the other files of the application.
 #[deprecated(note = "use `reader::read` or `lint::Check`")]
 #[must_use]
 pub fn spring_parted(document: Document, under: &[Arc<Document>]) -> Document {
-    parted("spring", document, under)
+    parted(Host::Spring, document, under)
 }
 
 /// The document with Quarkus's clients as its parts. `under` are the other files of the application.
 #[deprecated(note = "use `reader::read` or `lint::Check`")]
 #[must_use]
 pub fn quarkus_parted(document: Document, under: &[Arc<Document>]) -> Document {
-    parted("quarkus", document, under)
+    parted(Host::Quarkus, document, under)
 }
 
 /// The clients that a list of environment variables configures.
@@ -29,8 +29,8 @@ pub fn of_environment(part: &Document) -> Vec<Document> {
     attach(part.shared().copy(), environment_clients(&variables_of(part))).into_parts()
 }
 
-fn parted(framework: &str, document: Document, under: &[Arc<Document>]) -> Document {
+fn parted(framework: Host, document: Document, under: &[Arc<Document>]) -> Document {
     let mut clients = among(&document, under);
-    clients.retain(|client| client.place.holder == Some(framework));
+    clients.retain(|client| framework.holds(&client.place));
     if clients.is_empty() { document } else { attach(document, clients) }
 }

@@ -12,3 +12,4 @@ pub(crate) mod engine;
 pub(crate) mod presets;
 pub mod rule_format;
 pub(crate) mod rule_parts;
+pub(crate) mod takers;

@@ -9,12 +9,11 @@ use crate::{
         Bound, ClientDraft, ConfigFile, Context, Dialect, Environment, Framework, Level, PROFILE_SETS,
         Property, PropertySource, Versions, defaults, is_for_other_role,
     },
-    document::Reader,
+    document::{Host, Reader},
     kafka::KeyId,
     yaml::Shape,
 };
 
-const MICRONAUT: &str = "micronaut";
 const MAPS: [(Reader, &str); 3] = [
     (Reader::Producer, "kafka.producers"),
     (Reader::Consumer, "kafka.consumers"),
@@ -26,8 +25,8 @@ const RESERVED: [&str; 6] = ["producers", "consumers", "streams", "embedded", "e
 pub(crate) struct Micronaut;
 
 impl Framework for Micronaut {
-    fn name(&self) -> &'static str {
-        MICRONAUT
+    fn host(&self) -> Host {
+        Host::Micronaut
     }
 
     fn environments(&self, context: &Context<'_>) -> Vec<Environment> {
@@ -65,7 +64,7 @@ impl Framework for Micronaut {
             let mut settings = defaults(&[("bootstrap.servers", "localhost:9092")], "Micronaut's default");
             settings.extend(shared.iter().map(|found| environment.map_entry(*found, "kafka")));
             settings.retain(|setting| !is_for_other_role(&setting.key, role));
-            ClientDraft { settings, ..ClientDraft::new(MICRONAUT, role, map, declared) }
+            ClientDraft { settings, ..ClientDraft::new(Host::Micronaut, role, map, declared) }
         };
         let mut named = BTreeMap::new();
         for (role, prefix) in MAPS {

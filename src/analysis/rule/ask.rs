@@ -5,12 +5,12 @@ use super::{
     definition::{Argument, KeyRef, Native, Predicate, Rule, Test},
     extent::Extent,
     findings::{Findings, Grade},
-    host::Host,
     native,
     report::{Mistake, report},
     words::Details,
 };
 use crate::{
+    document::Host,
     finding::{Outcome, Severity},
     kafka::KeyId,
     spoken::list,

@@ -21,7 +21,6 @@ pub(crate) mod file_format;
 mod findings;
 pub(crate) mod former_ids;
 mod grade;
-mod host;
 mod inner;
 mod mend;
 mod native;

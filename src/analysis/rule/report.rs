@@ -6,15 +6,15 @@ use super::{
     case::Case,
     definition::{KeyRef, Rule},
     findings::{Findings, Grade, Spot},
-    host::Host,
     mend, spelling,
     words::{Details, Words, filled, shown},
 };
 use crate::{
+    document::Host,
     effective::By,
     finding::{InnerClient, Related},
     framework::{BY_WORKER, Inner},
-    kafka::Role,
+    kafka::{Role, Value},
     source::Span,
     spoken::list,
     version::VersionSet,
@@ -111,7 +111,11 @@ fn given_by_framework(keys: &[KeyRef], case: &Case<'_>) -> Option<String> {
         let (_, setting) = case.setting(*key)?;
         let Some(By::Framework { of: None, because }) = setting.by else { return None };
         let is_meant = (because == BY_WORKER) == by_worker;
-        is_meant.then(|| format!("{}={}", setting.definition.key.name(), setting.shown()))
+        let name = setting.definition.key.name();
+        is_meant.then(|| match setting.value {
+            Value::Unknown => name.to_owned(),
+            _ => format!("{name}={}", setting.shown()),
+        })
     };
     let by = |by_worker| keys.iter().filter_map(|key| given(key, by_worker)).collect::<Vec<String>>();
     let (made, said) = (by(false), by(true));

@@ -4,13 +4,12 @@ use std::cell::OnceCell;
 
 use super::{
     extent::{Extent, key_behind_prefix},
-    host::Host,
     options::Options,
     shown::shown,
 };
 use crate::{
     classify::{Classification, Kind},
-    document::{Document, Entry, Reader},
+    document::{Document, Entry, Host, Reader},
     effective::{Effective, Written, exists, handed_on, resolve},
     finding::{FileId, Finding},
     framework,

@@ -18,6 +18,7 @@ pub(super) use mend::MendArgs;
 
 use super::{Error, Status, Terminal, reading, settings};
 use crate::{
+    document::Host,
     fix::finish_writes_on_signal,
     lint::{Check, Notices, Overrides},
     spoken::counted,
@@ -50,7 +51,7 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, E
         baselines: (&args.known).into(),
     };
     let mut run = check.run(terminal)?;
-    if run.piped.as_ref().is_some_and(|piped| piped.holder(None) == Some("log")) {
+    if run.piped.as_ref().is_some_and(|piped| Host::of(piped) == Some(Host::Log)) {
         run.piped = None;
         crate::lint::Notices::note(terminal, "standard input is a log, so it is neither fixed nor printed");
     }

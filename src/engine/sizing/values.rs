@@ -5,7 +5,7 @@
 use super::{family, parts::Part};
 use crate::{
     classify::classify_as,
-    document::{Document, Entry},
+    document::{Document, Entry, Host},
     effective::{By, Written, is_placeholder},
     framework::File,
     kafka::{KeyId, Role, Type, Value, equals_ignoring_case},
@@ -38,7 +38,7 @@ const OF_BOUNDARY: &Places = &[
 /// Offers what the files say of commit interval, timeout and poll interval.
 pub(super) fn offer(request: &mut Request, parts: &[Part]) {
     let has = |role| parts.iter().any(|part| part.role == role);
-    let is_flink = |part: &Part| part.document.holder(None) == Some(crate::flink::connector::HOLDER);
+    let is_flink = |part: &Part| Host::of(&part.document) == Some(Host::Flink);
     if let Some(sink) = parts.iter().find(|part| part.role == Role::Producer && is_flink(part)) {
         super::flink::offer_checkpoints(request, &sink.document);
     }
@@ -62,7 +62,7 @@ pub(super) fn offer(request: &mut Request, parts: &[Part]) {
         premise(request, parts, Role::ConnectWorker, "exactly.once.source.support", "disabled", enabled);
     }
     if let Some(producer) = parts.iter().find(|part| part.role == Role::Producer) {
-        if producer.document.holder(None) == Some("spring") {
+        if Host::of(&producer.document) == Some(Host::Spring) {
             request.driver.get_or_insert(Driver::Spring);
         }
         take(request, parts, InputName::Timeout, &[(Role::Producer, TIMEOUT)]);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::{compare::Comparison, given::Given};
 use crate::{
     classify::Classification,
-    document::Document,
+    document::{Document, Host},
     finding::{FileId, Finding},
     framework::Subject,
     kafka::key,
@@ -128,7 +128,7 @@ impl Side {
 }
 
 fn is_logged(given: &Given<'_>) -> bool {
-    given.document.holder(None) == Some("log")
+    Host::of(given.document) == Some(Host::Log)
 }
 
 impl Sides {

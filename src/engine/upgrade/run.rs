@@ -21,7 +21,7 @@ use super::{
 };
 use crate::{
     classify::Classification,
-    document::Document,
+    document::{Document, Host},
     effective::{Effective, Refusal},
     finding::{FileId, Finding, Outcome},
     framework::Subject,
@@ -290,7 +290,7 @@ impl Moved {
     ) -> Upgraded<'a> {
         let MovedFile { task, from, to, .. } = &self.files[client.file.0];
         let (given, from, to) = (client.given, *from, *to);
-        let is_in_code = given.document.client().is_some_and(|client| client.place.holder == Some("code"));
+        let is_in_code = given.document.client().is_some_and(|client| Host::Code.holds(&client.place));
         let is_of_other = |finding: &Finding| {
             is_in_code
                 && !points_into(finding, &given)

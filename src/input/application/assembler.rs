@@ -14,7 +14,7 @@ use crate::{
     assembly::{Assembler, Assembly, Files},
     client::{Client, Location, Setting},
     config_source::{ConfigFile, ConfigFiles, EXTENSIONS, Layout, is_application_file, is_yaml},
-    document::{Document, Syntax},
+    document::{Document, Host, Syntax},
 };
 
 /// Assembles Spring Boot, Quarkus, Micronaut and Camel applications. A root is a resources directory, or a file
@@ -139,7 +139,7 @@ fn may_use_kafka(root: &Path, files: &Files) -> bool {
 fn loads(application: &Application, path: &Path, files: &Files) -> bool {
     application.members.get(&files.name(path)).is_some_and(|file| {
         !detect::has_prefix(file, &["mp.messaging."])
-            || detect::by_properties(&[file]).is_none_or(|own| own.name() == application.framework.name())
+            || detect::by_properties(&[file]).is_none_or(|own| own.host() == application.framework.host())
     })
 }
 
@@ -154,14 +154,15 @@ fn stands_alone(path: &Path, is_named: bool, files: &Files) -> bool {
             || files.document(path).is_ok_and(|document| document.syntax() == Syntax::Properties))
         && files.load(path, is_yaml(path)).is_ok_and(|file| {
             detect::by_properties(&[&file]).is_some_and(|framework| {
-                is_named || framework.name() != "spring" || !detect::is_plain_client(&file)
+                is_named || framework.host() != Host::Spring || !detect::is_plain_client(&file)
             })
         })
 }
 
 /// Whether a file has Kafka properties for the framework, even if no client uses them under the chosen profiles.
 fn is_for_framework(file: &ConfigFile, application: &Application) -> bool {
-    let has_shared_map = application.framework.name() != "spring" && detect::has_prefix(file, &["kafka."]);
+    let has_shared_map =
+        application.framework.host() != Host::Spring && detect::has_prefix(file, &["kafka."]);
     !application.versions.is_legacy_preset && (has_shared_map || detect::has_kafka_properties(file))
 }
 

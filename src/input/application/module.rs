@@ -15,7 +15,7 @@ use crate::{
         Bound, ConfigFile, ConfigFiles, Context, Environment, Framework, Layout, Versions, build_clients,
         is_application_file, is_yaml, layers_of,
     },
-    document::{Gap, Reader},
+    document::{Gap, Host, Reader},
     source::Source,
     spring,
 };
@@ -126,7 +126,7 @@ impl Application {
         let broken = self.members.values().map(|file| &file.document).filter(|document| {
             let source = document.source();
             document.is_broken_off()
-                && detect::mentions(source, &[self.framework.name()])
+                && detect::mentions(source, &[self.framework.host().name()])
                 && String::from_utf8_lossy(source.bytes()).lines().any(names_kafka)
                 && clients.iter().all(|client| client.file.name() != source.name())
         });
@@ -135,7 +135,8 @@ impl Application {
                 document.source(),
                 vec![Layer { document: Some(document.shared()), ..Layer::default() }],
             );
-            (client.place.holder, client.place.reader) = (Some(self.framework.name()), Some(Reader::Clients));
+            (client.place.holder, client.place.reader) =
+                (Some(self.framework.host().name()), Some(Reader::Clients));
             client
         });
         client.collect()
@@ -167,7 +168,7 @@ pub(super) fn bind(framework: &dyn Framework, environment: &Environment, version
     let mut bound = framework.bind(environment, versions);
     bound.clients.extend(camel::clients(environment, versions));
     if versions.is_legacy_preset {
-        bound.clients.retain(|client| matches!(client.framework, "spring" | "quarkus"));
+        bound.clients.retain(|client| matches!(client.framework, Host::Spring | Host::Quarkus));
     }
     bound
 }

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, sync::LazyLock};
 use crate::{
     client::{Setting, Value},
     config_source::{ClientDraft, Definition, Environment, Versions, is_for_other_role, relaxed, text_of},
-    document::Reader,
+    document::{Host, Reader},
 };
 
 const PREFIX: &str = "camel.component.kafka";
@@ -98,7 +98,7 @@ pub(crate) fn clients(environment: &Environment, versions: &Versions) -> Vec<Cli
     }
     let client = |role| ClientDraft {
         settings: component.settings(role, environment, versions),
-        ..ClientDraft::new("camel", role, MAP, declared)
+        ..ClientDraft::new(Host::Camel, role, MAP, declared)
     };
     roles.into_iter().map(client).collect()
 }

@@ -14,12 +14,12 @@ use super::{
 };
 use crate::{
     client::{Client, Layer, Origin, Setting},
-    document::{Limit, Reader, Syntax},
+    document::{Host, Limit, Reader, Syntax},
 };
 
 const SETTINGS: Limit = Limit::new(1_000_000, "settings in all clients and profiles of one application");
 
-type ClientId = (&'static str, Reader, Option<String>);
+type ClientId = (Host, Reader, Option<String>);
 
 /// The clients of an application. `container` holds the environment variables, if it runs in one.
 pub(crate) fn build_clients(
@@ -167,7 +167,7 @@ fn complete(mut client: Client, mut draft: ClientDraft, environment: &Environmen
     client.diagnostics.extend(draft.diagnostics);
     client.depends_on.extend(environment.sources().cloned());
     client.depends_on.dedup_by(|next, previous| next.name() == previous.name());
-    (client.place.holder, client.place.reader) = (Some(draft.framework), Some(draft.role));
+    (client.place.holder, client.place.reader) = (Some(draft.framework.name()), Some(draft.role));
     client
 }
 

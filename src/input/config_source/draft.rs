@@ -3,7 +3,7 @@
 use super::environment::Definition;
 use crate::{
     client::{Anchor, Diagnostic, Origin, Setting, Value},
-    document::Reader,
+    document::{Host, Reader},
     kafka::{Client, KeyId},
     version::VersionSet,
 };
@@ -18,8 +18,7 @@ pub(crate) struct Bound {
 
 /// One client of one environment.
 pub(crate) struct ClientDraft {
-    /// The `source` in JSON output.
-    pub(crate) framework: &'static str,
+    pub(crate) framework: Host,
     /// [`Reader::Clients`] if only shared properties are set.
     pub(crate) role: Reader,
     pub(crate) name: Option<String>,
@@ -35,7 +34,7 @@ pub(crate) struct ClientDraft {
 }
 
 impl ClientDraft {
-    pub(crate) fn new(framework: &'static str, role: Reader, map: &str, declared: Definition<'_>) -> Self {
+    pub(crate) fn new(framework: Host, role: Reader, map: &str, declared: Definition<'_>) -> Self {
         Self {
             framework,
             role,

@@ -11,7 +11,7 @@ use super::{
 use crate::{
     assembly::FrameworkVersion,
     client::Setting,
-    document::{Gap, Limit},
+    document::{Gap, Host, Limit},
     version::VersionSet,
 };
 
@@ -19,8 +19,7 @@ pub(crate) const PROFILE_SETS: Limit = Limit::new(2000, "profiles in one applica
 
 /// A framework that loads configuration files and creates Kafka clients from them.
 pub(crate) trait Framework: Sync {
-    /// The `source` in JSON output.
-    fn name(&self) -> &'static str;
+    fn host(&self) -> Host;
 
     /// The environment for each set of profiles that the application can run with, the default first.
     fn environments(&self, context: &Context<'_>) -> Vec<Environment>;

@@ -5,27 +5,25 @@ use std::collections::{HashMap, HashSet};
 use super::{
     Node, Part,
     compose::{MergeTags, compose},
-    environment::{Taker, elsewhere},
+    environment::elsewhere,
     kubernetes::{Held, has_service_kafka, kubernetes},
-    neighbours::Neighbours,
+    neighbours::{Neighbours, NoNeighbours},
     own_maps::handed_on,
     strimzi::report_shared_groups,
 };
 use crate::{
-    document::{Limit, Reader},
+    document::{Host, Limit, Reader},
     source::Span,
 };
 
 const SETTINGS: Limit = Limit::new(262_144, "settings in one YAML file");
 
-/// What the resources of Kubernetes, the services of compose files and containers elsewhere run. `takers` are
-/// given what the file holds, and stand in others.
-#[must_use]
-pub fn clients<'a>(documents: &'a [Node<'_>], takers: &'a [Taker]) -> Vec<Part<'a>> {
-    clients_among(documents, &MergeTags::new(), &takers)
+/// The clients, workers and brokers of a file that is read on its own.
+pub(crate) fn clients_alone<'a>(documents: &'a [Node<'_>]) -> Vec<Part<'a>> {
+    clients_among(documents, &MergeTags::new(), &NoNeighbours)
 }
 
-/// Like [`clients`], with access to the files that this one refers to.
+/// Like [`clients_alone`], with access to the files that this one refers to.
 pub(crate) fn clients_among<'a>(
     documents: &'a [Node<'_>],
     tags: &MergeTags,
@@ -71,13 +69,13 @@ fn count_brokers(parts: &mut [Part<'_>]) {
 
 /// What a workload takes of a ConfigMap of the same file is judged there, where the image is known.
 fn drop_taken(parts: &mut Vec<Part<'_>>) {
-    let of_workloads = parts.iter().filter(|part| part.place.holder == Some("kubernetes"));
+    let of_workloads = parts.iter().filter(|part| Host::Kubernetes.holds(&part.place));
     let own =
         of_workloads.flat_map(|part| part.environment.variables()).filter(|variable| variable.file.is_none());
     let taken: HashSet<Span> = own.map(|variable| variable.name_span).collect();
     let is_taken =
         |part: &Part<'_>| part.settings.first().is_some_and(|setting| taken.contains(&setting.key_span));
-    parts.retain(|part| part.place.holder == Some("kubernetes") || !is_taken(part));
+    parts.retain(|part| Host::Kubernetes.holds(&part.place) || !is_taken(part));
 }
 
 /// What several services are given by the same anchor is judged once for all that read it alike.

@@ -22,14 +22,13 @@ mod templated;
 use std::{collections::HashSet, sync::Arc};
 
 pub(crate) use assemble::Deployment;
-pub use clients::clients;
-pub(crate) use clients::clients_among;
+pub(crate) use clients::{clients_alone, clients_among};
 pub(crate) use compose::{ComposeFile, Definitions, Interpolator, MergeTag, MergeTags};
 pub use connector::connectors;
 pub use embedded::Embedded;
 pub(crate) use env_var::EnvVar;
-pub use environment::{Image, Taker, Variable, release_in_image, takers, variables};
-pub(crate) use neighbours::{Companion, Neighbours};
+pub use environment::{Image, Variable, release_in_image, variables};
+pub(crate) use neighbours::{Companion, Neighbours, NoNeighbours};
 pub use node::{Content, Member, Node, is_properties};
 pub use own_maps::own_maps;
 pub(crate) use own_maps::{flat_map, reader_of_keys};
@@ -37,6 +36,8 @@ pub use part::Part;
 pub(crate) use part::resolved as yaml_scalar;
 pub(crate) use resources::{ResourceRef, VariableSources, env_from_references};
 
+#[allow(deprecated)]
+pub use crate::compat::takers::{Taker, clients, takers};
 use crate::{
     document::{Comment, Document, Draft, Entry, Grammar, Read, Reader, SyntaxProblem},
     source::{Source, Span},
@@ -149,9 +150,8 @@ fn placed<'a>(setting: &'a Read<'_>, source: &Source) -> Read<'a> {
     Read {
         key: (&*setting.key).into(),
         value: (&*setting.value).into(),
-        line: source.line_at(setting.key_span.start),
-        last_line: source.line_at(setting.value_span.end.max(setting.key_span.end)),
         nested: setting.nested.clone(),
         ..*setting
     }
+    .with_lines(source)
 }

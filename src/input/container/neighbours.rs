@@ -54,5 +54,11 @@ pub(crate) trait Neighbours {
     }
 
     /// The image of a container in another file that loads a ConfigMap or Secret with `envFrom`.
-    fn consumer_image(&self, _resource: &ResourceRef) -> Option<String>;
+    fn consumer_image(&self, _resource: &ResourceRef) -> Option<String> {
+        None
+    }
 }
+
+pub(crate) struct NoNeighbours;
+
+impl Neighbours for NoNeighbours {}

@@ -8,7 +8,7 @@ use super::{
     mistake::Mistake,
 };
 use crate::{
-    document::{Entry, Gap, Given, Nested, Place, Read, Reader, Separator, SyntaxKind, SyntaxProblem},
+    document::{Entry, Gap, Given, Nested, Place, Read, Reader, SyntaxKind, SyntaxProblem},
     source::{Source, Span},
 };
 
@@ -216,18 +216,7 @@ impl<'a> Part<'a> {
         value: impl Into<Cow<'a, str>>,
         value_span: Span,
     ) {
-        self.settings.push(Read {
-            key: key.into(),
-            value: value.into(),
-            key_span,
-            value_span,
-            separator: Separator::Equals,
-            line: 0,
-            last_line: 0,
-            has_lone_surrogate: false,
-            malformed: None,
-            nested: None,
-        });
+        self.settings.push(Read::new(key, key_span, value, value_span));
     }
 
     /// Adds a setting that the file calls by another name.

@@ -41,6 +41,35 @@ pub struct Read<'a> {
     pub nested: Option<Nested>,
 }
 
+impl<'a> Read<'a> {
+    /// A well-formed entry whose lines are not known yet.
+    pub(crate) fn new(
+        key: impl Into<Cow<'a, str>>,
+        key_span: Span,
+        value: impl Into<Cow<'a, str>>,
+        value_span: Span,
+    ) -> Self {
+        Self {
+            key: key.into(),
+            value: value.into(),
+            key_span,
+            value_span,
+            separator: Separator::Equals,
+            line: 0,
+            last_line: 0,
+            has_lone_surrogate: false,
+            malformed: None,
+            nested: None,
+        }
+    }
+
+    /// The same entry with the lines that its spans have in a file.
+    pub(crate) fn with_lines(self, source: &Source) -> Self {
+        let end = self.value_span.end.max(self.key_span.end);
+        Self { line: source.line_at(self.key_span.start), last_line: source.line_at(end), ..self }
+    }
+}
+
 impl Draft {
     /// A document of about so many entries.
     #[must_use]

@@ -5,11 +5,9 @@ use std::path::Path;
 use crate::{
     assembly::Files,
     client::{Anchor, Client, Diagnostic, Editable, Layer, Origin, Setting, Value},
+    document::Host,
     kafka::Role,
 };
-
-/// The `holder` of the connector's clients.
-pub(crate) const HOLDER: &str = "flink";
 
 /// Whether a property is read by the connector and not by the client.
 pub(crate) fn is_connector_key(key: &str) -> bool {
@@ -43,7 +41,7 @@ pub(crate) fn add_defaults(client: &mut Client) {
     let default = Setting::framework(key, value.into(), "Flink's default");
     client.layers.iter_mut().flat_map(|layer| &mut layer.settings).for_each(unshade);
     client.layers.insert(0, Layer::new(serdes.into_iter().chain([default])));
-    client.place.holder = Some(HOLDER);
+    client.place.holder = Some(Host::Flink.name());
 }
 
 /// The SQL connector's jar relocates Kafka's classes. Rules know them by their original names.

@@ -4,25 +4,14 @@ use std::ops::Range;
 
 use super::script::{Assignment, Script};
 use crate::{
-    document::{Change, Comment, Document, Draft, Entry, Grammar, Read, Separator, Syntax},
+    document::{Change, Comment, Document, Draft, Entry, Grammar, Read, Syntax},
     source::{Source, Span},
 };
 
 pub(super) fn document_of(script: &Script, source: &Source) -> Document {
     let mut draft = Draft::of_about(script.assignments.len());
     for Assignment { key, value, key_span, value_span } in &script.assignments {
-        let read = Read {
-            key: key.into(),
-            value: value.into(),
-            key_span: *key_span,
-            value_span: *value_span,
-            separator: Separator::Equals,
-            line: source.line_at(key_span.start),
-            last_line: source.line_at(value_span.end),
-            has_lone_surrogate: false,
-            malformed: None,
-            nested: None,
-        };
+        let read = Read::new(key, *key_span, value, *value_span).with_lines(source);
         draft.entry(source, read);
     }
     for &span in &script.comments {

@@ -11,6 +11,12 @@ use crate::{
 /// The prefix that connectors before 4.0.0 use if none is set.
 pub(crate) const DEFAULT_PREFIX: &str = "kafka-sink";
 
+/// The methods of `KafkaSinkBuilder` that select the guarantee. The second is the spelling of Flink 1.14.
+#[cfg(feature = "tree-sitter")]
+pub(crate) const SET_GUARANTEE: [&str; 2] = ["setDeliveryGuarantee", "setDeliverGuarantee"];
+#[cfg(feature = "tree-sitter")]
+pub(crate) const SET_PREFIX: &str = "setTransactionalIdPrefix";
+
 /// A sink that commits one Kafka transaction per checkpoint.
 pub(crate) struct ExactlyOnceSink {
     /// The option or call that selects exactly-once.

@@ -6,7 +6,7 @@
 use super::digest::{Digest, Dump, DumpKind, LoggedSetting};
 use crate::{
     client::{Client, Editable, Explicit, Layer, Location, Origin, Setting, Value},
-    document::{Entry, Gap, Named, Place, Reader},
+    document::{Entry, Gap, Host, Named, Place, Reader},
     kafka::{self, BrokerSetting, KeyId, Layout, Role, behind_platform, releases_beginning_with},
     source::Source,
     version::{Version, VersionSet, release},
@@ -58,7 +58,13 @@ pub(super) fn build(dump: &Dump, entries: &[Entry<'_>], log: &Digest, source: &S
         role: Some(role(dump)),
         name: Some(format!("logged at line {}", dump.line)),
         site: entries.first().map(|entry| entry.key_span),
-        place: Place { holder: Some("log"), reader, release, application: dump.line, ..Place::default() },
+        place: Place {
+            holder: Some(Host::Log.name()),
+            reader,
+            release,
+            application: dump.line,
+            ..Place::default()
+        },
         is_complete: has_started && is_whole && reader.is_none(),
         has_started,
         gaps: gap.into_iter().collect(),

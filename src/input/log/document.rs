@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     client::attach,
-    document::{Document, Draft, Grammar, Read, Separator, Syntax},
+    document::{Document, Draft, Grammar, Read, Syntax},
     source::{Source, Span},
 };
 
@@ -61,16 +61,9 @@ fn lay_out<'a>(name: &str, settings: impl Iterator<Item = &'a LoggedSetting>) ->
         let value_span = append(value.as_deref().unwrap_or_default());
         width += text[start..].chars().count();
         entries.push(Read {
-            key: key.into(),
-            value: value.as_deref().unwrap_or(clients::HIDDEN).into(),
-            key_span,
-            value_span,
-            separator: Separator::Equals,
             line: *line,
             last_line: *line,
-            has_lone_surrogate: false,
-            malformed: None,
-            nested: None,
+            ..Read::new(key, key_span, value.as_deref().unwrap_or(clients::HIDDEN), value_span)
         });
     }
     let source = Source::excerpt(name, text, lines);

@@ -7,11 +7,10 @@ use super::{attributes::is_for_connector, channels::Channel};
 use crate::{
     client::{Setting, Value},
     config_source::{ClientDraft, Definition, Environment, defaults, is_for_other_role, text_of},
-    document::Reader,
+    document::{Host, Reader},
     kafka::KeyId,
 };
 
-pub(super) const QUARKUS: &str = "quarkus";
 pub(super) const CONNECTOR: &str = "mp.messaging.connector.smallrye-kafka";
 const DEFAULT: &str = "the default of SmallRye's connector";
 const COMMON: [(&str, &str); 2] =
@@ -25,7 +24,7 @@ const CONSUMER: [(&str, &str); 2] = [
 
 /// `shared` is the result of [`shared_settings`].
 pub(super) fn client(environment: &Environment, channel: &Channel<'_>, shared: &[Setting]) -> ClientDraft {
-    let mut draft = ClientDraft::new(QUARKUS, channel.role, &channel.prefix, channel.definitions[0]);
+    let mut draft = ClientDraft::new(Host::Quarkus, channel.role, &channel.prefix, channel.definitions[0]);
     draft.name = Some(format!("channel {}", channel.name));
     draft.map = channel.prefix.splitn(4, '.').map(str::to_owned).collect();
     draft.settings = connector_defaults(environment, channel);
@@ -139,5 +138,8 @@ pub(super) fn streams(environment: &Environment) -> Option<ClientDraft> {
         }
     }
     let settings = map(environment, "kafka").into_iter().chain(without_empty(own)).collect();
-    Some(ClientDraft { settings, ..ClientDraft::new(QUARKUS, Reader::Streams, "kafka-streams", declared) })
+    Some(ClientDraft {
+        settings,
+        ..ClientDraft::new(Host::Quarkus, Reader::Streams, "kafka-streams", declared)
+    })
 }

@@ -2,20 +2,20 @@
 
 use super::{
     channels,
-    connector::{self, CONNECTOR, QUARKUS},
+    connector::{self, CONNECTOR},
     mistakes, profiles,
 };
 use crate::{
     config_source::{Bound, ClientDraft, Context, Environment, Framework, Versions},
-    document::Reader,
+    document::{Host, Reader},
 };
 
 /// Quarkus, and other applications that use SmallRye Reactive Messaging.
 pub(crate) struct Quarkus;
 
 impl Framework for Quarkus {
-    fn name(&self) -> &'static str {
-        QUARKUS
+    fn host(&self) -> Host {
+        Host::Quarkus
     }
 
     fn environments(&self, context: &Context<'_>) -> Vec<Environment> {
@@ -35,7 +35,7 @@ impl Framework for Quarkus {
         {
             clients.push(ClientDraft {
                 settings: shared,
-                ..ClientDraft::new(QUARKUS, Reader::Clients, "kafka", declared)
+                ..ClientDraft::new(Host::Quarkus, Reader::Clients, "kafka", declared)
             });
         }
         for (definition, setting) in mistakes {

@@ -15,14 +15,16 @@ pub(crate) use self::names::can_configure_client;
 pub(crate) use self::names::is_candidate;
 pub(crate) use self::names::is_source_code;
 pub(crate) use self::unsupported::find_client_marker;
+#[allow(deprecated)]
+pub use crate::compat::takers::{Taker, read_for, takers_in};
 use crate::{
     application::{is_named_so, with_applications},
+    container::{Neighbours, NoNeighbours},
     document::Document,
     env, json, properties,
     source::Source,
     yaml,
 };
-pub use crate::{container::Taker, yaml::takers_in};
 
 /// Reads a file. Any bytes give an answer, in time linear in their number.
 #[must_use]
@@ -38,7 +40,7 @@ pub(crate) fn read_again(old: &Document, source: Source) -> Document {
 
 /// Reads a file without running the assemblers.
 pub(crate) fn parse(source: Source) -> Document {
-    read_with(source, &[])
+    parse_among(source, &NoNeighbours, None)
 }
 
 /// Reads a file that its application lays over others, the last of them uppermost.
@@ -47,13 +49,8 @@ pub fn read_over(source: Source, under: &[Arc<Document>]) -> Document {
     assemble_among(source, &under.iter().map(|file| file.source().clone()).collect::<Vec<_>>(), parse)
 }
 
-/// Reads a file whose variables are given to containers that stand in others.
-#[must_use]
-pub fn read_for(source: Source, takers: &[Taker]) -> Document {
-    if takers.is_empty() { read(source) } else { read_with(source, takers) }
-}
-
-fn read_with(source: Source, takers: &[Taker]) -> Document {
+/// Like [`parse`]. `image` is that of a container that loads the file as its `env_file`.
+pub(crate) fn parse_among(source: Source, neighbours: &dyn Neighbours, image: Option<&str>) -> Document {
     #[cfg(test)]
     tests::READ.with_borrow_mut(|read| read.push(source.name().to_owned()));
     let extension = source.file_name().rsplit_once('.').map(|(_, extension)| extension.to_ascii_lowercase());
@@ -66,12 +63,15 @@ fn read_with(source: Source, takers: &[Taker]) -> Document {
     }
     if is("yaml") || is("yml") || yaml::looks_like_it(source.bytes()) {
         let is_applications = is_named_so(source.file_name());
-        let document =
-            if is_applications { yaml::read_application(&source) } else { yaml::read(&source, takers) };
+        let document = if is_applications {
+            yaml::read_application(&source)
+        } else {
+            yaml::read_among(&source, neighbours)
+        };
         return with_applications(document);
     }
     if env::is_named_so(source.file_name()) {
-        return with_applications(env::read(&source, takers.first().map(|taker| &*taker.image)));
+        return with_applications(env::read(&source, image));
     }
     if let Some(document) = unsupported::read(&source) {
         return document;

@@ -9,11 +9,10 @@ use super::{
 use crate::{
     client::{Origin, Setting, Value},
     config_source::{ClientDraft, Definition, Mistake, defaults, is_for_other_role, relaxed, text_of},
-    document::Reader,
+    document::{Host, Reader},
     version::{VersionSet, releases},
 };
 
-pub(super) const SPRING: &str = "spring";
 pub(super) const PREFIX: &str = "spring.kafka";
 pub(super) const BOOTSTRAP_SERVERS: &str = "bootstrap.servers";
 pub(super) const TRANSACTION_PREFIX: &str = "spring.kafka.producer.transaction-id-prefix";
@@ -119,7 +118,7 @@ fn role_defaults(binder: &Binder<'_>, role: Reader, format: &str) -> Vec<Setting
 
 /// The client that the auto-configuration creates.
 pub(super) fn client(binder: &Binder<'_>, role: Reader, declared: Definition<'_>) -> ClientDraft {
-    let mut draft = ClientDraft::new(SPRING, role, &format!("{}.properties", prefix(role)), declared);
+    let mut draft = ClientDraft::new(Host::Spring, role, &format!("{}.properties", prefix(role)), declared);
     draft.settings = kafka_properties(binder, role, "String");
     prefer_named_servers(&mut draft.settings, binder.boot_releases(CONNECTION_DETAILS));
     prefer_named_protocol(binder, role, &mut draft.settings);

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::{
     binder::Binder,
     bindings::{self, KAFKA, STREAM},
-    boot::{self, PREFIX, SPRING, TRANSACTION_PREFIX},
+    boot::{self, PREFIX, TRANSACTION_PREFIX},
     keys,
     misplaced::home_of_stray,
     profiles, stream,
@@ -13,15 +13,15 @@ use super::{
 use crate::{
     client::Setting,
     config_source::{Bound, ClientDraft, Context, Definition, Environment, Framework, Versions, relaxed},
-    document::Reader,
+    document::{Host, Reader},
 };
 
 /// Spring Boot with spring-kafka and Spring Cloud Stream.
 pub(crate) struct Spring;
 
 impl Framework for Spring {
-    fn name(&self) -> &'static str {
-        SPRING
+    fn host(&self) -> Host {
+        Host::Spring
     }
 
     fn environments(&self, context: &Context<'_>) -> Vec<Environment> {

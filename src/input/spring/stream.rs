@@ -3,13 +3,13 @@
 use super::{
     binder::Binder,
     bindings::{Binding, KAFKA, STREAM},
-    boot::{self, BOOTSTRAP_SERVERS, SPRING},
+    boot::{self, BOOTSTRAP_SERVERS},
     keys::Kind,
 };
 use crate::{
     client::{Diagnostic, Setting, Value},
     config_source::{ClientDraft, Mistake, Provenance, defaults, is_for_other_role, text_of},
-    document::Reader,
+    document::{Host, Reader},
     version::{VersionSet, releases},
 };
 
@@ -28,7 +28,7 @@ pub(super) fn client(binder: &Binder<'_>, binding: &Binding<'_>) -> ClientDraft 
         None if binding.role == Reader::Clients => format!("{BINDER}.configuration"),
         None => format!("{BINDER}.{side}-properties"),
     };
-    let mut draft = ClientDraft::new(SPRING, binding.role, &map, binding.declared);
+    let mut draft = ClientDraft::new(Host::Spring, binding.role, &map, binding.declared);
     draft.name = Some(binding.name.map_or_else(|| "binder".into(), |name| format!("binding {name}")));
     draft.settings = merged(binder, binding.role, side);
     match binding.role {

@@ -10,7 +10,8 @@ use super::{
 };
 use crate::{
     container::{
-        About, Contents, Deployment, MergeTags, Neighbours, Node, Part, clients, clients_among, flat_map,
+        About, Contents, Deployment, MergeTags, Neighbours, Node, Part, clients_alone, clients_among,
+        flat_map,
     },
     document::{Gap, Grammar, LARGEST, Reader, Syntax, SyntaxKind, SyntaxProblem},
     source::Source,
@@ -40,7 +41,7 @@ pub(crate) fn read_deployment(
     }
     // An override file can remove every client that the file has on its own.
     let is_emptied =
-        || parts.is_empty() && text.contains("services:") && !clients(&documents, &[]).is_empty();
+        || parts.is_empty() && text.contains("services:") && !clients_alone(&documents).is_empty();
     if parts.len() == found && !parts.iter().any(Part::needs_assembly) && !is_emptied() {
         return None;
     }
@@ -93,7 +94,7 @@ fn is_kafka_deployment(text: &str) -> bool {
 fn read_template(source: &Source, template: &str) -> Option<Deployment> {
     let masked = MaskedTemplate::new(template)?;
     let parsed = parse(&masked.text, &masked.text, &[]).ok().filter(|parsed| parsed.broken.is_none())?;
-    let parts = clients(&parsed.documents, &[]).into_iter().map(|part| {
+    let parts = clients_alone(&parsed.documents).into_iter().map(|part| {
         let is_open = part.span().is_some_and(|span| masked.may_add_settings(span));
         let part = part.templated(template, &masked.holes).completed();
         if is_open { part.open("the template may add settings") } else { part }

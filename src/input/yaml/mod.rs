@@ -26,8 +26,9 @@ use self::{
     placeholder::readable,
     template::is_template,
 };
+pub use crate::compat::takers::read_yaml as read;
 use crate::{
-    container::{About, Contents, Node, Part, Taker, clients, own_maps, takers},
+    container::{About, Contents, MergeTags, Neighbours, Node, Part, clients_among, own_maps},
     document::{Document, Grammar, LARGEST, Limit, Syntax, SyntaxKind, SyntaxProblem, unread},
     source::{Source, Span},
 };
@@ -42,30 +43,18 @@ pub fn looks_like_it(bytes: &[u8]) -> bool {
     bytes.starts_with(b"apiVersion:")
 }
 
-/// Reads a file. Any bytes give an answer, in time linear in their number. `takers` are given what it holds,
-/// and stand in others.
-#[must_use]
-pub fn read(source: &Source, takers: &[Taker]) -> Document {
-    read_with(source, takers, clients)
-}
-
-/// The containers of a file that are given variables from others.
-#[must_use]
-pub fn takers_in(source: &Source) -> Vec<Taker> {
-    inspect(source, |documents, _| takers(documents)).unwrap_or_default()
+/// Reads a file. Any bytes give an answer, in time linear in their number.
+pub(crate) fn read_among(source: &Source, neighbours: &dyn Neighbours) -> Document {
+    read_with(source, |documents| clients_among(documents, &MergeTags::new(), neighbours))
 }
 
 /// Reads a file of an application, which may hand on settings to clients under names of its own.
 #[must_use]
 pub fn read_application(source: &Source) -> Document {
-    read_with(source, &[], |documents, _| documents.iter().flat_map(own_maps).collect())
+    read_with(source, |documents| documents.iter().flat_map(own_maps).collect())
 }
 
-fn read_with(
-    source: &Source,
-    takers: &[Taker],
-    parts: for<'a> fn(&'a [Node<'_>], &'a [Taker]) -> Vec<Part<'a>>,
-) -> Document {
+fn read_with(source: &Source, parts: impl for<'a> Fn(&'a [Node<'_>]) -> Vec<Part<'a>>) -> Document {
     let bytes = source.bytes();
     let is_telling = TELLING.iter().any(|name| memmem::find(bytes, name.as_bytes()).is_some());
     if !is_telling {
@@ -80,7 +69,7 @@ fn read_with(
         Ok(parsed) => parsed,
         Err(limit) => return over_limit(source, &text, limit),
     };
-    let mut contents = Contents::of(&documents, parts(&documents, takers), comments);
+    let mut contents = Contents::of(&documents, parts(&documents), comments);
     if let Some((span, because)) = foreign.or(broken).or_else(|| duplicate_key_for_spring(&documents)) {
         contents.whole.problem(SyntaxProblem { kind: SyntaxKind::Broken { because }, span, entry: None });
     }

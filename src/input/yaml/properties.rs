@@ -5,7 +5,7 @@ use std::{borrow::Cow, sync::Arc};
 use super::{grammar::Yaml, parse::Parsed};
 use crate::{
     container::{About, Content, Node, yaml_scalar},
-    document::{Comment, Document, Draft, Limit, Read, Separator, SyntaxKind, SyntaxProblem},
+    document::{Comment, Document, Draft, Limit, Read, SyntaxKind, SyntaxProblem},
     source::{Source, Span},
 };
 
@@ -88,18 +88,7 @@ impl<'a> Walk<'a> {
             Content::Null => ("".into(), Span::at(key_span.end), Shape::Null),
         };
         self.size += value.len();
-        let read = Read {
-            key: self.path.join(".").into(),
-            value,
-            key_span,
-            value_span,
-            separator: Separator::Equals,
-            line: self.source.line_at(key_span.start),
-            last_line: self.source.line_at(value_span.end.max(key_span.end)),
-            has_lone_surrogate: false,
-            malformed: None,
-            nested: None,
-        };
+        let read = Read::new(self.path.join("."), key_span, value, value_span).with_lines(self.source);
         let shape = if name.is_some() { shape } else { Shape::Item };
         self.found.push((read, Leaf { section: self.section, path: self.path.clone(), shape }));
     }

@@ -2,10 +2,10 @@
 
 use crate::{
     config_source::{Mistake, Provenance},
+    document::Host,
     rule::{
         definition::{Argument, FileRule, Variant},
         file_check::{At, FileCheck},
-        host::Host,
         words::Details,
     },
 };

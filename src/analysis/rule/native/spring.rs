@@ -3,13 +3,12 @@
 use super::foreign::{Foreign, Whose};
 use crate::{
     config_source::{Mistake, Provenance},
-    document::{Document, Entry, Syntax},
+    document::{Document, Entry, Host, Syntax},
     finding::Edit,
     kafka::{Client, KeyId, java_trim, key},
     rule::{
         definition::{Argument, FileRule, Variant},
         file_check::{At, FileCheck},
-        host::Host,
         nearest,
         words::Details,
     },

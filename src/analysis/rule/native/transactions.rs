@@ -1,7 +1,7 @@
 //! The conditions for exactly-once delivery that go beyond one setting: commits, replicas and brokers.
 
 use crate::{
-    document::{Document, Entry},
+    document::{Document, Entry, Host},
     effective::is_placeholder,
     kafka::{Role, Value, family::property, java_trim, key},
     rule::{
@@ -10,7 +10,6 @@ use crate::{
         extent::Extent,
         facts::LOG_REPLICAS,
         file_check::{At, FileCheck},
-        host::Host,
         report::Mistake,
         words::{Details, name},
     },

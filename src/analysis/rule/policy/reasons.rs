@@ -5,14 +5,13 @@ use crate::{
     client::Explicit,
     config_source::Provenance,
     document::UNKNOWN,
-    document::{Document, Entry},
+    document::{Document, Entry, Host},
     effective::is_placeholder_of,
     finding::{Finding, Outcome},
     kafka::{Client, KeyId, java_trim},
     rule::{
         definition::{PolicyFlag, rule},
         extent::{Extent, key_behind_prefix},
-        host::Host,
         subject::Subject,
     },
 };
@@ -133,7 +132,7 @@ pub(super) fn ignored_value_may_be_a_default(subject: &Subject<'_>, finding: &Fi
 /// Sample code says `<host:port>`. A `${…}` in code is a mistake, because nothing replaces it.
 pub(super) fn sample_code_has_a_blank_to_fill(subject: &Subject<'_>, finding: &Finding) -> bool {
     finding.outcome == Outcome::RefusesToStart
-        && subject.document.holder(None) == Some("code")
+        && Host::of(subject.document) == Some(Host::Code)
         && entries(finding, subject.document).next().is_some_and(|entry| {
             let is_blank = |key| is_placeholder_of(key, entry.value);
             !entry.value.contains("${")

@@ -8,7 +8,8 @@ use crate::{
         module::Module,
         site::{CodeClient, HOLE, KeyForm, RANDOM, Step, Write},
     },
-    document::{Change, Comment, Document, Draft, Entry, Grammar, Read, Separator, Syntax, UNKNOWN},
+    document::{Change, Comment, Document, Draft, Entry, Grammar, Read, Syntax, UNKNOWN},
+    flink::sink::{SET_GUARANTEE, SET_PREFIX},
     kafka::{Client, KeyId, Type},
     source::{Source, Span},
 };
@@ -53,8 +54,8 @@ impl Documents {
             for write in writes.filter(|write| write.place.key_form != KeyForm::Library) {
                 add(&write.place.key.source, write.into());
             }
-            let sink_calls = ["setDeliveryGuarantee", "setDeliverGuarantee", "setTransactionalIdPrefix"];
-            let sink_calls = sink_calls.into_iter().filter_map(|name| Some(&client.option(name)?.location));
+            let sink_calls = SET_GUARANTEE.into_iter().chain([SET_PREFIX]);
+            let sink_calls = sink_calls.filter_map(|name| Some(&client.option(name)?.location));
             for call in client.defaults.iter().map(|(call, _)| call).chain([&client.site]).chain(sink_calls) {
                 let key_span = call.callee();
                 add(
@@ -89,18 +90,7 @@ impl Documents {
 fn document(module: &Module<'_>, source: &Source, rows: &[Row]) -> Option<Document> {
     let (file, mut draft) = (module.file(source)?, Draft::of_about(rows.len()));
     for Row { key_span, value_span, key, value } in rows {
-        let read = Read {
-            key: key.into(),
-            value: value.into(),
-            key_span: *key_span,
-            value_span: *value_span,
-            separator: Separator::Equals,
-            line: source.line_at(key_span.start),
-            last_line: source.line_at(value_span.end.max(key_span.end)),
-            has_lone_surrogate: false,
-            malformed: None,
-            nested: None,
-        };
+        let read = Read::new(key, *key_span, value, *value_span).with_lines(source);
         draft.entry(source, read);
     }
     for &span in &file.unit()?.comments {

@@ -17,14 +17,12 @@ use crate::{
         Checkpoints, Period,
         connector::{add_defaults, requires_prefix},
         script::Script,
-        sink::{DEFAULT_PREFIX, ExactlyOnceSink, Prefix},
+        sink::{DEFAULT_PREFIX, ExactlyOnceSink, Prefix, SET_GUARANTEE, SET_PREFIX},
         table::SqlJob,
     },
     kafka::Role,
     source::Span,
 };
-
-const SET_PREFIX: &str = "setTransactionalIdPrefix";
 
 /// Completes the client of a source or sink.
 pub(super) fn complete(client: &mut Client, code: &CodeClient, scanned: &Scanned<'_>, module: &Module<'_>) {
@@ -63,7 +61,7 @@ pub(super) fn complete(client: &mut Client, code: &CodeClient, scanned: &Scanned
 fn guarantee_call(code: &CodeClient) -> Option<&MethodCall> {
     code.steps.iter().rev().find_map(|step| match step {
         Step::Option(call) if code.target.role == Role::Producer => {
-            let is_setter = matches!(&*call.name, "setDeliveryGuarantee" | "setDeliverGuarantee");
+            let is_setter = SET_GUARANTEE.contains(&&*call.name);
             (is_setter || selects_exactly_once(call)).then_some(call)
         }
         _ => None,

@@ -9,7 +9,7 @@ use crate::{
         site::CodeClient,
         target::{Configuration, Target},
     },
-    document::Reader,
+    document::{Host, Reader},
     flink::connector::is_connector_key,
     kafka::Role,
 };
@@ -70,7 +70,7 @@ pub(super) fn complete(client: &mut Client, code: &CodeClient) {
     }
     client.layers.insert(0, Layer::new(defaults));
     client.layers.push(Layer::new(forced));
-    client.place.holder = Some(if library == SPRING { "spring" } else { "code" });
+    client.place.holder = Some(if library == SPRING { Host::Spring } else { Host::Code }.name());
     // In a branch, a required key may be missing only because the code guards against bad input.
     // A build may replace the placeholders in a resource.
     let loads_file = client.layers.iter().any(|layer| layer.document.is_some());

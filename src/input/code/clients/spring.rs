@@ -12,6 +12,7 @@ use crate::{
     assembly::{Assembler, Assembly, Files},
     client::{Client, Diagnostic, Layer, Setting},
     code::site::CodeClient,
+    document::Host,
     kafka::{self, KeyId, Role},
     version::Version,
 };
@@ -26,8 +27,8 @@ impl Assembler for ApplicationsWithCode {
 
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {
         let mut assembly = Applications.assemble(root, files);
-        let is_spring = |client: &Client| client.place.holder == Some("spring");
-        let is_quarkus = |client: &Client| client.place.holder == Some("quarkus");
+        let is_spring = |client: &Client| Host::Spring.holds(&client.place);
+        let is_quarkus = |client: &Client| Host::Quarkus.holds(&client.place);
         let needs_code = assembly.clients.iter().any(|client| is_spring(client) || is_quarkus(client));
         let Some(module) = needs_code.then(|| module_root(root, files)).flatten() else {
             return assembly;

@@ -5,7 +5,6 @@ mod entrypoint;
 mod images;
 mod spec;
 mod tags;
-mod takers;
 mod workload;
 
 use std::borrow::Cow;
@@ -20,7 +19,6 @@ pub(super) use elsewhere::{OVERRIDES, elsewhere};
 pub use images::Image;
 pub(super) use spec::ContainerSpec;
 pub use tags::release as release_in_image;
-pub use takers::{Taker, takers};
 pub(super) use workload::workload;
 
 /// A variable in its place.

@@ -9,7 +9,7 @@ use crate::{
         env_var::{EnvLayer, EnvVar, Environment},
         resources::{ResourceRef, containers, pod},
     },
-    document::UNKNOWN,
+    document::{Host, UNKNOWN},
 };
 
 /// A reference in a longer value is unknown.
@@ -36,7 +36,7 @@ pub(in crate::input::container) fn workload<'a>(root: &Node<'_>, lookup: Lookup<
             replicas: root.get("spec").and_then(|spec| spec.get("replicas")?.text()?.parse().ok()),
             // A container without an image is a patch.
             is_partial: image.is_empty(),
-            ..ContainerSpec::new("kubernetes", image, environment)
+            ..ContainerSpec::new(Host::Kubernetes.name(), image, environment)
         };
         parts.extend(spec.parts());
     }

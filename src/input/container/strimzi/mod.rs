@@ -10,7 +10,7 @@ use self::reserved::{
 pub(super) use self::worker::report_shared_groups;
 use super::{Node, Part};
 use crate::{
-    document::{Given, Named, Reader, SyntaxKind},
+    document::{Given, Host, Named, Reader, SyntaxKind},
     source::Span,
     version::{Version, VersionSet, releases},
 };
@@ -73,7 +73,7 @@ const FIELDS_OF_WORKERS: [(&str, &str); 5] = [
 /// reserved, and what a field says otherwise (`asJson` of `AbstractConnectOperator`, 0.45, and
 /// `extractAndRemoveValueFromConfig` of `KafkaConnectCluster`, 0.48).
 fn part<'a>(reader: Option<Reader>, spec: &'a Node<'_>, reserved: &Reserved, fields: &Fields) -> Part<'a> {
-    let mut part = Part::held_by("strimzi", reader);
+    let mut part = Part::held_by(Host::Strimzi.name(), reader);
     let text = |node: &'a Node<'_>| node.text().map(str::trim);
     for member in spec.get("config").into_iter().flat_map(Node::members) {
         let field = fields.iter().find(|(_, key)| *key == member.name);

@@ -1,7 +1,7 @@
 //! Topics that Kafka makes for itself, and how many brokers there are for their copies.
 
 use crate::{
-    document::Entry,
+    document::{Entry, Host},
     finding::{Outcome, Severity},
     kafka::{Role, java_trim},
     rule::{
@@ -9,7 +9,6 @@ use crate::{
         facts::LOG_REPLICAS,
         file_check::{At, FileCheck},
         findings::Grade,
-        host::Host,
         native::transactions::{CAPS_MIN_ISR, LOG_MIN_ISR},
         words::Details,
     },

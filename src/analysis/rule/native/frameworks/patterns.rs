@@ -1,6 +1,7 @@
 //! Regular expressions that are written as a shell takes them.
 
 use crate::{
+    document::Host,
     effective::is_placeholder,
     finding::{Outcome, Severity},
     kafka::{Role, java_trim},
@@ -8,7 +9,6 @@ use crate::{
         definition::{Argument, FileRule, Variant},
         file_check::{At, FileCheck},
         findings::Grade,
-        host::Host,
         words::Details,
     },
 };

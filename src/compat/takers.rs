@@ -1,6 +1,12 @@
-//! The containers of a file that are given variables from other files.
+//! The readers of 0.1 that were told which containers load a file. The assemblers now find those themselves.
 
-use crate::container::{Neighbours, Node, ResourceRef, env_from_references};
+use crate::{
+    container::{MergeTags, Neighbours, Node, Part, ResourceRef, clients_among, env_from_references},
+    document::Document,
+    reader,
+    source::Source,
+    yaml,
+};
 
 /// A container that is given variables from elsewhere.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -12,6 +18,7 @@ pub struct Taker {
 }
 
 /// The services with an `env_file`, and the containers with `envFrom`.
+#[deprecated(note = "use `reader::read` or `lint::Check`")]
 #[must_use]
 pub fn takers(documents: &[Node<'_>]) -> Vec<Taker> {
     let workloads = env_from_references(documents).into_iter().filter(|(_, image)| !image.is_empty());
@@ -20,6 +27,35 @@ pub fn takers(documents: &[Node<'_>]) -> Vec<Taker> {
         .flat_map(services)
         .chain(workloads.map(|(from, image)| Taker { from: from.id, image }))
         .collect()
+}
+
+/// The [`takers`] in a YAML file.
+#[deprecated(note = "use `reader::read` or `lint::Check`")]
+#[must_use]
+pub fn takers_in(source: &Source) -> Vec<Taker> {
+    yaml::inspect(source, |documents, _| takers(documents)).unwrap_or_default()
+}
+
+/// The clients, workers and brokers in the documents of a file that `takers` load.
+#[must_use]
+pub fn clients<'a>(documents: &'a [Node<'_>], takers: &'a [Taker]) -> Vec<Part<'a>> {
+    clients_among(documents, &MergeTags::new(), &takers)
+}
+
+/// Reads a YAML file that `takers` load. Any bytes give an answer, in time linear in their number.
+#[must_use]
+pub fn read_yaml(source: &Source, takers: &[Taker]) -> Document {
+    yaml::read_among(source, &takers)
+}
+
+/// Reads a file whose variables `takers` load.
+#[deprecated(note = "use `reader::read` or `lint::Check`")]
+#[must_use]
+pub fn read_for(source: Source, takers: &[Taker]) -> Document {
+    match takers.first() {
+        Some(first) => reader::parse_among(source, &takers, Some(&first.image)),
+        None => reader::read(source),
+    }
 }
 
 impl Neighbours for &[Taker] {

@@ -1,0 +1,36 @@
+//! The sources of settings that readers, rules and commands treat specially.
+
+use strum::{EnumString, IntoStaticStr};
+
+use super::{place::Place, seam::Document};
+
+/// The software that passes settings to a client, or the kind of text that shows them.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+pub(crate) enum Host {
+    Spring,
+    Quarkus,
+    Micronaut,
+    Camel,
+    Flink,
+    Kubernetes,
+    Strimzi,
+    Code,
+    Log,
+}
+
+impl Host {
+    /// Its [`Place::holder`], which is the `source` in JSON output.
+    pub(crate) fn name(self) -> &'static str {
+        self.into()
+    }
+
+    /// The host that all clients of a document share.
+    pub(crate) fn of(document: &Document) -> Option<Self> {
+        document.holder(None)?.parse().ok()
+    }
+
+    pub(crate) fn holds(self, place: &Place) -> bool {
+        place.holder == Some(self.name())
+    }
+}
