@@ -56,6 +56,15 @@ impl FileSystem for Disk {
     }
 }
 
+/// Reads a file that a flag names. On the disk it may be a pipe, and may have any size.
+pub(crate) fn read_named(file_system: &dyn FileSystem, path: &Path) -> io::Result<Vec<u8>> {
+    file_system.read(path).or_else(|error| {
+        let is_unusual =
+            error.kind() == io::ErrorKind::FileTooLarge || file_system.kind(path) == Some(FileKind::Other);
+        if is_unusual && file_system.is_on_disk() { fs::read(path) } else { Err(error) }
+    })
+}
+
 fn within_limit(size: u64) -> io::Result<usize> {
     usize::try_from(size).ok().filter(|_| size <= MAX_FILE_SIZE).ok_or(io::ErrorKind::FileTooLarge.into())
 }

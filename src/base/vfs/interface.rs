@@ -37,6 +37,11 @@ pub trait FileSystem: Debug + Send + Sync + RefUnwindSafe {
     fn is_directory(&self, path: &Path) -> bool {
         self.kind(path) == Some(FileKind::Directory)
     }
+
+    /// Whether a directory is the root of a git repository.
+    fn is_repository(&self, directory: &Path) -> bool {
+        self.kind(&directory.join(".git")).is_some()
+    }
 }
 
 /// What a path leads to.

@@ -6,6 +6,7 @@ mod memory;
 mod recording;
 
 pub use disk::Disk;
+pub(crate) use disk::read_named;
 pub use interface::{DirEntry, FileKind, FileSystem, MAX_FILE_SIZE};
 pub use memory::Memory;
 pub use recording::Recording;

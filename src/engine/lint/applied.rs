@@ -317,7 +317,8 @@ impl Lookup {
                 Says::TooOld => ClientFrom::TooOld,
                 Says::Unclear => ClientFrom::Unclear,
             };
-            return Ok((Clients::of_build_files(&detected, &self.here), from));
+            let lines = detected.because_in(&*self.file_system, &self.here);
+            return Ok((Clients::of_evidence(detected.says, lines), from));
         }
         Ok((Clients::newest_known(), ClientFrom::Nobody))
     }

@@ -1,8 +1,9 @@
 //! Findings that are known already are kept back, or become known.
 
 use std::{
-    fs, io,
+    io,
     path::{Path, PathBuf},
+    sync::Arc,
 };
 
 use super::{Error, Notices, run::Run};
@@ -10,8 +11,9 @@ use crate::{
     fix::write_new,
     report::{Base, Baseline, DEFAULT_FILE, Known},
     rule::{RuleSet, rule},
-    source::{Source, slashed},
+    source::{Source, plain, slashed},
     spoken::counted,
+    vfs::{Disk, FileSystem, read_named},
 };
 
 /// Which findings are known already, and which are to be.
@@ -28,17 +30,29 @@ pub struct Baselines {
 impl Baselines {
     /// Keeps back what is known, says what is known and no longer found, and writes what is to be known.
     pub fn apply(&self, run: &mut Run, here: &Path, notices: &mut dyn Notices) -> Result<(), Error> {
+        self.apply_in(Arc::new(Disk), run, here, notices)
+    }
+
+    pub(super) fn apply_in(
+        &self,
+        file_system: Arc<dyn FileSystem>,
+        run: &mut Run,
+        here: &Path,
+        notices: &mut dyn Notices,
+    ) -> Result<(), Error> {
+        let files = BaselineFiles { file_system, here };
         // A finding of a rule that some file is not asked about is not known to be gone.
         let rules =
             run.tasks.iter().fold(RuleSet::ALL, |rules, task| rules.and(task.applied.selection.rules));
         let report = &mut run.report;
         let ran = |id: &str| rule(id).is_some_and(|rule| rules.contains(rule));
-        let known = self.known.as_ref().map(|path| read(path).map(|known| (path, known))).transpose()?;
+        let known =
+            self.known.as_ref().map(|path| files.read(path).map(|known| (path, known))).transpose()?;
         match known {
             Some((path, Some(known))) => {
-                let stale = known.apply(report, &Base::of(path, here), ran);
+                let stale = known.apply(report, &files.base(path), ran);
                 if self.write {
-                    self.shrink(path, &known.without(&stale), stale.len(), notices)
+                    self.shrink(&files, path, &known.without(&stale), stale.len(), notices)
                 } else {
                     tell_stale(path, &stale, notices);
                     Ok(())
@@ -53,12 +67,12 @@ impl Baselines {
                     .clone()
                     .or_else(|| self.known.clone())
                     .unwrap_or_else(|| PathBuf::from(DEFAULT_FILE));
-                let base = Base::of(&path, here);
+                let base = files.base(&path);
                 let mut found = Baseline::of(report, &base);
-                if let Some(earlier) = read(&path)? {
+                if let Some(earlier) = files.read(&path)? {
                     found = found.keeping(&earlier, report, &base);
                 }
-                write(&path, &found)?;
+                files.write(&path, &found)?;
                 notices.note(&format!("{}: {} written", slashed(&path), counted(found.len(), "finding")));
                 found.apply(report, &base, ran);
                 Ok(())
@@ -69,13 +83,14 @@ impl Baselines {
 
     fn shrink(
         &self,
+        files: &BaselineFiles<'_>,
         path: &Path,
         left: &Baseline,
         dropped: usize,
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
         let path = self.target.clone().unwrap_or_else(|| path.to_owned());
-        write(&path, left)?;
+        files.write(&path, left)?;
         notices.note(&format!(
             "{}: {} left, {dropped} dropped",
             slashed(&path),
@@ -95,18 +110,34 @@ fn tell_stale(path: &Path, stale: &[Known], notices: &mut dyn Notices) {
     }
 }
 
-/// The baseline in a file; `None` where there is no such file.
-fn read(path: &Path) -> Result<Option<Baseline>, Error> {
-    let shown = slashed(path);
-    match fs::read(path) {
-        Ok(bytes) => Ok(Some(Baseline::read(&Source::new(shown, bytes))?)),
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-        Err(error) => Err(Error::Read { path: shown, error }),
-    }
+/// Access to baselines by the paths that the user gave.
+struct BaselineFiles<'a> {
+    file_system: Arc<dyn FileSystem>,
+    here: &'a Path,
 }
 
-fn write(path: &Path, baseline: &Baseline) -> Result<(), Error> {
-    let mut bytes = Vec::new();
-    baseline.write(&mut bytes).map_err(|error| Error::Write { path: path.into(), error })?;
-    write_new(path, &bytes).map_err(|error| Error::Mend { path: slashed(path), error })
+impl BaselineFiles<'_> {
+    fn base(&self, path: &Path) -> Base {
+        Base::in_file_system(Arc::clone(&self.file_system), path, self.here)
+    }
+
+    /// The baseline in a file; `None` where there is no such file.
+    fn read(&self, path: &Path) -> Result<Option<Baseline>, Error> {
+        let shown = slashed(path);
+        match read_named(&*self.file_system, &plain(self.here.join(path))) {
+            Ok(bytes) => Ok(Some(Baseline::read(&Source::new(shown, bytes))?)),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+            Err(error) => Err(Error::Read { path: shown, error }),
+        }
+    }
+
+    fn write(&self, path: &Path, baseline: &Baseline) -> Result<(), Error> {
+        if !self.file_system.is_on_disk() {
+            return Err(Error::Write { path: path.into(), error: io::ErrorKind::ReadOnlyFilesystem.into() });
+        }
+        let mut bytes = Vec::new();
+        baseline.write(&mut bytes).map_err(|error| Error::Write { path: path.into(), error })?;
+        write_new(&plain(self.here.join(path)), &bytes)
+            .map_err(|error| Error::Mend { path: slashed(path), error })
+    }
 }

@@ -84,7 +84,7 @@ impl Check {
     /// Checks files in any file system. Wrap it in a [`Recording`](crate::vfs::Recording) to learn which files
     /// the result depends on.
     ///
-    /// Fixes are written only if the file system is on the disk. Baselines and `diff_base` always use the disk.
+    /// Fixes and baselines are written only if the file system is on the disk. `diff_base` runs git on the disk.
     pub fn run_in(&self, file_system: Arc<dyn FileSystem>, notices: &mut dyn Notices) -> Result<Run, Error> {
         let mut request = Request::new(file_system, &self.scope, notices)?;
         let context = Context::new(request.inputs.iter(), &request.lookup, &self.brokers)?;
@@ -98,7 +98,7 @@ impl Check {
         }
         pass.conclude(&request, notices);
         #[cfg(feature = "system")]
-        self.drop_known(&mut pass, notices)?;
+        self.drop_known(&mut pass, &request, notices)?;
         let Pass { run, owners, .. } = pass;
         run.differences.say(notices);
         say_releases(
@@ -144,14 +144,14 @@ impl Check {
 
     /// Drops the findings that the base revision or the baseline already has.
     #[cfg(feature = "system")]
-    fn drop_known(&self, pass: &mut Pass, notices: &mut dyn Notices) -> Result<(), Error> {
+    fn drop_known(&self, pass: &mut Pass, request: &Request, notices: &mut dyn Notices) -> Result<(), Error> {
         let run = &mut pass.run;
         if let Some(revision) = &self.diff_base {
             before::apply(revision, &self.scope, &self.brokers, run, notices)?;
         }
         // The baseline must see every finding of a listed file, or it would take the others for fixed.
         run.report.findings.extend(pass.unaffected.iter().cloned());
-        self.baselines.apply(run, &self.scope.here, notices)?;
+        self.baselines.apply_in(Arc::clone(&request.lookup.file_system), run, &self.scope.here, notices)?;
         run.report.findings.retain(|finding| !pass.unaffected.contains(finding));
         run.report.suppressed.retain(|known| !pass.unaffected.contains(&known.finding));
         Ok(())

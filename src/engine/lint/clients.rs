@@ -60,8 +60,11 @@ impl Clients {
     /// What build files say. Where that is not understood, or is older than everything that is known, it is
     /// the newest release, and `because` says why.
     pub fn of_build_files(detected: &Detected, here: &Path) -> Self {
-        let lines = detected.because(here);
-        let because = match detected.says {
+        Self::of_evidence(detected.says, detected.because(here))
+    }
+
+    pub(super) fn of_evidence(says: Says, lines: String) -> Self {
+        let because = match says {
             Says::Releases(set) => return Self::of(set, lines),
             Says::TooOld => lines,
             Says::Unclear => {

@@ -8,7 +8,7 @@ use std::{
 
 use super::{Error, applied::Lookup, brokers::Brokers, files::Input};
 use crate::{
-    git::shown,
+    git::shown_in,
     project::{At, Pipeline},
     rule::BrokerFacts,
     source::plain,
@@ -54,7 +54,10 @@ impl Pipelines {
                     Error::from(layer.error(pipeline, format!("pipeline {}: {cause}", pipeline.value.name)))
                 };
                 if let Some(missing) = members.iter().find(|member| !lookup.file_system.is_file(member)) {
-                    return Err(invalid(format!("{}: no such file", shown(missing, &lookup.here))));
+                    return Err(invalid(format!(
+                        "{}: no such file",
+                        shown_in(&*lookup.file_system, missing, &lookup.here)
+                    )));
                 }
                 let origin = format!("{}:{}", layer.shown, layer.line(pipeline));
                 let facts = brokers.facts_in(&origin, lookup).map_err(|error| invalid(error.to_string()))?;

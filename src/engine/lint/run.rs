@@ -237,8 +237,7 @@ fn differences(files: &[LoadedFile], context: &Context) -> Differences {
 
 /// The path from the root of the repository to the working directory, such as `services/orders/`.
 fn path_from_root(lookup: &Lookup) -> String {
-    let root =
-        lookup.here.ancestors().find(|directory| lookup.file_system.kind(&directory.join(".git")).is_some());
+    let root = lookup.here.ancestors().find(|directory| lookup.file_system.is_repository(directory));
     let below = root.and_then(|root| lookup.here.strip_prefix(root).ok());
     below.filter(|below| !below.as_os_str().is_empty()).map_or_else(String::new, |below| slashed(below) + "/")
 }

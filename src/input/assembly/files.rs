@@ -169,7 +169,7 @@ impl Files {
     pub(crate) fn ancestors<'p>(&self, directory: &'p Path) -> impl Iterator<Item = &'p Path> {
         struct IsRepository(bool);
         std::iter::successors(Some(directory), |directory| {
-            let probe = || IsRepository(self.file_system.kind(&directory.join(".git")).is_some());
+            let probe = || IsRepository(self.file_system.is_repository(directory));
             directory.parent().filter(|_| !self.cached(directory, probe).0)
         })
     }

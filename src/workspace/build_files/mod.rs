@@ -27,7 +27,11 @@ use std::{
 pub use evidence::{Evidence, Says};
 use files::Files;
 
-use crate::{assembly::FrameworkVersion, git::shown, vfs::FileSystem};
+use crate::{
+    assembly::FrameworkVersion,
+    git::shown_in,
+    vfs::{Disk, FileSystem},
+};
 
 /// Whether a file with that path, `/` between its parts, can be one that is read here.
 pub fn is_build_file(path: &str) -> bool {
@@ -191,9 +195,13 @@ impl Detected {
 
     /// The lines that decided: `pom.xml:12: kafka.version is 3.9.1`, paths from the folder `here`.
     pub fn because(&self, here: &Path) -> String {
+        self.because_in(&Disk, here)
+    }
+
+    pub(crate) fn because_in(&self, file_system: &dyn FileSystem, here: &Path) -> String {
         let lines = self.evidence.iter().map(|one| {
             let note = one.note.as_ref().map_or_else(String::new, |note| format!(" ({note})"));
-            format!("{}:{}{note}", shown(&one.path, here), one.because())
+            format!("{}:{}{note}", shown_in(file_system, &one.path, here), one.because())
         });
         lines.collect::<Vec<_>>().join("; ")
     }

@@ -9,3 +9,4 @@ pub(crate) use history::tracked_files;
 #[cfg(feature = "system")]
 pub use history::{Blob, Git, GitError};
 pub use repository::{is_top, repository, shown};
+pub(crate) use repository::{repository_in, shown_in};

@@ -15,9 +15,9 @@ use super::{
     override_index::OverrideIndex,
 };
 use crate::{
-    git::shown,
+    git::{repository_in, shown_in},
     source::{Source, plain},
-    vfs::{Disk, FileSystem},
+    vfs::{Disk, FileSystem, read_named},
 };
 
 /// How many files one may extend, one after the other.
@@ -135,7 +135,7 @@ impl Projects {
             return Project::read(&*self.file_system, &config, &self.here).map(Arc::new);
         }
         match folder.parent() {
-            Some(above) if !is_repository(&*self.file_system, folder) => self.known(above, by_folder),
+            Some(above) if !self.file_system.is_repository(folder) => self.known(above, by_folder),
             _ => Ok(Arc::new(Project {
                 layers: Vec::new(),
                 top: folder.into(),
@@ -146,15 +146,9 @@ impl Projects {
     }
 }
 
-fn is_repository(file_system: &dyn FileSystem, directory: &Path) -> bool {
-    file_system.kind(&directory.join(".git")).is_some()
-}
-
 impl Project {
     fn read(file_system: &dyn FileSystem, path: &Path, here: &Path) -> Result<Self, Error> {
-        let is_top =
-            |directory: &&Path| directory.parent().is_none() || is_repository(file_system, directory);
-        let top = path.ancestors().skip(1).find(is_top).unwrap_or(here);
+        let top = path.parent().map_or(here, |directory| repository_in(file_system, directory));
         let mut layers = vec![Layer::read(file_system, path, here)?];
         let mut paths = vec![path.to_owned()];
         while let Some(last) = layers.last()
@@ -172,7 +166,7 @@ impl Project {
             }
             let layer = Layer::read(file_system, &next, here).map_err(|error| {
                 // Where it cannot be read at all, the place to mend is the line that names it.
-                let cannot_be_read = error.place == shown(&next, here);
+                let cannot_be_read = error.place == shown_in(file_system, &next, here);
                 if cannot_be_read {
                     last.error(extends, format!("{}: {}", extends.value, error.message))
                 } else {
@@ -211,12 +205,8 @@ impl Project {
 
 impl Layer {
     fn read(file_system: &dyn FileSystem, path: &Path, here: &Path) -> Result<Self, Error> {
-        let name = shown(path, here);
-        // `--config` may name a pipe or `/dev/null`.
-        let is_stream =
-            file_system.is_on_disk() && file_system.kind(path) == Some(crate::vfs::FileKind::Other);
-        let bytes = if is_stream { std::fs::read(path) } else { file_system.read(path) };
-        let bytes = bytes.map_err(|error| match error.kind() {
+        let name = shown_in(file_system, path, here);
+        let bytes = read_named(file_system, path).map_err(|error| match error.kind() {
             io::ErrorKind::NotFound => Error { place: name.clone(), message: "no such file".into() },
             _ => Error::unreadable(&name, &error),
         })?;

@@ -4,6 +4,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
     fmt,
     path::{Component, Path, PathBuf},
+    sync::Arc,
 };
 
 use serde::{Deserialize, Serialize};
@@ -16,6 +17,7 @@ use crate::{
         keys::{Values, trace_of},
     },
     source::{plain, slashed},
+    vfs::{Disk, FileSystem},
 };
 
 /// A finding as the baseline knows it.
@@ -61,14 +63,19 @@ impl fmt::Display for Known {
 pub struct Base {
     here: PathBuf,
     folder: PathBuf,
+    file_system: Arc<dyn FileSystem>,
 }
 
 impl Base {
     /// That of the baseline in `file`, for a run in the folder `here`.
     pub fn of(file: &Path, here: &Path) -> Self {
+        Self::in_file_system(Arc::new(Disk), file, here)
+    }
+
+    pub(crate) fn in_file_system(file_system: Arc<dyn FileSystem>, file: &Path, here: &Path) -> Self {
         let mut folder = plain(here.join(file));
         folder.pop();
-        Self { here: plain(here), folder }
+        Self { here: plain(here), folder, file_system }
     }
 
     /// The way from the folder of the baseline to a file.
@@ -86,7 +93,7 @@ impl Base {
 
     /// Whether the file of an entry is there.
     pub(super) fn has(&self, known: &Known) -> bool {
-        self.folder.join(&known.path).exists()
+        self.file_system.kind(&plain(self.folder.join(&known.path))).is_some()
     }
 }
 

@@ -96,7 +96,7 @@ impl Directory {
 pub(super) fn nearby(directory: &Path, files: &Files) -> Arc<Nearby> {
     files.cached(directory, || {
         let top = files.ancestors(directory).last().unwrap_or(directory);
-        let is_repository = files.file_system().kind(&top.join(".git")).is_some();
+        let is_repository = files.file_system().is_repository(top);
         let is_inside = |path: &Path| {
             let name = files.name(path);
             is_repository || !name.starts_with("..") && Path::new(&name).is_relative()
