@@ -37,6 +37,9 @@ _ackward() {
             ackward,init)
                 cmd="ackward__subcmd__init"
                 ;;
+            ackward,lsp)
+                cmd="ackward__subcmd__lsp"
+                ;;
             ackward,rules)
                 cmd="ackward__subcmd__rules"
                 ;;
@@ -73,6 +76,9 @@ _ackward() {
             ackward__subcmd__help,init)
                 cmd="ackward__subcmd__help__subcmd__init"
                 ;;
+            ackward__subcmd__help,lsp)
+                cmd="ackward__subcmd__help__subcmd__lsp"
+                ;;
             ackward__subcmd__help,rules)
                 cmd="ackward__subcmd__help__subcmd__rules"
                 ;;
@@ -95,7 +101,7 @@ _ackward() {
 
     case "${cmd}" in
         ackward)
-            opts="-o -q -h -V --exclude --client --role --complete --profile --stdin-filename --config --isolated --format --output --fail-on --statistics --show-info --code-scanning --quiet --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --diff-base --baseline --write-baseline --show-settings --color --help --version check effective upgrade diff explain simulate rules schema txn-window init completions help"
+            opts="-o -q -h -V --exclude --client --role --complete --profile --stdin-filename --config --isolated --format --output --fail-on --statistics --show-info --code-scanning --quiet --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --diff-base --baseline --write-baseline --show-settings --color --help --version check effective upgrade diff explain simulate rules schema txn-window init lsp completions help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 1 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -772,7 +778,7 @@ _ackward() {
             return 0
             ;;
         ackward__subcmd__help)
-            opts="check effective upgrade diff explain simulate rules schema txn-window init completions help"
+            opts="check effective upgrade diff explain simulate rules schema txn-window init lsp completions help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -883,6 +889,20 @@ _ackward() {
             COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
             return 0
             ;;
+        ackward__subcmd__help__subcmd__lsp)
+            opts=""
+            if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
+                COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
+                return 0
+            fi
+            case "${prev}" in
+                *)
+                    COMPREPLY=()
+                    ;;
+            esac
+            COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
+            return 0
+            ;;
         ackward__subcmd__help__subcmd__rules)
             opts=""
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 3 ]] ; then
@@ -960,6 +980,39 @@ _ackward() {
                 return 0
             fi
             case "${prev}" in
+                --color)
+                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
+                    return 0
+                    ;;
+                *)
+                    COMPREPLY=()
+                    ;;
+            esac
+            COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
+            return 0
+            ;;
+        ackward__subcmd__lsp)
+            opts="-h --baseline --stdio --color --help"
+            if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
+                COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
+                return 0
+            fi
+            case "${prev}" in
+                --baseline)
+                    local oldifs
+                    if [ -n "${IFS+x}" ]; then
+                        oldifs="$IFS"
+                    fi
+                    IFS=$'\n'
+                    COMPREPLY=($(compgen -f "${cur}"))
+                    if [ -n "${oldifs+x}" ]; then
+                        IFS="$oldifs"
+                    fi
+                    if [[ "${BASH_VERSINFO[0]}" -ge 4 ]]; then
+                        compopt -o filenames
+                    fi
+                    return 0
+                    ;;
                 --color)
                     COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
                     return 0

@@ -30,6 +30,8 @@ mod compat;
 mod engine;
 mod input;
 pub mod kafka;
+#[cfg(feature = "lsp")]
+mod lsp;
 mod model;
 pub mod render;
 pub mod txn_window;

@@ -56,6 +56,7 @@ const ORDER: &[&str] = &[
     "engine/upgrade",
     "engine/simulate",
     "render",
+    "lsp",
     "cli",
     "compat",
 ];

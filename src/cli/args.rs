@@ -92,6 +92,9 @@ pub enum Command {
     TxnWindow(Box<txn_window::Args>),
     /// Create an ackward.toml for this repository
     Init,
+    /// Run the language server for editors
+    #[cfg(feature = "lsp")]
+    Lsp(super::lsp::LspArgs),
     /// Print completions for a shell, or the manual page
     Completions {
         /// The shell, or man for the manual page

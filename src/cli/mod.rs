@@ -8,6 +8,8 @@ mod effective;
 mod error;
 mod explain;
 mod init;
+#[cfg(feature = "lsp")]
+mod lsp;
 mod progress;
 mod reading;
 mod rules;
@@ -62,6 +64,8 @@ fn run(cli: Cli, terminal: &mut Terminal) -> Result<Status, Error> {
         Command::Diff(args) => diff::run(&args, terminal),
         Command::Upgrade(args) => upgrade::run(&args, terminal),
         Command::Init => init::run(terminal),
+        #[cfg(feature = "lsp")]
+        Command::Lsp(args) => lsp::run(args, terminal),
         Command::Completions { target } => completions::run(target, Cli::command(), terminal),
     }
 }

@@ -34,6 +34,10 @@ mod tables {
 
 pub use tables::{KEY_COUNT, key};
 
+/// The SASL mechanisms that Kafka ships.
+pub(crate) const SASL_MECHANISMS: &[&str] =
+    &["GSSAPI", "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"];
+
 /// A client with a ConfigDef of its own. A share consumer uses the consumer's.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]

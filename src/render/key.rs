@@ -75,7 +75,7 @@ fn simple_name(text: &str) -> &str {
 }
 
 /// What a value may be.
-pub(super) fn values(validator: Validator) -> String {
+pub(crate) fn values(validator: Validator) -> String {
     match validator {
         Validator::Any | Validator::NonNull => "any".into(),
         Validator::NonEmpty => "not empty".into(),

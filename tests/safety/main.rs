@@ -2,6 +2,9 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 mod coverage;
+#[cfg(feature = "lsp")]
+#[path = "../lsp/editor.rs"]
+mod editor;
 mod fixes;
 #[path = "../cli/folder.rs"]
 mod folder;

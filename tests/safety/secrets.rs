@@ -131,6 +131,8 @@ fn no_output_contains_a_planted_secret() {
     for name in Format::ALL.map(Format::name).into_iter().chain(["baseline.json"]) {
         outputs.push((name.to_owned(), read(&folder, &format!("out/{name}"))));
     }
+    #[cfg(feature = "lsp")]
+    outputs.push(("lsp".to_owned(), language_server_output(&folder, &paths)));
     let findings = read(&folder, "out/concise");
     for form in forms {
         assert!(findings.lines().any(|line| line.starts_with(&format!("0/{form}/"))), "no finding in {form}");
@@ -144,6 +146,28 @@ fn no_output_contains_a_planted_secret() {
     }
     println!("{} secrets planted", planter.planted.len());
     assert!(leaks.is_empty(), "{}", leaks.join("\n"));
+}
+
+/// All messages about some files, one on each line. Variant 0 also gets requests at each secret.
+#[cfg(feature = "lsp")]
+fn language_server_output(folder: &Folder, paths: &BTreeSet<&str>) -> String {
+    let mut editor = crate::editor::Editor::new(folder.path());
+    for path in paths {
+        let text = read(folder, path);
+        editor.open(path, &text);
+        for diagnostic in editor.diagnostics(path) {
+            editor.ask("codeAction", path, &diagnostic["range"]["start"]);
+        }
+        for (offset, _) in text.match_indices(MARK).filter(|_| path.starts_with("0/")) {
+            for feature in ["hover", "completion"] {
+                editor.ask(feature, path, &crate::editor::end_of(&text[..offset + MARK.len()]));
+            }
+        }
+        editor.close(path);
+    }
+    let output = editor.received.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n");
+    assert!(output.contains("`[hidden]`") && output.contains("newText"));
+    output
 }
 
 #[test]

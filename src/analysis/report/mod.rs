@@ -26,6 +26,10 @@ use crate::{
     version::VersionSet,
 };
 
+/// The most findings of one rule in one file that any format lists.
+#[cfg(feature = "system")]
+pub(crate) const MAX_FINDINGS: usize = 1000;
+
 /// What a run of `check` has to say.
 #[derive(Default, Debug)]
 pub struct Report {

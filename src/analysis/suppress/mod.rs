@@ -17,6 +17,10 @@ pub use self::add::add;
 pub use self::judge::{apply, silence};
 use crate::finding::Finding;
 
+/// The reason in a generated comment, unless the user gives one.
+#[cfg(feature = "system")]
+pub(crate) const DEFAULT_REASON: &str = "not reviewed yet";
+
 /// A finding that is not to be reported.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Suppressed {

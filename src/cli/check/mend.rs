@@ -8,6 +8,7 @@ use crate::{
     fix::Which,
     lint::{Mended, Mending, Notices, Run},
     render::{check::write_patch, counted},
+    suppress::DEFAULT_REASON,
 };
 
 /// What is written into the files themselves.
@@ -28,7 +29,7 @@ pub struct MendArgs {
 
     /// Add a suppression comment with this reason for each finding
     #[arg(long, value_name = "REASON", num_args = 0..=1, require_equals = true)]
-    #[arg(default_missing_value = "not reviewed yet", conflicts_with_all = ["fix", "diff"])]
+    #[arg(default_missing_value = DEFAULT_REASON, conflicts_with_all = ["fix", "diff"])]
     pub add_suppressions: Option<String>,
 }
 

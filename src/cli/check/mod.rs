@@ -21,11 +21,9 @@ use crate::{
     document::Host,
     fix::finish_writes_on_signal,
     lint::{Check, Notices, Overrides},
+    report::MAX_FINDINGS,
     spoken::counted,
 };
-
-/// The most findings of one rule in one file that any format lists.
-const MAX_FINDINGS: usize = 1000;
 
 /// Judges the files and writes what was found.
 pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, Error> {

@@ -86,7 +86,10 @@ impl Check {
     ///
     /// Fixes and baselines are written only if the file system is on the disk. `diff_base` runs git on the disk.
     pub fn run_in(&self, file_system: Arc<dyn FileSystem>, notices: &mut dyn Notices) -> Result<Run, Error> {
-        let mut request = Request::new(file_system, &self.scope, notices)?;
+        self.run_request(Request::new(file_system, &self.scope, notices)?, notices)
+    }
+
+    pub(super) fn run_request(&self, mut request: Request, notices: &mut dyn Notices) -> Result<Run, Error> {
         let context = Context::new(request.inputs.iter(), &request.lookup, &self.brokers)?;
         let pass = Pass::new(&request, &context, notices)?;
         let mut pass = self.fix(pass, &mut request, &context, notices)?;

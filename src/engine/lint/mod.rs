@@ -47,6 +47,8 @@ mod run;
 mod scope;
 #[cfg(feature = "system")]
 mod silence;
+#[cfg(feature = "lsp")]
+mod single_file;
 mod task;
 #[cfg(feature = "system")]
 mod walk;
@@ -72,4 +74,6 @@ pub use reading::Reading;
 pub(crate) use reading::load_clients;
 pub use run::Run;
 pub use scope::{Overrides, Scope};
+#[cfg(feature = "lsp")]
+pub(crate) use single_file::SingleFile;
 pub use task::Task;

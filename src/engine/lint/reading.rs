@@ -93,7 +93,11 @@ pub(crate) fn load_clients(
     inputs: Vec<Input>,
     notices: &mut dyn Notices,
 ) -> Result<Loaded, Error> {
-    let inventory = Inventory::load(&Request::of(lookup, inputs), &[], notices)?;
+    load_requested(&Request::of(lookup, inputs), notices)
+}
+
+pub(super) fn load_requested(request: &Request, notices: &mut dyn Notices) -> Result<Loaded, Error> {
+    let inventory = Inventory::load(request, &[], notices)?;
     let dependents = inventory.dependents();
     let documents = inventory.files.into_iter().enumerate().filter_map(|(index, file)| match file.interest {
         Interest::Requested => {

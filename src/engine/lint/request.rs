@@ -29,7 +29,7 @@ pub(super) struct Request {
     /// Sorted by name, without excluded files.
     pub(super) inputs: Vec<Input>,
     /// The requested paths, absolute. Files below them count as requested if a client reads them.
-    roots: Vec<PathBuf>,
+    pub(super) roots: Vec<PathBuf>,
     /// The patterns of `--exclude`.
     exclusions: Gitignore,
     /// Whether a path could not be followed.

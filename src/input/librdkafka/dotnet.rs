@@ -6,12 +6,11 @@ use super::section::{Section, role_in_name};
 use crate::{
     document::{Change, Entry, NewEntry},
     input::client::{Client, Insertion, Layer, Library, Setting, Value},
-    kafka::{self, KeyId, Type, Validator, family::property},
+    kafka::{self, KeyId, SASL_MECHANISMS, Type, Validator, family::property},
     source::Source,
     version::Family,
 };
 
-const MECHANISMS: &[&str] = &["GSSAPI", "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"];
 const ASSIGNORS: &[&str] = &["range", "roundrobin", "cooperative-sticky"];
 
 pub(crate) fn is_settings_name(file_name: &str) -> bool {
@@ -64,7 +63,7 @@ fn value(key: KeyId, text: &str) -> Option<Value> {
         (property::DEBUG, _) if matches!(&*lower, "true" | "false") => return None,
         (property::REQUEST_REQUIRED_ACKS, _) if lower == "none" => return Some("0".into()),
         (property::REQUEST_REQUIRED_ACKS, _) if lower == "leader" => return Some("1".into()),
-        (property::SASL_MECHANISMS, _) => MECHANISMS,
+        (property::SASL_MECHANISMS, _) => SASL_MECHANISMS,
         (property::PARTITION_ASSIGNMENT_STRATEGY, _) => ASSIGNORS,
         (_, Validator::OneOf(words) | Validator::OneOfIgnoringCase(words))
             if definition.kind != Type::List =>

@@ -13,6 +13,8 @@ use self::encoding::{decoded, utf16};
 #[cfg(feature = "system")]
 pub(crate) use self::names::can_configure_client;
 pub(crate) use self::names::is_candidate;
+#[cfg(feature = "lsp")]
+pub(crate) use self::names::is_properties;
 pub(crate) use self::names::is_source_code;
 pub(crate) use self::unsupported::find_client_marker;
 #[allow(deprecated)]

@@ -85,6 +85,12 @@ pub(crate) fn can_configure_client(name: &str) -> bool {
     !matches!(FileType::of(name), FileType::Prose | FileType::Unknown)
 }
 
+/// Whether the name is that of a properties file, or of a template for one.
+#[cfg(feature = "lsp")]
+pub(crate) fn is_properties(name: &str) -> bool {
+    FileType::of(name) == FileType::Properties
+}
+
 /// Whether the file is in a programming language, where only literals and comments can hold secrets.
 pub(crate) fn is_source_code(name: &str) -> bool {
     FileType::of(name) == FileType::SourceCode

@@ -151,6 +151,16 @@ pub fn names() -> impl Iterator<Item = &'static str> {
     PROPERTIES.iter().map(|property| property.name)
 }
 
+/// The values of a boolean or enum property, by its name after `spring.kafka.`.
+#[cfg(feature = "lsp")]
+pub(crate) fn constants(name: &str) -> &'static [&'static str] {
+    match named(&relaxed(name)).map(|property| property.kind) {
+        Some(Kind::Boolean) => &["true", "false"],
+        Some(Kind::Enum(constants)) => constants,
+        _ => &[],
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -17,6 +17,8 @@ mod values;
 mod variables;
 
 pub(crate) use self::framework::{Spring, kafka_properties};
+#[cfg(feature = "lsp")]
+pub(crate) use self::keys::constants;
 pub use self::{
     explained::Explained,
     keys::{documented, is_known, names, releases_of},

@@ -203,3 +203,9 @@ fn of_kind(document: &Document, tally: &Tally<'_>, kind: Kind, because: String) 
 
 #[cfg(test)]
 mod tests;
+
+/// Whether a file name mentions Kafka or one of its clients.
+#[cfg(feature = "lsp")]
+pub(crate) fn is_named_for_kafka(name: &str) -> bool {
+    FileName::of(name).is_of_kafka()
+}

@@ -175,14 +175,25 @@ impl<'a> File<'a> {
     /// What stands before the keys of one of its clients, where that wins on all of these releases, or else
     /// on the last of them.
     fn prefix(&self, client: &str, on: &[Version]) -> String {
-        let own = CLIENTS.iter().filter(|known| known.framework == self.framework && known.name == client);
-        let mut prefixes =
-            own.flat_map(|known| known.prefixes).filter(|prefix| prefix.brings != Brings::Security);
+        let mut prefixes = self.general_prefixes(client);
         let on_all = |prefix: &&Prefix| on.iter().all(|version| prefix.releases.contains(*version));
         // The first of them may know none yet.
         let at_end = |prefix: &&Prefix| on.last().is_some_and(|version| prefix.releases.contains(*version));
         let last = prefixes.clone().rfind(on_all).or_else(|| prefixes.rfind(at_end));
         last.map_or_else(String::new, |prefix| self.fill(prefix.text).text)
+    }
+
+    #[cfg(feature = "lsp")]
+    fn prefixes(&self, client: &str, version: Version) -> Vec<String> {
+        let current = self.general_prefixes(client).filter(|prefix| prefix.releases.contains(version));
+        current.map(|prefix| self.fill(prefix.text).text).collect()
+    }
+
+    /// The prefixes of a client, on any release, that are not limited to security settings.
+    fn general_prefixes(&self, client: &str) -> impl DoubleEndedIterator<Item = &'static Prefix> + Clone {
+        let own =
+            CLIENTS.iter().filter(move |known| known.framework == self.framework && known.name == client);
+        own.flat_map(|known| known.prefixes).filter(|prefix| prefix.brings != Brings::Security)
     }
 
     /// What the framework does with it on a release; `None` where that is not in it.

@@ -184,6 +184,25 @@ impl<'a> Subject<'a> {
     }
 }
 
+#[cfg(feature = "lsp")]
+impl<'a> Subject<'a> {
+    /// `None` for a plain client.
+    pub(crate) fn framework(&self) -> Option<super::table::Framework> {
+        self.file.as_ref().map(File::framework)
+    }
+
+    /// The settings that it receives, without the prefix that an application removes.
+    pub(crate) fn received(&self) -> &[Written<'a>] {
+        &self.written
+    }
+
+    /// The prefixes under which one of its clients takes any key.
+    pub(crate) fn prefixes(&self, inner: Option<InnerName<'_>>, version: Version) -> Vec<String> {
+        let own = self.file.as_ref().zip(inner);
+        own.map_or_else(|| vec![String::new()], |(file, inner)| file.prefixes(inner.name, version))
+    }
+}
+
 fn written<'a>(view: &View, document: &'a Document) -> Vec<Written<'a>> {
     let written = view.seen.iter().map(|seen| {
         let entry = document.entry(seen.entry);

@@ -19,7 +19,7 @@ mod rdjson;
 mod sarif;
 #[cfg(test)]
 mod shapes;
-mod shown;
+pub(crate) mod shown;
 mod sites;
 mod style;
 mod summary;

@@ -20,13 +20,13 @@ pub(super) const HOME: Option<&str> = {
 };
 
 /// Where to read more about a rule, where the tool has a home: its reference page, as of this version.
-pub(super) fn url(rule: &str) -> Option<String> {
+pub(crate) fn url(rule: &str) -> Option<String> {
     let category = crate::rule::rule(rule)?.category();
     HOME.map(|home| format!("{home}/blob/v{}/docs/rules/{category}.md#{rule}", env!("CARGO_PKG_VERSION")))
 }
 
 /// A finding, fit to be shown.
-pub(super) struct Shown<'a> {
+pub(crate) struct Shown<'a> {
     /// The finding.
     pub finding: &'a Finding,
     /// Its file, as [`Shown::path`] shows it.
@@ -48,7 +48,7 @@ pub(super) struct Shown<'a> {
 }
 
 /// A place, fit to be shown.
-pub(super) struct ShownPlace {
+pub(crate) struct ShownPlace {
     /// The file.
     pub path: String,
     /// Where it begins.
@@ -60,7 +60,7 @@ pub(super) struct ShownPlace {
 }
 
 /// Edits, fit to be shown.
-pub(super) struct ShownFix<'a> {
+pub(crate) struct ShownFix<'a> {
     /// What they do.
     pub title: String,
     /// The fix.
@@ -99,7 +99,7 @@ impl<'a> Shown<'a> {
     }
 
     /// The findings of a report.
-    pub(super) fn all(report: &'a Report) -> impl Iterator<Item = Self> {
+    pub(crate) fn all(report: &'a Report) -> impl Iterator<Item = Self> {
         let mut secrets = SecretsOf::new(report);
         report.findings.iter().map(move |finding| Self::of(report, finding, &mut secrets))
     }
@@ -161,7 +161,7 @@ pub(super) fn path(report: &Report, source: &Source) -> String {
 }
 
 /// A path as a URI reference: what is not unreserved is `%XX`; an absolute path becomes a `file:` URI.
-pub(super) fn uri(path: &str) -> String {
+pub(crate) fn uri(path: &str) -> String {
     const RESERVED: &AsciiSet =
         &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'/');
     let encoded = utf8_percent_encode(path, RESERVED);

@@ -136,3 +136,13 @@ pub(super) fn open_layers(client: &ClientOfFile<'_>) -> Option<String> {
     (!reasons.is_empty())
         .then(|| format!("(values may differ at run time: {})", escaped(&reasons.join("; "))))
 }
+
+#[cfg(feature = "lsp")]
+impl ClientOfFile<'_> {
+    /// A setting's value, unless it is unknown, and where that comes from. Secrets are hidden.
+    pub(crate) fn describe(&self, version: Version, setting: &Setting<'_>) -> (Option<String>, String) {
+        let caveat =
+            if super::layers::may_change(self.document, setting) { "; may differ at run time" } else { "" };
+        (value_shown(setting), origin(self, version, setting) + caveat)
+    }
+}

@@ -21,6 +21,18 @@ impl Error {
         Self { place: format!("{}:{}", source.name(), source.position(offset)), message }
     }
 
+    /// The file and the position that `place` names. A missing line or column is 1.
+    #[cfg(feature = "lsp")]
+    pub(crate) fn location(&self) -> (&str, crate::source::Position) {
+        let (mut name, mut line, mut column) = (&*self.place, 1, 1);
+        while let Some((rest, last)) = name.rsplit_once(':')
+            && let Ok(number) = last.parse()
+        {
+            (name, line, column) = (rest, number, line);
+        }
+        (name, crate::source::Position { line, column })
+    }
+
     /// A file that cannot be read.
     pub fn unreadable(path: &str, error: &io::Error) -> Self {
         let text = error.to_string();

@@ -1,0 +1,131 @@
+//! The time from an edit to its diagnostics in a workspace of 10,000 files, and its ratio to that in a tiny one:
+//! `cargo bench --bench lsp`. Set `ACKWARD` to measure another binary.
+#![allow(clippy::unwrap_used, clippy::print_stdout, reason = "a bench prints, and may panic")]
+
+#[path = "../tests/lsp/editor.rs"]
+mod editor;
+
+use std::{collections::BTreeMap, env, fs, time::Instant};
+
+use editor::{BINARY, Editor};
+use serde_json::json;
+use tempfile::TempDir;
+
+const EDITS: usize = 200;
+
+/// The edited files, which are all open. Each has a `1000` that the edits replace.
+const EDITED: [(&str, &str); 8] = [
+    ("Spring base file", "service0/src/main/resources/application.yml"),
+    ("Spring profile", "service0/src/main/resources/application-prod.yml"),
+    ("Java with a producer", "service0/src/main/java/shop/Publisher.java"),
+    ("Java without Kafka", "service0/src/main/java/shop/part0/Order0.java"),
+    ("Compose file", "service0/compose.yml"),
+    ("plain producer", "service0/tools/producer.properties"),
+    ("producer, flat directory", "clients/producer0.properties"),
+    ("consumer, flat directory", "clients/consumer0.properties"),
+];
+
+const PRODUCER: &str = "bootstrap.servers=kafka:9092\nacks=1\nlinger.ms=1000\n";
+const CONSUMER: &str =
+    "bootstrap.servers=kafka:9092\ngroup.id=a\nisolation.level=read_committed\nmax.poll.records=1000\n";
+const PARENT: &str = "<project><parent><groupId>org.springframework.boot</groupId>\
+    <artifactId>spring-boot-starter-parent</artifactId><version>3.4.0</version></parent>\
+    <groupId>shop</groupId><artifactId>shop</artifactId><version>1</version><modules>MODULES</modules></project>";
+const POM: &str = "<project><parent><groupId>shop</groupId><artifactId>shop</artifactId><version>1</version></parent>\
+    <dependencies><dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId>\
+    </dependency></dependencies></project>";
+const APPLICATION: &str = "spring:\n  kafka:\n    bootstrap-servers: kafka:9092\n    producer:\n      acks: 1\n    \
+    consumer:\n      group-id: orders\n      max-poll-records: 1000\n";
+const PROFILE: &str = "spring.kafka.producer.properties:\n  lingr.ms: 1000\n";
+const COMPOSE: &str =
+    "services:\n  app:\n    build: .\n    environment:\n      SPRING_KAFKA_PRODUCER_ACKS: 1000\n";
+const PUBLISHER: &str = "package shop;\nimport org.apache.kafka.clients.producer.*;\nclass Publisher {\n  \
+    Producer<String, String> create() {\n    var config = new java.util.Properties();\n    \
+    config.put(ProducerConfig.ACKS_CONFIG, \"1\");\n    config.put(ProducerConfig.LINGER_MS_CONFIG, 1000);\n    \
+    return new KafkaProducer<>(config);\n  }\n}\n";
+
+fn main() {
+    let binary = env::var("ACKWARD").unwrap_or_else(|_| BINARY.into());
+    let mut sessions =
+        [generate(40, 193, 1000), generate(1, 1, 1)].map(|files| Session::start(&binary, files));
+    println!(
+        "{} files against {}, {EDITS} edits each, in ms",
+        sessions[0].files.len(),
+        sessions[1].files.len()
+    );
+    println!("{:26}{:>8}{:>8}{:>10}{:>8}", "", "p50", "p95", "tiny p95", "ratio");
+    for (title, name) in EDITED {
+        let samples: Vec<[f64; 2]> =
+            (0..EDITS).map(|edit| sessions.each_mut().map(|session| session.edit(name, edit))).collect();
+        let [(p50, p95), (_, tiny)] = [0, 1].map(|index| {
+            let mut times: Vec<f64> = samples.iter().map(|pair| pair[index]).collect();
+            times.sort_by(f64::total_cmp);
+            (times[EDITS / 2], times[EDITS * 95 / 100])
+        });
+        println!("{title:26}{p50:8.1}{p95:8.1}{tiny:10.1}{:8.1}", p95 / tiny);
+    }
+}
+
+/// Spring Boot modules with Java classes of 4 kB, and one directory with pairs of client files.
+fn generate(modules: usize, classes: usize, pairs: usize) -> BTreeMap<String, String> {
+    let names: Vec<_> = (0..modules).map(|module| format!("<module>service{module}</module>")).collect();
+    let mut files = BTreeMap::from([("pom.xml".into(), PARENT.replace("MODULES", &names.concat()))]);
+    let methods: Vec<_> = (0..70)
+        .map(|index| format!("  long total{index}(long count) {{\n    return count * 1000;\n  }}\n"))
+        .collect();
+    for module in 0..modules {
+        let mut add = |name: &str, text: &str| files.insert(format!("service{module}/{name}"), text.into());
+        add("pom.xml", POM);
+        add("compose.yml", COMPOSE);
+        add("tools/producer.properties", PRODUCER);
+        add("src/main/resources/application.yml", APPLICATION);
+        add("src/main/resources/application-dev.yml", PROFILE);
+        add("src/main/resources/application-prod.yml", PROFILE);
+        add("src/main/java/shop/Publisher.java", PUBLISHER);
+        for class in 0..classes {
+            let text =
+                format!("package shop.part{};\nclass Order{class} {{\n{}}}\n", class / 10, methods.concat());
+            add(&format!("src/main/java/shop/part{}/Order{class}.java", class / 10), &text);
+        }
+    }
+    for pair in 0..pairs {
+        files.insert(format!("clients/producer{pair}.properties"), PRODUCER.into());
+        files.insert(format!("clients/consumer{pair}.properties"), CONSUMER.into());
+    }
+    files
+}
+
+struct Session {
+    editor: Editor,
+    files: BTreeMap<String, String>,
+    _directory: TempDir,
+}
+
+impl Session {
+    fn start(binary: &str, files: BTreeMap<String, String>) -> Self {
+        let directory = tempfile::tempdir().unwrap();
+        fs::create_dir(directory.path().join(".git")).unwrap();
+        for (name, text) in &files {
+            let path = directory.path().join(name);
+            fs::create_dir_all(path.parent().unwrap()).and_then(|()| fs::write(&path, text)).unwrap();
+        }
+        let mut editor = Editor::spawn(binary, directory.path(), &[]);
+        editor.initialize(&json!({}));
+        for (_, name) in EDITED {
+            editor.open(name, &files[name]);
+            assert_eq!(editor.codes(name).is_empty(), name.contains("Order"), "{name}");
+        }
+        Self { editor, files, _directory: directory }
+    }
+
+    /// Milliseconds until the diagnostics of the new version arrive. Dependent files finish before the next edit.
+    fn edit(&mut self, name: &str, edit: usize) -> f64 {
+        let text = self.files[name].replace("1000", &(2000 + edit).to_string());
+        let start = Instant::now();
+        let version = self.editor.change(name, &text);
+        self.editor.wait_for(|message| message["params"]["version"] == version);
+        let elapsed = start.elapsed();
+        self.editor.diagnostics(name);
+        elapsed.as_secs_f64() * 1000.0
+    }
+}

@@ -1,0 +1,66 @@
+//! Treats one file as a run over its directory would, without searching the directory.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::{
+    Error, Notices, Unheard,
+    applied::{Applied, Lookup},
+    baseline::Baselines,
+    check::Check,
+    files,
+    reading::load_requested,
+    request::Request,
+    scope::{Overrides, Scope},
+    task::Task,
+};
+use crate::{document::Document, reader::is_candidate, report::Report, vfs::FileSystem};
+
+/// A file that is open in an editor. Unlike on the command line, a build file does not stand for its directory.
+pub(crate) struct SingleFile {
+    request: Request,
+    applied: Option<Arc<Applied>>,
+}
+
+impl SingleFile {
+    /// Fails if the project configuration is invalid. Both paths are absolute.
+    pub(crate) fn new(
+        file_system: Arc<dyn FileSystem>,
+        here: &Path,
+        path: &Path,
+        notices: &mut dyn Notices,
+    ) -> Result<Self, Error> {
+        let lookup = Lookup::new_in(file_system, here, None, false, Overrides::default())?;
+        let (mut request, mut input) = (Request::of(lookup, Vec::new()), files::named(path, here));
+        if request.excludes(&input) {
+            return Ok(Self { request, applied: None });
+        }
+        let applied = request.lookup.of(&input, notices)?;
+        // Logs and files with unusual names are read only when named, but a configured role turns any named file
+        // into a client.
+        input.named =
+            applied.role.is_none() && !is_candidate(&path.file_name().unwrap_or_default().to_string_lossy());
+        request.inputs.push(input);
+        request.roots.push(path.into());
+        Ok(Self { request, applied: Some(applied) })
+    }
+
+    /// The settings that apply to the file. `None` if it is excluded.
+    pub(crate) fn applied(&self) -> Option<Arc<Applied>> {
+        self.applied.clone()
+    }
+
+    /// The findings of the clients that the file contributes to.
+    pub(crate) fn check(self, baseline: Option<PathBuf>, notices: &mut dyn Notices) -> Result<Report, Error> {
+        let scope = Scope { here: self.request.lookup.here.clone(), ..Scope::default() };
+        let baselines = Baselines { known: baseline, ..Baselines::default() };
+        Ok(Check { scope, baselines, ..Check::default() }.run_request(self.request, notices)?.report)
+    }
+
+    /// Those clients, as parts of the files that they are listed under.
+    pub(crate) fn clients(&self) -> Result<Vec<(Arc<Task>, Arc<Document>)>, Error> {
+        Ok(load_requested(&self.request, &mut Unheard)?.0)
+    }
+}

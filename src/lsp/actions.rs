@@ -1,0 +1,160 @@
+//! Code actions: the edits of `--fix`, `--unsafe-fixes` and `--add-suppressions`, verified in the same way.
+
+use std::collections::BTreeMap;
+
+use gen_lsp_types::{
+    CodeAction, CodeActionKind, CodeActionParams, Diagnostic, OptionalVersionedTextDocumentIdentifier,
+    TextDocumentEdit, TextDocumentIdentifier, TextEdit, WorkspaceEdit,
+};
+
+use super::{
+    capabilities::{Capabilities, FIX_ALL},
+    checked::Checked,
+    workspace::OpenDocument,
+};
+use crate::{
+    finding::{Edit, FileId, Finding},
+    fix, reader,
+    render::check::shown::Shown,
+    report::Report,
+    source::{Encoding, Source, Span},
+    suppress,
+};
+
+/// Each action is verified by parsing the edited file, so a large selection gets only the first ones.
+const MAX_SELECTED_FINDINGS: usize = 20;
+
+pub(super) fn code_actions(
+    document: OpenDocument<'_>,
+    checked: &Checked,
+    params: &CodeActionParams,
+    editor: &Capabilities,
+) -> Vec<CodeAction> {
+    let builder = Builder { document, report: &checked.report, editor };
+    let own: Vec<(Shown<'_>, &Diagnostic)> = Shown::all(&checked.report)
+        .zip(&checked.findings)
+        .filter_map(|(shown, (key, diagnostic))| (*key == document.buffer.key).then_some((shown, diagnostic)))
+        .collect();
+    let is_wanted = |kind: &str| {
+        let includes = |parent: &CodeActionKind| format!("{kind}.").starts_with(&format!("{parent}."));
+        params.context.only.as_ref().is_none_or(|kinds| kinds.iter().any(includes))
+    };
+    let mut actions = Vec::new();
+    if is_wanted(CodeActionKind::QuickFix.as_str()) {
+        let selected = own.iter().filter(|(_, Diagnostic { range, .. })| {
+            range.start.line <= params.range.end.line && params.range.start.line <= range.end.line
+        });
+        let selected = selected.take(MAX_SELECTED_FINDINGS);
+        actions.extend(selected.clone().filter_map(|(shown, diagnostic)| builder.fix(shown, diagnostic)));
+        actions
+            .extend(selected.filter_map(|(shown, diagnostic)| builder.suppress(shown.finding, diagnostic)));
+        actions.dedup_by(|a, b| a.edit == b.edit);
+    }
+    if is_wanted(FIX_ALL) {
+        actions.extend(builder.fix_all(own.iter().map(|(shown, _)| shown)));
+    }
+    actions
+}
+
+struct Builder<'a> {
+    document: OpenDocument<'a>,
+    report: &'a Report,
+    editor: &'a Capabilities,
+}
+
+impl Builder<'_> {
+    fn fix(&self, shown: &Shown<'_>, diagnostic: &Diagnostic) -> Option<CodeAction> {
+        let (fix, mut title) = shown.fix.as_ref().map(|shown| (shown.fix, shown.title.clone()))?;
+        title.get_mut(..1).map(str::make_ascii_uppercase);
+        if !fix.safe {
+            title += " (may change behaviour)";
+        }
+        let edit = self.workspace_edit(&fix.edits, &[shown.finding])?;
+        Some(CodeAction { is_preferred: Some(fix.safe), ..quick_fix(title, diagnostic, edit) })
+    }
+
+    fn suppress(&self, finding: &Finding, diagnostic: &Diagnostic) -> Option<CodeAction> {
+        let document = &self.report.file(finding.file).document;
+        let edits =
+            suppress::add(finding.file, document, std::slice::from_ref(finding), suppress::DEFAULT_REASON);
+        let title = format!("Suppress {} with a comment", finding.rule);
+        Some(quick_fix(title, diagnostic, self.workspace_edit(&edits, &[])?))
+    }
+
+    /// The safe fixes within the document. One that touches an earlier fix is left for the next time.
+    fn fix_all<'s>(&self, findings: impl Iterator<Item = &'s Shown<'s>>) -> Option<CodeAction> {
+        let (mut edits, mut fixed) = (Vec::<Edit>::new(), Vec::new());
+        for Shown { finding, fix, .. } in findings {
+            let is_free = |new: &Edit| {
+                new.file == finding.file
+                    && edits.iter().all(|old| old.span.end < new.span.start || new.span.end < old.span.start)
+            };
+            if let Some(shown) =
+                fix.as_ref().filter(|shown| shown.fix.safe && shown.fix.edits.iter().all(is_free))
+            {
+                edits.extend(shown.fix.edits.iter().cloned());
+                fixed.push(*finding);
+            }
+        }
+        Some(CodeAction {
+            title: "Apply ackward's safe fixes".into(),
+            kind: Some(CodeActionKind::new(FIX_ALL)),
+            edit: Some(self.workspace_edit(&edits, &fixed)?),
+            ..CodeAction::default()
+        })
+    }
+
+    /// `None` if the edits change nothing in the editor, or would change an unrelated setting.
+    fn workspace_edit(&self, edits: &[Edit], fixed: &[&Finding]) -> Option<WorkspaceEdit> {
+        let mut by_file: BTreeMap<FileId, Vec<Edit>> = BTreeMap::new();
+        for edit in edits {
+            by_file.entry(edit.file).or_default().push(edit.clone());
+        }
+        let files = by_file.iter().map(|(file, edits)| {
+            let key = self.document.key_of(self.report.file(*file).source().name());
+            Some((self.document.workspace.identify(&key), self.text_edits(*file, edits, fixed)?))
+        });
+        let files = files.collect::<Option<Vec<_>>>().filter(|files| !files.is_empty())?.into_iter();
+        if !self.editor.has_versioned_edits() {
+            let changes = files.map(|((uri, _), edits)| (uri, edits)).collect();
+            return Some(WorkspaceEdit { changes: Some(changes), ..WorkspaceEdit::default() });
+        }
+        let changes = files.map(|((uri, version), edits)| {
+            let text_document =
+                OptionalVersionedTextDocumentIdentifier::new(version, TextDocumentIdentifier { uri });
+            TextDocumentEdit { text_document, edits: edits.into_iter().map(Into::into).collect() }.into()
+        });
+        Some(WorkspaceEdit { document_changes: Some(changes.collect()), ..WorkspaceEdit::default() })
+    }
+
+    fn text_edits(&self, file: FileId, edits: &[Edit], fixed: &[&Finding]) -> Option<Vec<TextEdit>> {
+        let before = &self.report.file(file).document;
+        let source = before.source();
+        let after = reader::read(Source::new(source.name(), fix::edited(source, edits)?));
+        let reported: Vec<Span> =
+            fixed.iter().filter(|one| one.file == file).filter_map(|one| one.span).collect();
+        fix::verify(before, &after, &Vec::from_iter(edits), &reported).ok()?;
+        let converted = edits.iter().map(|edit| {
+            let bytes = fix::bytes_of(edit, source);
+            let new_text = match source.encoding() {
+                Encoding::Utf8 => String::from_utf8_lossy(&bytes).into_owned(),
+                Encoding::Latin1 => bytes.into_iter().map(char::from).collect(),
+            };
+            TextEdit { range: self.document.range(source, edit.span), new_text }
+        });
+        // An edit cannot remove a byte order mark that the editor hides.
+        let effective =
+            converted.filter(|edit| edit.range.start != edit.range.end || !edit.new_text.is_empty());
+        Some(effective.collect::<Vec<_>>()).filter(|edits| !edits.is_empty())
+    }
+}
+
+fn quick_fix(title: String, diagnostic: &Diagnostic, edit: WorkspaceEdit) -> CodeAction {
+    CodeAction {
+        title,
+        kind: Some(CodeActionKind::QuickFix),
+        diagnostics: Some(vec![diagnostic.clone()]),
+        edit: Some(edit),
+        ..CodeAction::default()
+    }
+}

@@ -1,0 +1,66 @@
+//! What the server offers, and what the editor supports.
+
+use gen_lsp_types::TextDocumentSyncKind;
+use serde_json::{Value, json};
+
+use super::markup::Markup;
+
+/// The kind of the action that applies all safe fixes.
+pub(super) const FIX_ALL: &str = "source.fixAll.ackward";
+
+/// The result of `initialize`.
+pub(super) fn server_description(editor: &Capabilities) -> Value {
+    let actions =
+        editor.has_code_action_literals().then(|| json!({ "codeActionKinds": ["quickfix", FIX_ALL] }));
+    json!({
+        "serverInfo": { "name": "ackward", "version": env!("CARGO_PKG_VERSION") },
+        "capabilities": {
+            // With whole texts, a lost message does not corrupt the versions that follow it.
+            "textDocumentSync": { "openClose": true, "change": TextDocumentSyncKind::Full, "save": true },
+            "hoverProvider": true,
+            "completionProvider": { "triggerCharacters": [".", "="] },
+            "codeActionProvider": actions.unwrap_or(false.into()),
+            "workspace": { "workspaceFolders": { "supported": true, "changeNotifications": true } },
+        },
+    })
+}
+
+/// The parameters of the request to watch files. Imports and `env_file` entries can have any name.
+pub(super) fn watcher_registration() -> Value {
+    json!({ "registrations": [{
+        "id": "files",
+        "method": "workspace/didChangeWatchedFiles",
+        "registerOptions": { "watchers": [{ "globPattern": "**/*" }] },
+    }] })
+}
+
+/// The editor's capabilities. They stay untyped, so that one malformed field does not fail `initialize`.
+#[derive(Default)]
+pub(super) struct Capabilities(pub(super) Value);
+
+impl Capabilities {
+    pub(super) fn watches_files(&self) -> bool {
+        self.0["workspace"]["didChangeWatchedFiles"]["dynamicRegistration"] == true
+    }
+
+    pub(super) fn has_versioned_edits(&self) -> bool {
+        self.0["workspace"]["workspaceEdit"]["documentChanges"] == true
+    }
+
+    pub(super) fn has_related_information(&self) -> bool {
+        self.0["textDocument"]["publishDiagnostics"]["relatedInformation"] == true
+    }
+
+    pub(super) fn has_rule_links(&self) -> bool {
+        self.0["textDocument"]["publishDiagnostics"]["codeDescriptionSupport"] == true
+    }
+
+    fn has_code_action_literals(&self) -> bool {
+        self.0["textDocument"]["codeAction"]["codeActionLiteralSupport"].is_object()
+    }
+
+    pub(super) fn hover_markup(&self) -> Markup {
+        let preferred = &self.0["textDocument"]["hover"]["contentFormat"][0];
+        if preferred == "markdown" { Markup::Markdown } else { Markup::PlainText }
+    }
+}

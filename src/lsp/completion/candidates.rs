@@ -1,0 +1,191 @@
+//! The keys that can be written at a cursor. The readers know the spellings, so this module asks them.
+
+use super::cursor::Cursor;
+use crate::{
+    application,
+    classify::is_named_for_kafka,
+    config_source::relaxed,
+    document::Syntax,
+    framework::Subject,
+    kafka::{Client, KeyId, Role, family::Trait, key},
+    lsp::{clients::Clients, key_info::KeyInfo, workspace::OpenDocument},
+    spring::{self, Explained},
+    version::Version,
+};
+
+/// An unknown key. Unlike a real one, it does not make an unrelated file or map look like Kafka configuration.
+const PROBE: &str = "ackwardprobe";
+
+/// No framework puts more parts than this before a key.
+const MAX_PREFIX_PARTS: usize = 12;
+
+pub(super) struct Candidate {
+    /// The name, relative to the cursor's YAML parents.
+    pub(super) name: String,
+    /// The length of the end of `name` that stays one key in YAML. The parts before it are nested maps.
+    pub(super) flat_length: usize,
+    pub(super) info: Option<KeyInfo>,
+    /// For a Spring property, a description of its type and its constants.
+    pub(super) spring_type: Option<(&'static str, &'static [&'static str])>,
+}
+
+/// The candidates, best first.
+pub(super) fn find(
+    document: OpenDocument<'_>,
+    cursor: &Cursor<'_>,
+    file_name: &str,
+) -> Option<Vec<Candidate>> {
+    let mut clients = Clients::load(document, &cursor.document_with(&[]))?;
+    let holders: Vec<_> = clients.subjects().map(|(subject, _)| subject.document.holder(None)).collect();
+    let (typed, is_application) =
+        (format!("{}{}", cursor.parents, cursor.key), application::is_named_so(file_name));
+    let mut candidates = Vec::new();
+    if typed.starts_with("spring.k")
+        || is_application
+            && (holders.contains(&Some("spring")) || holders.is_empty() && "spring.".starts_with(&typed))
+    {
+        candidates
+            .extend(spring_properties(cursor, clients.applied.clients.newest()?).chain(spring_maps(cursor)));
+    }
+    // A new file configures no client until it has a key, but its name may say what it is for.
+    if holders.is_empty()
+        && !is_application
+        && !cursor.is_in_map
+        && !cursor.is_embedded
+        && cursor.siblings.is_empty()
+        && is_named_for_kafka(file_name)
+    {
+        clients = Clients::load(document, &cursor.document_with(&[key::BOOTSTRAP_SERVERS.name().into()]))?;
+    }
+    candidates.extend(after_typed_prefix(document, cursor)?);
+    for (subject, releases) in
+        clients.subjects().filter(|(subject, _)| document.is(subject.document.source()))
+    {
+        candidates.extend(as_fixes_spell_them(&subject, releases.clients.newest()?, cursor));
+    }
+    Some(candidates)
+}
+
+fn spring_properties(cursor: &Cursor<'_>, version: Version) -> impl Iterator<Item = Candidate> {
+    spring::names().filter(move |name| spring::releases_of(name).contains(version)).filter_map(move |own| {
+        let full = format!("spring.kafka.{own}");
+        let name = below_parents(&full, cursor)?;
+        let property = Explained::named(&full)?;
+        let client = own.split('.').next()?.parse().ok().and_then(Role::client).unwrap_or(Client::Producer);
+        let definition = property.key.and_then(|key| KeyId::named(&key)?.definition(client, version));
+        Some(Candidate {
+            name: name.into(),
+            flat_length: 0,
+            info: definition.map(|definition| KeyInfo::of_client(definition, version)),
+            spring_type: Some((property.value, spring::constants(own))),
+        })
+    })
+}
+
+/// The beginnings of the maps in which Spring takes Kafka's own keys.
+fn spring_maps(cursor: &Cursor<'_>) -> impl Iterator<Item = Candidate> {
+    let groups = Role::ALL.map(|role| format!("{role}.")).into_iter().chain([String::new()]);
+    groups.filter_map(|group| {
+        let map = format!("spring.kafka.{group}properties.");
+        Explained::named(&format!("{map}{PROBE}"))?;
+        Some(Candidate {
+            name: below_parents(&map, cursor)?.into(),
+            flat_length: 0,
+            info: None,
+            spring_type: None,
+        })
+    })
+}
+
+/// Writes a probe after each prefix of the typed key. A client that receives one takes its keys there.
+fn after_typed_prefix(document: OpenDocument<'_>, cursor: &Cursor<'_>) -> Option<Vec<Candidate>> {
+    let ends = cursor.key.match_indices('.').map(|(index, _)| index + 1).take(MAX_PREFIX_PARTS);
+    let probes: Vec<_> = ends.chain([0]).map(|end| (&cursor.key[..end], format!("{PROBE}{end}"))).collect();
+    let keys: Vec<String> = probes.iter().map(|(prefix, probe)| format!("{prefix}{probe}")).collect();
+    let clients = Clients::load(document, &cursor.document_with(&keys))?;
+    let mut candidates = Vec::new();
+    for (subject, releases) in clients.subjects() {
+        let received = || subject.received().iter().map(|written| written.key);
+        for (prefix, _) in probes.iter().filter(|(_, probe)| received().any(|key| key == probe)) {
+            let keys = keys_of(&subject, releases.clients.newest()?).into_iter();
+            candidates.extend(
+                keys.filter_map(|(key, info)| {
+                    candidate(&subject, cursor, format!("{prefix}{key}"), &key, info)
+                }),
+            );
+        }
+    }
+    Some(candidates)
+}
+
+/// The keys of a client under the names that a fix would add them with.
+fn as_fixes_spell_them(subject: &Subject<'_>, version: Version, cursor: &Cursor<'_>) -> Vec<Candidate> {
+    let document = subject.document;
+    let is_in_own_block = document.entries().any(|entry| {
+        entry.source().name() == document.source().name()
+            && cursor.siblings.contains(&(entry.line, &*document.name_of(entry.key)))
+    });
+    let prefix = subject.prefix(None, &[version]);
+    let spelled = keys_of(subject, version).into_iter().filter_map(|(key, info)| {
+        let full = document.name_of(&format!("{prefix}{key}"));
+        // A bare key or an environment variable does not say where in a nested file it belongs.
+        let is_full_path = full.strip_suffix(&key).is_some_and(|path| !path.is_empty());
+        let fits_anywhere = !cursor.is_embedded
+            && (is_full_path || !document.is_part() || document.syntax() == Syntax::Environment);
+        let name =
+            if is_in_own_block { &full } else { below_parents(&full, cursor).filter(|_| fits_anywhere)? };
+        candidate(subject, cursor, name.into(), &key, info)
+    });
+    spelled.collect()
+}
+
+fn candidate(
+    subject: &Subject<'_>,
+    cursor: &Cursor<'_>,
+    name: String,
+    key: &str,
+    info: KeyInfo,
+) -> Option<Candidate> {
+    // SmallRye puts a YAML key with dots in quotes, and the client then does not know it.
+    let must_nest = cursor.is_in_map && subject.document.holder(None) == Some("quarkus");
+    let flat_length = if must_nest { 0 } else { key.len() };
+    (!must_nest || cursor.prefix().is_empty()).then_some(Candidate {
+        name,
+        flat_length,
+        info: Some(info),
+        spring_type: None,
+    })
+}
+
+/// The keys of a client, or those of a framework followed by the prefixed keys of its clients.
+fn keys_of(subject: &Subject<'_>, version: Version) -> Vec<(String, KeyInfo)> {
+    let mut keys: Vec<_> =
+        KeyInfo::of_framework(subject, version).map(|info| (info.name.to_owned(), info)).collect();
+    for client in subject.on(version) {
+        let prefixes = subject.prefixes(client.inner, version);
+        let definitions =
+            client.effective.settings.iter().map(|setting| setting.definition).filter(|definition| {
+                !definition.internal
+                    && ![Trait::Hidden, Trait::Deprecated].into_iter().any(|flag| definition.has(flag))
+                    && client.effective.role.client().is_none_or(|client| definition.is_used_by(client))
+            });
+        for definition in definitions {
+            let info = KeyInfo::of_client(definition, version);
+            for name in definition.key.aliases().chain([info.name]) {
+                keys.extend(prefixes.iter().map(|prefix| (format!("{prefix}{name}"), info)));
+            }
+        }
+    }
+    keys
+}
+
+/// The rest of a full name, if the cursor's YAML parents are its beginning. Profile prefixes do not count.
+fn below_parents<'a>(full: &'a str, cursor: &Cursor<'_>) -> Option<&'a str> {
+    let mut parents = cursor
+        .parents
+        .split_terminator('.')
+        .skip_while(|name| name.starts_with('%') && !full.starts_with('%'));
+    parents.try_fold(full, |rest, parent| {
+        rest.split_once('.').filter(|(first, _)| relaxed(first) == relaxed(parent)).map(|(_, rest)| rest)
+    })
+}

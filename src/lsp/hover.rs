@@ -1,0 +1,207 @@
+//! Hover: a key's type and default, and its effective value in each client and profile that it reaches.
+
+use gen_lsp_types::{Hover, Position, Range};
+
+use super::{clients::Clients, key_info::KeyInfo, markup::Markup, workspace::OpenDocument};
+use crate::{
+    client::{Anchor, Client},
+    document::Document,
+    effective::{By, Setting},
+    framework::{Configured, Subject},
+    kafka::{HIDDEN, KeyId, is_public_setting, redacted},
+    render::{self, effective::ClientOfFile},
+    report::Secrets,
+    spring::Explained,
+    version::{Version, VersionSet},
+};
+
+/// The most lines that a hover lists for one key.
+const MAX_VALUES: usize = 20;
+
+pub(super) fn hover(document: OpenDocument<'_>, position: Position, markup: Markup) -> Option<Hover> {
+    let clients = Clients::load(document, &document.buffer.text)?;
+    let mut page = Page { document, markup, definitions: Vec::new(), values: Vec::new(), notes: Vec::new() };
+    let (mut range, mut all_releases) = (None, VersionSet::NONE);
+    for (subject, releases) in clients.subjects() {
+        for target in targets(document, subject.document, position) {
+            let secrets = Secrets::of(subject.document);
+            for version in releases.clients.iter() {
+                page.add(&subject, &target, version, &secrets);
+            }
+            let library =
+                releases.clients.family().titled(render::releases(releases.clients, VersionSet::ALL));
+            include(
+                &mut page.notes,
+                markup.text(&format!("{library} ({})", releases.because)),
+                releases.clients,
+            );
+            all_releases = all_releases.union(releases.clients);
+            range = Some(target.range);
+        }
+    }
+    (!page.definitions.is_empty())
+        .then(|| Hover { contents: markup.content(page.render(all_releases)).into(), range })
+}
+
+/// A setting under the cursor.
+struct Target<'a> {
+    /// Its key in the client's document, which may have a prefix such as `producer.`.
+    key: &'a str,
+    /// Its name in the file.
+    written: &'a str,
+    range: Range,
+}
+
+/// The settings of a client that are written at a position, including those that a higher layer overrides.
+fn targets<'a>(document: OpenDocument<'_>, client: &'a Document, position: Position) -> Vec<Target<'a>> {
+    let mut places: Vec<(&str, &str, Anchor)> =
+        client.entries().map(|entry| (entry.key, entry.written(), entry.into())).collect();
+    for setting in client.client().into_iter().flat_map(Client::settings) {
+        if let Some(at) = setting.location() {
+            let anchors = at.via.iter().cloned().chain([at.entry().into()]);
+            places.extend(anchors.map(|anchor| (&*setting.key, &*at.written, anchor)));
+        }
+    }
+    let own = places.into_iter().filter(|(.., anchor)| document.is(&anchor.source));
+    let targets =
+        own.map(|(key, written, at)| Target { key, written, range: document.range(&at.source, at.span) });
+    let mut targets: Vec<_> =
+        targets.filter(|Target { range, .. }| (range.start..=range.end).contains(&position)).collect();
+    targets.dedup_by_key(|target| target.key);
+    targets
+}
+
+/// Distinct lines of markup, each with the releases on which it holds.
+type Lines = Vec<(String, VersionSet)>;
+
+fn include(lines: &mut Lines, line: String, releases: VersionSet) {
+    match lines.iter_mut().find(|(known, _)| *known == line) {
+        Some((_, known)) => *known = known.union(releases),
+        None => lines.push((line, releases)),
+    }
+}
+
+struct Page<'a> {
+    document: OpenDocument<'a>,
+    markup: Markup,
+    definitions: Lines,
+    values: Lines,
+    notes: Lines,
+}
+
+/// The effective value in one client, as plain text.
+struct Resolved {
+    info: KeyInfo,
+    client: String,
+    value: Option<String>,
+    origin: String,
+}
+
+impl Page<'_> {
+    fn add(&mut self, subject: &Subject<'_>, target: &Target<'_>, version: Version, secrets: &Secrets) {
+        let (markup, release) = (self.markup, VersionSet::one(version));
+        let mut resolved = Vec::from_iter(in_framework(subject, target, version));
+        if resolved.is_empty() {
+            resolved
+                .extend(subject.on(version).iter().filter_map(|client| in_client(subject, client, target)));
+        }
+        let is_passed_through =
+            |property: &Explained| property.key.as_ref().is_some_and(|key| target.written.contains(key));
+        if let Some(property) =
+            Explained::named(target.written).filter(|property| !is_passed_through(property))
+        {
+            let line = format!(
+                "{}: {}, read by Spring",
+                markup.code(&secrets.scrub(target.written)),
+                property.value
+            );
+            include(&mut self.definitions, line, release);
+        }
+        let source = subject.document.source();
+        let file =
+            if self.document.is(source) { String::new() } else { format!(" in {}", source.file_name()) };
+        let label = subject.document.label().map(|label| format!(" ({label})")).unwrap_or_default();
+        for Resolved { info, client, value, origin } in resolved {
+            let definition = format!("{}: {}", markup.code(info.name), markup.text(&info.summary()));
+            include(&mut self.definitions, definition, release);
+            let [client, origin] =
+                [format!("{client}{file}{label}"), origin].map(|text| markup.text(&secrets.scrub(&text)));
+            let value = value.map_or("unknown".into(), |value| markup.code(&secrets.scrub(&value)));
+            include(&mut self.values, format!("- {client}: {value} ({origin})"), release);
+        }
+    }
+
+    fn render(&self, all: VersionSet) -> String {
+        let qualify = |(line, releases): &(String, VersionSet)| {
+            if *releases == all {
+                line.clone()
+            } else {
+                format!("{line} (on {})", render::releases(*releases, all))
+            }
+        };
+        let mut values: Vec<String> = self.values.iter().take(MAX_VALUES).map(qualify).collect();
+        if self.values.len() > MAX_VALUES {
+            values.push(format!(
+                "- and {} more: see {}",
+                self.values.len() - MAX_VALUES,
+                self.markup.code("ackward effective")
+            ));
+        }
+        let mut paragraphs: Vec<String> = self.definitions.iter().map(qualify).collect();
+        paragraphs.extend((!values.is_empty()).then(|| format!("Effective value:\n{}", values.join("\n"))));
+        paragraphs.extend(self.notes.iter().map(|(note, _)| note.clone()));
+        paragraphs.join("\n\n")
+    }
+}
+
+/// A key that only Streams, Connect or MirrorMaker 2 reads.
+fn in_framework(subject: &Subject<'_>, target: &Target<'_>, version: Version) -> Option<Resolved> {
+    let entry = subject.document.last(target.key)?;
+    let name = subject.received().iter().find(|written| written.by == By::Entry(entry.index))?.key;
+    let info = KeyInfo::of_framework(subject, version)
+        .find(|info| info.name == name && KeyId::named(name).is_none())?;
+    let show =
+        |value| if is_public_setting(name, value) { redacted(name, value).into() } else { HIDDEN.into() };
+    Some(Resolved {
+        info,
+        client: subject.role.to_string(),
+        value: entry.known_value().map(show),
+        origin: entry.describe(),
+    })
+}
+
+fn in_client(subject: &Subject<'_>, client: &Configured<'_>, target: &Target<'_>) -> Option<Resolved> {
+    let Configured { inner, effective, .. } = client;
+    let setting = find_setting(subject, client, target.key)?;
+    let (value, origin) = ClientOfFile {
+        document: subject.document,
+        role: effective.role,
+        inner: *inner,
+        runs: Vec::new(),
+        ignored: Vec::new(),
+        presumed: VersionSet::NONE,
+    }
+    .describe(effective.version, setting);
+    Some(Resolved {
+        info: KeyInfo::of_client(setting.definition, effective.version),
+        client: inner.map_or_else(|| effective.role.to_string(), |inner| inner.unique()),
+        value,
+        origin,
+    })
+}
+
+/// The setting that a key of the document sets, or would set if nothing overrode it.
+fn find_setting<'c, 'a>(
+    subject: &Subject<'_>,
+    client: &'c Configured<'a>,
+    key: &str,
+) -> Option<&'c Setting<'a>> {
+    let has_key = |entry: usize| subject.document.entry(entry).key == key;
+    let settings = || client.effective.settings.iter();
+    settings().find(|setting| matches!(setting.by, Some(By::Entry(entry)) if has_key(entry))).or_else(|| {
+        let is_ignored = client.ignored.iter().any(|ignored| has_key(ignored.entry));
+        let matches = |name| key == name || is_ignored && key.ends_with(name);
+        let named = settings().filter(|setting| matches(setting.definition.key.name()));
+        named.max_by_key(|setting| setting.definition.key.name().len())
+    })
+}

@@ -1,0 +1,89 @@
+//! The type, default and values of a key on one release, whether it belongs to a client or to a framework.
+
+use crate::{
+    effective::{Written, resolve},
+    framework::{Accepts, OwnKey, Subject},
+    kafka::{Class, Default, Definition, SASL_MECHANISMS, Type, Validator, key},
+    render,
+    version::Version,
+};
+
+#[derive(Clone, Copy)]
+pub(super) struct KeyInfo {
+    pub(super) name: &'static str,
+    kind: Type,
+    default: Default,
+    validator: Validator,
+    /// Only for the keys of a client.
+    definition: Option<(&'static Definition, Version)>,
+}
+
+impl KeyInfo {
+    pub(super) fn of_client(definition: &'static Definition, version: Version) -> Self {
+        let Definition { key, kind, default, validator, .. } = *definition;
+        Self { name: key.name(), kind, default, validator, definition: Some((definition, version)) }
+    }
+
+    /// The keys that Streams, Connect or MirrorMaker 2 read themselves. None for a plain client.
+    pub(super) fn of_framework(
+        subject: &Subject<'_>,
+        version: Version,
+    ) -> impl Iterator<Item = Self> + use<> {
+        let framework = subject.framework();
+        let keys = OwnKey::all()
+            .filter(move |key| Some(key.framework) == framework && key.releases.contains(version));
+        keys.map(|OwnKey { name, kind, default, accepts, .. }| {
+            let validator =
+                if let Accepts::Value(_, validator) = accepts { validator } else { Validator::Any };
+            Self { name, kind, default, validator, definition: None }
+        })
+    }
+
+    /// `long, default 5; valid values: at least 0`.
+    pub(super) fn summary(&self) -> String {
+        let default = render::key::default(&self.default).replace('\n', " ");
+        let summary = format!("{}, default {default}", self.kind.name().to_lowercase());
+        match self.validator {
+            Validator::Any | Validator::NonNull => summary,
+            validator => format!("{summary}; valid values: {}", render::key::values(validator)),
+        }
+    }
+
+    /// The values to suggest. Empty if they cannot be listed.
+    pub(super) fn values(&self) -> Vec<&'static str> {
+        match (self.kind, self.definition) {
+            (Type::Boolean, _) => vec!["true", "false"],
+            (_, Some((definition, version))) if words(self.validator).is_empty() => {
+                values_checked_after_parsing(definition, version)
+            }
+            _ => words(self.validator).into(),
+        }
+    }
+}
+
+const fn words(validator: Validator) -> &'static [&'static str] {
+    match validator {
+        Validator::OneOf(words) | Validator::OneOfIgnoringCase(words) => words,
+        _ => &[],
+    }
+}
+
+/// Asks the resolver which of Kafka's classes, or of the words that other releases list, the client accepts.
+fn values_checked_after_parsing(definition: &Definition, version: Version) -> Vec<&'static str> {
+    let Definition { key, client, kind, .. } = *definition;
+    let accepts = |value: &&str| {
+        let written = [Written::by_entry(key.name(), value, 0)];
+        resolve(client.into(), version, &written, false)
+            .is_some_and(|client| client.refusals.iter().all(|refusal| refusal.key != Some(key)))
+    };
+    if key.java_or_self() == key::SASL_MECHANISM {
+        return SASL_MECHANISMS.into();
+    }
+    // A key that accepts any class at all says nothing about which ones work.
+    if matches!(kind, Type::Class | Type::List) && !accepts(&"java.lang.String") {
+        let shipped = Class::all().iter().filter(|class| class.releases.contains(version));
+        return shipped.map(|class| class.name).filter(accepts).collect();
+    }
+    let lists = key.java_or_self().definitions(client).iter().map(|other| words(other.validator));
+    lists.max_by_key(|words| words.len()).unwrap_or_default().iter().copied().filter(accepts).collect()
+}

@@ -1,0 +1,42 @@
+//! Puts the user's text into hovers without turning it into markup.
+
+use gen_lsp_types::{MarkupContent, MarkupKind};
+
+use crate::source::escaped;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Markup {
+    PlainText,
+    Markdown,
+}
+
+impl Markup {
+    /// A key or a value.
+    pub(super) fn code(self, text: &str) -> String {
+        let text = escaped(if text.is_empty() { "\"\"" } else { text });
+        match text.split(|char| char != '`').map(str::len).max().unwrap_or(0) {
+            _ if self == Self::PlainText => text.into(),
+            0 => format!("`{text}`"),
+            longest => format!("{0} {text} {0}", "`".repeat(longest + 1)),
+        }
+    }
+
+    /// Running text. A word that could be markup or a link becomes code, because some editors show backslash
+    /// escapes as they are.
+    pub(super) fn text(self, text: &str) -> String {
+        let is_plain = |word: &str| {
+            word.chars().all(|char| char.is_alphanumeric() || "\"'(),-./:;=_".contains(char))
+// An underscore inside a word is not emphasis.
+&& word.split('_').skip(1).all(|part| part.starts_with(char::is_alphanumeric))
+                && !word.contains("//")
+                && !word.contains("www.")
+        };
+        let words = text.split(' ').map(|word| if is_plain(word) { word.into() } else { self.code(word) });
+        words.collect::<Vec<_>>().join(" ")
+    }
+
+    pub(super) fn content(self, value: String) -> MarkupContent {
+        let kind = if self == Self::Markdown { MarkupKind::Markdown } else { MarkupKind::PlainText };
+        MarkupContent { kind, value }
+    }
+}

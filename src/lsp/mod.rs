@@ -1,0 +1,19 @@
+//! The language server. It translates between the protocol and the engine, and has no rules of its own.
+
+mod actions;
+mod buffer;
+mod capabilities;
+mod checked;
+mod clients;
+mod completion;
+mod hover;
+mod key_info;
+mod markup;
+mod positions;
+mod publisher;
+mod server;
+mod transport;
+mod uri;
+mod workspace;
+
+pub(crate) use server::serve;

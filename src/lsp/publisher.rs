@@ -1,0 +1,124 @@
+//! Keeps the editor's diagnostics up to date: tracks which results are stale, and sends only what changed.
+
+use std::{
+    collections::{BTreeMap, BTreeSet, HashSet},
+    path::{Path, PathBuf},
+};
+
+use gen_lsp_types::{
+    Diagnostic, LogMessageParams, MessageType, PublishDiagnosticsParams, ShowMessageParams, Uri,
+};
+use lsp_server::Notification;
+
+use super::{buffer::Buffer, checked::Checked, workspace::Workspace};
+use crate::source::escaped;
+
+/// The maps are by document key.
+#[derive(Default)]
+pub(super) struct Publisher {
+    /// An open document without a result is waiting to be checked.
+    results: BTreeMap<PathBuf, Checked>,
+    /// The version and the diagnostics that the editor has.
+    published: BTreeMap<PathBuf, (Option<i32>, Vec<Diagnostic>)>,
+    logged: HashSet<String>,
+    last_edited: PathBuf,
+}
+
+impl Publisher {
+    pub(super) fn result(&self, key: &Path) -> Option<&Checked> {
+        self.results.get(key)
+    }
+
+    pub(super) fn invalidate(&mut self, is_stale: impl Fn(&Checked) -> bool) {
+        self.results.retain(|_, checked| !is_stale(checked));
+    }
+
+    /// Discards the result of a document, and checks it before the others if it is still open.
+    pub(super) fn invalidate_document(&mut self, key: &Path) {
+        self.results.remove(key);
+        self.last_edited = key.into();
+    }
+
+    pub(super) fn next_stale(&self, workspace: &Workspace) -> Option<PathBuf> {
+        let edited = workspace.buffers.get(&self.last_edited).map(|buffer| &buffer.key);
+        edited
+            .into_iter()
+            .chain(workspace.buffers.keys())
+            .find(|key| !self.results.contains_key(*key))
+            .cloned()
+    }
+
+    /// Stores the result of a document and publishes its own diagnostics.
+    pub(super) fn update(
+        &mut self,
+        key: &Path,
+        checked: Checked,
+        workspace: &Workspace,
+    ) -> Vec<Notification> {
+        let new_lines = checked.log.iter().filter(|line| self.logged.insert((*line).clone()));
+        let log =
+            new_lines.map(|line| LogMessageParams { kind: MessageType::Info, message: escaped(line).into() });
+        let log: Vec<_> = log.map(|params| Notification::new("window/logMessage".into(), params)).collect();
+        self.results.insert(key.into(), checked);
+        [self.publish(key, workspace), log].concat()
+    }
+
+    /// Publishes and clears the diagnostics of other files. They would flicker if results were still stale.
+    pub(super) fn settle(&mut self, workspace: &Workspace) -> Vec<Notification> {
+        let reported =
+            self.results.values().flat_map(|checked| checked.findings.iter().chain(&checked.errors));
+        let keys: BTreeSet<PathBuf> =
+            reported.map(|(key, _)| key).chain(self.published.keys()).cloned().collect();
+        keys.iter().flat_map(|key| self.publish(key, workspace)).collect()
+    }
+
+    /// Clears the diagnostics of a document that was closed, under the URI that the editor used for it.
+    pub(super) fn clear(&mut self, buffer: Buffer) -> Notification {
+        self.published.remove(&buffer.key);
+        diagnostics_notification(buffer.uri, None, Vec::new())
+    }
+
+    fn publish(&mut self, key: &Path, workspace: &Workspace) -> Vec<Notification> {
+        let (uri, version) = workspace.identify(key);
+        let diagnostics = self.diagnostics(key);
+        let (old_version, old) = self.published.remove(key).unwrap_or_default();
+        let mut notifications = Vec::new();
+        if version != old_version || diagnostics != old {
+            notifications.push(diagnostics_notification(uri, version, diagnostics.clone()));
+        }
+        // Many editors do not show the diagnostics of a closed file, and this one hides all findings.
+        let has_error = |diagnostics: &[Diagnostic]| diagnostics.iter().any(|one| one.code.is_none());
+        if version.is_none() && has_error(&diagnostics) && !has_error(&old) {
+            let message = format!("ackward cannot check files because {} is invalid", key.display());
+            let params = ShowMessageParams { kind: MessageType::Error, message: escaped(&message).into() };
+            notifications.push(Notification::new("window/showMessage".into(), params));
+        }
+        if version.is_some() || !diagnostics.is_empty() {
+            self.published.insert(key.into(), (version, diagnostics));
+        }
+        notifications
+    }
+
+    /// An open document has its own findings. A closed file has those that open documents contribute to.
+    fn diagnostics(&self, key: &Path) -> Vec<Diagnostic> {
+        let is_open = self.results.contains_key(key);
+        let mut diagnostics: Vec<Diagnostic> = Vec::new();
+        for (owner, checked) in &self.results {
+            let findings = if is_open && owner != key { &[] } else { &checked.findings[..] };
+            let earlier = diagnostics.len();
+            for (_, new) in findings.iter().chain(&checked.errors).filter(|(file, _)| file == key) {
+                if !diagnostics[..earlier].iter().any(|old| old.range == new.range && old.code == new.code) {
+                    diagnostics.push(new.clone());
+                }
+            }
+        }
+        diagnostics
+    }
+}
+
+fn diagnostics_notification(uri: Uri, version: Option<i32>, diagnostics: Vec<Diagnostic>) -> Notification {
+    Notification::new(
+        "textDocument/publishDiagnostics".into(),
+        PublishDiagnosticsParams { uri, version, diagnostics },
+    )
+}

@@ -1,0 +1,44 @@
+//! Converts between `file:` URIs and paths.
+
+use std::path::{Path, PathBuf};
+
+use gen_lsp_types::Uri;
+use percent_encoding::percent_decode_str;
+
+use crate::{
+    render::check::shown,
+    source::{plain, slashed},
+};
+
+/// The absolute path of a local file. `None` for other schemes and hosts.
+pub(super) fn to_path(uri: &Uri) -> Option<PathBuf> {
+    let (_, rest) = uri.0.split_once(':').filter(|(scheme, _)| scheme.eq_ignore_ascii_case("file"))?;
+    let rest = rest.strip_prefix("//localhost").or_else(|| rest.strip_prefix("//")).unwrap_or(rest);
+    let decoded = percent_decode_str(rest).decode_utf8().ok()?;
+    // A drive letter follows a slash: `file:///C:/work`.
+    let path = Path::new(if cfg!(windows) { decoded.strip_prefix('/')? } else { &*decoded });
+    path.is_absolute().then(|| plain(path))
+}
+
+pub(super) fn from_path(path: &Path) -> Uri {
+    shown::uri(&format!("/{}", slashed(path).trim_start_matches('/'))).into()
+}
+
+/// Identifies a document however its URI is encoded. Only local files have an absolute key.
+pub(super) fn to_key(uri: &Uri) -> PathBuf {
+    to_path(uri).unwrap_or_else(|| format!("uri:{uri}").into())
+}
+
+/// A file name for a document that is not a local file. A name without an extension gets that of its language.
+pub(super) fn file_name(uri: &Uri, language: &str) -> String {
+    let path = uri.0.split(['?', '#']).next().unwrap_or_default();
+    let name = path.rsplit(['/', '\\', ':']).next().unwrap_or_default().trim_end_matches('.');
+    let extension = match language {
+        _ if name.contains('.') => return name.into(),
+        "go" | "java" | "json" | "scala" | "sql" | "yaml" => language,
+        "kotlin" => "kt",
+        "python" => "py",
+        _ => "properties",
+    };
+    format!("{name}.{extension}")
+}

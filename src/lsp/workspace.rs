@@ -1,0 +1,94 @@
+//! The open buffers on top of the disk, as the engine sees them.
+
+use std::{
+    collections::BTreeMap,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use gen_lsp_types::{Location, Range, Uri};
+
+use super::{
+    buffer::Buffer,
+    positions::{self, BYTE_ORDER_MARK},
+    uri,
+};
+use crate::{
+    source::{Source, Span, plain},
+    vfs::{Disk, Memory},
+};
+
+#[derive(Default)]
+pub(super) struct Workspace {
+    pub(super) folders: Vec<PathBuf>,
+    /// By [`Buffer::key`].
+    pub(super) buffers: BTreeMap<PathBuf, Buffer>,
+    /// Relative to each folder.
+    pub(super) baseline: Option<PathBuf>,
+}
+
+impl Workspace {
+    /// `None` if the document is not open.
+    pub(super) fn document(&self, key: &Path) -> Option<OpenDocument<'_>> {
+        let buffer = self.buffers.get(key)?;
+        let folders = self.folders.iter().map(PathBuf::as_path);
+        let innermost = folders.filter(|folder| key.starts_with(folder) && key != *folder).max();
+        Some(OpenDocument { workspace: self, buffer, root: innermost.or(buffer.path.parent())? })
+    }
+
+    /// The URI as the editor spells it, and the version if the document is open.
+    pub(super) fn identify(&self, key: &Path) -> (Uri, Option<i32>) {
+        let open = self.buffers.get(key).map(|buffer| (buffer.uri.clone(), Some(buffer.version)));
+        open.unwrap_or_else(|| (uri::from_path(key), None))
+    }
+}
+
+/// A buffer in its workspace.
+#[derive(Clone, Copy)]
+pub(super) struct OpenDocument<'a> {
+    pub(super) workspace: &'a Workspace,
+    pub(super) buffer: &'a Buffer,
+    /// The directory in which `ackward check` would run. The engine names files relative to it.
+    pub(super) root: &'a Path,
+}
+
+impl OpenDocument<'_> {
+    /// The files around the document, with `text` as its content. Only a local file has neighbours.
+    pub(super) fn files(self, text: &str) -> Memory {
+        let mut files = Memory::default();
+        if self.buffer.is_local_file() {
+            files = Memory::over(Arc::new(Disk));
+            for buffer in self.workspace.buffers.values().filter(|buffer| buffer.is_local_file()) {
+                files.insert(&buffer.path, buffer.encode(&buffer.text));
+            }
+        }
+        files.insert(&self.buffer.path, self.buffer.encode(text));
+        files
+    }
+
+    pub(super) fn baseline(self) -> Option<PathBuf> {
+        let path = self.workspace.baseline.as_ref().filter(|_| self.buffer.is_local_file())?;
+        Some(plain(self.root.join(path)))
+    }
+
+    /// The document key of a file that the engine names.
+    pub(super) fn key_of(self, name: &str) -> PathBuf {
+        if self.buffer.is_local_file() { plain(self.root.join(name)) } else { self.buffer.key.clone() }
+    }
+
+    pub(super) fn is(self, source: &Source) -> bool {
+        self.key_of(source.name()) == self.buffer.key
+    }
+
+    pub(super) fn range(self, source: &Source, span: Span) -> Range {
+        let buffer = self.workspace.buffers.get(&self.key_of(source.name()));
+        positions::range(source, span, buffer.is_some_and(|buffer| buffer.text.starts_with(BYTE_ORDER_MARK)))
+    }
+
+    pub(super) fn location(self, source: &Source, span: Span) -> Location {
+        Location {
+            uri: self.workspace.identify(&self.key_of(source.name())).0,
+            range: self.range(source, span),
+        }
+    }
+}
