@@ -10,12 +10,6 @@ use crate::code::{
     syntax::{Lowering, Node, child, children, children_in, children_of_kind, span},
 };
 
-pub(super) fn file(cx: &mut Lowering<'_>, root: Node<'_>) -> Class {
-    let mut top = Class::default();
-    members(cx, root, &mut top);
-    top
-}
-
 pub(super) fn members(cx: &mut Lowering<'_>, body: Node<'_>, class: &mut Class) {
     for node in children(body) {
         cx.nested(|cx| member(cx, node, class));

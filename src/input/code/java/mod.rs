@@ -12,7 +12,7 @@ pub(super) static FRONT_END: FrontEnd = FrontEnd {
     markers: jvm::MARKERS,
     line_comment: "//",
     grammar: || tree_sitter_java::LANGUAGE.into(),
-    file: declarations::file,
+    file: statements::file,
     expression: statements::statement,
     blocks: &["block", "constructor_body", "class_body"],
 };

@@ -6,11 +6,29 @@ use super::{
 };
 use crate::code::{
     desugar::SUBJECT,
-    ir::{BREAK, CONTINUE, Class, Expr, Kind, Name, RETURN},
+    ir::{BREAK, CONTINUE, Class, Expr, Function, Kind, Name, RETURN},
     syntax::{Lowering, Node, child, children, children_in, children_of_kind, span},
 };
 
 const YIELD: &str = "yield";
+
+/// Lowers a file. Statements outside any class, as in a pasted snippet, become the body of a method.
+pub(super) fn file(cx: &mut Lowering<'_>, root: Node<'_>) -> Class {
+    let mut top = Class::default();
+    members(cx, root, &mut top);
+    // After a syntax error, they may be only part of a method.
+    if !root.has_error() && child(root, "expression_statement").is_some() {
+        let mut statements = children(root);
+        statements.retain(|node| {
+            node.kind() == "local_variable_declaration" || !node.kind().ends_with("_declaration")
+        });
+        let body = Expr { kind: Kind::Block(sequence(cx, &statements)), span: span(root) };
+        top.initializer.clear();
+        top.functions
+            .push(Function { name: "snippet".into(), body: Some(body), ..Function::default() }.into());
+    }
+    top
+}
 
 pub(super) fn statement(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
     let (at, first) = (span(node), || children(node).first().copied());
