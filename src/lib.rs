@@ -35,6 +35,8 @@ mod lsp;
 mod model;
 pub mod render;
 pub mod txn_window;
+#[cfg(feature = "web")]
+mod web;
 mod workspace;
 
 pub use analysis::{finding, fix, report, rule, suppress};

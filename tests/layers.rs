@@ -57,6 +57,7 @@ const ORDER: &[&str] = &[
     "engine/simulate",
     "render",
     "lsp",
+    "web",
     "cli",
     "compat",
 ];

@@ -8,10 +8,10 @@ use super::{
     reading::{ReadingArgs, scope},
 };
 use crate::{
-    framework::{Configured, Subject},
+    framework::Subject,
     kafka::KeyId,
     lint::{Applied, Differences, Differing, Notices, Patches, Reading, Task, say_releases},
-    render::effective::{ClientOfFile, EffectiveFormat, EffectiveReport, Run, differences, may_change},
+    render::effective::{ClientOfFile, EffectiveFormat, EffectiveReport, differences},
     version::VersionSet,
 };
 
@@ -104,33 +104,7 @@ struct OfTask<'a> {
 
 impl OfTask<'_> {
     fn resolve(&self, keys: Option<&[KeyId]>) -> Vec<ClientOfFile<'_>> {
-        let mut clients: Vec<ClientOfFile<'_>> = Vec::new();
-        let releases = self.applied.read_as_in(self.subject.document).clients;
-        let presumed = releases.iter().filter(|version| !self.subject.is_measured(*version)).collect();
-        for version in releases.iter() {
-            for Configured { inner, ignored, effective } in self.subject.on(version) {
-                let place = clients.iter().position(|client| client.inner == inner).unwrap_or_else(|| {
-                    let (document, role) = (self.subject.document, effective.role);
-                    clients.push(ClientOfFile {
-                        document,
-                        role,
-                        inner,
-                        runs: Vec::new(),
-                        ignored: Vec::new(),
-                        presumed,
-                    });
-                    clients.len() - 1
-                });
-                let client = &mut clients[place];
-                let new = ignored.into_iter().filter(|one| !client.ignored.contains(one)).collect::<Vec<_>>();
-                client.ignored.extend(new);
-                let effective = effective.without_uncertain_guarantees(|effective, key| {
-                    effective.setting(key).is_some_and(|setting| may_change(self.subject.document, setting))
-                });
-                Run::add(&mut client.runs, effective, keys);
-            }
-        }
-        clients
+        ClientOfFile::resolve(&self.subject, self.applied.read_as_in(self.subject.document).clients, keys)
     }
 
     /// Where other patches of a partial version answer something else.

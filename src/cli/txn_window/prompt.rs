@@ -10,7 +10,7 @@ use strum::VariantArray as _;
 
 use crate::{
     cli::{Error, Terminal},
-    render::txn_window::{text, words},
+    render::txn_window::{command::command, text, words},
     sizing::{self, answer},
     txn_window::{
         answer::{Answer, Unanswered},
@@ -249,18 +249,6 @@ fn moved(before: &Answer, after: &Answer) -> String {
         .map(|((name, old), (_, new))| format!("{name} {old} → {new}"))
         .collect();
     if changes.is_empty() { "nothing changed".to_owned() } else { format!("changed: {}", changes.join(", ")) }
-}
-
-/// The command line that gives the same answer.
-fn command(answer: &Answer) -> String {
-    let mut words = vec!["ackward txn-window".to_owned()];
-    words.extend(answer.driver.map(|driver| format!("--for {}", driver.name())));
-    for (input, candidate) in &answer.origins {
-        if !matches!(candidate.origin, Origin::Default(_)) {
-            words.push(format!("--{input} {}", candidate.value.as_flag()));
-        }
-    }
-    words.join(" ")
 }
 
 fn problem(error: &InquireError) -> Error {

@@ -13,7 +13,7 @@ use crate::{
     finding::Severity,
     input::client::{Client, Library, ReleaseSource},
     kafka::Role,
-    project::{self, By, Project, Projects, Said, Selection, Settings},
+    project::{self, ALWAYS_ISOLATED, By, Project, Projects, Said, Selection, Settings},
     source::{Source, plain},
     spoken::{and_more, counted},
     version::{Family, VersionSet},
@@ -310,7 +310,8 @@ impl Lookup {
         let file = self.here.join(path);
         let folder = plain(file.parent().unwrap_or(&self.here));
         let mut detector = self.detector.lock().unwrap_or_else(PoisonError::into_inner);
-        let detected = if self.isolated { None } else { detector.detect(&folder, &project.top) };
+        let detected =
+            if ALWAYS_ISOLATED || self.isolated { None } else { detector.detect(&folder, &project.top) };
         if let Some(detected) = detected {
             let from = match detected.says {
                 Says::Releases(_) => ClientFrom::BuildFiles,
@@ -331,7 +332,11 @@ impl Lookup {
         }
         let path = input.path(&self.here);
         let mut detector = self.detector.lock().unwrap_or_else(PoisonError::into_inner);
-        let detected = detector.detect(path.parent().unwrap_or(&self.here), &applied.project.top);
+        let detected = if ALWAYS_ISOLATED {
+            None
+        } else {
+            detector.detect(path.parent().unwrap_or(&self.here), &applied.project.top)
+        };
         if detected.is_some_and(|detected| detected.is_from_image()) {
             return applied;
         }

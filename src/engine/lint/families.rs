@@ -14,7 +14,7 @@ use crate::{
     document::{Document, Gap, Named, unread},
     input::client::{Client, Library, ReleaseSource, attach},
     model::family::FamilyHints,
-    project::{By, preset::Edition},
+    project::{ALWAYS_ISOLATED, By, preset::Edition},
     version::{Family, VersionSet},
 };
 
@@ -25,8 +25,11 @@ pub(super) fn assign(document: &Document, task: &Task, lookup: &Lookup, files: &
     let requested = Clients::parse(&spec.value).ok().filter(|clients| !clients.assumed);
     let requested = requested.map_or(VersionSet::NONE, |clients| clients.set);
     let detect = |library| {
+        if ALWAYS_ISOLATED || lookup.isolated {
+            return None;
+        }
         let path = files.path(document.source());
-        release_of(library, path.parent().filter(|_| !lookup.isolated)?, files)
+        release_of(library, path.parent()?, files)
     };
     let finish = |client: &mut Client| {
         let because = match &spec.by {

@@ -5,7 +5,7 @@ use std::{path::Path, sync::PoisonError};
 use super::applied::Lookup;
 use crate::{
     assembly::{FrameworkVersion, ProjectInfo},
-    project::preset::Edition,
+    project::{ALWAYS_ISOLATED, preset::Edition},
 };
 
 /// Errors are left to the lookup of the file itself, which reports them.
@@ -15,8 +15,10 @@ impl ProjectInfo for Lookup {
     }
 
     fn frameworks(&self, file: &Path) -> Vec<FrameworkVersion> {
-        let directory = file.parent().filter(|_| !self.isolated);
-        let found = directory.and_then(|directory| {
+        if ALWAYS_ISOLATED || self.isolated {
+            return Vec::new();
+        }
+        let found = file.parent().and_then(|directory| {
             let project = self.project(directory).ok()?;
             Some(
                 self.detector

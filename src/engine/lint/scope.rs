@@ -10,7 +10,7 @@ use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use super::{Error, Notices};
 use crate::{
     kafka::Role,
-    project::{FailOn, Said, Settings, nearest, settings::Step},
+    project::{ALWAYS_ISOLATED, FailOn, Said, Settings, nearest, settings::Step},
     rule::{RuleSet, rules},
     source::Source,
 };
@@ -50,6 +50,9 @@ impl Scope {
 
     /// The matcher for the patterns passed to [`Scope::exclude`].
     pub(super) fn exclusions(&self) -> Result<Gitignore, Error> {
+        if ALWAYS_ISOLATED {
+            return Ok(Gitignore::empty());
+        }
         let invalid = |error| Error::Read { path: "--exclude".into(), error: io::Error::other(error) };
         let mut builder = GitignoreBuilder::new(&self.here);
         for pattern in self.paths.iter().filter_map(|path| exclusion(path)) {

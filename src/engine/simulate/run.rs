@@ -54,6 +54,11 @@ pub(crate) struct Variation {
 }
 
 impl Run {
+    /// The variations without which "delivered once" would promise more than the configuration does.
+    pub(crate) fn worse_variations(&self) -> impl Iterator<Item = &Variation> {
+        self.variations.iter().filter(|other| other.copies != self.copies && other.copies != Some(1))
+    }
+
     pub(super) fn new(setup: &Setup<'_, '_>, fault: Fault) -> Self {
         let mut run = Self {
             path: setup.producer.path().to_owned(),

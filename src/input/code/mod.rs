@@ -2,6 +2,10 @@
 //!
 //! A front end lowers each file to the [`ir`], [`eval`] runs it to find what each construction [`site`] is
 //! given, and [`clients`] turns that into layers.
+#![cfg_attr(
+    not(all(feature = "go", feature = "java", feature = "kotlin", feature = "python", feature = "scala")),
+    allow(dead_code, reason = "each language uses only part of the shared code")
+)]
 
 mod bindings;
 mod clients;

@@ -8,7 +8,7 @@ use crate::{
 };
 
 /// The keys that decide whether a producer is idempotent and keeps the order of records.
-const IDEMPOTENCE: [KeyId; 4] =
+pub(crate) const IDEMPOTENCE: [KeyId; 4] =
     [key::ENABLE_IDEMPOTENCE, key::ACKS, key::RETRIES, key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION];
 
 /// The mistake that stops a client's application on a release before the client is created.

@@ -37,6 +37,8 @@ pub use era::Era;
 pub use guarantees::{Acknowledged, GroupProtocol, Guarantees, Reads};
 pub use handed_on::handed_on;
 pub(crate) use issue::{Cause, Impact, Issue};
+#[cfg(feature = "web")]
+pub(crate) use layered::IDEMPOTENCE;
 pub(crate) use layered::fatal_diagnostic;
 pub(crate) use placeholder::is_unknown;
 pub use placeholder::{is_placeholder, is_placeholder_of};

@@ -3,16 +3,18 @@
 mod inner;
 pub(super) mod json;
 mod layers;
+#[cfg(feature = "web")]
+pub(crate) mod page;
 mod properties;
 mod report;
+#[cfg(any(feature = "system", feature = "web"))]
+mod resolve;
 mod text;
 mod words;
 
 use std::io::{self, Write};
 
 pub use json::EffectiveJson;
-#[cfg(feature = "system")]
-pub(crate) use layers::may_change;
 pub(super) use report::value_shown;
 pub use report::{ClientOfFile, EffectiveReport, Run, differences};
 

@@ -205,6 +205,15 @@ const TELLING: [KeyId; 8] = [
     key::AUTO_OFFSET_RESET,
 ];
 
+/// Whether a setting is shown without `--all`.
+pub(super) fn is_notable(client: &ClientOfFile<'_>, setting: &Setting<'_>) -> bool {
+    setting.origin != Origin::Default
+        || setting.by.is_some()
+        || setting.because.is_some()
+        || TELLING.contains(&setting.definition.key.java_or_self())
+            && client.role.client().is_none_or(|client| setting.definition.is_used_by(client))
+}
+
 fn settings(
     client: &ClientOfFile<'_>,
     run: &Run<'_>,
@@ -214,15 +223,8 @@ fn settings(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let settings = run.settings(keys);
-    let touched = |setting: &&Setting<'_>| {
-        setting.origin != Origin::Default
-            || setting.by.is_some()
-            || setting.because.is_some()
-            || TELLING.contains(&setting.definition.key.java_or_self())
-                && client.role.client().is_none_or(|client| setting.definition.is_used_by(client))
-    };
     let (shown, rest): (Vec<&Setting<'_>>, Vec<&Setting<'_>>) =
-        settings.into_iter().partition(|setting| all || keys.is_some() || touched(setting));
+        settings.into_iter().partition(|setting| all || keys.is_some() || is_notable(client, setting));
     let rows = shown.into_iter().map(|setting| {
         [setting.definition.key.name().to_owned(), value(setting), origin(client, run.last, setting)]
     });

@@ -2,6 +2,8 @@
 
 mod diagram;
 mod mermaid;
+#[cfg(feature = "web")]
+pub(crate) mod page;
 mod text;
 
 use std::io::{self, Write};

@@ -95,9 +95,8 @@ fn describe(cause: &Cause) -> String {
 fn fault_row(run: &Run) -> [String; 3] {
     let consumer = run.consumer.as_ref().map(|consumer| format!(" (with {consumer})")).unwrap_or_default();
     let mut outcome = format!("{}{consumer}", run.summary);
-    // Without these, "delivered once" would promise more than the configuration does.
-    let worse = run.variations.iter().filter(|other| other.copies != run.copies && other.copies != Some(1));
-    outcome.extend(worse.map(|other| format!("\nif {}: {}", other.condition, other.summary)));
+    outcome
+        .extend(run.worse_variations().map(|other| format!("\nif {}: {}", other.condition, other.summary)));
     [run.fault.name().to_owned(), cell(run.copies), outcome]
 }
 

@@ -96,6 +96,15 @@ const fn symbol(input: InputName) -> &'static str {
 }
 
 fn derivation(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "### Derivation\n")?;
+    for (index, step) in derivation_steps(answer).iter().enumerate() {
+        writeln!(out, "{}. {step}", index + 1)?;
+    }
+    writeln!(out)
+}
+
+/// The steps of the derivation. Their only markup is `**`.
+pub(super) fn derivation_steps(answer: &Answer) -> Vec<String> {
     let (inputs, window) = (&answer.inputs, &answer.window);
     let (interval, latency, restart, headroom) =
         (inputs.commit_interval, inputs.commit_latency, inputs.restart, inputs.headroom);
@@ -149,11 +158,7 @@ fn derivation(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
         ));
     }
     steps.push(critical(answer));
-    writeln!(out, "### Derivation\n")?;
-    for (index, step) in steps.iter().enumerate() {
-        writeln!(out, "{}. {step}", index + 1)?;
-    }
-    writeln!(out)
+    steps
 }
 
 /// `450 s = 450,000 ms = 7.5 min`.

@@ -1,12 +1,16 @@
 //! The answer about a transaction window → text, JSON, Markdown, SVG.
 
 mod chart;
+#[cfg(any(feature = "system", feature = "web"))]
+pub(crate) mod command;
 mod draw;
 pub mod exactly_once;
 pub mod json;
 mod labels;
 pub mod line;
 pub mod markdown;
+#[cfg(feature = "web")]
+pub(crate) mod page;
 pub mod svg;
 mod table;
 pub mod text;

@@ -53,7 +53,7 @@ pub fn text(answer: &Answer, look: Look, out: &mut dyn Write) -> io::Result<()> 
     page.notes(answer)
 }
 
-fn colour(answer: &Answer) -> AnsiColor {
+pub(super) fn colour(answer: &Answer) -> AnsiColor {
     let inside =
         answer.judgement.as_ref().map_or(answer.window.verdict == Verdict::HeadroomLost, Judgement::inside);
     match inside {
@@ -64,9 +64,9 @@ fn colour(answer: &Answer) -> AnsiColor {
 }
 
 /// A name, a figure, and what there is to say about it.
-struct Statement(&'static str, String, String);
+pub(super) struct Statement(pub &'static str, pub String, pub String);
 
-fn statements(answer: &Answer) -> Vec<Statement> {
+pub(super) fn statements(answer: &Answer) -> Vec<Statement> {
     let window = &answer.window;
     let mut rows = answer.judgement.as_ref().map(|judged| judgement(judged, answer)).unwrap_or_default();
     rows.push(Statement("floor", window.floor.to_string(), words::floor(answer)));

@@ -20,6 +20,10 @@ use crate::{
     vfs::{Disk, FileSystem, read_named},
 };
 
+/// Set by the web page's build, which checks a single text. It lets the linker drop the readers of
+/// `ackward.toml`, build files and globs.
+pub(crate) const ALWAYS_ISOLATED: bool = cfg!(ackward_isolated);
+
 /// How many files one may extend, one after the other.
 const LONGEST_CHAIN: usize = 8;
 
@@ -95,6 +99,7 @@ impl Projects {
         isolated: bool,
     ) -> Result<Self, Error> {
         let mode = match named {
+            _ if ALWAYS_ISOLATED => Mode::Isolated,
             Some(path) => {
                 let path = plain(here.join(path));
                 Mode::Only(Arc::new(Project::read(&*file_system, &path, here)?))
@@ -131,7 +136,7 @@ impl Projects {
 
     fn search(&self, folder: &Path, by_folder: &mut ByFolder) -> Result<Arc<Project>, Error> {
         let config = folder.join(FILE_NAME);
-        if !matches!(self.mode, Mode::Isolated) && self.file_system.is_file(&config) {
+        if !ALWAYS_ISOLATED && !matches!(self.mode, Mode::Isolated) && self.file_system.is_file(&config) {
             return Project::read(&*self.file_system, &config, &self.here).map(Arc::new);
         }
         match folder.parent() {

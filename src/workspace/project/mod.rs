@@ -13,6 +13,7 @@ pub mod selection;
 pub mod settings;
 
 pub use config::{At, Config, FILE_NAME, FailOn};
+pub(crate) use discover::ALWAYS_ISOLATED;
 pub use discover::{Layer, Project, Projects};
 pub use error::Error;
 pub use pipeline::Pipeline;

@@ -1,0 +1,155 @@
+//! Effective values and the release strip, as the web page shows them.
+
+use std::collections::BTreeSet;
+
+use serde::Serialize;
+
+use super::{
+    ClientOfFile, Run,
+    layers::{may_change, open_reasons},
+    text::is_notable,
+    words,
+};
+use crate::{
+    effective::{IDEMPOTENCE, Refusal, Verdict},
+    kafka::{Role, Value, key},
+    render::escaped,
+    version::VersionSet,
+};
+
+/// The effective values of one client on one release.
+#[derive(Serialize)]
+pub(crate) struct ClientValues {
+    title: String,
+    release: String,
+    /// Whether the client starts, and any caveats.
+    summary: Vec<String>,
+    settings: Vec<SettingRow>,
+}
+
+#[derive(Serialize)]
+struct SettingRow {
+    key: &'static str,
+    value: String,
+    origin: String,
+    notable: bool,
+}
+
+impl ClientValues {
+    /// The values on the client's newest release.
+    pub(crate) fn of(client: &ClientOfFile<'_>) -> Option<Self> {
+        let run = client.runs.last()?;
+        let summary = [Some(words::start(client, run)), words::open_layers(client), words::presumed(client)];
+        let rows = run.settings(None).into_iter().map(|setting| SettingRow {
+            key: setting.definition.key.name(),
+            value: words::value(setting).split(",\n").map(escaped).collect::<Vec<_>>().join(",\n"),
+            origin: words::origin(client, run.last, setting),
+            notable: is_notable(client, setting),
+        });
+        Some(Self {
+            title: title(client),
+            release: run.last.family().titled(run.last),
+            summary: summary.into_iter().flatten().collect(),
+            settings: rows.collect(),
+        })
+    }
+}
+
+/// The status of one client on each release.
+#[derive(Serialize)]
+pub(crate) struct ReleaseStrip {
+    title: String,
+    caveats: BTreeSet<String>,
+    ranges: Vec<ReleaseRange>,
+}
+
+/// Consecutive releases with the same status for the same reason.
+#[derive(Serialize)]
+struct ReleaseRange {
+    releases: Vec<String>,
+    status: Status,
+    reason: String,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+enum Status {
+    Idempotent,
+    NotIdempotent,
+    /// Only for clients other than producers.
+    Starts,
+    FailsToStart,
+    Unknown,
+}
+
+impl ReleaseStrip {
+    /// The strip for the releases on which the client was resolved.
+    pub(crate) fn of(client: &ClientOfFile<'_>) -> Self {
+        let mut ranges: Vec<ReleaseRange> = Vec::new();
+        for run in &client.runs {
+            let status = status(client, run);
+            let reason = reason(client, run, status);
+            let releases = VersionSet::range(run.first, run.last).iter().map(|release| release.to_string());
+            match ranges.last_mut() {
+                Some(last) if last.status == status && last.reason == reason => {
+                    last.releases.extend(releases);
+                }
+                _ => ranges.push(ReleaseRange { releases: releases.collect(), status, reason }),
+            }
+        }
+        let conditional =
+            client.runs.iter().filter(|run| run.effective.construction().verdict == Verdict::Depends);
+        let caveats =
+            conditional.map(|run| words::start(client, run)).chain(words::presumed(client)).collect();
+        Self { title: title(client), caveats, ranges }
+    }
+}
+
+fn title(client: &ClientOfFile<'_>) -> String {
+    client
+        .document
+        .label()
+        .map_or_else(|| client.name(), |label| format!("{} ({})", client.name(), escaped(&label)))
+}
+
+fn status(client: &ClientOfFile<'_>, run: &Run<'_>) -> Status {
+    let construction = run.effective.construction();
+    let is_open = !open_reasons(client.document).is_empty();
+    let may_be_overridden = |refusal: &Refusal| {
+        let mut settings =
+            refusal.key.iter().chain(&refusal.with).filter_map(|key| run.effective.setting(*key));
+        settings.any(|setting| may_change(client.document, setting))
+    };
+    let mut deciding = IDEMPOTENCE.iter().filter_map(|key| key.counterpart(run.last.family()));
+    let has_unknown_value = deciding.any(|key| run.effective.value(key) == Some(&Value::Unknown));
+    match (construction.verdict, client.role, run.effective.guarantees.idempotent) {
+        (Verdict::Refuses, ..) if construction.refusal.as_ref().is_some_and(may_be_overridden) => {
+            Status::Unknown
+        }
+        (Verdict::Refuses, ..) => Status::FailsToStart,
+        (_, Role::Producer, Some(true)) if !has_unknown_value => Status::Idempotent,
+        (_, Role::Producer, Some(false)) => Status::NotIdempotent,
+        (Verdict::Starts, role, _) if role != Role::Producer && !is_open => Status::Starts,
+        _ => Status::Unknown,
+    }
+}
+
+fn reason(client: &ClientOfFile<'_>, run: &Run<'_>, status: Status) -> String {
+    match status {
+        Status::Starts | Status::FailsToStart => words::start(client, run),
+        Status::Idempotent | Status::NotIdempotent => idempotence_origin(client, run),
+        Status::Unknown => match &open_reasons(client.document)[..] {
+            [] => "The outcome is only known at run time.".to_owned(),
+            reasons => format!("Values may differ at run time: {}.", reasons.join("; ")),
+        },
+    }
+}
+
+fn idempotence_origin(client: &ClientOfFile<'_>, run: &Run<'_>) -> String {
+    let key = key::ENABLE_IDEMPOTENCE.counterpart(run.last.family());
+    let Some(setting) = key.and_then(|key| run.effective.setting(key)) else {
+        return "Idempotence is not supported.".to_owned();
+    };
+    let origin = words::origin(client, run.last, setting);
+    format!("{}={} ({origin}).", setting.definition.key.name(), words::value(setting))
+}

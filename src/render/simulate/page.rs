@@ -1,0 +1,53 @@
+//! A simulation as the web page draws it.
+
+use std::collections::BTreeSet;
+
+use serde::Serialize;
+
+use super::{
+    diagram::actors,
+    text::{conclusions, title},
+};
+use crate::simulate::{Actor, Event, Fault, Outcome, Run, Simulation};
+
+/// The faults of one producer.
+#[derive(Serialize)]
+pub(crate) struct SimulatedProducer {
+    title: String,
+    scenarios: Vec<Scenario>,
+}
+
+#[derive(Serialize)]
+struct Scenario {
+    fault: Fault,
+    description: &'static str,
+    outcome: Outcome,
+    /// Whether different timing gives a worse outcome.
+    can_be_worse: bool,
+    actors: BTreeSet<Actor>,
+    events: Vec<Event>,
+    conclusions: Vec<(&'static str, String)>,
+}
+
+/// Groups the runs by producer.
+pub(crate) fn producers(simulation: &Simulation) -> Vec<SimulatedProducer> {
+    let groups = simulation.runs.chunk_by(|one, next| title(one) == title(next));
+    groups
+        .map(|runs| SimulatedProducer {
+            title: title(&runs[0]),
+            scenarios: runs.iter().map(scenario).collect(),
+        })
+        .collect()
+}
+
+fn scenario(run: &Run) -> Scenario {
+    Scenario {
+        fault: run.fault,
+        description: run.fault.description(),
+        outcome: run.outcome,
+        can_be_worse: run.worse_variations().next().is_some(),
+        actors: actors(&run.events),
+        events: run.events.iter().map(|event| Event { text: event.label(), ..event.clone() }).collect(),
+        conclusions: conclusions(run),
+    }
+}

@@ -1,0 +1,183 @@
+//! An answer as the web page draws it. All times are in milliseconds.
+
+use anstyle::AnsiColor;
+use serde::Serialize;
+
+use super::{
+    command::command,
+    line::{Scale, points},
+    markdown::derivation_steps,
+    text::{Statement, colour, statements},
+    words,
+};
+use crate::txn_window::{
+    answer::Answer,
+    inputs::InputName,
+    judge::Judgement,
+    millis::Millis,
+    note::Note,
+    vary::Variation,
+    window::{Bound, Verdict},
+};
+
+/// The texts and figures of an answer.
+#[derive(Serialize)]
+pub(crate) struct WindowView {
+    headlines: Vec<Headline>,
+    line: NumberLine,
+    /// Rows of name, figure and explanation.
+    statements: Vec<[String; 3]>,
+    /// Rows of severity and text.
+    remarks: Vec<(&'static str, String)>,
+    fixes: Vec<String>,
+    chart: StallChart,
+    derivation: Vec<String>,
+    command: String,
+}
+
+impl WindowView {
+    pub(crate) fn of(answer: &Answer) -> Self {
+        let row = |Statement(name, figure, text)| [name.to_owned(), figure, text];
+        let poll_fix = words::drops_out(answer).map(|[_, _, setting]| format!("set {setting}"));
+        Self {
+            headlines: headlines(answer),
+            line: number_line(answer),
+            statements: statements(answer).into_iter().map(row).collect(),
+            remarks: remarks(answer),
+            fixes: poll_fix
+                .into_iter()
+                .chain(answer.mends.iter().map(|fix| words::mend(fix, answer)))
+                .collect(),
+            chart: stall_chart(answer),
+            derivation: derivation_steps(answer),
+            command: command(answer),
+        }
+    }
+}
+
+#[derive(Serialize)]
+struct Headline {
+    setting: String,
+    verdict: String,
+    tone: &'static str,
+}
+
+fn headlines(answer: &Answer) -> Vec<Headline> {
+    let poll =
+        words::drops_out(answer).map(|[setting, verdict, _]| Headline { setting, verdict, tone: "error" });
+    let value = answer.timeout().map(|value| format!("={}", value.get())).unwrap_or_default();
+    let tone = match colour(answer) {
+        AnsiColor::Green => "good",
+        AnsiColor::Yellow => "warning",
+        _ => "error",
+    };
+    let timeout = Headline {
+        setting: format!("{}{value}", answer.timeout_key),
+        verdict: words::headline(answer),
+        tone,
+    };
+    poll.into_iter().chain([timeout]).collect()
+}
+
+fn remarks(answer: &Answer) -> Vec<(&'static str, String)> {
+    let mut notes = answer.notes.clone();
+    notes.extend(words::lost(answer).map(Note::warning));
+    notes.extend(
+        words::demands(answer)
+            .into_iter()
+            .map(|demand| if demand.holds { Note::info(demand.words) } else { Note::error(demand.words) }),
+    );
+    notes.extend(words::default_value(answer).map(Note::info));
+    notes.push(Note::info(answer.restart_buys()));
+    notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
+    let row = |note: &Note| {
+        let help = note.help.as_ref().map(|help| format!("; {help}")).unwrap_or_default();
+        (note.severity.name(), note.line() + &help)
+    };
+    notes.iter().map(row).collect()
+}
+
+/// Positions run from 0 to `length`.
+#[derive(Serialize)]
+struct NumberLine {
+    length: i64,
+    floor: i64,
+    ceiling: i64,
+    is_empty: bool,
+    /// The position after which the line is not to scale.
+    break_at: Option<i64>,
+    marks: Vec<LineMark>,
+}
+
+#[derive(Serialize)]
+struct LineMark {
+    at: i64,
+    value: String,
+    names: Vec<&'static str>,
+}
+
+fn number_line(answer: &Answer) -> NumberLine {
+    const LENGTH: i64 = 10_000;
+    let points = points(answer);
+    let scale = Scale::of(&points.iter().map(|point| point.value).collect::<Vec<_>>(), LENGTH);
+    let marks = points.iter().map(|point| LineMark {
+        at: scale.at(point.value),
+        value: point.value.to_string(),
+        names: point.marks.iter().map(|mark| mark.name()).collect(),
+    });
+    NumberLine {
+        length: LENGTH,
+        floor: scale.at(answer.window.floor),
+        ceiling: scale.at(answer.window.ceiling.max(Millis::ZERO)),
+        is_empty: answer.window.verdict == Verdict::NoLegalValue,
+        break_at: scale.broken.map(|(_, at)| at),
+        marks: marks.collect(),
+    }
+}
+
+/// The stall that the requested headroom causes, against the commit interval.
+#[derive(Serialize)]
+struct StallChart {
+    curve: Vec<StallPoint>,
+    current: StallPoint,
+    critical: Option<StallPoint>,
+    /// The stall with a timeout at the ceiling.
+    limit: Millis,
+    limit_label: String,
+}
+
+#[derive(Serialize)]
+struct StallPoint {
+    interval: Millis,
+    stall: Millis,
+    label: String,
+}
+
+fn stall_chart(answer: &Answer) -> StallChart {
+    const SEGMENTS: i64 = 20;
+    let (current, critical) = (answer.inputs.commit_interval, answer.extremes.commit_interval);
+    let sweep = Variation {
+        input: InputName::CommitInterval,
+        base: answer.inputs,
+        rows: Vec::new(),
+        crossings: Vec::new(),
+    };
+    let point = |interval: Millis| StallPoint {
+        interval,
+        stall: sweep.row_at(interval.get()).stall,
+        label: interval.to_string(),
+    };
+    // The later of the two marks is in the middle.
+    let step = current.max(critical.unwrap_or(current)).max(Millis::seconds(1)).get() / (SEGMENTS / 2);
+    let limit = Judgement::of(answer.window.ceiling, &answer.inputs).stall_worst;
+    StallChart {
+        curve: (0..=SEGMENTS).map(|index| point(Millis::new(step.saturating_mul(index)))).collect(),
+        current: point(current),
+        critical: critical.map(point),
+        limit,
+        limit_label: match answer.window.ceiling_from {
+            Bound::Visibility => format!("visibility limit {limit}"),
+            Bound::BrokerMax => format!("broker maximum + sweep {limit}"),
+        },
+    }
+}

@@ -1,0 +1,121 @@
+//! Runs `check`, `effective` and `simulate` on one pasted file.
+
+use std::{collections::BTreeMap, error::Error, sync::Arc};
+
+use serde::{Deserialize, Serialize};
+
+use super::output::{Remarks, capture};
+use crate::{
+    framework::Subject,
+    kafka::Role,
+    lint::{self, Brokers, Check, Overrides, Reading, Scope, Unheard},
+    render::{
+        Look,
+        check::Format,
+        effective::{
+            ClientOfFile, EffectiveFormat, EffectiveReport,
+            page::{ClientValues, ReleaseStrip},
+        },
+        simulate::{
+            page::{SimulatedProducer, producers},
+            write_json,
+        },
+    },
+    rule::rule,
+    simulate::{Fault, Simulation},
+    source::Source,
+    version::Family,
+    vfs::Memory,
+};
+
+#[derive(Deserialize)]
+pub(super) struct PastedFile {
+    name: String,
+    text: String,
+    release: String,
+    role: Option<Role>,
+    complete: bool,
+}
+
+#[derive(Serialize)]
+pub(super) struct CheckedFile {
+    check_json: String,
+    effective_json: String,
+    simulate_json: String,
+    remarks: Remarks,
+    /// The explanation of each reported rule, by id.
+    explanations: BTreeMap<&'static str, &'static str>,
+    clients: Vec<ClientValues>,
+    strips: Vec<ReleaseStrip>,
+    producers: Vec<SimulatedProducer>,
+}
+
+pub(super) fn run(file: &PastedFile) -> Result<CheckedFile, Box<dyn Error>> {
+    let mut remarks = Remarks::default();
+    let check = Check { scope: file.scope(&file.release), ..Check::default() };
+    let report = check.run_in(Arc::new(Memory::default()), &mut remarks)?.report;
+    let rules = report.findings.iter().filter_map(|finding| rule(finding.rule));
+    let simulation =
+        Simulation::run(&mut file.reading(&file.release)?, &Brokers::default(), Fault::ALL, &mut Unheard)?;
+    let (family, clients, effective_json) = file.with_clients(&file.release, |clients| {
+        let family = clients.first().map(|client| client.document.family());
+        let values = producers_first(&clients).filter_map(ClientValues::of).collect();
+        let report = EffectiveReport { clients: clients.into_iter(), keys: None };
+        (family, values, capture(|out| EffectiveFormat::Json.write(report, Look::default(), out)))
+    })?;
+    let all_releases = match family.unwrap_or_default() {
+        Family::Java => "all".to_owned(),
+        other => format!("{}-all", other.name()),
+    };
+    Ok(CheckedFile {
+        check_json: capture(|out| Format::Json.write(&report, Look::default(), out))?,
+        effective_json: effective_json?,
+        simulate_json: capture(|out| write_json(&simulation, out))?,
+        remarks,
+        explanations: rules.map(|rule| (rule.id, rule.why)).collect(),
+        clients,
+        strips: file.with_clients(&all_releases, |clients| {
+            producers_first(&clients).map(ReleaseStrip::of).collect()
+        })?,
+        producers: producers(&simulation),
+    })
+}
+
+fn producers_first<'r, 'a>(clients: &'r [ClientOfFile<'a>]) -> impl Iterator<Item = &'r ClientOfFile<'a>> {
+    let (producers, others): (Vec<_>, Vec<_>) =
+        clients.iter().partition(|client| client.role == Role::Producer);
+    producers.into_iter().chain(others)
+}
+
+impl PastedFile {
+    fn scope(&self, releases: &str) -> Scope {
+        Scope {
+            given: vec![Source::new(self.name.clone(), self.text.clone().into_bytes())],
+            isolated: true,
+            overrides: Overrides { role: self.role, complete: self.complete, ..releases.into() },
+            ..Scope::default()
+        }
+    }
+
+    fn reading(&self, releases: &str) -> Result<Reading, lint::Error> {
+        Reading::prepare_in(Arc::new(Memory::default()), &self.scope(releases), &mut Unheard)
+    }
+
+    /// Resolves the file's clients and lends them to `render`.
+    fn with_clients<T>(
+        &self,
+        releases: &str,
+        render: impl FnOnce(Vec<ClientOfFile<'_>>) -> T,
+    ) -> Result<T, lint::Error> {
+        let files = self.reading(releases)?.read(&mut Unheard);
+        let mut subjects = Vec::new();
+        for (task, document) in &files {
+            for subject in Subject::all(document, &task.classify(document), task.applied.complete) {
+                subjects.push((task.applied.read_as_in(subject.document).clients, subject));
+            }
+        }
+        let clients =
+            subjects.iter().flat_map(|(releases, subject)| ClientOfFile::resolve(subject, *releases, None));
+        Ok(render(clients.collect()))
+    }
+}

@@ -1,0 +1,32 @@
+//! Collects what the command would print.
+
+use std::io::{self, Write};
+
+use serde::Serialize;
+
+use crate::lint::{Error, Notices};
+
+/// The text that a renderer writes.
+pub(super) fn capture(render: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> io::Result<String> {
+    let mut bytes = Vec::new();
+    render(&mut bytes)?;
+    String::from_utf8(bytes).map_err(io::Error::other)
+}
+
+/// Rows of severity and text.
+#[derive(Default, Serialize)]
+pub(super) struct Remarks(Vec<(&'static str, String)>);
+
+impl Notices for Remarks {
+    fn note(&mut self, text: &str) {
+        self.0.push(("info", text.to_owned()));
+    }
+
+    fn warning(&mut self, text: &str) {
+        self.0.push(("warning", text.to_owned()));
+    }
+
+    fn error(&mut self, error: &Error) {
+        self.0.push(("error", error.to_string()));
+    }
+}
