@@ -83,7 +83,7 @@ fn what_only_newer_releases_refuse_is_no_error_where_nobody_names_one() {
     let text = "partitioner.class=org.apache.kafka.clients.producer.internals.DefaultPartitioner\nacks=7\n";
     let folder = Folder::with(&[("producer.properties", text)]);
     let guessed = folder.run(&["--format", "concise"]).out;
-    assert!(guessed.contains(":1:1: warning[class-not-found]"), "{guessed}");
+    assert!(guessed.contains(":1:1: info[class-not-found]"), "{guessed}");
     assert!(guessed.contains(", not on 3.9.2)"), "{guessed}");
     assert!(guessed.contains(":2:1: error[value-not-accepted]"), "{guessed}");
     let named = folder.run(&["--client", "4.0.0", "--format", "concise"]).out;

@@ -305,6 +305,7 @@ fn files_of_applications_are_judged_inside_others() {
             r#""spring" 7:11 "spring.kafka.producer.acks" null"#,
             r#""spring" 11:5 "spring.kafka.producer.acks" "prod""#,
             r#""spring" 20:5 "spring.kafka.producer.linger.ms" null"#,
+            r#"null 25:5 "acks" null"#,
             r#""quarkus" 26:5 "mp.messaging.outgoing.till.lingerr.ms" null"#,
             r#""spring" 30:64 "spring.kafka.producer.acks" null"#,
         ]

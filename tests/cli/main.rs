@@ -7,6 +7,7 @@ mod build_files;
 mod check;
 mod containers;
 mod effective;
+mod evidence;
 mod explain;
 mod flags;
 mod folder;

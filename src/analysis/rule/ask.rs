@@ -2,7 +2,7 @@
 
 use super::{
     case::Case,
-    definition::{Argument, KeyRef, Native, Predicate, Rule, Test},
+    definition::{Argument, KeyRef, Native, PolicyFlag, Predicate, Rule, Test},
     extent::Extent,
     findings::{Findings, Grade},
     native,
@@ -10,7 +10,6 @@ use super::{
     words::Details,
 };
 use crate::{
-    document::Host,
     finding::{Outcome, Severity},
     kafka::KeyId,
     spoken::list,
@@ -53,11 +52,9 @@ fn tell(
     details: impl FnOnce() -> Details,
     findings: &mut Findings,
 ) {
-    // Flink's default transaction timeout is the user's to correct.
-    let fails_flink_job =
-        rule.outcome == Outcome::FailsLater && Host::of(case.own.file.document) == Some(Host::Flink);
+    let checks_defaults = PolicyFlag::FrameworkDefaults.is_set_on(rule);
     // A framework chooses its defaults without knowing about the other client.
-    if case.other.is_some() || fails_flink_job || !keys.first().is_some_and(|key| case.is_by_framework(*key))
+    if case.other.is_some() || checks_defaults || !keys.first().is_some_and(|key| case.is_by_framework(*key))
     {
         report(rule, grade, keys, case, details, findings);
     }

@@ -3,7 +3,7 @@
 use super::{
     ask::ask,
     case::{Case, Party},
-    definition::{Rule, RuleSet},
+    definition::{PolicyFlag, Rule, RuleSet},
     family,
     file_check::FileCheck,
     findings::Findings,
@@ -18,7 +18,7 @@ use crate::{
     document::Document,
     finding::Finding,
     input::client::Library,
-    kafka::{Role, java_trim},
+    kafka::{KeyId, Role, java_trim},
     version::{Version, VersionSet},
 };
 
@@ -131,6 +131,11 @@ fn check_view(
 fn triggered(file: &Subject<'_>, view: &View<'_>) -> RuleSet {
     let mut rules = if file.is_undecided { RuleSet::NONE } else { RuleSet::always() };
     view.keys().for_each(|key| rules.add_triggered(key));
+    let mut by_defaults = RuleSet::NONE;
+    for key in file.document.given().iter().filter_map(|given| KeyId::named(&given.key)) {
+        by_defaults.add_triggered(key);
+    }
+    rules.add(by_defaults.iter().filter(|rule| PolicyFlag::FrameworkDefaults.is_set_on(rule)).collect());
     rules
 }
 

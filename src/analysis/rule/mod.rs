@@ -53,3 +53,4 @@ pub use subject::File;
 
 #[allow(deprecated)]
 pub use crate::compat::{catalogue, details::Details, rule_format as format};
+pub(crate) use policy::keys_assumed_absent;

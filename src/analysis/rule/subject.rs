@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     classify::{Classification, Kind},
-    document::{Document, Entry, Host, Reader},
+    document::{Document, Entry, Reader},
     effective::{Effective, Written, exists, handed_on, resolve},
     finding::{FileId, Finding},
     framework,
@@ -101,7 +101,7 @@ impl<'a> View<'a> {
 
     /// Every client's key that it is given, on whatever release.
     pub(super) fn keys(&self) -> impl Iterator<Item = KeyId> {
-        self.written.iter().filter_map(|written| KeyId::named(written.key)).chain(flink_keys(self.document))
+        self.written.iter().filter_map(|written| KeyId::named(written.key))
     }
 
     /// What it is given under a name, be that one of Kafka's or not: the text, and the entry.
@@ -118,12 +118,6 @@ impl<'a> View<'a> {
             Some(part[at].key)
         })
     }
-}
-
-/// The keys that Flink sets. Rules run on them too, because its defaults can make a job fail.
-fn flink_keys(document: &Document) -> impl Iterator<Item = KeyId> {
-    let given = if Host::of(document) == Some(Host::Flink) { document.given() } else { &[] };
-    given.iter().filter_map(|given| KeyId::named(&given.key))
 }
 
 impl<'a> Subject<'a> {
@@ -149,7 +143,6 @@ impl<'a> Subject<'a> {
         let mut keys: Vec<Option<KeyId>> =
             document.entries().map(|entry| key_behind_prefix(entry.key)).collect();
         let mut given = [false; KEY_COUNT];
-        flink_keys(document).for_each(|key| given[key.index()] = true);
         for written in views.iter().flat_map(|view| &view.written) {
             let key = KeyId::named_in(document.family(), written.key);
             let Some(key) = key.and_then(|key| key.counterpart(Family::Java)) else { continue };

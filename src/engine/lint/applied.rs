@@ -319,7 +319,7 @@ impl Lookup {
                 Says::Unclear => ClientFrom::Unclear,
             };
             let lines = detected.because_in(&*self.file_system, &self.here);
-            return Ok((Clients::of_evidence(detected.says, lines), from));
+            return Ok((Clients::of_evidence(&detected, lines), from));
         }
         Ok((Clients::newest_known(), ClientFrom::Nobody))
     }

@@ -1,17 +1,25 @@
-//! Recognises findings that assume a default of a broker or worker whose real configuration is at hand.
+//! Recognises findings that assume a default of a broker or worker whose real configuration is at hand,
+//! or the absence of a key that nearby code sets.
 
 use std::{collections::BTreeSet, path::Path};
 
 use memchr::memmem::Finder;
 
-use super::{context::Context, groups::Group, inventory::Inventory, loaded::ClientId};
+use super::{
+    context::Context,
+    groups::Group,
+    inventory::Inventory,
+    loaded::{ClientId, LoadedFile},
+};
 use crate::{
     assembly::Files,
     classify::classify,
-    finding::Finding,
+    code::CompletingCode,
+    finding::{Finding, Severity},
     kafka::Role,
+    project::preset::Edition,
     reader,
-    rule::{Rule, rule},
+    rule::{Rule, keys_assumed_absent, rule},
 };
 
 /// What the neighbours of clients say about their brokers and workers.
@@ -47,6 +55,36 @@ impl<'a> Assumptions<'a> {
             .is_some_and(|key| self.broker_sets(key, client))
     }
 
+    /// Makes a finding in a plain client file an info if it rests on a missing key that code may set.
+    pub(super) fn allow_for_code(&self, finding: &mut Finding) {
+        let (cache, file) = (&self.inventory.cache, &self.inventory.files[finding.file.0]);
+        let (kind, source) = (file.classification.kind, file.document.source());
+        let is_fragment = file.document.parts().is_empty() && !file.task.applied.complete;
+        let is_loaded_by_code = kind.is_client() || kind.role() == Some(Role::Streams);
+        let reads_code = file.task.applied.settings.preset.value.includes(Edition::V2026_2);
+        if finding.severity == Severity::Info || !(is_fragment && is_loaded_by_code && reads_code) {
+            return;
+        }
+        let help = keys_assumed_absent(finding, &file.document).find_map(|key| {
+            let code =
+                cache.cached(&cache.path(source), || CompletingCode::of(source, self.top(file), cache));
+            Some(format!(
+                "check that {} sets {key} for this client",
+                (*code).as_ref()?.setter_of(key)?.name()
+            ))
+        });
+        if let Some(help) = help {
+            (finding.severity, finding.help, finding.fix) = (Severity::Info, Some(help.into()), None);
+        }
+    }
+
+    /// The highest directory in which a file's neighbours are searched.
+    fn top(&self, file: &'a LoadedFile) -> &'a Path {
+        let top = &file.task.applied.project.top;
+        // Outside a repository, the top is the root of the file system.
+        if top.parent().is_some() { top } else { &self.context.here }
+    }
+
     /// Whether a broker in the client's directory, or above it in the project, sets a key.
     fn broker_sets(&self, key: &str, client: ClientId) -> bool {
         let (cache, file) = (&self.inventory.cache, &self.inventory.files[client.file]);
@@ -57,9 +95,7 @@ impl<'a> Assumptions<'a> {
             return false;
         }
         let path = cache.path(file.document.source());
-        let top = &file.task.applied.project.top;
-        // Outside a repository, the top is the root of the file system.
-        let top = if top.parent().is_some() { top } else { &self.context.here };
+        let top = self.top(file);
         let above = path.ancestors().skip(2).take_while(|directory| directory.starts_with(top));
         let mut directories = path.parent().into_iter().chain(above);
         directories.any(|directory| {

@@ -58,13 +58,17 @@ impl Clients {
     }
 
     /// What build files say. Where that is not understood, or is older than everything that is known, it is
-    /// the newest release, and `because` says why.
+    /// the newest possible release, and `because` says why.
     pub fn of_build_files(detected: &Detected, here: &Path) -> Self {
-        Self::of_evidence(detected.says, detected.because(here))
+        Self::of_evidence(detected, detected.because(here))
     }
 
-    pub(super) fn of_evidence(says: Says, lines: String) -> Self {
-        let because = match says {
+    pub(super) fn of_evidence(detected: &Detected, lines: String) -> Self {
+        if let Some(bound) = detected.upper_bound() {
+            let because = format!("the newest release that the build can use: {lines}");
+            return Self { assumed: true, ..Self::of(VersionSet::one(bound), because) };
+        }
+        let because = match detected.says {
             Says::Releases(set) => return Self::of(set, lines),
             Says::TooOld => lines,
             Says::Unclear => {

@@ -108,7 +108,7 @@ impl Context {
         let mut found = check_each(file, releases, &options);
         if matches!(task.applied.client_from, ClientFrom::Nobody | ClientFrom::Unclear) {
             let (parts, mut findings): (Vec<usize>, Vec<Finding>) = found.into_iter().unzip();
-            guessed::soften(file, &options, &mut findings);
+            guessed::soften(file, &options, task.applied.settings.preset.value, &mut findings);
             found = parts.into_iter().zip(findings).collect();
         }
         found

@@ -48,6 +48,7 @@ pub(super) fn collect(inventory: &Inventory, context: &Context, has_all_profiles
     let of_groups = parallel::map(groups.iter().collect(), |group| check_group(group, files, context));
     let mut by_file: Vec<Vec<Found>> = files.iter().map(|_| Vec::new()).collect();
     for mut found in of_clients.into_iter().chain(of_groups).flatten() {
+        assumptions.allow_for_code(&mut found.finding);
         relocate(&mut found.finding, inventory);
         follow_suppression(&mut found.finding, found.client.file, files);
         by_file[found.finding.file.0].push(found);

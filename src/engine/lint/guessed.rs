@@ -1,72 +1,115 @@
-//! Findings where nothing says which release reads a file: it is judged as the newest, and what older ones
-//! would take is no more than a warning that names the release, or an information where they merely read a
-//! key.
+//! Downgrades the findings that hold only because of a guessed release.
 
 use std::collections::HashMap;
 
 use crate::{
     document::Document,
     effective::exists,
-    finding::{Finding, Severity},
-    rule::{File, Options, check, definition::PolicyFlag},
+    finding::{Finding, Outcome, Severity},
+    project::preset::{Edition, Preset},
+    rule::{File, Options, check, definition::PolicyFlag, rule},
     source::Span,
     spoken,
     version::{Version, VersionSet, release},
 };
 
-/// The last patch of a few lines of releases that people run; those between them changed little that a client
-/// refuses.
-const IN_USE: [Version; 6] = [
-    release!("2.8.2"),
-    release!("3.2.3"),
-    release!("3.6.2"),
-    release!("3.9.2"),
-    release!("4.0.2"),
-    Version::NEWEST,
-];
+/// Releases that are as likely as the newest. Those between them reject little that these accept.
+const CURRENT: [Version; 4] = [release!("3.2.3"), release!("3.6.2"), release!("3.9.2"), release!("4.0.2")];
+/// Likely enough to rule out an error, but not a warning.
+const LEGACY: Version = release!("2.8.2");
+const LAST_WITH_SCALA_CLIENTS: Version = release!("1.1.1");
 
-/// An error by what stays the same of it from release to release.
-type Mistake<'a> = (&'static str, Option<Span>, Option<&'a str>);
-
-/// Makes a warning of each error that not all releases in use would have.
-pub(super) fn soften(file: &File<'_>, options: &Options, findings: &mut [Finding]) {
-    let is_guess = |finding: &Finding| {
-        let is_named = !finding.clients.contains(Version::NEWEST) || names_release(file.document, finding);
-        (finding.severity == Severity::Error || is_of_late(finding)) && !is_named
-    };
-    if !findings.iter().any(is_guess) {
-        return;
-    }
-    let in_use: VersionSet = IN_USE.into_iter().collect();
-    let on_all = check(file, in_use, options);
-    let mut holds: HashMap<Mistake<'_>, VersionSet> = HashMap::new();
-    for finding in on_all.iter().filter(|finding| finding.severity == Severity::Error || is_of_late(finding))
-    {
-        let releases = holds.entry(mistake(finding)).or_insert(VersionSet::NONE);
-        *releases = releases.union(finding.clients);
-    }
-    for finding in findings.iter_mut().filter(|finding| is_guess(finding)) {
-        let has_client = |version: &Version| {
-            finding.roles.iter().any(|role| role.client().is_none() || exists(*role, *version))
-        };
-        let holds = holds.get(&mistake(finding)).copied().unwrap_or(VersionSet::NONE);
-        let without: VersionSet = in_use.difference(holds).iter().filter(has_client).collect();
-        if let Some(last) = without.newest().filter(|last| !is_of_late(finding) || *last >= release!("3.0.0"))
-        {
-            finding.severity = if is_of_late(finding) { Severity::Info } else { Severity::Warning };
-            let on = spoken::releases(finding.clients, VersionSet::ALL);
-            finding.message = format!("{} (on {on}, not on {last})", finding.message);
+/// Downgrades findings in a file whose release is unknown. A finding becomes an info if a likely release has
+/// no problem with its settings, and an error stays one only if every compared release has it.
+pub(super) fn soften(file: &File<'_>, options: &Options, preset: &Preset, findings: &mut [Finding]) {
+    let is_scala = file.classification.is_scala;
+    let likely: VersionSet = CURRENT.into_iter().chain(is_scala.then_some(LAST_WITH_SCALA_CLIENTS)).collect();
+    let compared = likely.union(VersionSet::one(LEGACY));
+    let mut problems = None;
+    for finding in findings.iter_mut().filter(|finding| finding.severity > Severity::Info) {
+        let is_removed = PolicyFlag::RemovedSetting.applies_to(finding);
+        if !(is_removed || is_scala || may_vary(finding)) || names_release(file.document, finding) {
+            continue;
+        }
+        if is_removed {
+            finding.severity = Severity::Info;
+        } else if finding.clients.contains(Version::NEWEST) {
+            let problems = problems.get_or_insert_with(|| Problems::new(&check(file, compared, options)));
+            let is_error = finding.severity == Severity::Error;
+            let accepting =
+                newest_with_client(likely.difference(problems.with_settings_of(finding)), finding);
+            let starting = newest_with_client(compared.difference(problems.with_error(finding)), finding);
+            match (accepting, starting) {
+                (Some(release), _) if !is_error || preset.includes(Edition::V2026_2) => {
+                    downgrade(finding, Severity::Info, release);
+                }
+                (_, Some(release)) if is_error => downgrade(finding, Severity::Warning, release),
+                _ => {}
+            }
         }
     }
 }
 
-/// Whether it is about something that older releases in use take as it is written.
-fn is_of_late(finding: &Finding) -> bool {
-    finding.severity == Severity::Warning && PolicyFlag::RecentReleasesOnly.applies_to(finding)
+/// Whether a finding is worth the cost of checking the file on other releases.
+fn may_vary(finding: &Finding) -> bool {
+    finding.severity == Severity::Error
+        || finding.outcome == Outcome::RefusesToStart
+        || PolicyFlag::RecentReleasesOnly.applies_to(finding)
+        || rule(finding.rule)
+            .is_some_and(|rule| !CURRENT.iter().all(|release| rule.clients.contains(*release)))
 }
 
-fn mistake(finding: &Finding) -> Mistake<'_> {
-    (finding.rule, finding.span, finding.keys.first().map(String::as_str))
+fn newest_with_client(releases: VersionSet, finding: &Finding) -> Option<Version> {
+    let has_client = |release: &Version| {
+        finding.roles.iter().any(|role| role.client().is_none() || exists(*role, *release))
+    };
+    releases.iter().rev().find(has_client)
+}
+
+fn downgrade(finding: &mut Finding, severity: Severity, unaffected: Version) {
+    let affected = spoken::releases(finding.clients, VersionSet::ALL);
+    finding.severity = severity;
+    finding.message = format!("{} (on {affected}, not on {unaffected})", finding.message);
+}
+
+/// Identifies an error across releases.
+type ErrorId = (&'static str, Option<Span>, Option<String>);
+
+/// The releases on which a file has errors and warnings.
+#[derive(Default)]
+struct Problems {
+    errors: HashMap<ErrorId, VersionSet>,
+    by_place: HashMap<Option<Span>, VersionSet>,
+}
+
+impl Problems {
+    fn new(findings: &[Finding]) -> Self {
+        let mut problems = Self::default();
+        for finding in findings.iter().filter(|finding| finding.severity > Severity::Info) {
+            let add = |releases: &mut VersionSet| *releases = releases.union(finding.clients);
+            add(problems.by_place.entry(finding.span).or_insert(VersionSet::NONE));
+            if finding.severity == Severity::Error {
+                add(problems.errors.entry(error_id(finding)).or_insert(VersionSet::NONE));
+            }
+        }
+        problems
+    }
+
+    fn with_error(&self, finding: &Finding) -> VersionSet {
+        self.errors.get(&error_id(finding)).copied().unwrap_or(VersionSet::NONE)
+    }
+
+    /// The releases on which any rule reports one of the finding's settings.
+    fn with_settings_of(&self, finding: &Finding) -> VersionSet {
+        let places = finding.related.iter().map(|related| Some(related.span)).chain([finding.span]);
+        places
+            .filter_map(|place| self.by_place.get(&place).copied())
+            .fold(VersionSet::NONE, VersionSet::union)
+    }
+}
+
+fn error_id(finding: &Finding) -> ErrorId {
+    (finding.rule, finding.span, finding.keys.first().cloned())
 }
 
 /// Whether the place that a finding is about says itself which release reads it.

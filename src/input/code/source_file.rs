@@ -142,7 +142,7 @@ fn is_word_byte(byte: u8) -> bool {
 }
 
 /// The source set decides if there is one: `src/test`, `src/integrationTest`. Otherwise the names do.
-fn is_test(path: &Path, root: &Path) -> bool {
+pub(super) fn is_test(path: &Path, root: &Path) -> bool {
     let below = path.parent().and_then(|directory| directory.strip_prefix(root).ok()?.iter().next());
     let set = below.or(root.file_name()).unwrap_or_default().to_string_lossy();
     let stem = path.file_stem().unwrap_or_default().to_string_lossy();

@@ -5,10 +5,11 @@ use std::collections::HashMap;
 
 use super::{attributes::is_for_connector, channels::Channel};
 use crate::{
-    client::{Setting, Value},
+    client::{Diagnostic, Setting, Value},
     config_source::{ClientDraft, Definition, Environment, defaults, is_for_other_role, text_of},
     document::{Host, Reader},
     kafka::KeyId,
+    version::{VersionSet, release, releases},
 };
 
 pub(super) const CONNECTOR: &str = "mp.messaging.connector.smallrye-kafka";
@@ -55,7 +56,22 @@ pub(super) fn client(environment: &Environment, channel: &Channel<'_>, shared: &
         draft.open =
             Some(format!("{} names a bean that supplies more settings", bean.property.location.written));
     }
+    if !environment.is_fragment {
+        draft.diagnostics.extend(default_acks(&draft, channel));
+    }
     draft
+}
+
+/// Reports a producer that loses idempotence only because of the connector's default.
+fn default_acks(draft: &ClientDraft, channel: &Channel<'_>) -> Option<Diagnostic> {
+    let last = |key| draft.settings.iter().rfind(|setting| setting.key == key);
+    let message = "the channel's acks defaults to 1, which silently disables idempotence";
+    (last("acks")?.location().is_none() && last("enable.idempotence").is_none()).then(|| Diagnostic {
+        keys: vec!["acks".into()],
+        help: Some(format!("set {}.acks=all", channel.prefix)),
+        releases: Some(releases!("3.0.1"..).difference(VersionSet::one(release!("3.1.0")))),
+        ..channel.definitions[0].property.diagnostic("channel-default-acks", message.into())
+    })
 }
 
 fn connector_defaults(environment: &Environment, channel: &Channel<'_>) -> Vec<Setting> {

@@ -71,9 +71,17 @@ pub(crate) fn find_client_marker(bytes: &[u8]) -> Option<Span> {
     });
     // A case-insensitive automaton cannot use vector instructions, and is slower than this copy.
     let text = bytes.to_ascii_lowercase();
-    let is_package = |at: usize| text[at..].starts_with(b"spring.kafka.") && text[..at].ends_with(b".");
-    let found = MARKERS.find_iter(&text).find(|found| !is_package(found.start()))?;
+    let found = MARKERS.find_iter(&text).find(|found| !only_mentions_spring(&text, found.start()))?;
     Some(Span::new(found.start(), found.end()))
+}
+
+/// Whether `spring.kafka.` at an offset sets nothing: it names a package, a version or a property that is read.
+fn only_mentions_spring(lowercase: &[u8], at: usize) -> bool {
+    let (before, rest) = lowercase.split_at(at);
+    rest.strip_prefix(b"spring.kafka.").is_some_and(|name| {
+        name.starts_with(b"version")
+            || [".", "${", "getproperty(\""].iter().any(|start| before.ends_with(start.as_bytes()))
+    })
 }
 
 /// Returns an empty document, with a gap if the file configures a client; `None` for a properties file.

@@ -287,7 +287,8 @@ fn server_or_framework(tally: &Tally<'_>, name: &FileName) -> Option<Verdict> {
     // commits.
     let plain = tally.has(Mark::GroupId);
     let application = tally.has(Mark::ApplicationId) && tally.has(Mark::Bootstrap) && !plain;
-    let streams = tally.count(Mark::Streams);
+    let is_supported = tally.has(Mark::Streams) || tally.has(Mark::ApplicationId);
+    let streams = if is_supported { tally.sum(&[Mark::Streams, Mark::FormerStreams]) } else { 0 };
     if streams > 1 || streams > 0 && known > 0 || application {
         let because = reason(tally, &[Mark::ApplicationId, Mark::Streams], "is a Streams setting");
         return Some((Kind::Role(Role::Streams), because));

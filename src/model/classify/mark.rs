@@ -34,6 +34,8 @@ pub(super) enum Mark {
     ForAdmin,
     /// A key that a Streams application alone has, also `main.consumer.` and its kin.
     Streams,
+    /// A key that Streams removed in 2.0, and that other libraries use too.
+    FormerStreams,
     ApplicationId,
     Connector,
     ConnectWorker,

@@ -25,7 +25,10 @@ pub fn is_placeholder(value: &str) -> bool {
             || between(value, "{", "}", is_name)
             || between(value, "$(", ")", has_name)
             || between(value, "((", "))", has_name)
-            || between(value, "<", ">", has_address))
+            || between(value, "<", ">", has_address)
+            || words(value).any(|word| {
+                word.starts_with('<') && word.ends_with('>') && !word.contains(char::is_alphanumeric)
+            }))
         || memchr::memchr3(b'#', b'@', b'%', value.as_bytes()).is_some()
             && (["##", "@@", "%%"].iter().any(|mark| between(value, mark, mark, has_name))
                 || is_format(value))
@@ -36,6 +39,16 @@ pub fn is_placeholder(value: &str) -> bool {
             Some(b'$') => value.len() > 1 && is_constant(&value[1..]),
             _ => false,
         }
+}
+
+/// Splits a list of addresses or JAAS options. Quotes stay part of their word.
+fn words(value: &str) -> impl Iterator<Item = &str> {
+    value.split([' ', '=', ';', ',', ':'])
+}
+
+/// Whether a word marks omitted text: `...`, `****`, `???`.
+fn is_omission(word: &str) -> bool {
+    word.len() > 2 && word.chars().all(|char| matches!(char, '.' | '*' | '?'))
 }
 
 /// Whether a reader marked some of the value as unknown.
@@ -71,15 +84,16 @@ fn stands_for_itself(key: KeyId, value: &str) -> bool {
             |port: &str| is_word(port) || port.get(..4).is_some_and(|port| port.eq_ignore_ascii_case("port"));
         return value.split(',').map(str::trim).any(|address| match address.rsplit_once(':') {
             Some((host, port)) => names_port(port) || is_in_brackets(host),
-            None => is_word(address) || is_in_brackets(address),
+            None => is_word(address) || is_omission(address) || is_in_brackets(address),
         });
     }
     if key == key::SASL_JAAS_CONFIG {
-        return value
-            .split(['"', '\''])
-            .skip(1)
-            .step_by(2)
-            .any(|option| is_word(option) && names_login(option));
+        return words(value).any(is_omission)
+            || value
+                .split(['"', '\''])
+                .skip(1)
+                .step_by(2)
+                .any(|option| is_word(option) && names_login(option));
     }
     let names_key = |word: &str| name.split('.').any(|part| part.eq_ignore_ascii_case(word));
     let is_word = is_word(value) || is_in_brackets(value);

@@ -73,6 +73,7 @@ impl Scripts {
                 found.extend(self.whole(index, literal));
                 found.extend(self.in_parts(index, literal, literals.get(at + 1)));
                 found.extend(self.plugin(index, literal));
+                found.extend(self.micronaut(literal));
             }
             found.extend(self.clojure(index));
         }
@@ -137,6 +138,14 @@ impl Scripts {
             literal.text,
             &self.behind(index, literal.end)?,
         ))
+    }
+
+    /// `"io.micronaut.kafka:micronaut-kafka"`, for which Micronaut's plugin imports the BOM that a variable names.
+    fn micronaut(&self, literal: &Literal<'_>) -> Option<Evidence> {
+        literal.text.strip_prefix("io.micronaut.kafka:").filter(|artifact| !artifact.contains(':'))?;
+        let version =
+            ["micronautVersion", "libs.versions.micronaut"].iter().find_map(|name| self.assigned(name, 0))?;
+        Some(self.say(Kind::Library(Library::named("micronaut")?), "Micronaut", &version))
     }
 
     /// `[org.apache.kafka/kafka-clients "3.9.1"]`, `org.apache.kafka/kafka-clients {:mvn/version "3.9.1"}`

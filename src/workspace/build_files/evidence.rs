@@ -74,6 +74,8 @@ pub struct Evidence {
     rank: u8,
     /// The framework whose version the line names.
     pub(super) framework: Option<FrameworkVersion>,
+    /// The newest possible release, if the exact one is unclear.
+    pub(super) upper_bound: Option<Version>,
 }
 
 impl Evidence {
@@ -116,7 +118,20 @@ impl Evidence {
             }),
             _ => None,
         };
-        Self { path: path.into(), line, says, note: note.or(own), how, rank: kind.rank(), framework }
+        let upper_bound = match (kind, says) {
+            (Kind::Library(library), Says::Unclear) => library.upper_bound(version),
+            _ => None,
+        };
+        Self {
+            path: path.into(),
+            line,
+            says,
+            note: note.or(own),
+            how,
+            rank: kind.rank(),
+            framework,
+            upper_bound,
+        }
     }
 
     /// An image that has Kafka in it.
@@ -131,6 +146,7 @@ impl Evidence {
             how: because,
             rank,
             framework: None,
+            upper_bound: None,
         }
     }
 
@@ -144,6 +160,7 @@ impl Evidence {
             how,
             rank: kind.rank(),
             framework: None,
+            upper_bound: None,
         }
     }
 
@@ -159,7 +176,9 @@ impl Evidence {
 
     /// Those that win: what is understood before what is not; of several that say the same, the first.
     pub fn strongest(mut all: Vec<Self>) -> Vec<Self> {
-        let weight = |one: &Self| (one.says == Says::Unclear, one.rank, one.says == Says::TooOld);
+        let weight = |one: &Self| {
+            (one.says == Says::Unclear, one.upper_bound.is_none(), one.rank, one.says == Says::TooOld)
+        };
         let Some(best) = all.iter().map(weight).min() else { return all };
         all.retain(|one| weight(one) == best);
         let mut kept: Vec<Self> = Vec::new();
@@ -171,11 +190,12 @@ impl Evidence {
         kept
     }
 
-    /// The first answer that is understood; where none is, the first at all. The rest is not asked for.
+    /// The first answer that is understood; where none is, the first with an upper bound, or else the first.
     pub fn first_understood(answers: impl Iterator<Item = Vec<Self>>) -> Vec<Self> {
+        let is_bounded = |answer: &[Self]| answer.iter().any(|one| one.upper_bound.is_some());
         let mut first = Vec::new();
         for mut answer in answers {
-            if first.is_empty() {
+            if first.is_empty() || is_bounded(&answer) && !is_bounded(&first) {
                 first.clone_from(&answer);
             }
             answer.retain(|one| one.says != Says::Unclear);

@@ -1,5 +1,7 @@
 //! A framework and its version → the kafka-clients release that it brings along.
 
+use crate::version::Version;
+
 /// A framework that brings kafka-clients along, or manages its version.
 #[derive(Debug)]
 pub struct Library {
@@ -14,7 +16,7 @@ pub struct Library {
     pub property: Option<&'static str>,
 }
 
-const LIBRARIES: [Library; 10] = [
+const LIBRARIES: [Library; 11] = [
     Library {
         name: "spring-boot",
         artifacts: &[
@@ -31,6 +33,17 @@ const LIBRARIES: [Library; 10] = [
             "io.quarkus.platform:quarkus-bom",
             "io.quarkus:quarkus-bom",
             "io.quarkus:quarkus-universe-bom",
+        ],
+        manages: true,
+        property: None,
+    },
+    Library {
+        name: "micronaut",
+        artifacts: &[
+            "io.micronaut:micronaut-bom",
+            "io.micronaut:micronaut-parent",
+            "io.micronaut.platform:micronaut-platform",
+            "io.micronaut.platform:micronaut-parent",
         ],
         manages: true,
         property: None,
@@ -122,6 +135,13 @@ impl Library {
         }
     }
 
+    /// The release of the next newer version in the table, which an unlisted version does not exceed.
+    pub(super) fn upper_bound(&self, version: &str) -> Option<Version> {
+        let wanted = numbers(version)?;
+        let (.., release) = self.rows().find(|(first, ..)| numbers(first) > Some(wanted))?;
+        Version::parse(release)
+    }
+
     fn rows(&self) -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
         TABLE.lines().filter_map(|line| {
             let mut columns = line.split('\t');
@@ -188,7 +208,6 @@ fn numbers(version: &str) -> Option<[u32; 4]> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::version::Version;
 
     #[test]
     fn the_table_is_whole_ordered_and_names_known_releases() {

@@ -30,6 +30,7 @@ use files::Files;
 use crate::{
     assembly::FrameworkVersion,
     git::shown_in,
+    version::Version,
     vfs::{Disk, FileSystem},
 };
 
@@ -152,6 +153,7 @@ impl Detector {
         let mut evidence = Evidence::strongest(evidence);
         evidence.truncate(MOST_NAMED);
         for one in &mut evidence {
+            one.upper_bound = None;
             (one.says, one.note) =
                 (Says::Unclear, Some("which is in a sibling directory, not a parent".into()));
         }
@@ -188,6 +190,11 @@ impl Detector {
 }
 
 impl Detected {
+    /// The newest possible release, if the exact one is unclear.
+    pub(crate) fn upper_bound(&self) -> Option<Version> {
+        self.evidence.first()?.upper_bound
+    }
+
     /// Whether it comes from a Dockerfile.
     pub(crate) fn is_from_image(&self) -> bool {
         self.evidence.iter().filter_map(|one| one.path.file_name()?.to_str()).any(images::is_dockerfile)

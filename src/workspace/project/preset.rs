@@ -3,7 +3,6 @@
 
 use std::sync::OnceLock;
 
-use super::nearest;
 #[allow(deprecated)]
 pub use crate::compat::presets::PRESETS;
 use crate::{
@@ -64,8 +63,7 @@ impl Preset {
 
     /// What to say to a name that no preset has.
     pub fn unknown(name: &str) -> String {
-        let names = Self::ALL.iter().map(|preset| preset.name);
-        format!("unknown preset `{name}`; {}", nearest::suggestion(name, names, "to this version"))
+        format!("unknown preset `{name}`; the newest is `{}`", Self::ALL[Self::ALL.len() - 1].name)
     }
 
     /// Its rules that this build has, as a set.

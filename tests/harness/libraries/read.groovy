@@ -13,6 +13,8 @@ def libraries = [
     ['spring-kafka', 'org.springframework.kafka:spring-kafka', '1.1.0'],
     ['spring-cloud-stream', 'org.springframework.cloud:spring-cloud-stream-binder-kafka', '2.0.0'],
     ['camel-kafka', 'org.apache.camel:camel-kafka', '2.20.0'],
+    ['micronaut', 'io.micronaut:micronaut-bom', '2.0.0', '4.0.0'],
+    ['micronaut', 'io.micronaut.platform:micronaut-platform', '4.0.0'],
     ['micronaut-kafka', 'io.micronaut.kafka:micronaut-kafka', '4.3.0'],
     ['reactor-kafka', 'io.projectreactor.kafka:reactor-kafka', '1.0.0'],
     ['akka-stream-kafka', 'com.typesafe.akka:akka-stream-kafka_2.13', '1.0.4'],
@@ -48,8 +50,8 @@ brings = { String coordinates ->
         if (found) return found
         poms = needed*.artifact.findAll { it.artifactId.contains('kafka') }.collect { read("$it.groupId:$it.artifactId:$it.version") }
     }
-    def spring = version(own.managedDependencies, 'org.springframework.kafka', 'spring-kafka')
-    version(own.managedDependencies, 'org.apache.kafka', 'kafka-clients') ?: spring?.with { brings("org.springframework.kafka:spring-kafka:$it") }
+    def library = own.managedDependencies*.artifact.find { it.artifactId in ['spring-kafka', 'micronaut-kafka'] }
+    version(own.managedDependencies, 'org.apache.kafka', 'kafka-clients') ?: library?.with { brings("$it.groupId:$it.artifactId:$it.version") }
 }
 
 def rows = []

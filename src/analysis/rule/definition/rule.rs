@@ -169,7 +169,11 @@ pub fn rule(id: &str) -> Option<&'static Rule> {
 impl PolicyFlag {
     /// Whether the rule of a finding has this flag.
     pub(crate) fn applies_to(self, finding: &Finding) -> bool {
-        rule(finding.rule).is_some_and(|rule| rule.definition().policy.contains(&self))
+        rule(finding.rule).is_some_and(|rule| self.is_set_on(rule))
+    }
+
+    pub(crate) fn is_set_on(self, rule: &Rule) -> bool {
+        rule.definition().policy.contains(&self)
     }
 }
 

@@ -78,8 +78,13 @@ pub(crate) enum PolicyFlag {
     ExpectedWithAddresses,
     /// It assumes that the application calls `poll()` itself.
     OwnPollLoop,
-    /// It is an info if the release is a guess and older releases accept the setting.
+    /// Older releases may accept the setting although `clients` includes them, so they are checked too if the
+    /// release is a guess.
     RecentReleasesOnly,
+    /// The setting suggests an older release, so it is an info if the release is a guess.
+    RemovedSetting,
+    /// It treats a framework's settings like the user's, as with Flink's transactional id and timeout.
+    FrameworkDefaults,
     /// It is an info if its releases are only part of a selected range.
     InfoInRange,
     /// It is about text that did not become a setting.

@@ -3,7 +3,7 @@
 use std::{cell::LazyCell, collections::HashSet};
 
 use crate::{
-    document::{Document, Reader},
+    document::{Document, Host, Reader},
     effective::is_placeholder_of,
     finding::{Outcome, Severity},
     kafka::{Client, KeyId, Role, Type, Validator, Value, java_trim, key},
@@ -17,7 +17,7 @@ use crate::{
         words::{Details, names, shown},
     },
     spoken::list,
-    version::{Version, VersionSet},
+    version::{Version, VersionSet, release},
 };
 
 /// Values that something else fills in: one finding a file, and one for each reference to a config provider
@@ -233,7 +233,25 @@ pub(super) fn random_id(case: &Case<'_>) -> Option<Mistake> {
         random_part(java_trim(case.text(id)?))?
     };
     let details = Details::new([(Argument::Part, shown("transactional.id", part))]);
-    Some(Mistake { keys: vec![id], grade: None, details })
+    // From 2.6, Spring for Apache Kafka fences through the consumer group by default.
+    let (variant, grade) = if Host::of(case.own.file.document) == Some(Host::Spring)
+        && case.own.effective.version >= release!("2.6.0")
+    {
+        (Variant::Prefix, Some(Grade { severity: Severity::Info, outcome: Outcome::WeakerGuarantee }))
+    } else {
+        (Variant::Default, None)
+    };
+    Some(Mistake { keys: vec![id], grade, details: Details { variant: Some(variant), ..details } })
+}
+
+/// A buffer that cannot hold the largest allowed record.
+pub(super) fn small_buffer(case: &Case<'_>) -> Option<Mistake> {
+    let mut keys = [key::BUFFER_MEMORY, key::MAX_REQUEST_SIZE].map(KeyRef::Own);
+    let (buffer, limit) = (case.value(keys[0])?.as_number()?, case.value(keys[1])?.as_number()?);
+    let is_near_default = case.entry(keys[1]).is_none() && buffer >= limit - limit / 10;
+    let grade = is_near_default.then_some(Grade { severity: Severity::Info, outcome: Outcome::FailsLater });
+    keys.sort_by_key(|key| case.entry(*key).is_none());
+    (buffer < limit).then(|| Mistake { keys: keys.into(), grade, details: Details::default() })
 }
 
 /// The part of a template that is another text each time: `${random.uuid}`, `$(uuidgen)`, `{{ uuid() }}`.

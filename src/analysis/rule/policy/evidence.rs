@@ -2,10 +2,10 @@
 
 use crate::{
     document::{Document, Entry},
-    finding::Finding,
+    finding::{Finding, Outcome},
     kafka::{BrokerSetting, Client, KeyId, Value},
     rule::{
-        definition::{KeyRef, Native, rule},
+        definition::{KeyRef, Native, PolicyFlag, rule},
         extent::key_behind_prefix,
     },
     version::Version,
@@ -30,6 +30,28 @@ pub(super) fn absent_keys<'a>(finding: &'a Finding, document: &'a Document) -> i
             || BrokerSetting::all().iter().any(|setting| setting.name == *name)
     };
     finding.keys.iter().map(String::as_str).filter(|key| entry(document, key).is_none()).filter(is_setting)
+}
+
+/// The keys that would resolve a finding if something else set them, those of serializers included.
+pub(crate) fn keys_assumed_absent<'a>(
+    finding: &'a Finding,
+    document: &'a Document,
+) -> impl Iterator<Item = &'a str> {
+    let is_failure = matches!(finding.outcome, Outcome::RefusesToStart | Outcome::FailsLater);
+    let applies = (is_failure || is_about_client(finding)) && !PolicyFlag::MisnamedKey.applies_to(finding);
+    // A finding about a pair also names the other client's keys.
+    let is_own = |name: &&str| {
+        let is_read = |key: KeyId| {
+            finding.roles.iter().any(|role| role.client().is_none_or(|client| key.is_known_to(client)))
+        };
+        KeyId::named(name).is_none_or(is_read)
+    };
+    finding
+        .keys
+        .iter()
+        .map(String::as_str)
+        .filter(move |key| applies && entry(document, key).is_none())
+        .filter(is_own)
 }
 
 /// The keys that the conditions of a finding's rule read, whether or not the finding names them.

@@ -8,6 +8,7 @@ mod consequences;
 mod evidence;
 mod reasons;
 
+pub(crate) use self::evidence::keys_assumed_absent;
 use super::{definition::PolicyFlag, options::Options, subject::Subject};
 use crate::{
     document::Document,

@@ -35,7 +35,10 @@ pub(super) fn framework_runs_the_poll_loop(subject: &Subject<'_>, finding: &Find
 }
 
 pub(super) fn absent_key_may_be_set_in_code(subject: &Subject<'_>, finding: &Finding) -> bool {
-    if !subject.extent.is_snippet() || PolicyFlag::ComparesReleases.applies_to(finding) {
+    if !subject.extent.is_snippet()
+        || PolicyFlag::ComparesReleases.applies_to(finding)
+        || PolicyFlag::FrameworkDefaults.applies_to(finding)
+    {
         return false;
     }
     let is_expected_here = PolicyFlag::Essential.applies_to(finding) && subject.is_in_use()

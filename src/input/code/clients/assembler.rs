@@ -30,6 +30,9 @@ use crate::{
     source::Source,
 };
 
+/// The kind of gap for a client whose keys are not all known.
+pub(super) const UNRESOLVED: &str = "unresolved-client";
+
 /// The reader of source code. Its unit is a module.
 pub(crate) struct SourceCode;
 
@@ -128,7 +131,7 @@ fn assemble_module(module: &Module<'_>, scanned: &[Scanned<'_>]) -> Assembly {
 }
 
 fn unresolved(site: &Location, reason: &str) -> (Source, Gap) {
-    gap("unresolved-client", "clients configured at run time", site, reason)
+    gap(UNRESOLVED, "clients configured at run time", site, reason)
 }
 
 fn gap(kind: &'static str, title: &'static str, site: &Location, reason: &str) -> (Source, Gap) {

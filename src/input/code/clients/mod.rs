@@ -3,6 +3,7 @@
 mod assembler;
 mod beans;
 mod bindings;
+mod completion;
 mod documents;
 mod flink;
 mod layers;
@@ -11,4 +12,4 @@ mod mistakes;
 mod scan;
 mod spring;
 
-pub(crate) use self::{assembler::SourceCode, spring::ApplicationsWithCode};
+pub(crate) use self::{assembler::SourceCode, completion::CompletingCode, spring::ApplicationsWithCode};

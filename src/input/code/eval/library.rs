@@ -178,15 +178,36 @@ impl Machine<'_> {
             "buildConsumerProperties" => Role::Consumer,
             "buildAdminProperties" => Role::Admin,
             "buildStreamsProperties" => Role::Streams,
+            "getProperty" | "getRequiredProperty" if self.is_bean_of(receiver, SPRING_ENVIRONMENT) => {
+                return self.environment_property(call);
+            }
             _ => {
                 return self.call_scalar_method(receiver, call).or_else(|| self.call_by_name(receiver, call));
             }
         };
-        let is_injected = matches!(receiver, Value::Unknown(symbol) if symbol.is_bean);
-        self.external_type(receiver).filter(|path| is_injected && KAFKA_PROPERTIES.contains(&&**path))?;
+        if !self.is_bean_of(receiver, &KAFKA_PROPERTIES) {
+            return None;
+        }
         let map = self.new_map();
         self.add_step(map, Step::Application(role, call.location.clone()));
         Some(Value::Map(map))
+    }
+
+    fn is_bean_of(&self, value: &Value, classes: &[&str]) -> bool {
+        matches!(value, Value::Unknown(symbol) if symbol.is_bean)
+            && self.external_type(value).is_some_and(|path| classes.contains(&&*path))
+    }
+
+    /// The application property that Spring's `Environment` returns as a string.
+    fn environment_property(&self, call: Call<'_>) -> Option<Value> {
+        let name = match call.operands {
+            [name] => name,
+            // Any other second argument may be a class to convert to.
+            [name, default] if default.value.known_text().is_some() => name,
+            _ => return None,
+        };
+        let name = name.value.known_text().filter(|name| !name.contains([':', '{', '}']))?;
+        Some(Value::text(&self.resolver.environment.interpolate(&format!("${{{name}}}"))?))
     }
 
     /// Methods whose names identify them, whatever the receiver.
@@ -216,6 +237,8 @@ impl Machine<'_> {
     }
 }
 
+const SPRING_ENVIRONMENT: &[&str] =
+    &["org.springframework.core.env.Environment", "org.springframework.core.env.ConfigurableEnvironment"];
 const TEST_PRODUCER_KEYS: &[&str] = &[
     "bootstrap.servers",
     "retries",

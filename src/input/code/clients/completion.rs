@@ -1,0 +1,70 @@
+//! Finds source code that may add a setting to those of a properties file.
+
+use std::path::Path;
+
+use memchr::memmem;
+
+use super::assembler::{UNRESOLVED, module_clients, module_root};
+use crate::{
+    assembly::Files,
+    client::Client,
+    code::{
+        module::{Module, is_source_tree},
+        source_file::{SourceFile, is_test},
+    },
+    source::Source,
+};
+
+/// The source files that may complete a properties file.
+pub(crate) struct CompletingCode {
+    /// Each file with the keys that its clients set, which it may not name: a serializer can be an object.
+    sources: Vec<(Source, Vec<String>)>,
+}
+
+impl CompletingCode {
+    /// Searches the file's module, or else the nearest one up to `top`. Returns `None` unless the module names
+    /// the file or has a client with settings of unknown origin.
+    pub(crate) fn of(file: &Source, top: &Path, files: &Files) -> Option<Self> {
+        let path = files.path(file);
+        let root = module_root(path.parent()?, files).or_else(|| {
+            let parents = path.ancestors().skip(1).take_while(|directory| directory.starts_with(top));
+            parents.map(|directory| directory.join("src")).find(|root| is_source_tree(root, files))
+        })?;
+        let code = module_clients(&root, files);
+        let module = files.cached(&root, || ModuleSources(Module::read(&root, files).sources));
+        let is_unresolved = |source: &Source| {
+            code.assembly.gaps.iter().any(|(at, gap)| gap.kind == UNRESOLVED && at.name() == source.name())
+        };
+        let may_load = |source: &Source| is_unresolved(source) || contains(source, file.file_name());
+        let is_for_tests = is_test(&path, &root);
+        let visible = module.0.iter().filter(|code| is_for_tests || !code.is_test).map(|code| &code.source);
+        let sources = visible.clone().filter_map(|source| {
+            let clients = code.assembly.clients.iter().filter(|client| client.file.name() == source.name());
+            let (readers, others): (Vec<&Client>, Vec<&Client>) = clients.partition(|client| {
+                client.open_reasons().next().is_some()
+                    || client.sources().any(|read| read.name() == file.name())
+            });
+            let is_unrelated = readers.is_empty() && !others.is_empty() && !may_load(source);
+            let keys = readers.into_iter().flat_map(Client::settings).map(|setting| setting.key.clone());
+            (!is_unrelated).then(|| (source.clone(), keys.collect()))
+        });
+        visible.clone().any(may_load).then(|| Self { sources: sources.collect() })
+    }
+
+    /// The first file that sets a key, or names it or its constant.
+    pub(crate) fn setter_of(&self, key: &str) -> Option<&Source> {
+        let mut names = vec![format!("\"{key}\""), key.to_ascii_uppercase().replace('.', "_")];
+        names.extend((key == "sasl.jaas.config").then(|| "java.security.auth.login.config".into()));
+        self.sources.iter().find_map(|(source, keys)| {
+            (keys.iter().any(|set| set == key) || names.iter().any(|name| contains(source, name)))
+                .then_some(source)
+        })
+    }
+}
+
+/// The source files of a module, cached under its root.
+struct ModuleSources(Vec<SourceFile>);
+
+fn contains(source: &Source, text: &str) -> bool {
+    memmem::find(source.bytes(), text.as_bytes()).is_some()
+}
