@@ -73,6 +73,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             break
         }
         'ackward;check' {
+            [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
             [CompletionResult]::new('--exclude', '--exclude', [CompletionResultType]::ParameterName, 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated')
             [CompletionResult]::new('--client', '--client', [CompletionResultType]::ParameterName, 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto')
             [CompletionResult]::new('--role', '--role', [CompletionResultType]::ParameterName, 'The role of the files, if it cannot be detected from their content')
@@ -93,7 +94,6 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--baseline', '--baseline', [CompletionResultType]::ParameterName, 'Report only findings that are not in this baseline')
             [CompletionResult]::new('--write-baseline', '--write-baseline', [CompletionResultType]::ParameterName, 'Save the findings as a baseline [default: ackward-baseline.json]; with --baseline, only remove fixed findings from it')
             [CompletionResult]::new('--show-settings', '--show-settings', [CompletionResultType]::ParameterName, 'Show the options that apply to a file and where each is set, without checking it')
-            [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
             [CompletionResult]::new('--complete', '--complete', [CompletionResultType]::ParameterName, 'Treat each file as the complete configuration and report missing required settings')
             [CompletionResult]::new('--isolated', '--isolated', [CompletionResultType]::ParameterName, 'Ignore ackward.toml and build files')
             [CompletionResult]::new('--statistics', '--statistics', [CompletionResultType]::ParameterName, 'Show the number of findings per rule instead of the findings')
@@ -110,6 +110,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             break
         }
         'ackward;effective' {
+            [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
             [CompletionResult]::new('--exclude', '--exclude', [CompletionResultType]::ParameterName, 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated')
             [CompletionResult]::new('--client', '--client', [CompletionResultType]::ParameterName, 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto')
             [CompletionResult]::new('--role', '--role', [CompletionResultType]::ParameterName, 'The role of the files, if it cannot be detected from their content')
@@ -118,7 +119,6 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--config', '--config', [CompletionResultType]::ParameterName, 'Use this configuration file instead of the nearest ackward.toml')
             [CompletionResult]::new('--keys', '--keys', [CompletionResultType]::ParameterName, 'Show only these keys')
             [CompletionResult]::new('--format', '--format', [CompletionResultType]::ParameterName, 'Output format; properties prints a file that pins every value')
-            [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
             [CompletionResult]::new('--complete', '--complete', [CompletionResultType]::ParameterName, 'Treat each file as the complete configuration and report missing required settings')
             [CompletionResult]::new('--isolated', '--isolated', [CompletionResultType]::ParameterName, 'Ignore ackward.toml and build files')
             [CompletionResult]::new('--all', '--all', [CompletionResultType]::ParameterName, 'Also show settings that have their default value')
@@ -127,6 +127,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             break
         }
         'ackward;upgrade' {
+            [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
             [CompletionResult]::new('--exclude', '--exclude', [CompletionResultType]::ParameterName, 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated')
             [CompletionResult]::new('--role', '--role', [CompletionResultType]::ParameterName, 'The role of the files, if it cannot be detected from their content')
             [CompletionResult]::new('--profile', '--profile', [CompletionResultType]::ParameterName, 'Activate these application profiles, the last with the highest priority [default: each in turn]')
@@ -140,7 +141,6 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--broker-set', '--broker-set', [CompletionResultType]::ParameterName, 'A broker setting; can be repeated')
             [CompletionResult]::new('--broker-version', '--broker-version', [CompletionResultType]::ParameterName, 'The broker release, whose defaults then apply')
             [CompletionResult]::new('--from', '--from', [CompletionResultType]::ParameterName, 'The current release [default: from ackward.toml or the build files]')
-            [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
             [CompletionResult]::new('--complete', '--complete', [CompletionResultType]::ParameterName, 'Treat each file as the complete configuration and report missing required settings')
             [CompletionResult]::new('--isolated', '--isolated', [CompletionResultType]::ParameterName, 'Ignore ackward.toml and build files')
             [CompletionResult]::new('--path', '--path', [CompletionResultType]::ParameterName, 'Show the release that introduces each change')
@@ -154,6 +154,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             break
         }
         'ackward;diff' {
+            [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
             [CompletionResult]::new('--exclude', '--exclude', [CompletionResultType]::ParameterName, 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated')
             [CompletionResult]::new('--client', '--client', [CompletionResultType]::ParameterName, 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto')
             [CompletionResult]::new('--role', '--role', [CompletionResultType]::ParameterName, 'The role of the files, if it cannot be detected from their content')
@@ -163,7 +164,6 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--from', '--from', [CompletionResultType]::ParameterName, 'The release of the left file [default: --client]')
             [CompletionResult]::new('--to', '--to', [CompletionResultType]::ParameterName, 'The release of the right file')
             [CompletionResult]::new('--format', '--format', [CompletionResultType]::ParameterName, 'Output format')
-            [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
             [CompletionResult]::new('--complete', '--complete', [CompletionResultType]::ParameterName, 'Treat each file as the complete configuration and report missing required settings')
             [CompletionResult]::new('--isolated', '--isolated', [CompletionResultType]::ParameterName, 'Ignore ackward.toml and build files')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')
@@ -171,6 +171,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             break
         }
         'ackward;explain' {
+            [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
             [CompletionResult]::new('--exclude', '--exclude', [CompletionResultType]::ParameterName, 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated')
             [CompletionResult]::new('--client', '--client', [CompletionResultType]::ParameterName, 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto')
             [CompletionResult]::new('--role', '--role', [CompletionResultType]::ParameterName, 'The role of the files, if it cannot be detected from their content')
@@ -193,7 +194,6 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--headroom', '--headroom', [CompletionResultType]::ParameterName, 'Safety factor applied to the worst case [default: 2]')
             [CompletionResult]::new('--timeout', '--timeout', [CompletionResultType]::ParameterName, 'A transaction.timeout.ms to check')
             [CompletionResult]::new('--max-poll-interval', '--max-poll-interval', [CompletionResultType]::ParameterName, 'max.poll.interval.ms of the loop''s consumer [default: 300s, with --for loop or spring]')
-            [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
             [CompletionResult]::new('--complete', '--complete', [CompletionResultType]::ParameterName, 'Treat each file as the complete configuration and report missing required settings')
             [CompletionResult]::new('--isolated', '--isolated', [CompletionResultType]::ParameterName, 'Ignore ackward.toml and build files')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
@@ -201,6 +201,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             break
         }
         'ackward;simulate' {
+            [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
             [CompletionResult]::new('--exclude', '--exclude', [CompletionResultType]::ParameterName, 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated')
             [CompletionResult]::new('--client', '--client', [CompletionResultType]::ParameterName, 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto')
             [CompletionResult]::new('--role', '--role', [CompletionResultType]::ParameterName, 'The role of the files, if it cannot be detected from their content')
@@ -212,7 +213,6 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--broker', '--broker', [CompletionResultType]::ParameterName, 'Broker configuration; - reads the output of kafka-configs.sh --describe --all from standard input')
             [CompletionResult]::new('--broker-set', '--broker-set', [CompletionResultType]::ParameterName, 'A broker setting; can be repeated')
             [CompletionResult]::new('--broker-version', '--broker-version', [CompletionResultType]::ParameterName, 'The broker release, whose defaults then apply')
-            [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
             [CompletionResult]::new('--complete', '--complete', [CompletionResultType]::ParameterName, 'Treat each file as the complete configuration and report missing required settings')
             [CompletionResult]::new('--isolated', '--isolated', [CompletionResultType]::ParameterName, 'Ignore ackward.toml and build files')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
@@ -220,8 +220,8 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             break
         }
         'ackward;rules' {
-            [CompletionResult]::new('--format', '--format', [CompletionResultType]::ParameterName, 'Output format; list prints one id per line')
             [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
+            [CompletionResult]::new('--format', '--format', [CompletionResultType]::ParameterName, 'Output format; list prints one id per line')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help')
             break
@@ -233,6 +233,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             break
         }
         'ackward;txn-window' {
+            [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
             [CompletionResult]::new('--for', '--for', [CompletionResultType]::ParameterName, 'Application type; supplies its documented defaults')
             [CompletionResult]::new('--commit-interval', '--commit-interval', [CompletionResultType]::ParameterName, 'Tc: time between commits (loop: processing time; Flink: checkpoint interval)')
             [CompletionResult]::new('--processing-time', '--processing-time', [CompletionResultType]::ParameterName, 'Tc: time between commits (loop: processing time; Flink: checkpoint interval)')
@@ -265,7 +266,6 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--vary', '--vary', [CompletionResultType]::ParameterName, 'Vary an input over a range, e.g. restart=60s..720s/60s; repeatable')
             [CompletionResult]::new('--format', '--format', [CompletionResultType]::ParameterName, 'Output format')
             [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'Write the output to a file')
-            [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
             [CompletionResult]::new('--isolated', '--isolated', [CompletionResultType]::ParameterName, 'Ignore ackward.toml and build files')
             [CompletionResult]::new('--check', '--check', [CompletionResultType]::ParameterName, 'Exit with 1 if the timeout does not fit or, without a timeout, if no value fits')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
@@ -279,8 +279,8 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             break
         }
         'ackward;lsp' {
-            [CompletionResult]::new('--baseline', '--baseline', [CompletionResultType]::ParameterName, 'Report only findings that are not in this baseline, if the workspace folder has it')
             [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
+            [CompletionResult]::new('--baseline', '--baseline', [CompletionResultType]::ParameterName, 'Report only findings that are not in this baseline, if the workspace folder has it')
             [CompletionResult]::new('--stdio', '--stdio', [CompletionResultType]::ParameterName, 'Use standard input and output (the default; some editors pass this flag)')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help')

@@ -287,12 +287,16 @@ _ackward() {
             return 0
             ;;
         ackward__subcmd__check)
-            opts="-o -q -h --exclude --client --role --complete --profile --stdin-filename --config --isolated --format --output --fail-on --statistics --show-info --code-scanning --quiet --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --diff-base --baseline --write-baseline --show-settings --color --help"
+            opts="-o -q -h --color --exclude --client --role --complete --profile --stdin-filename --config --isolated --format --output --fail-on --statistics --show-info --code-scanning --quiet --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --diff-base --baseline --write-baseline --show-settings --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
             fi
             case "${prev}" in
+                --color)
+                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
+                    return 0
+                    ;;
                 --exclude)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
@@ -461,10 +465,6 @@ _ackward() {
                     fi
                     return 0
                     ;;
-                --color)
-                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
-                    return 0
-                    ;;
                 *)
                     COMPREPLY=()
                     ;;
@@ -491,12 +491,16 @@ _ackward() {
             return 0
             ;;
         ackward__subcmd__diff)
-            opts="-h --exclude --client --role --complete --profile --stdin-filename --config --isolated --from --to --format --color --help"
+            opts="-h --color --exclude --client --role --complete --profile --stdin-filename --config --isolated --from --to --format --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
             fi
             case "${prev}" in
+                --color)
+                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
+                    return 0
+                    ;;
                 --exclude)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
@@ -555,10 +559,6 @@ _ackward() {
                     COMPREPLY=($(compgen -W "text markdown json" -- "${cur}"))
                     return 0
                     ;;
-                --color)
-                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
-                    return 0
-                    ;;
                 *)
                     COMPREPLY=()
                     ;;
@@ -567,12 +567,16 @@ _ackward() {
             return 0
             ;;
         ackward__subcmd__effective)
-            opts="-h --exclude --client --role --complete --profile --stdin-filename --config --isolated --keys --all --format --color --help"
+            opts="-h --color --exclude --client --role --complete --profile --stdin-filename --config --isolated --keys --all --format --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
             fi
             case "${prev}" in
+                --color)
+                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
+                    return 0
+                    ;;
                 --exclude)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
@@ -627,10 +631,6 @@ _ackward() {
                     COMPREPLY=($(compgen -W "text json properties" -- "${cur}"))
                     return 0
                     ;;
-                --color)
-                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
-                    return 0
-                    ;;
                 *)
                     COMPREPLY=()
                     ;;
@@ -639,12 +639,16 @@ _ackward() {
             return 0
             ;;
         ackward__subcmd__explain)
-            opts="-h --exclude --client --role --complete --profile --stdin-filename --config --isolated --broker --broker-set --broker-version --for --processing-time --checkpoint-interval --commit-interval --longest-checkpoint --commit-latency --restart --visibility --sweep --broker-max --headroom --timeout --max-poll-interval --color --help"
+            opts="-h --color --exclude --client --role --complete --profile --stdin-filename --config --isolated --broker --broker-set --broker-version --for --processing-time --checkpoint-interval --commit-interval --longest-checkpoint --commit-latency --restart --visibility --sweep --broker-max --headroom --timeout --max-poll-interval --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
             fi
             case "${prev}" in
+                --color)
+                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
+                    return 0
+                    ;;
                 --exclude)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
@@ -764,10 +768,6 @@ _ackward() {
                     ;;
                 --max-poll-interval)
                     COMPREPLY=($(compgen -f "${cur}"))
-                    return 0
-                    ;;
-                --color)
-                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
                     return 0
                     ;;
                 *)
@@ -992,12 +992,16 @@ _ackward() {
             return 0
             ;;
         ackward__subcmd__lsp)
-            opts="-h --baseline --stdio --color --help"
+            opts="-h --color --baseline --stdio --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
             fi
             case "${prev}" in
+                --color)
+                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
+                    return 0
+                    ;;
                 --baseline)
                     local oldifs
                     if [ -n "${IFS+x}" ]; then
@@ -1013,10 +1017,6 @@ _ackward() {
                     fi
                     return 0
                     ;;
-                --color)
-                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
-                    return 0
-                    ;;
                 *)
                     COMPREPLY=()
                     ;;
@@ -1025,18 +1025,18 @@ _ackward() {
             return 0
             ;;
         ackward__subcmd__rules)
-            opts="-h --format --color --help"
+            opts="-h --color --format --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
             fi
             case "${prev}" in
-                --format)
-                    COMPREPLY=($(compgen -W "text list json" -- "${cur}"))
-                    return 0
-                    ;;
                 --color)
                     COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
+                    return 0
+                    ;;
+                --format)
+                    COMPREPLY=($(compgen -W "text list json" -- "${cur}"))
                     return 0
                     ;;
                 *)
@@ -1065,12 +1065,16 @@ _ackward() {
             return 0
             ;;
         ackward__subcmd__simulate)
-            opts="-h --exclude --client --role --complete --profile --stdin-filename --config --isolated --fault --format --broker --broker-set --broker-version --color --help"
+            opts="-h --color --exclude --client --role --complete --profile --stdin-filename --config --isolated --fault --format --broker --broker-set --broker-version --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
             fi
             case "${prev}" in
+                --color)
+                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
+                    return 0
+                    ;;
                 --exclude)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
@@ -1148,10 +1152,6 @@ _ackward() {
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
                     ;;
-                --color)
-                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
-                    return 0
-                    ;;
                 *)
                     COMPREPLY=()
                     ;;
@@ -1160,12 +1160,16 @@ _ackward() {
             return 0
             ;;
         ackward__subcmd__txn__subcmd__window)
-            opts="-h --for --processing-time --checkpoint-interval --commit-interval --longest-checkpoint --commit-latency --restart --visibility --sweep --broker-max --headroom --timeout --max-poll-interval --latencies --latency-column --latency-percentile --latency-unit --producer --consumer --streams --worker --connector --client --profile --pipeline --config --isolated --broker --broker-set --broker-version --vary --check --format --output --color --help"
+            opts="-h --color --for --processing-time --checkpoint-interval --commit-interval --longest-checkpoint --commit-latency --restart --visibility --sweep --broker-max --headroom --timeout --max-poll-interval --latencies --latency-column --latency-percentile --latency-unit --producer --consumer --streams --worker --connector --client --profile --pipeline --config --isolated --broker --broker-set --broker-version --vary --check --format --output --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
             fi
             case "${prev}" in
+                --color)
+                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
+                    return 0
+                    ;;
                 --for)
                     COMPREPLY=($(compgen -W "plain loop streams connect flink spring" -- "${cur}"))
                     return 0
@@ -1393,10 +1397,6 @@ _ackward() {
                     fi
                     return 0
                     ;;
-                --color)
-                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
-                    return 0
-                    ;;
                 *)
                     COMPREPLY=()
                     ;;
@@ -1405,12 +1405,16 @@ _ackward() {
             return 0
             ;;
         ackward__subcmd__upgrade)
-            opts="-h --exclude --role --complete --profile --stdin-filename --config --isolated --to --from-base --path --want --still-starts --pin --adopt --fix --diff --format --broker --broker-set --broker-version --from --color --help"
+            opts="-h --color --exclude --role --complete --profile --stdin-filename --config --isolated --to --from-base --path --want --still-starts --pin --adopt --fix --diff --format --broker --broker-set --broker-version --from --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
             fi
             case "${prev}" in
+                --color)
+                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
+                    return 0
+                    ;;
                 --exclude)
                     COMPREPLY=($(compgen -f "${cur}"))
                     return 0
@@ -1494,10 +1498,6 @@ _ackward() {
                     ;;
                 --from)
                     COMPREPLY=($(compgen -f "${cur}"))
-                    return 0
-                    ;;
-                --color)
-                    COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
                     return 0
                     ;;
                 *)

@@ -83,6 +83,9 @@ complete -c ackward -n "__fish_ackward_needs_command" -a "init" -d 'Create an ac
 complete -c ackward -n "__fish_ackward_needs_command" -a "lsp" -d 'Run the language server for editors'
 complete -c ackward -n "__fish_ackward_needs_command" -a "completions" -d 'Print completions for a shell, or the manual page'
 complete -c ackward -n "__fish_ackward_needs_command" -a "help" -d 'Print this message or the help of the given subcommand(s)'
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l color -d 'Colour the output' -r -f -a "auto\t''
+always\t''
+never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l exclude -d 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated' -r
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l client -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l role -d 'The role of the files, if it cannot be detected from their content' -r -f -a "producer\t''
@@ -114,9 +117,6 @@ complete -c ackward -n "__fish_ackward_using_subcommand check" -l diff-base -d '
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l baseline -d 'Report only findings that are not in this baseline' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l write-baseline -d 'Save the findings as a baseline [default: ackward-baseline.json]; with --baseline, only remove fixed findings from it' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l show-settings -d 'Show the options that apply to a file and where each is set, without checking it' -r -F
-complete -c ackward -n "__fish_ackward_using_subcommand check" -l color -d 'Colour the output' -r -f -a "auto\t''
-always\t''
-never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l complete -d 'Treat each file as the complete configuration and report missing required settings'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l isolated -d 'Ignore ackward.toml and build files'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l statistics -d 'Show the number of findings per rule instead of the findings'
@@ -128,6 +128,9 @@ complete -c ackward -n "__fish_ackward_using_subcommand check" -l fix -d 'Apply 
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l unsafe-fixes -d 'With --fix or --diff, include fixes that may change the client\'s behaviour'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l diff -d 'Print the fixes as a diff instead of applying them'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -s h -l help -d 'Print help'
+complete -c ackward -n "__fish_ackward_using_subcommand effective" -l color -d 'Colour the output' -r -f -a "auto\t''
+always\t''
+never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand effective" -l exclude -d 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated' -r
 complete -c ackward -n "__fish_ackward_using_subcommand effective" -l client -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r
 complete -c ackward -n "__fish_ackward_using_subcommand effective" -l role -d 'The role of the files, if it cannot be detected from their content' -r -f -a "producer\t''
@@ -147,13 +150,13 @@ complete -c ackward -n "__fish_ackward_using_subcommand effective" -l keys -d 'S
 complete -c ackward -n "__fish_ackward_using_subcommand effective" -l format -d 'Output format; properties prints a file that pins every value' -r -f -a "text\t''
 json\t''
 properties\t''"
-complete -c ackward -n "__fish_ackward_using_subcommand effective" -l color -d 'Colour the output' -r -f -a "auto\t''
-always\t''
-never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand effective" -l complete -d 'Treat each file as the complete configuration and report missing required settings'
 complete -c ackward -n "__fish_ackward_using_subcommand effective" -l isolated -d 'Ignore ackward.toml and build files'
 complete -c ackward -n "__fish_ackward_using_subcommand effective" -l all -d 'Also show settings that have their default value'
 complete -c ackward -n "__fish_ackward_using_subcommand effective" -s h -l help -d 'Print help'
+complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l color -d 'Colour the output' -r -f -a "auto\t''
+always\t''
+never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l exclude -d 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated' -r
 complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l role -d 'The role of the files, if it cannot be detected from their content' -r -f -a "producer\t''
 consumer\t''
@@ -178,9 +181,6 @@ complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l broker -d 'B
 complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l broker-set -d 'A broker setting; can be repeated' -r
 complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l broker-version -d 'The broker release, whose defaults then apply' -r
 complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l from -d 'The current release [default: from ackward.toml or the build files]' -r
-complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l color -d 'Colour the output' -r -f -a "auto\t''
-always\t''
-never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l complete -d 'Treat each file as the complete configuration and report missing required settings'
 complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l isolated -d 'Ignore ackward.toml and build files'
 complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l path -d 'Show the release that introduces each change'
@@ -190,6 +190,9 @@ complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l adopt -d 'Sh
 complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l fix -d 'Add the settings from --pin, or remove those from --adopt'
 complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l diff -d 'Print the changes of --fix as a diff without writing them'
 complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -s h -l help -d 'Print help'
+complete -c ackward -n "__fish_ackward_using_subcommand diff" -l color -d 'Colour the output' -r -f -a "auto\t''
+always\t''
+never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand diff" -l exclude -d 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated' -r
 complete -c ackward -n "__fish_ackward_using_subcommand diff" -l client -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r
 complete -c ackward -n "__fish_ackward_using_subcommand diff" -l role -d 'The role of the files, if it cannot be detected from their content' -r -f -a "producer\t''
@@ -210,12 +213,12 @@ complete -c ackward -n "__fish_ackward_using_subcommand diff" -l to -d 'The rele
 complete -c ackward -n "__fish_ackward_using_subcommand diff" -l format -d 'Output format' -r -f -a "text\t''
 markdown\t''
 json\t''"
-complete -c ackward -n "__fish_ackward_using_subcommand diff" -l color -d 'Colour the output' -r -f -a "auto\t''
-always\t''
-never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand diff" -l complete -d 'Treat each file as the complete configuration and report missing required settings'
 complete -c ackward -n "__fish_ackward_using_subcommand diff" -l isolated -d 'Ignore ackward.toml and build files'
 complete -c ackward -n "__fish_ackward_using_subcommand diff" -s h -l help -d 'Print help'
+complete -c ackward -n "__fish_ackward_using_subcommand explain" -l color -d 'Colour the output' -r -f -a "auto\t''
+always\t''
+never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l exclude -d 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l client -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l role -d 'The role of the files, if it cannot be detected from their content' -r -f -a "producer\t''
@@ -249,12 +252,12 @@ complete -c ackward -n "__fish_ackward_using_subcommand explain" -l broker-max -
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l headroom -d 'Safety factor applied to the worst case [default: 2]' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l timeout -d 'A transaction.timeout.ms to check' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l max-poll-interval -d 'max.poll.interval.ms of the loop\'s consumer [default: 300s, with --for loop or spring]' -r
-complete -c ackward -n "__fish_ackward_using_subcommand explain" -l color -d 'Colour the output' -r -f -a "auto\t''
-always\t''
-never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l complete -d 'Treat each file as the complete configuration and report missing required settings'
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l isolated -d 'Ignore ackward.toml and build files'
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -s h -l help -d 'Print help (see more with \'--help\')'
+complete -c ackward -n "__fish_ackward_using_subcommand simulate" -l color -d 'Colour the output' -r -f -a "auto\t''
+always\t''
+never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand simulate" -l exclude -d 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated' -r
 complete -c ackward -n "__fish_ackward_using_subcommand simulate" -l client -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r
 complete -c ackward -n "__fish_ackward_using_subcommand simulate" -l role -d 'The role of the files, if it cannot be detected from their content' -r -f -a "producer\t''
@@ -284,23 +287,23 @@ json\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand simulate" -l broker -d 'Broker configuration; - reads the output of kafka-configs.sh --describe --all from standard input' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand simulate" -l broker-set -d 'A broker setting; can be repeated' -r
 complete -c ackward -n "__fish_ackward_using_subcommand simulate" -l broker-version -d 'The broker release, whose defaults then apply' -r
-complete -c ackward -n "__fish_ackward_using_subcommand simulate" -l color -d 'Colour the output' -r -f -a "auto\t''
-always\t''
-never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand simulate" -l complete -d 'Treat each file as the complete configuration and report missing required settings'
 complete -c ackward -n "__fish_ackward_using_subcommand simulate" -l isolated -d 'Ignore ackward.toml and build files'
 complete -c ackward -n "__fish_ackward_using_subcommand simulate" -s h -l help -d 'Print help (see more with \'--help\')'
-complete -c ackward -n "__fish_ackward_using_subcommand rules" -l format -d 'Output format; list prints one id per line' -r -f -a "text\t''
-list\t''
-json\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand rules" -l color -d 'Colour the output' -r -f -a "auto\t''
 always\t''
 never\t''"
+complete -c ackward -n "__fish_ackward_using_subcommand rules" -l format -d 'Output format; list prints one id per line' -r -f -a "text\t''
+list\t''
+json\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand rules" -s h -l help -d 'Print help'
 complete -c ackward -n "__fish_ackward_using_subcommand schema" -l color -d 'Colour the output' -r -f -a "auto\t''
 always\t''
 never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand schema" -s h -l help -d 'Print help (see more with \'--help\')'
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l color -d 'Colour the output' -r -f -a "auto\t''
+always\t''
+never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l for -d 'Application type; supplies its documented defaults' -r -f -a "plain\t'a plain producer'
 loop\t'a consume-transform-produce loop'
 streams\t'Kafka Streams with exactly-once'
@@ -344,9 +347,6 @@ json\t'Machine-readable'
 markdown\t'For a design document, with the derivation'
 svg\t'A figure, readable in light and dark'"
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l output -d 'Write the output to a file' -r -F
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l color -d 'Colour the output' -r -f -a "auto\t''
-always\t''
-never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l isolated -d 'Ignore ackward.toml and build files'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l check -d 'Exit with 1 if the timeout does not fit or, without a timeout, if no value fits'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -s h -l help -d 'Print help (see more with \'--help\')'
@@ -354,10 +354,10 @@ complete -c ackward -n "__fish_ackward_using_subcommand init" -l color -d 'Colou
 always\t''
 never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand init" -s h -l help -d 'Print help'
-complete -c ackward -n "__fish_ackward_using_subcommand lsp" -l baseline -d 'Report only findings that are not in this baseline, if the workspace folder has it' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand lsp" -l color -d 'Colour the output' -r -f -a "auto\t''
 always\t''
 never\t''"
+complete -c ackward -n "__fish_ackward_using_subcommand lsp" -l baseline -d 'Report only findings that are not in this baseline, if the workspace folder has it' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand lsp" -l stdio -d 'Use standard input and output (the default; some editors pass this flag)'
 complete -c ackward -n "__fish_ackward_using_subcommand lsp" -s h -l help -d 'Print help'
 complete -c ackward -n "__fish_ackward_using_subcommand completions" -l color -d 'Colour the output' -r -f -a "auto\t''

@@ -67,6 +67,8 @@ impl Cli {
 
 /// What to do.
 #[derive(Subcommand, Debug)]
+// Only the chosen command's arguments are built. A doc comment on an `Args` struct would replace its summary.
+#[command(defer = true)]
 pub enum Command {
     /// Check client configuration (the default command)
     Check(Box<CheckArgs>),

@@ -9,7 +9,6 @@ use super::{
 };
 use crate::{lint::Notices, render::upgrade::DiffReport, upgrade::Diff, version::Family};
 
-/// `ackward diff`.
 #[derive(Args, Debug)]
 #[command(mut_arg("paths", |paths| {
     paths

@@ -18,7 +18,6 @@ use crate::{
 /// So many clients are resolved before they are written: enough for every core, few enough for memory.
 const BATCH: usize = 64;
 
-/// `ackward effective`.
 #[derive(Args, Debug)]
 pub struct EffectiveArgs {
     #[command(flatten)]

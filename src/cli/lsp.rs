@@ -11,7 +11,6 @@ use clap::{Args, ValueHint};
 use super::{Error, Status, Terminal};
 use crate::lsp::serve;
 
-/// `ackward lsp`.
 #[derive(Args, Debug)]
 pub struct LspArgs {
     /// Report only findings that are not in this baseline, if the workspace folder has it

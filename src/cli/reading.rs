@@ -17,7 +17,7 @@ use crate::{
     source::Source,
 };
 
-/// What is read, and as what: the same for every command that reads files.
+// What is read, and as what: the same for every command that reads files.
 #[derive(Args, Clone, Debug, Default)]
 pub struct ReadingArgs {
     /// Files or directories to read; - is standard input [default: .]
@@ -52,7 +52,7 @@ pub struct ReadingArgs {
     pub project: ProjectArgs,
 }
 
-/// For which release.
+// For which release.
 #[derive(Args, Clone, Debug, Default)]
 pub struct ReleaseArgs {
     /// The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto
@@ -60,7 +60,7 @@ pub struct ReleaseArgs {
     pub client: Option<String>,
 }
 
-/// Which project says the rest.
+// Which project says the rest.
 #[derive(Args, Clone, Debug, Default)]
 pub struct ProjectArgs {
     /// Use this configuration file instead of the nearest ackward.toml

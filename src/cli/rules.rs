@@ -9,7 +9,6 @@ use crate::{
     rule::{self, Rule, RuleSet},
 };
 
-/// `ackward rules`.
 #[derive(Args, Debug)]
 pub struct RulesArgs {
     /// List only rules whose id or title contains this text, or a group such as group:security

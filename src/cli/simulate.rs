@@ -16,7 +16,6 @@ use crate::{
     simulate::{Fault, Simulation},
 };
 
-/// The arguments of `ackward simulate`.
 #[derive(Args, Debug)]
 pub struct SimulateArgs {
     #[command(flatten)]

@@ -18,7 +18,7 @@ use crate::{
     upgrade::{Asked, Moved, Rewriting, Upgrade, Upgraded, Wish},
 };
 
-/// `ackward upgrade`. What other commands call the client is here the release in use.
+// `ackward upgrade`. What other commands call the client is here the release in use.
 #[derive(Args, Debug)]
 #[command(mut_arg("client", |client| {
     client

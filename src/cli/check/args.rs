@@ -10,7 +10,6 @@ use clap::{
 use super::{BaselineArgs, BrokerArgs, FormatSpec, MendArgs};
 use crate::{cli::reading::ReadingArgs, project::FailOn};
 
-/// `ackward check`.
 #[derive(Args, Debug, Default)]
 #[allow(clippy::struct_excessive_bools, reason = "independent flags")]
 pub struct CheckArgs {

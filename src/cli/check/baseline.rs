@@ -6,7 +6,7 @@ use clap::{Args, ValueHint};
 
 use crate::lint::Baselines;
 
-/// Which findings are known already.
+// Which findings are known already.
 #[derive(Args, Debug, Default)]
 #[command(next_help_heading = "Baseline")]
 pub struct BaselineArgs {

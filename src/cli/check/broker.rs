@@ -12,7 +12,7 @@ use crate::{
     lint::Brokers,
 };
 
-/// What is known of the brokers.
+// What is known of the brokers.
 #[derive(Args, Clone, Debug, Default)]
 #[command(next_help_heading = "Brokers")]
 pub struct BrokerArgs {

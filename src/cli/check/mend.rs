@@ -11,7 +11,7 @@ use crate::{
     suppress::DEFAULT_REASON,
 };
 
-/// What is written into the files themselves.
+// What is written into the files themselves.
 #[derive(Args, Debug, Default)]
 #[command(next_help_heading = "Fixes")]
 pub struct MendArgs {

@@ -4,7 +4,6 @@ use clap::Args;
 
 use crate::cli::{check::BrokerArgs, reading::ReadingArgs, txn_window::InputArgs};
 
-/// The arguments of `ackward explain`.
 #[derive(Args, Debug)]
 #[command(mut_arg("paths", |paths| paths.help("Files or directories in which to look for the cause of the error")))]
 pub struct ExplainArgs {

@@ -24,7 +24,6 @@ use crate::{
     },
 };
 
-/// `ackward txn-window`.
 #[derive(clap::Args, Debug, Default)]
 #[command(
     after_help = "A DURATION is 30s, 7m30s, 450000ms, or a number of milliseconds. Flags override ackward.toml, which \
@@ -61,7 +60,7 @@ pub struct Args {
     pub output: Option<PathBuf>,
 }
 
-/// The numbers of the window: shared with `explain exactly-once`.
+// The numbers of the window: shared with `explain exactly-once`.
 #[derive(clap::Args, Clone, Debug, Default)]
 #[command(next_help_heading = "Inputs")]
 pub struct InputArgs {
@@ -108,7 +107,7 @@ pub struct InputArgs {
     pub max_poll_interval: Option<Written>,
 }
 
-/// Where inputs stand.
+// Where inputs stand.
 #[derive(clap::Args, Clone, Debug, Default)]
 #[command(next_help_heading = "Inputs from files")]
 pub struct FileArgs {
