@@ -1,10 +1,8 @@
 //! What rules find, release by release → findings, each with the set of its releases.
 
-use std::{
-    borrow::Cow,
-    collections::{BTreeMap, HashMap, HashSet},
-    num::NonZeroU32,
-};
+use std::{borrow::Cow, collections::BTreeMap, num::NonZeroU32};
+
+use foldhash::{HashMap, HashSet};
 
 use super::{
     by_release,
@@ -158,7 +156,7 @@ impl Findings {
             return;
         }
         let mut shared: Vec<Finding> = Vec::with_capacity(self.found.len());
-        let mut at: HashMap<Fired, Vec<usize>> = HashMap::new();
+        let mut at: HashMap<Fired, Vec<usize>> = HashMap::default();
         for finding in self.found.drain(..) {
             let alike = |other: &Finding| {
                 crate::source::steps::count(1);
@@ -195,7 +193,7 @@ impl Findings {
         if self.found.iter().all(|finding| yields(finding).is_empty()) {
             return;
         }
-        let mut said: HashMap<Fired, VersionSet> = HashMap::new();
+        let mut said: HashMap<Fired, VersionSet> = HashMap::default();
         for Finding { rule, file, span, clients, .. } in &self.found {
             let releases = said.entry((rule, *file, *span)).or_insert(VersionSet::NONE);
             *releases = releases.union(*clients);

@@ -1,6 +1,6 @@
 //! The name that a text nearly is.
 
-use std::{collections::HashMap, sync::LazyLock};
+use std::{collections::HashMap, str::Chars, sync::LazyLock};
 
 use crate::kafka::KeyId;
 
@@ -14,7 +14,7 @@ pub(super) fn among<'a>(words: impl Iterator<Item = &'a str>, text: &str) -> Opt
         _ => 2,
     };
     let near = words.filter(|word| word.len().abs_diff(lower.len()) <= most);
-    near.map(|word| (strsim::osa_distance(&lower, &word.to_lowercase()), word))
+    near.map(|word| (distance(&lower, &word.to_lowercase()), word))
         .filter(|(distance, _)| *distance <= most)
         .min_by_key(|(distance, _)| *distance)
         .map(|(_, word)| word)
@@ -36,7 +36,7 @@ pub(super) fn key(name: &str, suits: impl Fn(KeyId) -> bool) -> Option<KeyId> {
         .filter(|key| key.name().len().abs_diff(name.len()) <= most)
         .filter(|key| (LETTERS[key.index()] ^ mine).count_ones() <= 2 * u32::try_from(most).unwrap_or(2))
         .filter(|key| suits(*key))
-        .map(|key| (strsim::osa_distance(name, key.name()), key))
+        .map(|key| (distance(name, key.name()), key))
         .filter(|(distance, key)| *distance <= most && !(short && is_substitution(name, key.name())))
         .min_by_key(|(distance, _)| *distance)
         .map(|(_, key)| key)
@@ -120,7 +120,7 @@ pub(super) fn name<'a>(names: impl Iterator<Item = &'a str>, name: &str) -> Opti
         .filter(|_| !is_quoted(name))
         .filter(|other| other.len() >= 8 && other.len().abs_diff(name.len()) <= most)
         .filter(|other| !name.is_ascii() || (letters(other) ^ own).count_ones() as usize <= 2 * most)
-        .map(|other| (if other == name { 0 } else { strsim::osa_distance(name, other) }, other))
+        .map(|other| (distance(name, other), other))
         .filter(|(distance, other)| *distance <= most && !(most == 1 && is_substitution(name, other)))
         .min_by_key(|(distance, _)| *distance)
         .map(|(_, other)| other)
@@ -141,9 +141,34 @@ fn is_substitution(a: &str, b: &str) -> bool {
     a.len() == b.len() && a.bytes().zip(b.bytes()).filter(|(x, y)| x != y).count() == 1
 }
 
+/// The edit distance. A common prefix or suffix cannot change it, and similar names are mostly that.
+fn distance(a: &str, b: &str) -> usize {
+    let (mut a, mut b) = (a.chars(), b.chars());
+    for step in [Chars::next, Chars::next_back] {
+        while step(&mut a.clone()).is_some_and(|char| Some(char) == step(&mut b.clone())) {
+            step(&mut a);
+            step(&mut b);
+        }
+    }
+    strsim::osa_distance(a.as_str(), b.as_str())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn trimming_does_not_change_the_edit_distance() {
+        let word = |number: usize| {
+            let digits =
+                std::iter::successors(Some(number), |rest| Some(rest / 4)).take_while(|rest| *rest > 0);
+            digits.map(|rest| ["", "a", "b", "é"][rest % 4]).collect::<String>()
+        };
+        let words: Vec<String> = (0..256).map(word).collect();
+        for (a, b) in words.iter().flat_map(|a| words.iter().map(move |b| (a, b))) {
+            assert_eq!(distance(a, b), strsim::osa_distance(a, b), "{a} {b}");
+        }
+    }
 
     #[test]
     fn slips_of_the_hand_are_seen() {

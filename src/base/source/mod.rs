@@ -99,7 +99,20 @@ impl Source {
     /// The last part of the name.
     #[must_use]
     pub fn file_name(&self) -> &str {
-        self.0.name.rsplit('/').next().unwrap_or(&self.0.name)
+        let name = &self.0.name;
+        memchr::memrchr(b'/', name.as_bytes()).map_or(name, |slash| &name[slash + 1..])
+    }
+
+    /// Whether the file contains one of these strings.
+    pub(crate) fn contains_any(&self, needles: &[&str]) -> bool {
+        /// In a shorter text, preparing a `memmem` search costs more than it saves.
+        const SHORT: usize = 2048;
+        match &self.0.text {
+            Text::Utf8 { text, .. } if text.len() < SHORT => {
+                needles.iter().any(|needle| text.contains(needle))
+            }
+            _ => needles.iter().any(|needle| memchr::memmem::find(self.bytes(), needle.as_bytes()).is_some()),
+        }
     }
 
     /// The bytes as they are on disk.

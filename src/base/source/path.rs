@@ -1,6 +1,6 @@
 //! Paths as they are written → where they lead, by their text alone.
 
-use std::path::{Component, MAIN_SEPARATOR, Path, PathBuf, is_separator};
+use std::path::{Component, MAIN_SEPARATOR, Path, PathBuf};
 
 /// The path without `.` and `..`. Links are not followed.
 pub fn plain(path: impl Into<PathBuf>) -> PathBuf {
@@ -43,8 +43,8 @@ pub fn slashed(path: &Path) -> String {
 
 /// Whether there is nothing to leave out, as in nearly every path: every file of a run asks.
 fn is_plain(path: &Path) -> bool {
-    let mut parts =
-        path.as_os_str().as_encoded_bytes().split(|byte| is_separator(char::from(*byte))).enumerate();
+    let is_separator = |byte: &u8| *byte == b'/' || char::from(*byte) == MAIN_SEPARATOR;
+    let mut parts = path.as_os_str().as_encoded_bytes().split(is_separator).enumerate();
     parts.all(|(index, part)| !matches!(part, b"." | b"..") && (index == 0 || !part.is_empty()))
 }
 

@@ -10,17 +10,38 @@
 
 mod family;
 
-use std::fmt;
+use std::{cmp::Ordering, fmt};
 
 pub use family::Family;
 
 include!(concat!(env!("OUT_DIR"), "/releases.rs"));
 
 /// The number of a release: `3.9.1`, `0.10.2.2`. Ordered as released numbers are.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Version {
     family: Family,
     numbers: [u16; 4],
+}
+
+/// The derived order, in one comparison of integers: rules compare releases all the time.
+impl Ord for Version {
+    #[inline]
+    fn cmp(&self, other: &Self) -> Ordering {
+        let packed = |version: &Self| {
+            version
+                .numbers
+                .iter()
+                .fold(version.family as u128, |bits, number| bits << 16 | u128::from(*number))
+        };
+        packed(self).cmp(&packed(other))
+    }
+}
+
+impl PartialOrd for Version {
+    #[inline]
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
 }
 
 /// The [`Version`] of a release, by its whole name. What was never released does not compile:

@@ -146,21 +146,21 @@ fn releases(text: &str) -> Result<VersionSet, Error> {
     let platform = text.trim_end_matches("-ccs").trim_end_matches("-ce");
     let version = Version::parse_qualified(platform).ok_or_else(|| Error::NotARelease(text.into()))?;
     let known = VersionSet::all_of(family);
-    let mut set: VersionSet = if is_partial(number) || platform != text {
+    let set: VersionSet = if is_partial(number) || platform != text {
         known.iter().filter(|known| format!("{known}.").starts_with(&format!("{text}."))).collect()
     } else {
         VersionSet::one(version)
     };
+    if !set.is_empty() {
+        return Ok(set);
+    }
     // Only some releases of the other families were measured.
     let nearest = version.nearest_release();
     let is_between = nearest < version && nearest < Version::newest_of(family);
-    if set.is_empty()
-        && family != Family::Java
-        && (is_between || nearest.numbers()[..2] == version.numbers()[..2])
-    {
-        set = VersionSet::one(nearest);
+    if family != Family::Java && (is_between || nearest.numbers()[..2] == version.numbers()[..2]) {
+        return Ok(VersionSet::one(nearest));
     }
-    if set.is_empty() { Err(Error::UnknownRelease { text: text.into(), version }) } else { Ok(set) }
+    Err(Error::UnknownRelease { text: text.into(), version })
 }
 
 /// Whether numbers are missing: a release has three, before 1.0 four.

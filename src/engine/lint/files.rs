@@ -35,7 +35,7 @@ impl Input {
     /// The absolute path of the file, or of the file that its text stands for.
     pub(super) fn path(&self, here: &Path) -> PathBuf {
         match &self.place {
-            Whereabouts::Disk(path) => plain(here.join(path)),
+            Whereabouts::Disk(path) => plain(here.join(path.strip_prefix(".").unwrap_or(path))),
             Whereabouts::Given(_) => plain(here.join(&self.shown)),
         }
     }
@@ -245,7 +245,7 @@ impl Search<'_> {
 
 /// The path as shown, relative to `here` where it lies there.
 fn shown(here: &Path, path: &Path) -> String {
-    let shown = slashed(path.strip_prefix(here).unwrap_or(path));
+    let shown = slashed(path.strip_prefix(here).or_else(|_| path.strip_prefix(".")).unwrap_or(path));
     if shown.is_empty() { ".".into() } else { shown }
 }
 

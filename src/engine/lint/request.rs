@@ -103,10 +103,11 @@ impl Request {
             };
             let visible = std::cell::LazyCell::new(walk);
             let is_hidden = |path: PathBuf| !self.lookup.has_2026_2(&path) && !visible.contains(&path);
-            let hidden = self
-                .inputs
-                .iter()
-                .filter(|input| !input.named && is_hidden(plain(input.path(&self.lookup.here))));
+            let is_configured =
+                |input| self.lookup.project_of(input).is_ok_and(|project| !project.layers.is_empty());
+            let hidden = self.inputs.iter().filter(|input| {
+                !input.named && is_configured(input) && is_hidden(input.path(&self.lookup.here))
+            });
             return hidden.map(|input| input.shown.as_str()).collect();
         }
         HashSet::new()

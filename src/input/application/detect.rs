@@ -1,7 +1,5 @@
 //! Decides which framework reads some files.
 
-use memchr::memmem;
-
 use crate::{
     config_source::{ConfigFile, Framework, Versions, relaxed},
     kafka::KeyId,
@@ -65,7 +63,7 @@ pub(super) fn is_plain_client(file: &ConfigFile) -> bool {
 
 pub(super) fn mentions(source: &Source, words: &[&str]) -> bool {
     let is_utf16 = matches!(source.bytes(), [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
-    is_utf16 || words.iter().any(|word| memmem::find(source.bytes(), word.as_bytes()).is_some())
+    is_utf16 || source.contains_any(words)
 }
 
 /// A quick test, before parsing, for a file that is not named for an application.

@@ -2,11 +2,12 @@
 
 use std::{
     any::{Any, TypeId},
-    collections::HashMap,
     ffi::OsString,
     path::Path,
     sync::{Arc, Mutex, OnceLock, PoisonError},
 };
+
+use foldhash::HashMap;
 
 type Slot<T> = OnceLock<Arc<T>>;
 type Slots = HashMap<OsString, Arc<dyn Any + Send + Sync>>;

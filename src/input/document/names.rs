@@ -1,6 +1,8 @@
 //! The names of entries → the last entry of each, in time that does not grow with their number.
 
-use std::hash::{BuildHasher, RandomState};
+use std::hash::BuildHasher;
+
+use foldhash::quality::RandomState;
 
 /// The last entry of each name. The names stay where they are, since a tree of ten thousand files is held in
 /// memory at once.
@@ -14,7 +16,7 @@ impl Names {
     /// Those of so many entries.
     pub(super) fn of<'a>(entries: usize, name_of: impl Fn(usize) -> &'a str) -> Self {
         let places = vec![0; (2 * entries).next_power_of_two()].into();
-        let mut names = Self { hasher: RandomState::new(), places };
+        let mut names = Self { hasher: RandomState::default(), places };
         for index in 0..entries {
             let place = names.place(name_of(index), &name_of);
             names.places[place] = u32::try_from(index + 1).unwrap_or(u32::MAX);

@@ -198,6 +198,7 @@ impl Document {
     /// # Panics
     /// Where the document has no such entry.
     #[must_use]
+    #[inline]
     pub fn entry(&self, index: usize) -> Entry<'_> {
         crate::source::steps::count(1);
         let record = &self.records[index];
@@ -308,12 +309,14 @@ impl Document {
         self.grammar.mended(self, problem)
     }
 
+    #[inline]
     pub(super) fn key(&self, index: usize) -> &str {
         let apart = self.apart(index).and_then(|apart| apart.key.as_deref());
         apart.or_else(|| self.source.borrowed(self.records[index].key.span())).unwrap_or_default()
     }
 
     /// What of a record is not the bytes at its places.
+    #[inline]
     fn apart(&self, index: usize) -> Option<&Apart> {
         if !self.records[index].is_apart {
             return None;

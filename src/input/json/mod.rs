@@ -6,7 +6,7 @@ mod grammar;
 mod parse;
 mod scan;
 
-use memchr::{memchr2, memmem};
+use memchr::memchr2;
 
 use self::{
     grammar::Json,
@@ -46,9 +46,7 @@ pub fn looks_like_it(bytes: &[u8]) -> bool {
 /// Reads a file. Any bytes give an answer, in time linear in their number.
 #[must_use]
 pub fn read(source: &Source) -> Document {
-    let bytes = source.bytes();
-    let is_telling = TELLING.iter().any(|name| memmem::find(bytes, name.as_bytes()).is_some());
-    if !is_telling {
+    if !source.contains_any(&TELLING) {
         return unread(source, Syntax::Json);
     }
     let (text, foreign) = source.as_utf8(LARGEST);

@@ -105,9 +105,14 @@ pub(super) fn has_own_syntax(name: &str) -> bool {
 
 /// The last extension that is not a template suffix, and whether such a suffix follows it.
 fn extension(name: &str) -> (&str, bool) {
-    let mut extensions = name.split_once('.').map_or("", |(_, rest)| rest).rsplit('.').peekable();
-    let is_template = extensions.peek().is_some_and(|last| TEMPLATES.contains(last));
-    (extensions.find(|extension| !TEMPLATES.contains(extension)).unwrap_or_default(), is_template)
+    let mut rest = name;
+    while let Some(dot) = rest.bytes().rposition(|byte| byte == b'.') {
+        if !TEMPLATES.contains(&&rest[dot + 1..]) {
+            return (&rest[dot + 1..], rest.len() < name.len());
+        }
+        rest = &rest[..dot];
+    }
+    ("", rest.len() < name.len())
 }
 
 #[cfg(test)]

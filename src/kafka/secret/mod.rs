@@ -6,6 +6,8 @@
 mod public;
 mod value;
 
+use std::sync::LazyLock;
+
 pub(crate) use self::public::{is_public_setting, looks_like_name};
 pub use self::value::{redacted, secret_parts};
 use super::{Client, KeyId};
@@ -48,7 +50,9 @@ pub fn secret_in_key(key: &str) -> Option<usize> {
         return is_secret.then_some(at);
     }
     let lower = key.to_ascii_lowercase();
-    let ends = WORDS.iter().chain(&ENDINGS).filter_map(|word| lower.rfind(word).map(|at| at + word.len()));
+    // `contains` is much faster than `rfind`, and nearly always false.
+    let words = WORDS.iter().chain(&ENDINGS).filter(|word| lower.contains(**word));
+    let ends = words.filter_map(|word| lower.rfind(word).map(|at| at + word.len()));
     let at = ends.max().filter(|at| key.len() >= at + A_FEW_LETTERS)?;
     (!key[at..].starts_with(['.', '_', '-'])).then_some(at)
 }
@@ -59,7 +63,10 @@ pub fn runs_on(key: &str) -> Option<(KeyId, usize)> {
     let starts = std::iter::once(0).chain(key.match_indices('.').map(|(dot, _)| dot + 1));
     starts.take(4).find_map(|start| {
         let rest = &key[start..];
-        let begins = |known: &KeyId| rest.len() > known.name().len() && rest.starts_with(known.name());
+        let begins = |known: &KeyId| {
+            let name = known.name();
+            rest.len() > name.len() && rest.bytes().next() == name.bytes().next() && rest.starts_with(name)
+        };
         let known = KeyId::all().filter(begins).max_by_key(|known| known.name().len())?;
         let at = start + known.name().len();
         (!key[at..].starts_with('.')).then_some((known, at))
@@ -127,15 +134,27 @@ fn speaks_of_a_secret(key: &str) -> bool {
     }
     let lower = key.to_lowercase();
     let ends_so = |ending: &&str| {
-        // Mostly the last letter tells.
-        lower.ends_with(&ending[ending.len() - 1..]) && lower.replace(['_', '-'], ".").ends_with(*ending)
+        let dotted = lower.bytes().rev().map(|byte| if matches!(byte, b'_' | b'-') { b'.' } else { byte });
+        dotted.take(ending.len()).eq(ending.bytes().rev())
     };
-    if WORDS.iter().any(|word| lower.contains(*word)) || ENDINGS.iter().any(ends_so) {
-        return true;
-    }
-    lower
-        .split(|char: char| !char.is_alphanumeric())
-        .any(|segment| matches!(segment, "pwd" | "pw") || WORDS.iter().any(|word| is_nearly(segment, word)))
+    ENDINGS.iter().any(ends_so) || lower.split(|char: char| !char.is_alphanumeric()).any(is_secret_segment)
+}
+
+/// Whether a segment of a key contains one of [`WORDS`] or is a misspelling of one.
+fn is_secret_segment(segment: &str) -> bool {
+    static LETTERS: LazyLock<[u64; WORDS.len()]> = LazyLock::new(|| WORDS.map(letters));
+    let absent = !letters(segment);
+    matches!(segment, "pwd" | "pw")
+        || WORDS.iter().zip(*LETTERS).any(|(word, letters)| match (letters & absent).count_ones() {
+            0 => segment.contains(word) || is_nearly(segment, word),
+            1 | 2 => is_nearly(segment, word),
+            _ => false,
+        })
+}
+
+/// The set of letters in a text, one bit each.
+fn letters(text: &str) -> u64 {
+    text.bytes().fold(0, |set, byte| set | 1 << (byte & 63))
 }
 
 /// Whether one letter is missing, doubled, wrong, or two neighbours stand the wrong way round; in a
@@ -153,7 +172,6 @@ fn is_nearly(text: &str, word: &str) -> bool {
 
 /// A distance that two texts have at least: a slip puts at most one letter in the place of another.
 fn differing_letters(a: &str, b: &str) -> usize {
-    let letters = |text: &str| text.bytes().fold(0_u64, |set, byte| set | 1 << (byte & 63));
     let (a, b) = (letters(a), letters(b));
     (a & !b).count_ones().max((b & !a).count_ones()) as usize
 }

@@ -19,7 +19,7 @@ impl<'a> Stage<'a> {
         for position in 0..self.settings.len() {
             let definition = self.settings[position].definition;
             let Some(index) = self.settings[position].entry() else {
-                if definition.default == Default::Required {
+                if matches!(definition.default, Default::Required) {
                     self.parse_absent(position);
                 }
                 continue;

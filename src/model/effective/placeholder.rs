@@ -12,6 +12,9 @@ use crate::{
 /// The marks must be closed, and what looks like a name must stand between them, so that a JAAS
 /// value with `$ConnectionString`, an IPv6 address or a path is none.
 pub fn is_placeholder(value: &str) -> bool {
+    if value.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
+        return false;
+    }
     let value = value.trim();
     let has_name = |inner: &str| is_name(inner) && inner.chars().any(char::is_alphabetic);
     let has_address = |inner: &str| has_name(&inner.replace([':', ',', '/'], " "));
@@ -96,11 +99,13 @@ fn stands_for_itself(key: KeyId, value: &str) -> bool {
                 .any(|option| is_word(option) && names_login(option));
     }
     let names_key = |word: &str| name.split('.').any(|part| part.eq_ignore_ascii_case(word));
-    let is_word = is_word(value) || is_in_brackets(value);
+    if !is_word(value) && !is_in_brackets(value) {
+        return false;
+    }
     match name.rsplit('.').next() {
-        Some("location" | "url") => is_word,
+        Some("location" | "url") => true,
         // Any word may be an id or a password: one that names its own key is neither.
-        Some("id" | "password") => is_word && value.split(['_', '-', ' ', '[', ']']).any(names_key),
+        Some("id" | "password") => value.split(['_', '-', ' ', '[', ']']).any(names_key),
         _ => false,
     }
 }

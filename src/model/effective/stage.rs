@@ -130,7 +130,7 @@ impl<'a> Stage<'a> {
 
     /// The value; `None` where it is not known.
     pub(super) fn value(&self, key: KeyId) -> Option<&Value<'a>> {
-        self.setting(key).map(|setting| &setting.value).filter(|value| **value != Value::Unknown)
+        self.setting(key).map(|setting| &setting.value).filter(|value| !matches!(value, Value::Unknown))
     }
 
     /// The value as a number.

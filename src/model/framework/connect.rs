@@ -1,6 +1,6 @@
 //! Connect: workers and connectors, from 1.0.0.
 
-use std::collections::HashSet;
+use foldhash::{HashSet, HashSetExt};
 
 use super::{
     File, Inner,
@@ -155,16 +155,17 @@ pub(super) fn group_member<'f>(
     client: &Inner<'f>,
     complete: bool,
 ) -> Option<Effective<'f>> {
-    let names: HashSet<&str> = keys::of(framework, version).map(|key| key.name).collect();
+    let mut names = HashSet::with_capacity(keys::all(framework).len());
+    names.extend(keys::of(framework, version).map(|key| key.name));
     let own = |name: &str| names.contains(name);
     let defaults = keys::of(framework, version).filter_map(|key| {
-        let differs = KeyId::named(key.name)?.definition(Client::Consumer, version)?.default != key.default;
         let value = match key.default {
             Default::List([address]) if complete && key.name == "bootstrap.servers" => address,
             Default::Text(text) => text,
             Default::Number(number) => NUMBERS.iter().find(|(known, _)| *known == number)?.1,
             _ => return None,
         };
+        let differs = KeyId::named(key.name)?.definition(Client::Consumer, version)?.default != key.default;
         let by = By::Framework { because: "worker default", of: None };
         differs.then_some(Written { key: key.name, value, by })
     });

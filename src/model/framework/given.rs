@@ -1,6 +1,6 @@
 //! How the settings of one client come together.
 
-use std::collections::HashMap;
+use foldhash::{HashMap, HashMapExt};
 
 use super::{
     file::{File, Ignored, Inner, OPEN},
@@ -35,9 +35,14 @@ impl<'f> Gathered<'f> {
     /// What a client is given, in the framework's order: defaults, what is written for several clients, what
     /// is written for this one, and what is forced.
     pub(super) fn of(file: &'f File<'_>, client: &'static Client, version: Version, state: State) -> Self {
-        let mut gathered = Self::default();
+        let (now, capacity) = (VersionSet::one(version), client.given.len() + file.reaching.len());
+        let mut gathered = Self {
+            slots: Vec::with_capacity(capacity),
+            places: HashMap::with_capacity(capacity),
+            ..Self::default()
+        };
         let steps_in =
-            |gathered: &mut Self, precedence| gathered.step_in(file, client, version, state, precedence);
+            |gathered: &mut Self, precedence| gathered.step_in(file, client, now, state, precedence);
         steps_in(&mut gathered, Precedence::Default);
         gathered.read(file, client, version, false);
         // Streams does not look at what stands behind `admin.`.
@@ -87,11 +92,10 @@ impl<'f> Gathered<'f> {
         &mut self,
         file: &'f File<'_>,
         client: &'static Client,
-        version: Version,
+        now: VersionSet,
         state: State,
         precedence: Precedence,
     ) {
-        let now = VersionSet::one(version);
         for row in
             client.given.iter().filter(|row| row.precedence == precedence && row.releases.overlaps(now))
         {

@@ -10,10 +10,16 @@ use crate::{
     version::{Version, VersionSet},
 };
 
+/// The keys of the framework's ConfigDef in any release.
+pub(super) fn all(framework: Framework) -> &'static [Key] {
+    let start = |index: u8| KEYS.partition_point(|key| (key.framework as u8) < index);
+    &KEYS[start(framework as u8)..start(framework as u8 + 1)]
+}
+
 /// The keys of the framework's ConfigDef in a release.
 pub(super) fn of(framework: Framework, version: Version) -> impl Iterator<Item = &'static Key> {
     let now = VersionSet::one(version);
-    KEYS.iter().filter(move |key| key.framework == framework && key.releases.overlaps(now))
+    all(framework).iter().filter(move |key| key.releases.overlaps(now))
 }
 
 /// The key of that name.
@@ -43,8 +49,8 @@ pub(super) fn refusals(
             if !plain {
                 refusals.push(Refusal { certain: false, ..refused(Reason::Placeholder, key.name) });
             }
-        } else if let Some(exception) =
-            lacks_class(framework, java_trim(setting.value), version).filter(|_| key.kind == Type::Class)
+        } else if key.kind == Type::Class
+            && let Some(exception) = lacks_class(framework, java_trim(setting.value), version)
         {
             refusals.push(Refusal { exception, ..refused(Reason::ClassNotFound, key.name) });
         } else if framework == Framework::Streams && key.kind == Type::Class && is_user_class(setting.value) {
@@ -147,4 +153,12 @@ fn is_header_rule(rule: &str) -> bool {
         && parts.len() == 2
         && !name.is_empty()
         && !name.contains(|char: char| char.is_ascii_whitespace())
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn keys_are_sorted_by_framework() {
+        assert!(super::KEYS.is_sorted_by_key(|key| key.framework as u8));
+    }
 }

@@ -3,7 +3,7 @@
 use super::{
     connect::accepts_for_topics,
     file::File,
-    keys::named,
+    keys::{self, named},
     table::{CLASSES, CLIENTS, Client, Framework, KEYS, Key, Takes},
 };
 use crate::{
@@ -88,20 +88,20 @@ impl Framework {
     /// The releases in which a key is one of the framework's own; none for a key of others.
     #[must_use]
     pub fn releases_of(self, name: &str) -> VersionSet {
-        let own = KEYS.iter().filter(|key| key.framework == self && key.name == name);
+        let own = keys::all(self).iter().filter(|key| key.name == name);
         own.fold(VersionSet::NONE, |releases, key| releases.union(key.releases))
     }
 
     /// The releases that have it and were measured.
     #[must_use]
     pub fn releases(self) -> VersionSet {
-        let own = KEYS.iter().filter(|key| key.framework == self.checked_as());
+        let own = keys::all(self.checked_as()).iter();
         own.fold(VersionSet::NONE, |releases, key| releases.union(key.releases))
     }
 
     /// The names of the framework's own keys, on whatever release.
     pub fn names(self) -> impl Iterator<Item = &'static str> {
-        KEYS.iter().filter(move |key| key.framework == self).map(|key| key.name)
+        keys::all(self).iter().map(|key| key.name)
     }
 
     /// What a key of its own takes in a release.

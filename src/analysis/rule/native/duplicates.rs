@@ -1,6 +1,6 @@
 //! Keys that a file writes more than once: Java keeps the last.
 
-use std::collections::HashMap;
+use foldhash::{HashMap, HashMapExt};
 
 use super::frameworks::client_keys::has_a_prefix_of_workers;
 use crate::{
@@ -33,7 +33,7 @@ pub(super) fn look(check: &mut FileCheck<'_>) {
             || if file.role == Role::Connector { !is_remark(entry.key) } else { file.reads(entry.key) }
     };
     // By the whole name: what stands behind another prefix is another setting.
-    let mut before = HashMap::new();
+    let mut before = HashMap::with_capacity(file.keys.len());
     for entry in file.document.entries().filter(matters) {
         let Some(earlier) = before.insert(entry.written(), entry) else { continue };
         let same = java_trim(entry.value) == java_trim(earlier.value);

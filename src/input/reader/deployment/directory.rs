@@ -6,8 +6,6 @@ use std::{
     sync::Arc,
 };
 
-use memchr::memmem;
-
 use crate::{
     assembly::Files,
     container::{ResourceRef, VariableSources, env_from_references},
@@ -135,7 +133,7 @@ pub(super) fn scan(path: &Path, files: &Files) -> Option<Source> {
 }
 
 pub(super) fn mentions(source: &Source, words: &[&str]) -> bool {
-    words.iter().any(|word| memmem::find(source.bytes(), word.as_bytes()).is_some())
+    source.contains_any(words)
 }
 
 pub(super) fn is_compose(source: &Source) -> bool {

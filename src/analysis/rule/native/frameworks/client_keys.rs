@@ -117,9 +117,11 @@ pub(super) fn keyed(
         let of_framework = |name| match role {
             Role::Streams if !prefixed => nearest::name(foreign::of_streams(), name)
                 .or_else(|| nearest_own(&[Framework::Streams], name)),
-            Role::ConnectWorker if !prefixed => nearest::name(foreign::of_connect(), name)
-                .or_else(|| nearest_own(&WORKERS, name))
-                .or_else(|| with_a_word_less(name)),
+            Role::ConnectWorker if !prefixed && Framework::Distributed.releases_of(name).is_empty() => {
+                nearest::name(foreign::of_connect(), name)
+                    .or_else(|| nearest_own(&WORKERS, name))
+                    .or_else(|| with_a_word_less(name))
+            }
             _ => None,
         };
         let suits = |key: KeyId| clients.iter().any(|client| key.is_known_to(*client));

@@ -176,6 +176,9 @@ fn of_other_release(check: &mut FileCheck<'_>, file: &File<'_>, index: usize) {
     }
     let framework = file.framework();
     let own = framework.releases_of(entry.key);
+    if check.clients.difference(own).is_empty() {
+        return;
+    }
     if own.is_empty() {
         if framework == Framework::Standalone && !Framework::Distributed.releases_of(entry.key).is_empty() {
             let Rule { severest, outcome, .. } = *Rule::of(FileRule::DistributedKeyInStandalone);

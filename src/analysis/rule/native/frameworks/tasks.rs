@@ -43,9 +43,9 @@ pub(super) fn look(check: &mut FileCheck<'_>, inside: &Inside<'_>, version: Vers
         let is_written = |name: &str| check.file.document.last(name).is_some();
         let missed =
             check.file.document.entries().filter(|entry| !arrives(entry.index)).filter_map(|entry| {
-                let is_of_workers = !Framework::Distributed.releases_of(entry.key).is_empty();
+                let is_of_workers = || !Framework::Distributed.releases_of(entry.key).is_empty();
                 let key = KeyId::named(entry.key)
-                    .filter(|key| !is_of_workers && !key.is_known_to(Client::Admin))?;
+                    .filter(|key| !key.is_known_to(Client::Admin) && !is_of_workers())?;
                 let client = CARRIERS.into_iter().map(|(_, name)| name).find(|name| is_for(key, name))?;
                 let meant = format!("{client}.{}", key.name());
                 (!is_written(&meant)).then_some((entry.index, client, meant))
