@@ -1,10 +1,12 @@
 //! Build files as text, each read once.
 
 use std::{
-    collections::HashMap,
+    ffi::OsString,
     path::{Path, PathBuf},
     sync::{Arc, Mutex, PoisonError},
 };
+
+use foldhash::HashMap;
 
 use super::pom::Pom;
 use crate::{
@@ -17,7 +19,7 @@ use crate::{
 pub(super) struct Files {
     texts: HashMap<PathBuf, Option<Arc<str>>>,
     poms: HashMap<PathBuf, Option<Pom>>,
-    listings: Mutex<HashMap<PathBuf, Arc<[DirEntry]>>>,
+    listings: Mutex<HashMap<OsString, Arc<[DirEntry]>>>,
     file_system: Arc<dyn FileSystem>,
 }
 
@@ -29,7 +31,7 @@ impl Default for Files {
 
 impl Files {
     pub(super) fn new(file_system: Arc<dyn FileSystem>) -> Self {
-        Self { texts: HashMap::new(), poms: HashMap::new(), listings: Mutex::default(), file_system }
+        Self { texts: HashMap::default(), poms: HashMap::default(), listings: Mutex::default(), file_system }
     }
 
     /// These files and no others.
@@ -44,8 +46,8 @@ impl Files {
     pub(super) fn text(&mut self, path: &Path) -> Option<Arc<str>> {
         let path = plain(path);
         // Most names that are asked for do not exist, and one listing answers for all of them.
-        let listing = self.list(path.parent()?);
-        if !listing.is_empty() && listing.iter().all(|entry| entry.path.as_os_str() != path.as_os_str()) {
+        self.list(path.parent()?);
+        if self.is_absent(&path) {
             return None;
         }
         if let Some(known) = self.texts.get(&path) {
@@ -88,9 +90,27 @@ impl Files {
         self.list(&plain(folder)).iter().map(|entry| entry.path.clone()).collect()
     }
 
+    /// Whether the nearest directory above a path that has been listed shows that the path does not exist.
+    fn is_absent(&self, path: &Path) -> bool {
+        let listings = self.listings.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut steps = path.ancestors().skip(1).zip(path.ancestors());
+        let nearest =
+            steps.find_map(|(parent, child)| Some((listings.get(parent.as_os_str())?, child.as_os_str())));
+        // A directory that cannot be listed may still have readable files, and a file system may ignore case.
+        nearest.is_some_and(|(entries, child)| {
+            !entries.is_empty() && !entries.iter().any(|entry| child.eq_ignore_ascii_case(&entry.path))
+        })
+    }
+
     fn list(&self, directory: &Path) -> Arc<[DirEntry]> {
-        let mut listings = self.listings.lock().unwrap_or_else(PoisonError::into_inner);
+        let listings = || self.listings.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(known) = listings().get(directory.as_os_str()) {
+            return Arc::clone(known);
+        }
+        if self.is_absent(directory) {
+            return Arc::default();
+        }
         let list = || self.file_system.list(directory).unwrap_or_default().into();
-        Arc::clone(listings.entry(directory.into()).or_insert_with(list))
+        Arc::clone(listings().entry(directory.into()).or_insert_with(list))
     }
 }

@@ -1,12 +1,13 @@
 //! A file → the `ackward.toml` that is for it: the nearest one upwards, with what it extends.
 
 use std::{
-    collections::HashMap,
+    ffi::OsString,
     io,
     path::{Path, PathBuf},
     sync::{Arc, Mutex, PoisonError},
 };
 
+use foldhash::HashMap;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
 use super::{
@@ -36,7 +37,7 @@ pub struct Projects {
     by_folder: Mutex<ByFolder>,
 }
 
-type ByFolder = HashMap<PathBuf, Result<Arc<Project>, Error>>;
+type ByFolder = HashMap<OsString, Result<Arc<Project>, Error>>;
 
 #[derive(Debug)]
 enum Mode {
@@ -126,7 +127,7 @@ impl Projects {
 
     /// The configuration of a folder, which is that of the folder above where it has none of its own.
     fn known(&self, folder: &Path, by_folder: &mut ByFolder) -> Result<Arc<Project>, Error> {
-        if let Some(project) = by_folder.get(folder) {
+        if let Some(project) = by_folder.get(folder.as_os_str()) {
             return project.clone();
         }
         let project = self.search(folder, by_folder);
