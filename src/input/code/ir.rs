@@ -287,7 +287,7 @@ impl Expr {
 
 /// The `c` of `a.b.c`.
 pub(crate) fn simple_name(path: &str) -> &str {
-    path.rsplit('.').next().unwrap_or(path)
+    path.bytes().rposition(|byte| byte == b'.').map_or(path, |dot| &path[dot + 1..])
 }
 
 /// `owner.name`, or `name` if the owner is empty.

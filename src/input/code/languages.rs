@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use aho_corasick::AhoCorasick;
+use aho_corasick::{AhoCorasick, MatchKind};
 
 use super::syntax::FrontEnd;
 
@@ -28,7 +28,9 @@ pub(super) fn front_end(name: &str) -> Option<&'static FrontEnd> {
 /// Whether a text may configure a client. Searching costs a small fraction of parsing.
 pub(super) fn has_marker(front_end: &FrontEnd, text: &[u8]) -> bool {
     static MARKERS: LazyLock<Vec<Option<AhoCorasick>>> = LazyLock::new(|| {
-        FRONT_ENDS.iter().map(|front_end| AhoCorasick::new(front_end.markers).ok()).collect()
+        // Only leftmost matching can use vector instructions.
+        let build = |markers| AhoCorasick::builder().match_kind(MatchKind::LeftmostFirst).build(markers);
+        FRONT_ENDS.iter().map(|front_end| build(front_end.markers).ok()).collect()
     });
     let index = FRONT_ENDS.iter().position(|known| std::ptr::eq(*known, front_end));
     index.and_then(|index| MARKERS[index].as_ref()).is_none_or(|markers| markers.is_match(text))

@@ -2,11 +2,12 @@
 
 use std::{
     cell::{OnceCell, RefCell},
-    collections::HashMap,
     path::Path,
     rc::Rc,
     sync::Arc,
 };
+
+use foldhash::HashMap;
 
 use super::{
     eval::Environment,
@@ -110,7 +111,7 @@ impl<'a> Module<'a> {
 
     fn in_package(&self, package: &str) -> &[usize] {
         let packages = self.packages.get_or_init(|| {
-            let mut packages = HashMap::<_, Vec<_>>::new();
+            let mut packages = HashMap::<_, Vec<_>>::default();
             for (index, file) in self.sources.iter().enumerate() {
                 packages.entry(file.package()).or_default().push(index);
             }
@@ -132,7 +133,7 @@ impl<'a> Module<'a> {
 
     fn extending(&self, class: &str) -> &[usize] {
         let supertypes = self.supertypes.get_or_init(|| {
-            let mut supertypes = HashMap::<_, Vec<_>>::new();
+            let mut supertypes = HashMap::<_, Vec<_>>::default();
             for (index, file) in self.sources.iter().enumerate() {
                 file.header_words().for_each(|word| supertypes.entry(word.to_vec()).or_default().push(index));
             }

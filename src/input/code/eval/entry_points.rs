@@ -3,7 +3,9 @@
 //! Callers run before the functions that they call, because they know the arguments. A function runs on its
 //! own, with unknown arguments, only if no caller in the file covered it.
 
-use std::{collections::HashSet, sync::Arc};
+use std::sync::Arc;
+
+use foldhash::HashSet;
 
 use super::{
     instances::is_setup,
@@ -67,11 +69,11 @@ pub(crate) fn evaluate(unit: &Arc<Unit>, environment: &dyn Environment) -> Evalu
     let (resolver, usage) = (Resolver::new(environment), FieldUsage::default());
     let entry_points =
         relevant(ClassRef::all_in(unit).flat_map(|class| entry_points(&resolver, &class)).collect());
-    let (mut evaluation, mut covered, mut fuel) = (Evaluation::default(), HashSet::new(), STEPS_PER_FILE);
+    let (mut evaluation, mut covered, mut fuel) = (Evaluation::default(), HashSet::default(), STEPS_PER_FILE);
     let is_reached = |evaluation: &Evaluation, site: &Location| {
         evaluation.clients.iter().any(|client| client.site == *site)
     };
-    let mut started = HashSet::new();
+    let mut started = HashSet::default();
     for entry in &entry_points {
         // An inherited method runs once for each class that can be instantiated.
         let is_covered =
@@ -174,7 +176,7 @@ fn relevant(all: Vec<EntryPoint>) -> Vec<EntryPoint> {
 
 impl EntryPoint {
     fn new(class: &ClassRef, start: Start) -> Self {
-        Self { class: class.clone(), start, mentions: HashSet::new(), sites: Vec::new() }
+        Self { class: class.clone(), start, mentions: HashSet::default(), sites: Vec::new() }
     }
 
     fn scan<'a>(&mut self, resolver: &Resolver<'_>, scope: &ClassRef, code: impl Iterator<Item = &'a Expr>) {
@@ -244,13 +246,20 @@ impl EntryPoint {
 }
 
 fn target_of(resolver: &Resolver<'_>, scope: &ClassRef, callee: &Expr) -> Option<&'static Target> {
-    let (unit, written) = (&scope.unit, callee.dotted_name()?);
+    let (unit, name) = (&scope.unit, callee.last_name()?);
+    let mut paths = unit.dialect.targets.iter().flat_map(|target| target.paths);
+    if !paths.clone().any(|path| path.ends_with(&**name))
+        && unit.imports.iter().all(|import| import.alias.as_ref() != Some(name))
+    {
+        return None;
+    }
+    let written = callee.dotted_name()?;
     // Resolving any other name could parse another file for nothing.
     let imported = unit.imports.iter().find(|import| import.alias.as_deref() == written.split('.').next());
     let is_named = |class: &str| {
         written.contains(simple_name(class)) || imported.is_some_and(|import| import.path.starts_with(class))
     };
-    if !unit.dialect.targets.iter().flat_map(|target| target.paths).any(|path| is_named(target_class(path))) {
+    if !paths.any(|path| is_named(target_class(path))) {
         return None;
     }
     match resolver.resolve(scope, &written) {

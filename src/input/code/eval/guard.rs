@@ -1,6 +1,6 @@
 //! Boolean formulas over unknown conditions, as reduced ordered binary decision diagrams.
 
-use std::collections::HashMap;
+use foldhash::HashMap;
 
 /// A formula. Equivalent formulas are equal. The lowest bit negates the node that the other bits index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -50,9 +50,9 @@ impl Guards {
         Self {
             decisions: vec![Decision { condition: 0, then: Guard::NEVER, otherwise: Guard::NEVER }],
             hidden_conditions: vec![false],
-            known: HashMap::new(),
-            conjunctions: HashMap::new(),
-            projections: HashMap::new(),
+            known: HashMap::default(),
+            conjunctions: HashMap::default(),
+            projections: HashMap::default(),
         }
     }
 

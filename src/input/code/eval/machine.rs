@@ -1,10 +1,8 @@
 //! The state of one evaluation, and how it forks and joins paths.
 
-use std::{
-    collections::{HashMap, HashSet},
-    rc::Rc,
-    sync::Arc,
-};
+use std::{rc::Rc, sync::Arc};
+
+use foldhash::{HashMap, HashSet};
 
 use super::{
     guard::{Guard, Guards},

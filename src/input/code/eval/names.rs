@@ -2,12 +2,13 @@
 
 use std::{
     cell::RefCell,
-    collections::HashMap,
     hash::{Hash, Hasher},
     ops::Deref,
     rc::Rc,
     sync::Arc,
 };
+
+use foldhash::HashMap;
 
 use crate::{
     code::{

@@ -1,11 +1,8 @@
 //! Finds the code that may assign a field or change the object in it, without evaluating that code.
 
-use std::{
-    cell::RefCell,
-    collections::{HashMap, HashSet},
-    rc::Rc,
-    sync::Arc,
-};
+use std::{cell::RefCell, rc::Rc, sync::Arc};
+
+use foldhash::{HashMap, HashSet};
 
 use super::{
     methods::{COPIES, MAP_CLASSES, QUERIES, VIEWS, is_observer},
@@ -103,6 +100,10 @@ struct Scan<'a> {
 
 impl Scan<'_> {
     fn function(mut self, function: &Arc<Function>) -> Writer {
+        let names_field = |part: &Expr| part.last_name() == Some(self.name);
+        if !function.code().flat_map(Expr::descendants).any(names_field) {
+            return self.writer;
+        }
         let declares = |part: &Expr| matches!(&part.kind, Kind::Let(name, _) if name == self.name);
         self.has_local = function.parameters.iter().any(|parameter| parameter.name == *self.name)
             || function.code().flat_map(Expr::descendants).any(declares);
