@@ -10,11 +10,10 @@ mod parse;
 mod placeholder;
 mod properties;
 mod scalar;
+mod schemas;
 mod template;
 
 use std::{collections::HashSet, sync::Arc};
-
-use memchr::memmem;
 
 pub(crate) use self::above::below;
 pub(crate) use self::deployment::{inspect, read_deployment};
@@ -55,9 +54,7 @@ pub fn read_application(source: &Source) -> Document {
 }
 
 fn read_with(source: &Source, parts: impl for<'a> Fn(&'a [Node<'_>]) -> Vec<Part<'a>>) -> Document {
-    let bytes = source.bytes();
-    let is_telling = TELLING.iter().any(|name| memmem::find(bytes, name.as_bytes()).is_some());
-    if !is_telling {
+    if !source.contains_any(&TELLING) {
         return unread(source, Syntax::Yaml);
     }
     let (text, foreign) = source.as_utf8(LARGEST);

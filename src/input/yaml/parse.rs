@@ -9,7 +9,7 @@ use std::{
 
 use granit_parser::{ErrorKind, Event, Parser, ScalarStyle, options};
 
-use super::{fault, placeholder::restored};
+use super::{fault, placeholder::restored, schemas::without_schemas};
 use crate::{
     container::{Content, Embedded, Member, MergeTag, MergeTags, Node, is_properties},
     document::Limit,
@@ -56,43 +56,12 @@ pub(super) fn parse<'a>(text: &'a str, readable: &'a str, opening: &'a [usize]) 
         open: Vec::new(),
         anchors: HashMap::new(),
         merged: 0,
+        earlier_events: 0,
         end: 0,
         unread: None,
     };
-    let options = options! { emit_unresolved_aliases: true, flow_nesting_limit: DEPTH.max, block_nesting_limit: DEPTH.max };
-    let mut parser = Parser::new_from_str_with_options(readable, options);
-    let (mut events, mut earlier_events) = (0, 0);
-    while let Some(next) = parser.next_event() {
-        events = match &next {
-            Ok((Event::DocumentStart { .. }, _)) => {
-                earlier_events += events;
-                0
-            }
-            Ok((Event::Scalar { value, .. }, _)) => {
-                events + 1 + memchr::memchr_iter(b'\n', value.as_bytes()).count()
-            }
-            _ => events + 1,
-        };
-        match next {
-            Ok(_) if events > NODES.max => return Err(NODES),
-            Ok(_) if earlier_events + events > FILE_NODES.max => return Err(FILE_NODES),
-            Ok(_) if builder.merged > MERGED.max => return Err(MERGED),
-            Ok((event, span)) => {
-                let place = span
-                    .byte_range()
-                    .map_or(Span::at(builder.end), |range| Span::new(range.start, range.end));
-                builder.take(event, place, span.indent);
-            }
-            Err(error) if matches!(error.kind(), ErrorKind::RecursionLimitExceeded) => return Err(DEPTH),
-            Err(error) => {
-                builder
-                    .breaks(error.marker().byte_offset().unwrap_or(builder.end), &fault::said(error.kind()));
-                // The rest of this document is lost, but not the next.
-                if !matches!(parser.proceed_next_document(), Ok(true)) {
-                    break;
-                }
-            }
-        }
+    for range in without_schemas(readable) {
+        builder.read(range.start, &readable[range])?;
     }
     Ok(builder.finish())
 }
@@ -119,6 +88,8 @@ struct Builder<'a> {
     /// With how deep each nests.
     anchors: HashMap<usize, (Node<'a>, usize)>,
     merged: usize,
+    /// The size of the documents before the current one.
+    earlier_events: usize,
     /// Where the last event ends.
     end: usize,
     /// From where on nothing was read.
@@ -140,6 +111,49 @@ struct Open<'a> {
 }
 
 impl<'a> Builder<'a> {
+    /// Reads the documents in the part of the file that starts at `offset`.
+    fn read(&mut self, offset: usize, text: &'a str) -> Result<(), Limit> {
+        let options = options! { emit_unresolved_aliases: true, flow_nesting_limit: DEPTH.max, block_nesting_limit: DEPTH.max };
+        let mut parser = Parser::new_from_str_with_options(text, options);
+        let mut events = 0;
+        while let Some(next) = parser.next_event() {
+            events = match &next {
+                Ok((Event::DocumentStart { .. }, _)) => {
+                    self.earlier_events += events;
+                    0
+                }
+                Ok((Event::Scalar { value, .. }, _)) => {
+                    events + 1 + memchr::memchr_iter(b'\n', value.as_bytes()).count()
+                }
+                _ => events + 1,
+            };
+            match next {
+                Ok(_) if events > NODES.max => return Err(NODES),
+                Ok(_) if self.earlier_events + events > FILE_NODES.max => return Err(FILE_NODES),
+                Ok(_) if self.merged > MERGED.max => return Err(MERGED),
+                Ok((event, span)) => {
+                    let place = span.byte_range().map_or(Span::at(self.end), |range| {
+                        Span::new(offset + range.start, offset + range.end)
+                    });
+                    self.take(event, place, span.indent);
+                }
+                Err(error) if matches!(error.kind(), ErrorKind::RecursionLimitExceeded) => return Err(DEPTH),
+                Err(error) => {
+                    self.breaks(
+                        error.marker().byte_offset().map_or(self.end, |at| offset + at),
+                        &fault::said(error.kind()),
+                    );
+                    // The rest of this document is lost, but not the next.
+                    if !matches!(parser.proceed_next_document(), Ok(true)) {
+                        break;
+                    }
+                }
+            }
+        }
+        self.earlier_events += events;
+        Ok(())
+    }
+
     fn take(&mut self, event: Event<'a>, span: Span, indent: Option<usize>) {
         if let Some(from) = self.unread.take() {
             self.pass_over(from, span.start);

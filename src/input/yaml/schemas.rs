@@ -1,0 +1,90 @@
+//! Finds the YAML documents that are schemas: CustomResourceDefinitions and OpenAPI descriptions.
+//!
+//! They name Kafka's settings without setting any, and are often most of the YAML in a repository.
+
+use std::ops::Range;
+
+use memchr::memmem;
+
+/// The parts of a text that are worth parsing: all but the bodies of its schemas.
+pub(super) fn without_schemas(text: &str) -> Vec<Range<usize>> {
+    let (mut ranges, mut start) = (Vec::new(), 0);
+    for schema in document_bodies(text).filter(|body| is_schema(&text[body.clone()])) {
+        ranges.push(start..schema.start);
+        start = schema.end;
+    }
+    ranges.push(start..text.len());
+    ranges
+}
+
+/// What lies between `---` markers. YAML forbids such a line inside any scalar.
+fn document_bodies(text: &str) -> impl Iterator<Item = Range<usize>> {
+    const MARKER: &str = "\n---";
+    let markers = memmem::find_iter(text.as_bytes(), MARKER)
+        .filter(|at| text[at + MARKER.len()..].starts_with([' ', '\t', '\r', '\n']));
+    markers.chain([text.len()]).scan(0, |start, end| Some(std::mem::replace(start, end + MARKER.len())..end))
+}
+
+fn is_schema(body: &str) -> bool {
+    let mut kinds = top_level_values(body, "\nkind:");
+    let is_schema = match kinds.next() {
+        // With two kinds a marker is missing, which has to be reported.
+        Some(kind) => kind == "CustomResourceDefinition" && kinds.next().is_none(),
+        None => {
+            top_level_values(body, "\npaths:").next().is_some()
+                && top_level_values(body, "\nopenapi:").any(|version| version.starts_with("3."))
+        }
+    };
+    // A suppression comment may apply to the whole file.
+    is_schema
+        && memmem::find_iter(body.as_bytes(), "ackward").all(|at| body[..at].ends_with(char::is_alphabetic))
+}
+
+/// The values of an unindented key, which is given with the line feed before it.
+fn top_level_values<'a>(body: &'a str, key: &'static str) -> impl Iterator<Item = &'a str> {
+    let later = memmem::find_iter(body.as_bytes(), key).map(|at| &body[at + key.len()..]);
+    let values = body.strip_prefix(&key[1..]).into_iter().chain(later);
+    values.map(|rest| rest.lines().next().unwrap_or_default().trim_matches([' ', '\r', '"', '\'']))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{reader::read, source::Source};
+
+    const CRD: &str =
+        "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nspec:\n  group: kafka\n";
+    const CONFIG_MAP: &str = "apiVersion: v1\nkind: ConfigMap\ndata:\n  producer.properties: |\n    acks=1\n";
+
+    fn parsed(text: &str) -> String {
+        without_schemas(text).into_iter().map(|range| &text[range]).collect()
+    }
+
+    #[test]
+    fn only_schemas_are_left_out() {
+        assert_eq!(parsed(CRD), "");
+        assert_eq!(parsed("openapi: '3.0.2'\npaths:\n  /kafka: {}\n"), "");
+        for text in [
+            CONFIG_MAP,
+            &format!("{CRD}{CONFIG_MAP}"),
+            &format!("# ackward: ignore-file[misspelt-key]\n{CRD}"),
+            "kind: List\nitems:\n- kind: CustomResourceDefinition\n",
+            "openapi:\n  title: orders\npaths: [a]\n",
+        ] {
+            assert_eq!(parsed(text), text);
+        }
+    }
+
+    #[test]
+    fn settings_between_schemas_keep_their_positions() {
+        for line_end in ["\n", "\r\n"] {
+            let text = format!("# é\n{CRD}---\n{CONFIG_MAP}--- # next\n{CRD}---\n{CONFIG_MAP}")
+                .replace('\n', line_end);
+            let document = read(Source::new("bundle.yaml", text.clone().into_bytes()));
+            let acks = document.entries().filter(|entry| entry.key == "acks");
+            let places: Vec<_> =
+                acks.map(|entry| (entry.line, &text[entry.span().start..entry.span().end])).collect();
+            assert_eq!(places, [(11, "acks=1"), (22, "acks=1")]);
+        }
+    }
+}
