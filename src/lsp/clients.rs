@@ -1,12 +1,16 @@
 //! The Kafka clients that an open document contributes to, as `ackward effective` finds them.
 
-use std::sync::Arc;
+use std::{io, path::Path, sync::Arc};
 
 use super::workspace::OpenDocument;
 use crate::{
+    build_files::is_build_file,
     document::Document,
     framework::Subject,
     lint::{Applied, ReadAs, SingleFile, Task, Unheard},
+    reader::is_source_code,
+    source::slashed,
+    vfs::{DirEntry, FileKind, FileSystem, Memory},
 };
 
 pub(super) struct Clients {
@@ -16,10 +20,18 @@ pub(super) struct Clients {
 }
 
 impl Clients {
-    /// Assembles the clients with `text` as the document's content. `None` after an error, which diagnostics
-    /// report, or if the document is excluded.
-    pub(super) fn load(document: OpenDocument<'_>, text: &str) -> Option<Self> {
-        let files = Arc::new(document.files(text));
+    /// `None` after an error, which diagnostics report, or if the document is excluded.
+    pub(super) fn load(document: OpenDocument<'_>) -> Option<Self> {
+        Self::load_from(Arc::new(document.files(&document.buffer.text)), document)
+    }
+
+    /// The clients that configuration files alone describe, with `text` as the document's content. Source code
+    /// takes longest to analyse, and it can rule out a client that the user is about to configure.
+    pub(super) fn without_code(document: OpenDocument<'_>, text: &str) -> Option<Self> {
+        Self::load_from(Arc::new(WithoutCode(document.files(text))), document)
+    }
+
+    fn load_from(files: Arc<dyn FileSystem>, document: OpenDocument<'_>) -> Option<Self> {
         let file = SingleFile::new(files, document.root, &document.buffer.path, &mut Unheard).ok()?;
         Some(Self { applied: file.applied()?, files: file.clients().ok()? })
     }
@@ -34,5 +46,25 @@ impl Clients {
                 },
             )
         })
+    }
+}
+
+/// Leaves source files out of directory listings.
+#[derive(Debug)]
+struct WithoutCode(Memory);
+
+impl FileSystem for WithoutCode {
+    fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.0.read(path)
+    }
+
+    fn list(&self, directory: &Path) -> io::Result<Vec<DirEntry>> {
+        let mut entries = self.0.list(directory)?;
+        entries.retain(|entry| !is_source_code(entry.name()) || is_build_file(&slashed(&entry.path)));
+        Ok(entries)
+    }
+
+    fn kind(&self, path: &Path) -> Option<FileKind> {
+        self.0.kind(path)
     }
 }

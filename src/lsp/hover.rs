@@ -6,8 +6,8 @@ use super::{clients::Clients, key_info::KeyInfo, markup::Markup, workspace::Open
 use crate::{
     client::{Anchor, Client},
     document::Document,
-    effective::{By, Setting},
-    framework::{Configured, Subject},
+    effective::By,
+    framework::Subject,
     kafka::{HIDDEN, KeyId, is_public_setting, redacted},
     render::{self, effective::ClientOfFile},
     report::Secrets,
@@ -19,7 +19,7 @@ use crate::{
 const MAX_VALUES: usize = 20;
 
 pub(super) fn hover(document: OpenDocument<'_>, position: Position, markup: Markup) -> Option<Hover> {
-    let clients = Clients::load(document, &document.buffer.text)?;
+    let clients = Clients::load(document)?;
     let mut page = Page { document, markup, definitions: Vec::new(), values: Vec::new(), notes: Vec::new() };
     let (mut range, mut all_releases) = (None, VersionSet::NONE);
     for (subject, releases) in clients.subjects() {
@@ -102,8 +102,8 @@ impl Page<'_> {
         let (markup, release) = (self.markup, VersionSet::one(version));
         let mut resolved = Vec::from_iter(in_framework(subject, target, version));
         if resolved.is_empty() {
-            resolved
-                .extend(subject.on(version).iter().filter_map(|client| in_client(subject, client, target)));
+            let clients = ClientOfFile::resolve(subject, release, None);
+            resolved.extend(clients.iter().filter_map(|client| in_client(client, target.key)));
         }
         let is_passed_through =
             |property: &Explained| property.key.as_ref().is_some_and(|key| target.written.contains(key));
@@ -170,38 +170,24 @@ fn in_framework(subject: &Subject<'_>, target: &Target<'_>, version: Version) ->
     })
 }
 
-fn in_client(subject: &Subject<'_>, client: &Configured<'_>, target: &Target<'_>) -> Option<Resolved> {
-    let Configured { inner, effective, .. } = client;
-    let setting = find_setting(subject, client, target.key)?;
-    let (value, origin) = ClientOfFile {
-        document: subject.document,
-        role: effective.role,
-        inner: *inner,
-        runs: Vec::new(),
-        ignored: Vec::new(),
-        presumed: VersionSet::NONE,
-    }
-    .describe(effective.version, setting);
-    Some(Resolved {
-        info: KeyInfo::of_client(setting.definition, effective.version),
-        client: inner.map_or_else(|| effective.role.to_string(), |inner| inner.unique()),
-        value,
-        origin,
-    })
-}
-
 /// The setting that a key of the document sets, or would set if nothing overrode it.
-fn find_setting<'c, 'a>(
-    subject: &Subject<'_>,
-    client: &'c Configured<'a>,
-    key: &str,
-) -> Option<&'c Setting<'a>> {
-    let has_key = |entry: usize| subject.document.entry(entry).key == key;
-    let settings = || client.effective.settings.iter();
-    settings().find(|setting| matches!(setting.by, Some(By::Entry(entry)) if has_key(entry))).or_else(|| {
+fn in_client(client: &ClientOfFile<'_>, key: &str) -> Option<Resolved> {
+    let effective = &client.runs.first()?.effective;
+    let has_key = |entry: usize| client.document.entry(entry).key == key;
+    let settings = || effective.settings.iter();
+    let setting = settings()
+        .find(|setting| matches!(setting.by, Some(By::Entry(entry)) if has_key(entry)))
+        .or_else(|| {
         let is_ignored = client.ignored.iter().any(|ignored| has_key(ignored.entry));
         let matches = |name| key == name || is_ignored && key.ends_with(name);
         let named = settings().filter(|setting| matches(setting.definition.key.name()));
         named.max_by_key(|setting| setting.definition.key.name().len())
+    })?;
+    let (value, origin) = client.describe(effective.version, setting);
+    Some(Resolved {
+        info: KeyInfo::of_client(setting.definition, effective.version),
+        client: client.name(),
+        value,
+        origin,
     })
 }

@@ -39,6 +39,10 @@ impl Publisher {
         self.last_edited = key.into();
     }
 
+    pub(super) fn is_edited_document_stale(&self) -> bool {
+        self.result(&self.last_edited).is_none()
+    }
+
     pub(super) fn next_stale(&self, workspace: &Workspace) -> Option<PathBuf> {
         let edited = workspace.buffers.get(&self.last_edited).map(|buffer| &buffer.key);
         edited

@@ -4,6 +4,7 @@ use std::{
     io::{self, BufRead, Write},
     panic::{AssertUnwindSafe, catch_unwind},
     path::PathBuf,
+    time::{Duration, Instant},
 };
 
 use gen_lsp_types::{
@@ -31,18 +32,23 @@ use super::{
 /// Why a message was not handled. The text never quotes the message, which may hold secrets.
 type Failure = (ErrorCode, &'static str);
 
+/// How long typing must pause before other documents are checked. A running check delays the next edit.
+const TYPING_PAUSE: Duration = Duration::from_millis(200);
+
 /// Serves one editor until it sends `exit` or closes the input. Returns whether it sent `shutdown` first.
 pub(crate) fn serve(
     input: impl BufRead + Send + 'static,
     mut output: impl Write,
     baseline: Option<PathBuf>,
 ) -> io::Result<bool> {
+    #[cfg(feature = "tree-sitter")]
+    crate::code::SourceCode::enable_cache();
     let messages = transport::receive(input);
     let mut server =
         Server { workspace: Workspace { baseline, ..Workspace::default() }, ..Server::default() };
     loop {
         server.outbox.drain(..).try_for_each(|message| message.write(&mut output))?;
-        let message = match messages.try_recv() {
+        let message = match messages.recv_timeout(server.delay()) {
             Err(_) if server.has_work => {
                 server.check_next();
                 continue;
@@ -75,10 +81,17 @@ struct Server {
     publisher: Publisher,
     /// Whether the published diagnostics may be out of date.
     has_work: bool,
+    last_edit: Option<Instant>,
     outbox: Vec<Message>,
 }
 
 impl Server {
+    /// How long to wait for another message before the next check.
+    fn delay(&self) -> Duration {
+        let edit = self.last_edit.filter(|_| !self.publisher.is_edited_document_stale());
+        edit.map_or(Duration::ZERO, |edit| TYPING_PAUSE.saturating_sub(edit.elapsed()))
+    }
+
     fn check_next(&mut self) {
         let notifications = if let Some(key) = self.publisher.next_stale(&self.workspace) {
             let check = || self.workspace.document(&key).map(|document| Checked::new(document, &self.editor));
@@ -112,7 +125,11 @@ impl Server {
             }
             (_, "textDocument/hover") => {
                 let TextDocumentPositionParams { text_document, position } = parse(params)?;
-                let document = self.workspace.document(&uri::to_key(&text_document.uri));
+                let key = uri::to_key(&text_document.uri);
+                // Editors wait for the hovers of all servers, also in files that configure no client.
+                let is_unrelated =
+                    self.publisher.result(&key).is_some_and(|checked| checked.report.files.is_empty());
+                let document = self.workspace.document(&key).filter(|_| !is_unrelated);
                 Ok(json!(document.and_then(|document| hover(document, position, self.editor.hover_markup()))))
             }
             (_, "textDocument/completion") => {
@@ -136,11 +153,10 @@ impl Server {
     }
 
     fn code_actions(&mut self, params: &CodeActionParams) -> Value {
-        // Actions refer to diagnostics, so the editor gets the current ones first.
-        while self.has_work {
+        let key = uri::to_key(&params.text_document.uri);
+        while self.has_work && self.publisher.result(&key).is_none() {
             self.check_next();
         }
-        let key = uri::to_key(&params.text_document.uri);
         let checked = self.workspace.document(&key).zip(self.publisher.result(&key));
         json!(checked.map(|(document, checked)| code_actions(document, checked, params, &self.editor)))
     }
@@ -199,6 +215,7 @@ impl Server {
     fn change(&mut self, params: DidChangeTextDocumentParams) {
         let key = uri::to_key(&params.text_document.text_document_identifier.uri);
         let Some(buffer) = self.workspace.buffers.get_mut(&key) else { return };
+        self.last_edit = Some(Instant::now());
         buffer.version = params.text_document.version;
         params.content_changes.into_iter().for_each(|change| buffer.apply(change));
         self.publisher.invalidate(|checked| checked.has_read(&key));
@@ -232,7 +249,7 @@ fn parse<T: DeserializeOwned>(params: Value) -> Result<T, Failure> {
     serde_json::from_value(params).map_err(|_| (ErrorCode::InvalidParams, "invalid parameters"))
 }
 
-/// The engine keeps no state between runs, so a bug in it affects only the current message.
+/// The engine keeps only finished results between runs, so a bug in it affects only the current message.
 fn catch_panic<T>(work: impl FnOnce() -> Result<T, Failure>) -> Result<T, Failure> {
     catch_unwind(AssertUnwindSafe(work))
         .unwrap_or(Err((ErrorCode::InternalError, "internal error in ackward; please report it")))

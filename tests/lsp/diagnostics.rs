@@ -68,6 +68,44 @@ fn unsaved_build_and_project_files_apply() {
 }
 
 #[test]
+fn unchanged_code_follows_the_files_that_it_uses() {
+    let constant = "class Limits { static final String ACKS = \"VALUE\"; }";
+    for (statement, name, text) in [
+        ("p.put(\"acks\", Limits.ACKS);", "src/main/java/Limits.java", constant),
+        (
+            "p.put(\"acks\", acks);",
+            "src/main/resources/application.properties",
+            "spring.application.name=a\nmy.level=VALUE",
+        ),
+        (
+            "p.load(A.class.getResourceAsStream(\"/a.properties\"));",
+            "src/main/resources/a.properties",
+            "acks=VALUE",
+        ),
+    ] {
+        let (_folder, mut editor) = start(&[]);
+        let java = "src/main/java/A.java";
+        let code = format!(
+            "import org.apache.kafka.clients.producer.KafkaProducer;\n\
+            import org.springframework.beans.factory.annotation.Value;\n\
+            class A {{ @Value(\"${{my.level}}\") String acks; void a() {{ var p = new java.util.Properties();\n\
+            {statement} p.put(\"enable.idempotence\", true); new KafkaProducer<>(p); }} }}"
+        );
+        editor.open(java, &code);
+        let has_conflict = |editor: &mut Editor| {
+            [editor.codes(java), editor.codes(name)].concat().contains(&"idempotence-without-acks-all".into())
+        };
+        assert!(!has_conflict(&mut editor), "{name}");
+        for value in ["1", "all", "1"] {
+            editor.open(name, &text.replace("VALUE", value));
+            assert_eq!(has_conflict(&mut editor), value == "1", "{name}");
+        }
+        editor.close(name);
+        assert!(!has_conflict(&mut editor), "{name}");
+    }
+}
+
+#[test]
 fn changes_on_the_disk_apply_when_reported_or_on_save() {
     let (folder, mut editor) = start(&[]);
     editor.open(PROFILE, PROFILE_TEXT);

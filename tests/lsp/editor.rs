@@ -158,7 +158,7 @@ impl Editor {
         response["result"].take()
     }
 
-    /// The diagnostics of a file once all checks are done, which the server ensures before it offers actions.
+    /// The diagnostics of a file once all checks are done: asking for the actions of an unknown file runs them.
     pub(crate) fn diagnostics(&mut self, name: &str) -> Vec<Value> {
         self.ask("codeAction", "untitled:not-open", &end_of(""));
         let published = self.published.get(&decode(&self.uri(name)));

@@ -80,7 +80,6 @@ fn diagnostics_equal_the_findings_of_check() {
     assert!(compared > 50, "{compared}");
 }
 
-/// `LSP_CASES` selects a longer run.
 #[test]
 fn half_typed_files_cause_no_error_and_no_range_outside_the_text() {
     let typed = [
@@ -95,7 +94,7 @@ fn half_typed_files_cause_no_error_and_no_range_outside_the_text() {
     );
     let (_folder, mut editor) = start(&[]);
     let mut runner = TestRunner::deterministic();
-    for _ in 0..std::env::var("LSP_CASES").map_or(120, |count| count.parse().unwrap()) {
+    for _ in 0..case_count() {
         let ((name, text), cut, typed, deleted) = cases.new_tree(&mut runner).unwrap().current();
         let mut characters = text.chars();
         let before = characters.by_ref().take(cut.index(text.len())).collect::<String>() + typed;
@@ -116,4 +115,31 @@ fn half_typed_files_cause_no_error_and_no_range_outside_the_text() {
         editor.close(&name);
         editor.received.clear();
     }
+}
+
+#[test]
+fn cached_analysis_equals_a_fresh_run_after_each_edit() {
+    let files = fixtures(&["source-code/java", "source-code/spring"]);
+    let (folder, mut editor) =
+        start(&files.iter().map(|(name, text)| (&**name, &**text)).collect::<Vec<_>>());
+    for (name, text) in &files {
+        editor.open(name, text);
+    }
+    let (edits, mut runner) = ((select(files.clone()), any::<Index>()), TestRunner::deterministic());
+    for _ in 0..case_count() / 20 {
+        let ((name, text), deleted) = edits.new_tree(&mut runner).unwrap().current();
+        let mut lines: Vec<&str> = text.split_inclusive('\n').collect();
+        lines.remove(deleted.index(lines.len()));
+        editor.change(&name, &lines.concat());
+        folder.write(&name, lines.concat().as_bytes());
+        let report = folder.run(&["--format", "json"]).json();
+        assert!(
+            files.iter().map(|(name, _)| assert_equals_check(&mut editor, name, &report)).sum::<usize>() > 0
+        );
+    }
+}
+
+/// `LSP_CASES` selects a longer run.
+fn case_count() -> usize {
+    std::env::var("LSP_CASES").map_or(120, |count| count.parse().unwrap())
 }

@@ -59,8 +59,8 @@ impl FileSystem for Memory {
             return below;
         }
         entries.extend(below.unwrap_or_default());
-        entries.sort_by(|a, b| a.path.cmp(&b.path));
-        entries.dedup_by(|a, b| a.path == b.path);
+        entries.sort_by(|a, b| a.path.as_os_str().cmp(b.path.as_os_str()));
+        entries.dedup_by(|a, b| a.path.as_os_str() == b.path.as_os_str());
         Ok(entries)
     }
 

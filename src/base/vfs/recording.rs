@@ -2,6 +2,7 @@
 
 use std::{
     collections::BTreeSet,
+    ffi::OsString,
     io,
     path::{Path, PathBuf},
     sync::{Arc, Mutex, PoisonError},
@@ -13,7 +14,8 @@ use super::interface::{DirEntry, FileKind, FileSystem};
 #[derive(Debug)]
 pub struct Recording {
     inner: Arc<dyn FileSystem>,
-    paths: Mutex<BTreeSet<PathBuf>>,
+    /// Strings compare much faster than paths.
+    paths: Mutex<BTreeSet<OsString>>,
 }
 
 impl Recording {
@@ -26,11 +28,11 @@ impl Recording {
     ///
     /// A result is out of date when one of these changes, or when one of the directories gains or loses an entry.
     pub fn paths(&self) -> BTreeSet<PathBuf> {
-        self.paths.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.paths.lock().unwrap_or_else(PoisonError::into_inner).iter().map(PathBuf::from).collect()
     }
 
     fn record(&self, path: &Path) -> &dyn FileSystem {
-        self.paths.lock().unwrap_or_else(PoisonError::into_inner).insert(path.to_owned());
+        self.paths.lock().unwrap_or_else(PoisonError::into_inner).insert(path.into());
         &*self.inner
     }
 }

@@ -13,7 +13,7 @@ pub(crate) const HOLE: char = '\u{fdd0}';
 pub(crate) const RANDOM: char = '\u{fdd1}';
 
 /// The result of evaluating one file.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Evaluation {
     /// One for each construction and each branch that changes its configuration.
     pub clients: Vec<CodeClient>,

@@ -12,6 +12,7 @@ use std::{
 use memchr::memmem::{self, Finder};
 
 use super::{
+    eval::incremental,
     ir::Unit,
     languages::{front_end, has_marker},
     syntax::FrontEnd,
@@ -53,7 +54,7 @@ impl SourceFile {
 
     /// The lowered file; `None` if it is too large.
     pub(super) fn unit(&self) -> Option<&Arc<Unit>> {
-        let lower = || self.front_end.lower(&self.source).map(Arc::new);
+        let lower = || incremental::unit(&self.source, || self.front_end.lower(&self.source));
         self.unit.get_or_init(|| (self.source.bytes().len() <= SIZE.max).then(lower)?).as_ref()
     }
 

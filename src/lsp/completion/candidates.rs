@@ -35,7 +35,7 @@ pub(super) fn find(
     cursor: &Cursor<'_>,
     file_name: &str,
 ) -> Option<Vec<Candidate>> {
-    let mut clients = Clients::load(document, &cursor.document_with(&[]))?;
+    let mut clients = Clients::without_code(document, &cursor.document_with(&[]))?;
     let holders: Vec<_> = clients.subjects().map(|(subject, _)| subject.document.holder(None)).collect();
     let (typed, is_application) =
         (format!("{}{}", cursor.parents, cursor.key), application::is_named_so(file_name));
@@ -55,7 +55,8 @@ pub(super) fn find(
         && cursor.siblings.is_empty()
         && is_named_for_kafka(file_name)
     {
-        clients = Clients::load(document, &cursor.document_with(&[key::BOOTSTRAP_SERVERS.name().into()]))?;
+        clients =
+            Clients::without_code(document, &cursor.document_with(&[key::BOOTSTRAP_SERVERS.name().into()]))?;
     }
     candidates.extend(after_typed_prefix(document, cursor)?);
     for (subject, releases) in
@@ -102,7 +103,7 @@ fn after_typed_prefix(document: OpenDocument<'_>, cursor: &Cursor<'_>) -> Option
     let ends = cursor.key.match_indices('.').map(|(index, _)| index + 1).take(MAX_PREFIX_PARTS);
     let probes: Vec<_> = ends.chain([0]).map(|end| (&cursor.key[..end], format!("{PROBE}{end}"))).collect();
     let keys: Vec<String> = probes.iter().map(|(prefix, probe)| format!("{prefix}{probe}")).collect();
-    let clients = Clients::load(document, &cursor.document_with(&keys))?;
+    let clients = Clients::without_code(document, &cursor.document_with(&keys))?;
     let mut candidates = Vec::new();
     for (subject, releases) in clients.subjects() {
         let received = || subject.received().iter().map(|written| written.key);

@@ -46,7 +46,7 @@ impl ClientOfFile<'_> {
     }
 
     /// Its name, unique in the file, where a framework makes it; else its role.
-    pub(super) fn name(&self) -> String {
+    pub(crate) fn name(&self) -> String {
         self.inner.map_or_else(|| self.role.name().to_owned(), |inner| inner.unique())
     }
 

@@ -36,6 +36,14 @@ pub(super) const UNRESOLVED: &str = "unresolved-client";
 /// The reader of source code. Its unit is a module.
 pub(crate) struct SourceCode;
 
+#[cfg(feature = "lsp")]
+impl SourceCode {
+    /// Makes later runs of this process reuse the analysis of unchanged files.
+    pub(crate) fn enable_cache() {
+        crate::code::eval::incremental::enable();
+    }
+}
+
 impl Assembler for SourceCode {
     fn roots(&self, path: &Path, files: &Files) -> Vec<PathBuf> {
         let name = path.file_name().unwrap_or_default().to_string_lossy();

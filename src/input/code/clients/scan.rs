@@ -75,7 +75,7 @@ fn scan_file<'a>(module: &'a Module<'a>, file: &'a SourceFile, scenario: usize) 
         }
     };
     let view = View { module, file, interpolate: &interpolate, consulted: RefCell::default() };
-    let evaluation = evaluate(file.unit()?, &view);
+    let evaluation = evaluate(file.unit()?, scenario, &view);
     let mut consulted = view.consulted.into_inner();
     consulted.sort_unstable();
     consulted.dedup();

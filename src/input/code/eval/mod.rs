@@ -16,6 +16,7 @@ mod escape;
 mod expressions;
 mod fields;
 mod guard;
+pub(super) mod incremental;
 mod instances;
 mod invoke;
 mod library;
@@ -30,4 +31,4 @@ mod standard;
 mod usage;
 mod value;
 
-pub(super) use self::{entry_points::evaluate, names::Environment};
+pub(super) use self::{incremental::evaluate, names::Environment};
