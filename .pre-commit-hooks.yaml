@@ -10,6 +10,9 @@
     (?ix)
     \.(properties|props|config|conf|cfg|delta|ini|json|yaml|yml|env|service|container|hocon|sh|bash|zsh|java|kt|scala|sql|py|go)(\.(template|tmpl|tpl|j2|erb|mustache|in|dist|sample|example|default))*$
     |(^|/)(\.env\.[^/]*|[^./]*\.template)$
+    # Other common names of an env_file: worker.vars, connect-env, env.prod, .envs/connect.
+    |(^|[/._-])(envs?|environment|vars|variables)([._-](list|txt|local|dev|test|staging|prod))?$
+    |(^|/)\.?envs?/([^/]+/)?\.?[^./]+$
     # Build files and ackward.toml recheck the directory that they apply to.
     |\.(gradle|kts|sbt|mill|bazel|lock|lockfile|edn|clj|csproj|versions\.toml)$
     |(^|/)(ackward\.toml|pom\.xml|ivy\.xml|build\.sc|WORKSPACE|pyproject\.toml|requirements[^/]*\.txt|go\.mod)$

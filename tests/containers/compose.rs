@@ -135,3 +135,13 @@ fn brokers_on_the_host_network_share_localhost() {
         assert_eq!(findings.len(), expected, "{mode}");
     }
 }
+
+#[test]
+fn lines_that_end_with_a_carriage_return_are_reported_as_not_checked() {
+    let project = Project::new(&[("connect.env", "CONNECT_PRODUCER_ACKS=all\rCONNECT_PRODUCER_RETRIES=1\r")]);
+    for compose in [String::new(), service(CONFLUENT, &[IDEMPOTENT]) + "    env_file: connect.env\n"] {
+        project.write("compose.yaml", compose);
+        project.assert_findings(&[], &NONE);
+        assert!(project.json(&[])["not_checked"].to_string().contains("CR alone"));
+    }
+}

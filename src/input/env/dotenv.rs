@@ -42,7 +42,9 @@ fn variable(text: &str, start: usize, is_raw: bool) -> Option<EnvVar> {
         let plain = value.trim_start().split(" #").next().unwrap_or_default().trim_end();
         (plain.to_owned(), at, plain.len())
     };
-    Some(EnvVar::new(name, name_span, Some(&template), Span::new(at, at + length)))
+    // Compose takes the following lines as part of the value, and they may be secret.
+    let value = (!has_bare_carriage_return(&text[at..at + length])).then_some(template.as_str());
+    Some(EnvVar::new(name, name_span, value, Span::new(at, at + length)))
 }
 
 /// Decodes a quoted value, which may span lines. Also returns its length between the quotes.
@@ -67,6 +69,11 @@ fn quoted(text: &str) -> Option<(String, usize)> {
             (_, next) => value.push(next),
         }
     }
+}
+
+/// Whether a line ends with CR alone, which Compose only accepts after a closing quote.
+pub(super) fn has_bare_carriage_return(text: &str) -> bool {
+    text.lines().any(|line| line.trim_end().contains('\r'))
 }
 
 fn first_line(text: &str) -> &str {

@@ -12,7 +12,7 @@ use std::collections::HashMap;
 use self::grammar::Environment;
 use crate::{
     container::{About, Contents, Definitions, EnvVar, Interpolator, Part, Variable, variables},
-    document::{Document, Grammar, LARGEST, Limit, Syntax, UNKNOWN, unread},
+    document::{Document, Gap, Grammar, LARGEST, Limit, Syntax, UNKNOWN, unread},
     source::Source,
 };
 
@@ -51,7 +51,7 @@ pub fn read(source: &Source, given_to: Option<&str>) -> Document {
         parts = parts.into_iter().map(Part::completed).collect();
     }
     let contents = Contents { parts, whole, comments };
-    contents.document(source, grammar_for)
+    contents.document(source, grammar_for).with_gaps(unread_lines(&text))
 }
 
 /// How things are written back into such a file.
@@ -73,13 +73,24 @@ pub(crate) fn definitions(source: &Source, is_raw: bool) -> Vec<EnvVar> {
 
 /// The document of a loaded file. The variables in `received` have the keys and values that clients get.
 pub(crate) fn as_received(source: &Source, received: &[EnvVar]) -> Document {
-    let (variables, comments) = dotenv::parse(&source.as_utf8(LARGEST).0, false);
+    let (text, _) = source.as_utf8(LARGEST);
+    let (variables, comments) = dotenv::parse(&text, false);
     let received: HashMap<_, _> = received.iter().map(|variable| (variable.name_span, variable)).collect();
     let mut whole = Part::default();
     for variable in &variables {
         whole.set_variable(received.get(&variable.name_span).unwrap_or(&variable));
     }
-    Contents { parts: Vec::new(), whole, comments }.document(source, grammar_for)
+    Contents { parts: Vec::new(), whole, comments }
+        .document(source, grammar_for)
+        .with_gaps(unread_lines(&text))
+}
+
+/// The gap for Kafka variables in a file whose lines end with CR alone.
+fn unread_lines(text: &str) -> Option<Gap> {
+    let reason = "lines end with CR alone, so Compose joins them into one value; convert the file to LF";
+    (dotenv::has_bare_carriage_return(text)
+        && ["CONNECT_", "KAFKA_", "MP_MESSAGING_"].iter().any(|word| text.contains(word)))
+    .then(|| Gap::new("environment", "environment variables", reason))
 }
 
 /// Fills in references to earlier lines. Others stay as written, as `docker run --env-file` leaves them.
