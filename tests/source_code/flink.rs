@@ -67,6 +67,15 @@ fn the_default_timeout_matters_only_for_exactly_once() {
 }
 
 #[test]
+fn help_names_a_generated_key_without_a_value() {
+    let table = sink_table(&format!("{EXACTLY_ONCE} properties.enable.idempotence=false"));
+    let report = Project::with(&[("job.sql", &table)]).json("check");
+    assert!(
+        problems(&report).any(|found| found["help"].as_str().unwrap().ends_with("sets transactional.id"))
+    );
+}
+
+#[test]
 fn the_interval_in_effect_at_the_insert_counts() {
     let table = with_timeout(60_000);
     assert_eq!(check_sql(&(interval("1min") + &table + &interval("5s"))), [TOO_SHORT]);

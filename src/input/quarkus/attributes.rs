@@ -20,9 +20,13 @@ pub fn channel_misspelt(name: &str) -> Option<String> {
     let is_near = start.len() == 2 && start != "mp" && (start.starts_with('m') || start.ends_with('p'));
     let (direction, rest) = channels.split_once('.')?;
     let (_, key) = rest.split_once('.')?;
-    let is_of_channel = ["incoming", "outgoing"].contains(&direction)
-        && (KeyId::named(key).is_some() || OWN.binary_search(&key).is_ok());
-    (is_near && is_of_channel).then(|| format!("mp.messaging.{channels}"))
+    let meant = [("in", "incoming"), ("out", "outgoing")]
+        .into_iter()
+        .find(|(start, _)| direction.starts_with(start))?
+        .1;
+    let is_misspelt = if direction == meant { is_near } else { start == "mp" };
+    let is_attribute = KeyId::named(key).is_some() || OWN.binary_search(&key).is_ok();
+    (is_misspelt && is_attribute).then(|| format!("mp.messaging.{meant}.{rest}"))
 }
 
 /// What SmallRye's connector keeps from the clients: `ConfigurationCleaner`, SmallRye Reactive Messaging 4.

@@ -75,6 +75,10 @@ pub fn home_of_stray(name: &str) -> Option<String> {
     if is_binders(known) {
         return Some(format!("spring.cloud.stream.kafka.{}", names[3..].join(".")));
     }
+    // Transactions belong to the binder, not to a binding.
+    if let ["kafka", "bindings", _, "transaction"] = known {
+        return Some(format!("spring.cloud.stream.kafka.binder.{}", names[6..].join(".")));
+    }
     let (binding, client, key) = match known {
         ["kafka", "bindings", _, client @ ("producer" | "consumer"), ..] => (5, client, 7),
         ["kafka", "bindings", _, ..] => (5, &"consumer", 6),
