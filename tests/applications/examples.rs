@@ -23,6 +23,37 @@ fn micronaut_and_camel() {
     run("micronaut-camel");
 }
 
+#[test]
+fn deployments() {
+    run("deployments");
+}
+
+#[test]
+fn includes() {
+    run("includes");
+}
+
+#[test]
+fn an_unknown_profile_gets_a_warning() {
+    let project = Project::new();
+    project.write("application-prod.properties", "spring.kafka.producer.acks=all\n");
+    for command in ["check", "effective"] {
+        let stderr = |profile| {
+            String::from_utf8(project.run(&format!("{command} --profile {profile}")).stderr).unwrap()
+        };
+        assert!(stderr("prdo").contains("did you mean prod?"));
+        assert!(!stderr("prod").contains("warning"));
+    }
+}
+
+#[test]
+fn variables_alone_give_no_guarantee() {
+    let project = Project::new();
+    project.write("app.env", "SPRING_KAFKA_PRODUCER_RETRIES=5\n");
+    let report = project.json("effective");
+    assert_eq!(report["files"][0]["clients"][0]["guarantees"].get("idempotent"), Some(&Value::Null));
+}
+
 fn run(name: &str) {
     let examples =
         fs::read_to_string(format!("{}/fixtures/applications/{name}.txt", env!("CARGO_MANIFEST_DIR")))

@@ -18,6 +18,8 @@ struct Recording {
     client: String,
     files: BTreeMap<String, String>,
     profiles: Vec<String>,
+    /// The environment of the container that runs it, if one does.
+    variables: Option<Value>,
     /// The settings of each client, by its role and its channel or binding.
     #[serde(default)]
     clients: BTreeMap<String, BTreeMap<String, String>>,
@@ -74,11 +76,19 @@ fn replay(flags: &str, batch: &[Recording]) -> Vec<String> {
     // Naming a main file leaves out the files that no active document imports, which are checked on their own.
     let paths = batch.iter().enumerate().map(|(index, recording)| {
         let is_main = |path: &&String| {
-            recording.framework == "spring" && path.starts_with("src/main/resources/application.")
+            path.starts_with(if recording.framework == "quarkus" {
+                "config/application."
+            } else {
+                "src/main/resources/application."
+            })
         };
         format!("projects/{index}/{}", recording.files.keys().find(is_main).map_or("", String::as_str))
     });
-    let actual = effective(&paths.collect::<Vec<_>>().join(" "));
+    let mut actual = effective(&paths.collect::<Vec<_>>().join(" "));
+    for (clients, recording) in actual.iter_mut().zip(batch) {
+        clients
+            .retain(|client| text(&client["name"]).starts_with("service") == recording.variables.is_some());
+    }
     let roles = ["producer", "consumer"]
         .into_iter()
         .filter(|_| batch.iter().any(|recording| recording.fails.is_none()));
@@ -113,6 +123,7 @@ fn replay(flags: &str, batch: &[Recording]) -> Vec<String> {
         let mut report =
             format!("=== {} {} {flags}: {}\n", recording.framework, recording.version, difference?);
         recording.files.iter().for_each(|(path, text)| write!(report, "-- {path}\n{text}").unwrap());
+        report.extend(recording.variables.iter().map(|variables| format!("-- variables\n{variables}\n")));
         Some(report)
     };
     batch.iter().enumerate().filter_map(check).collect()
@@ -124,7 +135,16 @@ fn write(project: &Project, index: usize, recording: &Recording) {
     }
     if recording.framework == "spring" {
         let build = format!("plugins {{ id 'org.springframework.boot' version '{}' }}\n", recording.version);
-        project.write(&format!("projects/{index}/build.gradle"), &build);
+        let binder =
+            "dependencies { implementation 'org.springframework.cloud:spring-cloud-stream-binder-kafka' }\n";
+        project.write(&format!("projects/{index}/build.gradle"), &(build + binder));
+    }
+    if let Some(variables) = &recording.variables {
+        project.write(&format!("projects/{index}/Dockerfile"), "FROM eclipse-temurin:17-jre\n");
+        project.write(
+            &format!("projects/{index}/compose.yaml"),
+            &format!("services:\n  app:\n    build: .\n    environment: {variables}\n"),
+        );
     }
     for (client, settings) in &recording.clients {
         let (role, name) = client.split_once(' ').unwrap_or((client, ""));

@@ -8,7 +8,7 @@ use serde_json::Value;
 use crate::Folder;
 
 /// A file, and lines that `--pin --fix` writes into it, one after the other, comments left out.
-const FILES: [(&str, &str, &[&str]); 17] = [
+const FILES: [(&str, &str, &[&str]); 15] = [
     (
         "application.yml",
         "spring:\n  kafka:\n    bootstrap-servers: b:9092\n    producer:\n      # the batch\n      \
@@ -98,18 +98,6 @@ const FILES: [(&str, &str, &[&str]); 17] = [
          spec:\n  config:\n    offset.flush.interval.ms: 1000\n  \
          bootstrapServers: b:9092\n  groupId: c\n",
         &["    linger.ms: 0", "    producer.linger.ms: 0", "  bootstrapServers: b:9092"],
-    ),
-    (
-        "app/compose.yaml",
-        "services:\n  app:\n    image: x/app\n    environment:\n      SPRING_KAFKA_BOOTSTRAP_SERVERS: \
-         b:9092\n      \
-         SPRING_KAFKA_PRODUCER_BATCH_SIZE: \"1000\"\n",
-        &["      SPRING_KAFKA_PRODUCER_PROPERTIES_LINGER_MS: \"0\""],
-    ),
-    (
-        "app.env",
-        "SPRING_KAFKA_PRODUCER_BATCH_SIZE=1000\nX=1\n",
-        &["SPRING_KAFKA_PRODUCER_PROPERTIES_LINGER_MS=0", "X=1"],
     ),
     (
         "app/configmap.yaml",

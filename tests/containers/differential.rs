@@ -129,7 +129,9 @@ fn as_properties(answer: Answer) -> Answer {
         (key, file.entry(0).value.trim_start().to_owned())
     };
     let workers = answer?.into_iter().filter(|(_, variables)| !variables.is_empty());
-    Some(workers.map(|(tag, variables)| (tag, variables.into_iter().map(read).collect())).collect())
+    // A tag that is not a version names no release.
+    let version = |tag: String| if tag.starts_with("7.") { tag } else { String::new() };
+    Some(workers.map(|(tag, variables)| (version(tag), variables.into_iter().map(read).collect())).collect())
 }
 
 fn tag(image: &str) -> String {

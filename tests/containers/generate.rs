@@ -109,6 +109,9 @@ pub(crate) fn project(seed: u64) -> BTreeMap<String, String> {
         let variable = format!("    environment: {{CONNECT_A: '{}'}}\n", random.pick(INVALID));
         base.extend(["  invalid:\n".to_owned(), random.image(), variable]);
     }
+    if random.one_in(3) {
+        base += &random.include(&mut files);
+    }
     files.insert(random.file_name(""), base);
     files.extend((!upper.is_empty()).then(|| (random.file_name(".override"), format!("services:\n{upper}"))));
     files
@@ -156,6 +159,35 @@ impl Generator {
         let tag =
             self.pick(&["7.9.0", "7.4.1", "${TAG}", "${UNSET:-7.5.0}", "${TAG:-7.0.0}", "7.${MINOR-2}.0"]);
         format!("    image: confluentinc/cp-kafka-connect:{tag}\n")
+    }
+
+    /// Adds an included project. Returns the end of the including file, which may change or extend its service.
+    fn include(&mut self, files: &mut BTreeMap<String, String>) -> String {
+        let service = format!("services:\n  inner:\n{}{}", self.image(), self.attributes(Level::Shared));
+        files.insert("shared/inner.yaml".into(), service);
+        let variables = self.pick(&["", "ONE=inner\nMAYBE=inner$ONE\n", "MINOR=1\nUNSET=$TWO\n"]);
+        files.extend([
+            ("shared/.env".into(), variables.into()),
+            ("other.vars".into(), "MAYBE=other\n".into()),
+        ]);
+        let item = self.pick(&[
+            "shared/inner.yaml",
+            "shared/nested-compose.yaml",
+            "{path: [shared/inner.yaml, upper.yaml]}",
+            "{path: shared/inner.yaml, env_file: other.vars}",
+            "{path: shared/inner.yaml, project_directory: .}",
+        ]);
+        if item.contains("nested") {
+            files.insert(item.into(), "include: [inner.yaml]\n".into());
+        } else if item.contains("upper") {
+            files.insert(
+                "upper.yaml".into(),
+                format!("services:\n  inner:\n    init: true\n{}", self.attributes(Level::Shared)),
+            );
+        }
+        let own = self.pick(&["", "  inner:\n    init: true\n", "  heir:\n    extends: inner\n"]);
+        let attributes = if own.is_empty() { String::new() } else { self.attributes(Level::Shared) };
+        format!("{own}{attributes}include: [{item}]\n")
     }
 
     fn dotenv(&mut self) -> String {

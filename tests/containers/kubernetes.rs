@@ -106,3 +106,46 @@ fn replicas_do_not_count_once_brokers_run_in_node_pools() {
     cluster("3.8.0").assert_findings(&[], &["a.yaml:3 copies-above-brokers"]);
     cluster("4.1.0").assert_findings(&[], &NONE);
 }
+
+fn resource(api: &str, kind: &str, name: &str, spec: &str) -> String {
+    format!(
+        "apiVersion: kafka.strimzi.io/{api}\nkind: {kind}\nmetadata: {{name: {name}}}\nspec: {{{spec}}}\n"
+    )
+}
+
+#[test]
+fn connect_clusters_in_one_directory_need_their_own_group_and_topics() {
+    let cluster = |name, fields| {
+        resource("v1beta2", "KafkaConnect", name, &format!("bootstrapServers: 'k:9092', {fields}"))
+    };
+    let project = Project::new(&[("a.yaml", &cluster("a", ""))]);
+    for fields in ["", "groupId: b"] {
+        project.write("b.yaml", cluster("b", fields));
+        project.assert_findings(&["a.yaml", "b.yaml"], &["b.yaml:4 connect-clusters-share-group"]);
+    }
+    project.write("b.yaml", cluster("a", ""));
+    project.assert_findings(&[], &NONE);
+}
+
+#[test]
+fn a_v1_worker_needs_its_group_unless_it_may_be_a_patch() {
+    for (fields, expected) in
+        [("replicas: 1, version: 4.1.0", &["a.yaml:4 strimzi-field-missing"][..]), ("", &[])]
+    {
+        let worker = resource("v1", "KafkaConnect", "a", &format!("bootstrapServers: 'k:9092', {fields}"));
+        Project::new(&[("a.yaml", &worker)]).assert_findings(&[], expected);
+    }
+}
+
+#[test]
+fn the_version_of_a_connector_is_that_of_its_plugin() {
+    let config = "connector.plugin.version: 3.2.0, consumer.override.group.protocol: consumer";
+    let spec = format!("class: a.FileSinkConnector, version: 3.3.1, config: {{topics: t, {config}}}");
+    strimzi("KafkaConnector", &spec).assert_findings(&[], &["a.yaml:3 key-of-operator"]);
+}
+
+#[test]
+fn older_operators_pass_on_quota_settings() {
+    strimzi("Kafka", "kafka: {version: 3.6.1, config: {client.quota.callback.static.produce: 5}}")
+        .assert_findings(&[], &NONE);
+}

@@ -15,6 +15,9 @@ use crate::project::{Project, SINK, WORKER};
 type Settings = Vec<(&'static str, &'static str)>;
 type Files = Vec<(&'static str, String)>;
 
+const ALPAKKA: &str = "akka.kafka.producer.kafka-clients.";
+const DOCKERFILE: &str = "FROM eclipse-temurin:17-jre\n";
+
 const SETTINGS: &[(&str, &str)] = &[
     ("acks", "1"),
     ("acks", "all"),
@@ -59,6 +62,31 @@ fn projects([low, middle, high]: &[Settings; 3]) -> Vec<Files> {
         vec![
             ("compose.yaml", service.to_owned() + &variables("      - ", &lines("producer.", high))),
             ("env/connect.vars", variables("", &format!("{WORKER}{}", lines("producer.", low)))),
+        ],
+        vec![
+            (
+                "compose.yaml",
+                "include: [kafka/inner.yaml]\nservices:\n  connect:\n    environment:\n".to_owned()
+                    + &variables("      - ", &lines("producer.", high)),
+            ),
+            ("kafka/inner.yaml", service.into()),
+            ("kafka/env/connect.vars", variables("", &format!("{WORKER}{}", lines("producer.", low)))),
+        ],
+        vec![
+            ("deploy/compose.yaml", "services:\n  app: {build: ../app, env_file: app.list}\n".into()),
+            (
+                "deploy/app.list",
+                "SIZE=x\n".to_owned() + &variables("", &spring(high)).replace("CONNECT_", ""),
+            ),
+            ("app/Dockerfile", DOCKERFILE.into()),
+            (
+                "app/src/main/resources/application.properties",
+                spring(&vec![("batch.size", "${SIZE}"), ("enable.idempotence", "true")]),
+            ),
+        ],
+        vec![
+            ("application.conf", "include \"more/kafka\"\n".to_owned() + &lines(ALPAKKA, high)),
+            ("more/kafka.conf", format!("{ALPAKKA}batch.size=x\n{}", lines(ALPAKKA, low))),
         ],
         vec![
             ("worker.properties", format!("{WORKER}connector.client.config.override.policy=None\n")),
@@ -144,4 +172,33 @@ fn a_run_records_the_files_it_depends_on_and_reads_no_unrelated_directory() {
         assert!(paths.contains(&here.join(needed)), "{needed} is not among {paths:?}");
     }
     assert!(!paths.contains(&here.join("other/application.properties")));
+}
+
+#[test]
+fn a_module_does_not_load_the_others_that_its_compose_file_builds() {
+    let (here, own, other) = (
+        Path::new("/project"),
+        "a/src/main/resources/application.yml",
+        "b/src/main/resources/application.yml",
+    );
+    let compose =
+        "services:\n  a: {build: a, environment: [ACKS=7]}\n  b: {build: b, environment: [ACKS=7]}\n";
+    let mut files = vec![("compose.yaml", compose.into())];
+    files.extend(["a/Dockerfile", "b/Dockerfile"].map(|name| (name, DOCKERFILE.into())));
+    files.extend([own, other].map(|name| (name, "spring.kafka.producer.acks: ${ACKS}\n".into())));
+    let recording = Arc::new(Recording::new(Arc::new(in_memory(&files, here))));
+    assert_eq!(findings(recording.clone(), naming(own), here).len(), 1);
+    assert!(!recording.paths().contains(&here.join(other)));
+}
+
+#[test]
+fn a_baseline_is_read_from_the_file_system_of_the_run() {
+    let mut files = vec![("producer.properties", "acks=7\n".to_owned())];
+    let project = Project::new(&files);
+    project.run("--write-baseline known.json");
+    files.push(("known.json", project.read("known.json")));
+    let mut check = Check::default();
+    (check.scope.here, check.baselines.known) = ("/project".into(), Some("known.json".into()));
+    let report = check.run_in(Arc::new(in_memory(&files, &check.scope.here)), &mut Unheard).unwrap().report;
+    assert_eq!((report.findings.len(), report.suppressed.len()), (0, 1));
 }

@@ -14,7 +14,7 @@ use crate::{
     input::client::{Client, Library, ReleaseSource},
     kafka::Role,
     project::{self, ALWAYS_ISOLATED, By, Project, Projects, Said, Selection, Settings},
-    source::{Source, plain},
+    source::{Source, escaped, plain},
     spoken::{and_more, counted},
     version::{Family, VersionSet},
     vfs::{Disk, FileSystem, Memory},
@@ -216,6 +216,23 @@ impl Lookup {
     /// A copy whose use does not count as having shown a notice.
     pub(super) fn silent(&self) -> Self {
         Self { last: Arc::default(), said: Arc::default(), ..self.clone() }
+    }
+
+    /// Warns of each `--profile` that none of the applications of a run describes.
+    pub(super) fn warn_of_unknown_profiles(&self, known: &BTreeSet<String>, notices: &mut dyn Notices) {
+        for name in self.profiles.iter().flatten().filter(|name| *name != "default" && !known.contains(*name))
+        {
+            let Some(nearest) = known.iter().min_by_key(|known| strsim::osa_distance(name, known)) else {
+                return;
+            };
+            let hint = if strsim::osa_distance(name, nearest) * 3 <= name.len() {
+                format!("; did you mean {}?", escaped(nearest))
+            } else {
+                String::new()
+            };
+            let text = format!("--profile {}: no checked application has this profile{hint}", escaped(name));
+            self.once(&text, |text| notices.warning(text));
+        }
     }
 
     pub(super) fn has_role_flag(&self) -> bool {

@@ -1,6 +1,9 @@
 //! Runs the rules on all loaded clients, and sorts the findings into the files that hold the values.
 
-use std::collections::{HashMap, hash_map::Entry};
+use std::{
+    collections::{HashMap, hash_map::Entry},
+    path::Path,
+};
 
 use super::{
     assumptions::Assumptions,
@@ -130,7 +133,10 @@ fn merge_repeats(mut all: Vec<Found>, files: &[LoadedFile]) -> Vec<Found> {
     }
     all.sort_by_key(|found| {
         let (file, severity) = (&files[found.client.file], std::cmp::Reverse(found.finding.severity));
-        (severity, file.parts()[found.client.part].profile(None), &file.task.input.shown)
+        // The help of an application's own client fits its files better than that of its container.
+        let directory = |index: usize| Path::new(&files[index].task.input.shown).parent();
+        let is_remote = directory(found.client.file) != directory(found.finding.file.0);
+        (severity, file.parts()[found.client.part].profile(None), is_remote, &file.task.input.shown)
     });
     let mut merged: Vec<Found> = Vec::with_capacity(all.len());
     let mut positions: HashMap<_, usize> = HashMap::new();

@@ -8,7 +8,7 @@ use std::{
 
 use super::{
     ClientFrom, Error, Notices,
-    assemble::assemble,
+    assemble::{Assemblies, assemble},
     families,
     files::{self, Input, Whereabouts},
     links,
@@ -74,7 +74,8 @@ impl Inventory {
         let here = &request.lookup.here;
         let paths: Vec<PathBuf> =
             inputs.iter().map(|input| input.path(here)).chain(partners.iter().cloned()).collect();
-        let (mut assembled, links) = assemble(&paths, &inventory.cache);
+        let Assemblies { by_file: mut assembled, links, profiles } = assemble(&paths, &inventory.cache);
+        request.lookup.warn_of_unknown_profiles(&profiles, notices);
         let linked = links.iter().flat_map(|link| [&link.connector.source, &link.worker.source]);
         let contributors = assembled.values().flat_map(Assembled::sources).chain(linked);
         let contributors: BTreeMap<&str, &Source> =

@@ -1,10 +1,16 @@
 //! Answers the assemblers' questions about flags, `ackward.toml` and build files.
 
-use std::{path::Path, sync::PoisonError};
+use std::{collections::BTreeSet, path::Path, sync::PoisonError};
 
-use super::applied::Lookup;
+use super::{
+    applied::{ClientFrom, Lookup},
+    files,
+    notices::Unheard,
+};
 use crate::{
     assembly::{FrameworkVersion, ProjectInfo},
+    build_files::Detector,
+    document::Named,
     project::{ALWAYS_ISOLATED, preset::Edition},
 };
 
@@ -15,19 +21,17 @@ impl ProjectInfo for Lookup {
     }
 
     fn frameworks(&self, file: &Path) -> Vec<FrameworkVersion> {
-        if ALWAYS_ISOLATED || self.isolated {
-            return Vec::new();
-        }
-        let found = file.parent().and_then(|directory| {
-            let project = self.project(directory).ok()?;
-            Some(
-                self.detector
-                    .lock()
-                    .unwrap_or_else(PoisonError::into_inner)
-                    .frameworks(directory, &project.top),
-            )
-        });
-        found.unwrap_or_default()
+        self.ask_build_files(file, Detector::frameworks).unwrap_or_default()
+    }
+
+    fn stream_binders(&self, file: &Path) -> BTreeSet<String> {
+        self.ask_build_files(file, Detector::stream_binders).unwrap_or_default()
+    }
+
+    fn release(&self, file: &Path) -> Option<Named> {
+        let applied = self.of(&files::named(file, &self.here), &mut Unheard).ok()?;
+        matches!(applied.client_from, ClientFrom::Settings | ClientFrom::BuildFiles)
+            .then(|| Named { releases: applied.clients, because: applied.client_because.to_string() })
     }
 
     fn has_2026_2(&self, file: &Path) -> bool {
@@ -39,6 +43,19 @@ impl ProjectInfo for Lookup {
 }
 
 impl Lookup {
+    fn ask_build_files<T>(
+        &self,
+        file: &Path,
+        ask: impl FnOnce(&mut Detector, &Path, &Path) -> T,
+    ) -> Option<T> {
+        if ALWAYS_ISOLATED || self.isolated {
+            return None;
+        }
+        let directory = file.parent()?;
+        let project = self.project(directory).ok()?;
+        Some(ask(&mut self.detector.lock().unwrap_or_else(PoisonError::into_inner), directory, &project.top))
+    }
+
     /// The same lookup without `--profile`.
     pub(crate) fn with_all_profiles(&self) -> Self {
         let mut lookup = self.silent();

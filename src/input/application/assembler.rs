@@ -69,7 +69,13 @@ impl Assembler for Applications {
         let claimed = own
             .filter(|(name, file)| used.contains_key(name.as_str()) || is_for_framework(file, &application));
         let claimed = claimed.map(|(name, file)| claim(file, used.get(name.as_str()), files)).collect();
-        Assembly { claimed, gaps: application.gaps(!clients.is_empty()), clients, ..Assembly::default() }
+        Assembly {
+            claimed,
+            profiles: application.profiles.clone(),
+            gaps: application.gaps(!clients.is_empty()),
+            clients,
+            ..Assembly::default()
+        }
     }
 }
 
@@ -117,15 +123,15 @@ impl Nearby {
 }
 
 /// A text search that spares most applications the parsing.
-fn may_use_kafka(root: &Path, files: &Files) -> bool {
+pub(super) fn may_use_kafka(root: &Path, files: &Files) -> bool {
     struct MayUseKafka(bool);
     let search = || {
         let layout = Layout::of_resources(root);
         let paths = application_files(&layout, files);
         let mentions = |path: &PathBuf| {
-            files
-                .source(path)
-                .is_ok_and(|source| detect::mentions(&source, &["afka", "messaging", "import", "locations"]))
+            files.source(path).is_ok_and(|source| {
+                detect::mentions(&source, &["afka", "messaging", "bindings", "import", "locations"])
+            })
         };
         MayUseKafka(
             paths.iter().any(mentions)
@@ -137,10 +143,10 @@ fn may_use_kafka(root: &Path, files: &Files) -> bool {
 
 /// Whether an application loads a file, and the file is not for another framework.
 fn loads(application: &Application, path: &Path, files: &Files) -> bool {
-    application.members.get(&files.name(path)).is_some_and(|file| {
-        !detect::has_prefix(file, &["mp.messaging."])
-            || detect::by_properties(&[file]).is_none_or(|own| own.host() == application.framework.host())
-    })
+    application
+        .members
+        .get(&files.name(path))
+        .is_some_and(|file| !detect::is_for_other_framework(file, application.framework))
 }
 
 /// Whether a file has framework properties of its own, as those of a configuration server do.

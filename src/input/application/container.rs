@@ -2,11 +2,20 @@
 
 use std::path::Path;
 
-use super::module::bind;
+use super::{
+    assembler::may_use_kafka,
+    detect::mentions,
+    module::{Application, bind},
+};
 use crate::{
+    assembly::Files,
     client::{Client, Setting},
-    config_source::{Context, Framework, Layout, LoadedFiles, Versions, build_clients, variable_name},
-    document::Gap,
+    config_source::{
+        Context, Environment, Framework, Layout, LoadedFiles, Provenance, Versions, build_clients, text_of,
+        variable_name,
+    },
+    document::{Gap, Host},
+    kafka::KeyId,
     quarkus::Quarkus,
     spring::Spring,
 };
@@ -16,18 +25,34 @@ const PREFIXES: [(&dyn Framework, &[&str]); 2] = [
     (&Quarkus, &["MP_MESSAGING_", "QUARKUS_KAFKA_STREAMS_"]),
 ];
 
-fn framework_of(variable: &str) -> Option<&'static dyn Framework> {
-    let variable = variable_name(variable);
-    let matches = |prefixes: &[&str]| prefixes.iter().any(|prefix| variable.starts_with(prefix));
-    PREFIXES.into_iter().find(|(_, prefixes)| matches(prefixes)).map(|(framework, _)| framework)
+/// The variables that select profiles.
+const PROFILE_VARIABLES: [&str; 3] = ["SPRING_PROFILES_ACTIVE", "QUARKUS_PROFILE", "SPRING_PROFILES_INCLUDE"];
+
+/// The prefixes of variables that load other files, or whose binding cannot be told from their name.
+const UNSUPPORTED: [&str; 5] = [
+    "SPRING_CONFIG_",
+    "SPRING_CLOUD_CONFIG_",
+    "SPRING_CLOUD_STREAM_KAFKA_BINDINGS_",
+    "QUARKUS_CONFIG_",
+    "SMALLRYE_CONFIG_",
+];
+
+fn has_prefix(variable: &Setting, prefixes: &[&str]) -> bool {
+    let name = variable_name(&variable.key);
+    prefixes.iter().any(|prefix| name.starts_with(prefix))
 }
 
-/// The clients in a container, whose settings are its variables.
+/// The frameworks whose Kafka properties the variables of a container set.
+fn frameworks(container: &Client) -> impl Iterator<Item = &'static dyn Framework> {
+    let used = PREFIXES
+        .into_iter()
+        .filter(|(_, prefixes)| container.settings().any(|variable| has_prefix(variable, prefixes)));
+    used.map(|(framework, _)| framework)
+}
+
+/// The clients in a container whose application is not known. Its settings are its variables.
 pub(crate) fn environment_clients(container: &Client) -> Vec<Client> {
     let variables: Vec<Setting> = container.settings().cloned().collect();
-    let Some(framework) = variables.iter().find_map(|variable| framework_of(&variable.key)) else {
-        return Vec::new();
-    };
     let (files, layout, versions) =
         (LoadedFiles::new(), Layout::of_resources(Path::new("/")), Versions::default());
     let context = Context {
@@ -37,13 +62,82 @@ pub(crate) fn environment_clients(container: &Client) -> Vec<Client> {
         profiles: None,
         variables: &variables,
     };
-    let Some(mut environment) = framework.environments(&context).pop() else { return Vec::new() };
-    environment.is_fragment = true;
-    let mut clients = build_clients(
-        &[&environment],
-        &|environment| bind(framework, environment, context.versions),
-        Some(container),
-    );
+    let of_framework = |framework: &dyn Framework| {
+        let environment = Environment { is_fragment: true, ..framework.environments(&context).pop()? };
+        Some(clients_in(container, framework, &environment, &versions))
+    };
+    frameworks(container).filter_map(of_framework).flatten().collect()
+}
+
+/// The clients in a container that runs the application in `resources`, with its variables over the files.
+/// `None` if it is not certain how the two combine.
+pub(crate) fn stacked_clients(container: &Client, resources: &Path, files: &Files) -> Option<Vec<Client>> {
+    if frameworks(container).next().is_none() && !may_use_kafka(resources, files) {
+        return None;
+    }
+    let application =
+        Some(Application::at(resources, files)).filter(|found| can_stack(container, found, files))?;
+    let Application { layout, framework, versions, members, .. } = &*application;
+    let variables: Vec<Setting> = container.settings().cloned().collect();
+    let has_profile = variables.iter().any(|variable| has_prefix(variable, &PROFILE_VARIABLES[..2]));
+    let profiles = files.project().profiles().filter(|_| !has_profile);
+    let environment = framework
+        .environments(&Context { files, layout, versions, profiles, variables: &variables })
+        .pop()?;
+    let mut clients = clients_in(container, *framework, &environment, versions);
+    let release = files.project().release(&files.path(members.values().next()?.document.source()));
+    for client in &mut clients {
+        client.place.release.clone_from(&release);
+        for layer in &mut client.layers {
+            layer.settings.retain(|setting| !is_own_variable(setting, &environment));
+        }
+    }
+    // A variable does not show whether a channel's name has hyphens, underscores or capitals.
+    let is_declared = |client: &Client| {
+        let channel = client.name.as_deref().and_then(|name| name.strip_prefix("channel "));
+        channel.is_none_or(|channel| {
+            environment
+                .sources()
+                .any(|source| mentions(source, &[&format!("{channel}."), &format!("{channel}:")]))
+        })
+    };
+    clients.iter().all(is_declared).then_some(clients)
+}
+
+fn can_stack(container: &Client, application: &Application, files: &Files) -> bool {
+    let host = application.framework.host();
+    let is_unclear = |variable: &Setting| {
+        has_prefix(variable, &UNSUPPORTED)
+            || has_prefix(variable, &PROFILE_VARIABLES) && text_of(variable).is_none()
+    };
+    // Files next to the build file are not in the jar, and may or may not be in the image.
+    let mut paths = application.members.values().map(|file| files.path(file.document.source()));
+    host != Host::Micronaut
+        && frameworks(container).all(|framework| framework.host() == host)
+        && !container.settings().any(is_unclear)
+        && paths.all(|path| path.starts_with(&application.layout.resources))
+}
+
+/// Whether a variable such as `KAFKA_TOPIC` only looks like a setting, and is meant for a placeholder or for code.
+fn is_own_variable(setting: &Setting, environment: &Environment) -> bool {
+    let is_variable =
+        Provenance::of(setting).is_some_and(|found| environment.levels[found.rank].source.file.is_none());
+    let Some(name) = setting.location().map(|at| at.written.as_str()).filter(|_| is_variable) else {
+        return false;
+    };
+    KeyId::named(&setting.key).is_none()
+        && !setting.key.contains("registry")
+        && (name.starts_with("KAFKA_") || environment.sources().any(|source| mentions(source, &[name])))
+}
+
+fn clients_in(
+    container: &Client,
+    framework: &dyn Framework,
+    environment: &Environment,
+    versions: &Versions,
+) -> Vec<Client> {
+    let mut clients =
+        build_clients(&[environment], &|environment| bind(framework, environment, versions), Some(container));
     if let Some(first) = clients.first_mut() {
         for (source, gap) in environment.unresolved.iter().chain(environment.exceeded.get()) {
             first.gaps.push(Gap {

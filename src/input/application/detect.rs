@@ -25,6 +25,12 @@ pub(super) fn by_properties(files: &[&ConfigFile]) -> Option<&'static dyn Framew
     MARKERS.into_iter().find(|(_, prefixes)| is_marked(prefixes)).map(|(framework, _)| framework)
 }
 
+/// Whether a file has channels for another framework than the one that runs the files next to it.
+pub(super) fn is_for_other_framework(file: &ConfigFile, framework: &dyn Framework) -> bool {
+    has_prefix(file, &["mp.messaging."])
+        && by_properties(&[file]).is_some_and(|own| own.host() != framework.host())
+}
+
 pub(super) fn by_build_file(versions: &Versions) -> &'static dyn Framework {
     match (versions.of("quarkus"), versions.of("micronaut-kafka")) {
         _ if versions.is_legacy_preset || versions.of("spring-boot").is_some() => &Spring,

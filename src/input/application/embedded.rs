@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, path::Path, sync::Arc};
 
-use super::{container::environment_clients, module::Application};
+use super::{container::environment_clients, detect, module::Application};
 use crate::{
     client::{Client, Layer, Prefixed, Setting, attach},
     config_source::{ConfigFile, Layout, LoadedFiles, Versions, is_application_file},
@@ -37,15 +37,10 @@ pub(crate) fn split_applications(document: Document) -> (Document, Vec<Client>) 
         }
     }
     for (offset, files) in directories {
-        let others = files.keys().filter(|path| !is_application_file(&path.to_string_lossy()[1..]));
-        for (index, layout) in [Layout::of_resources(Path::new("/"))]
-            .into_iter()
-            .chain(others.map(|path| Layout::of_file(path)))
-            .enumerate()
-        {
+        for (index, (files, layout)) in applications_in(files).into_iter().enumerate() {
             let id = format!("{}#{offset}.{index}", document.source().name());
             let application =
-                Application { id, ..Application::load(&files, layout, Versions::default(), None) };
+                Application { id, ..Application::load(&*files, layout, Versions::default(), None) };
             let mut own = application.clients();
             for client in &mut own {
                 client.place.application = offset;
@@ -71,6 +66,23 @@ pub(crate) fn split_applications(document: Document) -> (Document, Vec<Client>) 
             .with_gaps(gaps),
         clients,
     )
+}
+
+/// The applications among the files of a ConfigMap: one for each framework, and one for each file of another name.
+fn applications_in(files: LoadedFiles) -> Vec<(Arc<LoadedFiles>, Layout)> {
+    let is_named = |path: &Path| is_application_file(&path.to_string_lossy()[1..]);
+    let named: Vec<_> = files.iter().filter(|(path, _)| is_named(path)).map(|(_, file)| &**file).collect();
+    let main = detect::by_properties(&named);
+    let groups: (LoadedFiles, LoadedFiles) = files
+        .into_iter()
+        .partition(|(_, file)| main.is_none_or(|main| !detect::is_for_other_framework(file, main)));
+    let mut applications = Vec::new();
+    for files in [groups.0, groups.1].map(Arc::new).iter().filter(|files| !files.is_empty()) {
+        let alone = files.keys().filter(|path| !is_named(path)).map(|path| Layout::of_file(path));
+        let layouts = [Layout::of_resources(Path::new("/"))].into_iter().chain(alone);
+        applications.extend(layouts.map(|layout| (Arc::clone(files), layout)));
+    }
+    applications
 }
 
 /// A container whose variables are the entries of a document.

@@ -10,8 +10,9 @@ mod module;
 pub(crate) use self::module::{Application, Scenario};
 pub(crate) use self::{
     assembler::Applications,
-    container::environment_clients,
+    container::{environment_clients, stacked_clients},
     embedded::{among, split_applications, variables_of, with_applications},
+    module::MAIN_RESOURCES,
 };
 
 /// Whether a file is named for an application, whatever its extension.

@@ -20,7 +20,7 @@ use crate::{
     spring,
 };
 
-pub(super) const MAIN_RESOURCES: &str = "src/main/resources";
+pub(crate) const MAIN_RESOURCES: &str = "src/main/resources";
 
 pub(crate) struct Application {
     /// Unique within a run.
@@ -30,6 +30,8 @@ pub(crate) struct Application {
     pub(super) layout: Layout,
     pub(super) framework: &'static dyn Framework,
     pub(super) versions: Arc<Versions>,
+    /// The profiles that its files describe, whichever are requested.
+    pub(super) profiles: Vec<String>,
     /// The files that any profile loads, by name.
     pub(super) members: BTreeMap<String, Arc<ConfigFile>>,
 }
@@ -63,6 +65,7 @@ impl Application {
             let project = files.project();
             let versions = Versions {
                 libraries: project.frameworks(&first),
+                stream_binders: project.stream_binders(&first),
                 is_legacy_preset: !project.has_2026_2(&first),
             };
             let id = files.name(if is_file || layout.inherited.is_some() { root } else { &layout.module });
@@ -94,13 +97,14 @@ impl Application {
             .chain(ignored.map(|(file, _)| Arc::clone(file)))
             .map(|file| (file.document.source().name().to_owned(), file))
             .collect();
+        let profiles = environments.iter().flat_map(|environment| environment.profiles.clone()).collect();
         environments = requested.unwrap_or(environments);
         let versions = Arc::new(versions);
         let scenarios = environments
             .into_iter()
             .map(|environment| Scenario { environment, versions: Arc::clone(&versions) })
             .collect();
-        Self { id: String::new(), scenarios, layout, framework, versions, members }
+        Self { id: String::new(), scenarios, layout, framework, versions, profiles, members }
     }
 
     pub(super) fn clients(&self) -> Vec<Client> {

@@ -20,6 +20,12 @@ pub(crate) trait Assembler: Sync {
     /// The units that a file may contribute to. Called for every file of a run, so it must be cheap.
     fn roots(&self, path: &Path, files: &Files) -> Vec<PathBuf>;
 
+    /// The further units whose clients are listed under a root. They are skipped if the root was only reached
+    /// through another unit, so that one module does not load all others of its Compose project.
+    fn nested_roots(&self, _root: &Path, _files: &Files) -> Vec<PathBuf> {
+        Vec::new()
+    }
+
     /// The clients of one unit. Called once for each root, possibly in parallel.
     fn assemble(&self, root: &Path, files: &Files) -> Assembly;
 }
@@ -27,11 +33,15 @@ pub(crate) trait Assembler: Sync {
 /// What one unit consists of.
 #[derive(Default)]
 pub(crate) struct Assembly {
-    /// `place.brokers` counts among the clients here that have the same `file`.
+    /// `place.brokers` counts among the brokers that have the same `file`.
     pub(crate) clients: Vec<Client>,
     /// Files that are not to be checked on their own. Each document replaces the parsed file, and only its
     /// parts are checked.
     pub(crate) claimed: Vec<Arc<Document>>,
+    /// Files that the clients read and that other units claim.
+    pub(crate) borrowed: Vec<Source>,
+    /// The profiles that its files describe.
+    pub(crate) profiles: Vec<String>,
     pub(crate) links: Vec<Link>,
     /// What could not be checked, apart from the gaps of single clients.
     pub(crate) gaps: Vec<(Source, Gap)>,

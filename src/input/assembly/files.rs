@@ -2,6 +2,7 @@
 
 use std::{
     any::Any,
+    collections::BTreeSet,
     io,
     path::{Path, PathBuf},
     sync::{
@@ -12,7 +13,7 @@ use std::{
 
 use super::cache::Cache;
 use crate::{
-    document::Document,
+    document::{Document, Named},
     source::{Source, plain, slashed},
     version::Version,
     vfs::{DirEntry, FileSystem},
@@ -34,6 +35,16 @@ pub(crate) trait ProjectInfo: Send + Sync {
     /// The frameworks that the build files of a file name, the nearest first.
     fn frameworks(&self, _file: &Path) -> Vec<FrameworkVersion> {
         Vec::new()
+    }
+
+    /// The binders of Spring Cloud Stream that the build file of a file names.
+    fn stream_binders(&self, _file: &Path) -> BTreeSet<String> {
+        BTreeSet::new()
+    }
+
+    /// The releases of the Java client that apply to a file, unless they are only a guess.
+    fn release(&self, _file: &Path) -> Option<Named> {
+        None
     }
 
     /// Whether the file's preset enables the readers that came with preset 2026.2.

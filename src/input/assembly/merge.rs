@@ -1,15 +1,11 @@
 //! Combines what all assemblers found into one document for each file.
 
-use std::{
-    collections::{BTreeMap, HashMap},
-    path::PathBuf,
-    sync::Arc,
-};
+use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 
 use super::{assembler::Assembly, files::Files};
 use crate::{
     client::{Client, attach},
-    document::{Document, Gap},
+    document::{Document, Gap, Reader},
     source::Source,
 };
 
@@ -31,12 +27,8 @@ pub(crate) fn merge(assemblies: Vec<Assembly>, files: &Files) -> BTreeMap<PathBu
                 *claimed = Some(document);
             }
         }
-        let mut earlier_clients = HashMap::new();
-        for mut client in assembly.clients {
-            let path = files.path(&client.file);
-            let clients = &mut merged.entry(path.clone()).or_default().clients;
-            shift_brokers(&mut client, *earlier_clients.entry(path).or_insert(clients.len()));
-            clients.push(client);
+        for client in assembly.clients {
+            merged.entry(files.path(&client.file)).or_default().clients.push(client);
         }
         for (source, gap) in assembly.gaps {
             merged.entry(files.path(&source)).or_default().gaps.push(gap);
@@ -63,13 +55,10 @@ impl Assembled {
     ) -> Result<Document, E> {
         let file = self.claimed.map_or_else(parse, Ok)?;
         let document = Arc::try_unwrap(file).unwrap_or_else(|file| file.copy()).with_gaps(self.gaps);
-        for client in &mut self.clients {
-            shift_brokers(client, document.parts().len());
+        self.clients.sort_by_key(|client| client.place.reader != Some(Reader::Broker));
+        for broker in self.clients.iter_mut().flat_map(|client| &mut client.place.brokers) {
+            *broker += document.parts().len();
         }
         Ok(if self.clients.is_empty() { document } else { attach(document, self.clients) })
     }
-}
-
-fn shift_brokers(client: &mut Client, earlier_parts: usize) {
-    client.place.brokers.iter_mut().for_each(|index| *index += earlier_parts);
 }

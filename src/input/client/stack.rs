@@ -17,6 +17,7 @@ use crate::{
 
 /// A Kafka client, or a worker, connector or broker, with all the configuration that it receives.
 #[derive(Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "separate facts about a client, not states")]
 pub(crate) struct Client {
     /// The file that it is listed under. The project's settings and the build files of this file apply.
     pub(crate) file: Source,
@@ -37,6 +38,8 @@ pub(crate) struct Client {
     pub(crate) place: Place,
     /// Whether the layers are all that it receives, as `--complete` says of a file.
     pub(crate) is_complete: bool,
+    /// Whether only the environment variables of its application are known. Its lowest layer is then open.
+    pub(crate) lacks_application_files: bool,
     /// How many instances run with this configuration, if a deployment says so.
     pub(crate) replicas: Option<usize>,
     /// Whether it is created by a test.
@@ -83,6 +86,7 @@ impl Client {
             application: None,
             place: Place::default(),
             is_complete: false,
+            lacks_application_files: false,
             replicas: None,
             is_test: false,
             has_started: false,
@@ -100,6 +104,11 @@ impl Client {
         self.place.release =
             Some(Named { releases, because: "the newest known release, because none was specified".into() });
         Self { library, ..self }
+    }
+
+    /// The name of a client inside this one: `service shop, channel orders`.
+    pub(crate) fn name_of(&self, inner: Option<String>) -> Option<String> {
+        self.name.iter().cloned().chain(inner).reduce(|outer, inner| format!("{outer}, {inner}"))
     }
 
     /// All settings, from the lowest priority to the highest.

@@ -31,4 +31,4 @@ mod source_file;
 mod syntax;
 mod target;
 
-pub(crate) use self::clients::{ApplicationsWithCode, CompletingCode, SourceCode};
+pub(crate) use self::clients::{ApplicationsWithCode, CompletingCode, SourceCode, corrected_for_code};

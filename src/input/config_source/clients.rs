@@ -155,6 +155,8 @@ fn complete(mut client: Client, mut draft: ClientDraft, environment: &Environmen
     if environment.is_fragment {
         // The application's own files lie between these defaults and the variables.
         draft.settings.retain(|setting| matches!(setting.origin, Origin::File(_)));
+        client.layers.insert(0, Layer::open("the application's own files may set other keys"));
+        client.lacks_application_files = true;
     }
     let mut layers = layers_of(draft.settings, environment);
     if let Some(reason) = draft.open {
@@ -162,8 +164,7 @@ fn complete(mut client: Client, mut draft: ClientDraft, environment: &Environmen
         layers.insert(layers.len().min(1), Layer::open(reason));
     }
     client.layers.extend(layers);
-    client.name =
-        client.name.into_iter().chain(draft.name).reduce(|outer, inner| format!("{outer}, {inner}"));
+    client.name = client.name_of(draft.name);
     client.diagnostics.extend(draft.diagnostics);
     client.depends_on.extend(environment.sources().cloned());
     client.depends_on.dedup_by(|next, previous| next.name() == previous.name());

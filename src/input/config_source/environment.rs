@@ -200,7 +200,6 @@ impl Environment {
     /// Records an import that cannot be followed. `problem` completes "the import …".
     pub(crate) fn unresolved_import(&mut self, import: &Property, problem: &str) {
         let Anchor { source, span } = import.anchor();
-        let reason = format!("{} {problem}, so Kafka settings may be missing", import.location.written);
-        self.unresolved.push((source, Gap::new("import", "unresolved imports", reason).at(span)));
+        self.unresolved.push((source, Gap::unresolved_import(&import.location.written, problem).at(span)));
     }
 }

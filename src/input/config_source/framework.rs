@@ -90,9 +90,8 @@ impl Context<'_> {
             Ok(_) | Err(ErrorKind::NotFound) => return loaded.ok(),
             Err(kind) => format!("cannot be read ({kind})"),
         };
-        let name = path.file_name().unwrap_or_default().display();
-        let reason = format!("{name} {problem}, so Kafka settings may be missing");
-        unreadable.push(Gap::new("import", "unresolved imports", reason));
+        unreadable
+            .push(Gap::unresolved_import(&path.file_name().unwrap_or_default().to_string_lossy(), &problem));
         loaded.ok()
     }
 }
@@ -110,6 +109,8 @@ impl Environment {
 #[derive(Clone, Default)]
 pub(crate) struct Versions {
     pub(crate) libraries: Vec<FrameworkVersion>,
+    /// The binders of Spring Cloud Stream, such as `kafka`.
+    pub(crate) stream_binders: BTreeSet<String>,
     /// Whether the preset is older than 2026.2.
     pub(crate) is_legacy_preset: bool,
 }

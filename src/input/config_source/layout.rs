@@ -75,6 +75,12 @@ pub(crate) fn profile_of(file_name: &str) -> Option<&str> {
     suffix(file_name)?.strip_prefix('-').filter(|profile| !profile.is_empty())
 }
 
+/// The variant of a file for a profile: `kafka-prod.yml` for `kafka.yml`.
+pub(crate) fn for_profile(path: &Path, profile: &str) -> PathBuf {
+    let extension = path.extension().map(|extension| format!(".{}", extension.display())).unwrap_or_default();
+    path.with_file_name(format!("{}-{profile}{extension}", path.file_stem().unwrap_or_default().display()))
+}
+
 pub(crate) fn is_yaml(path: &Path) -> bool {
     path.extension()
         .is_some_and(|extension| ["yml", "yaml"].iter().any(|yaml| extension.eq_ignore_ascii_case(yaml)))

@@ -18,7 +18,7 @@ pub(crate) use draft::{Bound, ClientDraft, defaults, is_for_other_role, text_of}
 pub(crate) use environment::{Definition, Dialect, Environment, Level};
 pub(crate) use file::{ConfigFile, ConfigFiles, LoadedFiles};
 pub(crate) use framework::{Context, Framework, PROFILE_SETS, Versions};
-pub(crate) use layout::{EXTENSIONS, Layout, is_application_file, is_yaml, profile_of};
+pub(crate) use layout::{EXTENSIONS, Layout, for_profile, is_application_file, is_yaml, profile_of};
 pub(crate) use names::{relaxed, split_list, variable_name};
 pub(crate) use property::{Property, PropertySource};
 pub(crate) use provenance::{Mistake, Provenance};

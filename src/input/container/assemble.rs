@@ -1,6 +1,10 @@
 //! Turns the parts of a deployment file into layered clients.
 
-use std::{collections::HashMap, sync::Arc};
+use std::{
+    collections::{BTreeMap, HashMap},
+    path::PathBuf,
+    sync::Arc,
+};
 
 use super::{About, Contents, Part, env_var::EnvVar};
 use crate::{
@@ -18,6 +22,8 @@ pub(crate) struct Deployment {
     pub(crate) document: Document,
     /// Brokers come first, and every `place.brokers` counts among them, also in the parts of `document`.
     pub(crate) clients: Vec<Client>,
+    /// The module that a container runs, by its index in `clients`.
+    pub(crate) modules: BTreeMap<usize, PathBuf>,
     /// The environment files that the clients load, each with the entries that its container receives.
     pub(crate) env_files: Vec<(Source, Vec<EnvVar>)>,
     /// The namespace and name of the Connect cluster that a resource belongs to, by the offset of its first key.
@@ -30,6 +36,7 @@ impl Deployment {
         Self {
             document: unread(source, Syntax::Data).with_gaps([gap]),
             clients: Vec::new(),
+            modules: BTreeMap::new(),
             env_files: Vec::new(),
             clusters: HashMap::new(),
         }
@@ -54,6 +61,7 @@ impl Contents<'_> {
             self.parts.into_iter().enumerate().filter(|(_, part)| !part.is_checked_elsewhere).collect();
         parts.sort_by_key(|(_, part)| part.place.reader != Some(Reader::Broker));
         let moved: HashMap<usize, usize> = parts.iter().map(|(index, _)| *index).zip(0..).collect();
+        let mut modules = BTreeMap::new();
         for (_, mut part) in parts {
             part.place.brokers =
                 part.place.brokers.iter().filter_map(|index| moved.get(index).copied()).collect();
@@ -66,6 +74,7 @@ impl Contents<'_> {
                 }
             }
             if needs_layers(&part) {
+                modules.extend(part.module.take().map(|module| (clients.len(), module)));
                 clients.push(client(part, source, grammars));
             } else {
                 documents.push(part.document(source, &own));
@@ -73,7 +82,13 @@ impl Contents<'_> {
         }
         gaps.sort();
         gaps.dedup();
-        Deployment { document: whole.parted(documents).with_gaps(gaps), clients, env_files, clusters }
+        Deployment {
+            document: whole.parted(documents).with_gaps(gaps),
+            clients,
+            modules,
+            env_files,
+            clusters,
+        }
     }
 }
 

@@ -5,11 +5,11 @@ use std::collections::{HashMap, HashSet};
 use super::{
     Node, Part,
     compose::{MergeTags, compose},
+    connect_clusters::report_shared_groups,
     environment::elsewhere,
     kubernetes::{Held, has_service_kafka, kubernetes},
     neighbours::{Neighbours, NoNeighbours},
     own_maps::handed_on,
-    strimzi::report_shared_groups,
 };
 use crate::{
     document::{Host, Limit, Reader},
@@ -43,7 +43,7 @@ pub(crate) fn clients_among<'a>(
         let found = kubernetes(document, &held).into_iter().chain(compose(document, tags, neighbours));
         parts.extend(found.chain(others.into_iter().flatten()).inspect(|part| settings += part.count()));
     }
-    report_shared_groups(&mut parts);
+    report_shared_groups(&mut parts, || neighbours.earlier_connect_clusters());
     drop_taken(&mut parts);
     drop_repeated(&mut parts);
     // Of an application several clients are made, and others know brokers by their place.
@@ -97,6 +97,7 @@ fn drop_repeated(parts: &mut Vec<Part<'_>>) {
                 spans,
                 foreign,
                 part.replicas,
+                part.module.clone(),
                 part.place.reader,
                 release,
                 part.place.is_completed,

@@ -4,6 +4,7 @@ use std::{path::Path, sync::Arc};
 
 use super::{
     compose::ComposeFile,
+    connect_clusters::ConnectCluster,
     env_var::EnvVar,
     resources::{ResourceRef, VariableSources},
 };
@@ -21,9 +22,13 @@ pub(crate) enum Companion {
 
 /// The defaults describe a file that is read on its own.
 pub(crate) trait Neighbours {
-    /// The directory of the file that is being read.
-    fn directory(&self) -> &Path {
+    /// The file that is being read.
+    fn path(&self) -> &Path {
         Path::new("")
+    }
+
+    fn directory(&self) -> &Path {
+        self.path().parent().unwrap_or(self.path())
     }
 
     fn source(&self, _path: &Path) -> Option<Source> {
@@ -46,6 +51,21 @@ pub(crate) trait Neighbours {
     /// Whether a service of this file only serves as the base of services in other files.
     fn is_extended(&self, _service: &str) -> bool {
         false
+    }
+
+    /// Whether this file is only checked as part of the projects that include it.
+    fn is_included(&self) -> bool {
+        false
+    }
+
+    /// Whether a directory is a module whose files lead to this one.
+    fn is_module(&self, _directory: &Path) -> bool {
+        false
+    }
+
+    /// The `KafkaConnect` resources in the files of the directory that sort before this one.
+    fn earlier_connect_clusters(&self) -> Vec<ConnectCluster> {
+        Vec::new()
     }
 
     /// The ConfigMaps and Secrets in the directory.

@@ -1,6 +1,6 @@
 //! Members of maps and lines of texts → settings, each in its place, and what cannot be one.
 
-use std::{borrow::Cow, sync::Arc};
+use std::{borrow::Cow, path::PathBuf, sync::Arc};
 
 use super::{
     Content, Embedded, Image, Member, Node,
@@ -42,6 +42,8 @@ pub struct Part<'a> {
     pub(super) open: Option<&'static str>,
     /// Whether its settings are checked as a layer of a client in another file.
     pub(super) is_checked_elsewhere: bool,
+    /// The module whose application its container runs.
+    pub(super) module: Option<PathBuf>,
     pub(super) replicas: Option<usize>,
     pub(super) depends_on: Vec<Source>,
     pub(super) mistakes: Vec<Mistake>,
@@ -141,6 +143,19 @@ impl<'a> Part<'a> {
     /// The same with further settings that cannot be seen.
     pub(crate) fn open(self, reason: &'static str) -> Self {
         Self { open: Some(reason), ..self.completed() }
+    }
+
+    /// The same with settings from several files. `files` are all that it depends on.
+    pub(crate) fn with_settings(mut self, settings: Vec<EnvVar>, files: &[Source]) -> Self {
+        for own in settings.iter().filter(|setting| setting.file.is_none()) {
+            self.set_variable(own);
+        }
+        Self { environment: Environment::of(settings), depends_on: files.to_vec(), ..self }
+    }
+
+    /// The same as a layer of a client in another file.
+    pub(crate) fn checked_elsewhere(self) -> Self {
+        Self { is_checked_elsewhere: true, ..self }
     }
 
     /// The value of a key, from whichever file.

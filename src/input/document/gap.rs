@@ -30,6 +30,15 @@ impl Gap {
         Self::new("unknown-value", "values set at run time", format!("{key} is only known at run time"))
     }
 
+    /// An import or a file that cannot be followed. `problem` is the rest of a sentence about `subject`.
+    pub(crate) fn unresolved_import(subject: &str, problem: &str) -> Self {
+        Self::new(
+            "import",
+            "unresolved imports",
+            format!("{subject} {problem}, so Kafka settings may be missing"),
+        )
+    }
+
     /// A file that the project's preset does not read. `files` is its kind, in the plural.
     pub(crate) fn newer_preset(files: &str) -> Self {
         Self::new("preset", "files for a newer preset", format!("{files} are read from preset 2026.2"))

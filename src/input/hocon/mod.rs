@@ -1,6 +1,7 @@
 //! Reads the Kafka clients in a HOCON file: the `kafka-clients` objects of Alpakka and Pekko, and other
 //! objects that hold client keys.
 
+mod include;
 mod parse;
 mod resolve;
 
@@ -8,12 +9,17 @@ use std::collections::BTreeMap;
 
 use memchr::memmem;
 
-use self::{parse::parse, resolve::Config};
+pub(crate) use self::include::{has_extension, includers};
+use self::{
+    include::{Expanded, may_include, parse_file},
+    resolve::Config,
+};
 use crate::{
-    container::{Contents, Deployment, Part, reader_of_keys},
-    document::{Gap, Given, LARGEST, Reader, Syntax, UNKNOWN},
+    assembly::Files,
+    container::{Contents, Deployment, EnvVar, Part, reader_of_keys},
+    document::{Gap, Given, Reader, Syntax},
     kafka::KeyId,
-    source::{Source, Span},
+    source::Source,
     version::VersionSet,
 };
 
@@ -21,35 +27,50 @@ use crate::{
 const CLIENTS: &str = "kafka-clients.";
 
 /// Reads the clients in a HOCON file. Returns `None` if the file has another syntax, or contains none.
-pub(crate) fn read(source: &Source) -> Option<Deployment> {
-    let (stem, extension) = source.file_name().rsplit_once('.')?;
+pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
+    let (name, path) = (source.file_name().to_ascii_lowercase(), files.path(source));
+    let (stem, extension) = name.rsplit_once('.')?;
     let mentions = |word: &str| memmem::find(source.bytes(), word.as_bytes()).is_some();
-    if !["afka", "bootstrap"].into_iter().any(mentions) {
+    let is_included = !includers(&path, files).is_empty();
+    if !(is_included || may_include(source) || ["afka", "bootstrap"].into_iter().any(mentions)) {
         return None;
     }
-    let (text, _) = source.as_utf8(LARGEST);
     let is_alpakka = mentions("kafka-clients") && ["akka", "pekko"].into_iter().any(mentions);
     let has_hocon_name = extension == "hocon" || matches!(stem, "application" | "reference");
-    let file = match parse(&text) {
+    let file = match parse_file(source) {
         Ok(file) => file,
         Err(gap) => {
             let is_reported = is_alpakka || has_hocon_name && gap.kind == Gap::LIMIT;
             return is_reported.then(|| Deployment::unchecked(source, gap));
         }
     };
-    if !(file.is_unambiguous || is_alpakka || has_hocon_name) {
+    if !(file.is_unambiguous || is_alpakka || has_hocon_name || is_included) {
         return None;
     }
-    let config = Config::new(&file.assignments);
-    let parts: Vec<Part<'_>> =
-        client_prefixes(&config).map(|prefix| client(&config, prefix, &file.includes)).collect();
-    if parts.is_empty() {
+    let expanded = Expanded::new(file.assignments, &path, files);
+    let config = Config::new(&expanded.assignments);
+    let mut parts: Vec<Part<'_>> =
+        client_prefixes(&config).map(|prefix| client(&config, prefix, &expanded)).collect();
+    let mut gaps: Vec<Gap> = expanded.gaps.iter().cloned().chain(config.exceeded_limit()).collect();
+    let mut whole = Part::default();
+    // An application loads `application.conf` by default, even if `prod.conf` includes it.
+    if is_included && !expanded.is_circular && stem != "application" {
+        parts = parts.into_iter().map(Part::checked_elsewhere).collect();
+        gaps.clear();
+        for own in
+            expanded.assignments.iter().filter(|own| own.file.is_none() && KeyId::named(&own.key).is_some())
+        {
+            whole.set_variable(&EnvVar::new(
+                &own.key,
+                own.key_span,
+                Some(&source.text(own.value_span)),
+                own.value_span,
+            ));
+        }
+    } else if parts.is_empty() {
         return None;
     }
-    let includes =
-        file.includes.iter().map(|span| Gap::new("hocon", "HOCON", "includes are not followed").at(*span));
-    let contents = Contents { parts, whole: Part::default(), comments: file.comments };
-    Some(contents.read_only(source, Syntax::Json).with_gaps(includes.chain(config.exceeded_limit())))
+    Some(Contents { parts, whole, comments: file.comments }.read_only(source, Syntax::Json).with_gaps(gaps))
 }
 
 /// The paths of the objects that configure a client, each with its trailing dot.
@@ -74,24 +95,30 @@ fn is_client(prefix: &str, keys: &[&str]) -> bool {
         || is_named && keys.len() > 1 && keys.iter().any(is_specific)
 }
 
-fn client<'a>(config: &Config<'_>, prefix: &str, includes: &[Span]) -> Part<'a> {
+fn client<'a>(config: &Config<'_>, prefix: &str, expanded: &Expanded) -> Part<'a> {
     let is_passed_whole = prefix.ends_with(CLIENTS);
     let is_setting = |key: &str| is_passed_whole || KeyId::named(key).is_some();
     let ancestors = config.ancestors(prefix);
     let mut names = [prefix].into_iter().chain(ancestors.iter().copied());
     let reader = names.find_map(role_in_path).filter(|_| is_passed_whole);
     let reader = reader.unwrap_or_else(|| reader_of_keys(config.children(prefix).map(|(key, _)| key)));
-    let mut part = Part::held_by("hocon", Some(reader)).completed().named(prefix.trim_end_matches('.'));
+    let mut settings = Vec::new();
     for (key, all) in config.children(prefix).filter(|(key, _)| reader == Reader::Streams || is_setting(key))
     {
         let Some((assignment, value)) = config.value(all) else { continue };
-        let span = assignment.value_span;
-        let may_be_overridden = includes.last().is_some_and(|include| include.start > span.start);
+        let may_be_overridden = assignment.position < expanded.uncertain;
         let value = value.filter(|value| !may_be_overridden && (is_passed_whole || !has_unit(value)));
         let written = if assignment.key.ends_with(key) { &assignment.key } else { key };
-        let value = value.map_or(UNKNOWN.into(), Into::into);
-        part.set_as(written, key.to_owned(), assignment.key_span, value, span);
+        settings.push(EnvVar {
+            key: key.to_owned(),
+            file: assignment.file.clone().map(|file| (file, Syntax::Json)),
+            ..EnvVar::new(written, assignment.key_span, value.as_deref(), assignment.value_span)
+        });
     }
+    let mut part = Part::held_by("hocon", Some(reader))
+        .completed()
+        .named(prefix.trim_end_matches('.'))
+        .with_settings(settings, &expanded.included);
     if is_passed_whole && reader == Reader::Consumer {
         part.give_default(Given::new(
             "enable.auto.commit",
@@ -105,7 +132,7 @@ fn client<'a>(config: &Config<'_>, prefix: &str, includes: &[Span]) -> Part<'a> 
             && !path.starts_with("pekko.kafka.")
             && config.children(path).next().is_none()
     };
-    if !includes.is_empty() || ancestors.iter().any(is_external) {
+    if !expanded.gaps.is_empty() || ancestors.iter().any(is_external) {
         part.open("it inherits from another HOCON file")
     } else {
         part

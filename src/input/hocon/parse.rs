@@ -2,11 +2,11 @@
 
 use crate::{
     document::{Gap, Limit},
-    source::Span,
+    source::{Source, Span},
 };
 
 const DEPTH: Limit = Limit::new(100, "levels of nesting in HOCON");
-const TOKENS: Limit = Limit::new(262_144, "values and separators in a HOCON file");
+pub(super) const TOKENS: Limit = Limit::new(262_144, "values and separators in a HOCON file");
 const PATH_LENGTH: Limit = Limit::new(1000, "bytes in one HOCON path");
 
 /// `path = value`. Objects are flattened, so `a { b = 1 }` assigns to `a.b`.
@@ -18,12 +18,30 @@ pub(super) struct Assignment {
     /// The pieces to concatenate. The items of an array are joined by commas.
     pub(super) value: Vec<Piece>,
     pub(super) value_span: Span,
+    /// The included file that it is in.
+    pub(super) file: Option<Source>,
+    /// How many assignments come before it, in all files.
+    pub(super) position: usize,
+}
+
+impl Assignment {
+    const fn new(path: String, key: String, key_span: Span, value: Vec<Piece>, value_span: Span) -> Self {
+        Self { path, key, key_span, value, value_span, file: None, position: 0 }
+    }
+
+    /// What it includes, if it is an `include` statement.
+    pub(super) fn included(&self) -> Option<&str> {
+        if let [Piece::Include(target)] = &self.value[..] { Some(target) } else { None }
+    }
 }
 
 #[derive(PartialEq, Eq)]
 pub(super) enum Piece {
     Text(String),
     Null,
+    /// The whole value of an `include` statement, without quotes: `classpath(a.conf)`. The path is that of the
+    /// enclosing object, with its trailing dot.
+    Include(String),
     /// `${path}`, or `${?path}` if it is optional.
     Substitution {
         path: String,
@@ -35,7 +53,6 @@ pub(super) enum Piece {
 pub(super) struct HoconFile {
     pub(super) assignments: Vec<Assignment>,
     pub(super) comments: Vec<Span>,
-    pub(super) includes: Vec<Span>,
     /// Whether it uses braces or `${?…}`, which a properties file does not.
     pub(super) is_unambiguous: bool,
 }
@@ -82,7 +99,14 @@ impl<'a> Parser<'a> {
         }
         let key_span = self.without_quotes(Span::new(start, end));
         if is_include && !key.is_empty() {
-            self.file.includes.push(key_span);
+            self.file.is_unambiguous |= self.text[start..end].contains('"');
+            self.file.assignments.push(Assignment::new(
+                prefix.into(),
+                String::new(),
+                key_span,
+                vec![Piece::Include(key)],
+                key_span,
+            ));
             return Ok(());
         }
         let path = format!("{prefix}{key}");
@@ -103,7 +127,7 @@ impl<'a> Parser<'a> {
             // In `${base} { … }` the fields override the substitution, and in `{ … } ${base}` they do not.
             let index = if self.text[start..].starts_with('{') { self.file.assignments.len() } else { first };
             let value_span = self.without_quotes(Span::new(start, end));
-            self.file.assignments.insert(index, Assignment { path, key, key_span, value, value_span });
+            self.file.assignments.insert(index, Assignment::new(path, key, key_span, value, value_span));
         }
         Ok(())
     }

@@ -96,6 +96,7 @@ impl<'a> Config<'a> {
                 let text = |piece: &Piece| match piece {
                     Piece::Text(text) => self.spend(text.len()).then(|| text.clone()),
                     Piece::Null => Some("null".to_owned()),
+                    Piece::Include(_) => None,
                     Piece::Substitution { path, .. } => {
                         let target = if *path == last.path { earlier } else { self.paths.get(path)? };
                         self.value_at(target, depth + 1)?.1

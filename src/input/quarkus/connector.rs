@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use super::{attributes::is_for_connector, channels::Channel};
 use crate::{
     client::{Diagnostic, Setting, Value},
-    config_source::{ClientDraft, Definition, Environment, defaults, is_for_other_role, text_of},
+    config_source::{ClientDraft, Definition, Environment, Provenance, defaults, is_for_other_role, text_of},
     document::{Host, Reader},
     kafka::KeyId,
     version::{VersionSet, release, releases},
@@ -48,7 +48,7 @@ pub(super) fn client(environment: &Environment, channel: &Channel<'_>, shared: &
     // A dotted name has priority over one with underscores, on whichever level it is set.
     let defaults_end = draft.settings.iter().take_while(|setting| setting.location().is_none()).count();
     draft.settings[defaults_end..].sort_by_key(|setting| {
-        environment.is_fragment
+        Provenance::of(setting).is_some_and(|found| environment.levels[found.rank].source.file.is_none())
             || setting.location().is_none_or(|location| location.written.ends_with(&setting.key))
     });
     draft.settings.iter_mut().for_each(as_json_value);

@@ -10,8 +10,8 @@ use super::sources::{self, Section};
 use crate::{
     client::Editable,
     config_source::{
-        Context, Dialect, Environment, Level, PROFILE_SETS, PropertySource, is_application_file, is_yaml,
-        profile_of,
+        Context, Dialect, Environment, Level, PROFILE_SETS, PropertySource, for_profile, is_application_file,
+        is_yaml, profile_of,
     },
     document::Gap,
     source::plain,
@@ -21,13 +21,28 @@ const PARENT: &str = "quarkus.config.profile.parent";
 const LOCATIONS: &str = "quarkus.config.locations";
 
 /// A file that is loaded, always or under one profile.
+#[derive(Clone)]
 struct File {
     ordinal: usize,
     profile: Option<String>,
+    /// Whether only some profiles name it as a location.
+    is_conditional: bool,
     sections: Vec<Section>,
 }
 
+impl File {
+    /// `None` if it is for a profile that is not active.
+    fn ordinal_under(&self, profiles: &[String]) -> Option<usize> {
+        Some(self.ordinal + self.profile.as_ref().map_or(Some(0), |name| priority(name, profiles))?)
+    }
+}
+
+fn priority(name: &str, profiles: &[String]) -> Option<usize> {
+    profiles.iter().position(|profile| profile == name).map(|index| index + 1)
+}
+
 /// Every file of an application. Of two with the same ordinal, the later wins.
+#[derive(Clone)]
 struct Files<'a> {
     context: &'a Context<'a>,
     all: Vec<File>,
@@ -50,9 +65,11 @@ pub(super) fn environments(context: &Context<'_>) -> Vec<Environment> {
     }
     let mut names = context.profiles_with_files();
     if !is_test {
-        names.extend(
-            files.all.iter().flat_map(|file| &file.sections).flat_map(|section| section.profiles.clone()),
-        );
+        let mut files = files.clone();
+        files.add_locations(&default);
+        let sections = files.all.iter().flat_map(|file| &file.sections);
+        names.extend(sections.flat_map(|section| section.profiles.clone()));
+        names.extend(files.all.iter().filter_map(|file| file.profile.clone()));
         names.extend(["dev".into(), "test".into()]);
     }
     if names.len() > PROFILE_SETS.max {
@@ -87,9 +104,7 @@ impl<'a> Files<'a> {
             files.add_directory(directory, 250);
         }
         files.add_directory(&layout.module.join("config"), 260);
-        let imports_start = files.all.len();
-        files.add_locations();
-        files.drop_late_profile_lists(imports_start);
+        files.drop_late_profile_lists(files.all.len());
         files
     }
 
@@ -113,14 +128,19 @@ impl<'a> Files<'a> {
         }
     }
 
-    /// Loads what `quarkus.config.locations` names, with the ordinal of the file that names it.
-    fn add_locations(&mut self) {
-        let base = self.stack(Vec::new());
+    /// Loads what `quarkus.config.locations` names under some profiles, with the ordinal of the file that names it.
+    fn add_locations(&mut self, profiles: &[String]) {
+        let base = self.stack(profiles.to_vec());
         let Some(import) = base.get(LOCATIONS).pop() else { return };
         let holds_it = |file: &&File| {
             file.sections.iter().any(|section| Arc::ptr_eq(&section.source, &base.levels[import.rank].source))
         };
-        let ordinal = self.all.iter().find(holds_it).map_or(300, |file| file.ordinal);
+        let ordinal = self
+            .all
+            .iter()
+            .find(holds_it)
+            .map_or(300, |file| file.ordinal_under(profiles).unwrap_or(file.ordinal));
+        let imports_start = self.all.len();
         if base.text(LOCATIONS).is_none() {
             self.environment
                 .unresolved_import(import.property, "names a location that is only known at run time");
@@ -130,13 +150,28 @@ impl<'a> Files<'a> {
             let is_local = !name.starts_with('/') && !name.contains(':');
             let mut paths =
                 [&layout.module].into_iter().chain(layout.classpath()).map(|root| plain(root.join(name)));
-            if !(is_local && paths.any(|path| self.add(&path, ordinal, None))) {
+            if !(is_local && paths.any(|path| self.add_with_variants(&path, ordinal))) {
                 self.environment.unresolved_import(
                     import.property,
                     "names a file that is missing, unreadable or outside the project",
                 );
             }
         }
+        for file in &mut self.all[imports_start..] {
+            file.is_conditional = base.levels[import.rank].is_profile_specific;
+        }
+        self.drop_late_profile_lists(imports_start);
+    }
+
+    /// Adds `kafka.properties` and each `kafka-PROFILE.properties`. Returns whether the first exists.
+    fn add_with_variants(&mut self, path: &Path, ordinal: usize) -> bool {
+        if !self.add(path, ordinal, None) {
+            return false;
+        }
+        for profile in self.context.profile_variants(path) {
+            self.add(&for_profile(path, &profile), ordinal, Some(&profile));
+        }
+        true
     }
 
     /// SmallRye indexes `%a,b.name` before it loads imports and the files of profiles. In those, such a property has
@@ -148,8 +183,9 @@ impl<'a> Files<'a> {
             early.flat_map(|(_, file)| &file.sections).flat_map(|section| section.source.properties());
         let indexed: HashSet<String> = properties.map(|property| property.location.written.clone()).collect();
         let late = self.all.iter_mut().enumerate().filter(|(index, file)| is_late(*index, file));
-        for section in
-            late.flat_map(|(_, file)| &mut file.sections).filter(|section| section.profiles.len() > 1)
+        for section in late
+            .flat_map(|(_, file)| &mut file.sections)
+            .filter(|section| section.profiles.len() > 1 && section.without_values.is_none())
         {
             let (kept, mut lost): (Vec<_>, Vec<_>) = section
                 .source
@@ -180,6 +216,7 @@ impl<'a> Files<'a> {
             self.all.push(File {
                 ordinal,
                 profile: profile.map(str::to_owned),
+                is_conditional: false,
                 sections: sources::of_file(&file, is_read_directly),
             });
         }
@@ -198,38 +235,29 @@ impl<'a> Files<'a> {
                 }
             }
         }
-        let mut environment = self.stack(profiles);
-        let import = environment
-            .get(LOCATIONS)
-            .pop()
-            .filter(|import| environment.levels[import.rank].is_profile_specific);
-        if let Some(import) = import.map(|import| import.property.clone()) {
-            environment.unresolved_import(&import, "is not followed when it is set for one profile");
-        }
-        environment.with_unreadable(self.unreadable.clone())
+        let mut files = self.clone();
+        files.add_locations(&profiles);
+        files.stack(profiles).with_unreadable(files.unreadable)
     }
 
     fn stack(&self, profiles: Vec<String>) -> Environment {
-        let priority =
-            |name: &String| profiles.iter().position(|profile| profile == name).map(|index| index + 1);
+        let priority = |name: &String| priority(name, &profiles);
         let mut levels = Vec::new();
         for (index, file) in self.all.iter().enumerate() {
-            let Some(bonus) = file.profile.as_ref().map_or(Some(0), priority) else { continue };
+            let Some(ordinal) = file.ordinal_under(&profiles) else { continue };
+            let is_specific = file.is_conditional || file.profile.is_some();
             for section in &file.sections {
                 let prefix_priority = section.profiles.iter().filter_map(priority).max();
                 if section.profiles.is_empty() || prefix_priority.is_some() {
                     let level =
-                        Level::new(Arc::clone(&section.source), bonus > 0 || prefix_priority.is_some());
+                        Level::new(Arc::clone(&section.source), is_specific || prefix_priority.is_some());
                     levels.extend(
                         section
                             .without_values
                             .clone()
                             .map(|source| ((0, index, None), Level::new(source, true))),
                     );
-                    levels.push((
-                        (file.ordinal + bonus, index, prefix_priority),
-                        Level { prefix_priority, ..level },
-                    ));
+                    levels.push(((ordinal, index, prefix_priority), Level { prefix_priority, ..level }));
                 }
             }
         }

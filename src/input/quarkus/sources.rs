@@ -12,6 +12,7 @@ use crate::{
 };
 
 /// The properties of a file that have the same `%profile` prefix, or none.
+#[derive(Clone)]
 pub(super) struct Section {
     pub(super) profiles: Vec<String>,
     pub(super) source: Arc<PropertySource>,

@@ -1,6 +1,6 @@
 //! The table of assemblers, and how they run on a file that has no neighbours.
 
-use std::{path::Path, sync::Arc};
+use std::{collections::BTreeSet, path::Path, sync::Arc};
 
 use super::deployment::{Deployments, Workers};
 use crate::{
@@ -37,7 +37,10 @@ pub(crate) fn assemble_among(
     sources().rev().for_each(|source| files.keep(source));
     let path = files.path(&source);
     let assemblies = ASSEMBLERS.iter().flat_map(|assembler| {
-        assembler.roots(&path, &files).into_iter().map(|root| assembler.assemble(&root, &files))
+        let roots = assembler.roots(&path, &files);
+        let nested: BTreeSet<_> =
+            roots.iter().flat_map(|root| assembler.nested_roots(root, &files)).collect();
+        roots.into_iter().chain(nested).map(|root| assembler.assemble(&root, &files))
     });
     let assembled = merge(assemblies.collect(), &files).remove(&path).unwrap_or_default();
     assembled.into_document(|| files.document(&path)).unwrap_or_else(|_| parse(source))

@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use crate::{
-    config_source::{Definition, Environment, Level, Property, PropertySource, relaxed},
+    config_source::{Definition, Environment, Level, Property, PropertySource, Versions, relaxed},
     document::Reader,
 };
 
@@ -20,7 +20,10 @@ pub(super) struct Binding<'a> {
 }
 
 /// The bindings, by the name of their binder if it has an environment of its own.
-pub(super) fn by_binder(environment: &Environment) -> BTreeMap<Option<String>, Vec<Binding<'_>>> {
+pub(super) fn by_binder<'a>(
+    environment: &'a Environment,
+    versions: &Versions,
+) -> BTreeMap<Option<String>, Vec<Binding<'a>>> {
     let mut found: BTreeMap<(Reader, &str), Definition<'_>> = BTreeMap::new();
     for prefix in [STREAM, KAFKA].map(|prefix| format!("{prefix}.bindings")) {
         for definition in environment.under(&prefix) {
@@ -32,7 +35,8 @@ pub(super) fn by_binder(environment: &Environment) -> BTreeMap<Option<String>, V
             }
         }
     }
-    let (default_binder, is_only_binder) = (default_binder(environment), is_only_binder(environment));
+    let (default_binder, is_only_binder) =
+        (default_binder(environment), is_only_binder(environment, versions));
     let mut binders: BTreeMap<Option<String>, Vec<Binding<'_>>> = BTreeMap::new();
     for ((role, name), declared) in found {
         let binder =
@@ -76,8 +80,8 @@ fn default_binder(environment: &Environment) -> Option<String> {
         .or(only)
 }
 
-/// Whether the properties configure Kafka, and neither Kafka Streams nor another broker.
-fn is_only_binder(environment: &Environment) -> bool {
+/// Whether Kafka serves the bindings that name no binder. The build file decides, and otherwise the properties.
+fn is_only_binder(environment: &Environment, versions: &Versions) -> bool {
     let has = |prefix: &str| !environment.under(prefix).is_empty();
     let others = [
         "spring.cloud.stream.rabbit",
@@ -85,8 +89,15 @@ fn is_only_binder(environment: &Environment) -> bool {
         "spring.cloud.stream.rocketmq",
         "spring.kafka.streams",
     ];
-    (has(KAFKA) || has("spring.kafka") && !others.into_iter().any(has))
-        && !has("spring.cloud.stream.kafka.streams")
+    let binders = &versions.stream_binders;
+    let is_kafka = match binders.len() {
+        0 => has(KAFKA) || has("spring.kafka") && !others.into_iter().any(has),
+        count => {
+            binders.contains("kafka") && count == 1
+                || has(KAFKA) && binders.iter().any(|name| name.starts_with("kafka"))
+        }
+    };
+    is_kafka && !has("spring.cloud.stream.kafka.streams")
 }
 
 /// A binding for each role that the binder is configured for and that no named binding has.

@@ -15,7 +15,8 @@ use super::{expression, sources};
 use crate::{
     client::Value,
     config_source::{
-        Context, EXTENSIONS, Environment, Level, Property, PropertySource, is_yaml, profile_of, split_list,
+        Context, EXTENSIONS, Environment, Level, Property, PropertySource, for_profile, is_yaml, profile_of,
+        split_list,
     },
     document::{Gap, Limit},
     source::plain,
@@ -117,15 +118,7 @@ impl Reference {
     }
 
     fn for_profile(&self, profile: &str) -> Self {
-        let rename = |path: &PathBuf| {
-            let extension =
-                path.extension().map(|extension| format!(".{}", extension.display())).unwrap_or_default();
-            path.with_file_name(format!(
-                "{}-{profile}{extension}",
-                path.file_stem().unwrap_or_default().display()
-            ))
-        };
-        Self { paths: self.paths.iter().map(rename).collect(), ..*self }
+        Self { paths: self.paths.iter().map(|path| for_profile(path, profile)).collect(), ..*self }
     }
 }
 

@@ -59,7 +59,7 @@ pub(crate) fn kafka_properties(environment: &Environment, versions: &Versions, r
 
 fn binder_clients(binder: &Binder<'_>) -> Vec<ClientDraft> {
     let mut clients = Vec::new();
-    for (name, bindings) in bindings::by_binder(binder.environment) {
+    for (name, bindings) in bindings::by_binder(binder.environment, binder.versions) {
         let nested = name.map(|name| bindings::binder_environment(binder.environment, &name));
         let nested = nested.as_ref().map(|environment| Binder::new(environment, binder.versions));
         let mut own: Vec<ClientDraft> = bindings

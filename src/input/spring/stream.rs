@@ -34,7 +34,11 @@ pub(super) fn client(binder: &Binder<'_>, binding: &Binding<'_>) -> ClientDraft 
     match binding.role {
         Reader::Producer => producer(binder, binding, &scopes, &mut draft),
         Reader::Consumer => consumer(binder, binding, &scopes, &mut draft),
-        _ => {}
+        // It may serve inputs or outputs, so neither has the guarantees of Kafka's defaults.
+        _ => {
+            let consumer = defaults(&[("enable.auto.commit", "false")], DEFAULT);
+            draft.settings.splice(..0, default_acks(binder).into_iter().chain(consumer));
+        }
     }
     draft.diagnostics.extend(servers_in_configuration(binder));
     let is_set_by_binder = |key: &str| draft.last(key).and_then(Setting::location).is_some();

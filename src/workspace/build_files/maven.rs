@@ -54,6 +54,13 @@ pub(super) fn frameworks(directory: &Path, files: &mut Files) -> Vec<Evidence> {
     found
 }
 
+/// The artifacts that the POM in a directory depends on, in any profile. `None` if there is no POM.
+pub(super) fn artifacts(directory: &Path, files: &mut Files) -> Option<Vec<String>> {
+    let project = Project::read(&directory.join("pom.xml"), files)?;
+    let poms = project.chain.iter().flat_map(|pom| pom.profiles.iter().chain([pom]));
+    Some(poms.flat_map(|pom| &pom.dependencies).map(|dependency| dependency.artifact.clone()).collect())
+}
+
 /// A POM and those that it inherits from, as far as they lie in the repository.
 struct Project {
     chain: Vec<Pom>,

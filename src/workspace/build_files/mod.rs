@@ -1,6 +1,7 @@
 //! Build files near a configuration file → the release of kafka-clients that the project uses, and the line
 //! that says so.
 
+mod binders;
 pub(crate) mod bindings;
 mod catalog;
 mod coordinates;
@@ -19,7 +20,7 @@ mod script;
 mod tests;
 
 use std::{
-    collections::HashMap,
+    collections::{BTreeSet, HashMap},
     path::{Path, PathBuf},
     sync::Arc,
 };
@@ -104,6 +105,11 @@ impl Detector {
             }
         }
         found.into_iter().filter_map(|evidence| evidence.framework).collect()
+    }
+
+    /// The binders of Spring Cloud Stream that the nearest build file names.
+    pub(crate) fn stream_binders(&mut self, directory: &Path, top: &Path) -> BTreeSet<String> {
+        binders::find(directory, top, &mut self.files)
     }
 
     /// Looks in `folder`, then in each folder above it up to `top`. The nearest that is understood wins;

@@ -17,6 +17,7 @@ final class Projects {
     static final class Project {
         Map<String, String> files;
         List<String> profiles;
+        Map<String, Object> variables = Map.of();
     }
 
     interface Probe {

@@ -4,7 +4,7 @@ import json
 import re
 from collections.abc import Callable
 from random import Random
-from typing import Any, TypedDict
+from typing import Any, NotRequired, TypedDict
 
 Properties = dict[str, str | list[str]]
 # A property name, its valid values, and values that are unusual or invalid.
@@ -14,6 +14,7 @@ Vocabulary = list[tuple[str, list[str], list[str]]]
 class Project(TypedDict):
     files: dict[str, str]
     profiles: list[str]
+    variables: NotRequired[dict[str, str]]
 
 
 RESOURCES = "src/main/resources/"
@@ -209,12 +210,23 @@ def spring(random: Random) -> Project:
         document = random.choice(files[path])
         document["spring.config.import"] = f"{document.get('spring.config.import', '')},{location}".lstrip(",")
     if uses_binder:
-        files[main][0]["spring.cloud.stream.default-binder"] = "kafka"
         files[main][0] |= {f"spring.cloud.stream.bindings.orders-{end}-0.destination": "orders" for end in ("in", "out")}
     else:
         files[main][0] |= {"spring.kafka.producer.client-id": "p", "spring.kafka.consumer.group-id": "g"}
     profiles = random.choice([["default"], ["prod"], ["prod"], ["dev"], ["prod", "eu"], ["eu", "prod"]])
-    return {"files": {path: render(path, documents) for path, documents in files.items()}, "profiles": profiles}
+    project: Project = {"files": {path: render(path, documents) for path, documents in files.items()}, "profiles": profiles}
+    if all(path.startswith(RESOURCES) for path in files) and random.random() < 0.3:
+        project["variables"] = variables(random, writer.names)
+    return project
+
+
+def variables(random: Random, vocabulary: Vocabulary) -> dict[str, str]:
+    """The environment of a container. It overrides properties of Spring Boot and fills placeholders."""
+    found = {"TZ": "UTC"}
+    for index, (name, valid, _) in random.sample(list(enumerate(vocabulary)), 3):
+        target = name if name.startswith("spring.kafka.") and random.random() < 0.7 else f"app.value-{index}"
+        found[target.upper().replace(".", "_").replace("-", "_" if len(vocabulary) % 2 else "")] = random.choice(valid)
+    return found
 
 
 def add_spring_profiles(random: Random, document: Properties, is_first: bool, is_specific: bool) -> None:
@@ -247,9 +259,11 @@ def quarkus(random: Random) -> Project:
         main[f"mp.messaging.{channel}.{name}"] = value
     if random.random() < 0.4:
         main[random.choice(["", "%prod."]) + "quarkus.config.profile.parent"] = "common"
-    if random.random() < 0.2:
-        main["quarkus.config.locations"] = "kafka.properties"
-        files["kafka.properties"] = writer.properties(8)
+    if random.random() < 0.4:
+        importer = random.choice([main, *files.values()])
+        importer[random.choice(["", "%prod.", "%eu."]) + "quarkus.config.locations"] = "kafka.properties"
+        for suffix in ["", *some(random, ["-prod", "-eu"], 1)]:
+            files[f"kafka{suffix}.properties"] = writer.properties(8)
     profiles = random.choice([["prod"], ["prod"], ["eu"], ["prod", "eu"], ["eu", "prod"]])
     return {"files": {path: render(path, [found], indexed=False) for path, found in files.items()}, "profiles": profiles}
 

@@ -78,6 +78,8 @@ pub(crate) enum PolicyFlag {
     ExpectedWithAddresses,
     /// It assumes that the application calls `poll()` itself.
     OwnPollLoop,
+    /// One setting rules out the guarantee, so it is reported for a container's variables without the files.
+    SingleCause,
     /// Older releases may accept the setting although `clients` includes them, so they are checked too if the
     /// release is a guess.
     RecentReleasesOnly,

@@ -160,6 +160,9 @@ pub(super) fn open_layer_may_set_absent_key(subject: &Subject<'_>, finding: &Fin
     if PolicyFlag::UnparsedSetting.applies_to(finding) {
         return false;
     }
+    if client.lacks_application_files && PolicyFlag::SingleCause.applies_to(finding) {
+        return false;
+    }
     // A finding about a pair also names the other client's keys.
     let is_own = |name: &&str| {
         KeyId::named(name).zip(subject.role.client()).is_none_or(|(key, role)| key.is_known_to(role))

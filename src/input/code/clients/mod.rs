@@ -12,4 +12,8 @@ mod mistakes;
 mod scan;
 mod spring;
 
-pub(crate) use self::{assembler::SourceCode, completion::CompletingCode, spring::ApplicationsWithCode};
+pub(crate) use self::{
+    assembler::SourceCode,
+    completion::CompletingCode,
+    spring::{ApplicationsWithCode, corrected_for_code},
+};

@@ -1,6 +1,9 @@
 //! Corrects the clients of a Spring Boot or Quarkus application for what its source code does.
 
-use std::path::{Path, PathBuf};
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use super::{
     assembler::{ModuleClients, module_clients, module_root},
@@ -27,21 +30,36 @@ impl Assembler for ApplicationsWithCode {
 
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {
         let mut assembly = Applications.assemble(root, files);
-        let is_spring = |client: &Client| Host::Spring.holds(&client.place);
-        let is_quarkus = |client: &Client| Host::Quarkus.holds(&client.place);
-        let needs_code = assembly.clients.iter().any(|client| is_spring(client) || is_quarkus(client));
-        let Some(module) = needs_code.then(|| module_root(root, files)).flatten() else {
-            return assembly;
-        };
-        let code = module_clients(&module, files);
-        for client in assembly.clients.iter_mut().filter(|client| is_quarkus(client)) {
-            retain_settings(client, |setting| !is_application_property(setting, &code.usage));
+        if let Some(code) = code_for(&assembly.clients, root, files) {
+            correct_all(&mut assembly.clients, &code);
         }
-        // The binder of Spring Cloud Stream reads `spring.kafka.*` whatever beans there are.
-        let has_bindings = assembly.clients.iter().any(|client| client.name.is_some());
-        assembly.clients.retain_mut(|client| !is_spring(client) || correct(client, &code, has_bindings));
         assembly
     }
+}
+
+/// The clients of the application in `resources`. `None` if its code replaces a factory.
+pub(crate) fn corrected_for_code(
+    mut clients: Vec<Client>,
+    resources: &Path,
+    files: &Files,
+) -> Option<Vec<Client>> {
+    let Some(code) = code_for(&clients, resources, files) else { return Some(clients) };
+    correct_all(&mut clients, &code);
+    code.usage.replaced.is_empty().then_some(clients)
+}
+
+fn code_for(clients: &[Client], root: &Path, files: &Files) -> Option<Arc<ModuleClients>> {
+    clients.iter().find(|client| Host::Spring.holds(&client.place) || Host::Quarkus.holds(&client.place))?;
+    Some(module_clients(&module_root(root, files)?, files))
+}
+
+fn correct_all(clients: &mut Vec<Client>, code: &ModuleClients) {
+    for client in clients.iter_mut().filter(|client| Host::Quarkus.holds(&client.place)) {
+        retain_settings(client, |setting| !is_application_property(setting, &code.usage));
+    }
+    // The binder of Spring Cloud Stream reads `spring.kafka.*` whatever beans there are.
+    let has_bindings = clients.iter().any(|client| client.name.is_some());
+    clients.retain_mut(|client| !Host::Spring.holds(&client.place) || correct(client, code, has_bindings));
 }
 
 /// Corrects one client, and returns whether anything is left to check.

@@ -28,12 +28,26 @@ pub(crate) enum MergeTag {
 pub(crate) type MergeTags = HashMap<usize, MergeTag>;
 
 /// A Compose file before interpolation.
+#[derive(Clone, Default)]
 pub(crate) struct ComposeFile {
     pub(super) directory: PathBuf,
     pub(super) services: Vec<Service>,
+    pub(super) includes: Vec<Include>,
     by_name: HashMap<String, usize>,
     /// Whether services were left out because of [`VARIABLES`].
     pub(super) is_truncated: bool,
+}
+
+/// An item of `include`.
+#[derive(Clone)]
+pub(super) struct Include {
+    /// Later files override earlier ones.
+    pub(super) paths: Vec<String>,
+    pub(super) project_directory: Option<String>,
+    pub(super) env_files: Vec<String>,
+    /// Its span, if it is in the file that is being read.
+    pub(super) site: Option<Span>,
+    pub(super) source: Option<Source>,
 }
 
 /// The attributes of a service that affect a Kafka client.
@@ -49,6 +63,8 @@ pub(super) struct Service {
     pub(super) env_files: Vec<EnvFile>,
     pub(super) environment: Environment,
     pub(super) hosts: Vec<String>,
+    /// The services under `depends_on`.
+    pub(super) dependencies: Vec<String>,
     pub(super) network_mode: Option<String>,
     pub(super) replicas: Option<String>,
     /// The entrypoint and the command.
@@ -65,7 +81,9 @@ pub(super) struct Service {
 
 #[derive(Clone)]
 pub(super) struct Build {
-    pub(super) dockerfile: PathBuf,
+    directory: PathBuf,
+    context: String,
+    dockerfile: String,
     pub(super) arguments: Vec<EnvVar>,
 }
 
@@ -95,11 +113,44 @@ impl ComposeFile {
             is_truncated: services.len() < written.len(),
             services,
             by_name,
+            includes: root
+                .get("include")
+                .into_iter()
+                .flat_map(Node::items)
+                .map(|item| Include::new(item, source))
+                .collect(),
         }
     }
 
     pub(super) fn service(&self, name: &str) -> Option<&Service> {
         self.by_name.get(name).map(|index| &self.services[*index])
+    }
+
+    /// Adds a service, or merges it over the one of the same name.
+    pub(super) fn merge(&mut self, service: Service) {
+        if let Some(&index) = self.by_name.get(&service.name) {
+            self.services[index] = service.over(std::mem::take(&mut self.services[index]));
+        } else {
+            self.by_name.insert(service.name.clone(), self.services.len());
+            self.services.push(service);
+        }
+    }
+
+    /// The same file with its relative paths starting at a project directory.
+    pub(super) fn in_directory(&self, directory: &Path) -> Self {
+        let mut file = Self { directory: directory.into(), ..self.clone() };
+        for service in &mut file.services {
+            let of_env_files = service.env_files.iter_mut().map(|file| &mut file.directory);
+            of_env_files
+                .chain(service.build.as_mut().map(|build| &mut build.directory))
+                .for_each(|own| *own = directory.into());
+        }
+        file
+    }
+
+    /// The files that it includes directly.
+    pub(crate) fn included(&self) -> impl Iterator<Item = PathBuf> {
+        self.includes.iter().flat_map(|include| &include.paths).map(|path| plain(self.directory.join(path)))
     }
 
     /// The services of other files that it extends.
@@ -137,6 +188,7 @@ impl Service {
             env_files: env_files.filter_map(|file| EnvFile::new(file, directory)).collect(),
             environment: Environment { layers: layer.into_iter().collect() },
             hosts: ["hostname", "container_name"].into_iter().filter_map(|name| string(node, name)).collect(),
+            dependencies: strings(attribute("depends_on")),
             network_mode: string(node, "network_mode"),
             replicas: attribute("deploy")
                 .and_then(|deploy| string(deploy, "replicas"))
@@ -153,6 +205,11 @@ impl Service {
     /// Whether it cannot run without a definition in another file.
     pub(super) const fn is_partial(&self) -> bool {
         self.image.is_none() && self.build.is_none() && self.extends.is_none()
+    }
+
+    /// The same without its merge tags, which do not reach beyond an included project.
+    pub(super) fn without_tags(self) -> Self {
+        Self { reset_variables: Vec::new(), replaced: Vec::new(), is_list: false, ..self }
     }
 
     /// Merges this definition over another, as override files and `extends` do.
@@ -175,6 +232,7 @@ impl Service {
             is_list: self.is_list || base.is_list || layers.len() > 1,
             environment: Environment { layers },
             hosts: if self.hosts.is_empty() { base.hosts } else { self.hosts },
+            dependencies: [base.dependencies, self.dependencies].concat(),
             network_mode: self.network_mode.or(base.network_mode),
             replicas: self.replicas.or(base.replicas),
             command: if self.command.is_empty() { base.command } else { self.command },
@@ -190,7 +248,20 @@ impl Build {
         let context = node.get("context").unwrap_or(node).text().unwrap_or(".");
         let dockerfile = node.get("dockerfile").and_then(Node::text).unwrap_or("Dockerfile");
         let arguments = node.get("args").into_iter().flat_map(variables).collect();
-        Self { dockerfile: plain(directory.join(context).join(dockerfile)), arguments }
+        Self {
+            directory: directory.into(),
+            context: context.into(),
+            dockerfile: dockerfile.into(),
+            arguments,
+        }
+    }
+
+    pub(super) fn context(&self) -> PathBuf {
+        plain(self.directory.join(&self.context))
+    }
+
+    pub(super) fn dockerfile(&self) -> PathBuf {
+        plain(self.context().join(&self.dockerfile))
     }
 }
 
@@ -203,6 +274,25 @@ impl EnvFile {
             is_raw: node.get("format").and_then(Node::text) == Some("raw"),
         })
     }
+}
+
+impl Include {
+    fn new(node: &Node<'_>, source: Option<&Source>) -> Self {
+        Self {
+            paths: strings(node.get("path").or(node.text().map(|_| node))),
+            project_directory: string(node, "project_directory"),
+            env_files: strings(node.get("env_file")),
+            site: source.is_none().then_some(node.span),
+            source: source.cloned(),
+        }
+    }
+}
+
+/// A string, the strings of a list, or the keys of a map.
+fn strings(node: Option<&Node<'_>>) -> Vec<String> {
+    let Some(node) = node else { return Vec::new() };
+    let keys = node.members().iter().map(|member| &*member.name);
+    node.items().iter().chain([node]).filter_map(Node::text).chain(keys).map(str::to_owned).collect()
 }
 
 fn string(node: &Node<'_>, name: &str) -> Option<String> {

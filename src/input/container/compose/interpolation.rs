@@ -33,7 +33,8 @@ impl<'a> Interpolator<'a> {
         if let Some(same) = used.filter(|used| used.name == variable.name && used.value == value) {
             return Some(same.clone());
         }
-        let (is_computed, via) = (template.contains('$'), used.and_then(EnvVar::anchor));
+        let is_computed = variable.is_computed || template.contains('$');
+        let via = used.and_then(EnvVar::anchor).or_else(|| variable.via.clone());
         Some(EnvVar { value, is_computed, via, ..variable.clone() })
     }
 

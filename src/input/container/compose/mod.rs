@@ -3,7 +3,9 @@
 mod clusters;
 mod dockerfile;
 mod file;
+mod include;
 mod interpolation;
+mod module;
 mod project;
 mod scalar;
 mod services;

@@ -1,11 +1,15 @@
 //! Resolves services in the order that Compose does: `extends`, override files, interpolation, `env_file`.
 
-use std::collections::{HashMap, HashSet};
+use std::{
+    collections::{HashMap, HashSet},
+    path::PathBuf,
+};
 
 use super::{
     dockerfile::base_image,
     file::{Build, ComposeFile, Service},
     interpolation::{Definitions, Interpolator},
+    module::module,
 };
 use crate::{
     container::{
@@ -22,22 +26,51 @@ const MAX_EXTENDS: usize = 16;
 
 /// A Compose project: its `.env` file, and access to the files that its services name.
 pub(super) struct Project<'a> {
-    neighbours: &'a dyn Neighbours,
+    pub(super) neighbours: &'a dyn Neighbours,
     dotenv: Definitions,
+    dotenv_files: Vec<Source>,
 }
 
 impl<'a> Project<'a> {
     pub(super) fn new(neighbours: &'a dyn Neighbours) -> Self {
+        Self { neighbours, dotenv: Definitions::new(), dotenv_files: Vec::new() }
+            .nested(&[neighbours.directory().join(".env")])
+    }
+
+    /// A project that this one includes. Its `env_files` only define the variables that this one lacks.
+    pub(super) fn nested(&self, env_files: &[PathBuf]) -> Self {
         let mut dotenv = Definitions::new();
-        for variable in neighbours.env_file(&neighbours.directory().join(".env"), false).unwrap_or_default() {
-            let resolved = Interpolator(&[&dotenv]).variable(&variable);
+        for variable in env_files.iter().filter_map(|path| self.neighbours.env_file(path, false)).flatten() {
+            let resolved = Interpolator(&[&self.dotenv, &dotenv]).variable(&variable);
             dotenv.extend(resolved.map(|resolved| (variable.name, resolved)));
         }
-        Self { neighbours, dotenv }
+        dotenv.extend(self.dotenv.clone());
+        let dotenv_files = env_files.iter().filter_map(|path| self.neighbours.source(path)).collect();
+        Self { neighbours: self.neighbours, dotenv, dotenv_files }
+    }
+
+    /// Interpolates a service for the project that includes this one, which must not interpolate it again.
+    /// The contents of its `env_file` are left to the outermost project.
+    pub(super) fn export(&self, mut service: Service) -> Service {
+        let escape = |text: String| text.replace('$', "$$");
+        let arguments = service.build.iter_mut().flat_map(|build| &mut build.arguments);
+        for variable in service.environment.variables_mut().chain(arguments) {
+            if let Some(resolved) = Interpolator(&[&self.dotenv]).variable(variable) {
+                *variable = EnvVar { value: resolved.value.map(escape), ..resolved };
+            }
+        }
+        for file in &mut service.env_files {
+            file.path = escape(self.text(file.path.trim_start_matches("./")));
+        }
+        for text in service.image.iter_mut().chain(&mut service.replicas) {
+            *text = escape(self.text(text));
+        }
+        service.sources.extend_from_slice(&self.dotenv_files);
+        service.without_tags()
     }
 
     /// The services of several files, each file merged over the ones before it.
-    pub(super) fn services(&self, files: &[&ComposeFile]) -> Vec<Service> {
+    pub(super) fn services(&self, files: &[ComposeFile]) -> Vec<Service> {
         let mut seen = HashSet::new();
         let names = files.iter().flat_map(|file| &file.services).map(|service| &service.name);
         let merged = names.filter(|name| seen.insert(*name)).filter_map(|name| {
@@ -92,7 +125,6 @@ impl<'a> Project<'a> {
         let environment = service
             .environment
             .filter_map(|variable| Some(resolve(variable, &[&self.dotenv], &mut mistakes)));
-        let dotenv = self.dotenv.values().next().and_then(EnvVar::anchor).map(|anchor| anchor.source);
         let mut container = ContainerSpec {
             name: Some(format!("service {}", service.name)),
             site: service.site,
@@ -100,7 +132,7 @@ impl<'a> Project<'a> {
             volumes: service.volumes.clone(),
             replicas: service.replicas.as_ref().and_then(|replicas| self.text(replicas).parse().ok()),
             is_partial: service.is_partial(),
-            depends_on: service.sources.iter().cloned().chain(dotenv).collect(),
+            depends_on: service.sources.iter().chain(&self.dotenv_files).cloned().collect(),
             mistakes,
             ..ContainerSpec::new(
                 "compose",
@@ -109,7 +141,10 @@ impl<'a> Project<'a> {
             )
         };
         self.add_env_files(service, &mut container);
-        if let Some((dockerfile, image)) = service.build.as_ref().and_then(|build| self.base_image(build)) {
+        if let Some(build) = &service.build
+            && let Some((dockerfile, image)) = self.base_image(build)
+        {
+            container.module = module(build, &dockerfile, &container, self.neighbours);
             container.base_image = Some(image);
             container.is_partial |= ["CONNECT_", "KAFKA_"]
                 .iter()
@@ -147,14 +182,14 @@ impl<'a> Project<'a> {
     }
 
     fn base_image(&self, build: &Build) -> Option<(Source, String)> {
-        let dockerfile = self.neighbours.source(&build.dockerfile)?;
+        let dockerfile = self.neighbours.source(&build.dockerfile())?;
         let arguments =
             build.arguments.iter().filter_map(|argument| Interpolator(&[&self.dotenv]).variable(argument));
         let image = base_image(&String::from_utf8_lossy(dockerfile.bytes()), &definitions(arguments))?;
         Some((dockerfile, image))
     }
 
-    fn text(&self, template: &str) -> String {
+    pub(super) fn text(&self, template: &str) -> String {
         Interpolator(&[&self.dotenv]).text(template).unwrap_or_else(|| template.to_owned())
     }
 }

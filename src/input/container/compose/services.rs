@@ -1,10 +1,14 @@
 //! Finds the workers, brokers and applications among the services of a Compose file.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::{
+    cell::LazyCell,
+    collections::{BTreeSet, HashMap, HashSet},
+};
 
 use super::{
     clusters::count_brokers,
     file::{ComposeFile, MergeTags, Service, VARIABLES},
+    include::Includes,
     project::Project,
 };
 use crate::{
@@ -13,7 +17,7 @@ use crate::{
         environment::ContainerSpec,
         neighbours::{Companion, Neighbours},
     },
-    document::Reader,
+    document::{Gap, Reader},
 };
 
 pub(in crate::input::container) fn compose<'a>(
@@ -22,7 +26,7 @@ pub(in crate::input::container) fn compose<'a>(
     neighbours: &dyn Neighbours,
 ) -> Vec<Part<'a>> {
     let file = ComposeFile::new(root, tags, neighbours.directory(), None);
-    if file.services.is_empty() {
+    if file.services.is_empty() && file.includes.is_empty() {
         return Vec::new();
     }
     let companion = neighbours.companion();
@@ -36,7 +40,16 @@ pub(in crate::input::container) fn compose<'a>(
         _ => (vec![&file], false),
     };
     let project = Project::new(neighbours);
-    let services = project.services(&files);
+    let mut includes = Includes::default();
+    let services =
+        project.services(&files.iter().map(|file| includes.expand(file, &project)).collect::<Vec<_>>());
+    // An include leaves out the override file, so the two are also checked as a project.
+    let is_included = || {
+        !includes.is_circular
+            && !matches!(companion, Some(Companion::Override(_)))
+            && neighbours.is_included()
+    };
+    let is_included = LazyCell::new(is_included);
     let mut containers: Vec<ContainerSpec> =
         services.iter().map(|service| project.container(service)).collect();
     let parents = file.services.iter().filter_map(|service| service.extends.as_ref());
@@ -50,6 +63,7 @@ pub(in crate::input::container) fn compose<'a>(
             part.names = host_names(service).map(str::to_owned).collect();
             part.is_checked_elsewhere = matches!(companion, Some(Companion::Base(_)))
                 || is_overlay && service.site.is_none()
+                || *is_included
                 || neighbours.is_extended(&service.name);
             parts.push(part);
         }
@@ -60,7 +74,20 @@ pub(in crate::input::container) fn compose<'a>(
         variables.any(|variable| matches!(&*variable.name, "ZOOKEEPER_SERVERS" | "ZOO_SERVERS"));
     let on_host = services.iter().filter(|service| service.network_mode.as_deref() == Some("host"));
     let on_host = on_host.flat_map(host_names).collect();
-    count_brokers(&mut parts, &services.iter().flat_map(host_names).collect(), &on_host, is_ensemble);
+    let hosts: HashSet<&str> = services.iter().flat_map(host_names).collect();
+    // Otherwise a file that was not read has more services, possibly brokers.
+    if includes.gaps.is_empty()
+        && services.iter().flat_map(|service| &service.dependencies).all(|name| hosts.contains(name.as_str()))
+    {
+        count_brokers(&mut parts, &hosts, &on_host, is_ensemble);
+    }
+    if let Some(first) = parts.iter_mut().find(|part| !part.is_checked_elsewhere) {
+        let unreported = includes
+            .gaps
+            .iter()
+            .filter(|gap| gap.kind == Gap::LIMIT || first.gaps.iter().all(|own| own.reason != gap.reason));
+        first.gaps.extend(unreported.cloned().collect::<Vec<_>>());
+    }
     parts.extend(file.is_truncated.then(|| Part::unchecked(VARIABLES.exceeded())));
     parts
 }

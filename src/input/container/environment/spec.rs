@@ -1,5 +1,7 @@
 //! Turns the environment of a container into the configuration that its image or its application reads.
 
+use std::path::PathBuf;
+
 use super::{entrypoint, images::Image, tags};
 use crate::{
     container::{
@@ -35,6 +37,8 @@ pub(crate) struct ContainerSpec {
     pub(crate) image: String,
     /// The image that its Dockerfile builds on.
     pub(crate) base_image: Option<String>,
+    /// The module whose application it runs, if only its variables add to the files of that.
+    pub(crate) module: Option<PathBuf>,
     pub(crate) environment: Environment,
     pub(crate) command: String,
     pub(crate) volumes: String,
@@ -85,18 +89,27 @@ impl ContainerSpec {
     fn application<'a>(&self) -> Option<Part<'a>> {
         let has_prefix =
             |variable: &EnvVar| APPLICATION_PREFIXES.iter().any(|prefix| variable.name.starts_with(prefix));
-        let first = self.environment.variables().find(|variable| has_prefix(variable))?;
-        let has_channels = first.name.starts_with("MP_");
+        if self.module.is_none() && !self.environment.variables().any(has_prefix) {
+            return None;
+        }
+        let has_channels = self.environment.variables().any(|variable| variable.name.starts_with("MP_"));
         let settings = self.environment.filter_map(|variable| {
-            (has_prefix(variable) || has_channels && variable.name.starts_with("KAFKA_"))
-                .then(|| variable.clone())
+            // Any variable may fill a placeholder in the files of the module.
+            (self.module.is_some()
+                || has_prefix(variable)
+                || has_channels && variable.name.starts_with("KAFKA_"))
+            .then(|| variable.clone())
         });
         let names =
             ["SPRING_KAFKA_BOOTSTRAP_SERVERS", "SPRING_KAFKA_BOOTSTRAPSERVERS", "KAFKA_BOOTSTRAP_SERVERS"];
         let address = names.iter().find_map(|name| settings.get(name)).map_or("", EnvVar::text).to_owned();
         // The application's own files supply the rest.
         let part = self.part(Reader::Application, settings).completed();
-        Some(Part { address: address.into(), ..part.of_application(self.site.map_or(0, |site| site.start)) })
+        Some(Part {
+            address: address.into(),
+            module: self.module.clone(),
+            ..part.of_application(self.site.map_or(0, |site| site.start))
+        })
     }
 
     fn part<'a>(&self, reader: Reader, environment: Environment) -> Part<'a> {

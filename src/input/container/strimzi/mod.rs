@@ -4,10 +4,10 @@ mod reserved;
 mod worker;
 
 use self::reserved::{
-    NOTHING, OF_BROKERS, OF_CONSUMERS, OF_MIRROR_CONSUMERS, OF_MIRROR_PRODUCERS, OF_PRODUCERS, OF_WORKERS,
-    Reserved,
+    NOTHING, OF_BROKERS, OF_CONNECTORS, OF_CONSUMERS, OF_MIRROR_CONSUMERS, OF_MIRROR_PRODUCERS, OF_PRODUCERS,
+    OF_WORKERS, Reserved,
 };
-pub(super) use self::worker::report_shared_groups;
+pub(super) use self::worker::IDENTITY;
 use super::{Node, Part};
 use crate::{
     document::{Given, Host, Named, Reader, SyntaxKind},
@@ -33,13 +33,14 @@ pub(super) fn strimzi<'a>(kind: &str, root: &'a Node<'_>, has_node_pools: bool) 
             let labels = ["strimzi.io/cluster", "eventstreams.ibm.com/cluster"];
             let about = root.metadata("labels");
             let worker = about.and_then(|about| labels.into_iter().find_map(|label| about.get(label)));
-            vec![connector(spec).on_worker(root, worker)]
+            vec![connector(spec, is_v1).on_worker(root, worker)]
         }
         "KafkaMirrorMaker" => first_mirror(spec),
-        "KafkaMirrorMaker2" => mirrors(spec),
+        "KafkaMirrorMaker2" => mirrors(spec, is_v1),
         _ => Vec::new(),
     };
-    let release = release(spec, "spec.version");
+    // The version of a connector is that of its plugin.
+    let release = release(spec, "spec.version").filter(|_| kind != "KafkaConnector");
     for part in parts.iter_mut().filter(|part| part.place.release.is_none()) {
         part.place.release.clone_from(&release);
     }
@@ -119,8 +120,9 @@ fn mirror_worker<'a>(cluster: &'a Node<'_>) -> Part<'a> {
 }
 
 /// Class and number of tasks stand beside the rest.
-fn connector<'a>(spec: &'a Node<'_>) -> Part<'a> {
-    part(Some(Reader::Connector), spec, &NOTHING, &FIELDS_OF_CONNECTORS)
+fn connector<'a>(spec: &'a Node<'_>, is_v1: bool) -> Part<'a> {
+    let reserved = if is_v1 || spec.get("version").is_some() { &OF_CONNECTORS } else { &NOTHING };
+    part(Some(Reader::Connector), spec, reserved, &FIELDS_OF_CONNECTORS)
 }
 
 /// The producer, consumer and admin client of the bridge. Where the brokers are, and how to speak to them,
@@ -159,7 +161,7 @@ fn address<'a>(spec: &'a Node<'_>) -> &'a str {
 
 /// The worker that runs MirrorMaker 2, its connectors, and what they say to the other clusters. The worker's
 /// cluster is the one under `target`, or up to 0.48 that which `connectCluster` names.
-fn mirrors<'a>(spec: &'a Node<'_>) -> Vec<Part<'a>> {
+fn mirrors<'a>(spec: &'a Node<'_>, is_v1: bool) -> Vec<Part<'a>> {
     let own = spec.get("connectCluster").and_then(Node::text);
     let cluster = |cluster: &'a Node<'_>| {
         let is_own = own.is_some() && cluster.get("alias").and_then(Node::text) == own;
@@ -177,7 +179,9 @@ fn mirrors<'a>(spec: &'a Node<'_>) -> Vec<Part<'a>> {
     let clusters = spec.get("clusters").into_iter().flat_map(Node::items).map(cluster);
     let sources = mirrors().filter_map(|mirror| mirror.get("source")).map(cluster);
     let connectors = mirrors().flat_map(|mirror| {
-        connectors.into_iter().filter_map(|name| Some(mirror_connector(mirror, name, mirror.get(name)?)))
+        connectors
+            .into_iter()
+            .filter_map(move |name| Some(mirror_connector(mirror, name, mirror.get(name)?, is_v1)))
     });
     target.into_iter().chain(clusters).chain(sources).chain(connectors).collect()
 }
@@ -196,8 +200,8 @@ fn elsewhere(spec: &Node<'_>) -> Option<Span> {
 }
 
 /// A connector of a mirror. What it copies stands beside it.
-fn mirror_connector<'a>(mirror: &'a Node<'_>, name: &str, spec: &'a Node<'_>) -> Part<'a> {
-    let mut part = connector(spec);
+fn mirror_connector<'a>(mirror: &'a Node<'_>, name: &str, spec: &'a Node<'_>, is_v1: bool) -> Part<'a> {
+    let mut part = connector(spec, is_v1);
     let class = match name {
         "sourceConnector" => "org.apache.kafka.connect.mirror.MirrorSourceConnector",
         "checkpointConnector" => "org.apache.kafka.connect.mirror.MirrorCheckpointConnector",

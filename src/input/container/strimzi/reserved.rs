@@ -17,6 +17,9 @@ impl Reserved {
 
 pub(super) const NOTHING: Reserved = Reserved { prefixes: &[], taken: &[] };
 
+/// `KafkaConnectorConfiguration`, from Strimzi 0.50.
+pub(super) const OF_CONNECTORS: Reserved = Reserved { prefixes: &["connector.plugin.version"], taken: &[] };
+
 const TLS: [&str; 4] =
     ["ssl.cipher.suites", "ssl.enabled.protocols", "ssl.endpoint.identification.algorithm", "ssl.protocol"];
 
@@ -56,14 +59,12 @@ pub(super) const OF_MIRROR_PRODUCERS: Reserved = Reserved {
 pub(super) const OF_PRODUCERS: Reserved =
     Reserved { prefixes: &["bootstrap.servers", "sasl.", "security.", "ssl."], taken: &TLS };
 
-/// `KafkaClusterSpec`, Strimzi 0.45.
+/// `KafkaClusterSpec`, Strimzi 0.45, without the quota settings, which 0.39 still passes on.
 pub(super) const OF_BROKERS: Reserved = Reserved {
     prefixes: &[
         "advertised.",
         "authorizer.",
         "broker.",
-        "client.quota.callback.static.fetch",
-        "client.quota.callback.static.produce",
         "controller.",
         "host.name",
         "inter.broker.listener.name",

@@ -2,11 +2,9 @@
 //!
 //! Sources: `KafkaConnectConfiguration` and `KafkaConnectConfigurationBuilder`, Strimzi 0.45 to 1.0.
 
-use std::collections::HashMap;
-
 use crate::{
     container::{Node, Part, mistake::Mistake},
-    document::{Given, Reader, SyntaxKind, SyntaxProblem, UNKNOWN},
+    document::{Given, SyntaxKind, SyntaxProblem, UNKNOWN},
     spoken::list,
     version::VersionSet,
 };
@@ -14,7 +12,7 @@ use crate::{
 const OPERATOR: &str = "set by the Strimzi operator";
 
 /// The fields that the `v1` API requires, each with its setting and its default in earlier APIs.
-const IDENTITY: [(&str, &str, &str); 4] = [
+pub(in crate::input::container) const IDENTITY: [(&str, &str, &str); 4] = [
     ("groupId", "group.id", "connect-cluster"),
     ("configStorageTopic", "config.storage.topic", "connect-cluster-configs"),
     ("offsetStorageTopic", "offset.storage.topic", "connect-cluster-offsets"),
@@ -69,7 +67,6 @@ pub(super) fn complete(worker: &mut Part<'_>, spec: &Node<'_>, is_v1: bool) {
     let missing = IDENTITY.into_iter().filter(|(field, ..)| is_v1 && spec.get(field).is_none());
     let (fields, keys): (Vec<String>, Vec<&str>) =
         missing.map(|(field, key, _)| (format!("spec.{field}"), key)).unzip();
-    // A resource that sets them nowhere may be a patch.
     if let Some(misplaced) = worker.settings.iter().find(|setting| keys.contains(&&*setting.key)) {
         let (key, fields) = (&misplaced.key, list(&fields));
         let message = format!(
@@ -77,34 +74,12 @@ pub(super) fn complete(worker: &mut Part<'_>, spec: &Node<'_>, is_v1: bool) {
         );
         let span = misplaced.key_span.cover(misplaced.value_span);
         worker.mistakes.push(Mistake::new("strimzi-field-missing", key, span, message));
-    }
-}
-
-/// Reports `KafkaConnect` resources of one file that join the same group on the same Kafka cluster.
-pub(in crate::input::container) fn report_shared_groups(parts: &mut [Part<'_>]) {
-    let mut groups = HashMap::new();
-    for part in parts.iter_mut().filter(|part| part.place.reader == Some(Reader::Worker)) {
-        let default =
-            part.place.given.iter().find(|given| given.key == "group.id").map(|given| &*given.value);
-        let setting = |key: &str| part.settings.iter().rfind(|setting| setting.key == key);
-        let (Some((namespace, name)), Some(group), Some(brokers)) =
-            (&part.worker, part.value("group.id").or(default), setting("bootstrap.servers"))
-        else {
-            continue;
-        };
-        let identity = (namespace.clone(), brokers.value.to_string(), group.to_owned());
-        let first: &String = groups.entry(identity).or_insert_with(|| name.clone());
-        if first != name {
-            let at = setting("group.id").unwrap_or(brokers);
-            let message =
-                format!("{name} has the same group.id as {first}: their workers form one Connect cluster");
-            let mistake = Mistake::new(
-                "connect-clusters-share-group",
-                "group.id",
-                at.key_span.cover(at.value_span),
-                message,
-            );
-            part.mistakes.push(mistake);
-        }
+    } else if let (Some(key), Some(brokers)) = (keys.first(), spec.get("bootstrapServers"))
+    // A patch would not repeat all of these.
+    && ["replicas", "version"].iter().all(|field| spec.get(field).is_some())
+    {
+        let message = format!("the v1 API requires {}: Kubernetes rejects the resource", list(&fields));
+        let mistake = Mistake::new("strimzi-field-missing", key, brokers.span, message);
+        worker.mistakes.push(mistake.with_help(format!("add {}", list(&fields))));
     }
 }

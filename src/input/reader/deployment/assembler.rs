@@ -1,16 +1,17 @@
 //! Assembles the clients of one deployment file, and finds the deployment files that a file contributes to.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     path::{Path, PathBuf},
     sync::Arc,
 };
 
 use super::{
     directory::{
-        Directory, VARIABLE_MARKERS, compose_files_with, extension, file_name, holds_variables, is_compose,
-        is_yaml, mentions, parent, scan, takes_variables,
+        Directory, VARIABLE_MARKERS, compose_files_with, extension, file_name, has_connect_cluster,
+        holds_variables, is_compose, is_yaml, mentions, parent, scan, takes_variables,
     },
+    modules::{self, builders, is_compose_name, module_of},
     neighbours::FilesAround,
 };
 use crate::{
@@ -20,7 +21,7 @@ use crate::{
     container::{Deployment, EnvVar},
     document::{Document, Reader},
     env, hocon,
-    reader::names::FileType,
+    reader::names::{FileType, is_candidate},
     script,
     source::Source,
     yaml,
@@ -38,35 +39,31 @@ const YAML_MARKERS: &[&str] = &[
     "linger.ms",
 ];
 
-/// The root is the file that defines the containers.
+/// The root is the file that defines the containers, or a module that Compose services run.
 pub(in crate::input::reader) struct Deployments;
 
 impl Assembler for Deployments {
     fn roots(&self, path: &Path, files: &Files) -> Vec<PathBuf> {
-        let name = file_name(path);
-        let is_read_alone = matches!(extension(path), "conf" | "hocon" | "sh" | "bash" | "zsh");
-        if matches!(FileType::of(name), FileType::SourceCode | FileType::Prose) || extension(path) == "json" {
-            return Vec::new();
-        }
-        let Some(source) = scan(path, files) else { return Vec::new() };
-        if is_yaml(path) || yaml::looks_like_it(source.bytes()) {
-            return yaml_roots(path, &source, files);
-        }
-        let mut roots = match name {
-            ".env" => compose_files_with(&["services:"], parent(path), files),
-            _ if name.contains("Dockerfile") => compose_files_with(&["build:"], parent(path), files),
-            _ if env::is_named_so(name) || mentions(&source, VARIABLE_MARKERS) => {
-                with_companions(compose_files_with(&["env_file", "extends"], parent(path), files), files)
-            }
-            _ => Vec::new(),
-        };
-        roots.extend(is_read_alone.then(|| path.to_owned()));
+        let mut roots = file_roots(path, files);
+        roots.extend(
+            module_of(path).filter(|module| !builders(module, files).0.is_empty()).map(Path::to_owned),
+        );
         roots
     }
 
+    fn nested_roots(&self, root: &Path, files: &Files) -> Vec<PathBuf> {
+        if !is_compose_name(root) {
+            return Vec::new();
+        }
+        deployment(root, files).iter().flat_map(|deployment| deployment.modules.values().cloned()).collect()
+    }
+
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {
+        if !is_yaml(root) && files.file_system().is_directory(root) {
+            return assemble_module(root, files);
+        }
         let deployment = deployment(root, files);
-        let Some(Deployment { document, clients, env_files, .. }) = &*deployment else {
+        let Some(Deployment { document, clients, modules, env_files, .. }) = &*deployment else {
             return Assembly::default();
         };
         let (document, embedded) = application::split_applications(document.copy());
@@ -81,28 +78,92 @@ impl Assembler for Deployments {
             clients: clients
                 .iter()
                 .enumerate()
+                .filter(|(index, _)| !modules.contains_key(index))
                 .flat_map(|(index, client)| bind(client, index))
                 .chain(embedded)
                 .collect(),
+            borrowed: if hocon::has_extension(root) { dependencies(clients) } else { Vec::new() },
             claimed: loaded_files(env_files).chain([document]).map(Arc::new).collect(),
             ..Assembly::default()
         }
     }
 }
 
+/// The clients of the Compose services that run a module.
+fn assemble_module(module: &Path, files: &Files) -> Assembly {
+    let mut clients = Vec::new();
+    for path in &builders(module, files).0 {
+        let Some(deployment) = &*deployment(path, files) else { continue };
+        for (&index, _) in deployment.modules.iter().filter(|(_, built)| *built == module) {
+            clients.extend(modules::clients(
+                &as_application(&deployment.clients[index], index),
+                module,
+                files,
+            ));
+        }
+    }
+    Assembly { borrowed: dependencies(&clients), clients, ..Assembly::default() }
+}
+
+fn dependencies(clients: &[Client]) -> Vec<Source> {
+    clients.iter().flat_map(|client| client.depends_on.clone()).collect()
+}
+
 /// What a file deploys, read once. `None` if parsing it on its own is enough.
 pub(super) fn deployment(path: &Path, files: &Files) -> Arc<Option<Deployment>> {
     files.cached(path, || {
         let (source, all_formats) = (scan(path, files)?, files.project().has_2026_2(path));
-        match extension(path) {
-            "conf" | "hocon" if all_formats => hocon::read(&source),
-            "sh" | "bash" | "zsh" if all_formats => script::read(&source),
-            _ if is_yaml(path) || yaml::looks_like_it(source.bytes()) => {
-                yaml::read_deployment(&source, &FilesAround::new(path, files), all_formats, env::grammar_for)
-            }
-            _ => None,
+        if all_formats && hocon::has_extension(path) {
+            hocon::read(&source, files)
+        } else if all_formats && is_script(path) {
+            script::read(&source)
+        } else if is_yaml(path) || yaml::looks_like_it(source.bytes()) {
+            yaml::read_deployment(&source, &FilesAround::new(path, files), all_formats, env::grammar_for)
+        } else {
+            None
         }
     })
+}
+
+fn is_script(path: &Path) -> bool {
+    ["sh", "bash", "zsh"].iter().any(|known| extension(path).eq_ignore_ascii_case(known))
+}
+
+fn file_roots(path: &Path, files: &Files) -> Vec<PathBuf> {
+    let name = file_name(path);
+    if matches!(FileType::of(name), FileType::SourceCode | FileType::Prose) || extension(path) == "json" {
+        return Vec::new();
+    }
+    let Some(source) = scan(path, files) else { return Vec::new() };
+    if is_yaml(path) || yaml::looks_like_it(source.bytes()) {
+        return yaml_roots(path, &source, files);
+    }
+    let projects_with = |words| with_companions(compose_files_with(words, parent(path), files), files);
+    let mut roots = match name {
+        ".env" => projects_with(&["services:", "include:"]),
+        _ if name.contains("Dockerfile") => projects_with(&["build:"]),
+        _ if env::is_named_so(name) || mentions(&source, VARIABLE_MARKERS) || !is_candidate(name) => {
+            projects_with(&["env_file", "extends"])
+        }
+        _ => Vec::new(),
+    };
+    if hocon::has_extension(path) {
+        roots.extend(with_includers(vec![path.to_owned()], |path| hocon::includers(path, files)));
+    }
+    roots.extend(is_script(path).then(|| path.to_owned()));
+    roots
+}
+
+/// Adds the files that include the given ones, directly or not.
+fn with_includers(mut pending: Vec<PathBuf>, includers: impl Fn(&Path) -> Vec<PathBuf>) -> Vec<PathBuf> {
+    let mut found = BTreeSet::new();
+    while let Some(path) = pending.pop() {
+        if !found.contains(&path) {
+            pending.extend(includers(&path));
+            found.insert(path);
+        }
+    }
+    found.into_iter().collect()
 }
 
 fn yaml_roots(path: &Path, source: &Source, files: &Files) -> Vec<PathBuf> {
@@ -116,6 +177,11 @@ fn yaml_roots(path: &Path, source: &Source, files: &Files) -> Vec<PathBuf> {
     }
     let directory = || Directory::of(parent(path), files);
     let mut roots = if holds_variables(source) { directory().workloads.clone() } else { Vec::new() };
+    if has_connect_cluster(source) {
+        roots.extend(
+            directory().connect_clusters.iter().map(|(other, _)| other.clone()).filter(|other| other != path),
+        );
+    }
     let is_root = mentions(source, YAML_MARKERS)
         || mentions(source, VARIABLE_MARKERS)
         || takes_variables(source) && !directory().workloads.is_empty();
@@ -123,8 +189,9 @@ fn yaml_roots(path: &Path, source: &Source, files: &Files) -> Vec<PathBuf> {
     roots
 }
 
-/// Adds the Compose files that may be merged with the given ones.
-fn with_companions(mut roots: Vec<PathBuf>, files: &Files) -> Vec<PathBuf> {
+/// Adds the Compose files that include, or may be merged with, the given ones.
+fn with_companions(roots: Vec<PathBuf>, files: &Files) -> Vec<PathBuf> {
+    let mut roots = with_includers(roots, |path| FilesAround::new(path, files).includers());
     let mut directories: Vec<PathBuf> = roots.iter().map(|path| parent(path).to_owned()).collect();
     directories.dedup();
     for directory in directories.iter().map(|directory| Directory::of(directory, files)) {
@@ -150,6 +217,9 @@ fn bind(container: &Client, index: usize) -> Vec<Client> {
     if container.place.reader != Some(Reader::Application) {
         return vec![container.clone()];
     }
-    let application = Some(format!("{}#{index}", container.file.name()));
-    application::environment_clients(&Client { application, ..container.clone() })
+    application::environment_clients(&as_application(container, index))
+}
+
+fn as_application(container: &Client, index: usize) -> Client {
+    Client { application: Some(format!("{}#{index}", container.file.name())), ..container.clone() }
 }

@@ -8,7 +8,7 @@ use std::{
 
 use crate::{
     assembly::Files,
-    container::{ResourceRef, VariableSources, env_from_references},
+    container::{ConnectCluster, ResourceRef, VariableSources, env_from_references},
     reader::encoding::decoded,
     source::Source,
     vfs::FileKind,
@@ -47,6 +47,8 @@ pub(super) struct Directory {
     /// The containers that load each ConfigMap or Secret, with their images.
     pub(super) consumers: HashMap<String, Vec<(ResourceRef, String)>>,
     pub(super) variable_sources: Arc<VariableSources>,
+    /// Strimzi's `KafkaConnect` resources.
+    pub(super) connect_clusters: Vec<(PathBuf, ConnectCluster)>,
 }
 
 impl Directory {
@@ -60,6 +62,12 @@ impl Directory {
             files.list(path).iter().filter(|entry| entry.kind == FileKind::File && is_yaml(&entry.path))
         {
             let Some(source) = scan(&entry.path, files) else { continue };
+            if has_connect_cluster(&source) {
+                let clusters = yaml::inspect(&source, |documents, _| ConnectCluster::all(documents, &source));
+                directory
+                    .connect_clusters
+                    .extend(clusters.into_iter().flatten().map(|cluster| (entry.path.clone(), cluster)));
+            }
             if is_compose(&source) {
                 directory.compose_files.push((entry.path.clone(), source));
             } else if takes_variables(&source) || holds_variables(&source) {
@@ -137,7 +145,13 @@ pub(super) fn mentions(source: &Source, words: &[&str]) -> bool {
 }
 
 pub(super) fn is_compose(source: &Source) -> bool {
-    source.bytes().starts_with(b"services:") || mentions(source, &["\nservices:", "\u{feff}services:"])
+    source.bytes().starts_with(b"services:")
+        || mentions(source, &["\nservices:", "\u{feff}services:"])
+        || source.file_name().contains("compose") && mentions(source, &["include:"])
+}
+
+pub(super) fn has_connect_cluster(source: &Source) -> bool {
+    mentions(source, &["KafkaConnect"]) && mentions(source, &["bootstrapServers"])
 }
 
 pub(super) fn takes_variables(source: &Source) -> bool {

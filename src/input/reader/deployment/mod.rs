@@ -2,6 +2,7 @@
 
 mod assembler;
 mod directory;
+mod modules;
 mod neighbours;
 mod workers;
 

@@ -7,10 +7,14 @@ use std::{
     sync::Arc,
 };
 
-use super::directory::{Directory, compose_files_with, file_name, parent};
+use super::{
+    directory::{Directory, compose_files_with, file_name, parent},
+    modules::builders,
+};
 use crate::{
+    application::MAIN_RESOURCES,
     assembly::Files,
-    container::{Companion, ComposeFile, EnvVar, Neighbours, ResourceRef, VariableSources},
+    container::{Companion, ComposeFile, ConnectCluster, EnvVar, Neighbours, ResourceRef, VariableSources},
     env,
     reader::encoding::decoded,
     source::Source,
@@ -38,6 +42,25 @@ impl<'a> FilesAround<'a> {
         Self { path, files, extended_services: OnceCell::new() }
     }
 
+    /// The nearby Compose files that include this one directly.
+    pub(super) fn includers(&self) -> Vec<PathBuf> {
+        /// Each included file with its includer, for the Compose files near a directory.
+        struct Edges(Vec<(PathBuf, PathBuf)>);
+        let edges = self.files.cached(self.directory(), || {
+            let mut edges = Vec::new();
+            for path in compose_files_with(&["include:"], self.directory(), self.files) {
+                edges.extend(
+                    self.compose_file(&path)
+                        .iter()
+                        .flat_map(|file| file.included())
+                        .map(|included| (included, path.clone())),
+                );
+            }
+            Edges(edges)
+        });
+        edges.0.iter().filter(|(included, _)| included == self.path).map(|(_, path)| path.clone()).collect()
+    }
+
     fn first_of(&self, names: &[&str]) -> Option<PathBuf> {
         names
             .iter()
@@ -58,8 +81,8 @@ impl<'a> FilesAround<'a> {
 }
 
 impl Neighbours for FilesAround<'_> {
-    fn directory(&self) -> &Path {
-        parent(self.path)
+    fn path(&self) -> &Path {
+        self.path
     }
 
     fn source(&self, path: &Path) -> Option<Source> {
@@ -98,6 +121,26 @@ impl Neighbours for FilesAround<'_> {
         !BASE_FILES.contains(&file_name(self.path))
             && self.extended_services.get_or_init(|| self.find_extended_services()).contains(service)
             && self.compose_file(self.path).is_some()
+    }
+
+    fn is_included(&self) -> bool {
+        // `compose.yaml` also runs without a `compose.test.yaml` that includes it.
+        let is_variant = |other: &PathBuf| {
+            BASE_FILES.contains(&file_name(self.path)) && other.starts_with(self.directory())
+        };
+        self.includers().iter().any(|other| !is_variant(other)) && self.compose_file(self.path).is_some()
+    }
+
+    fn is_module(&self, directory: &Path) -> bool {
+        self.files.file_system().is_directory(&directory.join(MAIN_RESOURCES))
+            && self.files.project().has_2026_2(self.path)
+            && builders(directory, self.files).0.iter().any(|builder| builder == self.path)
+    }
+
+    fn earlier_connect_clusters(&self) -> Vec<ConnectCluster> {
+        let directory = Directory::of(self.directory(), self.files);
+        let earlier = directory.connect_clusters.iter().filter(|(path, _)| path.as_path() < self.path);
+        earlier.map(|(_, cluster)| cluster.clone()).collect()
     }
 
     fn variable_sources(&self) -> Arc<VariableSources> {

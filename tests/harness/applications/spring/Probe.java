@@ -22,6 +22,7 @@ import org.springframework.cloud.stream.config.BindingServiceProperties;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.util.ClassUtils;
@@ -41,7 +42,7 @@ public final class Probe {
         LoggingSystem.get(Probe.class.getClassLoader()).setLogLevel(null, LogLevel.OFF);
         Projects.answer(project -> {
             try (Context context = new Context()) {
-                context.setEnvironment(environment(project.profiles));
+                context.setEnvironment(environment(project.profiles, project.variables));
                 boolean usesBinder = project.files.values().stream().anyMatch(text -> text.contains("orders-out-0"));
                 registerBoot(context);
                 if (usesBinder) registerBinder(context);
@@ -77,12 +78,12 @@ public final class Probe {
         }
     }
 
-    private static ConfigurableEnvironment environment(List<String> profiles) throws Exception {
+    private static ConfigurableEnvironment environment(List<String> profiles, Map<String, Object> variables) throws Exception {
         var constructor = Class.forName("org.springframework.boot.ApplicationEnvironment").getDeclaredConstructor();
         constructor.setAccessible(true);
         var environment = (ConfigurableEnvironment) constructor.newInstance();
         var sources = environment.getPropertySources();
-        sources.remove("systemEnvironment");
+        sources.replace("systemEnvironment", new SystemEnvironmentPropertySource("systemEnvironment", variables));
         sources.remove("systemProperties");
         if (!profiles.isEmpty()) {
             sources.addFirst(new MapPropertySource("arguments", Map.of("spring.profiles.active", String.join(",", profiles))));

@@ -1,0 +1,101 @@
+//! Compose's `include`: each item is a project of its own, whose services lie under those of the including file.
+
+use std::path::{Path, PathBuf};
+
+use super::{
+    file::{ComposeFile, Include, Service, VARIABLES},
+    project::Project,
+};
+use crate::{
+    container::env_var::EnvLayer,
+    document::{Gap, Limit},
+    source::plain,
+};
+
+const FILES: Limit = Limit::new(256, "included files in one Compose project");
+
+/// Follows the includes of one project.
+#[derive(Default)]
+pub(super) struct Includes {
+    /// The files that are being loaded.
+    stack: Vec<PathBuf>,
+    loaded: usize,
+    pub(super) is_circular: bool,
+    pub(super) gaps: Vec<Gap>,
+}
+
+impl Includes {
+    /// A file together with the services that it includes.
+    pub(super) fn expand(&mut self, file: &ComposeFile, project: &Project<'_>) -> ComposeFile {
+        let (mut expanded, known_gaps) =
+            (ComposeFile::default().in_directory(&file.directory), self.gaps.len());
+        for include in &file.includes {
+            let first_gap = self.gaps.len();
+            for mut service in self.load(include, &file.directory, project) {
+                service.site = include.site;
+                service.sources.extend(include.source.clone());
+                expanded.merge(service);
+            }
+            self.gaps[first_gap..].iter_mut().for_each(|gap| gap.span = include.site);
+        }
+        for mut service in file.services.iter().cloned() {
+            // The file that was not loaded may define the rest of this service.
+            if let Some(gap) = self.gaps.get(known_gaps).filter(|_| service.is_partial()) {
+                service.environment.layers.insert(0, EnvLayer::open(gap.reason.clone()));
+            }
+            expanded.merge(service);
+        }
+        expanded
+    }
+
+    fn load(&mut self, include: &Include, directory: &Path, parent: &Project<'_>) -> Vec<Service> {
+        let locate = |name: &String| plain(directory.join(parent.text(name)));
+        let of_first_file = || Some(locate(include.paths.first()?).parent()?.to_owned());
+        let Some(root) = include.project_directory.as_ref().map(locate).or_else(of_first_file) else {
+            return Vec::new();
+        };
+        let default = include.env_files.is_empty().then(|| root.join(".env"));
+        let env_files: Vec<PathBuf> = include.env_files.iter().map(locate).chain(default).collect();
+        let project = parent.nested(&env_files);
+        let missing = include.env_files.iter().find(|name| parent.neighbours.source(&locate(name)).is_none());
+        let (mut files, mut problem) =
+            (Vec::new(), missing.map(|_| unresolved("has a missing or unreadable env_file")));
+        for path in include.paths.iter().map(locate) {
+            match self.read(path, &root, &project) {
+                Ok(file) => files.push(file),
+                Err(gap) => problem = Some(gap),
+            }
+        }
+        let mut services: Vec<Service> =
+            project.services(&files).into_iter().map(|service| project.export(service)).collect();
+        for service in &mut services {
+            service.environment.layers.extend(problem.iter().map(|gap| EnvLayer::open(gap.reason.clone())));
+        }
+        self.gaps.extend(problem);
+        services
+    }
+
+    fn read(&mut self, path: PathBuf, root: &Path, project: &Project<'_>) -> Result<ComposeFile, Gap> {
+        if path == project.neighbours.path() || self.stack.contains(&path) {
+            self.is_circular = true;
+            return Err(unresolved("is circular"));
+        }
+        self.loaded += 1;
+        if self.loaded > FILES.max {
+            return Err(FILES.exceeded());
+        }
+        let file = project
+            .neighbours
+            .compose_file(&path)
+            .ok_or_else(|| unresolved("names a file that is missing, unreadable or remote"))?;
+        self.gaps.extend(file.is_truncated.then(|| VARIABLES.exceeded()));
+        self.stack.push(path);
+        let expanded = self.expand(&file.in_directory(root), project);
+        self.stack.pop();
+        Ok(expanded)
+    }
+}
+
+fn unresolved(problem: &str) -> Gap {
+    Gap::unresolved_import("include", problem)
+}

@@ -1,0 +1,62 @@
+//! Decides whether a service certainly runs a module of the repository, configured only by its variables.
+
+use std::path::PathBuf;
+
+use super::file::Build;
+use crate::{
+    container::{environment::ContainerSpec, neighbours::Neighbours},
+    source::Source,
+};
+
+/// In a Dockerfile, signs that the image runs a JVM application, or a native build of one.
+const RUNS_APPLICATION: [&str; 7] = ["java", ".jar", "mvn", "gradle", "jdk", "jre", "-runner"];
+
+/// Signs that an argument sets a property, in lower case.
+const ARGUMENTS: [&str; 8] = [
+    "-dspring",
+    "--spring",
+    "-dkafka",
+    "--kafka",
+    "-dmp.",
+    "-dquarkus.profile",
+    "-dquarkus.config",
+    "-dsmallrye",
+];
+
+/// Signs that a Dockerfile or a volume supplies variables or configuration files, in lower case.
+const OTHER_SOURCES: [&str; 8] =
+    ["spring_", "quarkus_profile", "mp_messaging", "kafka_", ".properties", ".yml", ".yaml", "/config"];
+
+/// The directory of the Dockerfile if that names it, and otherwise the build context.
+pub(super) fn module(
+    build: &Build,
+    dockerfile: &Source,
+    container: &ContainerSpec,
+    neighbours: &dyn Neighbours,
+) -> Option<PathBuf> {
+    let text = String::from_utf8_lossy(dockerfile.bytes());
+    let instructions =
+        text.lines().filter(|line| !line.trim_start().starts_with('#')).collect::<Vec<_>>().join("\n");
+    let mut texts = container
+        .environment
+        .variables()
+        .filter_map(|variable| variable.value.as_ref())
+        .chain([&instructions, &container.command]);
+    let is_certain = contains_any(&instructions, &RUNS_APPLICATION)
+        && !container.environment.is_open()
+        && !texts.any(|text| contains_any(text, &ARGUMENTS))
+        && ![&instructions, &container.volumes].iter().any(|text| contains_any(text, &OTHER_SOURCES));
+    let (context, mut directory) = (build.context(), build.dockerfile());
+    directory.pop();
+    let is_named = directory.file_name().is_some_and(|name| instructions.contains(&*name.to_string_lossy()));
+    is_named
+        .then_some(directory)
+        .into_iter()
+        .chain([context])
+        .find(|module| is_certain && neighbours.is_module(module))
+}
+
+fn contains_any(text: &str, words: &[&str]) -> bool {
+    let text = text.to_ascii_lowercase();
+    words.iter().any(|word| text.contains(word))
+}

@@ -1,0 +1,99 @@
+//! Finds `KafkaConnect` resources that share a group or a storage topic on one Kafka cluster.
+
+use std::collections::HashMap;
+
+use super::{
+    Node, Part,
+    mistake::Mistake,
+    resources::resources,
+    strimzi::{IDENTITY, strimzi},
+};
+use crate::{
+    document::{Host, Reader},
+    source::Source,
+};
+
+/// What a Connect cluster must have to itself.
+#[derive(Clone)]
+pub(crate) struct ConnectCluster {
+    name: String,
+    claims: Vec<Claim>,
+    /// `None` for the file that is being read.
+    source: Option<Source>,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct Claim {
+    namespace: String,
+    brokers: String,
+    key: &'static str,
+    value: String,
+}
+
+impl ConnectCluster {
+    pub(crate) fn all(documents: &[Node<'_>], source: &Source) -> Vec<Self> {
+        let is_connect = |root: &&Node<'_>| root.get("kind").and_then(Node::text) == Some("KafkaConnect");
+        let workers = documents
+            .iter()
+            .flat_map(resources)
+            .filter(is_connect)
+            .flat_map(|root| strimzi("KafkaConnect", root, false));
+        workers
+            .filter_map(|worker| Some(Self { source: Some(source.clone()), ..Self::of(&worker)? }))
+            .collect()
+    }
+
+    fn of(worker: &Part<'_>) -> Option<Self> {
+        let is_worker = worker.place.reader == Some(Reader::Worker);
+        let ((namespace, name), brokers) =
+            (worker.worker.as_ref().filter(|_| is_worker)?, worker.value("bootstrap.servers")?);
+        let claims = IDENTITY.into_iter().filter_map(|(_, key, _)| {
+            let default =
+                || worker.place.given.iter().find(|given| given.key == key).map(|given| &*given.value);
+            let value = worker.value(key).or_else(default)?.to_owned();
+            Some(Claim { namespace: namespace.clone(), brokers: brokers.to_owned(), key, value })
+        });
+        Some(Self { name: name.clone(), claims: claims.collect(), source: None })
+    }
+}
+
+/// Reports each resource that clashes with an earlier one, in the same file or in `earlier_files`.
+pub(super) fn report_shared_groups(
+    parts: &mut [Part<'_>],
+    earlier_files: impl FnOnce() -> Vec<ConnectCluster>,
+) {
+    let own: Vec<_> = parts.iter_mut().filter_map(|part| Some((ConnectCluster::of(part)?, part))).collect();
+    let mut owners: HashMap<Claim, ConnectCluster> = HashMap::new();
+    let mut register = |cluster: &ConnectCluster| {
+        let clashes = cluster.claims.iter().filter_map(|claim| {
+            let first = owners.entry(claim.clone()).or_insert_with(|| cluster.clone());
+            (first.name != cluster.name).then(|| (claim.key, first.clone()))
+        });
+        clashes.collect::<Vec<_>>()
+    };
+    if own.iter().any(|(_, part)| Host::Strimzi.holds(&part.place)) {
+        for cluster in earlier_files() {
+            register(&cluster);
+        }
+    }
+    for (cluster, part) in own {
+        let Some((key, first)) = register(&cluster).into_iter().next() else { continue };
+        let setting = |key: &str| part.settings.iter().rfind(|setting| setting.key == key);
+        let Some(at) = setting(key).or_else(|| setting("bootstrap.servers")) else { continue };
+        let file =
+            first.source.as_ref().map(|source| format!(" in {}", source.file_name())).unwrap_or_default();
+        let consequence = if key == "group.id" {
+            "their workers form one Connect cluster"
+        } else {
+            "each reads the other's state"
+        };
+        let message = format!("{} has the same {key} as {}{file}: {consequence}", cluster.name, first.name);
+        part.mistakes.push(Mistake::new(
+            "connect-clusters-share-group",
+            key,
+            at.key_span.cover(at.value_span),
+            message,
+        ));
+        part.depends_on.extend(first.source);
+    }
+}

@@ -1,0 +1,174 @@
+//! Replaces `include` statements by the assignments of the files that they name, as Lightbend Config does.
+
+use std::{
+    collections::{BTreeSet, HashMap},
+    path::{Path, PathBuf},
+};
+
+use memchr::memmem;
+
+use super::parse::{Assignment, HoconFile, Piece, TOKENS, parse};
+use crate::{
+    assembly::Files,
+    document::{Gap, LARGEST, Limit},
+    source::{Source, plain},
+    vfs::FileKind,
+};
+
+const FILES: Limit = Limit::new(256, "included files in one HOCON configuration");
+
+pub(crate) fn has_extension(path: &Path) -> bool {
+    path.extension()
+        .is_some_and(|extension| ["conf", "hocon"].iter().any(|known| extension.eq_ignore_ascii_case(known)))
+}
+
+/// A quick test, before parsing. Other `.conf` formats write their includes without quotes.
+pub(super) fn may_include(source: &Source) -> bool {
+    let mut targets = memmem::find_iter(source.bytes(), "include ")
+        .map(|at| source.bytes()[at + "include ".len()..].trim_ascii_start());
+    targets.any(|target| {
+        ["\"", "classpath(", "required("].iter().any(|start| target.starts_with(start.as_bytes()))
+    })
+}
+
+/// The files that include one directly: in the same resources, or else in its directory or the parent of that.
+pub(crate) fn includers(path: &Path, files: &Files) -> Vec<PathBuf> {
+    let near = || files.ancestors(path.parent().unwrap_or(path)).take(2).collect();
+    let directories = resources(path).map_or_else(near, |root| vec![root]);
+    let indexes =
+        directories.into_iter().map(|directory| files.cached(directory, || Includers::of(directory, files)));
+    indexes.filter_map(|index| index.0.get(path).cloned()).flatten().collect()
+}
+
+/// The includers in a directory, by the file that they include. Only resources are searched recursively.
+struct Includers(HashMap<PathBuf, Vec<PathBuf>>);
+
+impl Includers {
+    fn of(directory: &Path, files: &Files) -> Self {
+        let (mut index, mut pending) = (Self(HashMap::new()), vec![files.list(directory)]);
+        while let Some(entries) = pending.pop() {
+            for entry in entries.iter() {
+                if entry.kind == FileKind::Directory && directory.ends_with("resources") {
+                    pending.push(files.list(&entry.path));
+                } else if has_extension(&entry.path) {
+                    index.add(&entry.path, files);
+                }
+            }
+        }
+        index
+    }
+
+    fn add(&mut self, path: &Path, files: &Files) {
+        let file = files.scan(path).ok().filter(may_include).and_then(|source| parse_file(&source).ok());
+        let targets = file.iter().flat_map(|file| &file.assignments).filter_map(Assignment::included);
+        for included in targets.filter_map(|target| locate(target, path, files)) {
+            self.0.entry(included).or_default().push(path.into());
+        }
+    }
+}
+
+pub(super) fn parse_file(source: &Source) -> Result<HoconFile, Gap> {
+    parse(&source.as_utf8(LARGEST).0)
+}
+
+fn resources(path: &Path) -> Option<&Path> {
+    path.ancestors().find(|above| above.ends_with("resources"))
+}
+
+/// Finds `name` next to the includer, and `classpath(name)` from the root of the class path.
+fn locate(target: &str, includer: &Path, files: &Files) -> Option<PathBuf> {
+    fn argument<'a>(text: &'a str, function: &str) -> Option<&'a str> {
+        text.strip_prefix(function)?.strip_prefix('(')?.strip_suffix(')')
+    }
+    let target = argument(target, "required").unwrap_or(target);
+    let resource = argument(target, "classpath").or_else(|| target.strip_prefix('/'));
+    let name = resource.unwrap_or(target).trim_start_matches('/');
+    let name = if has_extension(name.as_ref()) { name.to_owned() } else { format!("{name}.conf") };
+    let root = resources(includer);
+    let path = plain(if resource.is_some() { root? } else { includer.parent()? }.join(name));
+    // The main resources follow those of tests on the class path.
+    let inherited = root
+        .and_then(|root| Some(plain(root.join("../../main/resources").join(path.strip_prefix(root).ok()?))));
+    [path].into_iter().chain(inherited).find(|path| files.file_system().is_file(path))
+}
+
+/// A file with everything that it includes.
+#[derive(Default)]
+pub(super) struct Expanded {
+    pub(super) assignments: Vec<Assignment>,
+    pub(super) included: Vec<Source>,
+    /// The includes that were not followed, at the statements of the first file that lead to them.
+    pub(super) gaps: Vec<Gap>,
+    /// How many assignments come before the last of those, which may override them.
+    pub(super) uncertain: usize,
+    pub(super) is_circular: bool,
+    /// The files that are being loaded.
+    stack: Vec<PathBuf>,
+}
+
+impl Expanded {
+    pub(super) fn new(assignments: Vec<Assignment>, path: &Path, files: &Files) -> Self {
+        let mut expanded = Self::default();
+        expanded.add(assignments, path, files);
+        expanded
+    }
+
+    fn add(&mut self, assignments: Vec<Assignment>, path: &Path, files: &Files) {
+        self.stack.push(path.into());
+        for assignment in assignments {
+            let (position, first_gap) = (self.assignments.len(), self.gaps.len());
+            let Some(target) = assignment.included() else {
+                self.assignments.push(Assignment { position, ..assignment });
+                continue;
+            };
+            match self.include(locate(target, path, files), files) {
+                Ok(()) => nest(&mut self.assignments[position..], &assignment.path),
+                Err(gap) => {
+                    self.gaps.push(gap);
+                    self.uncertain = position;
+                }
+            }
+            self.gaps[first_gap..].iter_mut().for_each(|gap| gap.span = Some(assignment.key_span));
+        }
+        self.stack.pop();
+    }
+
+    fn include(&mut self, path: Option<PathBuf>, files: &Files) -> Result<(), Gap> {
+        let unresolved = |problem| Gap::unresolved_import("include", problem);
+        let path = path.ok_or_else(|| unresolved("names no HOCON file in the module"))?;
+        if self.stack.contains(&path) {
+            self.is_circular = true;
+            return Err(unresolved("is circular"));
+        }
+        for (limit, count) in [(FILES, self.included.len()), (TOKENS, self.assignments.len())] {
+            if count >= limit.max {
+                return Err(limit.exceeded());
+            }
+        }
+        let source = files.source(&path).map_err(|_| unresolved("names an unreadable file"))?;
+        self.included.push(source.clone());
+        let mut file = parse_file(&source).map_err(|_| unresolved("names a file that cannot be parsed"))?;
+        for assignment in &mut file.assignments {
+            assignment.file = Some(source.clone());
+        }
+        self.add(file.assignments, &path, files);
+        Ok(())
+    }
+}
+
+/// Moves included assignments into an object. Their substitutions look there first, and then at the root.
+fn nest(assignments: &mut [Assignment], prefix: &str) {
+    let own: BTreeSet<String> =
+        assignments.iter().map(|assignment| format!("{}.", assignment.path)).collect();
+    let is_own = |path: String| own.range(path.clone()..).next().is_some_and(|next| next.starts_with(&path));
+    for assignment in assignments {
+        assignment.path.insert_str(0, prefix);
+        for piece in &mut assignment.value {
+            if let Piece::Substitution { path, .. } = piece
+                && is_own(format!("{path}."))
+            {
+                path.insert_str(0, prefix);
+            }
+        }
+    }
+}

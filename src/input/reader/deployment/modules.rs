@@ -1,0 +1,67 @@
+//! Links the services of Compose files to the Maven and Gradle modules that they build.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::directory::{file_name, is_yaml, mentions, nearby, scan};
+use crate::{
+    application::{MAIN_RESOURCES, environment_clients, stacked_clients},
+    assembly::Files,
+    client::Client,
+};
+
+/// How many directories are searched, counting upwards from the module.
+const LEVELS: usize = 3;
+
+/// The module whose main resources contain a file.
+pub(super) fn module_of(path: &Path) -> Option<&Path> {
+    path.to_str().filter(|path| path.contains("resources"))?;
+    path.ancestors().find(|above| above.ends_with(MAIN_RESOURCES))?.ancestors().nth(3)
+}
+
+pub(super) struct Builders(pub(super) Vec<PathBuf>);
+
+/// The Compose files that may build a module. Only files with `compose` in their name are read.
+pub(super) fn builders(module: &Path, files: &Files) -> Arc<Builders> {
+    struct InDirectory(Vec<PathBuf>);
+    let search = |directory: &Path| {
+        let entries = files.list(directory);
+        let paths = entries.iter().map(|entry| &entry.path).filter(|path| is_compose_name(path));
+        // An overlay may leave `build` to its base.
+        let builds = paths
+            .clone()
+            .any(|path| scan(path, files).is_some_and(|source| mentions(&source, &["build:", "include:"])));
+        InDirectory(paths.filter(|_| builds).cloned().collect())
+    };
+    files.cached(module, || {
+        let nearby = nearby(module, files);
+        let directories = nearby.0.iter().take(2 * LEVELS).flatten();
+        let mut paths: Vec<PathBuf> = directories
+            .flat_map(|directory| files.cached(directory, || search(directory)).0.clone())
+            .collect();
+        paths.sort();
+        paths.dedup();
+        Builders(paths)
+    })
+}
+
+pub(super) fn is_compose_name(path: &Path) -> bool {
+    file_name(path).contains("compose") && is_yaml(path)
+}
+
+/// The clients of a container that runs a module.
+pub(super) fn clients(container: &Client, module: &Path, files: &Files) -> Vec<Client> {
+    let resources = module.join(MAIN_RESOURCES);
+    // A key that is added to the application's files also reaches the container.
+    let unnamed = Client { name: None, insertion: None, ..container.clone() };
+    let stacked = stacked_clients(&unnamed, &resources, files);
+    #[cfg(feature = "tree-sitter")]
+    let stacked = stacked.and_then(|clients| crate::code::corrected_for_code(clients, &resources, files));
+    let Some(mut clients) = stacked else { return environment_clients(container) };
+    for client in &mut clients {
+        client.name = container.name_of(client.name.take());
+    }
+    clients
+}

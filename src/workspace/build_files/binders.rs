@@ -1,0 +1,37 @@
+//! The binders of Spring Cloud Stream that a module depends on.
+
+use std::{collections::BTreeSet, path::Path};
+
+use super::{
+    files::Files,
+    maven,
+    script::{Comments, Script},
+};
+
+/// The binders in the nearest build file, such as `kafka`, `kafka-streams` and `rabbit`.
+pub(super) fn find(directory: &Path, top: &Path, files: &mut Files) -> BTreeSet<String> {
+    let mut directories = directory.ancestors().take_while(|directory| directory.starts_with(top));
+    let artifacts = directories
+        .find_map(|directory| maven::artifacts(directory, files).or_else(|| gradle_words(directory, files)));
+    artifacts.iter().flatten().filter_map(|artifact| binder(artifact)).map(str::to_owned).collect()
+}
+
+/// The words of a build script. The alias `libs.stream.binder.kafka` is spelled with hyphens, like an artifact.
+fn gradle_words(directory: &Path, files: &mut Files) -> Option<Vec<String>> {
+    let text =
+        ["build.gradle", "build.gradle.kts"].iter().find_map(|name| files.text(&directory.join(name)))?;
+    let script = Script::new(&text, Comments::Slashes).text().replace('.', "-");
+    let lines = script.lines().filter(|line| !line.contains("exclude"));
+    Some(
+        lines
+            .flat_map(|line| line.split(|next: char| !next.is_alphanumeric() && next != '-'))
+            .map(str::to_owned)
+            .collect(),
+    )
+}
+
+fn binder(artifact: &str) -> Option<&str> {
+    let name = ["stream-binder-", "starter-stream-"].iter().find_map(|infix| artifact.split_once(infix));
+    let name = name.map(|(_, name)| name).or_else(|| artifact.strip_suffix("-stream-binder"))?;
+    (!name.contains("test") && name != "kafka-core").then_some(name)
+}
