@@ -25,7 +25,8 @@ use self::{
     placeholder::readable,
     template::is_template,
 };
-pub use crate::compat::takers::read_yaml as read;
+#[allow(deprecated)]
+pub use crate::compat::takers::{read_yaml as read, takers_in};
 use crate::{
     container::{About, Contents, MergeTags, Neighbours, Node, Part, clients_among, own_maps},
     document::{Document, Grammar, LARGEST, Limit, Syntax, SyntaxKind, SyntaxProblem, unread},
