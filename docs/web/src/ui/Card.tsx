@@ -1,0 +1,19 @@
+import type { ComponentChildren } from "preact";
+
+interface Props {
+  title: string;
+  actions?: ComponentChildren;
+  children: ComponentChildren;
+}
+
+export function Card({ title, actions, children }: Props) {
+  return (
+    <section class="card" aria-label={title}>
+      <header>
+        <h2>{title}</h2>
+        {actions}
+      </header>
+      {children}
+    </section>
+  );
+}

@@ -1,0 +1,117 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { expect } from "@playwright/test";
+import type { Report } from "../src/engine/types";
+import { ackward, test } from "./app";
+
+const example = (name: string) => readFileSync(`src/check/examples/${name}`, "utf8");
+const fixture = (path: string) => readFileSync(`../../fixtures/${path}`, "utf8");
+const json = (command: string, name: string, text: string, release: string) =>
+  ackward([command, "-", `--stdin-filename=${name}`, `--client=${release}`, "--format=json"], text);
+
+const PROPERTIES = "kafka.properties";
+const SERVERS = "bootstrap.servers=kafka:9092\n";
+
+for (const [name, text, release] of [
+  ...readdirSync("src/check/examples").map((file) => [file, example(file), "3.9.1"] as const),
+  [PROPERTIES, `${SERVERS}enable.idempotence=true\nacks=1\n`, "librdkafka-2.6.1"],
+  ["Orders.java", fixture("source-code/java/Snippet.java"), "4.0.0"],
+] as const) {
+  test(`equals the command for ${name} on ${release}`, async ({ app }) => {
+    await app.open("#check");
+    await app.check(name, text, release);
+    const report = json("check", name, text, release);
+    expect(await app.copy("Findings", "JSON")).toBe(report);
+    expect(await app.copy("Effective values", "JSON")).toBe(json("effective", name, text, release));
+    expect(await app.copy("Simulated failures", "JSON")).toBe(json("simulate", name, text, release));
+    const messages = (JSON.parse(report) as Report).findings.map((finding) => finding.message);
+    expect(messages).not.toEqual([]);
+    await expect(app.card("Findings").locator("h3")).toHaveText(messages);
+  });
+}
+
+test("the strip agrees with the command on every release, and selects one", async ({ app, page }) => {
+  await app.open("#check");
+  const run = (command: string) =>
+    JSON.parse(json(command, PROPERTIES, example(PROPERTIES), "all")).files[0].clients;
+  const releases: string[] = run("check");
+  const expected: string[] = [];
+  for (const { client, client_to, construction, guarantees } of run("effective")) {
+    const ifStarted = guarantees.idempotent ? "idempotent" : "not idempotent";
+    const status = construction.outcome === "refuses" ? "fails to start" : ifStarted;
+    expected.push(
+      ...releases
+        .slice(releases.indexOf(client), releases.indexOf(client_to) + 1)
+        .map((release) => `${release}: ${status}`),
+    );
+  }
+  expect(await page.getByRole("radio").evaluateAll((cells) => cells.map((cell) => cell.ariaLabel))).toEqual(
+    expected,
+  );
+
+  await expect(app.card("Simulated failures")).toContainText("A is delivered twice");
+  await page.getByRole("radio", { name: "3.0.0: not idempotent" }).press("ArrowRight");
+  await expect(app.list("Release")).toHaveValue("3.0.1");
+  await expect(page.getByRole("row", { name: "idempotence true" })).toBeVisible();
+  await expect(page.getByRole("img", { name: /^Sequence diagram.*retry A pid=/ })).toBeVisible();
+});
+
+test("an unknown value is never shown as a guarantee", async ({ app, page }) => {
+  await app.open("#check");
+  const java = example("Orders.java");
+  for (const [name, text] of [
+    [PROPERTIES, SERVERS + "enable.idempotence=true\nacks=${ACKS}"],
+    ["Orders.java", java.replace('"1"', 'System.getenv("ACKS")')],
+    ["Orders.java", java.replace('"1");', '"all"); props.putAll(Settings.load());')],
+  ] as const) {
+    await app.check(name, text);
+    await expect(page.getByRole("radio", { name: "3.9.1: unknown" })).toBeVisible();
+    await expect(page.getByRole("radio", { name: ": idempotent" })).toHaveCount(0);
+  }
+});
+
+test("results hide secrets", async ({ app, page }) => {
+  await app.open("#check");
+  await page.getByLabel("Show all").check();
+  for (const [name, path] of [
+    [PROPERTIES, "properties/producer.properties"],
+    ["Orders.java", "source-code/Sender.java"],
+    ["application.yml", "spring-yaml/application.yml"],
+  ] as const) {
+    await app.check(name, fixture(`secrets/${path}`).replaceAll("SECRET", "zq7Xw9hunter"));
+    await expect(app.results()).toContainText("[hidden]");
+    // The editor is in a shadow root, which this leaves out.
+    expect(await page.content()).not.toContain("zq7Xw9hunter");
+  }
+});
+
+test("pasted text stays text and stays in the page", async ({ app, page, context, baseURL }) => {
+  await app.open("#check");
+  const requests: string[] = [];
+  context.on("request", (request) => request.url().startsWith("blob:") || requests.push(request.url()));
+  await app.check(PROPERTIES, `${SERVERS}acks=<u &amp;\nclient.id=<u &lt;`);
+  await expect(app.card("Findings")).toContainText("<u &amp;");
+  await expect(app.card("Effective values")).toContainText("<u &lt;");
+  expect(requests).toEqual([]);
+  expect(page.url()).toBe(`${baseURL}#check`);
+  expect(await page.evaluate(() => [sessionStorage.length, history.state])).toEqual([0, null]);
+  expect(await context.storageState({ indexedDB: true })).toEqual({ cookies: [], origins: [] });
+});
+
+test("findings are underlined, and Tab leaves the editor", async ({ app, page }) => {
+  await app.open("#check");
+  const java = example("Orders.java").replace("ProducerConfig.ACKS_CONFIG", '/* 🦀🦀 */ "lingre.ms"');
+  await app.check("Orders.java", java.replaceAll("\n", "\r\n"));
+  await expect(page.locator(".cm-lintRange")).toHaveText(`"lingre.ms", "1"`);
+  await page.getByRole("button", { name: "line 10" }).press("Enter");
+  await expect(app.field("Configuration or code")).toBeFocused();
+  await page.keyboard.press("Tab");
+  await expect(page.getByRole("radio", { checked: true })).toBeFocused();
+});
+
+test("other text gets a message beside the editor, and survives a change of format", async ({ app }) => {
+  await app.open("#check");
+  await app.paste("hello");
+  await expect(app.card("Configuration")).toContainText("not a Kafka client configuration");
+  await app.list("Format").selectOption("Java");
+  await expect(app.field("Configuration or code")).toHaveText("hello");
+});
