@@ -33,7 +33,7 @@ impl Clients {
 
     fn load_from(files: Arc<dyn FileSystem>, document: OpenDocument<'_>) -> Option<Self> {
         let file = SingleFile::new(files, document.root, &document.buffer.path, &mut Unheard).ok()?;
-        Some(Self { applied: file.applied()?, files: file.clients().ok()? })
+        Some(Self { applied: file.applied()?, files: file.clients()? })
     }
 
     /// Each client or framework, with its releases.

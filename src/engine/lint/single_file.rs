@@ -59,8 +59,8 @@ impl SingleFile {
         Ok(Check { scope, baselines, ..Check::default() }.run_request(self.request, notices)?.report)
     }
 
-    /// Those clients, as parts of the files that they are listed under.
-    pub(crate) fn clients(&self) -> Result<Vec<(Arc<Task>, Arc<Document>)>, Error> {
-        Ok(load_requested(&self.request, &mut Unheard)?.0)
+    /// Those clients, as parts of the files that they are listed under. `None` if the check would fail.
+    pub(crate) fn clients(&self) -> Option<Vec<(Arc<Task>, Arc<Document>)>> {
+        Some(load_requested(&self.request, &mut Unheard).ok()?.0)
     }
 }

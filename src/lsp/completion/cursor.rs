@@ -18,8 +18,6 @@ pub(super) struct Cursor<'a> {
     pub(super) is_in_value: bool,
     /// The key or value that a completion replaces.
     pub(super) replaced: Span,
-    /// Whether the key is followed by a separator or a closing quote.
-    pub(super) is_key_closed: bool,
     /// Whether the line is `key: value` in a YAML map, rather than `key=value`.
     pub(super) is_in_map: bool,
     /// Whether the line is in a YAML list, or in a file that YAML embeds.
@@ -55,7 +53,6 @@ impl<'a> Cursor<'a> {
             key: before.key,
             is_in_value,
             replaced: Span::new(offset - typed.len(), line.end - remainder.len()),
-            is_key_closed: remainder.trim_start().starts_with(['=', ':', '"', '\'']),
             is_in_map: is_yaml(name) && !before.lead.contains('-'),
             is_embedded: before.lead.contains('-'),
             parents: String::new(),
@@ -100,6 +97,11 @@ impl<'a> Cursor<'a> {
     /// The part of the key that is complete: up to its last dot.
     pub(super) fn prefix(&self) -> &str {
         self.key.trim_end_matches(|char| char != '.')
+    }
+
+    /// Whether the key is followed by a separator or a closing quote.
+    pub(super) fn is_key_closed(&self) -> bool {
+        self.text[self.replaced.end..self.line.end].trim_start().starts_with(['=', ':', '"', '\''])
     }
 
     pub(super) fn separator(&self) -> &'static str {

@@ -43,7 +43,7 @@ fn keys(cursor: &Cursor<'_>, candidates: &[Candidate], range: Range) -> Vec<Comp
     let items = candidates.iter().filter_map(|candidate| {
         let label = label(cursor, candidate).filter(|label| seen.insert(label))?;
         let is_setting = label == candidate.name && !label.ends_with('.');
-        let separator = match (cursor.is_key_closed, is_setting) {
+        let separator = match (cursor.is_key_closed(), is_setting) {
             (false, true) => cursor.separator(),
             (false, false) if cursor.is_in_map => ":",
             _ => "",
