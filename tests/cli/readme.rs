@@ -1,7 +1,11 @@
 //! What the README and the pages under `docs` show is what the binary prints: `UPDATE=1 cargo test` renews
 //! it.
 
-use std::{env, fs, path::Path, process::Command};
+use std::{
+    env, fs,
+    path::{Path, PathBuf},
+    process::Command,
+};
 
 use ackward::version::Version;
 
@@ -12,7 +16,8 @@ const EXAMPLE: &str = "fixtures/shop";
 fn pages_show_what_the_binary_prints() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let pages = fs::read_dir(root.join("docs")).unwrap().map(|page| page.unwrap().path());
-    for path in pages.filter(|path| path.is_file()).chain([root.join("README.md")]) {
+    let is_markdown = |path: &PathBuf| path.extension().is_some_and(|extension| extension == "md");
+    for path in pages.filter(is_markdown).chain([root.join("README.md")]) {
         let page = fs::read_to_string(&path).unwrap().replace("\r\n", "\n");
         let real = with_real_releases(&with_real_output(&page, &root.join(EXAMPLE)));
         if env::var_os("UPDATE").is_some() {
