@@ -14,6 +14,7 @@ mod folder;
 mod fragments;
 mod generated;
 mod groups;
+mod ignored;
 mod input;
 mod joined;
 mod kinds;

@@ -13,6 +13,7 @@ use std::sync::{Arc, OnceLock};
 
 pub use decoded::DecodedText;
 pub use escape::{escaped, is_unsafe, push_escaped};
+pub(crate) use path::file_name;
 pub use path::{plain, slashed};
 pub use span::{Position, Span};
 

@@ -41,11 +41,31 @@ pub fn slashed(path: &Path) -> String {
     slashed
 }
 
+/// The last part of a path; empty if it is not valid Unicode. Faster than [`Path::file_name`] for plain paths.
+pub(crate) fn file_name(path: &Path) -> &str {
+    let bytes = path.as_os_str().as_encoded_bytes();
+    match memchr::memrchr2(b'/', MAIN_SEPARATOR as u8, bytes).map(|separator| &bytes[separator + 1..]) {
+        None | Some(b"" | b"." | b"..") => {
+            path.file_name().and_then(|name| name.to_str()).unwrap_or_default()
+        }
+        Some(name) => str::from_utf8(name).unwrap_or_default(),
+    }
+}
+
 /// Whether there is nothing to leave out, as in nearly every path: every file of a run asks.
 fn is_plain(path: &Path) -> bool {
-    let is_separator = |byte: &u8| *byte == b'/' || char::from(*byte) == MAIN_SEPARATOR;
-    let mut parts = path.as_os_str().as_encoded_bytes().split(is_separator).enumerate();
-    parts.all(|(index, part)| !matches!(part, b"." | b"..") && (index == 0 || !part.is_empty()))
+    let bytes = path.as_os_str().as_encoded_bytes();
+    let is_dots = |rest: &[u8]| {
+        let after = rest.strip_prefix(b"..").or_else(|| rest.strip_prefix(b"."));
+        after.is_some_and(starts_with_empty_part)
+    };
+    let mut rests =
+        memchr::memchr2_iter(b'/', MAIN_SEPARATOR as u8, bytes).map(|separator| &bytes[separator + 1..]);
+    !is_dots(bytes) && rests.all(|rest| !starts_with_empty_part(rest) && !is_dots(rest))
+}
+
+fn starts_with_empty_part(rest: &[u8]) -> bool {
+    rest.first().is_none_or(|byte| *byte == b'/' || char::from(*byte) == MAIN_SEPARATOR)
 }
 
 #[cfg(test)]

@@ -7,6 +7,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use crate::source::file_name;
+
 /// The size of the largest file that is read, in bytes.
 pub const MAX_FILE_SIZE: u64 = 16 << 20;
 
@@ -67,6 +69,6 @@ pub struct DirEntry {
 impl DirEntry {
     /// The last part of the path. Empty if that is not valid Unicode.
     pub fn name(&self) -> &str {
-        self.path.file_name().and_then(|name| name.to_str()).unwrap_or_default()
+        file_name(&self.path)
     }
 }

@@ -8,13 +8,16 @@ use std::{
 
 use ignore::gitignore::Gitignore;
 
-#[cfg(feature = "system")]
-use super::walk::{Met, walk};
-use super::{Error, logs::read_stream, scope::Scope};
+use super::{
+    Error,
+    logs::read_stream,
+    scope::Scope,
+    walk::{Met, walk},
+};
 use crate::{
-    reader::is_candidate,
+    project::ALWAYS_ISOLATED,
     source::{Source, plain, slashed},
-    vfs::{Disk, FileKind, FileSystem, MAX_FILE_SIZE},
+    vfs::{Disk, FileKind, FileSystem, Listings, MAX_FILE_SIZE},
 };
 
 /// The most bytes that are read of one file. No client configuration comes near it.
@@ -64,17 +67,18 @@ pub struct Found {
 /// Finds the files of a scope. Folders are looked through for names that can hold a client
 /// configuration; untracked files that `.gitignore` matches are skipped. A named file is always taken.
 pub fn find(scope: &Scope) -> Found {
-    find_in(&Disk, scope, &scope.roots())
+    find_in(&Disk, scope, &scope.roots()).0
 }
 
-/// Finds the texts of a scope and the files below some paths.
-pub(super) fn find_in(file_system: &dyn FileSystem, scope: &Scope, roots: &[PathBuf]) -> Found {
+/// Finds the texts of a scope and the files below some paths. Also returns the directories that it listed.
+pub(super) fn find_in(file_system: &dyn FileSystem, scope: &Scope, roots: &[PathBuf]) -> (Found, Listings) {
     let is_here = env::current_dir().is_ok_and(|here| here == scope.here);
     let excluded = match scope.exclusions() {
         Ok(excluded) => excluded,
-        Err(error) => return Found { errors: vec![error], ..Found::default() },
+        Err(error) => return (Found { errors: vec![error], ..Found::default() }, Listings::default()),
     };
-    let mut search = Search { here: &scope.here, is_here, excluded, found: Found::default() };
+    let (found, listings) = Default::default();
+    let mut search = Search { file_system, here: &scope.here, is_here, excluded, found, listings };
     for source in &scope.given {
         let shown = search.shown(Path::new(source.name()));
         search.take(Whereabouts::Given(source.bytes().into()), shown, true);
@@ -83,10 +87,10 @@ pub(super) fn find_in(file_system: &dyn FileSystem, scope: &Scope, roots: &[Path
         if file_system.is_on_disk() {
             search.follow(path);
         } else {
-            search.follow_in(file_system, &plain(scope.here.join(path)));
+            search.follow_in_memory(&plain(scope.here.join(path)));
         }
     }
-    let Search { mut found, excluded, .. } = search;
+    let Search { mut found, excluded, listings, .. } = search;
     // Standard input is never excluded: with `--fix` its text has to be written back.
     found
         .inputs
@@ -94,7 +98,7 @@ pub(super) fn find_in(file_system: &dyn FileSystem, scope: &Scope, roots: &[Path
     // A file that is met twice is read once; that it was named counts.
     found.inputs.sort_by(|a, b| a.shown.cmp(&b.shown).then(b.named.cmp(&a.named)));
     found.inputs.dedup_by(|a, b| a.shown == b.shown);
-    found
+    (found, listings)
 }
 
 /// The file at a path that must be one, looked for from the folder `here`.
@@ -155,30 +159,22 @@ fn from_disk(path: &Path, input: &Input) -> Result<Vec<u8>, Error> {
 }
 
 struct Search<'a> {
+    file_system: &'a dyn FileSystem,
     here: &'a Path,
     /// Whether the process runs there, so that a relative path leads from there anyway.
     is_here: bool,
     excluded: Gitignore,
     found: Found,
+    listings: Listings,
 }
 
 impl Search<'_> {
-    /// Follows a path in a file system that has no links and no ignore files.
-    fn follow_in(&mut self, file_system: &dyn FileSystem, path: &Path) {
-        if file_system.is_file(path) {
-            return self.take(Whereabouts::Disk(path.into()), self.shown(path), true);
-        }
-        let Ok(entries) = file_system.list(path) else {
-            return self.found.errors.push(Error::NoSuchPath { path: self.shown(path), named: path.into() });
-        };
-        for entry in entries {
-            match entry.kind {
-                FileKind::Directory => self.follow_in(file_system, &entry.path),
-                FileKind::File if is_candidate(entry.name()) => {
-                    self.take(Whereabouts::Disk(entry.path.clone()), self.shown(&entry.path), false);
-                }
-                FileKind::File | FileKind::Other => {}
-            }
+    /// Follows a path in a file system that has no links.
+    fn follow_in_memory(&mut self, path: &Path) {
+        match self.file_system.kind(path) {
+            Some(FileKind::Directory) => self.walk(path),
+            Some(_) => self.take(Whereabouts::Disk(path.into()), self.shown(path), true),
+            None => self.found.errors.push(Error::NoSuchPath { path: self.shown(path), named: path.into() }),
         }
     }
 
@@ -186,7 +182,6 @@ impl Search<'_> {
         // Not made absolute without need: a long way from the root costs at every file.
         let path = &self.straight(&if self.is_here { typed.into() } else { self.here.join(typed) });
         match fs::metadata(path) {
-            #[cfg(feature = "system")]
             Ok(data) if data.is_dir() => self.walk(path),
             Ok(_) => self.take(Whereabouts::Disk(path.into()), self.shown(path), true),
             Err(error) if error.kind() == io::ErrorKind::NotFound && fs::symlink_metadata(path).is_err() => {
@@ -219,16 +214,30 @@ impl Search<'_> {
     }
 
     /// What lies in a folder, whatever cannot be a configuration left out.
-    #[cfg(feature = "system")]
-    fn walk(&mut self, root: &Path) {
-        for met in walk(root, self.excluded.clone()) {
+    fn walk(&mut self, typed: &Path) {
+        if ALWAYS_ISOLATED {
+            return;
+        }
+        let (root, shown_root) = (plain(self.here.join(typed)), self.shown(typed));
+        let is_above_here = self.here != root && self.here.starts_with(&root) && typed.is_absolute();
+        let here = self.here;
+        let shown = |path: &Path| {
+            let below = path.to_str().zip(root.to_str()).and_then(|(path, root)| path.strip_prefix(root));
+            match below.and_then(|below| below.strip_prefix('/')).filter(|_| !is_above_here) {
+                Some(below) if shown_root == "." => below.to_owned(),
+                Some(below) => format!("{shown_root}/{below}"),
+                None => shown(here, &typed.join(path.strip_prefix(&root).unwrap_or(path))),
+            }
+        };
+        for met in walk(&root, &self.excluded, self.file_system, &mut self.listings) {
             match met {
-                Met::File(path) => self.take(Whereabouts::Disk(path.clone()), self.shown(&path), false),
-                Met::Lost(path, why) => {
-                    self.found.notices.push(format!("{}: skipped: {why}", self.shown(&path)));
+                Met::File(path) => {
+                    let shown = shown(&path);
+                    self.take(Whereabouts::Disk(path), shown, false);
                 }
+                Met::Lost(path, why) => self.found.notices.push(format!("{}: skipped: {why}", shown(&path))),
                 Met::Unreadable(path, error) => {
-                    self.found.errors.push(Error::Read { path: self.shown(&path), error });
+                    self.found.errors.push(Error::Read { path: shown(&path), error })
                 }
             }
         }

@@ -27,6 +27,7 @@ mod findings;
 mod fixes;
 mod groups;
 mod guessed;
+mod ignore_rules;
 #[cfg(feature = "system")]
 mod in_use_before;
 mod inventory;
@@ -50,7 +51,6 @@ mod silence;
 #[cfg(feature = "lsp")]
 mod single_file;
 mod task;
-#[cfg(feature = "system")]
 mod walk;
 
 pub use applied::{Applied, ClientFrom, Lookup, ReadAs, say_releases};

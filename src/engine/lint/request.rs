@@ -13,13 +13,15 @@ use super::{
     applied::Lookup,
     files::{self, Input},
     scope::Scope,
+    walk::visible_files,
 };
 use crate::{
+    assembly::ProjectInfo as _,
     build_files::is_build_file,
-    project::{FILE_NAME, Said},
+    project::{ALWAYS_ISOLATED, FILE_NAME, Said},
     source::{plain, slashed},
     spoken::counted,
-    vfs::{FileSystem, Memory},
+    vfs::{FileSystem, Listed, Memory},
 };
 
 /// The files that a command was asked about.
@@ -50,10 +52,10 @@ impl Request {
             overlay.insert(scope.here.join(source.name()), source.bytes());
         }
         let Scope { here, config, isolated, overrides, .. } = scope;
-        let lookup =
-            Lookup::new_in(Arc::new(overlay), here, config.as_deref(), *isolated, overrides.clone())?;
-        let roots = with_dependents(scope, &*lookup.file_system);
-        let mut found = files::find_in(&*lookup.file_system, scope, &roots);
+        let roots = with_dependents(scope, &overlay);
+        let (mut found, listings) = files::find_in(&overlay, scope, &roots);
+        let file_system = Arc::new(Listed::new(listings, Arc::new(overlay)));
+        let lookup = Lookup::new_in(file_system, here, config.as_deref(), *isolated, overrides.clone())?;
         found.errors.retain(|error| !is_excluded_directory(error, &lookup));
         found.errors.iter().for_each(|error| notices.error(error));
         found.notices.iter().for_each(|note| notices.note(note));
@@ -92,25 +94,22 @@ impl Request {
     }
 
     /// The names of the hidden and ignored inputs that their project's preset does not read.
-    #[cfg_attr(not(feature = "system"), allow(clippy::unused_self, reason = "only the disk has such files"))]
     pub(super) fn hidden_by_preset(&self) -> HashSet<&str> {
-        #[cfg(feature = "system")]
-        if self.lookup.file_system.is_on_disk() {
-            use crate::assembly::ProjectInfo as _;
-
-            let walk = || {
-                self.roots.iter().flat_map(|root| super::walk::visible_files(root)).collect::<HashSet<_>>()
-            };
-            let visible = std::cell::LazyCell::new(walk);
-            let is_hidden = |path: PathBuf| !self.lookup.has_2026_2(&path) && !visible.contains(&path);
-            let is_configured =
-                |input| self.lookup.project_of(input).is_ok_and(|project| !project.layers.is_empty());
-            let hidden = self.inputs.iter().filter(|input| {
-                !input.named && is_configured(input) && is_hidden(input.path(&self.lookup.here))
-            });
-            return hidden.map(|input| input.shown.as_str()).collect();
+        if ALWAYS_ISOLATED {
+            return HashSet::new();
         }
-        HashSet::new()
+        let visible = std::cell::LazyCell::new(|| {
+            let files = self.roots.iter().flat_map(|root| visible_files(root, &*self.lookup.file_system));
+            files.collect::<HashSet<_>>()
+        });
+        let is_hidden = |path: PathBuf| !self.lookup.has_2026_2(&path) && !visible.contains(&path);
+        let is_configured =
+            |input| self.lookup.project_of(input).is_ok_and(|project| !project.layers.is_empty());
+        let hidden = self
+            .inputs
+            .iter()
+            .filter(|input| !input.named && is_configured(input) && is_hidden(input.path(&self.lookup.here)));
+        hidden.map(|input| input.shown.as_str()).collect()
     }
 
     /// Whether a file lies below a requested directory.

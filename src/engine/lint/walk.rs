@@ -1,19 +1,18 @@
-//! A folder → the files in it whose names can be those of client configurations.
+//! Searches a directory tree for the files that can configure a client.
 
 use std::{
-    collections::HashSet,
     fs, io,
     path::{Path, PathBuf},
-    sync::mpsc,
-    thread,
 };
 
-use ignore::{DirEntry, WalkBuilder, WalkState, gitignore::Gitignore};
+use foldhash::HashSet;
+use ignore::gitignore::Gitignore;
 
-use super::{error::reason, parallel};
+use super::{error::reason, ignore_rules::IgnoreRules, parallel};
 use crate::{
-    git::tracked_files,
     reader::{can_configure_client, find_client_marker, is_candidate},
+    source::file_name,
+    vfs::{DirEntry, FileKind, FileSystem, Listings},
 };
 
 /// What is met in a folder.
@@ -47,59 +46,118 @@ const TOOL_DIRECTORIES: &[&str] = &[
     "node_modules",
 ];
 
-/// Searches a directory tree. Files that `.gitignore` matches are skipped unless git tracks them.
-pub(super) fn walk(root: &Path, excluded: Gitignore) -> Vec<Met> {
-    let is_wanted = move |entry: &DirEntry| {
-        let is_directory = entry.file_type().is_some_and(|kind| kind.is_dir());
-        let is_skipped = || {
-            TOOL_DIRECTORIES.iter().any(|name| entry.file_name() == *name)
-                || excluded.matched(entry.path(), true).is_ignore()
-        };
-        entry.depth() == 0 || !is_directory || !is_skipped()
-    };
-    let mut builder = WalkBuilder::new(root);
-    builder.require_git(false).hidden(false).filter_entry(is_wanted);
-    let (sender, entries) = mpsc::channel();
-    let tracked = thread::scope(|scope| {
-        scope.spawn(move || {
-            builder.build_parallel().run(|| {
-                Box::new(|entry| sender.send(entry).map_or(WalkState::Quit, |()| WalkState::Continue))
-            });
-        });
-        tracked_files(root)
-    });
-    let (mut files, mut found) = (Vec::<(PathBuf, fs::FileType)>::new(), Vec::new());
-    for entry in entries {
-        match entry {
-            Ok(entry) => files.extend(entry.file_type().map(|kind| (entry.into_path(), kind))),
-            Err(error) => {
-                found.push(Met::Unreadable(path_of(&error).unwrap_or(root).into(), unwrapped(error)));
-            }
+/// The largest file without a reader that is searched for client settings; larger ones are generated.
+const MAX_SEARCHED_BYTES: usize = 1 << 20;
+
+/// Searches a directory tree, and adds its directories to `listings`. Files that `.gitignore` matches are
+/// skipped unless git tracks them.
+pub(super) fn walk(
+    root: &Path,
+    excluded: &Gitignore,
+    file_system: &dyn FileSystem,
+    listings: &mut Listings,
+) -> Vec<Met> {
+    let is_wanted = |entry: &DirEntry| match entry.kind {
+        FileKind::Directory => {
+            !TOOL_DIRECTORIES.contains(&entry.name())
+                && !is_build_output(&entry.path, file_system)
+                && !excluded.matched(&entry.path, true).is_ignore()
         }
-    }
-    if !tracked.is_empty() {
-        let seen: HashSet<_> = files.iter().map(|(path, _)| path.as_os_str()).collect();
-        let ignored: Vec<PathBuf> =
-            tracked.into_iter().filter(|path| !seen.contains(path.as_os_str())).collect();
-        files.extend(
-            ignored
-                .into_iter()
-                .filter_map(|path| fs::symlink_metadata(&path).ok().map(|data| (path, data.file_type()))),
-        );
-    }
-    found.extend(parallel::map(files, |(path, kind)| met(path, kind)).into_iter().flatten());
+        _ => may_configure_client(entry.name()),
+    };
+    let (mut tree, tracked) =
+        with_tracked_files(root, file_system, || Tree::read(root, file_system, is_wanted));
+    let seen: HashSet<_> = tree.files.iter().map(|file| file.path.as_os_str()).collect();
+    let ignored = tracked
+        .into_iter()
+        .map(|path| DirEntry { path, kind: FileKind::Other })
+        .filter(|file| may_configure_client(file.name()) && !seen.contains(file.path.as_os_str()))
+        .filter(|file| !file.path.ancestors().any(|directory| is_build_output(directory, file_system)))
+        .collect::<Vec<_>>();
+    tree.files.extend(ignored);
+    listings.extend(tree.listings);
+    let mut found = tree.unreadable;
+    found.extend(parallel::map(tree.files, |file| met(file, file_system)).into_iter().flatten());
     found.sort_by(|a, b| a.path().as_os_str().cmp(b.path().as_os_str()));
     found
 }
 
 /// The files that preset 2026.1 finds in a directory: nothing ignored, and nothing hidden except `.env` files.
-pub(super) fn visible_files(root: &Path) -> impl Iterator<Item = PathBuf> + use<> {
+pub(super) fn visible_files(
+    root: &Path,
+    file_system: &dyn FileSystem,
+) -> impl Iterator<Item = PathBuf> + use<> {
     let is_visible = |entry: &DirEntry| {
-        let name = entry.file_name().to_string_lossy();
-        entry.depth() == 0 || !name.starts_with('.') || name == ".env" || name.starts_with(".env.")
+        let name = entry.name();
+        !name.starts_with('.') || name == ".env" || name.starts_with(".env.")
     };
-    let walk = WalkBuilder::new(root).require_git(false).hidden(false).filter_entry(is_visible).build();
-    walk.filter_map(Result::ok).map(DirEntry::into_path)
+    Tree::read(root, file_system, is_visible).files.into_iter().map(|file| file.path)
+}
+
+/// A directory tree without its ignored entries.
+#[derive(Default)]
+struct Tree {
+    /// Everything but directories. Links to directories are not followed, so there are no loops.
+    files: Vec<DirEntry>,
+    listings: Listings,
+    unreadable: Vec<Met>,
+}
+
+impl Tree {
+    /// Lists the directories of each level in parallel.
+    fn read(root: &Path, file_system: &dyn FileSystem, is_wanted: impl Fn(&DirEntry) -> bool + Sync) -> Self {
+        let list = |directory: &Path, inherited: IgnoreRules| -> io::Result<_> {
+            let entries = file_system.list(directory)?;
+            let rules = inherited.enter(
+                directory,
+                |name| entries.iter().any(|entry| entry.name() == name),
+                file_system,
+            );
+            let is_kept = |entry: &&DirEntry| {
+                is_wanted(entry) && !rules.ignores(&entry.path, entry.kind == FileKind::Directory)
+            };
+            let kept: Vec<DirEntry> = entries.iter().filter(is_kept).cloned().collect();
+            Ok((entries, kept, rules))
+        };
+        let mut tree = Self::default();
+        let mut level = vec![(root.to_owned(), IgnoreRules::above(root, file_system))];
+        while !level.is_empty() {
+            let listed =
+                parallel::map(std::mem::take(&mut level), |(path, rules)| (list(&path, rules), path));
+            for (result, directory) in listed {
+                match result {
+                    Ok((entries, kept, rules)) => {
+                        tree.listings.insert(directory.into(), entries);
+                        for entry in kept {
+                            match entry.kind {
+                                FileKind::Directory => level.push((entry.path, rules.clone())),
+                                _ => tree.files.push(entry),
+                            }
+                        }
+                    }
+                    Err(error) => tree.unreadable.push(Met::Unreadable(directory, error)),
+                }
+            }
+        }
+        tree
+    }
+}
+
+/// Runs `work` while git lists the files that it tracks below a directory.
+#[cfg_attr(not(feature = "system"), allow(unused_variables, reason = "git needs an operating system"))]
+fn with_tracked_files<T>(
+    root: &Path,
+    file_system: &dyn FileSystem,
+    work: impl FnOnce() -> T,
+) -> (T, Vec<PathBuf>) {
+    #[cfg(feature = "system")]
+    if file_system.is_on_disk() {
+        return std::thread::scope(|scope| {
+            let git = scope.spawn(|| crate::git::tracked_files(root));
+            (work(), git.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+        });
+    }
+    (work(), Vec::new())
 }
 
 impl Met {
@@ -109,52 +167,34 @@ impl Met {
     }
 }
 
-fn met(path: PathBuf, kind: fs::FileType) -> Option<Met> {
-    let name = path.file_name()?.to_string_lossy();
-    if kind.is_symlink() && is_candidate(&name) {
-        return link(path);
-    }
-    let is_wanted =
-        kind.is_file() && (is_candidate(&name) || can_configure_client(&name) && configures_client(&path));
-    is_wanted.then_some(Met::File(path))
+/// Whether Maven or Gradle copies resources into a directory. The copies are apart from their module's code.
+fn is_build_output(directory: &Path, file_system: &dyn FileSystem) -> bool {
+    let (output, build_files): (_, &[&str]) = match file_name(directory) {
+        "classes" | "test-classes" => ("target", &["pom.xml"]),
+        "resources" => ("build", &["build.gradle", "build.gradle.kts"]),
+        _ => return false,
+    };
+    let module = directory.parent().filter(|parent| parent.ends_with(output)).and_then(Path::parent);
+    module.is_some_and(|module| build_files.iter().any(|name| file_system.is_file(&module.join(name))))
 }
 
-/// The largest file without a reader that is searched for client settings; larger ones are generated.
-const MAX_SEARCHED_BYTES: u64 = 1 << 20;
-
-/// Whether a file without a reader has to be listed as not checked.
-fn configures_client(path: &Path) -> bool {
-    fs::metadata(path).is_ok_and(|data| data.len() <= MAX_SEARCHED_BYTES)
-        && fs::read(path).is_ok_and(|bytes| find_client_marker(&bytes).is_some())
+fn may_configure_client(name: &str) -> bool {
+    is_candidate(name) || can_configure_client(name)
 }
 
-/// A link inside a folder is followed to a file, never to a folder, so that no loop can be met.
-fn link(path: PathBuf) -> Option<Met> {
-    match fs::metadata(&path) {
-        Ok(data) => data.is_file().then_some(Met::File(path)),
-        Err(error) if error.kind() == io::ErrorKind::NotFound => {
-            Some(Met::Lost(path, "broken symbolic link".into()))
-        }
-        Err(error) => Some(Met::Lost(path, reason(&error))),
+fn met(file: DirEntry, file_system: &dyn FileSystem) -> Option<Met> {
+    if !is_candidate(file.name()) {
+        // A file without a reader is listed as not checked if it has client settings.
+        let bytes = file_system.read(&file.path).ok().filter(|bytes| bytes.len() <= MAX_SEARCHED_BYTES)?;
+        return find_client_marker(&bytes).map(|_| Met::File(file.path));
     }
-}
-
-/// What the system says: the walk wraps it in words that name the path again.
-fn unwrapped(error: ignore::Error) -> io::Error {
-    let text = error.to_string();
-    match error.into_io_error() {
-        Some(error) if error.raw_os_error().is_none() && error.kind() != io::ErrorKind::Other => {
-            error.kind().into()
-        }
-        Some(error) => error,
-        None => io::Error::other(text),
+    if file.kind == FileKind::File || file_system.is_file(&file.path) {
+        return Some(Met::File(file.path));
     }
-}
-
-fn path_of(error: &ignore::Error) -> Option<&Path> {
-    match error {
-        ignore::Error::WithPath { path, .. } => Some(path),
-        ignore::Error::WithDepth { err, .. } | ignore::Error::WithLineNumber { err, .. } => path_of(err),
-        _ => None,
-    }
+    let is_link = file_system.is_on_disk() && file.path.is_symlink();
+    let why = match is_link.then(|| fs::metadata(&file.path))?.err()? {
+        error if error.kind() == io::ErrorKind::NotFound => "broken symbolic link".into(),
+        error => reason(&error),
+    };
+    Some(Met::Lost(file.path, why))
 }

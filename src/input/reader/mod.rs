@@ -10,12 +10,10 @@ use std::sync::Arc;
 
 pub(crate) use self::assemblers::{ASSEMBLERS, assemble_among};
 use self::encoding::{decoded, utf16};
-#[cfg(feature = "system")]
-pub(crate) use self::names::can_configure_client;
-pub(crate) use self::names::is_candidate;
 #[cfg(feature = "lsp")]
 pub(crate) use self::names::is_properties;
 pub(crate) use self::names::is_source_code;
+pub(crate) use self::names::{can_configure_client, is_candidate};
 pub(crate) use self::unsupported::find_client_marker;
 #[allow(deprecated)]
 pub use crate::compat::takers::{Taker, read_for, takers_in};

@@ -80,7 +80,6 @@ pub(crate) fn is_candidate(name: &str) -> bool {
 }
 
 /// Whether a file of this name can configure a client, even if there is no reader for it.
-#[cfg(feature = "system")]
 pub(crate) fn can_configure_client(name: &str) -> bool {
     !matches!(FileType::of(name), FileType::Prose | FileType::Unknown)
 }

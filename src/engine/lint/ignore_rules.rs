@@ -1,0 +1,92 @@
+//! The patterns of `.gitignore` and related files that apply in a directory.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use ignore::{
+    Match,
+    gitignore::{Gitignore, GitignoreBuilder},
+};
+
+use crate::{source::plain, vfs::FileSystem};
+
+/// The kinds of ignore file, the one that wins first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum IgnoreFile {
+    Ignore,
+    Gitignore,
+    /// `.git/info/exclude`.
+    Repository,
+    /// `core.excludesFile`.
+    User,
+}
+
+/// The ignore files of a directory and its parents, by kind and then the nearest first.
+#[derive(Clone, Default)]
+pub(super) struct IgnoreRules(Arc<[(IgnoreFile, Arc<Gitignore>)]>);
+
+impl IgnoreRules {
+    /// The rules that a directory inherits from its parents and from the user's git configuration.
+    pub(super) fn above(directory: &Path, file_system: &dyn FileSystem) -> Self {
+        let user = file_system.is_on_disk().then(|| GitignoreBuilder::new(directory).build_global().0);
+        let parents: Vec<&Path> = directory.ancestors().skip(1).collect();
+        parents.into_iter().rev().fold(Self::default().with(IgnoreFile::User, user), |rules, parent| {
+            rules.enter(parent, |name| file_system.kind(&parent.join(name)).is_some(), file_system)
+        })
+    }
+
+    /// Adds the files of a subdirectory. `has` says whether it has an entry of a name.
+    pub(super) fn enter(
+        mut self,
+        directory: &Path,
+        has: impl Fn(&str) -> bool,
+        file_system: &dyn FileSystem,
+    ) -> Self {
+        let read = |path: PathBuf| read_patterns(directory, &path, file_system);
+        if has(".git") {
+            // As in git, the rules of an outer repository end here.
+            let kept =
+                self.0.iter().filter(|(kind, _)| matches!(kind, IgnoreFile::Ignore | IgnoreFile::User));
+            let exclude = git_directory(directory, file_system).join("info/exclude");
+            self = Self(kept.cloned().collect()).with(IgnoreFile::Repository, read(exclude));
+        }
+        for (kind, name) in [(IgnoreFile::Gitignore, ".gitignore"), (IgnoreFile::Ignore, ".ignore")] {
+            self = self.with(kind, has(name).then(|| read(directory.join(name))).flatten());
+        }
+        self
+    }
+
+    pub(super) fn ignores(&self, path: &Path, is_directory: bool) -> bool {
+        let mut matches = self.0.iter().map(|(_, patterns)| patterns.matched(path, is_directory));
+        matches.find(|found| !found.is_none()).as_ref().is_some_and(Match::is_ignore)
+    }
+
+    fn with(self, kind: IgnoreFile, patterns: Option<Gitignore>) -> Self {
+        let Some(patterns) = patterns.filter(|patterns| !patterns.is_empty()) else { return self };
+        let mut files = self.0.to_vec();
+        files.insert(files.partition_point(|(other, _)| *other < kind), (kind, Arc::new(patterns)));
+        Self(files.into())
+    }
+}
+
+/// The patterns of a file, relative to `root`. As in git, invalid lines match nothing.
+fn read_patterns(root: &Path, path: &Path, file_system: &dyn FileSystem) -> Option<Gitignore> {
+    let bytes = file_system.read(path).ok()?;
+    let mut builder = GitignoreBuilder::new(root);
+    for line in String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').lines() {
+        drop(builder.add_line(None, line));
+    }
+    builder.build().ok()
+}
+
+/// The directory with a repository's data. In a submodule or a linked work tree, `.git` is a file that names it.
+fn git_directory(root: &Path, file_system: &dyn FileSystem) -> PathBuf {
+    let follow = |directory: &Path, name: &str, prefix: &str| {
+        let text = String::from_utf8(file_system.read(&directory.join(name)).ok()?).ok()?;
+        Some(plain(directory.join(text.strip_prefix(prefix)?.trim_end())))
+    };
+    let own = follow(root, ".git", "gitdir: ").unwrap_or_else(|| root.join(".git"));
+    follow(&own, "commondir", "").unwrap_or(own)
+}
