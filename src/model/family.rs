@@ -108,14 +108,14 @@ impl FamilyHints<'_> {
             }
             None => {}
         }
-        let (has_own_key, has_java_key) = (keys().any(is_only_librdkafka), keys().any(is_only_java));
+        let (has_own_key, has_java_key) = (keys().any(is_only_librdkafka), || keys().any(is_only_java));
         let is_named_so = document.file_name().to_ascii_lowercase().contains("rdkafka");
         if is_ini_of(Family::Librdkafka) {
             let is_certain = has_own_key || is_named_so;
             return if is_certain {
                 Some(Library::Librdkafka)
             } else {
-                (!has_java_key).then_some(Library::LibrdkafkaOrJava)
+                (!has_java_key()).then_some(Library::LibrdkafkaOrJava)
             };
         }
         let is_likely = !self.uses_java && keys().any(is_property) && (self.uses_librdkafka)();
@@ -129,7 +129,7 @@ impl FamilyHints<'_> {
         {
             return Some(Library::Librdkafka);
         }
-        (is_likely && !has_java_key && !classification.is_scala).then_some(Library::LibrdkafkaOrJava)
+        (is_likely && !has_java_key() && !classification.is_scala).then_some(Library::LibrdkafkaOrJava)
     }
 
     fn of_maps(&self, document: &Document) -> Vec<Client> {

@@ -13,8 +13,14 @@ pub(super) fn among<'a>(words: impl Iterator<Item = &'a str>, text: &str) -> Opt
         3..=11 => 1,
         _ => 2,
     };
-    let near = words.filter(|word| word.len().abs_diff(lower.len()) <= most);
-    near.map(|word| (distance(&lower, &word.to_lowercase()), word))
+    let own = letters(&lower);
+    words
+        .filter(|word| word.len().abs_diff(lower.len()) <= most)
+        .map(|word| (word.to_lowercase(), word))
+        .filter(|(other, _)| {
+            !lower.is_ascii() || !other.is_ascii() || (letters(other) ^ own).count_ones() as usize <= 2 * most
+        })
+        .map(|(other, word)| (distance(&lower, &other), word))
         .filter(|(distance, _)| *distance <= most)
         .min_by_key(|(distance, _)| *distance)
         .map(|(_, word)| word)

@@ -116,9 +116,6 @@ fn is_about(
     framework: Option<Role>,
 ) -> bool {
     let Predicate::Refusal { keys, .. } = rule.predicate else { return false };
-    if rule.only_misspelt && (refusal.certain || !is_misspelt(refusal, effective.version)) {
-        return false;
-    }
     // Where the client's own bug hides the key, those that it trips over stand beside it.
     let about = refusal.key.as_ref().map_or(refusal.with.as_slice(), std::slice::from_ref);
     // The build script sees to it that `when` asks nothing but what stands in the file.
@@ -134,6 +131,7 @@ fn is_about(
             .flatten()
             .any(|role| rule.is_for(role, effective.version))
         && rule.when.iter().all(|(key, test)| stands(key, test))
+        && (!rule.only_misspelt || !refusal.certain && is_misspelt(refusal, effective.version))
 }
 
 /// Whether the part at fault is nearly a class that is known.

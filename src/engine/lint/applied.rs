@@ -373,8 +373,12 @@ impl Lookup {
 /// configuration says it.
 pub fn say_releases(files: impl Iterator<Item = ReadAs>, notices: &mut dyn Notices) {
     let mut groups: BTreeMap<(ClientFrom, String, Arc<str>), usize> = BTreeMap::new();
-    for one in files.filter(|one| one.from != ClientFrom::Settings) {
-        *groups.entry((one.from, one.clients.titled(), one.because)).or_default() += 1;
+    let files: Vec<ReadAs> = files.filter(|one| one.from != ClientFrom::Settings).collect();
+    for alike in files.chunk_by(|a, b| (a.from, a.clients, &a.because) == (b.from, b.clients, &b.because)) {
+        let one = &alike[0];
+        // Both get the same note.
+        let from = if one.from == ClientFrom::File { ClientFrom::BuildFiles } else { one.from };
+        *groups.entry((from, one.clients.titled(), Arc::clone(&one.because))).or_default() += alike.len();
     }
     let several = groups.len() > 1;
     for ((from, clients, because), files) in groups.iter().take(TOLD_APART) {
