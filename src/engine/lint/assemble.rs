@@ -1,9 +1,12 @@
 //! Runs the assemblers on every unit that a set of files contributes to.
 
 use std::{
-    collections::{BTreeMap, BTreeSet, HashSet},
-    path::PathBuf,
+    collections::{BTreeMap, BTreeSet},
+    ffi::OsString,
+    path::{Path, PathBuf},
 };
+
+use foldhash::HashSet;
 
 use super::parallel;
 use crate::{
@@ -12,7 +15,7 @@ use crate::{
 };
 
 /// The index of an assembler, and one of its roots.
-type Unit = (usize, PathBuf);
+pub(super) type Unit = (usize, PathBuf);
 
 /// What all assemblers found.
 pub(super) struct Assemblies {
@@ -22,9 +25,14 @@ pub(super) struct Assemblies {
     pub(super) profiles: BTreeSet<String>,
 }
 
-pub(super) fn assemble(paths: &[PathBuf], files: &Files) -> Assemblies {
+/// `units` are those of the requested `paths`.
+pub(super) fn assemble<'a>(
+    units: Vec<Unit>,
+    paths: impl Iterator<Item = &'a Path>,
+    files: &Files,
+) -> Assemblies {
     let mut assemblies = BTreeMap::new();
-    add_units(units_of(paths.iter().collect(), files), files, &mut assemblies);
+    add_units(units, files, &mut assemblies);
     let nested = assemblies.keys().flat_map(|(index, root)| {
         ASSEMBLERS[*index].nested_roots(root, files).into_iter().map(|root| (*index, root))
     });
@@ -34,30 +42,29 @@ pub(super) fn assemble(paths: &[PathBuf], files: &Files) -> Assemblies {
         let linked = assembly.links.iter().flat_map(|link| [&link.connector.source, &link.worker.source]);
         assembly.clients.iter().map(|client| &client.file).chain(linked).chain(&assembly.borrowed)
     });
-    let mut reached: HashSet<PathBuf> = reached.map(|source| files.path(source)).collect();
+    let mut reached: HashSet<OsString> = reached.map(|source| files.path(source).into()).collect();
     for path in paths {
         if reached.is_empty() {
             break;
         }
-        reached.remove(path);
+        reached.remove(path.as_os_str());
     }
-    add_units(units_of(reached.iter().collect(), files), files, &mut assemblies);
+    let further = parallel::map(reached.into_iter().collect(), |path| units_of(Path::new(&path), files));
+    add_units(further.concat(), files, &mut assemblies);
     let links = assemblies.values_mut().flat_map(|assembly| std::mem::take(&mut assembly.links)).collect();
     let profiles =
         assemblies.values_mut().flat_map(|assembly| std::mem::take(&mut assembly.profiles)).collect();
     Assemblies { by_file: merge(assemblies.into_values().collect(), files), links, profiles }
 }
 
-fn units_of(paths: Vec<&PathBuf>, files: &Files) -> Vec<Unit> {
-    let of_file = |path: &PathBuf| -> Vec<Unit> {
-        let roots = ASSEMBLERS.iter().map(|assembler| assembler.roots(path, files)).enumerate();
-        roots.flat_map(|(index, roots)| roots.into_iter().map(move |root| (index, root))).collect()
-    };
-    parallel::map(paths, of_file).into_iter().flatten().collect()
+/// The units that a file may contribute to.
+pub(super) fn units_of(path: &Path, files: &Files) -> Vec<Unit> {
+    let roots = ASSEMBLERS.iter().map(|assembler| assembler.roots(path, files)).enumerate();
+    roots.flat_map(|(index, roots)| roots.into_iter().map(move |root| (index, root))).collect()
 }
 
 fn add_units(mut units: Vec<Unit>, files: &Files, assemblies: &mut BTreeMap<Unit, Assembly>) {
-    units.dedup();
+    units.dedup_by(|a, b| a.0 == b.0 && a.1.as_os_str() == b.1.as_os_str());
     let new: BTreeSet<Unit> = units.into_iter().filter(|unit| !assemblies.contains_key(unit)).collect();
     assemblies.extend(parallel::map_heavy(new.into_iter().collect(), |(index, root)| {
         let assembly = ASSEMBLERS[index].assemble(&root, files);

@@ -2,13 +2,14 @@
 
 use std::{
     collections::{BTreeMap, HashMap},
+    mem::take,
     path::{Path, PathBuf},
     sync::Arc,
 };
 
 use super::{
     ClientFrom, Error, Notices,
-    assemble::{Assemblies, assemble},
+    assemble::{Assemblies, Unit, assemble, units_of},
     families,
     files::{self, Input, Whereabouts},
     links,
@@ -42,11 +43,22 @@ pub(super) struct Inventory {
     by_name: HashMap<String, usize>,
 }
 
+/// A requested file, and the units that it may contribute to.
+struct Opened {
+    input: Input,
+    path: PathBuf,
+    units: Vec<Unit>,
+    /// The file parsed on its own, if it has no units.
+    alone: Option<ParseResult>,
+}
+
 /// A file that is about to be parsed.
 struct Pending {
     input: Input,
     interest: Interest,
     assembled: Option<Assembled>,
+    /// The result, if it is known already.
+    parsed: Option<ParseResult>,
 }
 
 /// A parsed file whose settings have not been looked up yet, which is costly.
@@ -72,9 +84,13 @@ impl Inventory {
             Self { files: Vec::new(), links: Vec::new(), errors: Vec::new(), cache, by_name: HashMap::new() };
         let inputs = inventory.open_named(request);
         let here = &request.lookup.here;
-        let paths: Vec<PathBuf> =
-            inputs.iter().map(|input| input.path(here)).chain(partners.iter().cloned()).collect();
-        let Assemblies { by_file: mut assembled, links, profiles } = assemble(&paths, &inventory.cache);
+        let cache = &inventory.cache;
+        let mut opened =
+            parallel::map_with_progress(inputs, notices, |input| Opened::new(input, cache, here));
+        let mut units: Vec<Unit> = opened.iter_mut().flat_map(|file| take(&mut file.units)).collect();
+        units.extend(partners.iter().flat_map(|path| units_of(path, cache)));
+        let paths = opened.iter().map(|file| &file.path).chain(partners).map(PathBuf::as_path);
+        let Assemblies { by_file: mut assembled, links, profiles } = assemble(units, paths, cache);
         request.lookup.warn_of_unknown_profiles(&profiles, notices);
         let linked = links.iter().flat_map(|link| [&link.connector.source, &link.worker.source]);
         let contributors = assembled.values().flat_map(Assembled::sources).chain(linked);
@@ -87,18 +103,17 @@ impl Inventory {
         }
         let mut assembled: BTreeMap<_, _> =
             assembled.into_iter().map(|(path, found)| (path.into_os_string(), found)).collect();
-        let requested = inputs.into_iter().map(|input| {
-            let assembled = assembled.remove(place(&input, here).as_os_str());
-            Pending { input, interest: Interest::Requested, assembled }
+        let requested = opened.into_iter().map(|Opened { input, path, alone, .. }| {
+            let assembled = assembled.remove(path.as_os_str());
+            let parsed = alone.filter(|_| assembled.is_none());
+            Pending { input, interest: Interest::Requested, assembled, parsed }
         });
         let mut pending: Vec<Pending> = requested.collect();
         pending.extend(
             assembled.into_iter().map(|(path, found)| inventory.neighbour(path.into(), Some(found), request)),
         );
-        let cache = &inventory.cache;
         let hidden = request.hidden_by_preset();
-        for mut parsed in parallel::map_with_progress(pending, notices, |pending| pending.parse(cache, here))
-        {
+        for mut parsed in parallel::map(pending, |pending| pending.parse(cache, here)) {
             if let Ok(Some(file)) = &mut parsed
                 && hidden.contains(&*file.input.shown)
             {
@@ -175,7 +190,7 @@ impl Inventory {
             false if is_requested => Interest::Requested,
             false => Interest::Related,
         };
-        Pending { input, interest, assembled }
+        Pending { input, interest, assembled, parsed: None }
     }
 
     fn add(
@@ -240,13 +255,40 @@ impl Parsed {
     }
 }
 
+impl Opened {
+    /// Finishes a file without units while its text is at hand. Most are unrelated to Kafka and need not be kept.
+    fn new(input: Input, cache: &Files, here: &Path) -> Self {
+        let path = if input.named { place(&input, here) } else { input.path(here) };
+        let units = units_of(&path, cache);
+        let alone = (units.is_empty() && !input.named).then(|| {
+            let pending = Pending {
+                input: input.clone(),
+                interest: Interest::Requested,
+                assembled: None,
+                parsed: None,
+            };
+            pending.parse(cache, here)
+        });
+        if matches!(alone, Some(Ok(None))) {
+            cache.release(&path);
+        }
+        Self { input, path, units, alone }
+    }
+}
+
 impl Pending {
     fn parse(self, cache: &Files, here: &Path) -> ParseResult {
-        let Self { input, interest, assembled } = self;
+        let Self { input, interest, assembled, parsed } = self;
+        if let Some(parsed) = parsed {
+            return parsed;
+        }
         let path = if input.named { place(&input, here) } else { input.path(here) };
         let parse = || cache.scan_document(&path).map_err(|error| files::read_error(&input, &error));
         let (is_needed, is_claimed) =
             (input.named || assembled.is_some(), assembled.as_ref().is_some_and(Assembled::is_claimed));
+        if !is_needed && cache.is_blank(&path) {
+            return Ok(None);
+        }
         let document =
             match assembled.map_or_else(parse, |assembled| assembled.into_document(parse).map(Arc::new)) {
                 Ok(document) => within_limits(document),

@@ -7,7 +7,7 @@ use std::{
     path::{Path, PathBuf},
     sync::{
         Arc,
-        atomic::{AtomicU64, Ordering},
+        atomic::{AtomicUsize, Ordering},
     },
 };
 
@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// Several readers search each file, so this much of the searched text stays in memory.
-const MAX_KEPT_BYTES: u64 = 48 << 20;
+const MAX_KEPT_BYTES: usize = 48 << 20;
 
 /// Why a file could not be read. A missing file is [`io::ErrorKind::NotFound`].
 pub(crate) type ReadError = Arc<io::Error>;
@@ -68,6 +68,8 @@ pub(crate) struct NoProject;
 
 impl ProjectInfo for NoProject {}
 
+struct Blank;
+
 /// The files of a run, and what readers have derived from them.
 pub(crate) struct Files {
     file_system: Arc<dyn FileSystem>,
@@ -78,7 +80,7 @@ pub(crate) struct Files {
     /// Whether files outside `here` are named with `..` rather than by an absolute path.
     climbs: bool,
     cache: Cache,
-    scanned_bytes: AtomicU64,
+    kept_bytes: AtomicUsize,
 }
 
 impl Files {
@@ -95,7 +97,7 @@ impl Files {
             here: here.into(),
             climbs: true,
             cache: Cache::default(),
-            scanned_bytes: AtomicU64::new(0),
+            kept_bytes: AtomicUsize::new(0),
         }
     }
 
@@ -139,16 +141,48 @@ impl Files {
             return (*known).clone();
         }
         let source = self.read(path)?;
-        if self.scanned_bytes.fetch_add(source.bytes().len() as u64, Ordering::Relaxed) < MAX_KEPT_BYTES {
-            self.cached(path, || Ok::<_, ReadError>(source.clone()));
+        if self.kept_bytes.load(Ordering::Relaxed) < MAX_KEPT_BYTES {
+            self.cached(path, || Ok::<_, ReadError>(self.counted(source.clone())));
         }
         Ok(source)
+    }
+
+    /// Reads a file that only one reader searches, such as source code. Its text is not kept. Instead, a file in
+    /// which the parser finds nothing is marked as [blank](Self::is_blank), so that it is not read again.
+    #[cfg(feature = "tree-sitter")]
+    pub(crate) fn scan_once(&self, path: &Path) -> Result<Source, ReadError> {
+        if let Some(known) = self.cache.get::<Result<Source, ReadError>>(path) {
+            return (*known).clone();
+        }
+        let source = self.read(path)?;
+        let document = (self.parse)(source.clone());
+        if document.entries().len() == 0 && document.parts().is_empty() && document.gaps().is_empty() {
+            self.cached(path, || Blank);
+        }
+        Ok(source)
+    }
+
+    /// Whether a file is known to have no settings and no gaps when it is parsed on its own.
+    pub(crate) fn is_blank(&self, path: &Path) -> bool {
+        self.cache.get::<Blank>(path).is_some()
+    }
+
+    /// Frees the text of a file that is unlikely to be needed again.
+    pub(crate) fn release(&self, path: &Path) {
+        if let Some(Ok(source)) = self.cache.remove::<Result<Source, ReadError>>(path).as_deref() {
+            self.kept_bytes.fetch_sub(source.bytes().len(), Ordering::Relaxed);
+        }
+    }
+
+    fn counted(&self, source: Source) -> Source {
+        self.kept_bytes.fetch_add(source.bytes().len(), Ordering::Relaxed);
+        source
     }
 
     /// The text of a file.
     pub(crate) fn source(&self, path: &Path) -> Result<Source, ReadError> {
         let path = &plain(path);
-        (*self.cached(path, || self.read(path))).clone()
+        (*self.cached(path, || self.read(path).map(|source| self.counted(source)))).clone()
     }
 
     fn read(&self, path: &Path) -> Result<Source, ReadError> {
@@ -157,7 +191,7 @@ impl Files {
 
     /// Keeps a text as that of its file, unless the file has been kept already.
     pub(crate) fn keep(&self, source: &Source) {
-        self.cached(&self.path(source), || Ok::<_, ReadError>(source.clone()));
+        self.cached(&self.path(source), || Ok::<_, ReadError>(self.counted(source.clone())));
     }
 
     /// A file parsed on its own, in the syntax that its name and content suggest.

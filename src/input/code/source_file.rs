@@ -20,7 +20,7 @@ use super::{
 use crate::{
     assembly::Files,
     document::{Gap, Limit},
-    source::Source,
+    source::{Source, file_name},
 };
 
 /// Larger source files are generated, and parsing them takes too much memory.
@@ -40,8 +40,8 @@ pub(super) struct SourceFile {
 
 impl SourceFile {
     pub(super) fn read(path: &Path, root: &Path, files: &Files) -> Option<Self> {
-        let front_end = front_end(path.file_name()?.to_str()?)?;
-        let source = files.scan(path).ok()?;
+        let front_end = front_end(file_name(path))?;
+        let source = files.scan_once(path).ok()?;
         Some(Self {
             path: path.to_owned(),
             has_marker: has_marker(front_end, source.bytes()),

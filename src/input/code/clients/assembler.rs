@@ -27,7 +27,7 @@ use crate::{
     document::Gap,
     flink::{job_directories, sink::report_shared_prefixes},
     kafka::Role,
-    source::Source,
+    source::{Source, file_name},
 };
 
 /// The kind of gap for a client whose keys are not all known.
@@ -46,8 +46,8 @@ impl SourceCode {
 
 impl Assembler for SourceCode {
     fn roots(&self, path: &Path, files: &Files) -> Vec<PathBuf> {
-        let name = path.file_name().unwrap_or_default().to_string_lossy();
-        let may_contribute = front_end(&name).is_some()
+        let name = file_name(path);
+        let may_contribute = front_end(name).is_some()
             || [".properties", ".config", ".yml", ".yaml"].iter().any(|suffix| name.ends_with(suffix));
         path.parent()
             .filter(|_| may_contribute)

@@ -6,6 +6,7 @@ use std::{
     sync::Arc,
 };
 
+pub(super) use crate::source::file_name;
 use crate::{
     assembly::Files,
     container::{ConnectCluster, ResourceRef, VariableSources, env_from_references},
@@ -168,10 +169,6 @@ pub(super) fn is_yaml(path: &Path) -> bool {
 
 pub(super) fn extension(path: &Path) -> &str {
     path.extension().and_then(|extension| extension.to_str()).unwrap_or_default()
-}
-
-pub(super) fn file_name(path: &Path) -> &str {
-    path.file_name().and_then(|name| name.to_str()).unwrap_or_default()
 }
 
 pub(super) fn parent(path: &Path) -> &Path {
