@@ -50,3 +50,40 @@ fn a_package_name_is_not_a_spring_property() {
     ]);
     assert_eq!(project.json("check .")["summary"]["not_checked"], 0);
 }
+
+#[test]
+fn a_configuration_class_owns_the_properties_of_its_members() {
+    let micronaut = "micronaut.application.name=shop\nkafka.bootstrap.servers=kafka:9092\nkafka.";
+    let quarkus = "mp.messaging.incoming.orders.connector=smallrye-kafka\n%prod.kafka.";
+    let spring = "spring.kafka.bootstrap-servers=kafka:9092\nspring.kafka.consumer.properties.";
+    for (start, code) in [
+        (micronaut, r#"@ConfigurationProperties("kafka") record Shop(int maxPollRecords) {}"#),
+        (micronaut, r#"@ConfigurationProperties("kafka") interface Shop { int getMaxPollRecords(); }"#),
+        (micronaut, r#"class Shop { @Value("${kafka.max-poll-records:5}") int limit; }"#),
+        (quarkus, r#"@ConfigMapping(prefix = "kafka") interface Shop { int maxPollRecords(); }"#),
+        (
+            quarkus,
+            r#"@ConfigMapping(prefix = "kafka") interface Shop { @WithName("max-poll-records") int limit(); }"#,
+        ),
+        (
+            spring,
+            r#"@ConfigurationProperties(prefix = "spring.kafka.consumer.properties") class Shop { int maxPollRecords; }"#,
+        ),
+    ] {
+        let project = Project::with(&[("application.properties", &format!("{start}max-poll-records=5\n"))]);
+        assert_eq!(project.check("."), ["key-in-other-style"], "{code}");
+        project.write("Shop.java", code);
+        assert!(project.check(".").is_empty(), "{code}");
+        project.write("application.properties", &format!("{start}max.pool.records=5\n"));
+        assert_eq!(project.check("."), ["misspelt-key"], "{code}");
+    }
+}
+
+#[test]
+fn code_that_reads_the_dotted_name_does_not_read_the_hyphenated_one() {
+    let project = Project::with(&[
+        ("application.properties", "micronaut.application.name=shop\nkafka.max-poll-records=5\n"),
+        ("Shop.java", r#"class Shop { @Value("${kafka.max.poll.records:1}") int limit; }"#),
+    ]);
+    assert_eq!(project.check("."), ["key-in-other-style"]);
+}

@@ -15,5 +15,5 @@ pub(crate) use flatten::attach;
 pub(crate) use insertion::{Insertion, Prefixed};
 pub(crate) use layer::Layer;
 pub(crate) use library::{Library, ReleaseSource};
-pub(crate) use setting::{Anchor, Editable, Explicit, Location, Origin, Setting, Value};
+pub(crate) use setting::{Anchor, Editable, Explicit, Location, Origin, OtherReader, Setting, Value};
 pub(crate) use stack::{Client, Diagnostic};

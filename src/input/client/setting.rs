@@ -18,6 +18,8 @@ pub(crate) struct Setting {
     /// The releases on which it reaches the client. `None` means all.
     pub(crate) releases: Option<VersionSet>,
     pub(crate) explicit: Explicit,
+    /// Who else may read it, in which case its name need not mean anything to this client.
+    pub(crate) other_reader: Option<OtherReader>,
     /// Data for the rules of the reader that made it, such as the type of a value in source code.
     pub(crate) detail: Option<Arc<dyn Any + Send + Sync>>,
 }
@@ -54,6 +56,13 @@ pub(crate) enum Explicit {
     CannotTell,
     /// Code sets it under a condition that is not known, so no finding may rest on it.
     Conditional,
+}
+
+/// A reader of a setting besides the client that receives it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum OtherReader {
+    /// The application's code reads the property itself.
+    Application,
 }
 
 /// A span in a file.
@@ -104,7 +113,15 @@ impl Setting {
     }
 
     pub(crate) fn new(key: impl Into<String>, value: Value, origin: Origin) -> Self {
-        Self { key: key.into(), value, origin, releases: None, explicit: Explicit::Yes, detail: None }
+        Self {
+            key: key.into(),
+            value,
+            origin,
+            releases: None,
+            explicit: Explicit::Yes,
+            other_reader: None,
+            detail: None,
+        }
     }
 
     /// The same setting, limited to some releases.

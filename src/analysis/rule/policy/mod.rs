@@ -47,6 +47,7 @@ const CLIENT_POLICY: &[(Reason, Action)] = &[
     (reasons::setting_may_be_absent, Action::Drop),
     (reasons::sample_code_has_a_blank_to_fill, Action::Drop),
     (reasons::ignored_value_may_be_a_default, Action::Drop),
+    (reasons::application_reads_the_property, Action::Drop),
     (reasons::open_layer_may_set_absent_key, Action::Drop),
     (reasons::open_layer_may_override, Action::Cap(Severity::Warning)),
     (reasons::guarantee_is_weakened_in_a_test, Action::Cap(Severity::Info)),

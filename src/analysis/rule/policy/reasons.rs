@@ -2,7 +2,7 @@
 
 use super::evidence::{absent_keys, entries, is_about_client, rests_on_absent_key, tested_keys};
 use crate::{
-    client::Explicit,
+    client::{Explicit, OtherReader},
     config_source::Provenance,
     document::UNKNOWN,
     document::{Document, Entry, Host},
@@ -130,6 +130,17 @@ pub(super) fn ignored_value_may_be_a_default(subject: &Subject<'_>, finding: &Fi
     }
     let setting = entries(finding, subject.document).next().and_then(|entry| entry.setting());
     setting.is_some_and(|setting| setting.explicit == Explicit::CannotTell)
+}
+
+/// The client does ignore the property, but it is not meant for the client.
+pub(super) fn application_reads_the_property(subject: &Subject<'_>, finding: &Finding) -> bool {
+    (finding.outcome == Outcome::Ignored || PolicyFlag::MisnamedKey.applies_to(finding))
+        && other_reader(subject, finding) == Some(OtherReader::Application)
+}
+
+/// Who else reads the setting that a finding is about.
+fn other_reader(subject: &Subject<'_>, finding: &Finding) -> Option<OtherReader> {
+    entries(finding, subject.document).next()?.setting()?.other_reader
 }
 
 /// Sample code says `<host:port>`. A `${…}` in code is a mistake, because nothing replaces it.

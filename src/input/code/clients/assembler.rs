@@ -91,10 +91,10 @@ pub(super) fn module_clients(root: &Path, files: &Files) -> Arc<ModuleClients> {
     files.cached(root, || {
         let module = Module::read(root, files);
         let scanned = scan(&module);
-        ModuleClients {
-            assembly: assemble_module(&module, &scanned),
-            usage: FrameworkUsage::of(&module, &scanned),
-        }
+        let (mut assembly, usage) =
+            (assemble_module(&module, &scanned), FrameworkUsage::of(&module, &scanned));
+        usage.own_properties.mark(&mut assembly.clients);
+        ModuleClients { assembly, usage }
     })
 }
 

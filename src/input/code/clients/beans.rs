@@ -2,7 +2,7 @@
 
 use memchr::memmem;
 
-use super::scan::Scanned;
+use super::{own_properties::OwnProperties, scan::Scanned};
 use crate::{
     code::{
         ir::{Class, Modifiers, simple_name},
@@ -22,8 +22,7 @@ pub(super) struct FrameworkUsage {
     pub uses_kafka_properties: bool,
     /// Whether a listener adds consumer properties to those of its factory.
     pub has_listener_properties: bool,
-    /// The `kafka.*` properties that string literals name, as in `@ConfigProperty`.
-    pub quarkus_properties: Vec<String>,
+    pub own_properties: OwnProperties,
 }
 
 const FACTORIES: [(Role, &str); 2] =
@@ -31,7 +30,11 @@ const FACTORIES: [(Role, &str); 2] =
 
 impl FrameworkUsage {
     pub(super) fn of(module: &Module<'_>, scanned: &[Scanned<'_>]) -> Self {
-        let mut usage = Self { has_listener_properties: module.has_listener_properties(), ..Self::default() };
+        let mut usage = Self {
+            has_listener_properties: module.has_listener_properties(),
+            own_properties: OwnProperties::of(module),
+            ..Self::default()
+        };
         for file in module.sources.iter().filter(|file| !file.is_test && file.front_end.dialect.is_jvm) {
             let text = file.source.bytes();
             memmem::find_iter(text, "afka").for_each(|at| usage.note(text.split_at(at)));
@@ -48,10 +51,6 @@ impl FrameworkUsage {
         if before.ends_with(b"\"spring.k") || before.ends_with(b"{spring.k") {
             let name = rest.split(|byte| b"\":}$\n".contains(byte)).next().unwrap_or_default();
             self.named.push(normalized(&format!("spring.k{}", String::from_utf8_lossy(name))));
-        }
-        if before.ends_with(b"\"k") && rest.starts_with(b"afka.") {
-            let name = rest.split(|byte| b"\"\n".contains(byte)).next().unwrap_or_default();
-            self.quarkus_properties.push(format!("k{}", String::from_utf8_lossy(name)));
         }
         self.uses_kafka_properties |= before.ends_with(b"K") && rest.starts_with(b"afkaProperties");
         for (role, factory) in FACTORIES {

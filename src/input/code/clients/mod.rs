@@ -9,6 +9,7 @@ mod flink;
 mod layers;
 mod libraries;
 mod mistakes;
+mod own_properties;
 mod scan;
 mod spring;
 

@@ -1,4 +1,4 @@
-//! Corrects the clients of a Spring Boot or Quarkus application for what its source code does.
+//! Corrects the clients of an application for what its source code does.
 
 use std::{
     path::{Path, PathBuf},
@@ -49,14 +49,12 @@ pub(crate) fn corrected_for_code(
 }
 
 fn code_for(clients: &[Client], root: &Path, files: &Files) -> Option<Arc<ModuleClients>> {
-    clients.iter().find(|client| Host::Spring.holds(&client.place) || Host::Quarkus.holds(&client.place))?;
+    clients.first()?;
     Some(module_clients(&module_root(root, files)?, files))
 }
 
 fn correct_all(clients: &mut Vec<Client>, code: &ModuleClients) {
-    for client in clients.iter_mut().filter(|client| Host::Quarkus.holds(&client.place)) {
-        retain_settings(client, |setting| !is_application_property(setting, &code.usage));
-    }
+    code.usage.own_properties.mark(clients);
     // The binder of Spring Cloud Stream reads `spring.kafka.*` whatever beans there are.
     let has_bindings = clients.iter().any(|client| client.name.is_some());
     clients.retain_mut(|client| !Host::Spring.holds(&client.place) || correct(client, code, has_bindings));
@@ -100,13 +98,6 @@ fn correct(client: &mut Client, code: &ModuleClients, has_bindings: bool) -> boo
 /// Whether Spring Boot passes the property to no client, and it does not configure the listeners.
 fn is_unbound(setting: &Setting) -> bool {
     setting.key.starts_with("spring.kafka.") && setting.key != "spring.kafka.listener.ack-mode"
-}
-
-/// Whether a `kafka.*` property is unknown to Kafka and to registry serializers, and is read by the application's code.
-fn is_application_property(setting: &Setting, usage: &FrameworkUsage) -> bool {
-    KeyId::named(&setting.key).is_none()
-        && !setting.key.contains("registry")
-        && setting.location().is_some_and(|at| usage.quarkus_properties.contains(&at.written))
 }
 
 fn retain_settings(client: &mut Client, keeps: impl Fn(&Setting) -> bool) {
