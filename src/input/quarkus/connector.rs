@@ -150,6 +150,11 @@ pub(super) fn streams(environment: &Environment) -> Option<ClientDraft> {
             if let ("security.protocol", Value::Known(protocol)) = (&*key, &mut setting.value) {
                 *protocol = protocol.to_uppercase().replace('-', "_");
             }
+            if key == "bootstrap.servers"
+                && let Some(addresses) = text_of(&setting)
+            {
+                setting.value = as_socket_addresses(addresses);
+            }
             own.push(setting);
         }
     }
@@ -158,4 +163,20 @@ pub(super) fn streams(environment: &Environment) -> Option<ClientDraft> {
         settings,
         ..ClientDraft::new(Host::Quarkus, Reader::Streams, "kafka-streams", declared)
     })
+}
+
+/// An address list after Quarkus's `InetSocketAddressConverter`, which gives port 0 to an element without one.
+/// The result is unknown if such an element is not a plain host name.
+fn as_socket_addresses(list: &str) -> Value {
+    let convert = |address: &str| {
+        let host = address.trim();
+        if host.is_empty() || host.contains(':') && !host.ends_with(']') {
+            return Some(address.to_owned());
+        }
+        host.bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || b".-_".contains(&byte))
+            .then(|| format!("{host}:0"))
+    };
+    let addresses: Option<Vec<String>> = list.split(',').map(convert).collect();
+    addresses.map_or(Value::Unknown, |addresses| Value::Known(addresses.join(",")))
 }
