@@ -67,3 +67,16 @@ fn a_mounted_file_may_change_the_defaults_of_the_apache_image() {
     project.write("compose.yaml", compose + "    volumes: ['./config:/mnt/shared/config']\n");
     project.assert_findings(&[], &NONE);
 }
+
+#[test]
+fn an_unknown_image_may_read_a_misspelt_variable() {
+    let variables = ["KAFKA_LISTENERS: PLAINTEXT://:9092", "KAFKA_LISTENER_SECURITY_PROTOCL_MAP: A:SSL"];
+    let severity =
+        |project: &Project| project.json(&["--select", "misspelt-key"])["findings"][0]["severity"].clone();
+    assert_eq!(severity(&project("apache/kafka:3.9.1", &variables)), "warning");
+    let custom = project("example/broker:1", &variables);
+    assert_eq!(severity(&custom), "info");
+    custom.write("compose.yaml", custom.read("compose.yaml") + "    build: .\n");
+    custom.write("Dockerfile", "FROM apache/kafka:3.9.1\n");
+    assert_eq!(severity(&custom), "warning");
+}

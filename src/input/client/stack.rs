@@ -40,6 +40,8 @@ pub(crate) struct Client {
     pub(crate) is_complete: bool,
     /// Whether only the environment variables of its application are known. Its lowest layer is then open.
     pub(crate) lacks_application_files: bool,
+    /// Whether its settings are the environment variables of an image whose start script is not known.
+    pub(crate) has_unknown_image: bool,
     /// How many instances run with this configuration, if a deployment says so.
     pub(crate) replicas: Option<usize>,
     /// Whether it is created by a test.
@@ -87,6 +89,7 @@ impl Client {
             place: Place::default(),
             is_complete: false,
             lacks_application_files: false,
+            has_unknown_image: false,
             replicas: None,
             is_test: false,
             has_started: false,

@@ -143,6 +143,7 @@ fn client(mut part: Part<'_>, source: &Source, grammars: Grammars<'_>) -> Client
             .shared()
     };
     Client {
+        has_unknown_image: part.has_unknown_image,
         insertion: Some(Arc::new(Prefixed {
             document: insertion.unwrap_or_else(empty),
             prefix: String::new(),

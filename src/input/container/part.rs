@@ -22,6 +22,8 @@ pub struct Part<'a> {
     pub(super) text: Option<Arc<Embedded>>,
     /// The image that makes it of its variables, where one does.
     pub(super) image: Option<Image>,
+    /// Whether `image` is only a guess from the names of the variables.
+    pub(super) has_unknown_image: bool,
     /// The names of the settings that stand beside the map of the others.
     pub(super) beside: Vec<Span>,
     /// How many aliases were followed.

@@ -50,6 +50,7 @@ const CLIENT_POLICY: &[(Reason, Action)] = &[
     (reasons::application_reads_the_property, Action::Drop),
     (reasons::open_layer_may_set_absent_key, Action::Drop),
     (reasons::open_layer_may_override, Action::Cap(Severity::Warning)),
+    (reasons::start_script_may_read_the_variable, Action::Cap(Severity::Info)),
     (reasons::guarantee_is_weakened_in_a_test, Action::Cap(Severity::Info)),
 ];
 

@@ -5,7 +5,7 @@ use crate::{
     client::{Explicit, OtherReader},
     config_source::Provenance,
     document::UNKNOWN,
-    document::{Document, Entry, Host},
+    document::{Document, Entry, Host, Reader},
     effective::is_placeholder_of,
     finding::{Finding, Outcome},
     kafka::{Client, KeyId, java_trim},
@@ -187,6 +187,15 @@ pub(super) fn open_layer_may_override(subject: &Subject<'_>, finding: &Finding) 
     subject.document.client().is_some_and(|client| {
         entries(finding, subject.document).any(|entry| client.may_override(entry.key))
             || client.open_reasons().next().is_some() && PolicyFlag::MisnamedKey.applies_to(finding)
+    })
+}
+
+/// The start script of an unknown image may give a meaning to a variable that is no setting.
+pub(super) fn start_script_may_read_the_variable(subject: &Subject<'_>, finding: &Finding) -> bool {
+    subject.document.client().is_some_and(|client| {
+        let is_ignored_by_broker =
+            finding.outcome == Outcome::Ignored && client.place.reader == Some(Reader::Broker);
+        client.has_unknown_image && (is_ignored_by_broker || PolicyFlag::MisnamedKey.applies_to(finding))
     })
 }
 

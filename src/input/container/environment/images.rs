@@ -146,6 +146,11 @@ impl Image {
         }
     }
 
+    /// Whether ackward knows the start script of the image with this name.
+    pub(super) fn is_known(image: &str) -> bool {
+        IMAGES.into_iter().any(|known| known.is_called(image))
+    }
+
     /// Whether nothing but variables makes the configuration; others write them into a file that has
     /// settings.
     pub(super) fn is_all(self) -> bool {

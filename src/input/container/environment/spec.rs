@@ -74,6 +74,8 @@ impl ContainerSpec {
         });
         let mut part = self.part(image.reader, settings);
         part.image = Some(image);
+        part.has_unknown_image =
+            !self.base_image.iter().chain([&self.image]).any(|name| Image::is_known(name));
         part.place.is_completed |= ["export ", "source "].iter().any(|word| self.command.contains(word));
         part.place.release =
             self.base_image.iter().chain([&self.image]).find_map(|image| tags::release(image));
