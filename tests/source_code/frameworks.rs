@@ -87,3 +87,27 @@ fn code_that_reads_the_dotted_name_does_not_read_the_hyphenated_one() {
     ]);
     assert_eq!(project.check("."), ["key-in-other-style"]);
 }
+
+#[test]
+fn a_factory_in_an_unused_method_is_not_paired() {
+    let is_paired = |annotation: &str, other: &str| {
+        let code = format!(
+            r#"import java.util.Map;
+            import org.springframework.kafka.core.*;
+            @Configuration class Shop {{
+                @Bean ConsumerFactory<String, String> readers() {{
+                    return new DefaultKafkaConsumerFactory<>(Map.of("bootstrap.servers", "kafka:9092"), keys, values);
+                }}
+                {annotation} ProducerFactory<String, String> writers() {{
+                    return new DefaultKafkaProducerFactory<>(
+                        Map.of("bootstrap.servers", "kafka:9092", "transactional.id", "shop"), keys, values);
+                }}
+            }}"#
+        );
+        let rules = Project::with(&[("Shop.java", &code), ("Other.java", other)]).check(".");
+        rules.iter().any(|rule| rule == "read-uncommitted-behind-transactions")
+    };
+    assert!(!is_paired("", ""));
+    assert!(is_paired("@Bean", ""));
+    assert!(is_paired("", "class Other { void send(Shop shop) { shop.writers(); } }"));
+}

@@ -31,6 +31,7 @@ pub(super) struct Module<'a> {
     packages: OnceCell<HashMap<String, Vec<usize>>>,
     supertypes: OnceCell<HashMap<Vec<u8>, Vec<usize>>>,
     mentions: RefCell<HashMap<String, Rc<[usize]>>>,
+    references: RefCell<HashMap<String, usize>>,
 }
 
 /// A module as one of its files sees it.
@@ -99,6 +100,7 @@ impl<'a> Module<'a> {
             packages: OnceCell::new(),
             supertypes: OnceCell::new(),
             mentions: RefCell::default(),
+            references: RefCell::default(),
         }
     }
 
@@ -141,6 +143,15 @@ impl<'a> Module<'a> {
             supertypes
         });
         supertypes.get(class.as_bytes()).map_or(&[], Vec::as_slice)
+    }
+
+    /// How often code outside tests has a function's name, apart from one declaration.
+    pub(super) fn references(&self, function: &str) -> usize {
+        let count = || {
+            let files = self.sources.iter().filter(|file| !file.is_test);
+            files.flat_map(|file| file.occurrences(function)).count().saturating_sub(1)
+        };
+        *self.references.borrow_mut().entry(function.to_owned()).or_insert_with(count)
     }
 
     pub(super) fn mentioning(&self, word: &str) -> Rc<[usize]> {

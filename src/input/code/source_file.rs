@@ -9,7 +9,7 @@ use std::{
     thread,
 };
 
-use memchr::memmem::{self, Finder};
+use memchr::memmem;
 
 use super::{
     eval::incremental,
@@ -94,13 +94,16 @@ impl SourceFile {
 
     /// Whether the word occurs after text that `accepts` agrees to.
     pub(super) fn mentions(&self, word: &str, accepts: impl Fn(&[u8]) -> bool) -> bool {
+        self.occurrences(word).any(|at| accepts(self.source.bytes()[..at].trim_ascii_end()))
+    }
+
+    /// The offsets at which a whole word occurs.
+    pub(super) fn occurrences<'a>(&'a self, word: &'a str) -> impl Iterator<Item = usize> + 'a {
         let text = self.source.bytes();
-        !word.is_empty()
-            && Finder::new(word).find_iter(text).any(|at| {
-                let neighbours = [text[..at].last(), text.get(at + word.len())];
-                !neighbours.into_iter().flatten().any(|byte| is_word_byte(*byte))
-                    && accepts(text[..at].trim_ascii_end())
-            })
+        memmem::find_iter(text, word).filter(move |at| {
+            let neighbours = [text[..*at].last(), text.get(at + word.len())];
+            !word.is_empty() && !neighbours.into_iter().flatten().any(|byte| is_word_byte(*byte))
+        })
     }
 
     pub(super) fn may_declare(&self, name: &str) -> bool {

@@ -11,7 +11,7 @@ use super::{
     documents::Documents,
     flink::{self, EmbeddedSql},
     layers::Stacker,
-    libraries, mistakes,
+    libraries, mistakes, references,
     scan::{Scanned, scan},
 };
 use crate::{
@@ -192,8 +192,10 @@ fn application(module: &Module<'_>, scanned: &Scanned<'_>, code: &CodeClient) ->
         return None;
     }
     Some(match code.target.library {
-        SPRING => Application::of_source(&file.path, module.files)
-            .map_or_else(|| file.source.name().to_owned(), |application| application.id.clone()),
+        SPRING if !references::is_in_unused_function(module, code) => {
+            Application::of_source(&file.path, module.files)
+                .map_or_else(|| file.source.name().to_owned(), |application| application.id.clone())
+        }
         _ => format!("{} {}", file.source.name(), code.entry_point),
     })
 }

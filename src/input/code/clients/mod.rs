@@ -10,6 +10,7 @@ mod layers;
 mod libraries;
 mod mistakes;
 mod own_properties;
+mod references;
 mod scan;
 mod spring;
 
