@@ -8,7 +8,7 @@ use crate::{
     document::{Document, Entry, Host, Reader},
     effective::is_placeholder_of,
     finding::{Finding, Outcome},
-    kafka::{Client, KeyId, java_trim},
+    kafka::{Client, KeyId, is_secret_key, java_trim},
     rule::{
         definition::{PolicyFlag, rule},
         extent::{Extent, key_behind_prefix},
@@ -21,11 +21,18 @@ pub(super) fn value_is_left_blank_for_code(subject: &Subject<'_>, finding: &Find
     let is_for_deployment = |key| {
         subject.is_application() && matches!(key, "bootstrap.servers" | "group.id" | "security.protocol")
     };
+    // `${JAAS_CONFIG:}` keeps credentials out of the file.
+    let is_secret_placeholder = |entry: Entry<'_>| {
+        subject.is_application() && is_secret_key(entry.key) && uses_default(entry, subject.document)
+    };
     let entry = finding
         .span
         .and_then(|span| subject.document.entry_at(span.start).filter(|entry| entry.span() == span));
     entry.is_some_and(|entry| {
-        java_trim(entry.value).is_empty() && (subject.extent == Extent::Form || is_for_deployment(entry.key))
+        java_trim(entry.value).is_empty()
+            && (subject.extent == Extent::Form
+                || is_for_deployment(entry.key)
+                || is_secret_placeholder(entry))
     })
 }
 
@@ -88,15 +95,19 @@ pub(super) fn role_is_a_guess(subject: &Subject<'_>, finding: &Finding) -> bool 
 /// An application's environment can replace the default of a placeholder, or add the security protocol.
 pub(super) fn environment_may_override(subject: &Subject<'_>, finding: &Finding) -> bool {
     let document = subject.document;
-    let uses_default = |entry: Entry<'_>| match entry.setting().and_then(Provenance::of) {
+    subject.is_application()
+        && (PolicyFlag::ExpectedWithAddresses.applies_to(finding)
+            || entries(finding, document).any(|entry| uses_default(entry, document))
+            || is_at_other_property(finding, document))
+}
+
+/// Whether a value is the default of a placeholder.
+fn uses_default(entry: Entry<'_>, document: &Document) -> bool {
+    match entry.setting().and_then(Provenance::of) {
         // A container's variable may have had a default too.
         Some(provenance) if !provenance.referenced.is_empty() => provenance.uses_default,
         _ => document.text(entry.value_span).contains("${"),
-    };
-    subject.is_application()
-        && (PolicyFlag::ExpectedWithAddresses.applies_to(finding)
-            || entries(finding, document).any(uses_default)
-            || is_at_other_property(finding, document))
+    }
 }
 
 /// The finding is at a property that this client does not receive, and that has a placeholder or may be imported.
