@@ -42,6 +42,9 @@ pub(super) fn on_by_default(stage: &mut Stage<'_>, era: Era) -> Option<bool> {
         if let Some((_, because)) = off.first().copied() {
             stage.override_with(key::ENABLE_IDEMPOTENCE, Value::Boolean(false), because, Shows::After);
             idempotent = Some(false);
+        } else if may_be_silently_disabled(stage, era) {
+            let because = "a value that is not known may disable it";
+            stage.override_with(key::ENABLE_IDEMPOTENCE, Value::Unknown, because, Shows::After);
         }
     }
     if idempotent == Some(false) && stage.is_written(key::TRANSACTIONAL_ID) {
@@ -50,6 +53,20 @@ pub(super) fn on_by_default(stage: &mut Stage<'_>, era: Era) -> Option<bool> {
         stage.refuse(Reason::TransactionalNeedsIdempotence, key::TRANSACTIONAL_ID, &with, Throws::CONFIG);
     }
     idempotent
+}
+
+/// Whether a value that is only known at run time could disable idempotence without stopping the producer.
+fn may_be_silently_disabled(stage: &Stage<'_>, era: Era) -> bool {
+    // An invalid value is unknown too, but then the producer fails to start.
+    let is_unknown = |key| {
+        stage.value(key).is_none()
+            && !stage.refusals.iter().any(|refusal| refusal.certain && refusal.key == Some(key))
+    };
+    !stage.is_written(key::ENABLE_IDEMPOTENCE)
+        && !stage.is_written(key::TRANSACTIONAL_ID)
+        && (is_unknown(key::ACKS)
+            || is_unknown(key::RETRIES)
+            || era != Era::StrictInFlight && is_unknown(key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION))
 }
 
 pub(super) const BY_TRANSACTIONAL_ID: &str = "enabled by transactional.id";
