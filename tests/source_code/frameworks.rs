@@ -1,6 +1,6 @@
 //! Settings that look wrong on their own, but that code or a framework makes valid.
 
-use crate::project::Project;
+use crate::project::{Project, sender};
 
 #[test]
 fn a_listener_may_supply_what_the_deserializer_needs() {
@@ -110,4 +110,20 @@ fn a_factory_in_an_unused_method_is_not_paired() {
     assert!(!is_paired("", ""));
     assert!(is_paired("@Bean", ""));
     assert!(is_paired("", "class Other { void send(Shop shop) { shop.writers(); } }"));
+}
+
+#[test]
+fn a_camel_endpoint_is_listed_as_not_checked() {
+    for (statement, expected) in [
+        (r#"from("kafka:orders").to("log:orders");"#, 1),
+        (r#"String uri = "kafka:" + topic + "?groupId=shop&brokers=kafka:9092";"#, 1),
+        (r#"String address = "kafka:9092";"#, 0),
+        (r#"Address.from("kafka:9092");"#, 0),
+    ] {
+        for code in [format!("class Sender {{ void configure() {{ {statement} }} }}"), sender(statement)] {
+            let report = Project::with(&[("Sender.java", &code), ("producer.properties", "acks=all\n")])
+                .json("check .");
+            assert_eq!(report["not_checked"].as_array().unwrap().len(), expected, "{code}");
+        }
+    }
 }

@@ -1,7 +1,10 @@
 //! Camel's Kafka component: the options under `camel.component.kafka`, in whichever framework hosts it.
 
+mod endpoints;
+
 use std::{collections::BTreeMap, sync::LazyLock};
 
+pub(crate) use self::endpoints::find_endpoint_uri;
 use crate::{
     client::{Setting, Value},
     config_source::{ClientDraft, Definition, Environment, Versions, is_for_other_role, relaxed, text_of},

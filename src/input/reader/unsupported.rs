@@ -7,6 +7,7 @@ use aho_corasick::{AhoCorasick, MatchKind};
 
 use super::names::{FileType, has_own_syntax};
 use crate::{
+    camel::find_endpoint_uri,
     document::{Document, Gap, Syntax, unread},
     source::{Source, Span},
 };
@@ -71,8 +72,8 @@ pub(crate) fn find_client_marker(bytes: &[u8]) -> Option<Span> {
     });
     // A case-insensitive automaton cannot use vector instructions, and is slower than this copy.
     let text = bytes.to_ascii_lowercase();
-    let found = MARKERS.find_iter(&text).find(|found| !only_mentions_spring(&text, found.start()))?;
-    Some(Span::new(found.start(), found.end()))
+    let found = MARKERS.find_iter(&text).find(|found| !only_mentions_spring(&text, found.start()));
+    found.map(|found| Span::new(found.start(), found.end())).or_else(|| find_endpoint_uri(bytes))
 }
 
 /// Whether `spring.kafka.` at an offset sets nothing: it names a package, a version or a property that is read.

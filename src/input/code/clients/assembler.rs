@@ -17,6 +17,7 @@ use super::{
 use crate::{
     application::{Application, Scenario},
     assembly::{Assembler, Assembly, Files},
+    camel::find_endpoint_uri,
     client::{Client, Layer},
     code::{
         jvm::{FLINK, SPRING},
@@ -130,6 +131,11 @@ fn assemble_module(module: &Module<'_>, scanned: &[Scanned<'_>]) -> Assembly {
         assembly.gaps.extend(file.reason_to_skip(module.files).map(|gap| (file.source.clone(), gap)));
     }
     for Scanned { file, evaluation, .. } in scanned {
+        let endpoint = find_endpoint_uri(file.source.bytes()).filter(|_| !evaluation.clients.is_empty());
+        assembly.gaps.extend(endpoint.map(|span| {
+            let gap = Gap::new("source-code", "source code", "Kafka client settings in a Camel endpoint URI");
+            (file.source.clone(), gap.at(span))
+        }));
         assembly.gaps.extend(evaluation.exceeded.map(|limit| (file.source.clone(), limit.exceeded())));
     }
     assembly.gaps.sort_by(|a, b| (a.0.name(), &a.1).cmp(&(b.0.name(), &b.1)));

@@ -1,0 +1,26 @@
+//! Finds the URIs of Kafka endpoints. Their options are not read, so they are listed as not checked.
+
+use memchr::memmem;
+
+use crate::source::Span;
+
+const SCHEME: &str = "kafka:";
+/// The text before the URI of an endpoint in a route.
+const ROUTE_STEPS: [&str; 6] = ["from(", "fromF(", ".to(", ".toD(", ".toF(", " uri="];
+/// How far a line is searched for the `brokers` option, in bytes.
+const MAX_URI: usize = 1024;
+
+/// The first quoted `kafka:` that is in a step of a route or has the `brokers` option, unlike `"kafka:9092"`.
+pub(crate) fn find_endpoint_uri(text: &[u8]) -> Option<Span> {
+    let is_endpoint = |at: &usize| {
+        let (before, rest) = text.split_at(*at);
+        let [before @ .., b'"' | b'\''] = before else { return false };
+        let line = rest[..rest.len().min(MAX_URI)].split(|byte| *byte == b'\n').next().unwrap_or_default();
+        let is_address = line.get(SCHEME.len()).is_some_and(u8::is_ascii_digit);
+        !is_address && ROUTE_STEPS.iter().any(|step| before.trim_ascii_end().ends_with(step.as_bytes()))
+            || ["?brokers=", "&brokers=", "&amp;brokers="]
+                .iter()
+                .any(|option| memmem::find(line, option.as_bytes()).is_some())
+    };
+    memmem::find_iter(text, SCHEME).find(is_endpoint).map(|at| Span::new(at, at + SCHEME.len()))
+}
