@@ -1,5 +1,7 @@
 //! Settings that look wrong on their own, but that code or a framework makes valid.
 
+use std::collections::BTreeSet;
+
 use crate::project::{Project, sender};
 
 #[test]
@@ -125,5 +127,48 @@ fn a_camel_endpoint_is_listed_as_not_checked() {
                 .json("check .");
             assert_eq!(report["not_checked"].as_array().unwrap().len(), expected, "{code}");
         }
+    }
+}
+
+#[test]
+fn a_shared_map_may_have_the_settings_of_another_client() {
+    for (body, expected) in [
+        ("Admin.create(settings());", &["key-of-other-client", "misspelt-key", "streams-key-in-client"][..]),
+        (
+            "Admin.create(settings()); Admin.create(settings());",
+            &["key-of-other-client", "misspelt-key", "streams-key-in-client"],
+        ),
+        ("Admin.create(settings()); job.configure(settings());", &["misspelt-key"]),
+        ("Properties all = settings(); Admin.create(all); job.configure(all);", &["misspelt-key"]),
+        (
+            "Properties all = settings(); Admin.create(all); new KafkaStreams(topology, all);",
+            &["misspelt-key"],
+        ),
+    ] {
+        let code = format!(
+            r#"import java.util.Properties;
+            import org.apache.kafka.clients.admin.Admin;
+            import org.apache.kafka.streams.KafkaStreams;
+            class Shop {{
+                Properties settings() {{
+                    Properties props = new Properties();
+                    props.put("bootstrap.servers", "kafka:9092");
+                    props.put("application.id", "shop");
+                    props.put("linger.ms", "5");
+                    props.put("request.timeuot.ms", "5000");
+                    return props;
+                }}
+                void start(Job job) {{ {body} }}
+            }}"#
+        );
+        let report = Project::with(&[("Shop.java", &code)])
+            .json("check --select key-of-other-client,misspelt-key,streams-key-in-client");
+        let rules: BTreeSet<&str> = report["findings"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter_map(|finding| finding["rule"].as_str())
+            .collect();
+        assert_eq!(Vec::from_iter(rules), expected, "{body}");
     }
 }

@@ -63,6 +63,8 @@ pub(crate) enum Explicit {
 pub(crate) enum OtherReader {
     /// The application's code reads the property itself.
     Application,
+    /// Code may pass the same map to another client.
+    Client,
 }
 
 /// A span in a file.

@@ -33,6 +33,7 @@ pub(crate) struct Location {
 
 /// A client that source code constructs.
 #[derive(Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "separate facts about a client, not states")]
 pub(crate) struct CodeClient {
     pub target: &'static Target,
     /// The constructor call. It may be in another file than the one evaluated.
@@ -45,6 +46,8 @@ pub(crate) struct CodeClient {
     pub defaults: Option<(Location, Vec<Step>)>,
     /// Writes to the map after the client copied it, which nothing reads.
     pub late_writes: Vec<Write>,
+    /// Whether the map that the client copied is also stored, or passed to code that is not evaluated.
+    pub is_map_shared: bool,
     /// Whether other branches give the same construction another configuration.
     pub is_branch: bool,
     /// Whether it is a Flink sink that cannot exist together with the earlier ones, as in an `else` branch.

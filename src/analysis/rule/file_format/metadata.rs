@@ -93,4 +93,6 @@ pub(crate) enum PolicyFlag {
     UnparsedSetting,
     /// It reports a wrong name for a key, which also explains why that key is missing.
     MisnamedKey,
+    /// It reports a setting for another kind of client, which is no mistake if both share the settings.
+    OtherClientKey,
 }

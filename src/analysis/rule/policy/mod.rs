@@ -48,6 +48,7 @@ const CLIENT_POLICY: &[(Reason, Action)] = &[
     (reasons::sample_code_has_a_blank_to_fill, Action::Drop),
     (reasons::ignored_value_may_be_a_default, Action::Drop),
     (reasons::application_reads_the_property, Action::Drop),
+    (reasons::setting_may_reach_another_client, Action::Drop),
     (reasons::open_layer_may_set_absent_key, Action::Drop),
     (reasons::open_layer_may_override, Action::Cap(Severity::Warning)),
     (reasons::start_script_may_read_the_variable, Action::Cap(Severity::Info)),

@@ -149,6 +149,11 @@ pub(super) fn application_reads_the_property(subject: &Subject<'_>, finding: &Fi
         && other_reader(subject, finding) == Some(OtherReader::Application)
 }
 
+pub(super) fn setting_may_reach_another_client(subject: &Subject<'_>, finding: &Finding) -> bool {
+    PolicyFlag::OtherClientKey.applies_to(finding)
+        && other_reader(subject, finding) == Some(OtherReader::Client)
+}
+
 /// Who else reads the setting that a finding is about.
 fn other_reader(subject: &Subject<'_>, finding: &Finding) -> Option<OtherReader> {
     entries(finding, subject.document).next()?.setting()?.other_reader

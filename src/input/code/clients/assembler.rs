@@ -106,6 +106,8 @@ fn assemble_module(module: &Module<'_>, scanned: &[Scanned<'_>]) -> Assembly {
     let scripts: Vec<_> = scanned.iter().filter_map(EmbeddedSql::of).collect();
     let sql_options = scripts.iter().flat_map(|sql| &sql.writes);
     let documents = Documents::new(module, all().map(|(_, code)| code), sql_options);
+    let outside_tests: Vec<_> =
+        all().filter(|(scanned, _)| !scanned.file.is_test).map(|(_, code)| code).collect();
     let mut assembly = Assembly::default();
     for (scanned, code) in all() {
         if scanned.file.is_test && code.expects_failure {
@@ -117,7 +119,8 @@ fn assemble_module(module: &Module<'_>, scanned: &[Scanned<'_>]) -> Assembly {
             ));
             continue;
         }
-        let client = client(module, scanned, code, &documents);
+        let mut client = client(module, scanned, code, &documents);
+        references::mark_shared_settings(&mut client, code, &outside_tests, module);
         assembly.gaps.extend(client.open_reasons().next().map(|reason| unresolved(&code.site, reason)));
         assembly.clients.push(client);
     }

@@ -1,9 +1,15 @@
 //! Estimates from a text search how often the function around a piece of code is used.
 
-use crate::code::{
-    ir::{Class, Function},
-    module::Module,
-    site::{CodeClient, Location},
+use foldhash::HashSet;
+
+use crate::{
+    client::{Client, OtherReader},
+    code::{
+        ir::{Class, Function},
+        module::Module,
+        site::{CodeClient, Location, Write},
+    },
+    kafka::KeyId,
 };
 
 /// Whether a client is constructed or configured in a function that neither the module nor a framework calls.
@@ -20,6 +26,38 @@ pub(super) fn is_in_unused_function(module: &Module<'_>, code: &CodeClient) -> b
             && &*function.name != "main"
             && module.references(&function.name) == 0
     })
+}
+
+/// Marks the settings of a client that may also reach a client of another role. `all` are those of the module.
+pub(super) fn mark_shared_settings(
+    client: &mut Client,
+    code: &CodeClient,
+    all: &[&CodeClient],
+    module: &Module<'_>,
+) {
+    let role = code.target.role;
+    let is_own =
+        |key: &str| KeyId::named(key).zip(role.client()).is_some_and(|(key, role)| key.is_known_to(role));
+    let is_shared = |write: &Write| {
+        let receivers = all.iter().filter(|other| other.writes().any(|known| known.place == write.place));
+        let sites: HashSet<_> =
+            receivers.clone().map(|other| (other.site.source.name(), other.site.span)).collect();
+        // A function that builds the map for its callers has more of them than the known clients explain.
+        let has_other_caller = |(_, function): (&Class, &Function)| {
+            enclosing_function(module, &code.site).is_none_or(|(_, own)| !std::ptr::eq(own, function))
+                && module.references(&function.name) > sites.len()
+        };
+        receivers.clone().any(|other| other.target.role != role)
+            || enclosing_function(module, &write.place.key).is_some_and(has_other_caller)
+    };
+    let foreign = code.writes().filter(|write| !is_own(&write.key));
+    let shared: HashSet<&str> =
+        foreign.filter(|write| code.is_map_shared || is_shared(write)).map(|write| &*write.key).collect();
+    for setting in client.layers.iter_mut().flat_map(|layer| &mut layer.settings) {
+        if shared.contains(&*setting.key) {
+            setting.other_reader = Some(OtherReader::Client);
+        }
+    }
 }
 
 /// The innermost named function around a location.

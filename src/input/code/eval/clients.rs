@@ -178,6 +178,7 @@ impl Machine<'_> {
             steps: self.steps_on(*branch, &operations),
             defaults: defaults.as_ref().map(|(defaults, at)| (at.clone(), self.steps_on(*branch, defaults))),
             late_writes: Vec::new(),
+            is_map_shared: false,
             is_branch: branches.len() > 1,
             is_alternative: false,
             expects_failure: false,
@@ -244,9 +245,11 @@ impl Machine<'_> {
         let Construction { mut clients, path, builder } = construction;
         let Some((map, copied)) = builder.copied else { return clients };
         let object = &self.heap.maps[map];
-        let is_unread = object.last_read.is_some_and(|(_, length)| length == copied)
-            && object.escapes.is_empty()
-            && !object.is_stored;
+        let is_shared = !object.escapes.is_empty() || object.is_stored;
+        for client in &mut clients {
+            client.is_map_shared = is_shared;
+        }
+        let is_unread = object.last_read.is_some_and(|(_, length)| length == copied) && !is_shared;
         let is_lost = is_unread && !builder.is_in_loop && !self.is_exhausted();
         for (guard, operation) in &object.log[copied..] {
             let is_after = self.guards.implies(*guard, path);
