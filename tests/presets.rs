@@ -26,11 +26,13 @@ fn every_rule_of_a_preset_is_in_the_catalogue() {
 
 #[test]
 fn a_released_preset_never_changes() {
-    let mut hash = Sha256::new();
-    for (id, severity) in Preset::named("2026.1").unwrap().rules() {
-        hash.update(format!("{id}\t{}\n", severity.name()));
+    for (name, expected) in [("2026.1", 0x94d7_fc62_d7d5_54e4_u64), ("2026.2", 0x17cf_2640_981a_53e9)] {
+        let mut hash = Sha256::new();
+        for (id, severity) in Preset::named(name).unwrap().rules() {
+            hash.update(format!("{id}\t{}\n", severity.name()));
+        }
+        assert_eq!(hash.finalize()[..8], expected.to_be_bytes(), "{name}");
     }
-    assert_eq!(hash.finalize()[..8], 0x94d7_fc62_d7d5_54e4_u64.to_be_bytes());
 }
 
 #[test]
