@@ -28,12 +28,16 @@ pub(crate) fn build_clients(
     container: Option<&Client>,
 ) -> Vec<Client> {
     let mut bound = bind_all(environments, bind);
+    let common_gaps = environments.iter().map(|environment| environment.unresolved.len()).min();
+    let is_specific = |environment: &Environment, bound: &Bound| {
+        depends_on_profiles(environment, bound) || Some(environment.unresolved.len()) > common_gaps
+    };
     // A mistake outside every profile is reported without a profile.
-    bound.sort_by_key(|(environment, bound)| depends_on_profiles(environment, bound));
+    bound.sort_by_key(|(environment, bound)| is_specific(environment, bound));
     let assignments = assignments(&bound);
     let (mut clients, mut seen) = (Vec::new(), HashSet::new());
     for (environment, bound) in bound {
-        let profile = depends_on_profiles(environment, &bound).then(|| environment.profiles.join(","));
+        let profile = is_specific(environment, &bound).then(|| environment.profiles.join(","));
         let is_new: Vec<bool> =
             bound.clients.iter().map(|draft| seen.insert(fingerprint(draft, environment))).collect();
         // Rules about transactions compare the clients of one profile, changed or not.

@@ -7,7 +7,10 @@ use std::{
     sync::Arc,
 };
 
-use super::layout::is_yaml;
+use super::{
+    layout::is_yaml,
+    siblings::{self, ProfileFile},
+};
 use crate::{
     assembly::Files,
     document::{Change, Comment, Document, Entry, Inset, NewEntry, Syntax, placed},
@@ -117,6 +120,11 @@ pub(crate) trait ConfigFiles {
     fn load(&self, path: &Path, is_yaml: bool) -> Result<Arc<ConfigFile>, ErrorKind>;
 
     fn file_names(&self, directory: &Path) -> Vec<String>;
+
+    /// The files for a profile in the other modules of the same build.
+    fn sibling_profile_files(&self, _module: &Path, _profile: &str) -> Vec<ProfileFile> {
+        Vec::new()
+    }
 }
 
 impl ConfigFiles for Files {
@@ -135,6 +143,10 @@ impl ConfigFiles for Files {
 
     fn file_names(&self, directory: &Path) -> Vec<String> {
         self.list(directory).iter().map(|entry| entry.name().to_owned()).collect()
+    }
+
+    fn sibling_profile_files(&self, module: &Path, profile: &str) -> Vec<ProfileFile> {
+        siblings::profile_files(module, profile, self)
     }
 }
 

@@ -12,6 +12,7 @@ mod names;
 mod placeholder;
 mod property;
 mod provenance;
+mod siblings;
 
 pub(crate) use clients::{build_clients, layers_of};
 pub(crate) use draft::{Bound, ClientDraft, defaults, is_for_other_role, text_of};

@@ -9,7 +9,8 @@ use super::{
 };
 use crate::{
     client::{Diagnostic, Value},
-    config_source::{Context, Environment, PROFILE_SETS, Property, split_list},
+    config_source::{Context, Environment, PROFILE_SETS, Property, profile_of, split_list},
+    document::Gap,
     version::{VersionSet, releases},
 };
 
@@ -68,7 +69,33 @@ impl Start<'_> {
             environment.diagnostics = self.diagnostics.iter().cloned().chain(diagnostics).collect();
             environment.diagnostics.retain(|found| found.releases != Some(VersionSet::NONE));
         }
-        environment
+        let gaps = self.profiles_in_other_modules(&environment, active);
+        environment.with_unreadable(gaps)
+    }
+
+    /// A gap for each active profile whose file is in another module, which may be on the class path.
+    fn profiles_in_other_modules(&self, environment: &Environment, chosen: &[String]) -> Vec<Gap> {
+        let Context { files, layout, .. } = self.context;
+        let has_own_file = |profile: &str| {
+            environment.sources().any(|source| profile_of(source.file_name()) == Some(profile))
+        };
+        let missing = environment.profiles.iter().filter(|profile| {
+            layout.module != layout.resources && *profile != "default" && !has_own_file(profile)
+        });
+        let gaps = missing.filter_map(|profile| {
+            let candidates = files.sibling_profile_files(&layout.module, profile);
+            // Applications of one build often share names such as `dev` without sharing files.
+            let is_own_profile = chosen.contains(profile) || self.has_document_for(profile);
+            let file = candidates.iter().find(|file| file.is_in_library || !is_own_profile)?;
+            Some(Gap::unresolved_import(&file.name, "is for an active profile but is in another module"))
+        });
+        gaps.collect()
+    }
+
+    fn has_document_for(&self, profile: &str) -> bool {
+        let nodes = self.data.nodes();
+        let mut conditions = nodes.iter().filter_map(|node| node.section.condition.as_ref());
+        conditions.any(|condition| expression::names(condition).any(|name| name == profile))
     }
 
     fn in_container(&self) -> Environment {

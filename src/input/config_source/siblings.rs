@@ -1,0 +1,69 @@
+//! Finds the files for a profile in the other modules of a Maven or Gradle build.
+
+use std::path::{Path, PathBuf};
+
+use super::layout::{is_application_file, profile_of};
+use crate::{assembly::Files, vfs::FileKind};
+
+const BUILD_FILES: [&str; 3] = ["pom.xml", "settings.gradle", "settings.gradle.kts"];
+const NOT_MODULES: [&str; 3] = ["target", "build", "node_modules"];
+/// How many directories below the root of its build a module may be.
+const MAX_DEPTH: usize = 4;
+
+/// A file such as `application-kafka.yml` in the main resources of a module.
+#[derive(Clone)]
+pub(crate) struct ProfileFile {
+    /// Its path as the output shows it.
+    pub(crate) name: String,
+    /// Whether its module has no main configuration file, and so is probably not an application.
+    pub(crate) is_in_library: bool,
+    path: PathBuf,
+    module: PathBuf,
+    profile: String,
+}
+
+/// The files for a profile that other modules of the same build have, and that may configure Kafka.
+pub(super) fn profile_files(module: &Path, profile: &str, files: &Files) -> Vec<ProfileFile> {
+    let has_build_file =
+        |directory: &&Path| BUILD_FILES.iter().any(|name| files.file_system().is_file(&directory.join(name)));
+    let Some(root) = files.ancestors(module).filter(has_build_file).last() else { return Vec::new() };
+    let all = files.cached(root, || {
+        let mut found: Vec<ProfileFile> = Vec::new();
+        collect(root, 0, files, &mut found);
+        found
+    });
+    let may_configure_kafka = |file: &&ProfileFile| {
+        files.scan(&file.path).ok().is_none_or(|source| source.contains_any(&["afka", "bindings", "import"]))
+    };
+    let others = all.iter().filter(|file| file.profile == profile && file.module != module);
+    others.filter(may_configure_kafka).cloned().collect()
+}
+
+fn collect(directory: &Path, depth: usize, files: &Files, found: &mut Vec<ProfileFile>) {
+    for entry in files.list(directory).iter().filter(|entry| entry.kind == FileKind::Directory) {
+        if entry.name() == "src" {
+            found.extend(in_module(directory, files));
+        } else if depth < MAX_DEPTH && !entry.name().starts_with('.') && !NOT_MODULES.contains(&entry.name())
+        {
+            collect(&entry.path, depth + 1, files, found);
+        }
+    }
+}
+
+fn in_module(module: &Path, files: &Files) -> Vec<ProfileFile> {
+    let resources = module.join("src/main/resources");
+    let listings = [files.list(&resources), files.list(&resources.join("config"))];
+    let entries = || listings.iter().flat_map(|listing| listing.iter());
+    let is_in_library =
+        !entries().any(|entry| is_application_file(entry.name()) && profile_of(entry.name()).is_none());
+    let profile_files = entries().filter_map(|entry| {
+        Some(ProfileFile {
+            profile: profile_of(entry.name())?.to_owned(),
+            name: files.name(&entry.path),
+            is_in_library,
+            path: entry.path.clone(),
+            module: module.into(),
+        })
+    });
+    profile_files.collect()
+}
