@@ -4,6 +4,7 @@ mod binder;
 mod bindings;
 mod boot;
 mod config_data;
+mod config_server;
 mod explained;
 mod expression;
 mod framework;

@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashSet, VecDeque};
 
 use super::{
     config_data::{ConfigData, SectionCache},
-    expression,
+    config_server, expression,
     sources::APPLICATION_JSON,
 };
 use crate::{
@@ -69,6 +69,7 @@ impl Start<'_> {
             environment.diagnostics = self.diagnostics.iter().cloned().chain(diagnostics).collect();
             environment.diagnostics.retain(|found| found.releases != Some(VersionSet::NONE));
         }
+        config_server::report(&mut environment);
         let gaps = self.profiles_in_other_modules(&environment, active);
         environment.with_unreadable(gaps)
     }
