@@ -190,10 +190,16 @@ fn conflict(
             && other.profile(None).is_some()
             && other.last(key).is_some_and(|entry| entry.written() == given.document.name_of(key))
     };
+    // The application files that a container's variables lack are the ones that get the pin.
+    let lacks_only_files = |other: &Document| {
+        other
+            .client()
+            .is_some_and(|client| client.lacks_application_files && client.open_reasons().count() == 1)
+    };
     let (other, _) = others.iter().find(|(other, theirs)| {
         acts_by(theirs, pin.key).is_some_and(|setting| {
             let differs = text(pin.key, &setting.value).as_ref() != Some(&pin.value);
-            is_open(other) || differs && !overrides_pin(other.document)
+            is_open(other) && !lacks_only_files(other.document) || differs && !overrides_pin(other.document)
         })
     })?;
     let file = other.document.source().name();

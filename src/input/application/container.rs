@@ -104,6 +104,17 @@ pub(crate) fn stacked_clients(container: &Client, resources: &Path, files: &File
     clients.iter().all(is_declared).then_some(clients)
 }
 
+/// The clients of a container's variables alone. They depend on the application in `resources`, so that a pin in
+/// its files does not override a variable.
+pub(crate) fn unstacked_clients(container: &Client, resources: &Path, files: &Files) -> Vec<Client> {
+    let mut clients = environment_clients(container);
+    for client in &mut clients {
+        let application = Application::at(resources, files);
+        client.depends_on.extend(application.members.values().map(|file| file.document.source().clone()));
+    }
+    clients
+}
+
 fn can_stack(container: &Client, application: &Application, files: &Files) -> bool {
     let host = application.framework.host();
     let is_unclear = |variable: &Setting| {

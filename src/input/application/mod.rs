@@ -10,7 +10,7 @@ mod module;
 pub(crate) use self::module::{Application, Scenario};
 pub(crate) use self::{
     assembler::Applications,
-    container::{environment_clients, stacked_clients},
+    container::{environment_clients, stacked_clients, unstacked_clients},
     embedded::{among, split_applications, variables_of, with_applications},
     module::MAIN_RESOURCES,
 };

@@ -2,11 +2,10 @@
 
 use std::{
     collections::{BTreeMap, HashMap},
-    path::PathBuf,
     sync::Arc,
 };
 
-use super::{About, Contents, Part, env_var::EnvVar};
+use super::{About, Contents, ModuleLink, Part, env_var::EnvVar};
 use crate::{
     client::{Client, Editable, Layer, Location, Origin, Prefixed, Setting, Value},
     document::{Document, Gap, Grammar, Reader, Syntax, UNKNOWN, unread},
@@ -23,7 +22,7 @@ pub(crate) struct Deployment {
     /// Brokers come first, and every `place.brokers` counts among them, also in the parts of `document`.
     pub(crate) clients: Vec<Client>,
     /// The module that a container runs, by its index in `clients`.
-    pub(crate) modules: BTreeMap<usize, PathBuf>,
+    pub(crate) modules: BTreeMap<usize, ModuleLink>,
     /// The environment files that the clients load, each with the entries that its container receives.
     pub(crate) env_files: Vec<(Source, Vec<EnvVar>)>,
     /// The namespace and name of the Connect cluster that a resource belongs to, by the offset of its first key.

@@ -1,9 +1,9 @@
 //! Members of maps and lines of texts → settings, each in its place, and what cannot be one.
 
-use std::{borrow::Cow, path::PathBuf, sync::Arc};
+use std::{borrow::Cow, sync::Arc};
 
 use super::{
-    Content, Embedded, Image, Member, Node,
+    Content, Embedded, Image, Member, ModuleLink, Node,
     env_var::{EnvVar, Environment},
     mistake::Mistake,
 };
@@ -45,7 +45,7 @@ pub struct Part<'a> {
     /// Whether its settings are checked as a layer of a client in another file.
     pub(super) is_checked_elsewhere: bool,
     /// The module whose application its container runs.
-    pub(super) module: Option<PathBuf>,
+    pub(super) module: Option<ModuleLink>,
     pub(super) replicas: Option<usize>,
     pub(super) depends_on: Vec<Source>,
     pub(super) mistakes: Vec<Mistake>,

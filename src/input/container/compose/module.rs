@@ -1,10 +1,8 @@
-//! Decides whether a service certainly runs a module of the repository, configured only by its variables.
-
-use std::path::PathBuf;
+//! Finds the module of the repository that a service builds, and whether only its variables add to the configuration.
 
 use super::file::Build;
 use crate::{
-    container::{environment::ContainerSpec, neighbours::Neighbours},
+    container::{ModuleLink, environment::ContainerSpec, neighbours::Neighbours},
     source::Source,
 };
 
@@ -30,11 +28,11 @@ const OTHER_SOURCES: [&str; 8] =
 /// The directory of the Dockerfile if that names it, and otherwise the build context.
 pub(super) fn module(
     build: &Build,
-    dockerfile: &Source,
+    dockerfile: Option<&Source>,
     container: &ContainerSpec,
     neighbours: &dyn Neighbours,
-) -> Option<PathBuf> {
-    let text = String::from_utf8_lossy(dockerfile.bytes());
+) -> Option<ModuleLink> {
+    let text = String::from_utf8_lossy(dockerfile.map_or(&[][..], Source::bytes));
     let instructions =
         text.lines().filter(|line| !line.trim_start().starts_with('#')).collect::<Vec<_>>().join("\n");
     let mut texts = container
@@ -49,11 +47,11 @@ pub(super) fn module(
     let (context, mut directory) = (build.context(), build.dockerfile());
     directory.pop();
     let is_named = directory.file_name().is_some_and(|name| instructions.contains(&*name.to_string_lossy()));
-    is_named
-        .then_some(directory)
-        .into_iter()
-        .chain([context])
-        .find(|module| is_certain && neighbours.is_module(module))
+    let likely = is_named.then(|| directory.clone()).into_iter().chain([context]);
+    let mut links = likely
+        .map(|path| ModuleLink { path, is_certain })
+        .chain([ModuleLink { path: directory.clone(), is_certain: false }]);
+    links.find(|link| neighbours.is_module(&link.path))
 }
 
 fn contains_any(text: &str, words: &[&str]) -> bool {

@@ -141,10 +141,10 @@ impl<'a> Project<'a> {
             )
         };
         self.add_env_files(service, &mut container);
-        if let Some(build) = &service.build
-            && let Some((dockerfile, image)) = self.base_image(build)
-        {
-            container.module = module(build, &dockerfile, &container, self.neighbours);
+        let Some(build) = &service.build else { return container };
+        let base = self.base_image(build);
+        container.module = module(build, base.as_ref().map(|(file, _)| file), &container, self.neighbours);
+        if let Some((dockerfile, image)) = base {
             container.base_image = Some(image);
             container.is_partial |= ["CONNECT_", "KAFKA_"]
                 .iter()

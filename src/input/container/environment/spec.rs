@@ -1,11 +1,9 @@
 //! Turns the environment of a container into the configuration that its image or its application reads.
 
-use std::path::PathBuf;
-
 use super::{entrypoint, images::Image, tags};
 use crate::{
     container::{
-        Part,
+        ModuleLink, Part,
         env_var::{EnvVar, Environment},
         mistake::Mistake,
     },
@@ -37,8 +35,7 @@ pub(crate) struct ContainerSpec {
     pub(crate) image: String,
     /// The image that its Dockerfile builds on.
     pub(crate) base_image: Option<String>,
-    /// The module whose application it runs, if only its variables add to the files of that.
-    pub(crate) module: Option<PathBuf>,
+    pub(crate) module: Option<ModuleLink>,
     pub(crate) environment: Environment,
     pub(crate) command: String,
     pub(crate) volumes: String,
@@ -91,16 +88,15 @@ impl ContainerSpec {
     fn application<'a>(&self) -> Option<Part<'a>> {
         let has_prefix =
             |variable: &EnvVar| APPLICATION_PREFIXES.iter().any(|prefix| variable.name.starts_with(prefix));
-        if self.module.is_none() && !self.environment.variables().any(has_prefix) {
+        let runs_module = self.module.as_ref().is_some_and(|module| module.is_certain);
+        if !runs_module && !self.environment.variables().any(has_prefix) {
             return None;
         }
         let has_channels = self.environment.variables().any(|variable| variable.name.starts_with("MP_"));
         let settings = self.environment.filter_map(|variable| {
             // Any variable may fill a placeholder in the files of the module.
-            (self.module.is_some()
-                || has_prefix(variable)
-                || has_channels && variable.name.starts_with("KAFKA_"))
-            .then(|| variable.clone())
+            (runs_module || has_prefix(variable) || has_channels && variable.name.starts_with("KAFKA_"))
+                .then(|| variable.clone())
         });
         let names =
             ["SPRING_KAFKA_BOOTSTRAP_SERVERS", "SPRING_KAFKA_BOOTSTRAPSERVERS", "KAFKA_BOOTSTRAP_SERVERS"];

@@ -55,7 +55,12 @@ impl Assembler for Deployments {
         if !is_compose_name(root) {
             return Vec::new();
         }
-        deployment(root, files).iter().flat_map(|deployment| deployment.modules.values().cloned()).collect()
+        let deployment = deployment(root, files);
+        deployment
+            .iter()
+            .flat_map(|deployment| deployment.modules.values())
+            .map(|link| link.path.clone())
+            .collect()
     }
 
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {
@@ -94,12 +99,8 @@ fn assemble_module(module: &Path, files: &Files) -> Assembly {
     let mut clients = Vec::new();
     for path in &builders(module, files).0 {
         let Some(deployment) = &*deployment(path, files) else { continue };
-        for (&index, _) in deployment.modules.iter().filter(|(_, built)| *built == module) {
-            clients.extend(modules::clients(
-                &as_application(&deployment.clients[index], index),
-                module,
-                files,
-            ));
+        for (&index, link) in deployment.modules.iter().filter(|(_, link)| link.path == module) {
+            clients.extend(modules::clients(&as_application(&deployment.clients[index], index), link, files));
         }
     }
     Assembly { borrowed: dependencies(&clients), clients, ..Assembly::default() }

@@ -7,9 +7,10 @@ use std::{
 
 use super::directory::{file_name, is_yaml, mentions, nearby, scan};
 use crate::{
-    application::{MAIN_RESOURCES, environment_clients, stacked_clients},
+    application::{MAIN_RESOURCES, stacked_clients, unstacked_clients},
     assembly::Files,
     client::Client,
+    container::ModuleLink,
 };
 
 /// How many directories are searched, counting upwards from the module.
@@ -52,14 +53,14 @@ pub(super) fn is_compose_name(path: &Path) -> bool {
 }
 
 /// The clients of a container that runs a module.
-pub(super) fn clients(container: &Client, module: &Path, files: &Files) -> Vec<Client> {
-    let resources = module.join(MAIN_RESOURCES);
+pub(super) fn clients(container: &Client, module: &ModuleLink, files: &Files) -> Vec<Client> {
+    let resources = module.path.join(MAIN_RESOURCES);
     // A key that is added to the application's files also reaches the container.
     let unnamed = Client { name: None, insertion: None, ..container.clone() };
-    let stacked = stacked_clients(&unnamed, &resources, files);
+    let stacked = module.is_certain.then(|| stacked_clients(&unnamed, &resources, files)).flatten();
     #[cfg(feature = "tree-sitter")]
     let stacked = stacked.and_then(|clients| crate::code::corrected_for_code(clients, &resources, files));
-    let Some(mut clients) = stacked else { return environment_clients(container) };
+    let Some(mut clients) = stacked else { return unstacked_clients(container, &resources, files) };
     for client in &mut clients {
         client.name = container.name_of(client.name.take());
     }
