@@ -108,3 +108,14 @@ fn alpakka_disables_auto_commit() {
     let text = "akka.kafka.consumer.kafka-clients { group.id = orders, isolation.level = read_committed }";
     assert_eq!(Project::new(&[("application.conf", text)]).values("enable.auto.commit"), ["false"]);
 }
+
+#[test]
+fn a_value_with_a_custom_tag_is_unknown() {
+    let file = |value: &str| format!("bootstrap.servers: kafka:9092\nretries: {value}\nacks: all\n");
+    for value in ["!env RETRIES", "!Ref 'Retries'", "!If [Fast, 0, 5]", "!vault |\n  6231", "&a !env A"] {
+        let project = Project::new(&[("producer.yaml", &file(value))]);
+        assert_eq!(project.findings(&[]), NONE, "{value}");
+    }
+    let project = Project::new(&[("producer.yaml", &file("!!str many"))]);
+    project.assert_findings(&[], &["producer.yaml:2 value-not-a-number"]);
+}

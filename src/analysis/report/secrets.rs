@@ -136,6 +136,7 @@ impl Secrets {
         let mut referenced = HashSet::new();
         for entry in all_entries(document) {
             self.swallowed_lines(entry);
+            self.tagged_value(entry);
             if is_key_material(entry) {
                 self.add(entry.span(), entry.key);
             } else if let Some(at) = Some(entry)
@@ -159,6 +160,23 @@ impl Secrets {
         }
         for entry in document.entries().filter(|entry| referenced.contains(entry.written())) {
             self.add(entry.value_span, entry.value);
+        }
+    }
+
+    /// A value with a custom YAML tag is unknown, but the text after the tag may still be a secret.
+    fn tagged_value(&mut self, entry: Entry<'_>) {
+        if entry.value != UNKNOWN {
+            return;
+        }
+        let written = entry.document().text(entry.value_span);
+        let Some((_, argument)) =
+            written.strip_prefix('!').and_then(|rest| rest.split_once(char::is_whitespace))
+        else {
+            return;
+        };
+        let argument = argument.trim().trim_matches(['"', '\'']);
+        for part in secret_parts(entry.key, argument) {
+            self.add(entry.value_span, &argument[part]);
         }
     }
 

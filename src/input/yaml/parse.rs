@@ -12,7 +12,8 @@ use granit_parser::{ErrorKind, Event, Parser, ScalarStyle, options};
 use super::{fault, placeholder::restored, schemas::without_schemas};
 use crate::{
     container::{Content, Embedded, Member, MergeTag, MergeTags, Node, is_properties},
-    document::Limit,
+    document::{Limit, UNKNOWN},
+    kafka::KeyId,
     source::Span,
 };
 
@@ -79,6 +80,19 @@ fn merge_tag(event: &Event<'_>) -> Option<MergeTag> {
     }
 }
 
+/// Whether a node has a tag such as `!env` or `!Ref`, which makes the program that reads it compute the value.
+fn has_custom_tag(event: &Event<'_>) -> bool {
+    merge_tag(event).is_none()
+        && event.tag().is_some_and(|tag| {
+            !matches!(tag.suffix(), "" | "!") && tag.suffix_in_namespace("tag:yaml.org,2002:").is_none()
+        })
+}
+
+/// A value that a custom tag computes. Its span includes the tag, which is how secrets in it are recognised.
+fn computed<'a>(span: Span) -> Node<'a> {
+    Node::new(span, Content::Text(UNKNOWN.into()))
+}
+
 struct Builder<'a> {
     text: &'a str,
     /// Where a placeholder opens a value.
@@ -102,6 +116,8 @@ type Name<'a> = (Cow<'a, str>, Span);
 /// A collection that is not complete.
 struct Open<'a> {
     start: usize,
+    /// Where its custom tag starts, if it is the computed value of a Kafka setting.
+    tag: Option<usize>,
     anchor: usize,
     /// How deep it nests, aliases included.
     depth: usize,
@@ -160,6 +176,7 @@ impl<'a> Builder<'a> {
         }
         let tag = merge_tag(&event);
         self.parsed.tags.extend(tag.map(|tag| (span.start, tag)));
+        let custom_tag = has_custom_tag(&event).then(|| self.tag_before(span.start)).flatten();
         match event {
             Event::Scalar { value, style, anchor_id, .. } => {
                 let first = self.opening.partition_point(|at| *at < span.start);
@@ -167,11 +184,15 @@ impl<'a> Builder<'a> {
                 let value = restored(self.text, value, &self.opening[first..first + within]);
                 let node = self.scalar(value, style, span, indent);
                 self.parsed.tags.extend(tag.map(|tag| (node.span.start, tag)));
+                let end = self.text[..span.end].trim_end().len();
+                let custom_tag = custom_tag.filter(|_| self.is_plain_value(&node));
+                let node = custom_tag.map_or(node, |start| computed(Span::new(start, end.max(start))));
                 self.place(node, anchor_id, 0);
             }
             Event::SequenceStart { anchor_id: anchor, .. } => {
                 self.open.push(Open {
                     start: span.start,
+                    tag: custom_tag.filter(|_| self.pending_name().and_then(KeyId::named).is_some()),
                     anchor,
                     depth: 1,
                     items: Vec::new(),
@@ -181,6 +202,7 @@ impl<'a> Builder<'a> {
             Event::MappingStart { anchor_id: anchor, .. } => {
                 self.open.push(Open {
                     start: span.start,
+                    tag: None,
                     anchor,
                     depth: 1,
                     items: Vec::new(),
@@ -209,6 +231,30 @@ impl<'a> Builder<'a> {
             _ => {}
         }
         self.end = self.end.max(span.end);
+    }
+
+    /// Where the tag of the node at an offset starts.
+    fn tag_before(&self, offset: usize) -> Option<usize> {
+        Some(self.end + self.text.get(self.end..offset)?.find('!')?)
+    }
+
+    /// The name whose value comes next.
+    fn pending_name(&self) -> Option<&str> {
+        self.open.last()?.members.as_ref()?.1.as_ref().map(|(name, _)| &**name)
+    }
+
+    /// Whether the next scalar is a single value: not a name, an embedded file or a `NAME=value` item.
+    fn is_plain_value(&self, node: &Node<'_>) -> bool {
+        match self.pending_name() {
+            Some(name) if matches!(*node.content, Content::Lines(_)) => {
+                !is_properties(name) && ![".yml", ".yaml"].iter().any(|extension| name.ends_with(extension))
+            }
+            Some(_) => true,
+            None => {
+                self.open.last().is_some_and(|open| open.members.is_none())
+                    && node.text().is_some_and(|text| !text.contains('='))
+            }
+        }
     }
 
     fn scalar(
@@ -288,13 +334,17 @@ impl<'a> Builder<'a> {
     }
 
     fn close(&mut self, end: usize) {
-        let Some(Open { start, anchor, depth, items, members }) = self.open.pop() else { return };
+        let Some(Open { start, tag, anchor, depth, items, members }) = self.open.pop() else { return };
         let content = match members {
             None => Content::List(items),
             Some((members, _)) => Content::Map(self.with_merged(members)),
         };
         let end = start + self.text[start..end.max(start)].trim_end().len();
-        self.place(Node::new(Span::new(start, end), content), anchor, depth);
+        let node = match tag {
+            Some(tag) => computed(Span::new(tag, end)),
+            None => Node::new(Span::new(start, end), content),
+        };
+        self.place(node, anchor, depth);
     }
 
     /// The members with those of the maps under `<<`, as far as the map has none of that name.
