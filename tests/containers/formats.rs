@@ -119,3 +119,30 @@ fn a_value_with_a_custom_tag_is_unknown() {
     let project = Project::new(&[("producer.yaml", &file("!!str many"))]);
     project.assert_findings(&[], &["producer.yaml:2 value-not-a-number"]);
 }
+
+#[test]
+fn an_error_that_a_template_may_override_is_a_warning() {
+    let conflict = "enable.idempotence=true\nacks=1";
+    let condition = "{{- if .Values.safe }}\nacks=all\n{{- end }}";
+    let extra = "{{- range $k, $v := .Values.extra }}\n{{ $k }}={{ $v }}\n{{- end }}";
+    let other_file = "  other.properties: |\n    a=b\n    {{ .Values.other }}\n";
+    let spring = "spring.kafka.producer.properties.enable.idempotence=true\nspring.kafka.producer.acks=1";
+    let workload = "kind: Pod\nspec:\n  containers:\n  - image: shop\n    env:\n    \
+        - {name: SPRING_KAFKA_PRODUCER_ACKS, value: '7'}\n";
+    for (text, severity) in [
+        (template(&format!("{conflict}\n{condition}")), "warning"),
+        (template(&format!("{conflict}\n{extra}")), "warning"),
+        (
+            template(&format!("{spring}\n{extra}"))
+                .replace("producer.properties:", "application.properties:"),
+            "warning",
+        ),
+        (format!("{workload}    {{{{- toYaml .Values.env | nindent 4 }}}}\n"), "warning"),
+        (format!("{workload}    resources:\n      {{{{- toYaml .Values.size | nindent 6 }}}}\n"), "error"),
+        (template(&format!("linger.ms=5\n{extra}\n{conflict}")), "error"),
+        (template(conflict) + other_file, "error"),
+    ] {
+        let report = Project::new(&[("a.yaml", &text)]).json(&[]);
+        assert_eq!(report["findings"][0]["severity"], severity, "{text}");
+    }
+}

@@ -24,7 +24,10 @@ pub(crate) fn split_applications(document: Document) -> (Document, Vec<Client>) 
     }
     let (mut clients, mut gaps) = (Vec::new(), Vec::new());
     let mut directories: BTreeMap<usize, LoadedFiles> = BTreeMap::new();
+    // Why the files of a directory may have further settings.
+    let mut open: BTreeMap<usize, String> = BTreeMap::new();
     for part in document.parts().iter().filter(|part| is_candidate(part)) {
+        open.extend(part.gaps().pop().map(|gap| (part.application(), gap.reason)));
         match part.inset() {
             Some(text) => {
                 let file = Arc::new(ConfigFile::embedded(part.source(), part.file_name(), text));
@@ -43,6 +46,7 @@ pub(crate) fn split_applications(document: Document) -> (Document, Vec<Client>) 
                 Application { id, ..Application::load(&*files, layout, Versions::default(), None) };
             let mut own = application.clients();
             for client in &mut own {
+                client.layers.extend(open.get(&offset).map(Layer::open));
                 client.place.application = offset;
             }
             gaps.extend(application.gaps(!own.is_empty()).into_iter().map(|(_, gap)| gap));

@@ -50,7 +50,11 @@ pub(crate) fn build_clients(
                 None => in_file(&draft, environment, assignments),
             };
             client.place.profile.clone_from(&profile);
-            clients.push(complete(client, draft, environment));
+            let mut client = complete(client, draft, environment);
+            // What may override the container's variables may also override the properties that they set.
+            let top = container.and_then(|container| container.layers.last()?.open.as_ref());
+            client.layers.extend(top.map(Layer::open));
+            clients.push(client);
         }
     }
     clients

@@ -76,7 +76,9 @@ impl Contents<'_> {
                 modules.extend(part.module.take().map(|module| (clients.len(), module)));
                 clients.push(client(part, source, grammars));
             } else {
-                documents.push(part.document(source, &own));
+                // An embedded application file has no layers yet, so a gap records that it is open.
+                let gap = part.open.map(|reason| Gap::new("template", "templates", reason));
+                documents.push(part.document(source, &own).with_gaps(gap));
             }
         }
         gaps.sort();
@@ -134,6 +136,14 @@ fn client(mut part: Part<'_>, source: &Source, grammars: Grammars<'_>) -> Client
                 insertion = Some(document.shared());
             }
         }
+    }
+    if let Some((offset, reason)) = part.overridable_before.zip(part.open)
+        && let Some(top) = layers.last_mut()
+    {
+        let is_later =
+            |setting: &mut Setting| setting.location().is_some_and(|at| at.value_span.start > offset);
+        let settings = top.settings.extract_if(.., is_later).collect();
+        layers.push(Layer { settings, reports_duplicates: true, ..Layer::open(reason) });
     }
     // Without a place to add variables, help must still spell their names.
     let empty = || {

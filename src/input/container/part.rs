@@ -42,6 +42,8 @@ pub struct Part<'a> {
     pub(super) environment: Environment,
     /// Why it may have further settings.
     pub(super) open: Option<&'static str>,
+    /// The offset in the file at which a template may add settings that override the earlier ones.
+    pub(super) overridable_before: Option<usize>,
     /// Whether its settings are checked as a layer of a client in another file.
     pub(super) is_checked_elsewhere: bool,
     /// The module whose application its container runs.
@@ -145,6 +147,17 @@ impl<'a> Part<'a> {
     /// The same with further settings that cannot be seen.
     pub(crate) fn open(self, reason: &'static str) -> Self {
         Self { open: Some(reason), ..self.completed() }
+    }
+
+    /// The same, where a template may override the settings before an offset.
+    pub(crate) fn overridable_before(self, offset: Option<usize>) -> Self {
+        let offset = offset.filter(|offset| self.span().is_some_and(|span| span.start < *offset));
+        Self { overridable_before: offset, ..self }
+    }
+
+    /// The offset of its last key in the file.
+    pub(crate) fn last_key(&self) -> Option<usize> {
+        self.settings.iter().map(|setting| setting.key_span.start).max()
     }
 
     /// The same with settings from several files. `files` are all that it depends on.

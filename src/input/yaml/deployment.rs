@@ -96,7 +96,8 @@ fn read_template(source: &Source, template: &str) -> Option<Deployment> {
     let parsed = parse(&masked.text, &masked.text, &[]).ok().filter(|parsed| parsed.broken.is_none())?;
     let parts = clients_alone(&parsed.documents).into_iter().map(|part| {
         let is_open = part.span().is_some_and(|span| masked.may_add_settings(span));
-        let part = part.templated(template, &masked.holes).completed();
+        let insertion = part.last_key().and_then(|key| masked.last_insertion(key));
+        let part = part.templated(template, &masked.holes).completed().overridable_before(insertion);
         if is_open { part.open("the template may add settings") } else { part }
     });
     let parts: Vec<Part<'_>> = parts.collect();

@@ -8,6 +8,9 @@ use memchr::memmem;
 
 use crate::source::Span;
 
+/// A block that continues for this many lines is assumed to reach the next action.
+const MAX_BLOCK_LINES: usize = 1000;
+
 /// A template as plain YAML.
 pub(super) struct MaskedTemplate {
     pub(super) text: String,
@@ -70,6 +73,30 @@ impl MaskedTemplate {
         let section = |offset: usize| self.sections.partition_point(|start| *start < offset);
         let next = self.insertions.partition_point(|at| section(*at) < section(span.start));
         self.insertions.get(next).is_some_and(|at| section(*at) <= section(span.end))
+    }
+
+    /// Where rendering may add a setting to the block whose last key is at an offset: after that key if
+    /// possible, and otherwise at the nearest place before it.
+    pub(super) fn last_insertion(&self, last_key: usize) -> Option<usize> {
+        let start = self.text.get(..last_key)?.rfind('\n').map_or(0, |at| at + 1);
+        // A list may have the same indentation as the key that holds it.
+        let depth = |line: &str| {
+            let content = line.trim_start();
+            (line.len() - content.len(), content.starts_with("- "))
+        };
+        let own = depth(&self.text[start..]);
+        let is_inside = |line: &str| {
+            line.trim().is_empty()
+                || line.trim_start().starts_with('#')
+                || depth(line) >= own && line.trim() != "---"
+        };
+        let next = self.insertions.partition_point(|at| *at < last_key);
+        let following = self.insertions.get(next).copied().filter(|&at| {
+            self.text
+                .get(start..at)
+                .is_some_and(|between| between.lines().take(MAX_BLOCK_LINES).all(is_inside))
+        });
+        following.or_else(|| self.insertions[..next].last().copied())
     }
 }
 
