@@ -146,3 +146,19 @@ fn an_error_that_a_template_may_override_is_a_warning() {
         assert_eq!(report["findings"][0]["severity"], severity, "{text}");
     }
 }
+
+#[test]
+fn application_conf_overrides_reference_conf() {
+    let producer = |settings: &str| format!("akka.kafka.producer.kafka-clients {{ {settings} }}\n");
+    let names = ["application.conf", "reference.conf"];
+    let project = Project::new(&[
+        (names[0], &producer("acks = all")),
+        (names[1], &producer("acks = 1, enable.idempotence = true")),
+    ]);
+    project.assert_findings(&names, &NONE);
+    for application in [producer("linger.ms = 5"), "port = 80\n".to_owned()] {
+        project.write(names[0], application);
+        project.assert_findings(&names, &["reference.conf:1 idempotence-without-acks-all"]);
+        assert_eq!(project.values("acks"), ["1"]);
+    }
+}

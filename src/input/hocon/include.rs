@@ -17,6 +17,9 @@ use crate::{
 
 const FILES: Limit = Limit::new(256, "included files in one HOCON configuration");
 
+const APPLICATION: &str = "application.conf";
+const REFERENCE: &str = "reference.conf";
+
 pub(crate) fn has_extension(path: &Path) -> bool {
     path.extension()
         .is_some_and(|extension| ["conf", "hocon"].iter().any(|known| extension.eq_ignore_ascii_case(known)))
@@ -32,12 +35,22 @@ pub(super) fn may_include(source: &Source) -> bool {
 }
 
 /// The files that include one directly: in the same resources, or else in its directory or the parent of that.
+/// `application.conf` counts as including the `reference.conf` next to it.
 pub(crate) fn includers(path: &Path, files: &Files) -> Vec<PathBuf> {
     let near = || files.ancestors(path.parent().unwrap_or(path)).take(2).collect();
     let directories = resources(path).map_or_else(near, |root| vec![root]);
     let indexes =
         directories.into_iter().map(|directory| files.cached(directory, || Includers::of(directory, files)));
-    indexes.filter_map(|index| index.0.get(path).cloned()).flatten().collect()
+    let explicit = indexes.filter_map(|index| index.0.get(path).cloned()).flatten();
+    let application = path.ends_with(REFERENCE).then(|| path.with_file_name(APPLICATION));
+    let is_valid = |path: &PathBuf| files.scan(path).is_ok_and(|source| parse_file(&source).is_ok());
+    explicit.chain(application.filter(is_valid)).collect()
+}
+
+/// The `reference.conf` that supplies the defaults of an `application.conf` in the same directory.
+pub(super) fn reference_of(path: &Path, files: &Files) -> Option<PathBuf> {
+    let reference = path.ends_with(APPLICATION).then(|| path.with_file_name(REFERENCE));
+    reference.filter(|reference| files.file_system().is_file(reference))
 }
 
 /// The includers in a directory, by the file that they include. Only resources are searched recursively.
@@ -109,8 +122,19 @@ pub(super) struct Expanded {
 impl Expanded {
     pub(super) fn new(assignments: Vec<Assignment>, path: &Path, files: &Files) -> Self {
         let mut expanded = Self::default();
-        expanded.add(assignments, path, files);
-        expanded
+        expanded.add(assignments.clone(), path, files);
+        let mut paths =
+            [path.to_owned()].into_iter().chain(expanded.included.iter().map(|file| files.path(file)));
+        let Some(reference) = paths.find_map(|path| reference_of(&path, files)) else { return expanded };
+        // The defaults lie under everything, wherever `application.conf` is included.
+        let mut stacked = Self::default();
+        if let Err(gap) = stacked.include(Some(reference), files) {
+            let unread = Gap::unresolved_import(REFERENCE, "cannot be read");
+            stacked.gaps.push(if gap.kind == Gap::LIMIT { gap } else { unread });
+        }
+        stacked.gaps.iter_mut().for_each(|gap| gap.span = None);
+        stacked.add(assignments, path, files);
+        stacked
     }
 
     fn add(&mut self, assignments: Vec<Assignment>, path: &Path, files: &Files) {

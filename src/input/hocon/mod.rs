@@ -11,7 +11,7 @@ use memchr::memmem;
 
 pub(crate) use self::include::{has_extension, includers};
 use self::{
-    include::{Expanded, may_include, parse_file},
+    include::{Expanded, may_include, parse_file, reference_of},
     resolve::Config,
 };
 use crate::{
@@ -32,7 +32,8 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
     let (stem, extension) = name.rsplit_once('.')?;
     let mentions = |word: &str| memmem::find(source.bytes(), word.as_bytes()).is_some();
     let is_included = !includers(&path, files).is_empty();
-    if !(is_included || may_include(source) || ["afka", "bootstrap"].into_iter().any(mentions)) {
+    let has_other_files = is_included || may_include(source) || reference_of(&path, files).is_some();
+    if !(has_other_files || ["afka", "bootstrap"].into_iter().any(mentions)) {
         return None;
     }
     let is_alpakka = mentions("kafka-clients") && ["akka", "pekko"].into_iter().any(mentions);

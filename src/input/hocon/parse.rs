@@ -10,6 +10,7 @@ pub(super) const TOKENS: Limit = Limit::new(262_144, "values and separators in a
 const PATH_LENGTH: Limit = Limit::new(1000, "bytes in one HOCON path");
 
 /// `path = value`. Objects are flattened, so `a { b = 1 }` assigns to `a.b`.
+#[derive(Clone)]
 pub(super) struct Assignment {
     pub(super) path: String,
     /// The end of the path, as the assignment writes it.
@@ -35,7 +36,7 @@ impl Assignment {
     }
 }
 
-#[derive(PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub(super) enum Piece {
     Text(String),
     Null,
