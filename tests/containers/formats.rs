@@ -162,3 +162,14 @@ fn application_conf_overrides_reference_conf() {
         assert_eq!(project.values("acks"), ["1"]);
     }
 }
+
+#[test]
+fn a_merged_map_is_checked_where_it_is_merged() {
+    let defaults = "defaults: &d\n  bootstrap.servers: kafka:9092\n  enable.idempotence: true\n  acks: 1\n";
+    let project = Project::new(&[("a.yaml", &format!("{defaults}prod:\n  <<: *d\n  acks: all\n"))]);
+    project.assert_findings(&[], &NONE);
+    for user in ["prod:\n  <<: *d\n  linger.ms: 5\n", "prod:\n  <<: *d\n", "prod: *d\n"] {
+        project.write("a.yaml", format!("{defaults}{user}"));
+        project.assert_findings(&[], &["a.yaml:4 idempotence-without-acks-all"]);
+    }
+}

@@ -1,10 +1,13 @@
 //! Maps of plain keys that an application of the JVM keeps under names of its own, and hands on to its
 //! clients: `orders.consumer-properties: {group.id: …, auto.offset.reset: …}`.
 
+use std::collections::HashSet;
+
 use super::{Content, Member, Node, Part, environment::OVERRIDES, node::is_properties, part::is_of_smallrye};
 use crate::{
     document::Reader,
     kafka::{Client, KeyId},
+    source::Span,
 };
 
 /// What holds them.
@@ -24,7 +27,7 @@ pub fn own_maps<'a>(root: &'a Node<'_>) -> Vec<Part<'a>> {
     });
     let mut parts = Vec::new();
     own.for_each(|member| look(member, &|node| Some(reader(node)), &mut parts));
-    parts
+    without_merged(parts, root)
 }
 
 /// The clients and brokers for which any other document has such maps, or files under their names, as the
@@ -32,6 +35,22 @@ pub fn own_maps<'a>(root: &'a Node<'_>) -> Vec<Part<'a>> {
 pub(super) fn handed_on<'a>(root: &'a Node<'_>) -> Vec<Part<'a>> {
     let mut parts = Vec::new();
     root.members().iter().for_each(|member| look(member, &|_| None, &mut parts));
+    without_merged(parts, root)
+}
+
+/// Drops the maps that others inherit settings from with `<<`. Those are checked where they are merged.
+fn without_merged<'a>(mut parts: Vec<Part<'a>>, root: &Node<'_>) -> Vec<Part<'a>> {
+    let (mut inherited, mut pending): (HashSet<Span>, _) = (HashSet::new(), vec![root]);
+    while let Some(node) = pending.pop().filter(|_| !parts.is_empty()) {
+        let names = node.members().iter().map(|member| member.name_span);
+        inherited.extend(names.filter(|name| name.start < node.span.start));
+        let children = node.members().iter().map(|member| &member.value).chain(node.items());
+        pending.extend(children.filter(|child| !child.is_alias));
+    }
+    parts.retain(|part| {
+        let mut own = part.settings.iter().filter(|setting| setting.key_span.start >= part.map_start);
+        !own.any(|setting| inherited.contains(&setting.key_span))
+    });
     parts
 }
 
@@ -55,6 +74,7 @@ fn look_at<'a>(node: &'a Node<'_>, reader: &dyn Fn(&Node<'_>) -> Option<Reader>,
     // One alone may be a chance, unless it says where the brokers are.
     if keys.len() > 1 || node.get("bootstrap.servers").is_some() {
         let mut part = Part::held_by(HOLDER, reader(node)).completed();
+        part.map_start = node.span.start;
         let plain = node.members().iter().filter(|member| member.value.text().is_some());
         plain.for_each(|member| part.take(member));
         parts.push(part);

@@ -26,6 +26,8 @@ pub struct Part<'a> {
     pub(super) has_unknown_image: bool,
     /// The names of the settings that stand beside the map of the others.
     pub(super) beside: Vec<Span>,
+    /// Where its map starts, if it is one. Settings before that are merged into it with `<<`.
+    pub(super) map_start: usize,
     /// How many aliases were followed.
     pub(super) followed: usize,
     /// Whether SmallRye reads it.
