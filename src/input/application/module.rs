@@ -130,7 +130,8 @@ impl Application {
         let broken = self.members.values().map(|file| &file.document).filter(|document| {
             let source = document.source();
             document.is_broken_off()
-                && detect::mentions(source, &[self.framework.host().name()])
+                // The error may come before the first property that reveals the framework.
+                && detect::mentions(source, &[Host::Spring, Host::Quarkus, Host::Micronaut].map(Host::name))
                 && String::from_utf8_lossy(source.bytes()).lines().any(names_kafka)
                 && clients.iter().all(|client| client.file.name() != source.name())
         });
