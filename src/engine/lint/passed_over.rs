@@ -6,6 +6,7 @@ use super::{Error, Notices, Task};
 use crate::{
     classify::{Classification, Kind},
     document::{Document, Gap},
+    reader::is_source_code,
     report::NotChecked,
     spoken::{and_more, counted},
 };
@@ -25,7 +26,43 @@ pub(super) fn gaps_of(document: &Document) -> Vec<NotChecked> {
         let line = gap.span.map(|span| format!(" (line {})", source.line_at(span.start)));
         NotChecked::new(source.name(), Gap { reason: gap.reason + &line.unwrap_or_default(), ..gap })
     };
-    document.gaps().into_iter().map(entry).collect()
+    let mut gaps = document.gaps();
+    gaps.extend(unknown_values(document));
+    gaps.sort();
+    gaps.dedup();
+    gaps.into_iter().map(entry).collect()
+}
+
+/// The settings that decide delivery guarantees. Addresses, ids and credentials are expected to be unknown.
+const GUARANTEE_KEYS: [&str; 8] = [
+    "acks",
+    "enable.auto.commit",
+    "enable.idempotence",
+    "exactly.once.source.support",
+    "isolation.level",
+    "max.in.flight.requests.per.connection",
+    "processing.guarantee",
+    "retries",
+];
+
+/// A gap for each setting that decides a guarantee and is only known at run time.
+fn unknown_values(document: &Document) -> impl Iterator<Item = Gap> {
+    let decides_guarantee = |name: &str| {
+        let name = ["main.", "producer.", "consumer.", "override."]
+            .iter()
+            .fold(name, |name, prefix| name.strip_prefix(prefix).unwrap_or(name));
+        GUARANTEE_KEYS.contains(&name)
+    };
+    let name = document.source().name();
+    let clients = document.parts().iter().chain(document.place().map(|_| document));
+    let entries =
+        clients.filter(|_| !is_source_code(document.source().file_name())).flat_map(Document::entries);
+    entries.filter(move |entry| entry.known_value().is_none() && decides_guarantee(entry.key)).map(
+        move |entry| {
+            let (source, span) = entry.document().locate(entry.key_span);
+            Gap { span: (source.name() == name).then_some(span), ..Gap::unknown_value(entry.key) }
+        },
+    )
 }
 
 /// Prints an error for each exceeded limit, and returns whether there was one.
