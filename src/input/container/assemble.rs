@@ -1,11 +1,15 @@
 //! Turns the parts of a deployment file into layered clients.
 
 use std::{
-    collections::{BTreeMap, HashMap},
+    collections::{BTreeMap, BTreeSet, HashMap},
     sync::Arc,
 };
 
-use super::{About, Contents, ModuleLink, Part, env_var::EnvVar};
+use super::{
+    About, Contents, ModuleLink, Part,
+    clients::{MOST_BROKERS, brokers_by_host},
+    env_var::EnvVar,
+};
 use crate::{
     client::{Client, Editable, Layer, Location, Origin, Prefixed, Setting, Value},
     document::{Document, Gap, Grammar, Reader, Syntax, UNKNOWN, unread},
@@ -23,6 +27,8 @@ pub(crate) struct Deployment {
     pub(crate) clients: Vec<Client>,
     /// The module that a container runs, by its index in `clients`.
     pub(crate) modules: BTreeMap<usize, ModuleLink>,
+    /// The indices in `clients` of the brokers that each host name reaches.
+    broker_hosts: HashMap<String, Vec<usize>>,
     /// The environment files that the clients load, each with the entries that its container receives.
     pub(crate) env_files: Vec<(Source, Vec<EnvVar>)>,
     /// The namespace and name of the Connect cluster that a resource belongs to, by the offset of its first key.
@@ -36,9 +42,29 @@ impl Deployment {
             document: unread(source, Syntax::Data).with_gaps([gap]),
             clients: Vec::new(),
             modules: BTreeMap::new(),
+            broker_hosts: HashMap::new(),
             env_files: Vec::new(),
             clusters: HashMap::new(),
         }
+    }
+
+    /// Links a client to the brokers that its own `bootstrap.servers` names, unless it has brokers already.
+    pub(crate) fn link_brokers(&self, client: &mut Client) {
+        let written = client
+            .settings()
+            .rfind(|setting| setting.key == "bootstrap.servers" && setting.location().is_some());
+        let Some(addresses) = written.and_then(|setting| setting.value.text()) else { return };
+        if !client.place.brokers.is_empty() || client.may_override("bootstrap.servers") {
+            return;
+        }
+        // Only the whole host name counts: in an application's files, `kafka.example.com` is another cluster.
+        let hosts =
+            addresses.split(',').filter_map(|address| address.rsplit("://").next()?.trim().split(':').next());
+        let brokers: BTreeSet<usize> =
+            hosts.filter_map(|host| self.broker_hosts.get(host)).flatten().copied().collect();
+        client.place.brokers = brokers.into_iter().take(MOST_BROKERS).collect();
+        let nodes = client.place.brokers.iter().map(|index| self.clients[*index].place.container.nodes);
+        client.place.container.nodes = nodes.max().unwrap_or_default();
     }
 
     pub(crate) fn with_gaps(self, gaps: impl IntoIterator<Item = Gap>) -> Self {
@@ -61,6 +87,7 @@ impl Contents<'_> {
         parts.sort_by_key(|(_, part)| part.place.reader != Some(Reader::Broker));
         let moved: HashMap<usize, usize> = parts.iter().map(|(index, _)| *index).zip(0..).collect();
         let mut modules = BTreeMap::new();
+        let broker_hosts = brokers_by_host(parts.iter().map(|(_, part)| part));
         for (_, mut part) in parts {
             part.place.brokers =
                 part.place.brokers.iter().filter_map(|index| moved.get(index).copied()).collect();
@@ -87,6 +114,7 @@ impl Contents<'_> {
             document: whole.parted(documents).with_gaps(gaps),
             clients,
             modules,
+            broker_hosts,
             env_files,
             clusters,
         }

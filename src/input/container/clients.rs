@@ -106,18 +106,29 @@ fn drop_repeated(parts: &mut Vec<Part<'_>>) {
 }
 
 /// So many brokers of a cluster tell what is known of all.
-const MOST_BROKERS: usize = 16;
+pub(super) const MOST_BROKERS: usize = 16;
 
-/// Tells each client which brokers of the file it talks to.
-fn tell_brokers(parts: &mut [Part<'_>]) {
-    let is_broker = |part: &Part<'_>| part.place.reader == Some(Reader::Broker);
+fn is_broker(part: &Part<'_>) -> bool {
+    part.place.reader == Some(Reader::Broker)
+}
+
+/// The indices of the brokers that each host name reaches.
+pub(super) fn brokers_by_host<'p, 'a: 'p>(
+    parts: impl Iterator<Item = &'p Part<'a>>,
+) -> HashMap<String, Vec<usize>> {
     let mut brokers: HashMap<String, Vec<usize>> = HashMap::new();
-    for (index, part) in parts.iter().enumerate().filter(|(_, part)| is_broker(part)) {
+    for (index, part) in parts.enumerate().filter(|(_, part)| is_broker(part)) {
         for name in &part.names {
             let known = brokers.entry(name.clone()).or_default();
             known.extend((known.len() < MOST_BROKERS && known.last() != Some(&index)).then_some(index));
         }
     }
+    brokers
+}
+
+/// Tells each client which brokers of the file it talks to.
+fn tell_brokers(parts: &mut [Part<'_>]) {
+    let brokers = brokers_by_host(parts.iter());
     for part in parts.iter_mut().filter(|part| !brokers.is_empty() && !is_broker(part)) {
         let addresses = part.value("bootstrap.servers").unwrap_or(&part.address);
         let mut meant: Vec<usize> = addresses

@@ -100,7 +100,11 @@ fn assemble_module(module: &Path, files: &Files) -> Assembly {
     for path in &builders(module, files).0 {
         let Some(deployment) = &*deployment(path, files) else { continue };
         for (&index, link) in deployment.modules.iter().filter(|(_, link)| link.path == module) {
-            clients.extend(modules::clients(&as_application(&deployment.clients[index], index), link, files));
+            let mut own = modules::clients(&as_application(&deployment.clients[index], index), link, files);
+            for client in &mut own {
+                deployment.link_brokers(client);
+            }
+            clients.extend(own);
         }
     }
     Assembly { borrowed: dependencies(&clients), clients, ..Assembly::default() }
