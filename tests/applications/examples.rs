@@ -54,6 +54,14 @@ fn variables_alone_give_no_guarantee() {
     assert_eq!(report["files"][0]["clients"][0]["guarantees"].get("idempotent"), Some(&Value::Null));
 }
 
+#[test]
+fn suppressions_are_not_added_to_a_read_only_file() {
+    let project = Project::new();
+    project.write("a.conf", "akka.kafka.producer.kafka-clients { acks = 7 }\n");
+    let stderr = String::from_utf8(project.run("check --add-suppressions=old").stderr).unwrap();
+    assert!(stderr.contains("a.conf: comments cannot be added automatically"), "{stderr}");
+}
+
 fn run(name: &str) {
     let examples =
         fs::read_to_string(format!("{}/fixtures/applications/{name}.txt", env!("CARGO_MANIFEST_DIR")))

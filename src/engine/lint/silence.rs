@@ -1,13 +1,13 @@
 //! Findings → comments in the files that silence them.
 
-use std::{collections::BTreeMap, io};
+use std::{collections::BTreeMap, io, path::Path};
 
 use super::{Error, Notices, files::Whereabouts, mend::write, run::Pass};
 use crate::{
     document::Syntax,
     finding::{FileId, Finding},
     fix::{edited, verify},
-    reader,
+    json, reader,
     source::Source,
     spoken::counted,
     suppress,
@@ -32,11 +32,16 @@ pub(super) fn add_suppressions(
         let document = &run.report.files[id.0].document;
         let source = document.source();
         let edits = suppress::add(id, document, &findings, reason);
-        if edits.is_empty() && document.syntax() == Syntax::Json {
-            notices.note(&format!(
-                "{}: JSON has no comments; use a baseline, or `ignore` in ackward.toml",
-                source.name()
-            ));
+        if edits.is_empty() {
+            // HOCON files and scripts are read with the syntax of JSON too.
+            let is_json = document.syntax() == Syntax::Json
+                && (Path::new(source.name())
+                    .extension()
+                    .is_some_and(|extension| extension.eq_ignore_ascii_case("json"))
+                    || json::looks_like_it(source.bytes()));
+            let cause =
+                if is_json { "JSON has no comments" } else { "comments cannot be added automatically" };
+            notices.note(&format!("{}: {cause}; use a baseline, or `ignore` in ackward.toml", source.name()));
         }
         if let Some(bytes) = edited(source, &edits) {
             let silenced = Source::new(source.name(), bytes);
