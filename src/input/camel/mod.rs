@@ -6,8 +6,10 @@ use std::{collections::BTreeMap, sync::LazyLock};
 
 pub(crate) use self::endpoints::find_endpoint_uri;
 use crate::{
-    client::{Setting, Value},
-    config_source::{ClientDraft, Definition, Environment, Versions, is_for_other_role, relaxed, text_of},
+    client::{Diagnostic, Setting, Value},
+    config_source::{
+        ClientDraft, Definition, Dialect, Environment, Versions, is_for_other_role, relaxed, text_of,
+    },
     document::{Host, Reader},
 };
 
@@ -79,13 +81,22 @@ struct Component<'a> {
 pub(crate) fn clients(environment: &Environment, versions: &Versions) -> Vec<ClientDraft> {
     let definitions = environment.under(PREFIX);
     let Some(&declared) = definitions.first() else { return Vec::new() };
-    let mut component = Component::default();
+    // Camel's own main class loads the same files, but binds them itself.
+    let is_spring_boot = environment.dialect == Dialect::Spring
+        && (versions.of("spring-boot").is_some()
+            || ["spring", "camel.springboot"].iter().any(|prefix| !environment.under(prefix).is_empty()));
+    let (mut component, mut diagnostics) = (Component::default(), Vec::new());
     for definition in definitions {
         let name = definition.property.name_after(PREFIX);
         let name = name.strip_prefix("configuration.").unwrap_or(name);
         match name.split_once(['.', '[']) {
             Some((map, key)) if relaxed(map) == "additionalproperties" => {
-                component.additional.push((key.trim_matches(['[', ']', '"']), definition));
+                let (key, entry) = (key.trim_matches(['[', ']', '"']), definition.property.location.entry());
+                if is_spring_boot && key.contains('.') && !entry.key.contains('[') {
+                    diagnostics.push(missing_brackets(definition, key));
+                } else {
+                    component.additional.push((key, definition));
+                }
             }
             _ => component.options.entry(relaxed(name)).or_default().push(definition),
         }
@@ -101,9 +112,19 @@ pub(crate) fn clients(environment: &Environment, versions: &Versions) -> Vec<Cli
     }
     let client = |role| ClientDraft {
         settings: component.settings(role, environment, versions),
+        diagnostics: diagnostics.clone(),
         ..ClientDraft::new(Host::Camel, role, MAP, declared)
     };
     roles.into_iter().map(client).collect()
+}
+
+/// Spring Boot binds `a.b=c` in a map of objects as `a={b=c}`, and Camel passes that to the client as it is.
+fn missing_brackets(definition: Definition<'_>, key: &str) -> Diagnostic {
+    let message = format!("{key} is ignored: without brackets, Spring Boot binds it as a nested map");
+    Diagnostic {
+        help: Some(format!("use {MAP}[{key}]")),
+        ..definition.property.diagnostic("key-unknown-to-spring", message)
+    }
 }
 
 impl Component<'_> {

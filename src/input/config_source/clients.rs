@@ -136,12 +136,16 @@ fn in_file(draft: &ClientDraft, environment: &Environment, assignments: Arc<Assi
     let declared = &draft.declared.0;
     let file = target.file.as_ref().map_or(&declared.source, |file| file.document.source()).clone();
     let nests_keys = environment.dialect == Dialect::SmallRye;
+    let is_properties = target.file.as_ref().is_some_and(|file| file.document.syntax() == Syntax::Properties);
+    let needs_brackets =
+        draft.framework == Host::Camel && (is_properties || environment.dialect == Dialect::Spring);
     Client {
         site: (declared.source.name() == file.name()).then_some(declared.span),
         insertion: Some(Arc::new(PropertyInsertion {
             target,
             map: draft.map.clone(),
             nests_keys,
+            needs_brackets,
             assignments,
         })),
         ..Client::new(&file, Vec::new())

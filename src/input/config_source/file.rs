@@ -72,7 +72,7 @@ impl ConfigFile {
             let after = after.or_else(|| neighbours.last().copied().filter(|_| has_sections));
             document.with_entry(
                 after.map(|index| document.entry(index)),
-                NewEntry { key: &path.join("."), ..new },
+                NewEntry { key: &join_path(path), ..new },
             )?
         };
         match &self.embedded {
@@ -80,6 +80,11 @@ impl ConfigFile {
             None => Some(change),
         }
     }
+}
+
+/// The parts of a name as one property name: `a.b[c.d]`.
+pub(super) fn join_path(path: &[String]) -> String {
+    path.join(".").replace(".[", "[")
 }
 
 fn read_properties(source: &Source) -> (Document, Vec<Leaf>) {

@@ -2,7 +2,7 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use super::{names::variable_name, property::PropertySource};
+use super::{file::join_path, names::variable_name, property::PropertySource};
 use crate::{
     client::Insertion,
     document::{Change, Entry, NewEntry},
@@ -25,12 +25,18 @@ pub(super) struct PropertyInsertion {
     pub(super) map: Vec<String>,
     /// Whether each part of a key must be a YAML map of its own.
     pub(super) nests_keys: bool,
+    /// Whether a key with dots must be in brackets.
+    pub(super) needs_brackets: bool,
     pub(super) assignments: Arc<Assignments>,
 }
 
 impl PropertyInsertion {
     fn path(&self, key: &str) -> Vec<String> {
-        let key = key.split(|char| char == '.' && self.nests_keys).map(str::to_owned);
+        let key: Vec<String> = if self.needs_brackets && key.contains('.') {
+            vec![format!("[{key}]")]
+        } else {
+            key.split(|char| char == '.' && self.nests_keys).map(str::to_owned).collect()
+        };
         self.target.name_prefix.iter().chain(&self.map).cloned().chain(key).collect()
     }
 
@@ -46,7 +52,7 @@ impl PropertyInsertion {
 
 impl Insertion for PropertyInsertion {
     fn name(&self, key: &str) -> String {
-        self.path(key).join(".")
+        join_path(&self.path(key))
     }
 
     fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<(Source, Change)> {
