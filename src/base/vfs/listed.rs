@@ -103,7 +103,9 @@ mod tests {
     fn listed(listed: &[&str], below: &[&str]) -> Listed {
         let memory = |paths: &[&str]| {
             let mut memory = Memory::default();
-            paths.iter().for_each(|path| memory.insert(path, ""));
+            for path in paths {
+                memory.insert(path, "");
+            }
             memory
         };
         let entries = memory(listed).list(Path::new("/a")).unwrap();

@@ -14,12 +14,12 @@ use super::{
 use crate::{
     assembly::Files,
     classify::classify,
-    code::CompletingCode,
     finding::{Finding, Severity},
     kafka::Role,
     project::preset::Edition,
     reader,
     rule::{Rule, keys_assumed_absent, rule},
+    source::Source,
 };
 
 /// What the neighbours of clients say about their brokers and workers.
@@ -57,8 +57,8 @@ impl<'a> Assumptions<'a> {
 
     /// Makes a finding in a plain client file an info if it rests on a missing key that code may set.
     pub(super) fn allow_for_code(&self, finding: &mut Finding) {
-        let (cache, file) = (&self.inventory.cache, &self.inventory.files[finding.file.0]);
-        let (kind, source) = (file.classification.kind, file.document.source());
+        let file = &self.inventory.files[finding.file.0];
+        let kind = file.classification.kind;
         let is_fragment = file.document.parts().is_empty() && !file.task.applied.complete;
         let is_loaded_by_code = kind.is_client() || kind.role() == Some(Role::Streams);
         let reads_code = file.task.applied.settings.preset.value.includes(Edition::V2026_2);
@@ -66,12 +66,8 @@ impl<'a> Assumptions<'a> {
             return;
         }
         let help = keys_assumed_absent(finding, &file.document).find_map(|key| {
-            let code =
-                cache.cached(&cache.path(source), || CompletingCode::of(source, self.top(file), cache));
-            Some(format!(
-                "check that {} sets {key} for this client",
-                (*code).as_ref()?.setter_of(key)?.name()
-            ))
+            let setter = setter_in_code(key, file.document.source(), self.top(file), &self.inventory.cache)?;
+            Some(format!("check that {} sets {key} for this client", setter.name()))
         });
         if let Some(help) = help {
             (finding.severity, finding.help, finding.fix) = (Severity::Info, Some(help.into()), None);
@@ -102,6 +98,18 @@ impl<'a> Assumptions<'a> {
             cache.cached(&directory.join(key), || SetByBroker::search(key, directory, cache)).0
         })
     }
+}
+
+/// The source file that may add a key to the settings of a file.
+#[cfg(feature = "tree-sitter")]
+fn setter_in_code(key: &str, file: &Source, top: &Path, cache: &Files) -> Option<Source> {
+    let code = cache.cached(&cache.path(file), || crate::code::CompletingCode::of(file, top, cache));
+    (*code).as_ref()?.setter_of(key).cloned()
+}
+
+#[cfg(not(feature = "tree-sitter"))]
+fn setter_in_code(_key: &str, _file: &Source, _top: &Path, _cache: &Files) -> Option<Source> {
+    None
 }
 
 impl SetByBroker {

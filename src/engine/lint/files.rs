@@ -237,7 +237,7 @@ impl Search<'_> {
                 }
                 Met::Lost(path, why) => self.found.notices.push(format!("{}: skipped: {why}", shown(&path))),
                 Met::Unreadable(path, error) => {
-                    self.found.errors.push(Error::Read { path: shown(&path), error })
+                    self.found.errors.push(Error::Read { path: shown(&path), error });
                 }
             }
         }
