@@ -100,3 +100,10 @@ fn the_earlier_preset_does_not_read_source_code() {
     project.write("ackward.toml", "preset = \"2026.1\"\n");
     assert!(project.check("").is_empty());
 }
+
+#[test]
+fn effective_agrees_with_check_that_a_client_without_serializers_fails() {
+    let code = r#"var p = new Properties(); p.put("bootstrap.servers", "b:9092"); new KafkaProducer<>(p);"#;
+    let effective = Project::with(&[("Sender.java", code)]).json("effective --client 3.9.1");
+    assert_eq!(effective["files"][0]["clients"][0]["construction"]["reason"], "missing");
+}

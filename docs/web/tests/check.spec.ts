@@ -69,6 +69,16 @@ test("an unknown value is never shown as a guarantee", async ({ app, page }) => 
   }
 });
 
+test("the strip shows a failure wherever a finding reports one", async ({ app, page }) => {
+  await app.open("#check");
+  await app.check(PROPERTIES, SERVERS + "application.id=a\nprocessing.guarantee=exactly_once");
+  await expect(page.getByRole("radio", { name: "3.9.1: idempotent" })).toBeVisible();
+  await expect(page.getByRole("radio", { name: "4.0.0: fails to start" })).toBeVisible();
+  const java = 'var p = new Properties(); p.put("bootstrap.servers", "b:9092"); new KafkaProducer<>(p);';
+  await app.check("Orders.java", java);
+  await expect(page.getByRole("radio", { name: "3.9.1: fails to start" })).toBeVisible();
+});
+
 test("results hide secrets", async ({ app, page }) => {
   await app.open("#check");
   await page.getByLabel("Show all").check();

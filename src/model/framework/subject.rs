@@ -63,6 +63,7 @@ impl<'a> Subject<'a> {
         for (document, part) in file.each(document) {
             let connector = document.last("name").filter(|_| is_one_of_several).map(|entry| entry.value);
             let unreadable = unreadable(document);
+            let complete = complete || document.client().is_some_and(|client| client.is_complete);
             // In UTF-16 nothing of it reaches a client.
             for view in part.views.iter().filter(|_| document.meant().is_none()) {
                 let written = written(view, document);
