@@ -15,6 +15,7 @@ use super::{
 use crate::{
     client::{Anchor, Diagnostic, Origin, Setting, Value},
     document::{Gap, Limit},
+    kafka::{KeyId, is_secret_key},
     source::Source,
     yaml::Shape,
 };
@@ -133,6 +134,13 @@ impl Environment {
             self.exceeded.get_or_init(|| (source, limit.exceeded().at(span)));
             Value::Unknown
         });
+        // Output shows the values of other keys, so they must not receive a secret.
+        let has_secret = definitions.iter().any(|reference| is_secret_key(&reference.property.name));
+        let value = if has_secret && KeyId::named(key).is_some() && !is_secret_key(key) {
+            Value::Unknown
+        } else {
+            value
+        };
         let mut location = property.location.clone();
         location.via = definitions.last().map(|reference| reference.property.anchor()).or(location.via);
         location.editable.value &= !property.text.contains("${");
