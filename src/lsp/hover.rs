@@ -162,11 +162,12 @@ fn in_framework(subject: &Subject<'_>, target: &Target<'_>, version: Version) ->
         .find(|info| info.name == name && KeyId::named(name).is_none())?;
     let show =
         |value| if is_public_setting(name, value) { redacted(name, value).into() } else { HIDDEN.into() };
+    let is_invalid = entry.known_value().is_some_and(|value| !info.accepts(value));
     Some(Resolved {
         info,
         client: subject.role.to_string(),
-        value: entry.known_value().map(show),
-        origin: entry.describe(),
+        value: entry.known_value().filter(|_| !is_invalid).map(show),
+        origin: entry.describe() + if is_invalid { ": invalid" } else { "" },
     })
 }
 

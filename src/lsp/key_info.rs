@@ -3,7 +3,7 @@
 use crate::{
     effective::{Written, resolve},
     framework::{Accepts, OwnKey, Subject},
-    kafka::{Class, Default, Definition, SASL_MECHANISMS, Type, Validator, key},
+    kafka::{Class, Default, Definition, SASL_MECHANISMS, Type, Validator, Value, key},
     render,
     version::Version,
 };
@@ -47,6 +47,10 @@ impl KeyInfo {
             Validator::Any | Validator::NonNull => summary,
             validator => format!("{summary}; valid values: {}", render::key::values(validator)),
         }
+    }
+
+    pub(super) fn accepts(&self, text: &str) -> bool {
+        Value::parse(self.kind, text).and_then(|mut value| value.validate(self.validator)).is_ok()
     }
 
     /// The values to suggest. Empty if they cannot be listed.

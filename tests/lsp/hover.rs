@@ -124,3 +124,13 @@ fn user_text_is_not_markup() {
         assert!(is_structure || matches!(event, Event::Text(_) | Event::Code(_)), "{event:?} in {page}");
     }
 }
+
+#[test]
+fn an_invalid_value_of_a_framework_is_not_shown_as_effective() {
+    let page = hover(
+        &[],
+        "streams.properties",
+        "bootstrap.servers=b:9092\napplication.id=a\n§num.stream.threads=many\n",
+    );
+    assert!(page.contains("- streams: unknown (line 3: invalid)"), "{page}");
+}
