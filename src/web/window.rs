@@ -27,7 +27,7 @@ type Form = BTreeMap<String, String>;
 #[derive(Serialize)]
 pub(super) struct SolvedForm {
     fields: Vec<Field>,
-    /// Messages by flag name. If there are any, there is no solution.
+    /// Messages by flag name, or under `link` for an unknown name. If there are any, there is no solution.
     errors: Form,
     solution: Option<Solution>,
 }
@@ -79,6 +79,13 @@ fn parse(form: &Form) -> (Request, Form) {
     request.driver = Driver::VARIANTS.iter().copied().find(|driver| Some(driver.name()) == text("for"));
     if let (Some(name), None) = (text("for"), request.driver) {
         errors.insert("for".to_owned(), format!("unknown application type `{name}`"));
+    }
+    let is_known = |name: &str| name == "for" || InputName::VARIANTS.iter().any(|input| input.name() == name);
+    if let Some(name) = form.keys().find(|name| !is_known(name)) {
+        errors.insert(
+            "link".to_owned(),
+            format!("the link has the unknown input `{name}`; correct it or reset the inputs"),
+        );
     }
     for &input in InputName::VARIANTS {
         match text(input.name()).map(|text| Quantity::read(input, text)) {

@@ -52,3 +52,11 @@ test("shows each invalid input's message beside it, and no result", async ({ app
   await expect(app.field("commit interval")).toHaveAttribute("aria-invalid", "false");
   await expect(app.card("Window")).toBeHidden();
 });
+
+test("rejects a link with an unknown input, which would change the verdict", async ({ app, page }) => {
+  await app.open(`#window?${EXAMPLE}&visibilty=100s`);
+  await expect(page.getByRole("alert")).toContainText("unknown input `visibilty`");
+  await expect(app.card("Window")).toBeHidden();
+  await page.getByRole("button", { name: "Reset" }).click();
+  await expect(app.card("Window")).toBeVisible();
+});

@@ -43,6 +43,11 @@ export function WindowTab({ choices, active }: { choices: Choices; active: boole
           </button>
         }
       >
+        {result?.errors.link && (
+          <p class="message error" role="alert">
+            {result.errors.link}
+          </p>
+        )}
         <div class="field">
           <label for="application">Application</label>
           <select
