@@ -38,7 +38,7 @@ export function EffectiveValues({ result }: { result: CheckedFile }) {
                   <code>{breakAtDots(key)}</code>
                 </td>
                 <td>
-                  <code>{value}</code>
+                  <code>{breakAtDots(value)}</code>
                 </td>
                 <td class="muted">{origin}</td>
               </tr>

@@ -25,7 +25,7 @@ export function SolutionCards({
             <div key={index}>
               <dt>{name}</dt>
               <dd>
-                <b>{figure}</b> {text}
+                <b>{figure}</b> {keepUnits(text)}
               </dd>
             </div>
           ))}
@@ -81,6 +81,9 @@ export function Headlines({ view }: Pick<Solution, "view">) {
     </p>
   ));
 }
+
+/** Keeps each number on one line with its unit. */
+const keepUnits = (text: string) => text.replaceAll(/(?<=\d) (?=m?s\b|%)/g, "\u00a0");
 
 function withBold(markdown: string) {
   return markdown.split("**").map((part, index) => (index % 2 ? <b key={index}>{part}</b> : part));
