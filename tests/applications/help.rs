@@ -21,3 +21,11 @@ fn both_names_of_a_split_channel_are_given() {
     );
     assert!(help.contains("`order`") && help.contains("`orders`"), "{help}");
 }
+
+#[test]
+fn a_misnamed_address_leaves_the_default_of_spring_boot() {
+    let properties = "spring.kafka.properties.bootstrap-servers=b:9092\nspring.kafka.consumer.group-id=g\n";
+    let report = Project::new().write("application.properties", properties).json("check --client 3.9.1");
+    assert_eq!(report["findings"][0]["outcome"], "silently-different");
+    assert_eq!(report["findings"][0]["help"], "rename it to spring.kafka.properties.bootstrap.servers");
+}

@@ -108,7 +108,8 @@ impl FileCheck<'_> {
                 details.arguments.push((Argument::Value, file.shown(entry).to_owned()));
             }
             let mut words = Words::of(rule, &details, None);
-            let misspelt = entry.filter(|_| rule.id == Rule::of(FileRule::MisspeltKey).id);
+            let renames = [FileRule::MisspeltKey, FileRule::KeyInOtherStyle].map(|rule| Rule::of(rule).id);
+            let misspelt = entry.filter(|_| renames.contains(&rule.id));
             spelling::for_file(&mut words, file, misspelt);
             let there = |entry: usize| {
                 let entry = file.document.entry(entry);

@@ -239,6 +239,9 @@ impl<'a> Subject<'a> {
 
     /// Whether a client of the file does not start without the key.
     pub(super) fn requires(&self, key: KeyId) -> bool {
+        if self.document.given().iter().any(|given| given.key == key.name()) {
+            return false;
+        }
         key == key::BOOTSTRAP_SERVERS
             || self.views.iter().filter_map(|view| view.role.client()).any(|client| {
                 let newest = key.definition(client, Version::NEWEST);
