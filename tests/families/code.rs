@@ -132,6 +132,10 @@ fn each_client_of_a_mixed_repository_gets_its_own_family() {
         ("b/async.py", "import aiokafka as k\nk.AIOKafkaProducer(acks=1)\n"),
         ("b/own.py", "import aiokafka\nfrom .kafka import KafkaProducer\nKafkaProducer(topic='t')\n"),
         ("c/main.go", "package c\nimport \"github.com/IBM/sarama\"\nvar c = sarama.NewConfig()\n"),
+        (
+            "c/w.go",
+            "package c\nimport k \"github.com/segmentio/kafka-go\"\nvar w = k.Writer{RequiredAcks: 1}\n",
+        ),
         ("d/Program.cs", "using Confluent.Kafka;\nvar p = new ProducerBuilder<int, int>(config);\n"),
     ])
     .json("check");
@@ -148,7 +152,7 @@ fn each_client_of_a_mixed_repository_gets_its_own_family() {
         ["a/producer.properties idempotence-silently-off"]
     );
     let skipped = report["not_checked"].to_string();
-    assert!(skipped.contains("Sarama") && skipped.contains("Confluent.Kafka"), "{skipped}");
+    assert!(["Sarama", "kafka-go", "Confluent.Kafka"].iter().all(|name| skipped.contains(name)), "{skipped}");
 }
 
 #[test]

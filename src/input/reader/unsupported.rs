@@ -43,6 +43,7 @@ const CLIENT_MARKERS: &[&str] = &[
     "kafka.readerconfig{",
     "kafka.writerconfig{",
     "kafka.writer{",
+    "requiredacks:",
     "new producerbuilder<",
     "new consumerbuilder<",
 ];
