@@ -539,3 +539,26 @@ fn keys_that_no_client_has_are_left_out() {
     assert_eq!(run.json()["files"][0]["clients"][0]["settings"], serde_json::json!([]));
     assert!(run.err.contains("unknown client setting `log.dirs`"), "{}", run.err);
 }
+
+#[test]
+fn a_rejected_guarantee_still_has_its_producer() {
+    let folder = Folder::with(&[(
+        "a.properties",
+        "bootstrap.servers=b:9092\napplication.id=a\nprocessing.guarantee=exactly_once\n",
+    )]);
+    let json = effective(&folder, &["a.properties", "--client", "4.0.0", "--format", "json"]).json();
+    let producer =
+        json["files"].as_array().unwrap().iter().find(|client| client["role"] == "producer").unwrap();
+    assert_eq!(producer["clients"][0]["construction"]["outcome"], "refuses");
+}
+
+#[test]
+fn the_removal_of_a_prefix_is_named_as_an_assumption() {
+    let text = "kafka.bootstrap.servers=b:9092\nkafka.consumer.isolation.level=read_committed\n";
+    let run = effective(&Folder::with(&[("a.properties", text)]), &["a.properties", "--client", "3.9.1"]);
+    assert!(
+        run.out.contains("(assumes that the application removes the prefix kafka.consumer.)"),
+        "{}",
+        run.out
+    );
+}

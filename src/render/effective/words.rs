@@ -130,11 +130,23 @@ fn overrides(client: &ClientOfFile<'_>, version: Version, setting: &Setting<'_>)
     if lower.is_empty() { String::new() } else { format!("; overrides {}", lower.join(", ")) }
 }
 
-/// The warning for a client that may receive settings that cannot be seen.
+/// The warning for a client that may receive other settings than those shown.
 pub(super) fn open_layers(client: &ClientOfFile<'_>) -> Option<String> {
     let reasons = open_reasons(client.document);
-    (!reasons.is_empty())
-        .then(|| format!("(values may differ at run time: {})", escaped(&reasons.join("; "))))
+    if reasons.is_empty() {
+        let prefix = escaped(assumed_prefix(client)?);
+        return Some(format!("(assumes that the application removes the prefix {prefix})"));
+    }
+    Some(format!("(values may differ at run time: {})", escaped(&reasons.join("; "))))
+}
+
+/// The longest prefix of a client's keys in a plain file, where no framework is known to remove it.
+fn assumed_prefix<'a>(client: &ClientOfFile<'a>) -> Option<&'a str> {
+    let run = client.runs.last().filter(|_| client.inner.is_none() && !client.document.is_part())?;
+    let prefixes = run.effective.settings.iter().filter_map(|setting| {
+        client.document.entry(setting.entry()?).key.strip_suffix(setting.definition.key.name())
+    });
+    prefixes.filter(|prefix| !prefix.is_empty()).max_by_key(|prefix| prefix.len())
 }
 
 #[cfg(feature = "lsp")]
