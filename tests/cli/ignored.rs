@@ -68,3 +68,13 @@ fn an_ignored_file_still_contributes_to_its_application() {
     ];
     assert_eq!(checked(".", &[], &files), ["local.properties"]);
 }
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_name_in_latin_1_is_not_skipped() {
+    use std::{ffi::OsStr, os::unix::ffi::OsStrExt};
+
+    let folder = Folder::new();
+    std::fs::write(folder.path().join(OsStr::from_bytes(b"gr\xfcn.properties")), MISSPELT).unwrap();
+    assert_eq!(folder.run(&["--client", "3.9.1"]).status, 1);
+}

@@ -218,7 +218,10 @@ impl Search<'_> {
         if ALWAYS_ISOLATED {
             return;
         }
-        let (root, shown_root) = (plain(self.here.join(typed)), self.shown(typed));
+        // The default scope has an empty `here`, which stands for the working directory.
+        let root = self.here.join(typed);
+        let absolute = self.file_system.is_on_disk().then(|| std::path::absolute(&root).ok()).flatten();
+        let (root, shown_root) = (plain(absolute.unwrap_or(root)), self.shown(typed));
         let is_above_here = self.here != root && self.here.starts_with(&root) && typed.is_absolute();
         let here = self.here;
         let shown = |path: &Path| {

@@ -1,6 +1,7 @@
 //! Searches a directory tree for the files that can configure a client.
 
 use std::{
+    borrow::Cow,
     fs, io,
     path::{Path, PathBuf},
 };
@@ -15,7 +16,7 @@ use crate::{
     vfs::{DirEntry, FileKind, FileSystem, Listings},
 };
 
-/// What is met in a folder.
+/// One result of a search.
 pub(super) enum Met {
     /// A file to read.
     File(PathBuf),
@@ -63,7 +64,7 @@ pub(super) fn walk(
                 && !is_build_output(&entry.path, file_system)
                 && !excluded.matched(&entry.path, true).is_ignore()
         }
-        _ => may_configure_client(entry.name()),
+        _ => may_configure_client(entry),
     };
     let (mut tree, tracked) =
         with_tracked_files(root, file_system, || Tree::read(root, file_system, is_wanted));
@@ -71,7 +72,7 @@ pub(super) fn walk(
     let ignored = tracked
         .into_iter()
         .map(|path| DirEntry { path, kind: FileKind::Other })
-        .filter(|file| may_configure_client(file.name()) && !seen.contains(file.path.as_os_str()))
+        .filter(|file| may_configure_client(file) && !seen.contains(file.path.as_os_str()))
         .filter(|file| !file.path.ancestors().any(|directory| is_build_output(directory, file_system)))
         .collect::<Vec<_>>();
     tree.files.extend(ignored);
@@ -178,12 +179,21 @@ fn is_build_output(directory: &Path, file_system: &dyn FileSystem) -> bool {
     module.is_some_and(|module| build_files.iter().any(|name| file_system.is_file(&module.join(name))))
 }
 
-fn may_configure_client(name: &str) -> bool {
-    is_candidate(name) || can_configure_client(name)
+fn may_configure_client(file: &DirEntry) -> bool {
+    let name = lossy_name(file);
+    is_candidate(&name) || can_configure_client(&name)
+}
+
+/// A name that is not valid Unicode still has an extension.
+fn lossy_name(file: &DirEntry) -> Cow<'_, str> {
+    match file.name() {
+        "" => file.path.file_name().unwrap_or_default().to_string_lossy(),
+        name => name.into(),
+    }
 }
 
 fn met(file: DirEntry, file_system: &dyn FileSystem) -> Option<Met> {
-    if !is_candidate(file.name()) {
+    if !is_candidate(&lossy_name(&file)) {
         // A file without a reader is listed as not checked if it has client settings.
         let bytes = file_system.read(&file.path).ok().filter(|bytes| bytes.len() <= MAX_SEARCHED_BYTES)?;
         return find_client_marker(&bytes).map(|_| Met::File(file.path));
