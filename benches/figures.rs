@@ -67,10 +67,12 @@ fn directory(root: &Path) {
     let check = || command(Path::new(ACKWARD), &["--format", "json", "."]);
     let search = || command(Path::new("rg"), &["-il", "kafka", "."]);
     let read = || command(&env::current_exe().unwrap(), &["--walk-and-read", "."]);
-    let [check, search, read] = alternate(3, [&check, &search, &read]);
+    let cat = || command(Path::new("find"), &[".", "-type", "f", "-exec", "cat", "{}", "+"]);
+    let [check, search, read, cat] = alternate(7, [&check, &search, &read, &cat]);
     println!("{}: {}", root.display(), said(check));
     println!("  against rg -il kafka            {:>8}: × {:.1}", said(search), ratio(check, search));
     println!("  against walking and reading     {:>8}: × {:.1}", said(read), ratio(check, read));
+    println!("  against find and cat            {:>8}: × {:.1}", said(cat), ratio(check, cat));
 }
 
 /// One small file, against a program that does nothing.
