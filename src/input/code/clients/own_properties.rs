@@ -9,6 +9,7 @@ use crate::{
         ir::{Class, Kind, Literal},
         module::Module,
     },
+    config_source::relaxed,
     kafka::KeyId,
 };
 
@@ -62,11 +63,6 @@ impl OwnProperties {
         let mut ends = name.match_indices('.').map(|(dot, _)| dot).chain([name.len()]);
         self.named.contains(&name) || ends.any(|end| self.bound.contains(&name[..end]))
     }
-}
-
-/// Frameworks ignore case, hyphens and underscores when they bind a name, but not dots.
-fn relaxed(name: &str) -> String {
-    name.to_ascii_lowercase().replace(['-', '_'], "")
 }
 
 /// The property name around an offset, if it starts a string literal or a placeholder.
