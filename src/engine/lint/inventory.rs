@@ -57,8 +57,6 @@ struct Pending {
     input: Input,
     interest: Interest,
     assembled: Option<Assembled>,
-    /// The result, if it is known already.
-    parsed: Option<ParseResult>,
 }
 
 /// A parsed file whose settings have not been looked up yet, which is costly.
@@ -105,15 +103,19 @@ impl Inventory {
             assembled.into_iter().map(|(path, found)| (path.into_os_string(), found)).collect();
         let requested = opened.into_iter().map(|Opened { input, path, alone, .. }| {
             let assembled = assembled.remove(path.as_os_str());
-            let parsed = alone.filter(|_| assembled.is_none());
-            Pending { input, interest: Interest::Requested, assembled, parsed }
+            (
+                alone.filter(|_| assembled.is_none()),
+                Pending { input, interest: Interest::Requested, assembled },
+            )
         });
-        let mut pending: Vec<Pending> = requested.collect();
-        pending.extend(
-            assembled.into_iter().map(|(path, found)| inventory.neighbour(path.into(), Some(found), request)),
-        );
+        let mut pending: Vec<(Option<ParseResult>, Pending)> = requested.collect();
+        let neighbours =
+            assembled.into_iter().map(|(path, found)| inventory.neighbour(path.into(), Some(found), request));
+        pending.extend(neighbours.map(|neighbour| (None, neighbour)));
         let hidden = request.hidden_by_preset();
-        for mut parsed in parallel::map(pending, |pending| pending.parse(cache, here)) {
+        for mut parsed in
+            parallel::map(pending, |(parsed, file)| parsed.unwrap_or_else(|| file.parse(cache, here)))
+        {
             if let Ok(Some(file)) = &mut parsed
                 && hidden.contains(&*file.input.shown)
             {
@@ -190,7 +192,7 @@ impl Inventory {
             false if is_requested => Interest::Requested,
             false => Interest::Related,
         };
-        Pending { input, interest, assembled, parsed: None }
+        Pending { input, interest, assembled }
     }
 
     fn add(
@@ -256,18 +258,13 @@ impl Parsed {
 }
 
 impl Opened {
-    /// Finishes a file without units while its text is at hand. Most are unrelated to Kafka and need not be kept.
+    /// Parses a file without units immediately. Most are unrelated to Kafka, so their text can be freed.
     fn new(input: Input, cache: &Files, here: &Path) -> Self {
-        let path = if input.named { place(&input, here) } else { input.path(here) };
+        let path = cache_path(&input, here);
         let units = units_of(&path, cache);
         let alone = (units.is_empty() && !input.named).then(|| {
-            let pending = Pending {
-                input: input.clone(),
-                interest: Interest::Requested,
-                assembled: None,
-                parsed: None,
-            };
-            pending.parse(cache, here)
+            Pending { input: input.clone(), interest: Interest::Requested, assembled: None }
+                .parse(cache, here)
         });
         if matches!(alone, Some(Ok(None))) {
             cache.release(&path);
@@ -278,11 +275,8 @@ impl Opened {
 
 impl Pending {
     fn parse(self, cache: &Files, here: &Path) -> ParseResult {
-        let Self { input, interest, assembled, parsed } = self;
-        if let Some(parsed) = parsed {
-            return parsed;
-        }
-        let path = if input.named { place(&input, here) } else { input.path(here) };
+        let Self { input, interest, assembled } = self;
+        let path = cache_path(&input, here);
         let parse = || cache.scan_document(&path).map_err(|error| files::read_error(&input, &error));
         let (is_needed, is_claimed) =
             (input.named || assembled.is_some(), assembled.as_ref().is_some_and(Assembled::is_claimed));
@@ -302,6 +296,11 @@ impl Pending {
             || may_configure_librdkafka(&document);
         Ok(is_kept.then(|| Box::new(Parsed { input, interest, is_claimed, document, classification })))
     }
+}
+
+/// The path under which a file's text is cached. A named file is cached under the name that was typed.
+fn cache_path(input: &Input, here: &Path) -> PathBuf {
+    if input.named { place(input, here) } else { input.path(here) }
 }
 
 /// Whether a file configures only connectors, workers, and brokers in containers.
