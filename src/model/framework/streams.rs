@@ -19,7 +19,7 @@ pub(super) fn state(file: &File<'_>, version: Version, complete: bool) -> State 
     let is_known = keys::named(Framework::Streams, version, "processing.guarantee").is_some();
     let holds = match text {
         _ if !is_known => Conditions::AT_LEAST_ONCE,
-        // Later releases reject it, and then no producer is of the first kind.
+        // Later releases reject it, so it is treated like any other invalid value.
         "exactly_once" if version < release!("4.0.0") => Conditions::EXACTLY_ONCE_V1,
         "exactly_once_beta" | "exactly_once_v2" => Conditions::EXACTLY_ONCE_V2,
         text if is_unknown(text, complete) => {
