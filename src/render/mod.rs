@@ -8,6 +8,7 @@ pub mod effective;
 pub(crate) mod family_key;
 pub mod foreign_key;
 pub mod key;
+mod key_filter;
 pub mod rule;
 pub mod simulate;
 #[cfg(feature = "system")]

@@ -34,14 +34,26 @@ const COMMANDS: &[&str] = &[
     "--diff --unsafe-fixes",
     "--write-baseline out/baseline.json",
     "effective",
+    "effective --all",
     "effective --format json",
+    "effective --format properties",
     "upgrade --from 2.8.2 --to 3.9.1",
     "upgrade --from 2.8.2 --to 3.9.1 --format json",
+    "upgrade --from 2.8.2 --to 3.9.1 --pin --format markdown",
     "upgrade --from 2.8.2 --to 3.9.1 --pin --diff",
     "simulate",
     "simulate --fault lost-ack --format json",
     "explain SaslAuthenticationException",
     "explain ConfigException",
+];
+
+/// Commands that take one file. They run on each form as it is.
+const SINGLE_FILE_COMMANDS: &[&str] = &[
+    "diff clean/kcat.conf",
+    "diff --format json clean/kcat.conf",
+    "diff --format markdown clean/kcat.conf",
+    "diff --format json clean/producer.properties",
+    "txn-window",
 ];
 
 /// Every secret starts with this, so that one search finds any of them.
@@ -128,6 +140,18 @@ fn no_output_contains_a_planted_secret() {
         assert!(run.status < 2 || run.status == 2 && !run.out.is_empty(), "{command}: {}", run.err);
         outputs.push((command.to_owned(), run.out + &run.err));
     }
+    folder.write("clean/kcat.conf", b"bootstrap.servers=kafka:9092\n");
+    folder.write("clean/producer.properties", b"bootstrap.servers=kafka:9092\nacks=all\n");
+    for command in SINGLE_FILE_COMMANDS {
+        let mut output = String::new();
+        for path in paths.iter().filter(|path| path.starts_with("0/")) {
+            let run = folder.run(&command.split(' ').chain([*path]).collect::<Vec<_>>());
+            assert!(run.status <= 2, "{command} {path}: {}", run.err);
+            output += &(run.out + &run.err);
+        }
+        assert!(output.contains("0/"), "{command}: {output}");
+        outputs.push(((*command).to_owned(), output));
+    }
     for name in Format::ALL.map(Format::name).into_iter().chain(["baseline.json"]) {
         outputs.push((name.to_owned(), read(&folder, &format!("out/{name}"))));
     }
@@ -178,7 +202,56 @@ fn snippets_show_names_kafka_values_and_placeholder_sources() {
     let run = Folder::with(&[("application.properties", text)]).run(&["--client", "3.9.1"]);
     assert!(run.out.contains("my.durability=none"), "{}", run.out);
     assert!(run.out.contains("│ spring.kafka.producer.acks=${my.durability}"), "{}", run.out);
-    assert!(run.out.contains("my.vendor=[hidden]"), "{}", run.out);
+    assert!(!run.out.contains("my.vendor") && !run.out.contains("[hidden]"), "{}", run.out);
+}
+
+/// The text output for one file, whose lines must be short enough not to be cut.
+fn snippets(name: &str, text: &str) -> String {
+    Folder::with(&[(name, text), ("ackward.toml", "client = \"3.9.1\"\n")]).run(&[name]).out
+}
+
+#[test]
+fn snippets_of_code_show_identifiers_and_the_literals_of_a_public_value() {
+    for (statement, shown) in [
+        ("// a note", "// [hidden]"),
+        ("new FlinkKafkaConsumer011<>();", "new FlinkKafkaConsumer011<>();"),
+        (r#"p2024.put("ssl.key.password", word);"#, r#"password", word);"#),
+        (r#"p2024.put("ssl.key.password", 4711);"#, r#"password", [hidden]);"#),
+        (r#"p2024.put("client.id", "a" + v.f("b"));"#, r#""a" + v.f("[hidden]"));"#),
+        (r#"p2024.put("linger.ms", 3600000);"#, r#""linger.ms", 3600000);"#),
+        ("unlock(47114711, 3, 'x');", "unlock([hidden], 3, '[hidden]');"),
+    ] {
+        let text = format!(
+            "import org.apache.kafka.clients.producer.KafkaProducer;\nclass A {{ void f(Vault v) {{\n\
+            var p2024 = new Properties(); var word = \"word\";\np2024.put(\"acks\", \"7\"); {statement}\n\
+            new KafkaProducer<>(p2024);\n}} }}\n"
+        );
+        let out = snippets("A.java", &text);
+        assert!(out.contains(r#"│ p2024.put("acks", "7"); "#) && out.contains(shown), "{out}");
+        assert!(!out.contains("var p2024"), "a line with a hidden literal is not context: {out}");
+    }
+}
+
+#[test]
+fn a_line_with_a_syntax_error_is_hidden() {
+    let text = "from kafka import KafkaProducer\nKafkaProducer(acks=7)\nlogin(hunter two?)\n";
+    let out = snippets("app.py", text);
+    assert!(out.contains("│ KafkaProducer(acks=7)") && !out.contains("hunter"), "{out}");
+}
+
+#[test]
+fn snippets_of_sql_show_the_statement_before_an_option() {
+    let out = snippets("job.sql", "CREATE TABLE t2024 WITH ('connector'='kafka', 'properties.acks'='7');\n");
+    assert!(out.contains("CREATE TABLE t2024 WITH (") && !out.contains("[hidden]"), "{out}");
+}
+
+#[test]
+fn a_misspelt_key_after_a_secret_is_still_named() {
+    let folder = Folder::with(&[("kcat.conf", "bootstrap.servers=k:9092\nsasl.password=hunter2\nakcs=1\n")]);
+    for (command, named) in [("check", "setting `akcs`"), ("effective", "error for akcs")] {
+        let out = folder.run(&[command, "kcat.conf"]).out;
+        assert!(out.contains(named), "{out}");
+    }
 }
 
 #[test]
@@ -205,7 +278,8 @@ fn only_the_key_makes_a_value_public() {
     ] {
         let text = format!("acks=7\n{key}={value}\n");
         let run = Folder::with(&[("producer.properties", &text)]).run(&["--client", "3.9.1"]);
-        assert!(run.out.contains(key), "{}", run.out);
+        assert!(run.out.contains("acks=7"), "{}", run.out);
         assert_eq!(run.out.contains(&format!("{key}={value}")), is_shown, "{}", run.out);
+        assert_eq!(run.out.contains(value), is_shown, "{}", run.out);
     }
 }

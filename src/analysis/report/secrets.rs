@@ -10,9 +10,12 @@ use super::{
     texts::{SHORTEST_TEXT, Texts},
 };
 use crate::{
-    document::{Document, Entry, UNKNOWN},
+    document::{Document, Entry, Separator, Syntax, UNKNOWN},
     finding::{Edit, FileId},
-    kafka::{HIDDEN, is_common_word, is_public_setting, looks_like_name, secret_in_key, secret_parts},
+    kafka::{
+        HIDDEN, KeyId, is_common_word, is_public_setting, is_secret_key, looks_like_name, secret_in_key,
+        secret_parts,
+    },
     reader::is_source_code,
     source::{Encoding, Source, Span, escaped},
 };
@@ -133,6 +136,10 @@ impl Secrets {
     }
 
     fn entries(&mut self, document: &Document) {
+        let is_code = is_source_code(document.source().file_name());
+        if !is_code && document.syntax() == Syntax::Properties {
+            self.stray_lines(document);
+        }
         let mut referenced = HashSet::new();
         for entry in all_entries(document) {
             self.swallowed_lines(entry);
@@ -153,13 +160,41 @@ impl Secrets {
                 self.add(span, text);
                 // Elsewhere it may stand as it is written here.
                 let written = entry.document().text(span);
-                if written != text {
+                let is_expression = is_code && !written.starts_with(['"', '\'']);
+                if written != text && !is_expression {
                     self.text(&written);
                 }
             }
         }
         for entry in document.entries().filter(|entry| referenced.contains(entry.written())) {
             self.add(entry.value_span, entry.value);
+        }
+    }
+
+    /// A secret that continues on the next lines, such as a pasted PEM key, is read as further keys.
+    fn stray_lines(&mut self, document: &Document) {
+        let (mut follows_secret, mut is_unfinished) = (false, false);
+        for entry in document.entries() {
+            let is_known = || KeyId::named_anywhere(entry.key).next().is_some();
+            let is_setting = || {
+                let is_assignment = matches!(entry.separator, Separator::Equals | Separator::Colon);
+                is_name(entry)
+                    && looks_like_name(entry.key.as_bytes())
+                    && (is_assignment || entry.key.contains(['.', '[']))
+            };
+            if follows_secret && !is_known() && !is_setting() {
+                self.add(entry.span(), entry.key);
+                self.text(entry.value);
+            } else {
+                // The lines of a JAAS entry are its options, which messages name.
+                let is_jaas = entry.key.contains("jaas") || entry.value.contains("LoginModule");
+                let is_secret =
+                    is_secret_key(entry.key) || is_known() && !is_public_setting(entry.key, entry.value);
+                // The rest of an empty or opened secret may be anywhere below it.
+                is_unfinished |=
+                    is_secret && (entry.value.is_empty() || entry.value.starts_with("-----BEGIN"));
+                follows_secret = !is_jaas && (is_secret || is_unfinished) || is_key_material(entry);
+            }
         }
     }
 
@@ -255,6 +290,14 @@ pub(super) fn all_entries(document: &Document) -> impl Iterator<Item = Entry<'_>
 pub(super) fn placeholders(entry: Entry<'_>) -> impl Iterator<Item = &str> {
     let written = entry.document().source().borrowed(entry.value_span).unwrap_or(entry.value);
     written.split("${").skip(1).filter_map(|rest| rest.split([':', '}']).next())
+}
+
+/// Whether an entry's key is a name. In a properties file, a stray line of a secret is a key too.
+pub(super) fn is_name(entry: Entry<'_>) -> bool {
+    let has_value = entry.separator != Separator::None && !entry.value.trim_matches('=').is_empty();
+    KeyId::named(entry.key).is_some()
+        || has_value
+        || entry.key.contains(['.', '[']) && looks_like_name(entry.key.as_bytes())
 }
 
 /// Whether a key may hold a value as well: nothing else is there, or it has what hardly a name has.

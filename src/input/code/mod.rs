@@ -21,6 +21,7 @@ mod jvm;
 #[cfg(feature = "kotlin")]
 mod kotlin;
 mod languages;
+mod literals;
 mod module;
 #[cfg(feature = "python")]
 mod python;
@@ -32,3 +33,4 @@ mod syntax;
 mod target;
 
 pub(crate) use self::clients::{ApplicationsWithCode, CompletingCode, SourceCode, corrected_for_code};
+pub(crate) use self::literals::{Fragment, Literals};

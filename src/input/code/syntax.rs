@@ -38,11 +38,15 @@ pub(crate) struct Lowering<'a> {
 }
 
 impl FrontEnd {
-    /// Parses and lowers a file.
-    pub(crate) fn lower(&'static self, source: &Source) -> Option<Unit> {
+    pub(crate) fn parse(&self, source: &Source) -> Option<tree_sitter::Tree> {
         let mut parser = tree_sitter::Parser::new();
         parser.set_language(&(self.grammar)()).ok()?;
-        let tree = parser.parse(source.bytes(), None)?;
+        parser.parse(source.bytes(), None)
+    }
+
+    /// Parses and lowers a file.
+    pub(crate) fn lower(&'static self, source: &Source) -> Option<Unit> {
+        let tree = self.parse(source)?;
         let (package, imports, classes) = Default::default();
         let mut lowering = Lowering { source, package, imports, classes, front_end: self, depth: 0 };
         let top = (self.file)(&mut lowering, tree.root_node());

@@ -123,7 +123,8 @@ impl Patch {
     /// The ranges of rows to print: each change with the context that can be shown exactly.
     fn hunks(&self) -> Vec<Range<usize>> {
         let is_unchanged = |row: &&Row| row.tag == ChangeTag::Equal;
-        let is_context = |row: &&Row| is_unchanged(row) && self.is_exact(row);
+        let is_context =
+            |row: &&Row| is_unchanged(row) && self.is_exact(row) && self.sides[0].is_safe_context(row.span);
         let mut hunks: Vec<Range<usize>> = Vec::new();
         for (index, _) in self.rows.iter().enumerate().filter(|(_, row)| !is_unchanged(row)) {
             let start = index - self.rows[..index].iter().rev().take(CONTEXT).take_while(is_context).count();
@@ -189,8 +190,11 @@ impl Patch {
         }
         text.push_str(&side.source.text(Span::new(at, line.end)));
         let mut shown = String::new();
-        // Fixing a key's name can show that its value was a secret all along.
-        for char in self.sides[1 - row.side()].secrets.scrub(&text).chars() {
+        // Fixing a key's name can show that its value was a secret all along. In code, such a literal is
+        // hidden on both sides, and the same text elsewhere may be an identifier.
+        let other = &self.sides[1 - row.side()];
+        let text = if side.is_code { text.as_str().into() } else { other.secrets.scrub(&text) };
+        for char in text.chars() {
             if char == '\t' { shown.push(char) } else { push_escaped(&mut shown, char) }
         }
         shown

@@ -49,12 +49,16 @@ impl Excerpt {
     /// goes over several lines the first is marked.
     pub(super) fn of(file: &Redaction, places: &[Span], width: usize) -> Self {
         let source = &file.source;
+        let room = width.saturating_sub(FRAME).max(20);
         let mut numbers: Vec<usize> = Vec::new();
         for place in places {
             let line = source.line_at(place.start);
-            let near = [line.checked_sub(1), Some(line), Some(line + 1)];
+            let neighbours = [line.checked_sub(1), Some(line), Some(line + 1)];
             numbers.extend(
-                near.into_iter().flatten().filter(|near| *near == line || !shows_nothing(file, *near)),
+                neighbours
+                    .into_iter()
+                    .flatten()
+                    .filter(|near| *near == line || is_context(file, *near, room)),
             );
         }
         numbers.sort_unstable();
@@ -66,7 +70,6 @@ impl Excerpt {
             lines: Vec::new(),
             marks: Vec::new(),
         };
-        let room = width.saturating_sub(FRAME).max(20);
         for number in numbers {
             let Some(line) = source.line_span(number) else { continue };
             let mine: Vec<Span> =
@@ -190,10 +193,20 @@ impl SourceCode for Excerpt {
     }
 }
 
-/// Whether a line is useless as context: missing, blank, or hidden altogether.
-fn shows_nothing(file: &Redaction, number: usize) -> bool {
+/// Whether a line is shown as context: it is not blank, and nothing in it would be masked.
+fn is_context(file: &Redaction, number: usize, room: usize) -> bool {
     let is_blank = |line: Span| file.source.bytes()[line.start..line.end].trim_ascii().is_empty();
-    file.source.line_span(number).is_none_or(|line| is_blank(line) || file.hides_all(line))
+    let line = file.source.line_span(number);
+    line.is_some_and(|line| !is_blank(line) && file.is_safe_context(near(file, line, None, room)))
+}
+
+/// The part of a line that can be shown: of a long line, only what is near the mark.
+fn near(file: &Redaction, line: Span, mark: Option<Span>, room: usize) -> Span {
+    let center = mark.map_or(line.start, |mark| mark.start).clamp(line.start, line.end);
+    file.source.whole_characters(Span::new(
+        center.saturating_sub(4 * room).max(line.start),
+        line.end.min(center + 8 * room),
+    ))
 }
 
 /// What cannot be cut: a character of the file, or a whole secret.
@@ -207,11 +220,7 @@ struct Cell {
 /// The part of a line that can come to be shown, cell by cell: of a long line only what is near the mark.
 fn cells(file: &Redaction, line: Span, mark: Option<Span>, room: usize) -> Vec<Cell> {
     let source = &file.source;
-    let center = mark.map_or(line.start, |mark| mark.start).clamp(line.start, line.end);
-    let near = source.whole_characters(Span::new(
-        center.saturating_sub(4 * room).max(line.start),
-        line.end.min(center + 8 * room),
-    ));
+    let near = near(file, line, mark, room);
     let mut hidden = file.hidden_within(near).into_iter().peekable();
     let mut cells: Vec<Cell> = Vec::new();
     let mut offset = near.start;
@@ -309,8 +318,8 @@ mod tests {
     #[test]
     fn neighbours_are_shown_without_blanks_and_secrets() {
         let shown = excerpt("ssl.key.password=hunter2\nacks=1\n\nlinger.ms=5\n", &[Span::new(25, 31)], 80);
-        assert_eq!(shown.text, "ssl.key.password=[hidden]\nacks=1\n");
-        assert_eq!(shown.marks[0].span, (26, 6));
+        assert_eq!(shown.text, "acks=1\n");
+        assert_eq!(shown.marks[0].span, (0, 6));
         assert_eq!(shown.marks[0].position, Position { line: 2, column: 1 });
     }
 
@@ -341,8 +350,8 @@ mod tests {
 
     #[test]
     fn far_places_make_groups() {
-        let text = "a=1\nb=2\nc=3\nd=4\ne=5\nf=6\n";
-        let shown = excerpt(text, &[Span::new(20, 21), Span::new(0, 1)], 80);
+        let text = &"acks=1\n".repeat(6);
+        let shown = excerpt(text, &[Span::new(35, 36), Span::new(0, 1)], 80);
         assert_eq!(shown.lines.iter().map(|line| line.number).collect::<Vec<_>>(), [1, 2, 5, 6]);
         assert_eq!(shown.marks.iter().map(|mark| mark.position.line).collect::<Vec<_>>(), [6, 1]);
         assert_eq!((shown.group(0), shown.group(shown.lines[2].start)), ((0, 1), (2, 3)));

@@ -351,7 +351,6 @@ warning[idempotence-silently-off]: acks=1 silently disables idempotence (on
 warning[idempotence-silently-off]: acks=1 silently disables
   idempotence (on 3.0.1)
    ╭─[producer.properties:7:1]
- 6 │ e=[hidden]
  7 │ acks=1
    · ───┬──
    ·    ╰── a retry can now write a record twice

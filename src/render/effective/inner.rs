@@ -9,7 +9,7 @@ use super::{ClientOfFile, Run, words};
 use crate::{
     effective::{By, Verdict},
     framework::Ignored,
-    render::{Look, counted, escaped},
+    render::{Look, counted, escaped, key_filter::KeyFilter},
 };
 
 /// Clients of whom the same is to be said.
@@ -128,8 +128,9 @@ fn rows(client: &ClientOfFile<'_>, run: &Run<'_>) -> Vec<Row> {
         let value = escaped(&words::value(setting).replace('\n', " ")).into_owned();
         [setting.definition.key.name().to_owned(), value, words::origin(client, run.last, setting)]
     });
+    let filter = KeyFilter::new(client.document);
     let ignored = client.ignored.iter().map(|Ignored { entry, because }| {
-        let key = escaped(client.document.entry(*entry).key).into_owned();
+        let key = escaped(&filter.key(client.document.entry(*entry).key)).into_owned();
         [key, "not set".into(), format!("{}: {because}", client.document.entry(*entry).describe())]
     });
     settings.chain(ignored).collect()

@@ -15,7 +15,7 @@ use crate::{
     document::Document,
     effective::{Acknowledged, Effective, GroupProtocol, Guarantees, Reads, Setting},
     kafka::{KeyId, Value},
-    render::{OneByOne, write_json},
+    render::{OneByOne, key_filter::KeyFilter, write_json},
     version::Family,
     version::Version,
 };
@@ -180,6 +180,7 @@ where
 }
 
 fn run_json(client: &ClientOfFile<'_>, run: &Run<'_>, keys: Option<&[KeyId]>) -> ClientJson {
+    let filter = KeyFilter::new(client.document);
     ClientJson {
         client: run.first.to_string(),
         client_to: run.last.to_string(),
@@ -187,7 +188,7 @@ fn run_json(client: &ClientOfFile<'_>, run: &Run<'_>, keys: Option<&[KeyId]>) ->
         settings: run
             .settings(keys)
             .into_iter()
-            .map(|setting| setting_json(client, run.last, setting))
+            .map(|setting| setting_json(client, run.last, setting, &filter))
             .collect(),
         guarantees: guarantees(run.effective.guarantees),
     }
@@ -202,7 +203,7 @@ pub(crate) fn construction(document: &Document, effective: &Effective<'_>) -> Co
         outcome: construction.verdict.name(),
         exception: thrown.map(|refusal| refusal.exception),
         wrapped: thrown.map(|refusal| refusal.wrapped),
-        key: refusal.and_then(|refusal| effective.refusal_key(refusal)).map(str::to_owned),
+        key: refusal.and_then(|refusal| KeyFilter::new(document).refusal_key(effective, refusal)),
         reason: refusal.map(|refusal| effective.refusal_reason(refusal)),
         rule: refusal.and_then(|refusal| refusal_rule(refusal, effective, document)).map(|rule| rule.id),
         if_resolves: if refusal.is_none() {
@@ -213,7 +214,12 @@ pub(crate) fn construction(document: &Document, effective: &Effective<'_>) -> Co
     }
 }
 
-fn setting_json(client: &ClientOfFile<'_>, version: Version, setting: &Setting<'_>) -> SettingJson {
+fn setting_json(
+    client: &ClientOfFile<'_>,
+    version: Version,
+    setting: &Setting<'_>,
+    filter: &KeyFilter<'_>,
+) -> SettingJson {
     let key = setting.definition.key.name();
     let entry = setting.entry().map(|entry| client.document.entry(entry));
     SettingJson {
@@ -226,7 +232,7 @@ fn setting_json(client: &ClientOfFile<'_>, version: Version, setting: &Setting<'
         line: setting.entry().map(|entry| client.line(entry)),
         because: why(setting),
         path: entry.map(|entry| entry.source().name().to_owned()),
-        written: entry.map(|entry| entry.written().to_owned()),
+        written: entry.map(|entry| filter.key(entry.written())),
         may_change: may_change(client.document, setting),
         overrides: overridden(client.document, setting, version).into_iter().map(Into::into).collect(),
     }

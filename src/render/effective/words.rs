@@ -9,7 +9,7 @@ use crate::{
     client,
     effective::{Effective, Origin, Setting, Verdict},
     kafka::{Default, Definition, Value},
-    render::escaped,
+    render::{escaped, key_filter::KeyFilter},
     version::{Version, VersionSet},
 };
 
@@ -24,7 +24,8 @@ pub(super) fn start(client: &ClientOfFile<'_>, run: &Run<'_>) -> String {
             None => "It starts.".into(),
         };
     };
-    let key = effective.refusal_key(&refusal).map(escaped);
+    let key = KeyFilter::new(client.document).refusal_key(effective, &refusal);
+    let key = key.as_deref().map(escaped);
     let about = key.as_ref().map(|key| format!(" for {key}")).unwrap_or_default();
     let thrown = if refusal.wrapped {
         format!("KafkaException caused by {}", refusal.exception)
@@ -134,8 +135,8 @@ fn overrides(client: &ClientOfFile<'_>, version: Version, setting: &Setting<'_>)
 pub(super) fn open_layers(client: &ClientOfFile<'_>) -> Option<String> {
     let reasons = open_reasons(client.document);
     if reasons.is_empty() {
-        let prefix = escaped(assumed_prefix(client)?);
-        return Some(format!("(assumes that the application removes the prefix {prefix})"));
+        let prefix = KeyFilter::new(client.document).key(assumed_prefix(client)?);
+        return Some(format!("(assumes that the application removes the prefix {})", escaped(&prefix)));
     }
     Some(format!("(values may differ at run time: {})", escaped(&reasons.join("; "))))
 }

@@ -6,13 +6,16 @@ use anstyle::Style;
 
 use super::{report::DiffReport, words::short};
 use crate::{
+    document::Document,
     effective::Effective,
     kafka::{KeyId, Value, key},
     render::{
         Look,
         check::markdown::{code, prose},
         effective::value_shown,
-        escaped, table,
+        escaped,
+        key_filter::KeyFilter,
+        table,
     },
     upgrade::{Answer, Compared, acts_by},
 };
@@ -71,7 +74,10 @@ fn rows(client: &Compared<'_>) -> Vec<[String; 3]> {
     let changes = &client.changes;
     let ends = [&changes.before, &changes.after];
     let mut rows = Vec::new();
-    let starts = ends.map(|end| end.as_ref().map_or_else(|| "no such client".to_owned(), start));
+    let starts = [0, 1].map(|side| {
+        let document = client.given[side].document;
+        ends[side].as_ref().map_or_else(|| "no such client".to_owned(), |end| start(document, end))
+    });
     if starts[0] != starts[1] {
         let [left, right] = starts;
         rows.push(["starts".to_owned(), left, right]);
@@ -93,10 +99,11 @@ fn rows(client: &Compared<'_>) -> Vec<[String; 3]> {
     rows
 }
 
-fn start(effective: &Effective<'_>) -> String {
+fn start(document: &Document, effective: &Effective<'_>) -> String {
     let construction = effective.construction();
     let Some(refusal) = construction.refusal else { return "yes".into() };
-    let key = effective.refusal_key(&refusal).map_or_else(String::new, |key| format!(" ({key})"));
+    let key = KeyFilter::new(document).refusal_key(effective, &refusal);
+    let key = key.map_or_else(String::new, |key| format!(" ({})", escaped(&key)));
     format!("{}: {}{key}", construction.verdict.name(), effective.refusal_reason(&refusal))
 }
 

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use super::{blocks::Block, kept, report::UpgradeReport};
 use crate::render::{
     check::markdown::{code, prose},
+    key_filter::KeyFilter,
     list,
 };
 
@@ -34,9 +35,11 @@ pub(super) fn write<'a>(report: &'a UpgradeReport<'a>, pin: bool, out: &mut dyn 
             let since = line.since.map_or_else(String::new, |since| since.to_string());
             writeln!(out, "| {} | {} | {since} |", line.kind, what.join("<br>"))?;
         }
+        let filter = KeyFilter::new(block.first.given.document);
         let adopt = block.adopt().iter().map(|entry| block.first.given.document.entry(*entry));
-        let adopt: Vec<String> =
-            adopt.map(|entry| format!("{} ({})", code(entry.written()), prose(&entry.describe()))).collect();
+        let adopt: Vec<String> = adopt
+            .map(|entry| format!("{} ({})", code(&filter.key(entry.written())), prose(&entry.describe())))
+            .collect();
         if !adopt.is_empty() {
             writeln!(out, "\nSame as the new default: {}", list(&adopt))?;
         }

@@ -6,7 +6,7 @@ use anstyle::Style;
 
 use super::{blocks::Block, kept, report::UpgradeReport};
 use crate::{
-    render::{Look, escaped, table},
+    render::{Look, escaped, key_filter::KeyFilter, table},
     upgrade::Upgraded,
 };
 
@@ -40,9 +40,11 @@ pub(super) fn write<'a>(
         if let Some(idle) = &block.idle {
             writeln!(out, "{}", look.fill(&format!("({idle})"), " ", "  "))?;
         }
+        let filter = KeyFilter::new(block.first.given.document);
         let adopt = block.adopt().iter().map(|entry| block.first.given.document.entry(*entry));
-        let adopt: Vec<String> =
-            adopt.map(|entry| format!("{} ({})", escaped(entry.written()), entry.describe())).collect();
+        let adopt: Vec<String> = adopt
+            .map(|entry| format!("{} ({})", escaped(&filter.key(entry.written())), entry.describe()))
+            .collect();
         if !adopt.is_empty() {
             writeln!(
                 out,

@@ -1,69 +1,68 @@
-//! Finds the identifiers and operators of source code, which are everything but literals and comments.
-//!
-//! One scanner serves all languages, so it can lose track of a literal. To fail safe, it never reveals a word
-//! that touches a quote or that looks like a generated token.
+//! Redacts source code by its syntax tree: identifiers are shown, literals and comments are hidden.
 
+use super::{Redaction, Visibility, names};
 use crate::{
-    kafka::looks_like_name,
-    source::{Source, Span},
+    code::{Fragment, Literals},
+    document::Document,
+    kafka::{KeyId, is_public_setting, looks_like_name},
+    report::secrets::{all_entries, is_name},
+    source::Span,
 };
 
-/// The delimiters of comments and literals; a longer opening comes before its prefix.
-const DELIMITERS: &[(&str, &str)] = &[
-    ("/*", "*/"),
-    ("//", "\n"),
-    ("#", "\n"),
-    ("\"\"\"", "\"\"\""),
-    ("'''", "'''"),
-    ("\"", "\""),
-    ("'", "'"),
-    ("`", "`"),
-];
+impl Redaction {
+    /// Applies the syntax tree; `None` if this build has no grammar for the file.
+    pub(super) fn reveal_code(&mut self, document: &Document) -> Option<()> {
+        let source = document.source();
+        let Literals { fragments, comments, errors } = Literals::of(source)?;
+        self.visibility.fill(Visibility::Code);
+        for span in fragments.iter().map(|fragment| fragment.text).chain(comments.iter().copied()) {
+            self.set(span, Visibility::Hidden);
+        }
+        names::find(source, false, |span| self.reveal(span));
+        for entry in all_entries(document) {
+            // What looks like a name inside a value is part of that value.
+            for (_, part) in within(&fragments, entry.value_span) {
+                self.set(part, Visibility::Hidden);
+            }
+        }
+        for Fragment { text: span, is_number, .. } in &fragments {
+            let text = source.text(*span);
+            let is_short_number = *is_number && looks_like_name(text.trim_end_matches(['l', 'L']).as_bytes());
+            if is_short_number || KeyId::named_anywhere(&text).next().is_some() {
+                self.reveal(*span);
+            }
+        }
+        for entry in all_entries(document) {
+            if is_name(entry) {
+                self.reveal_literals(&fragments, entry.key_span, entry.key);
+            }
+            if is_public_setting(entry.key, entry.value) {
+                self.reveal_literals(&fragments, entry.value_span, entry.value);
+            }
+        }
+        for lines in errors {
+            self.set(lines, Visibility::Hidden);
+        }
+        Some(())
+    }
 
-pub(super) fn find(source: &Source, mut reveal: impl FnMut(Span)) {
-    let bytes = source.bytes();
-    let sql_comment = source.file_name().to_ascii_lowercase().contains(".sql").then_some(("--", "\n"));
-    let (mut at, mut bare_values) = (0, bare_values(bytes).peekable());
-    while at < bytes.len() {
-        let rest = &bytes[at..];
-        let word = rest.iter().take_while(|byte| byte.is_ascii_alphanumeric() || **byte == b'_').count();
-        let mut delimiters = DELIMITERS.iter().chain(&sql_comment);
-        if word > 0 {
-            let follows_quote = matches!(bytes[..at].last(), Some(b'"' | b'\'' | b'`'));
-            while bare_values.next_if(|value| value.end <= at).is_some() {}
-            let is_value = bare_values.peek().is_some_and(|value| value.start <= at);
-            if !follows_quote && !is_value && looks_like_name(&rest[..word]) {
-                reveal(Span::new(at, at + word));
+    /// Reveals the literals that make up a value, but not others in its expression, such as arguments.
+    fn reveal_literals(&mut self, fragments: &[Fragment], expression: Span, value: &str) {
+        for (Fragment { literal, .. }, part) in within(fragments, expression) {
+            let is_the_value = literal.cover(expression) == *literal;
+            if is_the_value || value.contains(&*self.source.text(part)) {
+                self.reveal(part);
             }
-            at += word;
-        } else if let Some((open, close)) = delimiters.find(|(open, _)| rest.starts_with(open.as_bytes())) {
-            at += open.len() + length_through(&rest[open.len()..], close);
-        } else {
-            if rest[0].is_ascii_punctuation() {
-                reveal(Span::new(at, at + 1));
-            }
-            at += 1;
         }
     }
 }
 
-/// The values in lines such as `name=value` that have no punctuation of code, and may be pasted configuration.
-fn bare_values(bytes: &[u8]) -> impl Iterator<Item = Span> {
-    let mut end = 0;
-    bytes.split_inclusive(|byte| *byte == b'\n').filter_map(move |line| {
-        end += line.len();
-        let separator = memchr::memchr2(b'=', b':', line)?;
-        let is_code = line.iter().any(|byte| b"()[]{};,\"'".contains(byte));
-        (!is_code).then(|| Span::new(end - line.len() + separator, end))
+/// The fragments that overlap a span, each with the overlapping part.
+fn within(fragments: &[Fragment], span: Span) -> impl Iterator<Item = (&Fragment, Span)> {
+    let first = fragments.partition_point(|fragment| fragment.text.end <= span.start);
+    let overlapping = fragments[first..].iter().take_while(move |fragment| fragment.text.start < span.end);
+    overlapping.map(move |fragment| {
+        let start = fragment.text.start.max(span.start);
+        (fragment, Span::new(start, fragment.text.end.min(span.end).max(start)))
     })
-}
-
-/// The number of bytes up to and including the closing delimiter.
-fn length_through(bytes: &[u8], close: &str) -> usize {
-    let has_escapes = close.starts_with(['"', '\'']);
-    let mut at = 0;
-    while at < bytes.len() && !bytes[at..].starts_with(close.as_bytes()) {
-        at += if has_escapes && bytes[at] == b'\\' { 2 } else { 1 };
-    }
-    at + close.len()
 }

@@ -2,7 +2,9 @@
 //!
 //! Everything starts hidden. Only names, punctuation and the values on the allow list are revealed, so text
 //! that a reader skipped or misread stays hidden, and a new reader needs no redaction code of its own.
+//! Source code is redacted by its syntax tree if the build has a grammar for it.
 
+#[cfg(feature = "tree-sitter")]
 mod code;
 mod names;
 
@@ -10,12 +12,12 @@ use std::collections::{HashMap, HashSet};
 
 use super::{
     Report,
-    secrets::{KEPT, Secrets, all_entries, placeholders},
+    secrets::{KEPT, Secrets, all_entries, is_name, placeholders},
 };
 use crate::{
-    document::{Document, Entry, Separator},
+    document::Document,
     finding::FileId,
-    kafka::{KeyId, is_public_setting, looks_like_name},
+    kafka::is_public_setting,
     reader::is_source_code,
     source::{Source, Span},
 };
@@ -23,9 +25,19 @@ use crate::{
 /// The bytes of one file that may be shown.
 pub(crate) struct Redaction {
     pub(crate) source: Source,
-    /// The known secrets, which are hidden wherever their text occurs.
+    /// The known secrets, which are hidden wherever their text occurs outside code.
     pub(crate) secrets: Secrets,
-    visible: Vec<bool>,
+    pub(crate) is_code: bool,
+    visibility: Vec<Visibility>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Visibility {
+    Hidden,
+    /// Shown unless it is a known secret.
+    Visible,
+    /// Identifiers, keywords and operators, which are always shown.
+    Code,
 }
 
 impl Redaction {
@@ -34,16 +46,20 @@ impl Redaction {
         let mut redaction = Self {
             source: source.clone(),
             secrets: Secrets::of(document),
-            visible: vec![false; source.bytes().len()],
+            is_code: is_source_code(source.file_name()),
+            visibility: vec![Visibility::Hidden; source.bytes().len()],
         };
-        let is_code = is_source_code(source.file_name());
-        names::find(source, !is_code, |span| redaction.set(span, true));
+        #[cfg(feature = "tree-sitter")]
+        if redaction.reveal_code(document).is_some() {
+            return redaction;
+        }
+        names::find(source, !redaction.is_code, |span| redaction.reveal(span));
         // What looks like a name inside a value is part of that value.
         for entry in all_entries(document) {
-            redaction.set(entry.value_span, false);
+            redaction.set(entry.value_span, Visibility::Hidden);
         }
-        if is_code {
-            code::find(source, |span| redaction.set(span, true));
+        if source.file_name().to_ascii_lowercase().ends_with(".sql") {
+            redaction.reveal_statement_starts(document);
         }
         redaction.reveal_settings(document);
         redaction
@@ -51,51 +67,79 @@ impl Redaction {
 
     /// The spans to replace with `[hidden]` in a line or part of one, in order.
     pub(crate) fn hidden_within(&self, span: Span) -> Vec<Span> {
-        let mut hidden = self.secrets.hidden_within(&self.source, span);
-        let mut start = span.start;
-        for run in self.visible[span.start..span.end].chunk_by(|a, b| a == b) {
-            if !run[0] {
-                hidden.extend(self.without_punctuation(Span::new(start, start + run.len())));
-            }
-            start += run.len();
-        }
+        let secrets = self.secrets.hidden_within(&self.source, span).into_iter();
+        let secrets = secrets.flat_map(|secret| {
+            let part = Span::new(secret.start.max(span.start), secret.end.min(span.end));
+            self.runs(part, |visibility| visibility != Visibility::Code)
+        });
+        let others = self.runs(span, |visibility| visibility == Visibility::Hidden);
+        let mut hidden = secrets.chain(others.filter_map(|run| self.without_punctuation(run))).collect();
         Span::merge_overlapping(&mut hidden);
         hidden
     }
 
-    /// Whether a line would show nothing but `[hidden]` and punctuation.
-    pub(crate) fn hides_all(&self, line: Span) -> bool {
-        !self.visible[line.start..line.end].contains(&true) && self.without_punctuation(line).is_some()
+    /// Whether a line, or the start of a long one, can be shown unchanged next to a finding or an edit.
+    pub(crate) fn is_safe_context(&self, line: Span) -> bool {
+        let is_pasted = self.is_code && may_be_pasted(&self.source.bytes()[line.start..line.end]);
+        !is_pasted && self.hidden_within(line).is_empty()
     }
 
-    /// Shows a line that ackward wrote itself, apart from known secrets.
-    pub(crate) fn reveal(&mut self, line: Span) {
-        self.set(line, true);
+    /// Shows a span, apart from known secrets.
+    pub(crate) fn reveal(&mut self, span: Span) {
+        let bytes = self.visibility.get_mut(span.start..span.end).unwrap_or_default();
+        for byte in bytes.iter_mut().filter(|byte| **byte == Visibility::Hidden) {
+            *byte = Visibility::Visible;
+        }
+    }
+
+    /// Reveals the SQL before the first key of a line, unless a literal or a comment ends there.
+    fn reveal_statement_starts(&mut self, document: &Document) {
+        let mut last_line = 0;
+        for entry in document.entries() {
+            if entry.line > std::mem::replace(&mut last_line, entry.last_line) {
+                let start =
+                    Span::new(self.source.whole_line(entry.key_span.start).start, entry.key_span.start);
+                let text = self.source.text(start);
+                if !text.contains(['\'', '"']) && !text.contains("*/") {
+                    self.set(start, Visibility::Code);
+                }
+            }
+        }
     }
 
     fn reveal_settings(&mut self, document: &Document) {
         let mut referenced = HashSet::new();
         for entry in all_entries(document) {
             if is_name(entry) {
-                self.set(entry.key_span, true);
+                self.reveal(entry.key_span);
             }
             for parent in entry.parents() {
-                self.set(*parent, true);
+                self.reveal(*parent);
             }
             if !entry.value.is_empty() && is_public_setting(entry.key, entry.value) {
-                self.set(entry.value_span, true);
+                self.reveal(entry.value_span);
                 referenced.extend(placeholders(entry));
             }
         }
         for entry in document.entries().filter(|entry| referenced.contains(entry.written())) {
-            self.set(entry.value_span, true);
+            self.reveal(entry.value_span);
         }
     }
 
-    fn set(&mut self, span: Span, is_visible: bool) {
-        if let Some(bytes) = self.visible.get_mut(span.start..span.end) {
-            bytes.fill(is_visible);
+    fn set(&mut self, span: Span, visibility: Visibility) {
+        if let Some(bytes) = self.visibility.get_mut(span.start..span.end) {
+            bytes.fill(visibility);
         }
+    }
+
+    /// The longest runs of bytes in a span whose visibility matches.
+    fn runs(&self, span: Span, matches: fn(Visibility) -> bool) -> impl Iterator<Item = Span> {
+        let bytes = self.visibility.get(span.start..span.end).unwrap_or_default();
+        let mut end = span.start;
+        bytes.chunk_by(move |a, b| matches(*a) == matches(*b)).filter_map(move |run| {
+            end += run.len();
+            matches(run[0]).then(|| Span::new(end - run.len(), end))
+        })
     }
 
     /// Trims the separators, quotes and brackets around hidden text; `None` if there is nothing else.
@@ -129,10 +173,9 @@ impl<'a> Redactions<'a> {
     }
 }
 
-/// Whether an entry's key is a name. In a properties file, a stray line of a secret is a key too.
-fn is_name(entry: Entry<'_>) -> bool {
-    let has_value = entry.separator != Separator::None && !entry.value.trim_matches('=').is_empty();
-    KeyId::named(entry.key).is_some()
-        || has_value
-        || entry.key.contains(['.', '[']) && looks_like_name(entry.key.as_bytes())
+/// Whether a line of code may be pasted text that happens to parse, such as `PASSWORD=hunter2` in Python.
+fn may_be_pasted(line: &[u8]) -> bool {
+    let line = line.trim_ascii();
+    let has_value = memchr::memchr2(b'=', b':', line).is_some_and(|at| at + 1 < line.len());
+    (has_value || line.starts_with(b"#")) && !line.iter().any(|byte| b"()[]{};,\"'".contains(byte))
 }

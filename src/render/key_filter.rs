@@ -1,0 +1,48 @@
+//! Hides secrets in the keys that commands print, as `check` does in its messages.
+
+use std::cell::OnceCell;
+
+use crate::{
+    document::Document,
+    effective::{Effective, Refusal},
+    kafka::KeyId,
+    reader::{is_source_code, read},
+    report::Secrets,
+};
+
+/// Filters the keys of one client. Its secrets are searched only for a key that no library knows.
+pub(super) struct KeyFilter<'a> {
+    document: &'a Document,
+    secrets: OnceCell<Secrets>,
+}
+
+impl<'a> KeyFilter<'a> {
+    pub(super) fn new(document: &'a Document) -> Self {
+        Self { document, secrets: OnceCell::new() }
+    }
+
+    /// A key, or a prefix of one, with secrets hidden.
+    pub(super) fn key(&self, key: &str) -> String {
+        if is_known(key) {
+            return key.to_owned();
+        }
+        self.secrets.get_or_init(|| Secrets::of(self.document)).scrub(key).into_owned()
+    }
+
+    /// The key that keeps the client from starting, with secrets hidden.
+    ///
+    /// It may be a stray line of a secret, which only the whole file shows: a client has no malformed lines.
+    pub(super) fn refusal_key(&self, effective: &Effective<'_>, refusal: &Refusal) -> Option<String> {
+        let key = effective.refusal_key(refusal)?;
+        let source = self.document.source();
+        Some(if is_known(key) || is_source_code(source.file_name()) {
+            self.key(key)
+        } else {
+            self.key(&Secrets::of(&read(source.clone())).scrub(key))
+        })
+    }
+}
+
+fn is_known(key: &str) -> bool {
+    KeyId::named_anywhere(key).next().is_some()
+}
