@@ -1,4 +1,4 @@
-//! `--diff-base`: what a change made worse, and nothing else. Needs git; without it there is nothing to test.
+//! `--diff-base`: what a change made worse, and nothing else. Needs git.
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 #[path = "cli/folder.rs"]
@@ -14,13 +14,12 @@ const HEAD: &str = "bootstrap.servers=broker-1:9092,broker-2:9092\n";
 struct Repository(Folder);
 
 impl Repository {
-    /// A repository whose first commit has these files; `None` where there is no git.
-    fn with(files: &[(&str, &str)]) -> Option<Self> {
-        Command::new("git").arg("--version").output().ok()?;
+    /// A repository whose first commit has these files.
+    fn with(files: &[(&str, &str)]) -> Self {
         let repository = Self(Folder::with(files));
         repository.git(&["init", "-q", "-b", "main"]);
         repository.commit();
-        Some(repository)
+        repository
     }
 
     fn git(&self, args: &[&str]) {
@@ -73,11 +72,8 @@ impl Repository {
 #[test]
 fn only_what_is_new_is_reported() {
     let acks = |value: &str| format!("{HEAD}acks={value}\n");
-    let Some(repository) =
-        Repository::with(&[("old.properties", &acks("1")), ("ackward.toml", "client = \"3.9.1\"\n")])
-    else {
-        return;
-    };
+    let repository =
+        Repository::with(&[("old.properties", &acks("1")), ("ackward.toml", "client = \"3.9.1\"\n")]);
     assert_eq!(repository.worse(&[]), [""; 0]);
     // Moved lines and new comments change nothing; another wrong value does, and so does a new file.
     repository.write("old.properties", &format!("# moved\n\n{}", acks("1")));
@@ -109,11 +105,7 @@ fn only_what_is_new_is_reported() {
 #[test]
 fn a_renamed_file_is_the_same_file() {
     let text = format!("{HEAD}acks=1\nlinger.ms=5\nclient.id=orders\n");
-    let Some(repository) =
-        Repository::with(&[("a/p.properties", &text), ("ackward.toml", "client = \"3.9.1\"\n")])
-    else {
-        return;
-    };
+    let repository = Repository::with(&[("a/p.properties", &text), ("ackward.toml", "client = \"3.9.1\"\n")]);
     fs::create_dir(repository.0.path().join("b")).unwrap();
     repository.git(&["checkout", "-q", "-b", "topic"]);
     repository.git(&["mv", "a/p.properties", "b/q.properties"]);
@@ -129,10 +121,7 @@ fn a_renamed_file_is_the_same_file() {
 fn a_new_release_in_the_build_file_makes_things_worse() {
     let text = format!("{HEAD}max.in.flight.requests.per.connection=6\nacks=all\nenable.idempotence=true\n");
     let build = |release: &str| format!("implementation 'org.apache.kafka:kafka-clients:{release}'\n");
-    let Some(repository) = Repository::with(&[("p.properties", &text), ("build.gradle", &build("0.10.2.2"))])
-    else {
-        return;
-    };
+    let repository = Repository::with(&[("p.properties", &text), ("build.gradle", &build("0.10.2.2"))]);
     repository.write("build.gradle", &build("3.9.1"));
     assert!(!repository.worse(&[]).is_empty());
     // And what main became worse by since is not ours.
@@ -142,7 +131,7 @@ fn a_new_release_in_the_build_file_makes_things_worse() {
 
 #[test]
 fn adopting_a_configuration_is_no_change_for_the_worse() {
-    let Some(repository) = Repository::with(&[("p.properties", &format!("{HEAD}acks=1\n"))]) else { return };
+    let repository = Repository::with(&[("p.properties", &format!("{HEAD}acks=1\n"))]);
     repository
         .write("ackward.toml", "client = \"3.9.1\"\n[severity]\nidempotence-silently-off = \"error\"\n");
     assert_eq!(repository.worse(&[]), [""; 0]);
@@ -160,7 +149,7 @@ fn adopting_a_configuration_is_no_change_for_the_worse() {
 
 #[test]
 fn without_a_base_it_cannot_work() {
-    let Some(repository) = Repository::with(&[("p.properties", HEAD)]) else { return };
+    let repository = Repository::with(&[("p.properties", HEAD)]);
     let run = Run::of(&mut repository.command(&["--diff-base", "nowhere", "--client", "3.9.1"]), b"");
     assert_eq!((run.status, run.err.as_str()), (2, "error: unknown git revision `nowhere`\n"));
     let folder = Folder::with(&[("p.properties", HEAD)]);
@@ -176,11 +165,7 @@ fn a_raised_dependency_is_judged_by_both_releases() {
         format!("dependencies {{ implementation 'org.apache.kafka:kafka-clients:{version}' }}\n")
     };
     let producer = "bootstrap.servers=b:9092\nbatch.size=1\nmax.in.flight.requests.per.connection=10\n";
-    let Some(repository) =
-        Repository::with(&[("a/build.gradle", &gradle("3.9.1")), ("a/p.properties", producer)])
-    else {
-        return;
-    };
+    let repository = Repository::with(&[("a/build.gradle", &gradle("3.9.1")), ("a/p.properties", producer)]);
     repository.git(&["switch", "-q", "-c", "renovate/kafka"]);
     let upgrade = |args: &[&str]| {
         let all = [&["upgrade", "--from-base", "main", "--format", "json"], args].concat();
@@ -211,7 +196,7 @@ fn a_raised_image_is_judged_by_both_releases() {
              CONNECT_GROUP_ID: c\n      CONNECT_PRODUCER_LINGER_MS: 5\n"
         )
     };
-    let Some(repository) = Repository::with(&[("compose.yaml", &compose("7.0.1"))]) else { return };
+    let repository = Repository::with(&[("compose.yaml", &compose("7.0.1"))]);
     repository.git(&["switch", "-q", "-c", "renovate/images"]);
     repository.write("compose.yaml", &compose("7.9.0"));
     let mut command = repository.command(&["upgrade", "--from-base", "main", "--format", "json"]);

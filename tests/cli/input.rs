@@ -1,8 +1,12 @@
 //! Bad input: a clear answer and the right exit status.
 
-use std::{fs, process::Stdio};
+use std::{fs, io, path::Path, process::Stdio, sync::Arc};
 
-use ackward::version::Version;
+use ackward::{
+    lint::{Check, Error, Notices, Scope},
+    version::Version,
+    vfs::{DirEntry, FileKind, FileSystem, Memory},
+};
 
 use crate::{Folder, MISSPELT, PRODUCER, Run};
 
@@ -206,33 +210,60 @@ fn links_that_lead_nowhere_or_in_a_circle_are_said() {
     );
 }
 
-#[cfg(unix)]
+/// Denies access to every path named `locked`. Permissions on the disk would not stop root.
+#[derive(Debug)]
+struct Locked(Memory);
+
+impl Locked {
+    fn open(&self, path: &Path) -> io::Result<&Memory> {
+        let is_locked = path.file_stem().is_some_and(|name| name == "locked");
+        if is_locked { Err(io::ErrorKind::PermissionDenied.into()) } else { Ok(&self.0) }
+    }
+}
+
+impl FileSystem for Locked {
+    fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.open(path)?.read(path)
+    }
+
+    fn list(&self, directory: &Path) -> io::Result<Vec<DirEntry>> {
+        self.open(directory)?.list(directory)
+    }
+
+    fn kind(&self, path: &Path) -> Option<FileKind> {
+        self.0.kind(path)
+    }
+}
+
+struct Errors(Vec<String>);
+
+impl Notices for Errors {
+    fn note(&mut self, _: &str) {}
+
+    fn warning(&mut self, _: &str) {}
+
+    fn error(&mut self, error: &Error) {
+        self.0.push(error.to_string());
+    }
+}
+
 #[test]
 fn what_cannot_be_read_is_an_error_beside_the_findings() {
-    use std::os::unix::fs::PermissionsExt;
-    let folder = Folder::with(&[
-        ("a.properties", MISSPELT),
-        ("locked.properties", PRODUCER),
-        ("shut/b.properties", PRODUCER),
-    ]);
-    let lock = |name: &str, mode| {
-        fs::set_permissions(folder.path().join(name), fs::Permissions::from_mode(mode)).unwrap();
-    };
-    lock("locked.properties", 0o000);
-    lock("shut", 0o000);
-    // Root reads everything; then there is nothing to see here.
-    let readable = fs::read(folder.path().join("locked.properties")).is_ok();
-    let run = check(&folder, &["."]);
-    let named = check(&folder, &["locked.properties"]);
-    lock("shut", 0o755);
-    if readable {
-        return;
+    let mut files = Memory::default();
+    for name in ["a.properties", "locked.properties", "locked/b.properties"] {
+        files.insert(Path::new("/project").join(name), MISSPELT);
     }
-    assert_eq!(run.status, 2);
-    assert!(run.out.contains("misspelt-key"), "{}", run.out);
-    assert!(run.err.contains("error: locked.properties: permission denied"), "{}", run.err);
-    assert!(run.err.contains("error: shut: permission denied"), "{}", run.err);
-    assert_eq!((named.status, named.line()), (2, "error: locked.properties: permission denied"));
+    let files = Arc::new(Locked(files));
+    let (directory, file) = ("locked: permission denied", "locked.properties: permission denied");
+    for (path, expected, findings) in
+        [(".", &[directory, file][..], 1), ("locked.properties", &[file], 0), ("locked", &[directory], 0)]
+    {
+        let scope = Scope { here: "/project".into(), paths: vec![path.into()], ..Scope::default() };
+        let mut errors = Errors(Vec::new());
+        let run = Check { scope, ..Check::default() }.run_in(files.clone(), &mut errors).unwrap();
+        assert_eq!(errors.0, expected);
+        assert_eq!((run.incomplete, run.report.findings.len()), (true, findings), "{path}");
+    }
 }
 
 #[test]

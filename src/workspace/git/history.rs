@@ -209,11 +209,6 @@ fn text(bytes: &[u8]) -> String {
 mod tests {
     use super::*;
 
-    /// A machine without git can build and test everything else.
-    fn has_git() -> bool {
-        Command::new("git").arg("--version").output().is_ok()
-    }
-
     fn git(folder: &Path, args: &[&str]) {
         let mut command = command(folder);
         for role in ["AUTHOR", "COMMITTER"] {
@@ -227,9 +222,6 @@ mod tests {
 
     #[test]
     fn a_revision_gives_its_files_and_their_new_names() {
-        if !has_git() {
-            return;
-        }
         let folder = tempfile::tempdir().unwrap();
         let top = folder.path();
         git(top, &["init", "-q", "-b", "main"]);
@@ -257,9 +249,6 @@ mod tests {
 
     #[test]
     fn what_git_cannot_answer_is_said() {
-        if !has_git() {
-            return;
-        }
         let folder = tempfile::tempdir().unwrap();
         assert!(Git::at(folder.path()).unwrap_err().to_string().starts_with("git: not a git repository"));
         git(folder.path(), &["init", "-q", "-b", "main"]);
