@@ -78,3 +78,20 @@ fn a_name_in_latin_1_is_not_skipped() {
     std::fs::write(folder.path().join(OsStr::from_bytes(b"gr\xfcn.properties")), MISSPELT).unwrap();
     assert_eq!(folder.run(&["--client", "3.9.1"]).status, 1);
 }
+
+#[test]
+fn a_named_directory_is_read_although_its_contents_are_ignored() {
+    let paths = ["rendered/a.properties", "rendered/sub/b.properties"];
+    for pattern in ["rendered/", "rendered/*", "/rendered/**", "rendered/*\n!rendered/a.properties"] {
+        assert_eq!(checked("rendered", &paths, &[(".gitignore", pattern)]), paths, "{pattern}");
+        assert!(!checked(".", &paths, &[(".gitignore", pattern)]).contains(&paths[1].into()), "{pattern}");
+    }
+}
+
+#[test]
+fn a_directory_with_only_ignored_files_gets_a_note() {
+    for ignore_file in [(".gitignore", "*.properties\n"), ("rendered/.gitignore", "*\n")] {
+        let run = Folder::with(&[("rendered/a.properties", MISSPELT), ignore_file]).run(&["rendered"]);
+        assert!(run.err.contains("note: rendered: skipped 1 path that ignore files match"), "{}", run.err);
+    }
+}

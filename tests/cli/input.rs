@@ -128,6 +128,145 @@ fn a_clients_file_in_utf16_does_not_pass() {
     }
 }
 
+/// A text as Windows PowerShell 5 saves it.
+fn utf16(text: &str) -> Vec<u8> {
+    "\u{feff}"
+        .encode_utf16()
+        .chain(text.replace('\n', "\r\n").encode_utf16())
+        .flat_map(u16::to_le_bytes)
+        .collect()
+}
+
+const LOG: &str = include_str!("../../fixtures/logs/3.0.0.log");
+const SQL: &str = include_str!("../../fixtures/secrets/flink-sql/job.sql");
+const JAVA: &str = include_str!("../../fixtures/secrets/source-code/Sender.java");
+
+#[test]
+fn utf16_gives_the_same_report_as_utf8() {
+    let rust = "config.set(\"bootstrap.servers\", brokers);\n";
+    for (name, text, path) in [
+        ("app.log", LOG, "app.log"),
+        ("app.log", LOG, "-"),
+        ("job.sql", SQL, "."),
+        ("job.sql", SQL, "job.sql"),
+        ("Sender.java", JAVA, "."),
+        ("Sender.java", JAVA, "Sender.java"),
+        ("main.rs", rust, "."),
+    ] {
+        let report = |bytes: &[u8]| {
+            let folder = Folder::new();
+            folder.write(name, bytes);
+            folder.pipe(bytes, &[path, "--format", "json"]).json()
+        };
+        let expected = report(text.replace('\n', "\r\n").as_bytes());
+        assert!(expected["findings"][0].is_object() || expected["not_checked"][0].is_object(), "{name}");
+        let big_endian: Vec<u8> = utf16(text).chunks(2).flat_map(|pair| [pair[1], pair[0]]).collect();
+        for bytes in [&utf16(text)[..], &utf16(text)[2..], &big_endian] {
+            assert_eq!(report(bytes), expected, "{name} as {path}");
+        }
+    }
+}
+
+#[test]
+fn a_log_in_utf16_may_exceed_the_size_limit() {
+    let folder = Folder::new();
+    folder.write("app.log", &utf16(&(format!("INFO {}\n", "x".repeat(1000)).repeat(9000) + LOG)));
+    let findings = folder.run(&["app.log", "--format", "json"]).findings();
+    assert!(findings.contains(&"idempotence-default-not-applied:9012".to_owned()), "{findings:?}");
+}
+
+#[test]
+fn a_file_in_utf16_is_never_edited() {
+    let yaml = "spring:\n  kafka:\n    producer:\n      acks: 1\n";
+    for (name, text) in
+        [("job.sql", SQL), ("Sender.java", JAVA), ("application.yml", yaml), ("a.properties", MISSPELT)]
+    {
+        for bytes in [&utf16(text)[..], &utf16(text)[2..]] {
+            let folder = Folder::new();
+            folder.write(name, bytes);
+            for flags in [&["--fix", "--unsafe-fixes"][..], &["--add-suppressions"]] {
+                let run = check(&folder, flags);
+                assert_ne!(run.status, 0, "{name} {flags:?}: {}", run.err);
+                assert!(fs::read(folder.path().join(name)).unwrap() == bytes, "{name} {flags:?}");
+            }
+        }
+    }
+    let folder = Folder::new();
+    folder.write("Sender.java", &utf16(JAVA));
+    let run = check(&folder, &["--fix", "--unsafe-fixes"]);
+    assert_eq!(run.status, 2);
+    assert!(run.err.contains("Sender.java: not changed: the file is UTF-16"), "{}", run.err);
+}
+
+#[test]
+fn explain_reads_utf16() {
+    let trace = "org.apache.kafka.common.errors.ProducerFencedException: fenced\n\tat a.B.c(B.java:1)\n";
+    let run = Folder::new().pipe(&utf16(trace), &["explain", "-"]);
+    assert!(run.status == 0 && run.out.starts_with("producer-fenced"), "{}", run.err);
+}
+
+#[test]
+fn a_baseline_may_have_a_byte_order_mark() {
+    let folder = Folder::with(&[("a.properties", MISSPELT)]);
+    check(&folder, &["--write-baseline", "known.json"]);
+    let text = fs::read_to_string(folder.path().join("known.json")).unwrap();
+    for bytes in [format!("\u{feff}{text}").into_bytes(), utf16(&text)] {
+        folder.write("known.json", &bytes);
+        assert_eq!(check(&folder, &["--baseline", "known.json"]).status, 0);
+        assert_eq!(check(&folder, &["--baseline", "known.json", "--write-baseline"]).status, 0);
+    }
+}
+
+#[test]
+fn a_broker_configuration_must_have_a_broker_setting() {
+    let folder = Folder::with(&[("p.properties", "bootstrap.servers=b:9092\nmax.request.size=3000000\n")]);
+    let runs = |bytes: &[u8]| {
+        folder.write("server.properties", bytes);
+        folder.write("broker.txt", bytes);
+        ["-", "server.properties", "broker.txt"]
+            .map(|broker| folder.pipe(bytes, &["p.properties", "--broker", broker, "--format", "json"]))
+    };
+    for text in [
+        "",
+        "# comment\n",
+        "Dynamic configs for broker 1 are:\n",
+        "bash: kafka-configs.sh: command not found\n",
+        "Error while executing config command\njava.util.concurrent.TimeoutException\n\tat a.B.c(B.java:1)\n",
+        PRODUCER,
+    ] {
+        for run in runs(text.as_bytes()) {
+            assert_eq!((run.status, run.out.as_str()), (2, ""), "{text}");
+            assert!(run.line().contains(": no broker setting found"), "{}", run.err);
+        }
+    }
+    for run in runs(b"log.retention.ms=1000\n") {
+        assert_ne!(run.status, 2, "{}", run.err);
+    }
+    let described =
+        "All configs for broker 1 are:\n  message.max.bytes=2000000 sensitive=false synonyms={}\n";
+    for run in runs(&utf16(described)) {
+        assert_eq!(run.findings(), ["request-size-above-broker-maximum:2"]);
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn a_linked_directory_is_named_unless_its_files_are_read() {
+    let folder = Folder::with(&[("shared/a.properties", MISSPELT), ("app/own/b.properties", PRODUCER)]);
+    for (target, link) in [("../shared", "config"), ("own", "alias"), ("../shared", "node_modules")] {
+        std::os::unix::fs::symlink(target, folder.path().join("app").join(link)).unwrap();
+    }
+    assert_eq!(
+        check(&folder, &["app"]).line(),
+        "note: app/config: skipped: symbolic link to a directory; add it to the paths to check it"
+    );
+    for (args, status) in [(&["."][..], 1), (&["app", "app/config"], 1), (&["app", "--exclude", "config"], 0)]
+    {
+        let run = check(&folder, args);
+        assert_eq!((run.status, run.err.as_str()), (status, ""), "{args:?}");
+    }
+}
+
 #[test]
 fn standard_input_without_end_is_not_read_without_end() {
     let folder = Folder::new();

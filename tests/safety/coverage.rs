@@ -1,6 +1,6 @@
 //! Which files a run reads, skips, or lists as not checked.
 
-use crate::{Folder, INVALID, check, column, git};
+use crate::{Folder, INVALID, Run, check, column, git};
 
 #[test]
 fn hidden_directories_and_tracked_files_are_read() {
@@ -17,6 +17,22 @@ fn hidden_directories_and_tracked_files_are_read() {
     let run = check(&folder, &[]);
     assert_eq!(column(&run, "findings", "path"), ["visible.properties"]);
     assert_eq!(column(&run, "not_checked", "path"), [files[0], files[2]]);
+}
+
+#[test]
+fn a_note_has_the_reason_if_git_cannot_list_tracked_files() {
+    let folder = Folder::with(&[("a.properties", "acks=all\n"), ("tracked.properties", INVALID)]);
+    git(&folder, &["init", "-q"]);
+    git(&folder, &["add", "."]);
+    folder.write(".git/index", b"damaged");
+    assert_eq!(check(&folder, &[]).err, "", "nothing is ignored, so git is not needed");
+
+    folder.write(".gitignore", b"tracked.*\n");
+    let note = "note: .: ignored files are skipped even if git tracks them: git";
+    let run = check(&folder, &[]);
+    assert!(run.line().starts_with(note) && run.line().contains("index"), "{}", run.err);
+    let run = Run::of(folder.command(&["--client", "3.9.1"]).env("PATH", folder.path()), b"");
+    assert_eq!(run.line(), format!("{note} cannot be run: command not found"));
 }
 
 #[test]

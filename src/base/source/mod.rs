@@ -5,6 +5,7 @@ mod escape;
 mod path;
 mod span;
 pub(crate) mod steps;
+mod utf16;
 mod utf8;
 
 use std::borrow::Cow;
@@ -16,6 +17,7 @@ pub use escape::{escaped, is_unsafe, push_escaped};
 pub(crate) use path::file_name;
 pub use path::{plain, slashed};
 pub use span::{Position, Span};
+pub(crate) use utf16::{Utf16, to_utf8};
 
 /// How the bytes of a file are read as characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,6 +43,8 @@ struct File {
     marks: OnceLock<Vec<Mark>>,
     /// For an excerpt, the original number of each line. Otherwise empty.
     line_numbers: Box<[usize]>,
+    /// The file on disk, if the text was converted from UTF-16.
+    utf16_original: Option<Source>,
 }
 
 /// What lies before an offset.
@@ -77,7 +81,13 @@ impl Source {
             Ok(text) => Text::Utf8 { text, with_line_feeds: OnceLock::new() },
             Err(e) => Text::Latin1 { bytes: e.into_bytes(), decoded: OnceLock::new() },
         };
-        Self(Arc::new(File { name: name.into(), text, marks: OnceLock::new(), line_numbers: Box::default() }))
+        Self(Arc::new(File {
+            name: name.into(),
+            text,
+            marks: OnceLock::new(),
+            line_numbers: Box::default(),
+            utf16_original: None,
+        }))
     }
 
     /// Selected lines of a file, with their original numbers in ascending order.
@@ -88,6 +98,7 @@ impl Source {
             text,
             marks: OnceLock::new(),
             line_numbers: line_numbers.into(),
+            utf16_original: None,
         }))
     }
 

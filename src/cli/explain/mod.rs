@@ -17,6 +17,7 @@ use crate::{
     lint::{self, Notices, files::LARGEST},
     render::rule as rule_text,
     rule,
+    source::to_utf8,
 };
 
 /// Prints the explanation.
@@ -65,7 +66,7 @@ fn read_stdin() -> Result<String, lint::Error> {
     let (path, mut bytes) = ("<stdin>".to_owned(), Vec::new());
     match io::stdin().lock().take(LARGEST + 1).read_to_end(&mut bytes) {
         Ok(length) if length as u64 > LARGEST => Err(lint::Error::TooLarge { path, limit: LARGEST }),
-        Ok(_) => Ok(String::from_utf8_lossy(&bytes).into_owned()),
+        Ok(_) => Ok(String::from_utf8_lossy(&to_utf8(&bytes)).into_owned()),
         Err(error) => Err(lint::Error::Read { path, error }),
     }
 }

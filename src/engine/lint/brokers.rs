@@ -1,9 +1,15 @@
 //! A broker's file, single settings and its release → what is known of the brokers.
 
-use std::path::{Path, PathBuf};
+use std::{
+    io,
+    path::{Path, PathBuf},
+};
 
 use super::{Error, applied::Lookup, clients, documents::Documents, files};
 use crate::{
+    classify::{Kind, classify},
+    document::{Document, Reader, Syntax},
+    kafka::{BrokerSetting, Role},
     reader,
     rule::{BrokerFacts, Fact},
     source::Source,
@@ -31,7 +37,7 @@ impl Brokers {
         here: &Path,
         documents: &mut Documents,
     ) -> Result<Option<BrokerFacts>, Error> {
-        self.facts_with(said_by, |path| Ok(BrokerFacts::of(&*documents.kept(&files::named(path, here))?)))
+        self.facts_with(said_by, |path| facts_of(&*documents.kept(&files::named(path, here))?))
     }
 
     /// The same, with the file read from the file system of a run.
@@ -39,7 +45,7 @@ impl Brokers {
         self.facts_with(origin, |path| {
             let source =
                 files::read_in(&*lookup.file_system, &files::named(path, &lookup.here), &lookup.here)?;
-            Ok(BrokerFacts::of(&reader::read(source)))
+            facts_of(&reader::read(source))
         })
     }
 
@@ -53,7 +59,7 @@ impl Brokers {
             return Ok(None);
         }
         let mut facts = match (given, file) {
-            (Some(source), _) => BrokerFacts::of(&reader::read(source.clone())),
+            (Some(source), _) => facts_of(&reader::read(source.clone()))?,
             (None, Some(path)) => read(path)?,
             (None, None) => BrokerFacts::default(),
         };
@@ -65,4 +71,37 @@ impl Brokers {
         }
         Ok(Some(facts))
     }
+}
+
+/// The facts in a broker's configuration. Any other text is an error: it would count as a broker with defaults.
+fn facts_of(document: &Document) -> Result<BrokerFacts, Error> {
+    // In UTF-16, this is usually the redirected output of `kafka-configs.sh`.
+    let document = document.meant().unwrap_or(document);
+    if !has_broker_settings(document) {
+        let error = io::Error::other(
+            "no broker setting found; expected server.properties, the output of kafka-configs.sh --describe --all, \
+             or a Strimzi Kafka resource",
+        );
+        return Err(Error::Read { path: document.source().name().into(), error });
+    }
+    Ok(BrokerFacts::of(document))
+}
+
+fn has_broker_settings(document: &Document) -> bool {
+    // The tables have only some broker settings, so others are recognised by the form of their names.
+    let has_setting_form = |key: &str| {
+        key == "listeners"
+            || key.contains('.')
+                && key
+                    .split('.')
+                    .all(|word| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase()))
+    };
+    let classification = classify(document);
+    let is_unclassified = classification.kind == Kind::NotKafka && document.syntax() == Syntax::Properties;
+    classification.roles().contains(&Role::Broker)
+        || document.parts().iter().any(|part| part.reader() == Some(Reader::Broker))
+        || document.entries().any(|entry| {
+            BrokerSetting::all().iter().any(|known| known.name == entry.key)
+                || is_unclassified && has_setting_form(entry.key) && !entry.value.contains(' ')
+        })
 }

@@ -60,7 +60,7 @@ pub struct Found {
     pub inputs: Vec<Input>,
     /// Paths that lead nowhere, and folders that cannot be read.
     pub errors: Vec<Error>,
-    /// What was passed over and may surprise: links that lead nowhere.
+    /// What was passed over and may surprise, such as links that are not followed.
     pub notices: Vec<String>,
 }
 
@@ -77,8 +77,9 @@ pub(super) fn find_in(file_system: &dyn FileSystem, scope: &Scope, roots: &[Path
         Ok(excluded) => excluded,
         Err(error) => return (Found { errors: vec![error], ..Found::default() }, Listings::default()),
     };
-    let (found, listings) = Default::default();
-    let mut search = Search { file_system, here: &scope.here, is_here, excluded, found, listings };
+    let (found, listings, searched, links) = Default::default();
+    let mut search =
+        Search { file_system, here: &scope.here, is_here, excluded, found, listings, searched, links };
     for source in &scope.given {
         let shown = search.shown(Path::new(source.name()));
         search.take(Whereabouts::Given(source.bytes().into()), shown, true);
@@ -90,6 +91,7 @@ pub(super) fn find_in(file_system: &dyn FileSystem, scope: &Scope, roots: &[Path
             search.follow_in_memory(&plain(scope.here.join(path)));
         }
     }
+    search.note_unread_links();
     let Search { mut found, excluded, listings, .. } = search;
     // Standard input is never excluded: with `--fix` its text has to be written back.
     found
@@ -166,6 +168,10 @@ struct Search<'a> {
     excluded: Gitignore,
     found: Found,
     listings: Listings,
+    /// The absolute paths of the directories that were searched.
+    searched: Vec<PathBuf>,
+    /// The links to directories in them, each with its name as shown.
+    links: Vec<(PathBuf, String)>,
 }
 
 impl Search<'_> {
@@ -238,11 +244,34 @@ impl Search<'_> {
                     let shown = shown(&path);
                     self.take(Whereabouts::Disk(path), shown, false);
                 }
-                Met::Lost(path, why) => self.found.notices.push(format!("{}: skipped: {why}", shown(&path))),
+                Met::Skipped(path, note) => self.found.notices.push(format!("{}: {note}", shown(&path))),
+                Met::LinkedDirectory(path) => self.links.push((path.clone(), shown(&path))),
                 Met::Unreadable(path, error) => {
                     self.found.errors.push(Error::Read { path: shown(&path), error });
                 }
             }
+        }
+        self.searched.push(root);
+    }
+
+    /// Names each link to a directory that no search has listed, under any name.
+    fn note_unread_links(&mut self) {
+        if self.links.is_empty() {
+            return;
+        }
+        let roots: Vec<_> =
+            self.searched.iter().filter_map(|root| Some((root, root.canonicalize().ok()?))).collect();
+        let is_listed = |target: PathBuf| {
+            roots.iter().any(|(root, real)| {
+                target
+                    .strip_prefix(real)
+                    .is_ok_and(|below| self.listings.contains_key(plain(root.join(below)).as_os_str()))
+            })
+        };
+        for (_, shown) in self.links.iter().filter(|(link, _)| !link.canonicalize().is_ok_and(is_listed)) {
+            let note =
+                format!("{shown}: skipped: symbolic link to a directory; add it to the paths to check it");
+            self.found.notices.push(note);
         }
     }
 

@@ -28,13 +28,16 @@ enum IgnoreFile {
 pub(super) struct IgnoreRules(Arc<[(IgnoreFile, Arc<Gitignore>)]>);
 
 impl IgnoreRules {
-    /// The rules that a directory inherits from its parents and from the user's git configuration.
+    /// The rules that a directory inherits from its parents and from the user's git configuration. A file
+    /// that ignores the directory's contents as a whole is left out, because the user named the directory.
     pub(super) fn above(directory: &Path, file_system: &dyn FileSystem) -> Self {
         let user = file_system.is_on_disk().then(|| GitignoreBuilder::new(directory).build_global().0);
         let parents: Vec<&Path> = directory.ancestors().skip(1).collect();
-        parents.into_iter().rev().fold(Self::default().with(IgnoreFile::User, user), |rules, parent| {
-            rules.enter(parent, |name| file_system.kind(&parent.join(name)).is_some(), file_system)
-        })
+        let rules =
+            parents.into_iter().rev().fold(Self::default().with(IgnoreFile::User, user), |rules, parent| {
+                rules.enter(parent, |name| file_system.kind(&parent.join(name)).is_some(), file_system)
+            });
+        Self(rules.0.iter().filter(|(_, patterns)| !ignores_contents(patterns, directory)).cloned().collect())
     }
 
     /// Adds the files of a subdirectory. `has` says whether it has an entry of a name.
@@ -69,6 +72,12 @@ impl IgnoreRules {
         files.insert(files.partition_point(|(other, _)| *other < kind), (kind, Arc::new(patterns)));
         Self(files.into())
     }
+}
+
+/// Whether a pattern such as `rendered/*` matches everything in a directory.
+fn ignores_contents(patterns: &Gitignore, directory: &Path) -> bool {
+    let is_for_contents = |pattern: &str| pattern.ends_with("/*") || pattern.ends_with("/**");
+    matches!(patterns.matched(directory.join("*"), false), Match::Ignore(glob) if is_for_contents(glob.original()))
 }
 
 /// The patterns of a file, relative to `root`. As in git, invalid lines match nothing.

@@ -2,7 +2,12 @@
 
 use std::io::{self, Read};
 
-use crate::{document::Document, log, reader, source::Source, vfs::MAX_FILE_SIZE};
+use crate::{
+    document::Document,
+    log, reader,
+    source::{Source, Utf16, to_utf8},
+    vfs::MAX_FILE_SIZE,
+};
 
 /// Reads a stream. Only a log is read past the size limit, and is condensed; other large input gives `None`.
 pub(crate) fn read_stream(name: &str, mut stream: impl Read) -> io::Result<Option<Vec<u8>>> {
@@ -10,14 +15,21 @@ pub(crate) fn read_stream(name: &str, mut stream: impl Read) -> io::Result<Optio
     if stream.by_ref().take(MAX_FILE_SIZE + 1).read_to_end(&mut bytes)? as u64 <= MAX_FILE_SIZE {
         return Ok(Some(bytes));
     }
-    let is_log = may_be_log(name) && (log::has_dump_header(&bytes) || has_log_level(&bytes));
-    if is_log { log::condense(bytes.as_slice().chain(stream)) } else { Ok(None) }
+    let start = to_utf8(&bytes);
+    if !may_be_log(name) || !log::has_dump_header(&start) && !has_log_level(&start) {
+        return Ok(None);
+    }
+    let stream = bytes.as_slice().chain(stream);
+    match Utf16::detect(&bytes) {
+        Some(order) => log::condense(order.reader(stream)),
+        None => log::condense(stream),
+    }
 }
 
 /// The condensed form of a log, if `is_enabled`. Any other file is returned unchanged.
 pub(super) fn condense(source: Source, is_enabled: impl FnOnce() -> bool) -> Source {
-    let is_log = may_be_log(source.name()) && log::has_dump_header(source.bytes()) && is_enabled();
-    match is_log.then(|| log::condense(source.bytes())) {
+    let text = may_be_log(source.name()).then(|| to_utf8(source.bytes()));
+    match text.filter(|text| log::has_dump_header(text) && is_enabled()).map(|text| log::condense(&*text)) {
         Some(Ok(Some(digest))) => Source::new(source.name(), digest),
         _ => source,
     }

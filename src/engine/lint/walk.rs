@@ -13,6 +13,7 @@ use super::{error::reason, ignore_rules::IgnoreRules, parallel};
 use crate::{
     reader::{can_configure_client, find_client_marker, is_candidate},
     source::file_name,
+    spoken::counted,
     vfs::{DirEntry, FileKind, FileSystem, Listings},
 };
 
@@ -20,8 +21,10 @@ use crate::{
 pub(super) enum Met {
     /// A file to read.
     File(PathBuf),
-    /// A link that cannot be followed, and why.
-    Lost(PathBuf, String),
+    /// A note about a path that was skipped, completely or in part.
+    Skipped(PathBuf, String),
+    /// A link to a directory, which is not followed.
+    LinkedDirectory(PathBuf),
     /// A folder that cannot be read.
     Unreadable(PathBuf, io::Error),
 }
@@ -64,10 +67,21 @@ pub(super) fn walk(
                 && !is_build_output(&entry.path, file_system)
                 && !excluded.matched(&entry.path, true).is_ignore()
         }
+        FileKind::Other if file_system.is_directory(&entry.path) => {
+            !TOOL_DIRECTORIES.contains(&entry.name()) && !excluded.matched(&entry.path, true).is_ignore()
+        }
         _ => may_configure_client(entry),
     };
     let (mut tree, tracked) =
         with_tracked_files(root, file_system, || Tree::read(root, file_system, is_wanted));
+    let mut found = std::mem::take(&mut tree.unreadable);
+    let tracked = tracked.unwrap_or_else(|why| {
+        if tree.ignored > 0 || tree.has_tool_directory() {
+            let note = format!("ignored files are skipped even if git tracks them: {why}");
+            found.push(Met::Skipped(root.into(), note));
+        }
+        Vec::new()
+    });
     let seen: HashSet<_> = tree.files.iter().map(|file| file.path.as_os_str()).collect();
     let ignored = tracked
         .into_iter()
@@ -77,8 +91,14 @@ pub(super) fn walk(
         .collect::<Vec<_>>();
     tree.files.extend(ignored);
     listings.extend(tree.listings);
-    let mut found = tree.unreadable;
     found.extend(parallel::map(tree.files, |file| met(file, file_system)).into_iter().flatten());
+    if tree.ignored > 0 && !found.iter().any(|met| matches!(met, Met::File(_))) {
+        let note = format!(
+            "skipped {} that ignore files match; name files to check them",
+            counted(tree.ignored, "path")
+        );
+        found.push(Met::Skipped(root.into(), note));
+    }
     found.sort_by(|a, b| a.path().as_os_str().cmp(b.path().as_os_str()));
     found
 }
@@ -102,6 +122,8 @@ struct Tree {
     files: Vec<DirEntry>,
     listings: Listings,
     unreadable: Vec<Met>,
+    /// The number of wanted files and directories that ignore files match.
+    ignored: usize,
 }
 
 impl Tree {
@@ -114,11 +136,10 @@ impl Tree {
                 |name| entries.iter().any(|entry| entry.name() == name),
                 file_system,
             );
-            let is_kept = |entry: &&DirEntry| {
-                is_wanted(entry) && !rules.ignores(&entry.path, entry.kind == FileKind::Directory)
-            };
-            let kept: Vec<DirEntry> = entries.iter().filter(is_kept).cloned().collect();
-            Ok((entries, kept, rules))
+            let mut kept: Vec<DirEntry> = entries.iter().filter(|entry| is_wanted(entry)).cloned().collect();
+            let wanted = kept.len();
+            kept.retain(|entry| !rules.ignores(&entry.path, entry.kind == FileKind::Directory));
+            Ok((entries, wanted - kept.len(), kept, rules))
         };
         let mut tree = Self::default();
         let mut level = vec![(root.to_owned(), IgnoreRules::above(root, file_system))];
@@ -127,7 +148,8 @@ impl Tree {
                 parallel::map(std::mem::take(&mut level), |(path, rules)| (list(&path, rules), path));
             for (result, directory) in listed {
                 match result {
-                    Ok((entries, kept, rules)) => {
+                    Ok((entries, ignored, kept, rules)) => {
+                        tree.ignored += ignored;
                         tree.listings.insert(directory.into(), entries);
                         for entry in kept {
                             match entry.kind {
@@ -142,6 +164,12 @@ impl Tree {
         }
         tree
     }
+
+    /// Whether a tool's directory was skipped in which git may track files.
+    fn has_tool_directory(&self) -> bool {
+        let mut names = self.listings.values().flatten().map(DirEntry::name);
+        names.any(|name| name != ".git" && TOOL_DIRECTORIES.contains(&name))
+    }
 }
 
 /// Runs `work` while git lists the files that it tracks below a directory.
@@ -150,20 +178,23 @@ fn with_tracked_files<T>(
     root: &Path,
     file_system: &dyn FileSystem,
     work: impl FnOnce() -> T,
-) -> (T, Vec<PathBuf>) {
+) -> (T, Result<Vec<PathBuf>, String>) {
     #[cfg(feature = "system")]
     if file_system.is_on_disk() {
         return std::thread::scope(|scope| {
-            let git = scope.spawn(|| crate::git::tracked_files(root));
+            let git = scope.spawn(|| crate::git::tracked_files(root).map_err(|error| error.to_string()));
             (work(), git.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
         });
     }
-    (work(), Vec::new())
+    (work(), Ok(Vec::new()))
 }
 
 impl Met {
     fn path(&self) -> &Path {
-        let (Self::File(path) | Self::Lost(path, _) | Self::Unreadable(path, _)) = self;
+        let (Self::File(path)
+        | Self::Skipped(path, _)
+        | Self::LinkedDirectory(path)
+        | Self::Unreadable(path, _)) = self;
         path
     }
 }
@@ -193,6 +224,9 @@ fn lossy_name(file: &DirEntry) -> Cow<'_, str> {
 }
 
 fn met(file: DirEntry, file_system: &dyn FileSystem) -> Option<Met> {
+    if file.kind == FileKind::Other && file_system.is_directory(&file.path) {
+        return Some(Met::LinkedDirectory(file.path));
+    }
     if !is_candidate(&lossy_name(&file)) {
         // A file without a reader is listed as not checked if it has client settings.
         let bytes = file_system.read(&file.path).ok().filter(|bytes| bytes.len() <= MAX_SEARCHED_BYTES)?;
@@ -206,5 +240,5 @@ fn met(file: DirEntry, file_system: &dyn FileSystem) -> Option<Met> {
         error if error.kind() == io::ErrorKind::NotFound => "broken symbolic link".into(),
         error => reason(&error),
     };
-    Some(Met::Lost(file.path, why))
+    Some(Met::Skipped(file.path, format!("skipped: {why}")))
 }

@@ -186,12 +186,12 @@ impl Files {
     }
 
     fn read(&self, path: &Path) -> Result<Source, ReadError> {
-        Ok(Source::new(self.name(path), self.file_system.read(path)?))
+        Ok(decode(Source::new(self.name(path), self.file_system.read(path)?)))
     }
 
     /// Keeps a text as that of its file, unless the file has been kept already.
     pub(crate) fn keep(&self, source: &Source) {
-        self.cached(&self.path(source), || Ok::<_, ReadError>(self.counted(source.clone())));
+        self.cached(&self.path(source), || Ok::<_, ReadError>(self.counted(decode(source.clone()))));
     }
 
     /// A file parsed on its own, in the syntax that its name and content suggest.
@@ -225,4 +225,11 @@ impl Files {
     pub(crate) fn cached<T: Any + Send + Sync>(&self, path: &Path, compute: impl FnOnce() -> T) -> Arc<T> {
         self.cache.get_or_init(path, compute)
     }
+}
+
+/// Converts UTF-16 for all readers, except in the files that applications load with `java.util.Properties`,
+/// which does not decode it.
+fn decode(source: Source) -> Source {
+    let is_properties = matches!(source.file_name().rsplit_once('.'), Some((_, "properties" | "config")));
+    if is_properties { source } else { source.decode_utf16() }
 }

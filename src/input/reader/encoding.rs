@@ -1,22 +1,36 @@
-//! Decodes files that were saved as UTF-16.
+//! Properties files in UTF-16, which `java.util.Properties` cannot read.
 
-use crate::source::Source;
+use std::ops::Range;
 
-/// The text of a file that begins with a byte order mark of UTF-16.
-pub(super) fn utf16(bytes: &[u8]) -> Option<String> {
-    let read: fn([u8; 2]) -> u16 = match bytes {
-        [0xff, 0xfe, ..] => u16::from_le_bytes,
-        [0xfe, 0xff, ..] => u16::from_be_bytes,
-        _ => return None,
-    };
-    let units: Vec<u16> = bytes[2..].chunks_exact(2).map(|pair| read([pair[0], pair[1]])).collect();
-    Some(String::from_utf16_lossy(&units))
+use crate::{
+    document::{Document, Draft, Grammar, Syntax, SyntaxKind, SyntaxProblem},
+    properties,
+    source::{Source, Span},
+};
+
+/// Reads a properties file. If it was decoded from UTF-16, no setting reaches a client, and the decoded text
+/// only shows what the file was meant to be.
+pub(super) fn read_properties(source: &Source) -> Document {
+    let text = properties::read(source.clone());
+    match source.utf16_original() {
+        Some(original) => Draft::default().finish(original.clone(), Box::new(Utf16File)).meaning(Some(text)),
+        None => text,
+    }
 }
 
-/// The file as UTF-8 if it is UTF-16, and otherwise unchanged.
-pub(super) fn decoded(source: Source) -> Source {
-    match utf16(source.bytes()) {
-        Some(text) => Source::new(source.name(), text.into_bytes()),
-        None => source,
+/// A grammar that reports the encoding and offers no edits, because inserted text would corrupt the file.
+struct Utf16File;
+
+impl Grammar for Utf16File {
+    fn syntax(&self) -> Syntax {
+        Syntax::Properties
+    }
+
+    fn locate(&self, _: &Source, span: Span, _: Range<usize>) -> Span {
+        span
+    }
+
+    fn problems(&self, _: &Document, _: &dyn Fn(&str) -> bool) -> Vec<SyntaxProblem> {
+        vec![SyntaxProblem { kind: SyntaxKind::Utf16, span: Span::new(0, 2), entry: None }]
     }
 }

@@ -9,7 +9,7 @@ mod unsupported;
 use std::sync::Arc;
 
 pub(crate) use self::assemblers::{ASSEMBLERS, assemble_among};
-use self::encoding::{decoded, utf16};
+use self::encoding::read_properties;
 #[cfg(feature = "lsp")]
 pub(crate) use self::names::is_properties;
 pub(crate) use self::names::is_source_code;
@@ -21,7 +21,7 @@ use crate::{
     application::{is_named_so, with_applications},
     container::{Neighbours, NoNeighbours},
     document::Document,
-    env, json, properties,
+    env, json,
     source::Source,
     yaml,
 };
@@ -55,9 +55,7 @@ pub(crate) fn parse_among(source: Source, neighbours: &dyn Neighbours, image: Op
     tests::READ.with_borrow_mut(|read| read.push(source.name().to_owned()));
     let extension = source.file_name().rsplit_once('.').map(|(_, extension)| extension.to_ascii_lowercase());
     let is = |name: &str| extension.as_deref() == Some(name);
-    // Readers of JSON and YAML know UTF-16 by its byte order mark.
-    let nested = ["json", "yaml", "yml"].iter().any(|name| is(name));
-    let source = if nested || env::is_named_so(source.file_name()) { decoded(source) } else { source };
+    let source = source.decode_utf16();
     if is("json") || json::looks_like_it(source.bytes()) {
         return json::read(&source);
     }
@@ -76,11 +74,7 @@ pub(crate) fn parse_among(source: Source, neighbours: &dyn Neighbours, image: Op
     if let Some(document) = unsupported::read(&source) {
         return document;
     }
-    // Java reads nothing of such a file, so no client sees anything; but it is good to know what it was meant
-    // to be.
-    let meant =
-        utf16(source.bytes()).map(|text| properties::read(Source::new(source.name(), text.into_bytes())));
-    properties::read(source).meaning(meant)
+    read_properties(&source)
 }
 
 #[cfg(test)]

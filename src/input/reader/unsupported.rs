@@ -9,7 +9,7 @@ use super::names::{FileType, has_own_syntax};
 use crate::{
     camel::find_endpoint_uri,
     document::{Document, Gap, Syntax, unread},
-    source::{Source, Span},
+    source::{Source, Span, Utf16, to_utf8},
 };
 
 /// Text that shows that a file configures a Kafka client, in any letter case.
@@ -65,12 +65,14 @@ fn library_name(source: &Source) -> &'static str {
     UNCHECKED_LIBRARIES.iter().find(|(import, _)| text.contains(import)).map_or("Kafka", |(_, name)| name)
 }
 
-/// Finds the first sign that a text configures a Kafka client.
+/// Finds the first sign that a text configures a Kafka client. For UTF-16, the span is in the decoded text.
 pub(crate) fn find_client_marker(bytes: &[u8]) -> Option<Span> {
     static MARKERS: LazyLock<AhoCorasick> = LazyLock::new(|| {
         let markers = AhoCorasick::builder().match_kind(MatchKind::LeftmostFirst).build(CLIENT_MARKERS);
         markers.expect("a few short patterns fit any automaton")
     });
+    let decoded = Utf16::detect(bytes).map(|_| to_utf8(bytes));
+    let bytes = decoded.as_deref().unwrap_or(bytes);
     // A case-insensitive automaton cannot use vector instructions, and is slower than this copy.
     let text = bytes.to_ascii_lowercase();
     let found = MARKERS.find_iter(&text).find(|found| !only_mentions_spring(&text, found.start()));

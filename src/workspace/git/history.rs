@@ -140,14 +140,14 @@ impl Git {
     }
 }
 
-/// The files below a directory that git tracks; none outside a repository or without git.
-pub(crate) fn tracked_files(directory: &Path) -> Vec<PathBuf> {
+/// The files below a directory that git tracks; none outside a repository.
+pub(crate) fn tracked_files(directory: &Path) -> Result<Vec<PathBuf>, GitError> {
     if !directory.canonicalize().is_ok_and(|path| path.ancestors().any(is_top)) {
-        return Vec::new();
+        return Ok(Vec::new());
     }
     // A file-system monitor is a program that the repository's configuration names.
-    let listing = run(directory, ["-c", "core.fsmonitor=", "ls-files", "-z"]).unwrap_or_default();
-    String::from_utf8_lossy(&listing).split_terminator('\0').map(|path| directory.join(path)).collect()
+    let listing = run(directory, ["-c", "core.fsmonitor=", "ls-files", "-z"])?;
+    Ok(String::from_utf8_lossy(&listing).split_terminator('\0').map(|path| directory.join(path)).collect())
 }
 
 fn write(blob: &Blob, bytes: &[u8], folder: &Path) -> io::Result<()> {

@@ -17,7 +17,7 @@ pub(super) use self::known::known;
 pub use self::known::{Base, Known};
 use super::{Report, write_json};
 use crate::{
-    source::Source,
+    source::{Source, to_utf8},
     suppress::{By, Suppressed},
 };
 
@@ -88,7 +88,7 @@ impl Baseline {
     /// Where it is none, or one of a later version.
     pub fn read(source: &Source) -> Result<Self, BaselineError> {
         let path = || source.name().to_owned();
-        let file: File = serde_json::from_slice(source.bytes())
+        let file: File = serde_json::from_slice(&to_utf8(source.bytes()))
             .map_err(|error| BaselineError::NoBaseline { path: path(), why: error.to_string() })?;
         if file.version != VERSION {
             return Err(BaselineError::Version { path: path(), version: file.version });

@@ -10,7 +10,6 @@ pub(super) use crate::source::file_name;
 use crate::{
     assembly::Files,
     container::{ConnectCluster, ResourceRef, VariableSources, env_from_references},
-    reader::encoding::decoded,
     source::Source,
     vfs::FileKind,
     yaml,
@@ -138,7 +137,7 @@ pub(super) fn compose_files_with(words: &[&str], directory: &Path, files: &Files
 }
 
 pub(super) fn scan(path: &Path, files: &Files) -> Option<Source> {
-    files.scan(path).ok().map(decoded)
+    files.scan(path).ok()
 }
 
 pub(super) fn mentions(source: &Source, words: &[&str]) -> bool {

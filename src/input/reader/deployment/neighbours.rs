@@ -16,7 +16,6 @@ use crate::{
     assembly::Files,
     container::{Companion, ComposeFile, ConnectCluster, EnvVar, Neighbours, ResourceRef, VariableSources},
     env,
-    reader::encoding::decoded,
     source::Source,
     yaml,
 };
@@ -86,7 +85,7 @@ impl Neighbours for FilesAround<'_> {
     }
 
     fn source(&self, path: &Path) -> Option<Source> {
-        self.files.source(path).ok().map(decoded)
+        self.files.source(path).ok().map(Source::decode_utf16)
     }
 
     fn env_file(&self, path: &Path, is_raw: bool) -> Option<Vec<EnvVar>> {
