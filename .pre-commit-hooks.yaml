@@ -13,10 +13,24 @@
     # Other common names of an env_file: worker.vars, connect-env, env.prod, .envs/connect.
     |(^|[/._-])(envs?|environment|vars|variables)([._-](list|txt|local|dev|test|staging|prod))?$
     |(^|/)\.?envs?/([^/]+/)?\.?[^./]+$
-    # Build files and ackward.toml recheck the directory that they apply to.
-    |\.(gradle|kts|sbt|mill|bazel|lock|lockfile|edn|clj|csproj|versions\.toml)$
-    |(^|/)(ackward\.toml|pom\.xml|ivy\.xml|build\.sc|WORKSPACE|pyproject\.toml|requirements[^/]*\.txt|go\.mod)$
-    |(^|[/.])(Docker|Container)file(\.[^/]*)?$
+    # ackward.toml and build files recheck the clients that depend on them.
+    |(^|/)ackward\.toml$
+    # A test in src/workspace/build_files/names.rs prints this list.
+    |(^|/)(
+      pom\.xml|ivy\.xml|gradle\.properties|[^/]*\.gradle
+      |[^/]*\.kts|[^/]*\.versions\.toml|[^/]*\.lockfile|[^/]*\.lock
+      |[^/]*\.sbt|project/[^/]*\.scala|build\.sc|build\.mill
+      |MODULE\.bazel|WORKSPACE[^/]*|[^/]*_install\.json|[^/]*\.edn
+      |[^/]*\.clj|buildSrc/[^/]*\.groovy|buildSrc/[^/]*\.java|buildSrc/[^/]*\.kt
+      |buildSrc/src/main/[^/]*/[^/]*\.groovy|buildSrc/src/main/[^/]*/[^/]*\.java|buildSrc/src/main/[^/]*/[^/]*\.kt|dockerfile
+      |dockerfile\.[^/]*|[^/]*\.dockerfile|containerfile|containerfile\.[^/]*
+      |[^/]*\.containerfile|poetry\.lock|uv\.lock|pdm\.lock
+      |pylock\.toml|Cargo\.lock|Pipfile\.lock|pyproject\.toml
+      |Pipfile|setup\.py|setup\.cfg|[^/]*requirements[^/]*\.txt
+      |[^/]*requirements[^/]*\.in|requirements/[^/]*\.txt|requirements/[^/]*\.in|constraints[^/]*\.txt
+      |constraints[^/]*\.in|go\.mod|Directory\.Packages\.props|[^/]*\.csproj
+      |[^/]*\.fsproj
+    )$
   require_serial: true
   minimum_pre_commit_version: '3.2.0'
 

@@ -2,7 +2,7 @@
 
 use ackward::version::Version;
 
-use crate::{Folder, PRODUCER};
+use crate::{Folder, PRODUCER, Run};
 
 fn pom(dependency: &str) -> String {
     format!(
@@ -88,4 +88,68 @@ fn what_only_newer_releases_refuse_is_no_error_where_nobody_names_one() {
     assert!(guessed.contains(":2:1: error[value-not-accepted]"), "{guessed}");
     let named = folder.run(&["--client", "4.0.0", "--format", "concise"]).out;
     assert!(named.contains(":1:1: error[class-not-found]") && !named.contains("3.9.2"), "{named}");
+}
+
+const INVALID: &str = "bootstrap.servers=a:1\nacks=7\n";
+
+/// The files with a warning or an error.
+fn reported(run: &Run) -> Vec<String> {
+    let report = run.json();
+    let findings = report["findings"].as_array().unwrap().iter().filter(|found| found["severity"] != "info");
+    let mut paths: Vec<_> = findings.map(|found| found["path"].as_str().unwrap().to_owned()).collect();
+    paths.dedup();
+    paths
+}
+
+#[test]
+fn a_pom_rechecks_the_modules_that_inherit_from_it_and_no_others() {
+    let clients = pom("<artifactId>kafka-clients</artifactId><version>3.0.0</version>");
+    let named = |name: &str| format!("<project><groupId>g</groupId><artifactId>{name}</artifactId>");
+    let child = |name, parent| {
+        format!(
+            "{}<parent><groupId>g</groupId><artifactId>{parent}</artifactId><version>1</version>\
+             <relativePath>../{parent}</relativePath></parent></project>",
+            named(name)
+        )
+    };
+    let folder = Folder::with(&[
+        ("parent/pom.xml", &clients.replace("<project>", &named("parent"))),
+        ("middle/pom.xml", &child("middle", "parent")),
+        ("app/pom.xml", &child("app", "middle")),
+        ("app/config/producer.properties", PRODUCER),
+        ("other/pom.xml", &clients),
+        ("other/producer.properties", INVALID),
+        ("producer.properties", INVALID),
+    ]);
+    let expected = ["app/config/producer.properties"];
+    let check = |arguments: &[&str]| reported(&folder.run(&[arguments, &["--format=json"]].concat()));
+    assert_eq!(check(&["parent/pom.xml"]), expected, "outside a repository");
+    folder.write(".git/HEAD", b"");
+    assert_eq!(check(&["parent/pom.xml"]), expected);
+    assert_eq!(check(&["middle/pom.xml"]), expected);
+    assert_eq!(check(&["parent/pom.xml", "--exclude", "app"]), [""; 0]);
+    assert_eq!(check(&["parent/pom.xml", "--isolated"]), [""; 0]);
+    let mut inside = folder.command(&["../parent/pom.xml", "--format=json"]);
+    let inside = Run::of(inside.current_dir(folder.path().join("app")), b"");
+    assert_eq!(reported(&inside), ["config/producer.properties"]);
+    folder.write(expected[0], INVALID.as_bytes());
+    folder.write("ackward.toml", b"preset = \"2026.1\"");
+    assert_eq!(check(&["parent/pom.xml"]), expected);
+}
+
+#[test]
+fn a_dependency_file_rechecks_the_clients_whose_release_it_names() {
+    let send = "from kafka import KafkaProducer\nKafkaProducer(bootstrap_servers='a:1', acks=1)\n";
+    let package = r#"<Project><PackageReference Include="Confluent.Kafka" Version="2.6.1"/></Project>"#;
+    let reference = r#"<Project><ProjectReference Include="../lib/lib.fsproj"/></Project>"#;
+    let settings = r#"{"Kafka": {"BootstrapServers": "a:1", "Acks": "Leader", "EnableIdempotence": true}}"#;
+    for (build_file, text, client) in [
+        ("requirements/base.txt", "kafka-python==3.0.13\n", ("app/send.py", send)),
+        ("Pipfile", "[packages]\nkafka-python = \"==3.0.13\"\n", ("app/send.py", send)),
+        ("lib/lib.fsproj", package, ("app/appsettings.json", settings)),
+    ] {
+        let folder =
+            Folder::with(&[(build_file, text), client, ("app/app.csproj", reference), (".git/HEAD", "")]);
+        assert_eq!(reported(&folder.run(&[build_file, "--format=json"])), [client.0], "{build_file}");
+    }
 }

@@ -1,7 +1,7 @@
 //! Turns the paths of a command into the list of requested files.
 
 use std::{
-    collections::HashSet,
+    collections::{HashMap, HashSet},
     path::{Path, PathBuf},
     sync::Arc,
 };
@@ -11,13 +11,13 @@ use ignore::gitignore::Gitignore;
 use super::{
     Error, Notices,
     applied::Lookup,
-    files::{self, Input},
+    files::{self, Found, Input},
     scope::Scope,
     walk::visible_files,
 };
 use crate::{
     assembly::ProjectInfo as _,
-    build_files::is_build_file,
+    build_files::{Dependents, is_build_file},
     project::{ALWAYS_ISOLATED, FILE_NAME, Said},
     source::{plain, slashed},
     spoken::counted,
@@ -52,10 +52,12 @@ impl Request {
             overlay.insert(scope.here.join(source.name()), source.bytes());
         }
         let Scope { here, config, isolated, overrides, .. } = scope;
-        let roots = with_dependents(scope, &overlay);
+        let named = named_project_files(scope, &overlay);
+        let mut roots = with_governed_directories(scope, &named);
         let (mut found, listings) = files::find_in(&overlay, scope, &roots);
         let file_system = Arc::new(Listed::new(listings, Arc::new(overlay)));
         let lookup = Lookup::new_in(file_system, here, config.as_deref(), *isolated, overrides.clone())?;
+        add_dependents(scope, &named, &lookup, &mut roots, &mut found);
         found.errors.retain(|error| !is_excluded_directory(error, &lookup));
         found.errors.iter().for_each(|error| notices.error(error));
         found.notices.iter().for_each(|note| notices.note(note));
@@ -127,16 +129,20 @@ impl Request {
     }
 }
 
-/// The paths of a scope, and the directory that each build file or `ackward.toml` among them applies to.
-fn with_dependents(scope: &Scope, file_system: &dyn FileSystem) -> Vec<PathBuf> {
-    let mut roots = scope.roots();
-    if scope.isolated {
-        return roots;
-    }
-    let named =
-        roots.iter().map(PathBuf::as_path).chain(scope.given.iter().map(|source| Path::new(source.name())));
+/// The build files and `ackward.toml` files that a scope names and that a run reads.
+fn named_project_files(scope: &Scope, file_system: &dyn FileSystem) -> Vec<PathBuf> {
+    let given = scope.given.iter().map(|source| PathBuf::from(source.name()));
+    let paths = scope.roots().into_iter().chain(given);
     let exists = |path: &Path| file_system.is_file(&plain(scope.here.join(path)));
-    let governed = named.filter_map(|path| governed_directory(path).filter(|_| exists(path)));
+    let may_govern =
+        |path: &Path| path.ends_with(FILE_NAME) || is_build_file(&slashed(&scope.here.join(path)));
+    paths.filter(|path| !ALWAYS_ISOLATED && !scope.isolated && may_govern(path) && exists(path)).collect()
+}
+
+/// The paths of a scope, and the directory that each build file or `ackward.toml` among them applies to.
+fn with_governed_directories(scope: &Scope, named: &[PathBuf]) -> Vec<PathBuf> {
+    let mut roots = scope.roots();
+    let governed = named.iter().filter_map(|path| governed_directory(path));
     let mut directories: Vec<PathBuf> = governed.map(|directory| Path::new(".").join(directory)).collect();
     directories.sort();
     directories
@@ -147,16 +153,70 @@ fn with_dependents(scope: &Scope, file_system: &dyn FileSystem) -> Vec<PathBuf> 
 
 /// The directory whose clients may take their release or settings from a file.
 fn governed_directory(path: &Path) -> Option<&Path> {
-    let (name, parent) = (path.file_name()?.to_str()?, path.parent()?);
-    let build_logic = match path.extension().and_then(|extension| extension.to_str()) {
+    let parent = path.parent()?;
+    let own_directory = match path.extension().and_then(|extension| extension.to_str()) {
+        _ if path.ends_with(FILE_NAME) => None,
         Some("sbt" | "scala") if parent.ends_with("project") => Some(parent),
-        _ => parent.ancestors().find(|directory| directory.ends_with("buildSrc")),
+        Some("txt" | "in") if parent.ends_with("requirements") => Some(parent),
+        _ => parent
+            .ancestors()
+            .find(|directory| directory.ends_with("buildSrc"))
+            .or_else(|| parent.ends_with("gradle").then_some(parent)),
     };
-    match build_logic {
-        Some(directory) if is_build_file(&slashed(path)) => directory.parent(),
-        _ if is_build_file(name) && parent.ends_with("gradle") => parent.parent(),
-        _ => (name == FILE_NAME || is_build_file(name)).then_some(parent),
+    own_directory.map_or(Some(parent), Path::parent)
+}
+
+/// Adds the files outside `roots` whose release comes from a named build file, as with a parent POM in a sibling
+/// directory. The whole project is searched for them.
+fn add_dependents(
+    scope: &Scope,
+    named: &[PathBuf],
+    lookup: &Lookup,
+    roots: &mut Vec<PathBuf>,
+    found: &mut Found,
+) {
+    let absolute = |path: &Path| plain(scope.here.join(path));
+    let build_files: Vec<PathBuf> =
+        named.iter().filter(|path| !path.ends_with(FILE_NAME)).map(|path| absolute(path)).collect();
+    let mut searched: Vec<PathBuf> =
+        build_files.iter().filter_map(|path| project_root(path, lookup)).collect();
+    searched.sort();
+    searched.dedup();
+    let requested =
+        std::cell::LazyCell::new(|| roots.iter().map(|root| absolute(root)).collect::<HashSet<_>>());
+    let is_requested = |path: &Path| path.ancestors().any(|ancestor| requested.contains(ancestor));
+    searched.retain(|root| !is_requested(root));
+    if searched.is_empty() {
+        return;
     }
+    let (mut dependents, mut known) = (Dependents::of(&build_files, &lookup.file_system), HashMap::new());
+    let mut is_dependent = |path: &Path| {
+        let Some(directory) = path.parent().filter(|_| !is_requested(path)) else { return false };
+        *known.entry(directory.to_owned()).or_insert_with(|| {
+            // A dependent file reports its invalid `ackward.toml` later.
+            let top = lookup.project(directory).map(|project| project.top.clone());
+            dependents.contains(directory, &top.unwrap_or_else(|_| searched[0].clone()))
+        })
+    };
+    let (Found { mut inputs, mut errors, .. }, _) = files::find_in(&*lookup.file_system, scope, &searched);
+    inputs.retain(|input| !input.named && is_dependent(&input.path(&scope.here)));
+    errors.retain(
+        |error| matches!(error, Error::Read { path, .. } if is_dependent(&absolute(Path::new(path)))),
+    );
+    if !inputs.is_empty() {
+        roots.append(&mut searched);
+    }
+    found.errors.append(&mut errors);
+    found.inputs.append(&mut inputs);
+    found.inputs.sort_by(|a, b| a.shown.cmp(&b.shown));
+    found.inputs.dedup_by(|a, b| a.shown == b.shown);
+}
+
+/// The root of a file's project. Outside a repository it is the working directory, if that contains the file.
+fn project_root(file: &Path, lookup: &Lookup) -> Option<PathBuf> {
+    let project = lookup.project(file.parent()?).ok()?;
+    let mut roots = [&project.top, &lookup.here].into_iter();
+    roots.find(|root| root.parent().is_some() && file.starts_with(root)).cloned()
 }
 
 /// Whether the error is about a directory whose contents the project excludes.

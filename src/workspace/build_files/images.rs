@@ -5,17 +5,9 @@ use std::path::Path;
 use super::{
     evidence::{Evidence, Kind},
     files::Files,
+    names::is_dockerfile,
 };
 use crate::container::release_in_image;
-
-/// Whether a file of that name makes an image: `Dockerfile`, `Dockerfile.connect`, `connect.dockerfile`.
-pub(super) fn is_dockerfile(name: &str) -> bool {
-    let name = name.to_ascii_lowercase();
-    ["dockerfile", "containerfile"].iter().any(|kind| {
-        let rest = name.strip_prefix(kind).or_else(|| name.strip_suffix(kind));
-        rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.') || rest.ends_with('.'))
-    })
-}
 
 /// What the Dockerfiles in a folder say. One that has several releases in it tells none.
 pub(super) fn read(folder: &Path, files: &mut Files) -> Vec<Evidence> {

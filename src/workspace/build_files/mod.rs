@@ -5,6 +5,7 @@ mod binders;
 pub(crate) mod bindings;
 mod catalog;
 mod coordinates;
+mod dependents;
 mod evidence;
 mod files;
 mod gradle;
@@ -12,7 +13,9 @@ mod images;
 mod libraries;
 mod locks;
 mod maven;
+mod names;
 mod others;
+mod pattern;
 mod pom;
 mod reading;
 mod script;
@@ -25,32 +28,19 @@ use std::{
     sync::Arc,
 };
 
+pub(crate) use dependents::Dependents;
 pub use evidence::{Evidence, Says};
 use files::Files;
+pub use names::is_build_file;
+use names::{is_dockerfile, is_jvm_build_file};
 
 use crate::{
     assembly::FrameworkVersion,
     git::shown_in,
+    source::slashed,
     version::Version,
     vfs::{Disk, FileSystem},
 };
-
-/// Whether a file with that path, `/` between its parts, can be one that is read here.
-pub fn is_build_file(path: &str) -> bool {
-    is_jvm_build_file(path) || path.rsplit('/').next().is_some_and(bindings::is_manifest)
-}
-
-fn is_jvm_build_file(path: &str) -> bool {
-    let name = path.rsplit('/').next().unwrap_or(path);
-    let endings =
-        [".gradle", ".kts", ".sbt", ".lockfile", "_install.json", ".versions.toml", ".lock", ".edn", ".clj"];
-    let of_build = path.contains("buildSrc/") || path.contains("project/");
-    matches!(name, "pom.xml" | "gradle.properties" | "build.sc" | "build.mill" | "ivy.xml" | "MODULE.bazel")
-        || name.starts_with("WORKSPACE")
-        || images::is_dockerfile(name)
-        || endings.iter().any(|ending| name.ends_with(ending))
-        || of_build && [".kt", ".groovy", ".java", ".scala"].iter().any(|ending| name.ends_with(ending))
-}
 
 /// What build files say about the release that a project uses, and the lines that say so.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -152,7 +142,7 @@ impl Detector {
             let of_others = named.into_iter().flat_map(|named| named.evidence);
             // An image is about what runs in it.
             let is_image = |one: &Evidence| {
-                one.path.file_name().and_then(|name| name.to_str()).is_some_and(images::is_dockerfile)
+                one.path.file_name().and_then(|name| name.to_str()).is_some_and(is_dockerfile)
             };
             evidence.extend(of_others.filter(|one| !is_image(one)));
         }
@@ -169,7 +159,7 @@ impl Detector {
     }
 
     fn has_build_file(&self, folder: &Path) -> bool {
-        self.files.entries(folder).iter().any(|path| path.to_str().is_some_and(is_jvm_build_file))
+        self.files.entries(folder).iter().any(|path| is_jvm_build_file(&slashed(path)))
     }
 
     /// What the build files in the folder itself say.
@@ -203,7 +193,7 @@ impl Detected {
 
     /// Whether it comes from a Dockerfile.
     pub(crate) fn is_from_image(&self) -> bool {
-        self.evidence.iter().filter_map(|one| one.path.file_name()?.to_str()).any(images::is_dockerfile)
+        self.evidence.iter().filter_map(|one| one.path.file_name()?.to_str()).any(is_dockerfile)
     }
 
     /// The lines that decided: `pom.xml:12: kafka.version is 3.9.1`, paths from the folder `here`.

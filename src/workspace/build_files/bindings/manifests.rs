@@ -1,6 +1,6 @@
 //! Reads the Kafka client dependencies of one manifest or lock file.
 
-use crate::input::client::Library;
+use crate::{build_files::pattern::matches, input::client::Library};
 
 /// Package names as PyPI normalizes them, and the Rust crate that bundles librdkafka.
 const PACKAGES: [(&str, Library); 5] = [
@@ -35,17 +35,37 @@ impl Dependency {
     }
 }
 
-/// The parser for a file name.
-pub(super) fn parser(name: &str) -> Option<fn(&str) -> Vec<Dependency>> {
-    Some(match (name, name.rsplit('.').next()?) {
-        ("poetry.lock" | "uv.lock" | "pdm.lock" | "pylock.toml" | "Cargo.lock", _) => toml_lock,
-        ("Pipfile.lock", _) => pipfile_lock,
-        ("pyproject.toml" | "Pipfile" | "setup.py" | "setup.cfg", _) => requirements,
-        (_, "txt" | "in") if name.contains("requirements") || name.starts_with("constraints") => requirements,
-        ("go.mod", _) => go_mod,
-        ("Directory.Packages.props", _) | (_, "csproj" | "fsproj") => msbuild,
-        _ => return None,
-    })
+type Parser = fn(&str) -> Vec<Dependency>;
+
+/// The parsers, with the patterns of their files.
+const PARSERS: [(&[&str], Parser); 6] = [
+    (&["poetry.lock", "uv.lock", "pdm.lock", "pylock.toml", "Cargo.lock"], toml_lock),
+    (&["Pipfile.lock"], pipfile_lock),
+    (&["pyproject.toml", "Pipfile", "setup.py", "setup.cfg"], requirements),
+    (
+        &[
+            "*requirements*.txt",
+            "*requirements*.in",
+            "requirements/*.txt",
+            "requirements/*.in",
+            "constraints*.txt",
+            "constraints*.in",
+        ],
+        requirements,
+    ),
+    (&["go.mod"], go_mod),
+    (&["Directory.Packages.props", "*.csproj", "*.fsproj"], msbuild),
+];
+
+/// The patterns of the files that can declare a dependency on one of these clients.
+pub(crate) fn manifest_patterns() -> impl Iterator<Item = &'static str> {
+    PARSERS.into_iter().flat_map(|(patterns, _)| patterns).copied()
+}
+
+/// The parser for a path with `/` between its parts.
+pub(super) fn parser(path: &str) -> Option<Parser> {
+    let found = PARSERS.iter().find(|(patterns, _)| patterns.iter().any(|pattern| matches(pattern, path)));
+    found.map(|(_, parser)| *parser)
 }
 
 /// The ASCII text of a file. PowerShell writes `pip freeze` in UTF-16.

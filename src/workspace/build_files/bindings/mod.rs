@@ -7,10 +7,12 @@ mod requirement;
 use std::path::Path;
 
 use self::manifests::Dependency;
+pub(super) use self::manifests::manifest_patterns;
 use crate::{
     assembly::Files,
     document::Named,
     input::client::Library,
+    source::slashed,
     version::{Family, VersionSet},
 };
 
@@ -49,6 +51,13 @@ pub(crate) fn release_of(library: Library, directory: &Path, files: &Files) -> O
     nearest
 }
 
+/// The lines that decide the release of each library for the files in a directory.
+pub(super) fn declarations_for(directory: &Path, files: &Files) -> [Option<String>; 6] {
+    use Library::{Aiokafka, ConfluentDotnet, ConfluentGo, ConfluentPython, KafkaPython, Librdkafka};
+    [Librdkafka, ConfluentPython, ConfluentGo, ConfluentDotnet, KafkaPython, Aiokafka]
+        .map(|library| Some(release_of(library, directory, files)?.release.because))
+}
+
 fn read_directory(directory: &Path, files: &Files) -> Declared {
     let mut paths: Vec<_> = files.list(directory).iter().map(|entry| entry.path.clone()).collect();
     let requirements = directory.join("requirements");
@@ -58,7 +67,7 @@ fn read_directory(directory: &Path, files: &Files) -> Declared {
     paths.extend(project_references::reachable(&paths, files));
     let mut declared = Vec::new();
     for path in paths {
-        let name = path.strip_prefix(directory).unwrap_or(&path).to_string_lossy();
+        let name = slashed(path.strip_prefix(directory).unwrap_or(&path));
         let Some(parse) = manifests::parser(&name) else { continue };
         let Ok(source) = files.scan(&path) else { continue };
         for dependency in parse(&manifests::decode(source.bytes())) {
@@ -68,9 +77,4 @@ fn read_directory(directory: &Path, files: &Files) -> Declared {
     }
     declared.sort_by_key(|(dependency, _)| !dependency.is_central);
     Declared(declared)
-}
-
-/// Whether a file of this name can declare a dependency on one of these clients.
-pub(super) fn is_manifest(name: &str) -> bool {
-    manifests::parser(name).is_some()
 }

@@ -1,0 +1,54 @@
+//! Finds the directories whose releases come from certain build files.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::{Detector, bindings::declarations_for};
+use crate::{
+    assembly::{Files, NoProject},
+    reader,
+    vfs::{FileSystem, Memory},
+};
+
+/// Compares what the build files say with what they would say if some of them were empty.
+///
+/// This needs no knowledge of how one build file refers to another.
+pub(crate) struct Dependents {
+    actual: Readers,
+    emptied: Readers,
+}
+
+struct Readers {
+    jvm: Detector,
+    manifests: Files,
+}
+
+impl Dependents {
+    /// The paths are absolute.
+    pub(crate) fn of(build_files: &[PathBuf], file_system: &Arc<dyn FileSystem>) -> Self {
+        let readers = |file_system: Arc<dyn FileSystem>| Readers {
+            jvm: Detector::in_file_system(Arc::clone(&file_system)),
+            manifests: Files::new(file_system, Path::new(""), Arc::new(NoProject), reader::read),
+        };
+        let mut emptied = Memory::over(Arc::clone(file_system));
+        for path in build_files {
+            emptied.insert(path, "");
+        }
+        Self { actual: readers(Arc::clone(file_system)), emptied: readers(Arc::new(emptied)) }
+    }
+
+    /// Whether the build files affect the clients in a directory. `top` is the root of its project.
+    pub(crate) fn contains(&mut self, directory: &Path, top: &Path) -> bool {
+        let [actual, emptied] = [&mut self.actual, &mut self.emptied].map(|Readers { jvm, manifests }| {
+            (
+                jvm.nearest(directory, top),
+                jvm.frameworks(directory, top),
+                jvm.stream_binders(directory, top),
+                declarations_for(directory, manifests),
+            )
+        });
+        actual != emptied
+    }
+}
