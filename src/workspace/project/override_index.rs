@@ -1,20 +1,21 @@
-//! Finds the `[[override]]` blocks that may apply to a file, by matching all their patterns at once.
+//! Finds the `[[override]]` blocks that may apply to a file, without trying each of their patterns.
 
-use std::path::Path;
+use std::{cmp::Reverse, collections::BTreeMap, path::Path};
 
-use globset::{Glob, GlobSet, GlobSetBuilder};
+use aho_corasick::AhoCorasick;
 
 use super::config::Config;
+use crate::source::slashed;
 
 /// With fewer blocks, trying each one is faster than building the index.
 const MIN_BLOCKS: usize = 16;
 
-/// A prefilter: it ignores anchors and negations, so each candidate still has to be matched exactly.
+/// A prefilter that searches a path for the rarest literal of each pattern. Candidates still have to be matched.
 #[derive(Debug)]
 pub(super) struct OverrideIndex {
-    globs: GlobSet,
-    /// The block of each glob.
-    blocks: Vec<usize>,
+    literals: AhoCorasick,
+    /// The blocks of each literal.
+    blocks: Vec<Vec<usize>>,
 }
 
 impl OverrideIndex {
@@ -22,22 +23,90 @@ impl OverrideIndex {
         if config.overrides.len() < MIN_BLOCKS {
             return None;
         }
-        let (mut globs, mut blocks) = (GlobSetBuilder::new(), Vec::new());
-        for (index, block) in config.overrides.iter().enumerate() {
-            for pattern in &block.value.paths {
-                globs.add(Glob::new(&format!("**/{}", pattern.value.trim_end().trim_matches('/'))).ok()?);
-                blocks.push(index);
-            }
+        let patterns = || {
+            let blocks = config.overrides.iter().enumerate();
+            blocks.flat_map(|(index, block)| block.value.paths.iter().map(move |path| (index, &*path.value)))
+        };
+        let mut counts = BTreeMap::<&str, usize>::new();
+        for literal in patterns().flat_map(|(_, pattern)| required_literals(pattern)) {
+            *counts.entry(literal).or_default() += 1;
         }
-        Some(Self { globs: globs.build().ok()?, blocks })
+        let mut blocks = BTreeMap::<&str, Vec<usize>>::new();
+        for (index, pattern) in patterns() {
+            let rarest =
+                required_literals(pattern).min_by_key(|literal| (counts[literal], Reverse(literal.len())));
+            // The empty literal occurs in every path.
+            blocks.entry(rarest.unwrap_or_default()).or_default().push(index);
+        }
+        Some(Self { literals: AhoCorasick::new(blocks.keys()).ok()?, blocks: blocks.into_values().collect() })
     }
 
     /// The indexes of the candidate blocks, in ascending order.
     pub(super) fn candidates(&self, file: &Path) -> Vec<usize> {
-        let matches = file.ancestors().flat_map(|path| self.globs.matches(path));
-        let mut blocks: Vec<usize> = matches.map(|glob| self.blocks[glob]).collect();
-        blocks.sort_unstable();
-        blocks.dedup();
-        blocks
+        let path = slashed(file);
+        let found = self.literals.find_overlapping_iter(&path).map(|found| found.pattern().as_usize());
+        sorted_set(sorted_set(found).into_iter().flat_map(|literal| &self.blocks[literal]).copied())
+    }
+}
+
+fn sorted_set(numbers: impl Iterator<Item = usize>) -> Vec<usize> {
+    let mut numbers: Vec<usize> = numbers.collect();
+    numbers.sort_unstable();
+    numbers.dedup();
+    numbers
+}
+
+/// Texts that occur in every path that a pattern matches. Classes, alternatives and escapes are left out.
+fn required_literals(pattern: &str) -> impl Iterator<Item = &str> {
+    let pattern = pattern.trim_end();
+    let (head, rest) = pattern.split_once(['[', '{', '\\']).unwrap_or((pattern, ""));
+    let tail = rest.rsplit_once([']', '}']).map_or("", |(_, tail)| tail);
+    let parts = [head, tail].into_iter().filter(|part| !part.contains(['[', '{', '\\']));
+    let literals = parts.flat_map(|part| part.split(['*', '?'])).map(|literal| literal.trim_matches('/'));
+    literals.filter(|literal| !literal.is_empty())
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use super::*;
+    use crate::{
+        project::{Project, Projects},
+        vfs::Memory,
+    };
+
+    fn project(patterns: impl Iterator<Item = String>) -> Arc<Project> {
+        let blocks: Vec<_> =
+            patterns.map(|pattern| format!("[[override]]\npaths = ['{pattern}']\n")).collect();
+        let mut files = Memory::default();
+        files.insert("/p/ackward.toml", blocks.concat());
+        Projects::new_in(Arc::new(files), Path::new("/p"), None, false).unwrap().of(Path::new("x")).unwrap()
+    }
+
+    #[test]
+    fn the_number_of_candidates_does_not_grow_with_the_number_of_blocks() {
+        for shape in
+            ["apps/s#/a#.yml", "apps/s#/*.yml", "apps/s#/", "**/s#/**", "a#.{yml,json}", "[a-z]*/s#/*"]
+        {
+            let project = project((1000..1200).map(|number| shape.replace('#', &number.to_string())));
+            let index = OverrideIndex::new(&project.layers[0].config).unwrap();
+            assert_eq!(index.candidates(Path::new("/p/apps/s1007/a1007.yml")), [7], "{shape}");
+        }
+    }
+
+    #[test]
+    fn the_index_finds_every_block_that_matches() {
+        let patterns = r"* ** /a a/ a/** **/b.yml a/**/b.yml ?.yml [ab].yml []a].yml {a,c}/b.yml a/{b,c}.{yml,x}
+            *.{yml,x} \[a\].yml a\*b !a \!a é/* [{]a[}].yml a/*/b.* x[ b.yml";
+        let project = project(patterns.split_whitespace().map(str::to_owned));
+        let layer = &project.layers[0];
+        for file in ["a/b.yml", "a/c/b.yml", "b.yml", "a.yml", "[a].yml", "a*b", "!a", "é/x", "{a}.yml", "x["]
+        {
+            let (file, here) = (project.here.join(file), &project.here);
+            let matches = |block: &usize| layer.overrides[*block].matching(&file, here).is_some();
+            let expected: Vec<_> = (0..layer.overrides.len()).filter(matches).collect();
+            assert_eq!(layer.overrides_for(&file, here), expected, "{}", file.display());
+        }
     }
 }
