@@ -188,3 +188,28 @@ fn diff_compares_a_file_with_each_logged_client_on_the_logged_release() {
         output.stdout
     );
 }
+
+#[test]
+fn a_dump_without_a_version_line_has_a_gap_only_if_its_release_may_log_idempotence_wrongly() {
+    let dump = |release| {
+        let log = log(release, "producer enable.idempotence");
+        let lines =
+            log.lines().filter(|line| line.starts_with('\t') || line.contains("ProducerConfig values"));
+        lines.collect::<Vec<_>>().join("\n")
+    };
+    let excerpt = "ProducerConfig values:\n\tacks = -1\n\tenable.idempotence = true\n";
+    for (log, flags, has_gap) in [
+        (dump("3.9.1"), &[][..], false),
+        (dump("3.9.1"), &["--client=3.9.1"], false),
+        (dump("2.8.2"), &[], false),
+        (dump("3.0.0"), &[], true),
+        (dump("3.0.0"), &["--client=3.0.0"], true),
+        (excerpt.to_owned(), &["--client=3.1.0"], true),
+        (format!("{excerpt}\tpartitioner.ignore.keys = false\n"), &[], false),
+    ] {
+        assert_eq!(findings(&log, flags), [], "{flags:?} {log}");
+        let report = ackward(&[&["app.log", "--format=json"], flags].concat(), &[("app.log", &log)]).json();
+        let gaps = report["not_checked"].to_string();
+        assert_eq!(gaps.contains("enable.idempotence"), has_gap, "{flags:?} {log}");
+    }
+}

@@ -54,7 +54,7 @@ pub(super) fn build(dump: &Dump, entries: &[Entry<'_>], log: &Digest, source: &S
     let gap = is_unknown_release.then(|| {
         Gap::new("log", "logs", format!("the client at line {} logs an unknown release", dump.line))
     });
-    Client {
+    let mut client = Client {
         role: Some(role(dump)),
         name: Some(format!("logged at line {}", dump.line)),
         site: entries.first().map(|entry| entry.key_span),
@@ -69,7 +69,12 @@ pub(super) fn build(dump: &Dump, entries: &[Entry<'_>], log: &Digest, source: &S
         has_started,
         gaps: gap.into_iter().collect(),
         ..Client::new(source, vec![missing, layer])
+    };
+    let idempotence = entries.iter().find(|entry| (entry.key, entry.value) == (IDEMPOTENCE, "true"));
+    if let Some(entry) = idempotence.filter(|_| !has_started && !dump.is_idempotent) {
+        mark_unproven_idempotence(&mut client, *entry, &keys);
     }
+    client
 }
 
 /// Unknown values for the keys that a shortened dump lacks.
@@ -137,7 +142,7 @@ fn inferred_release(dump: &Dump, keys: &[KeyId]) -> Option<Named> {
         .then(|| Named { releases, because: "inferred from the settings in the log".into() })
 }
 
-/// The logged value as a default, overridden on the releases where someone must or may have set it.
+/// The logged value as a default, overridden on the releases where someone must have set it.
 fn settings(dump: &Dump, entry: Entry<'_>, releases: VersionSet) -> Vec<Setting> {
     let setting = |value, explicit| Setting {
         explicit,
@@ -145,28 +150,35 @@ fn settings(dump: &Dump, entry: Entry<'_>, releases: VersionSet) -> Vec<Setting>
     };
     let value = parse_value(entry);
     let mut set: VersionSet = releases.iter().filter(|version| !is_default(dump, entry, *version)).collect();
-    let mut unknown = VersionSet::NONE;
-    if (entry.key, entry.value) == (IDEMPOTENCE, "true") {
-        // These releases log the default as true, but apply it only if it is explicit (KAFKA-13598).
-        let affected = releases.intersection([release!("3.0.0"), release!("3.1.0")].into_iter().collect());
-        if dump.is_idempotent {
-            set = set.union(affected);
-        } else if dump.version.is_none() {
-            unknown = affected;
-        }
+    if (entry.key, entry.value) == (IDEMPOTENCE, "true") && dump.is_idempotent {
+        set = set.union(releases.intersection(misleading_releases()));
     }
     if set == releases {
         // A broker's values are all passed on, defaults included.
         let explicit = if dump.kind == DumpKind::Kafka { Explicit::CannotTell } else { Explicit::Yes };
         return vec![setting(value, explicit)];
     }
-    let overrides = [(value.clone(), set), (Value::Unknown, unknown)]
-        .into_iter()
-        .filter(|(_, releases)| !releases.is_empty());
-    [setting(value, Explicit::No)]
-        .into_iter()
-        .chain(overrides.map(|(value, releases)| setting(value, Explicit::Yes).on(releases)))
-        .collect()
+    let explicit = (!set.is_empty()).then(|| setting(value.clone(), Explicit::Yes).on(set));
+    [setting(value, Explicit::No)].into_iter().chain(explicit).collect()
+}
+
+/// These releases log `enable.idempotence = true` by default, but apply it only if it is explicit (KAFKA-13598).
+fn misleading_releases() -> VersionSet {
+    [release!("3.0.0"), release!("3.1.0")].into_iter().collect()
+}
+
+/// Makes idempotence unknown on the releases where only the lines after the dump would show it.
+fn mark_unproven_idempotence(client: &mut Client, entry: Entry<'_>, keys: &[KeyId]) {
+    let unknown = Setting::framework(IDEMPOTENCE, Value::Unknown, "the log does not show whether it is set");
+    client.layers.push(Layer::new([unknown.on(misleading_releases())]));
+    let may_have_logged = |version| match &client.place.release {
+        Some(named) => named.releases.contains(version),
+        None => keys.iter().all(|key| key.definition(kafka::Client::Producer, version).is_some()),
+    };
+    if misleading_releases().iter().any(may_have_logged) {
+        let reason = "on 3.0.0 and 3.1.0, this log does not show whether enable.idempotence takes effect";
+        client.gaps.push(Gap { reason: reason.into(), ..Gap::unknown_value(IDEMPOTENCE) }.at(entry.key_span));
+    }
 }
 
 fn parse_value(entry: Entry<'_>) -> Value {
