@@ -227,3 +227,36 @@ object Job {
     assert_eq!(check(source), NONE);
     assert_eq!(check(&source.replace("lazy ", "")), ["value-not-accepted"]);
 }
+
+#[test]
+fn a_syntax_error_in_the_options_is_named_with_its_line() {
+    let table = sink_table("topic=orders format=json");
+    let gaps = |name, text: &str| {
+        let report = Project::with(&[(name, text)]).json("check");
+        assert_eq!(problems(&report).count(), 0, "{report}");
+        report["not_checked"].to_string()
+    };
+    for (from, to, expected) in [
+        ("'orders',", "'orders'", "expected `,` or `)` after a value (line 4)"),
+        ("'kafka',", "'kafka'", "expected `,` or `)` after a value (line 2)"),
+        ("'orders',", "'orders,", "a closing quote is missing (line 4)"),
+        ("'topic'", "'topic", "a closing quote is missing (line 4)"),
+        ("'json'", "'json", "a closing quote is missing (line 5)"),
+        ("'topic'", "topic'", "expected a key in single quotes (line 4)"),
+        ("'orders'", "orders", "expected a value in single quotes (line 4)"),
+        ("'topic' =", "'topic'", "expected `=` after a key (line 4)"),
+        ("'json'", "'json',", "expected a key in single quotes (line 5)"),
+        ("\n);", ";", "expected `,` or `)` after a value (line 5)"),
+    ] {
+        let gaps = gaps("job.sql", &table.replace(from, to));
+        assert!(gaps.contains(&format!("syntax error in the WITH list: {expected}")), "{to}: {gaps}");
+    }
+    for template in ["'json', ${more}", "'json' {% if a %}, 'a' = 'b' {% endif %}", "{{ format }}"] {
+        let gaps = gaps("job.sql", &table.replace("'json'", template));
+        assert!(gaps.contains("or a template"), "{template}: {gaps}");
+    }
+    let embedded =
+        |sql: &str| gaps("Job.java", &job(&format!("env.executeSql(\"{}\");", sql.replace('\n', " "))));
+    assert!(embedded(&table.replace("'orders',", "'orders'")).contains("after a value (line 6)"));
+    assert!(embedded(&table.replace("'json'", "'json'\" + env.more() + \"")).contains("or a template"));
+}

@@ -57,6 +57,7 @@ fn assemble_script(path: &Path, files: &Files) -> Option<Assembly> {
         entries: &document.entries().collect::<Vec<_>>(),
         checkpoints: &Checkpoints::of_cluster(path.parent()?, files),
         requires_prefix: requires_prefix(path, files),
+        is_embedded: false,
     };
     let mut clients = Some(job.clients()).filter(|clients| !clients.is_empty())?;
     report_shared_prefixes(&mut clients);

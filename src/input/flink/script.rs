@@ -34,11 +34,19 @@ pub(crate) struct Table {
     pub(crate) name: String,
     /// Its options among the script's assignments.
     pub(crate) options: Range<usize>,
-    /// Whether it may have more options: from `LIKE`, `ALTER TABLE`, a hint or a template.
+    /// Whether it may have more options: from `LIKE`, `ALTER TABLE`, a hint or a template, or after a syntax error.
     pub(super) is_open: bool,
+    pub(super) syntax_error: Option<SyntaxError>,
     pub(super) is_read: bool,
     /// The session in which it is first written, if it is.
     pub(super) written_in: Option<Session>,
+}
+
+/// The first mistake in a `WITH` list.
+#[derive(Clone, Copy)]
+pub(super) struct SyntaxError {
+    pub(super) span: Span,
+    pub(super) problem: &'static str,
 }
 
 impl Script {
@@ -107,15 +115,19 @@ impl Script {
         let is_query = tail.get(1).is_some_and(|token| token.is("AS"));
         let mut is_open = tail.is_empty() || tail.get(1).is_some_and(|token| token.is("LIKE"));
         let start = self.assignments.len();
-        for option in list.split(|token| token.is(",")).map(table_option) {
+        for tokens in list.split(|token| token.is(",")) {
+            let option = table_option(tokens);
             is_open |= option.is_none();
-            self.assignments.extend(option);
+            // Without its connector, a table with a syntax error would not be reported at all.
+            let connector = || tokens.windows(3).filter_map(table_option).find(|one| one.key == "connector");
+            self.assignments.extend(option.or_else(connector));
         }
         self.read_references(tail);
         let name = table_name(tokens).map_or("", |(name, _)| name).to_owned();
         self.by_name.insert(name.clone(), self.tables.len());
         let (options, written_in) = (start..self.assignments.len(), is_query.then_some(self.session));
-        self.tables.push(Table { name, options, is_open, is_read: false, written_in });
+        let syntax_error = find_syntax_error(&tokens[with + 1..]);
+        self.tables.push(Table { name, options, is_open, syntax_error, is_read: false, written_in });
     }
 
     fn read_references(&mut self, tokens: &[Token<'_>]) {
@@ -149,6 +161,48 @@ fn table_name<'a>(tokens: &[Token<'a>]) -> Option<(&'a str, bool)> {
     }
     let name = tokens.get(at).filter(|token| token.kind == TokenKind::Word)?;
     Some((name.text.trim_matches('`'), tokens.get(at + 1).is_some_and(|token| token.kind == TokenKind::Hint)))
+}
+
+/// Checks the list that the tokens start with, up to its end or the first placeholder of a template.
+fn find_syntax_error(tokens: &[Token<'_>]) -> Option<SyntaxError> {
+    const UNCLOSED: &str = "a closing quote is missing";
+    let is_cut_off = |string: &Token<'_>, next: &Token<'_>| {
+        string.kind == TokenKind::String && string.span.end == next.span.start
+    };
+    for (index, previous) in tokens.iter().enumerate() {
+        let next = tokens.get(index + 1);
+        let is = |text| next.is_some_and(|next| next.is(text));
+        let is_string = next.is_some_and(|next| next.string().is_some());
+        let (is_valid, problem) = match index % 4 {
+            0 => (is_string, "expected a key in single quotes"),
+            1 => (is("="), "expected `=` after a key"),
+            2 => (is_string, "expected a value in single quotes"),
+            _ if is(")") => return None,
+            _ => (is(","), "expected `,` or `)` after a value"),
+        };
+        if is_valid {
+            continue;
+        }
+        if next.is_some_and(starts_placeholder) {
+            return None;
+        }
+        let (token, problem) = match next {
+            Some(next) if next.kind == TokenKind::String && !is_string => (next, UNCLOSED),
+            // An unclosed string ends at the quote that was meant to open the next one.
+            Some(next) if next.kind == TokenKind::Word && is_cut_off(previous, next) => (previous, UNCLOSED),
+            Some(next) if index % 4 == 0 && !next.is(")") => (next, problem),
+            _ => (previous, problem),
+        };
+        return Some(SyntaxError { span: token.span, problem });
+    }
+    None
+}
+
+/// Source code marks the text that it does not know with a Unicode noncharacter.
+fn starts_placeholder(token: &Token<'_>) -> bool {
+    token
+        .text
+        .starts_with(|first| matches!(first, '$' | '{' | '%' | '<' | '@' | '#' | '\u{fdd0}'..='\u{fdef}'))
 }
 
 fn table_option(tokens: &[Token<'_>]) -> Option<Assignment> {

@@ -28,6 +28,8 @@ pub(crate) struct SqlJob<'a> {
     /// What applies unless the script sets it.
     pub(crate) checkpoints: &'a Checkpoints,
     pub(crate) requires_prefix: bool,
+    /// Whether the script comes from strings in source code, so that its spans are not those of the file.
+    pub(crate) is_embedded: bool,
 }
 
 impl SqlJob<'_> {
@@ -93,9 +95,14 @@ impl<'a> TableReader<'a> {
             )
         };
         if self.table.is_open {
-            let reason = "the table may get options from LIKE, ALTER TABLE, a hint or a template";
-            client.layers.push(Layer::open(reason));
-            client.gaps.push(Gap::new("flink", "Flink tables", reason).at(connector.span()));
+            let error = self.table.syntax_error;
+            let reason = error.map_or_else(
+                || "the table may get options from LIKE, ALTER TABLE, a hint or a template".to_owned(),
+                |error| format!("syntax error in the WITH list: {}", error.problem),
+            );
+            let span = error.filter(|_| !self.job.is_embedded).map_or(connector.span(), |error| error.span);
+            client.layers.push(Layer::open(&reason));
+            client.gaps.push(Gap::new("flink", "Flink tables", reason).at(span));
         } else {
             client.diagnostics.extend(self.options.iter().copied().filter_map(invalid_option));
         }

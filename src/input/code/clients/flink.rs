@@ -153,6 +153,7 @@ impl<'a> EmbeddedSql<'a> {
             entries: &entries,
             checkpoints: &checkpoints(self.scanned, module),
             requires_prefix: requires_prefix(&file.path, module.files),
+            is_embedded: true,
         };
         let mut clients = job.clients();
         for client in &mut clients {
