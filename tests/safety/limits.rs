@@ -77,3 +77,31 @@ fn every_limit_is_documented() {
     }
     assert!(missing.is_empty(), "add to docs/limits.md:\n{}", missing.join("\n"));
 }
+
+#[test]
+fn large_source_code_fails_the_run_only_if_it_imports_a_client_library() {
+    for (name, text, status) in [
+        ("A.java", "// KafkaSource, see org.apache.kafka.clients\nclass BigtableTableAdminClient {}", 0),
+        (
+            "A.java",
+            "/**\n * import org.apache.kafka.A;\n */\nclass A { String bootstrapServers; KafkaSink s; }",
+            0,
+        ),
+        ("A.kt", "val name = \"org.apache.kafka.clients.producer.KafkaProducer\"", 0),
+        ("a.py", "\"\"\"Reads\nfrom kafka topics\n\"\"\"\nimport kafka_pb2", 0),
+        ("a.go", "package a\n// Like confluent-kafka-go.\nconst name = \"confluent-kafka-go\"", 0),
+        ("A.java", "package a; import org.apache.kafka.clients.producer.KafkaProducer;", 2),
+        ("A.scala", "val p = new org.apache.kafka.clients.producer.KafkaProducer(props)", 2),
+        ("a.py", "def send():\n    from kafka.producer import KafkaProducer", 2),
+        ("a.py", "import os, aiokafka as client", 2),
+        ("a.go", "import (\n\tck \"github.com/confluentinc/confluent-kafka-go/v2/kafka\"\n)", 2),
+    ] {
+        let folder = Folder::with(&[(name, &format!("{text}\n{}", " ".repeat(1 << 20)))]);
+        assert_eq!(check(&folder, &[]).status, status, "{text}");
+        let file = fs::File::options().write(true).open(folder.path().join(name)).unwrap();
+        file.set_len((16 << 20) + 1).unwrap();
+        assert_eq!(check(&folder, &[]).status, status, "over 16 MiB: {text}");
+    }
+    let lines = format!("class A {{ String bootstrapServers; }}{}", "\n".repeat(1_000_001));
+    assert_eq!(check(&Folder::with(&[("A.java", &lines)]), &[]).status, 0);
+}

@@ -107,3 +107,32 @@ fn effective_agrees_with_check_that_a_client_without_serializers_fails() {
     let effective = Project::with(&[("Sender.java", code)]).json("effective --client 3.9.1");
     assert_eq!(effective["files"][0]["clients"][0]["construction"]["reason"], "missing");
 }
+
+#[test]
+fn only_a_whole_word_of_a_name_marks_a_test() {
+    let code = sender(r#"props.put("acks", "1");"#);
+    let is_reported = |path| !Project::with(&[("pom.xml", "<project/>"), (path, &code)]).check("").is_empty();
+    for path in [
+        "src/attestation/A.java",
+        "src/latest/java/A.java",
+        "src/it/acme/A.java",
+        "app/AUDIT.java",
+        "src/main/java/ATest.java",
+    ] {
+        assert!(is_reported(path), "{path}");
+    }
+    for path in [
+        "src/test/java/A.java",
+        "src/it/java/A.java",
+        "src/it/scala-2.13/A.java",
+        "src/integrationTest/java/A.java",
+        "src/e2e-tests/java/A.java",
+        "src/testFixtures/java/A.java",
+        "src/itest/java/A.java",
+        "app/SenderIT.java",
+        "app/S3IT.java",
+        "app/DLQTest.java",
+    ] {
+        assert!(!is_reported(path), "{path}");
+    }
+}

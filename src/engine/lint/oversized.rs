@@ -32,6 +32,9 @@ pub(super) fn within_limits(document: Arc<Document>) -> Arc<Document> {
     let gap = if memchr::memchr_iter(b'\n', source.bytes()).count().max(document.entries().len()) > LINES.max
         || memchr::memchr_iter(b'\r', source.bytes()).count() > LINES.max
     {
+        if imports_client_library(source.name(), source.bytes()) == Some(false) {
+            return document;
+        }
         // Even classifying so many entries would take too much memory.
         let has_settings = !document.parts().is_empty()
             || !document.gaps().is_empty()
@@ -79,18 +82,31 @@ pub(super) fn may_have_settings(input: &Input) -> bool {
     }
 }
 
-/// Classifies the start of the file, and searches all of it for client markers.
+/// Searches source code for an import. Of another file, classifies the start and searches all for client markers.
 fn search(path: &Path, name: &str) -> io::Result<bool> {
     let (mut file, mut chunk) = (File::open(path)?, Vec::new());
     file.by_ref().take(CHUNK).read_to_end(&mut chunk)?;
-    if classify(&reader::read(Source::new(name, chunk.clone()))).kind != Kind::NotKafka {
+    if imports_client_library(name, &chunk).is_none()
+        && classify(&reader::read(Source::new(name, chunk.clone()))).kind != Kind::NotKafka
+    {
         return Ok(true);
     }
-    while reader::find_client_marker(&chunk).is_none() {
+    while !imports_client_library(name, &chunk)
+        .unwrap_or_else(|| reader::find_client_marker(&chunk).is_some())
+    {
         chunk.drain(..chunk.len().saturating_sub(OVERLAP));
         if file.by_ref().take(CHUNK).read_to_end(&mut chunk)? == 0 {
             return Ok(false);
         }
     }
     Ok(true)
+}
+
+/// Whether source code imports a client library. `None` for a file that is not in a supported language.
+#[cfg_attr(not(feature = "tree-sitter"), allow(unused_variables, reason = "this build reads no source code"))]
+fn imports_client_library(name: &str, text: &[u8]) -> Option<bool> {
+    #[cfg(feature = "tree-sitter")]
+    return crate::code::SourceCode::imports_client_library(name, text);
+    #[cfg(not(feature = "tree-sitter"))]
+    None
 }

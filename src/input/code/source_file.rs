@@ -12,6 +12,7 @@ use std::{
 use memchr::memmem;
 
 use super::{
+    clients::imports::imports_client_library,
     eval::incremental,
     ir::Unit,
     languages::{front_end, has_marker},
@@ -24,7 +25,7 @@ use crate::{
 };
 
 /// Larger source files are generated, and parsing them takes too much memory.
-const SIZE: Limit = Limit::new(1_048_576, "bytes in a source file that uses a Kafka client");
+const SIZE: Limit = Limit::new(1_048_576, "bytes in a source file that imports a Kafka client library");
 /// How far the header of a declaration is searched, in bytes.
 const MAX_HEADER: usize = 2048;
 
@@ -63,7 +64,8 @@ impl SourceFile {
         if !self.has_marker {
             None
         } else if files.project().has_2026_2(&self.path) {
-            (self.source.bytes().len() > SIZE.max).then(|| SIZE.exceeded())
+            let text = self.source.bytes();
+            (text.len() > SIZE.max && imports_client_library(self.front_end, text)).then(|| SIZE.exceeded())
         } else {
             Some(Gap::newer_preset("source files"))
         }
@@ -147,14 +149,48 @@ fn is_word_byte(byte: u8) -> bool {
 
 /// The source set decides if there is one: `src/test`, `src/integrationTest`. Otherwise the names do.
 pub(super) fn is_test(path: &Path, root: &Path) -> bool {
-    let below = path.parent().and_then(|directory| directory.strip_prefix(root).ok()?.iter().next());
-    let set = below.or(root.file_name()).unwrap_or_default().to_string_lossy();
+    const TEST_WORDS: [&str; 6] = ["test", "itest", "inttest", "integtest", "integrationtest", "unittest"];
+    const TEST_SUFFIXES: [&str; 5] = ["Test", "Tests", "IT", "Spec", "Suite"];
+    let mut below =
+        path.parent().and_then(|directory| directory.strip_prefix(root).ok()).into_iter().flatten();
+    let (first, second) = (below.next(), below.next());
+    let set = first.or(root.file_name()).unwrap_or_default().to_string_lossy();
     let stem = path.file_stem().unwrap_or_default().to_string_lossy();
-    let is_test_set =
-        matches!(&*set, "it" | "test" | "tests") || below.is_some() && set.to_lowercase().contains("test");
+    let is_test_set = match &*set {
+        "test" | "tests" => true,
+        // `src/it/acme` is an Italian package, whereas a source set has a directory for each language.
+        "it" => second.is_none_or(|name| {
+            ["java", "kotlin", "scala", "resources"]
+                .iter()
+                .any(|start| name.to_string_lossy().starts_with(start))
+        }),
+        _ => {
+            first.is_some()
+                && words(&set).any(|word| TEST_WORDS.contains(&word.to_lowercase().trim_end_matches('s')))
+        }
+    };
     let is_test_name = stem.starts_with("test_")
-        || ["Test", "Tests", "IT", "Spec", "Suite", "_test"].iter().any(|suffix| stem.ends_with(suffix));
+        || stem.ends_with("_test")
+        || words(&stem).last().is_some_and(|word| TEST_SUFFIXES.contains(&word) && stem.ends_with(word));
     is_test_set || set != "main" && is_test_name
+}
+
+/// The words of a name in camel, snake or kebab case. Digits separate words too.
+fn words(name: &str) -> impl Iterator<Item = &str> {
+    name.split(|char: char| !char.is_alphabetic()).flat_map(|mut rest| {
+        std::iter::from_fn(move || {
+            let starts_word = |at: &usize| {
+                let (before, after) = rest.split_at(*at);
+                let mut after = after.chars();
+                after.next().is_some_and(char::is_uppercase)
+                    && (before.ends_with(char::is_lowercase) || after.next().is_some_and(char::is_lowercase))
+            };
+            let end = rest.char_indices().skip(1).map(|(at, _)| at).find(starts_word).unwrap_or(rest.len());
+            let (word, after) = rest.split_at(end);
+            rest = after;
+            (!word.is_empty()).then_some(word)
+        })
+    })
 }
 
 /// Parses a large module on several threads. They are not rayon's, whose workers may be waiting for the module.

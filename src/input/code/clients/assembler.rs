@@ -10,6 +10,7 @@ use super::{
     bindings,
     documents::Documents,
     flink::{self, EmbeddedSql},
+    imports::imports_client_library,
     layers::Stacker,
     libraries, mistakes, references,
     scan::{Scanned, scan},
@@ -37,9 +38,14 @@ pub(super) const UNRESOLVED: &str = "unresolved-client";
 /// The reader of source code. Its unit is a module.
 pub(crate) struct SourceCode;
 
-#[cfg(feature = "lsp")]
 impl SourceCode {
+    /// Whether a text imports a client library. `None` if the file is not in a supported language.
+    pub(crate) fn imports_client_library(name: &str, text: &[u8]) -> Option<bool> {
+        Some(imports_client_library(front_end(name)?, text))
+    }
+
     /// Makes later runs of this process reuse the analysis of unchanged files.
+    #[cfg(feature = "lsp")]
     pub(crate) fn enable_cache() {
         crate::code::eval::incremental::enable();
     }

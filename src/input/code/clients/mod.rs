@@ -6,6 +6,7 @@ mod bindings;
 mod completion;
 mod documents;
 mod flink;
+pub(super) mod imports;
 mod layers;
 mod libraries;
 mod mistakes;
