@@ -114,7 +114,5 @@ fn error_id(finding: &Finding) -> ErrorId {
 
 /// Whether the place that a finding is about says itself which release reads it.
 fn names_release(document: &Document, finding: &Finding) -> bool {
-    let is_there = |part: &&Document| finding.span.is_some_and(|span| part.entry_at(span.start).is_some());
-    let part = document.parts().iter().find(is_there).unwrap_or(document);
-    part.release().is_some()
+    finding.span.and_then(|span| document.part_at(span.start)).unwrap_or(document).release().is_some()
 }

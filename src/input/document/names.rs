@@ -2,6 +2,10 @@
 
 use std::hash::BuildHasher;
 
+// Tests count the probes, so they need a fixed seed.
+#[cfg(test)]
+use foldhash::quality::FixedState as RandomState;
+#[cfg(not(test))]
 use foldhash::quality::RandomState;
 
 /// The last entry of each name. The names stay where they are, since a tree of ten thousand files is held in

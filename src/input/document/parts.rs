@@ -55,7 +55,7 @@ impl Document {
     #[must_use]
     pub fn profile(&self, span: Option<Span>) -> Option<&str> {
         match span.and_then(|span| self.held_at(span.start)) {
-            Some(held) => self.parts[held.part?].profile(None),
+            Some(held) => self.parts[held.part].profile(None).filter(|_| held.has_one_profile),
             None => self.place.as_ref()?.profile.as_deref(),
         }
     }
@@ -89,12 +89,16 @@ impl Document {
     pub fn holder(&self, span: Option<Span>) -> Option<&'static str> {
         let own = self.place.as_ref().and_then(|place| place.holder);
         if let Some(span) = span {
-            let held = self.held_at(span.start).map(|held| held.holder);
-            return held.unwrap_or_else(|| self.holder(None));
+            return self.part_at(span.start).unwrap_or(self).holder(None);
         }
         let mut holders = self.parts.iter().map(|part| part.holder(None));
         let first = holders.next().unwrap_or(own);
         first.filter(|_| holders.all(|other| other == first))
+    }
+
+    /// The first part that has an entry at an offset.
+    pub(crate) fn part_at(&self, offset: usize) -> Option<&Self> {
+        self.held_at(offset).map(|held| &self.parts[held.part])
     }
 
     /// The entry of a part that an offset is in, or directly behind.
@@ -106,16 +110,15 @@ impl Document {
 
     fn held(&self) -> Box<[Held]> {
         let held = self.parts.iter().enumerate().flat_map(|(index, part)| {
-            let holder = part.holder(None);
-            part.entries().map(move |entry| Held { span: entry.span(), holder, part: Some(index) })
+            part.entries().map(move |entry| Held { span: entry.span(), part: index, has_one_profile: true })
         });
         let mut held: Vec<Held> = held.collect();
         held.sort_by_key(|held| held.span);
-        let profile = |held: &Held| held.part.map(|part| self.parts[part].profile(None));
+        let profile = |held: &Held| self.parts[held.part].profile(None);
         held.dedup_by(|next, first| {
             let is_same = next.span == first.span;
             if is_same && profile(next) != profile(first) {
-                first.part = None;
+                first.has_one_profile = false;
             }
             is_same
         });

@@ -91,10 +91,10 @@ pub(super) struct Lookups {
 pub(super) struct Held {
     /// Key and value.
     pub(super) span: Span,
-    /// What holds it, as the first of the parts says.
-    pub(super) holder: Option<&'static str>,
-    /// The first of the parts, where it holds under the same profile in all of them.
-    pub(super) part: Option<usize>,
+    /// The index of the first of those parts.
+    pub(super) part: usize,
+    /// Whether all of those parts have the same profile.
+    pub(super) has_one_profile: bool,
 }
 
 /// A number of bytes or lines, no file having more than fit.

@@ -18,9 +18,13 @@ const MOST: u64 = 230;
 
 #[test]
 fn twice_the_file_is_twice_the_work() {
+    // Steps and allocations are counted per thread, so all parallel work must run on the counting one.
+    let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().unwrap();
     let mut found = Vec::new();
     for shape in &SHAPES {
-        let [once, twice] = [100, 200].map(|lines| work(shape.file, &shape.text(lines)));
+        // The first run builds the lazy tables that no other test has built yet.
+        let [_, once, twice] =
+            [100, 100, 200].map(|lines| pool.install(|| work(shape.file, &shape.text(lines))));
         for (what, once, twice) in [("steps", once.0 as u64, twice.0 as u64), ("bytes", once.1, twice.1)] {
             if twice * 100 > once * MOST {
                 found.push(format!("{}: {once} {what}, then {twice}", shape.title));
