@@ -183,9 +183,10 @@ fn comments_are_added_where_they_belong() {
         ("a=1\nb=x\n  c=12\n", "# ackward: ignore[r] y\na=1\nb=x\n  # ackward: ignore[r, s] y\n  c=12\n"),
         ("# x\r\na=3\r\n", "# ackward: ignore-file[r] y\r\n# x\r\na=3\r\n"),
         ("a=31", "# ackward: ignore-file[r] y\n# ackward: ignore[r] y\na=31"),
-        ("\u{feff}a=1", "\u{feff}a=1\n# ackward: ignore-file[r] y\n"),
-        ("\u{feff}a=1\n# end", "\u{feff}a=1\n# end\n# ackward: ignore-file[r] y\n"),
-        ("\u{feff}a=1\\\n", "\u{feff}a=1\\\n"),
+        ("\u{feff}a=1", "\u{feff}a=1"),
+        ("\u{feff}a=3", "\u{feff}a=3\n# ackward: ignore-file[r] y\n"),
+        ("\u{feff}a=3\n# end", "\u{feff}a=3\n# end\n# ackward: ignore-file[r] y\n"),
+        ("\u{feff}a=3\\\n", "\u{feff}a=3\\\n"),
         ("a=x\n", "a=x\n"),
     ] {
         assert_eq!(

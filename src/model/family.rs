@@ -8,6 +8,7 @@ use crate::{
     input::{
         client::{Client, Library, attach},
         librdkafka::{Section, dotnet, kcat, plain},
+        properties::has_sections,
     },
     kafka::{KeyId, Role},
     version::Family,
@@ -92,8 +93,11 @@ impl FamilyHints<'_> {
         let keys = || document.entries().map(|entry| entry.key);
         let is_forced = self.is_named && self.role.is_some() && document.gaps().is_empty();
         let is_ini_of = |family| is_ini(document) && configures_client(&Section::whole(document), family);
+        let java_sections = || {
+            (has_separate_sections(document) && is_plain_client(&classify(document))).then_some(Library::Java)
+        };
         match self.requested {
-            Some(Family::Java) => return None,
+            Some(Family::Java) => return java_sections(),
             Some(Family::Librdkafka) | None
                 if kcat::is_config_name(document.file_name()) && keys().any(is_property) =>
             {
@@ -114,13 +118,15 @@ impl FamilyHints<'_> {
             let is_certain = has_own_key || is_named_so;
             return if is_certain {
                 Some(Library::Librdkafka)
+            } else if !has_java_key() || !self.uses_java && (self.uses_librdkafka)() {
+                Some(Library::LibrdkafkaOrJava)
             } else {
-                (!has_java_key()).then_some(Library::LibrdkafkaOrJava)
+                java_sections()
             };
         }
         let is_likely = !self.uses_java && keys().any(is_property) && (self.uses_librdkafka)();
         if !(has_own_key || is_named_so || is_likely) {
-            return None;
+            return java_sections();
         }
         let classification = Some(classify(document)).filter(is_plain_client)?;
         if is_named_so
@@ -188,7 +194,16 @@ fn configures_client(section: &Section<'_>, family: Family) -> bool {
 }
 
 fn is_ini(document: &Document) -> bool {
-    document.file_name().split('.').skip(1).any(|extension| extension.eq_ignore_ascii_case("ini"))
+    has_extension(document, "ini") || has_separate_sections(document) && is_plain_client(&classify(document))
+}
+
+/// Whether the file has sections that its reader keeps apart. Java merges those of a `.properties` file.
+fn has_separate_sections(document: &Document) -> bool {
+    !has_extension(document, "properties") && has_sections(document)
+}
+
+fn has_extension(document: &Document, extension: &str) -> bool {
+    document.file_name().split('.').skip(1).any(|own| own.eq_ignore_ascii_case(extension))
 }
 
 /// Whether librdkafka has a key. Names without a dot are too common to count.

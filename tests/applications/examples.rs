@@ -59,7 +59,7 @@ fn suppressions_are_not_added_to_a_read_only_file() {
     let project = Project::new();
     project.write("a.conf", "akka.kafka.producer.kafka-clients { acks = 7 }\n");
     let stderr = String::from_utf8(project.run("check --add-suppressions=old").stderr).unwrap();
-    assert!(stderr.contains("a.conf: comments cannot be added automatically"), "{stderr}");
+    assert!(stderr.contains("a.conf: no comment can be added for 1 finding"), "{stderr}");
 }
 
 fn run(name: &str) {

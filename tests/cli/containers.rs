@@ -58,7 +58,7 @@ fn standard_input_and_lists_of_connectors_are_read_alike() {
 fn fixes_baselines_and_suppressions_know_json() {
     let folder = Folder::with(&[("connector.json", CONNECTOR)]);
     let run = folder.run(&["--client", "3.9.1", "--add-suppressions=measured", "connector.json"]);
-    assert!(run.err.contains("connector.json: JSON has no comments; use a baseline"), "{}", run.err);
+    assert!(run.err.contains("2 findings (JSON has no comments); use a baseline"), "{}", run.err);
     let run = folder.run(&["--client", "3.9.1", "--fix", "connector.json"]);
     assert!(run.err.contains("fixed in 1 file"), "{}", run.err);
     let mended = fs::read_to_string(folder.path().join("connector.json")).unwrap();

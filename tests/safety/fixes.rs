@@ -83,6 +83,11 @@ fn connectors_in_a_list_get_the_same_pins_as_on_their_own() {
 #[cfg(unix)]
 #[test]
 fn an_interrupted_fix_leaves_whole_files_and_no_temporary_ones() {
+    ["INT", "TERM", "HUP"].into_iter().for_each(interrupt_a_fix);
+}
+
+#[cfg(unix)]
+fn interrupt_a_fix(signal: &str) {
     use std::process::{Command, Stdio};
 
     let folder = Folder::new();
@@ -94,7 +99,7 @@ fn an_interrupted_fix_leaves_whole_files_and_no_temporary_ones() {
     let mut child = command.stdout(Stdio::null()).spawn().unwrap();
     while child.try_wait().unwrap().is_none() {
         if read(&folder, &names[0]) != "acks=1\n" {
-            Command::new("sh").args(["-c", &format!("kill -INT {}", child.id())]).status().unwrap();
+            Command::new("sh").args(["-c", &format!("kill -{signal} {}", child.id())]).status().unwrap();
             break;
         }
         std::thread::sleep(std::time::Duration::from_millis(1));
@@ -128,4 +133,93 @@ fn git_applies_a_diff_of_several_directories() {
     folder.write("fix.patch", folder.run(&["--diff", "--unsafe-fixes"]).out.as_bytes());
     git(&folder, &["apply", "fix.patch"]);
     assert_eq!(names.map(|name| read(&folder, name)), ["acks=all\nlinger.ms=5\n"; 2]);
+}
+
+#[test]
+fn the_sections_of_an_ini_file_are_separate_clients_and_are_not_edited() {
+    let text = "[heartbeat]\nacks = 1\nlinger.ms = 0\n\n[producer]\nbootstrap.servers = kafka:9092\n\
+                enable.idempotence = true\nlinger.ms = 200\nkey.serializer = a.Text\nvalue.serializer = a.Text\n";
+    let fix = ["--fix", "--unsafe-fixes"];
+    for config in ["", "preset = '2026.1'"] {
+        let folder = Folder::with(&[("ackward.toml", config), ("station.config", text)]);
+        assert_eq!(check(&folder, &fix).findings(), ["idempotence-silently-off:2"], "{config}");
+        folder.write("requirements.txt", b"confluent-kafka==2.13.0\n");
+        let run = folder.run(&["--fix", "--unsafe-fixes", "--format", "json"]);
+        assert!(run.findings().iter().all(|finding| !finding.starts_with("duplicate-key")));
+        assert_eq!(read(&folder, "station.config"), text);
+    }
+    // Java does merge the sections of a properties file.
+    let folder = Folder::with(&[("producer.properties", text)]);
+    assert!(check(&folder, &fix).findings().contains(&"duplicate-key:8".to_owned()));
+    folder.run(&["upgrade", "--from", "2.8.2", "--to", "4.0.0", "--pin", "--fix"]);
+    assert_eq!(read(&folder, "producer.properties"), text);
+}
+
+#[test]
+fn a_suppression_goes_above_the_lines_that_a_literal_or_a_comment_joins() {
+    let java = |statements: &str| {
+        format!(
+            "import org.apache.kafka.clients.producer.*;\nclass A {{ void a() {{\n\
+             Properties p = new Properties(); p.put(\"bootstrap.servers\", s);\n{statements}\nnew KafkaProducer<>(p, k, v);\n}} }}\n"
+        )
+    };
+    let python = |statement: &str| format!("from kafka import KafkaProducer\n{statement}\n");
+    let sql =
+        |options: &str| format!("CREATE TABLE t (a INT) WITH (\n{options}\n);\nINSERT INTO t SELECT 1;\n");
+    let cases = [
+        ("a.py", python("§KafkaProducer(bootstrap_servers='k:9092', client_id='''a\nb''', acks=1)"), "#"),
+        ("a.py", python("§p = \\\n  KafkaProducer(bootstrap_servers='k:9092', acks=1)"), "#"),
+        (
+            "a.go",
+            "package a\nimport \"github.com/confluentinc/confluent-kafka-go/v2/kafka\"\nfunc a() {\n\
+             kafka.NewProducer(&kafka.ConfigMap{\"bootstrap.servers\": \"k:9092\",\n\
+             §\"ssl.ca.pem\": `a\nb`, \"acks\": \"2x\",\n})\n}\n"
+                .to_owned(),
+            "//",
+        ),
+        ("A.java", java("§/* a\nb */ p.put(\"acks\", \"1\");"), "//"),
+        ("A.java", java("§p.put(\"client.id\", \"\"\"\n  a\"\"\"); p.put(\"acks\", \"1\");"), "//"),
+        (
+            "A.kt",
+            "import org.apache.kafka.clients.producer.*\nfun a() {\n\
+             §val p = mapOf(\"bootstrap.servers\" to s, \"client.id\" to \"\"\"a\nb\"\"\", \"acks\" to \"1\")\nKafkaProducer<String, String>(p, k, v)\n}\n"
+                .to_owned(),
+            "//",
+        ),
+        ("a.sql", sql("'topic' = 't',\n§'connector' = 'kafka', 'properties.acks' = '1'"), "--"),
+        ("a.sql", sql("'connector' = 'kafka',\n§'topic' = 'a\nb', 'properties.acks' = '1'"), "--"),
+        ("application.yml", "spring:\n§  kafka: {client-id: a, producer: {acks: 1}}\n".to_owned(), "#"),
+    ];
+    for (name, marked, sign) in cases {
+        let folder = Folder::with(&[(name, &marked.replace('§', ""))]);
+        assert_eq!(folder.run(&[]).status, 1, "{marked}");
+        let run = folder.run(&["--add-suppressions=known"]);
+        assert_eq!(run.status, 0, "{marked}{}{}", run.out, run.err);
+        let (before, after) = marked.split_once('§').unwrap();
+        let edited = read(&folder, name);
+        let comment = edited.strip_prefix(before).and_then(|rest| rest.strip_suffix(after)).unwrap().trim();
+        assert!(
+            comment.starts_with(&format!("{sign} ackward: ignore[")) && !comment.contains('\n'),
+            "{edited}"
+        );
+    }
+}
+
+#[test]
+fn a_finding_with_a_line_is_never_suppressed_for_the_whole_file() {
+    let text = "spring.kafka: {client-id: 'a\n  b', producer: {acks: 1}}\n";
+    let folder = Folder::with(&[("application.yml", text)]);
+    let run = check(&folder, &["--add-suppressions=known"]);
+    assert_eq!((run.status, &*read(&folder, "application.yml")), (1, text));
+    assert!(run.err.contains("application.yml: no comment can be added for 1 finding"), "{}", run.err);
+}
+
+#[test]
+fn a_baseline_still_covers_a_key_that_is_now_hidden() {
+    let text = "bootstrap.servers=b:9092\nssl.key.pem=\n-----BEGIN PRIVATE KEY-----\n";
+    let baseline = r#"{"version": 1, "findings": [{"path": "kcat.conf", "rule": "binding-rejects-setting",
+        "role": "shared", "keys": {"-----BEGIN": "[hidden] 16a5"}}]}"#;
+    let folder = Folder::with(&[("kcat.conf", text), ("known.json", baseline)]);
+    assert_eq!(folder.run(&[]).status, 1);
+    assert_eq!(folder.run(&["--baseline", "known.json"]).status, 0);
 }

@@ -137,13 +137,17 @@ fn builders_are_checked_against_the_checkpoint_call_and_each_other() {
 }
 
 #[test]
-fn sql_in_a_string_is_reported_at_its_line_and_never_edited() {
+fn sql_in_a_string_is_reported_at_its_line_and_suppressed_above_the_string() {
     let source = job(&format!("env.executeSql(\"\"\"\n{}\"\"\");", sink_table("properties.acks=1")));
     let project = Project::with(&[("Job.java", &source)]);
     assert_eq!(places(&project), ["10 idempotence-silently-off"]);
     project.check("--fix --unsafe-fixes");
     project.check("--add-suppressions=metrics");
-    assert_eq!(project.read("Job.java"), source);
+    let comment = "// ackward: ignore[idempotence-silently-off] metrics\n";
+    assert_eq!(
+        project.read("Job.java"),
+        source.replace("env.executeSql", &format!("{comment}env.executeSql"))
+    );
 }
 
 #[test]

@@ -21,6 +21,9 @@ pub(crate) fn finish_writes_on_signal() {
             let _ = flag::register_usize(signal, Arc::clone(&PENDING), signal.unsigned_abs() as usize);
         }
     }
+    // A closed terminal lets the run finish. Ending it later would also end a run under `nohup`.
+    #[cfg(unix)]
+    let _ = flag::register(signal_hook::consts::SIGHUP, Arc::default());
 }
 
 /// A write in progress. Dropping the last one delivers a pending signal.

@@ -1,4 +1,4 @@
-//! Findings that are to stay → the comments that say so, as edits.
+//! Builds the comments that suppress findings.
 
 use std::collections::BTreeMap;
 
@@ -8,33 +8,29 @@ use crate::{
     finding::{Edit, FileId, Finding},
 };
 
-/// The edits that silence these findings of a file: above each setting a comment with its rules, and one for
-/// the file for what stands at no setting. What is wrong with comments cannot be silenced by more of them.
+/// The edits that suppress these findings of a file: a comment above each setting, and one for the whole file if a
+/// finding has no line. A finding gets no comment if none can be written above its line.
 pub fn add(file: FileId, document: &Document, findings: &[Finding], reason: &str) -> Vec<Edit> {
-    let mut at_entries: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
-    let mut in_file: Vec<&str> = Vec::new();
+    let reason: String = reason.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
+    // By the line that the comment goes above. `None` is the whole file.
+    let mut by_line = BTreeMap::new();
     for finding in findings.iter().filter(|finding| finding.file == file && !is_about_comments(finding.rule))
     {
-        let line = finding.span.map(|span| document.source().line_at(span.start));
-        match line.and_then(|line| document.entry_on(line)) {
-            Some(entry) => at_entries.entry(entry.index).or_default().push(finding.rule),
-            None => in_file.push(finding.rule),
-        }
+        let entry = match finding.span.map(|span| document.entry_on(document.source().line_at(span.start))) {
+            Some(None) => continue,
+            entry => entry.flatten(),
+        };
+        let line = entry.map(|entry| document.first_joined_line(entry.line));
+        by_line.entry(line).or_insert((entry, Vec::new())).1.push(finding.rule);
     }
-    let reason: String = reason.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
-    let mut comments = Vec::new();
-    for (index, rules) in at_entries {
-        match document.with_comment(Some(document.entry(index)), &comment("ignore", rules.clone(), &reason)) {
-            Some(change) => comments.push(change),
-            None => in_file.extend(rules),
-        }
-    }
-    if !in_file.is_empty() {
-        let change = document.with_comment(None, &comment("ignore-file", in_file, &reason));
-        comments.splice(0..0, change);
-    }
+    let changes = by_line.into_values().filter_map(|(entry, rules)| {
+        document.with_comment(
+            entry,
+            &comment(if entry.is_some() { "ignore" } else { "ignore-file" }, rules, &reason),
+        )
+    });
     let mut edits: Vec<Edit> = Vec::new();
-    for change in comments {
+    for change in changes {
         match edits.first_mut() {
             // Two insertions at one place are one.
             Some(first) if first.span.start == change.span.start => first.text.push_str(&change.text),

@@ -51,7 +51,7 @@ impl<'a> Orders<'a> {
         let spans = finding.span.into_iter().chain(related).filter(|_| !is_about_comments(finding.rule));
         let entries =
             spans.filter_map(|span| self.document.entry_on(self.document.source().line_at(span.start)));
-        let places = entries.map(|entry| Some(entry.line)).chain([None]);
+        let places = entries.map(|entry| Some(self.document.first_joined_line(entry.line))).chain([None]);
         let mut first: Option<usize> = None;
         for target in places.flat_map(|place| ids_of(finding).map(move |id| (id, place))) {
             if let Some(order) = self.by_rule.get_mut(&target) {
@@ -73,7 +73,9 @@ impl<'a> Orders<'a> {
         let id = FormerId::named(name).map_or(rule(name)?.id, |former| former.id);
         match scope {
             Scope::File => Some((id, None)),
-            Scope::Entry(index) => Some((id, Some(self.document.entry(index).line))),
+            Scope::Entry(index) => {
+                Some((id, Some(self.document.first_joined_line(self.document.entry(index).line))))
+            }
             Scope::Nothing => None,
         }
     }

@@ -95,7 +95,7 @@ impl Check {
         let mut pass = self.fix(pass, &mut request, &context, notices)?;
         #[cfg(feature = "system")]
         if let Some(reason) = &self.add_suppressions {
-            let changed = silence::add_suppressions(pass, reason, notices)?;
+            let changed = silence::add_suppressions(pass, reason, &request, &context, notices)?;
             request.lookup = request.lookup.with_texts(changed.iter());
             pass = Pass::new(&request, &context, notices)?;
         }

@@ -32,6 +32,9 @@ pub(super) fn assign(document: &Document, task: &Task, lookup: &Lookup, files: &
         release_of(library, path.parent()?, files)
     };
     let finish = |client: &mut Client| {
+        if client.library == Library::Java {
+            return;
+        }
         let because = match &spec.by {
             By::Flag(flag) => format!("{flag} {}", spec.value.trim()),
             by => by.to_string(),
@@ -62,13 +65,14 @@ pub(super) fn assign(document: &Document, task: &Task, lookup: &Lookup, files: &
     let is_enabled = applied.settings.preset.value.includes(Edition::V2026_2)
         || !requested.difference(VersionSet::ALL).is_empty();
     let assigned = hints.apply(document, finish)?;
-    if is_enabled {
+    if is_enabled || assigned.other_families().next().is_none() {
         return Some(assigned);
     }
-    (classify(document).kind == Kind::NotKafka).then(|| {
-        unread(document.source(), document.syntax())
-            .with_gaps([Gap::newer_preset("files of non-Java clients")])
-    })
+    if classify(document).kind == Kind::NotKafka {
+        let gap = Gap::newer_preset("files of non-Java clients");
+        return Some(unread(document.source(), document.syntax()).with_gaps([gap]));
+    }
+    FamilyHints { requested: Some(Family::Java), ..hints }.apply(document, finish)
 }
 
 fn choose_release(client: &mut Client, requested: Named, detect: impl Fn(Library) -> Option<Selected>) {

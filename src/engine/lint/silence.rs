@@ -1,22 +1,39 @@
-//! Findings → comments in the files that silence them.
+//! Suppresses the findings of a run by adding comments to the files.
 
-use std::{collections::BTreeMap, io, path::Path};
+use std::{
+    collections::{BTreeMap, HashSet},
+    io,
+    path::Path,
+};
 
-use super::{Error, Notices, files::Whereabouts, mend::write, run::Pass};
+use super::{
+    Error, Notices, Unheard, context::Context, files::Whereabouts, mend::write, request::Request, run::Pass,
+};
 use crate::{
-    document::Syntax,
-    finding::{FileId, Finding},
-    fix::{edited, verify},
-    json, reader,
+    document::Document,
+    finding::{Edit, FileId, Finding},
+    fix::{bytes_of, edited, verify},
+    reader,
+    report::Report,
     source::Source,
     spoken::counted,
     suppress,
 };
 
-/// Suppresses the findings in requested files with comments. Returns the files that changed.
+/// The findings of one file, and the comments that should suppress them.
+struct Plan<'a> {
+    id: FileId,
+    document: &'a Document,
+    findings: Vec<Finding>,
+    edits: Vec<Edit>,
+}
+
+/// Adds comments to the requested files, if a check of the result shows that they work. Returns the changed files.
 pub(super) fn add_suppressions(
-    Pass { run, requested, .. }: Pass,
+    Pass { mut run, requested, .. }: Pass,
     reason: &str,
+    request: &Request,
+    context: &Context,
     notices: &mut dyn Notices,
 ) -> Result<Vec<Source>, Error> {
     if run.tasks.iter().any(|task| matches!(task.input.place, Whereabouts::Given(_))) {
@@ -24,36 +41,70 @@ pub(super) fn add_suppressions(
         return Err(Error::Write { path: "-".into(), error });
     }
     let mut by_file: BTreeMap<FileId, Vec<Finding>> = BTreeMap::new();
-    for finding in run.report.findings.into_iter().filter(|finding| requested.contains(&finding.file)) {
+    for finding in run.report.findings.drain(..).filter(|finding| requested.contains(&finding.file)) {
         by_file.entry(finding.file).or_default().push(finding);
     }
+    let plan = |(id, findings): (FileId, Vec<Finding>)| {
+        let document = &run.report.file(id).document;
+        Plan { id, document, edits: suppress::add(id, document, &findings, reason), findings }
+    };
+    let plans: Vec<Plan<'_>> = by_file.into_iter().map(plan).collect();
+    let texts: Vec<Source> = plans.iter().filter_map(Plan::edited).collect();
+    let lookup = request.lookup.with_texts(texts.iter());
+    let trial = Pass::new(&Request { lookup, ..request.clone() }, context, &mut Unheard)?.run.report;
+    let remaining: HashSet<_> = trial.findings.iter().map(|finding| place_of(finding, &trial)).collect();
     let mut changed = Vec::new();
-    for (id, findings) in by_file {
-        let document = &run.report.files[id.0].document;
-        let source = document.source();
-        let edits = suppress::add(id, document, &findings, reason);
-        if edits.is_empty() {
-            // HOCON files and scripts are read with the syntax of JSON too.
-            let is_json = document.syntax() == Syntax::Json
-                && (Path::new(source.name())
-                    .extension()
-                    .is_some_and(|extension| extension.eq_ignore_ascii_case("json"))
-                    || json::looks_like_it(source.bytes()));
-            let cause =
-                if is_json { "JSON has no comments" } else { "comments cannot be added automatically" };
-            notices.note(&format!("{}: {cause}; use a baseline, or `ignore` in ackward.toml", source.name()));
+    for mut plan in plans {
+        let source = plan.document.source();
+        let count = plan.findings.len();
+        plan.drop_findings_in(&remaining);
+        plan.edits = suppress::add(plan.id, plan.document, &plan.findings, reason);
+        if plan.findings.len() < count {
+            let is_json = Path::new(source.name()).extension().is_some_and(|extension| extension == "json");
+            let cause = if is_json { " (JSON has no comments)" } else { "" };
+            notices.note(&format!(
+                "{}: no comment can be added for {}{cause}; use a baseline, or `ignore` in ackward.toml",
+                source.name(),
+                counted(count - plan.findings.len(), "finding"),
+            ));
         }
-        if let Some(bytes) = edited(source, &edits) {
-            let silenced = Source::new(source.name(), bytes);
-            verify(document, &reader::read(silenced.clone()), &edits.iter().collect::<Vec<_>>(), &[])
-                .map_err(|side_effect| Error::Write {
-                    path: source.name().into(),
-                    error: io::Error::other(side_effect),
-                })?;
-            write(&run.tasks[id.0].input, source, &silenced)?;
-            changed.push(silenced);
+        if let Some(after) = plan.edited() {
+            let side_effect =
+                |error| Error::Write { path: source.name().into(), error: io::Error::other(error) };
+            verify(plan.document, &reader::read(after.clone()), &Vec::from_iter(&plan.edits), &[])
+                .map_err(side_effect)?;
+            write(&run.tasks[plan.id.0].input, source, &after)?;
+            changed.push(after);
         }
     }
     notices.note(&format!("comments added to {}", counted(changed.len(), "file")));
     Ok(changed)
+}
+
+/// A finding's file, rule and offset.
+type FindingPlace<'a> = (&'a str, &'static str, Option<usize>);
+
+fn place_of<'a>(finding: &Finding, report: &'a Report) -> FindingPlace<'a> {
+    (report.file(finding.file).source().name(), finding.rule, finding.span.map(|span| span.start))
+}
+
+impl Plan<'_> {
+    fn edited(&self) -> Option<Source> {
+        let source = self.document.source();
+        Some(Source::new(source.name(), edited(source, &self.edits)?))
+    }
+
+    /// Drops the findings that the edited file still has.
+    fn drop_findings_in(&mut self, remaining: &HashSet<FindingPlace<'_>>) {
+        let source = self.document.source();
+        self.edits.sort_by_key(|edit| edit.span.start);
+        let mut inserted = vec![0];
+        for edit in &self.edits {
+            inserted.push(inserted[inserted.len() - 1] + bytes_of(edit, source).len());
+        }
+        let moved = |offset| offset + inserted[self.edits.partition_point(|edit| edit.span.start <= offset)];
+        self.findings.retain(|finding| {
+            !remaining.contains(&(source.name(), finding.rule, finding.span.map(|span| moved(span.start))))
+        });
+    }
 }

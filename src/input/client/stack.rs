@@ -101,8 +101,11 @@ impl Client {
         }
     }
 
-    /// The same client of a library other than the Java client, in its newest release.
+    /// The same client of a library. Unless that is the Java client, it is in its newest release.
     pub(crate) fn of_library(mut self, library: Library) -> Self {
+        if library == Library::Java {
+            return self;
+        }
         let releases = VersionSet::one(Version::newest_of(library.family()));
         self.place.release =
             Some(Named { releases, because: "the newest known release, because none was specified".into() });

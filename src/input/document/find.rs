@@ -57,8 +57,9 @@ impl Document {
     pub fn entry_below(&self, comment: usize) -> Option<usize> {
         let line = self.comment(comment).line;
         let next = self.records.partition_point(|record| record.line as usize <= line);
-        let below = self.records.get(next)?.line;
-        let between = self.remarks.partition_point(|other| other.line < below) - (comment + 1);
-        (line + 1 + between == below as usize).then_some(next)
+        let below = self.first_joined_line(self.records.get(next)?.line as usize);
+        let between =
+            self.remarks.partition_point(|other| (other.line as usize) < below).checked_sub(comment + 1)?;
+        (line + 1 + between == below).then_some(next)
     }
 }

@@ -163,6 +163,12 @@ pub trait Grammar: Send + Sync {
         Vec::new()
     }
 
+    /// The last line, up to this one, above which a comment can be written. Lines are joined by a literal or a
+    /// comment that spans them, and a suppression covers all of them.
+    fn first_joined_line(&self, _source: &Source, line: usize) -> usize {
+        line
+    }
+
     /// The entry that a comment is about: the one on the line below it, or below the comments that follow.
     fn entry_of(&self, document: &Document, comment: usize) -> Option<usize> {
         document.entry_below(comment)
@@ -238,6 +244,11 @@ impl Document {
     #[must_use]
     pub fn entry_of(&self, comment: usize) -> Option<usize> {
         self.grammar.entry_of(self, comment)
+    }
+
+    /// See [`Grammar::first_joined_line`].
+    pub(crate) fn first_joined_line(&self, line: usize) -> usize {
+        self.grammar.first_joined_line(&self.source, line)
     }
 
     /// The first malformed escape, for which nothing of the file reaches a client: from it `Properties.load`

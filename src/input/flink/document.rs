@@ -1,10 +1,13 @@
 //! A SQL script as a document with one entry per assignment, and how fixes edit it.
 
-use std::ops::Range;
+use std::{ops::Range, sync::OnceLock};
 
-use super::script::{Assignment, Script};
+use super::{
+    lexer::tokenize,
+    script::{Assignment, Script},
+};
 use crate::{
-    document::{Change, Comment, Document, Draft, Entry, Grammar, Read, Syntax},
+    document::{Change, Comment, Document, Draft, Entry, Grammar, JoinedLines, Read, Syntax},
     source::{Source, Span},
 };
 
@@ -17,11 +20,25 @@ pub(super) fn document_of(script: &Script, source: &Source) -> Document {
     for &span in &script.comments {
         draft.comment(Comment { span, line: source.line_at(span.start) });
     }
-    draft.finish(source.clone(), Box::new(SqlGrammar))
+    draft.finish(source.clone(), Box::new(SqlGrammar::default()))
 }
 
 /// Replaces string literals and adds comments. It never adds or removes an option.
-struct SqlGrammar;
+#[derive(Default)]
+struct SqlGrammar {
+    joined_lines: OnceLock<JoinedLines>,
+}
+
+impl SqlGrammar {
+    fn joined_lines(&self, source: &Source) -> &JoinedLines {
+        self.joined_lines.get_or_init(|| {
+            // Replacing each byte that is not ASCII keeps the offsets in any encoding.
+            let ascii = |byte: &u8| if byte.is_ascii() { char::from(*byte) } else { '_' };
+            let text: String = source.bytes().iter().map(ascii).collect();
+            JoinedLines::new(source, tokenize(&text).map(|token| token.span))
+        })
+    }
+}
 
 impl Grammar for SqlGrammar {
     fn syntax(&self) -> Syntax {
@@ -42,12 +59,11 @@ impl Grammar for SqlGrammar {
 
     fn with_comment(&self, document: &Document, about: Option<Entry<'_>>, text: &str) -> Option<Change> {
         let (source, entry) = (document.source(), about.or_else(|| document.entries().next())?);
-        let start = source.line_span(entry.line)?.start;
-        let before = source.text(Span::new(start, entry.key_span.start));
-        let indent = &before[..before.len() - before.trim_start().len()];
-        // After a quote, the line may start inside a string, and the comment would be about another option.
-        (!before.contains('\'') && !text.contains(['\r', '\n']))
-            .then(|| Change { span: Span::at(start), text: format!("{indent}-- {text}\n") })
+        self.joined_lines(source).insert_above(source, entry.line, &format!("-- {text}"))
+    }
+
+    fn first_joined_line(&self, source: &Source, line: usize) -> usize {
+        self.joined_lines(source).first(line)
     }
 }
 

@@ -4,7 +4,10 @@ use std::collections::{HashMap, HashSet};
 
 use crate::{
     document::{Document, Entry, Place},
-    input::client::{Client, Layer, Library},
+    input::{
+        client::{Client, Layer, Library},
+        properties::section_name,
+    },
     kafka::{self, KeyId, Role},
     source::Span,
 };
@@ -36,8 +39,7 @@ impl<'a> Section<'a> {
     pub(crate) fn of_ini(document: &'a Document) -> Vec<Self> {
         let mut sections = vec![Self::new(document, "")];
         for entry in document.entries().filter(|entry| !entry.key.starts_with(';')) {
-            let line = document.source().borrowed(entry.span()).unwrap_or_default();
-            if let Some((name, _)) = line.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
+            if let Some(name) = section_name(document.source(), entry.span()) {
                 sections.push(Self::new(document, name));
             } else if let Some(section) = sections.last_mut() {
                 section.entries.push((entry.key, entry));

@@ -9,9 +9,11 @@ mod grammar;
 mod lines;
 mod places;
 mod problems;
+mod sections;
 mod write;
 
 pub use self::decode::Malformed;
+pub(crate) use self::sections::{has_sections, section_name};
 pub use self::write::{escape_key, escape_value, write_pair};
 use crate::{
     document::{Document, Draft, Grammar, LARGEST, Read},
@@ -26,7 +28,9 @@ pub fn read(source: Source) -> Document {
     // Most lines are longer; a small file then takes one allocation.
     let mut draft = Draft::of_about((bytes.len() / 24).min(64));
     let mut lines = lines::Lines::new(bytes);
+    let mut has_sections = false;
     while let Some(line) = lines.next(|comment| draft.comment(comment)) {
+        has_sections |= section_name(&source, line.key.cover(line.value)).is_some();
         let mut text = decode::Text::new(&source);
         let key = text.decode(line.key, line.has_backslash);
         let value = text.decode(line.value, line.has_backslash);
@@ -46,7 +50,7 @@ pub fn read(source: Source) -> Document {
             },
         );
     }
-    draft.finish(source, grammar())
+    draft.finish(source, if has_sections { Box::new(sections::Sectioned) } else { grammar() })
 }
 
 /// How things are written back into such a file.

@@ -110,19 +110,23 @@ impl Grammar for Yaml {
         let Some(entry) = about else {
             return Some(Change { span: Span::at(0), text: format!("# {text}\n") });
         };
-        // In quotes, and where lines are folded, it would become part of the text.
-        if self.text_at(entry.key_span).is_some_and(|text| !text.has_own_lines()) {
-            return None;
-        }
-        let line = source.line_span(entry.line)?;
-        let before = source.text(Span::new(line.start, entry.key_span.start));
-        // In the middle of a line there may be more than this entry, and before it a text that is not
-        // complete.
-        let indent = before.trim_end_matches(['"', '\'']).trim_end_matches("- ");
-        indent
-            .trim()
-            .is_empty()
-            .then(|| Change { span: Span::at(line.start), text: format!("{indent}# {text}\n") })
+        let number = self.first_joined_line(source, entry.line);
+        let line = source.line_span(number)?;
+        let indent: String = source.text(line).chars().take_while(|c| *c == ' ').collect();
+        // The line may start inside the scalar of an earlier entry.
+        let is_free =
+            document.entry_on(number.saturating_sub(1)).is_none_or(|above| above.last_line < number);
+        is_free.then(|| Change { span: Span::at(line.start), text: format!("{indent}# {text}\n") })
+    }
+
+    /// An embedded file that is quoted or folded is joined to the line of its opening quote or `>`.
+    fn first_joined_line(&self, source: &Source, line: usize) -> usize {
+        let Some(span) = source.line_span(line) else { return line };
+        let before = &self.texts[..self.texts.partition_point(|text| text.span().start <= span.end)];
+        let text = before.last().filter(|text| !text.has_own_lines() && span.start < text.span().end);
+        text.map_or(line, |text| {
+            source.line_at(source.bytes()[..text.span().start].trim_ascii_end().len().saturating_sub(1))
+        })
     }
 
     fn problems(&self, document: &Document, is_key: &dyn Fn(&str) -> bool) -> Vec<SyntaxProblem> {

@@ -35,8 +35,9 @@ pub(super) fn cover(
             || files.any(|file| {
                 let document = &report.file(file).document;
                 let path = &base.relative(document.source().name());
-                let lookups =
-                    ids_of(finding).flat_map(|id| keys(now).map(move |key| [path.as_str(), id, key]));
+                // An older version may have recorded a key that this one hides.
+                let names = || keys(now).chain(finding.keys.iter().map(String::as_str));
+                let lookups = ids_of(finding).flat_map(|id| names().map(move |key| [path.as_str(), id, key]));
                 lookups.filter_map(|lookup| by_key.get(&lookup)).flatten().any(|index| {
                     let (entry, count) = &mut rest[*index];
                     is_unchanged(entry, now, finding, (file, document)) && take(count)

@@ -1,14 +1,19 @@
 //! Source files as documents: one entry for each write and each construction, and how fixes edit them.
 
-use std::{collections::BTreeMap, ops::Range, sync::Arc};
+use std::{
+    collections::BTreeMap,
+    ops::Range,
+    sync::{Arc, OnceLock},
+};
 
 use crate::{
     code::{
         languages::front_end,
+        literals::Literals,
         module::Module,
         site::{CodeClient, HOLE, KeyForm, RANDOM, Step, Write},
     },
-    document::{Change, Comment, Document, Draft, Entry, Grammar, Read, Syntax, UNKNOWN},
+    document::{Change, Comment, Document, Draft, Entry, Grammar, JoinedLines, Read, Syntax, UNKNOWN},
     flink::sink::{SET_GUARANTEE, SET_PREFIX},
     kafka::{Client, KeyId, Type},
     source::{Source, Span},
@@ -97,12 +102,31 @@ fn document(module: &Module<'_>, source: &Source, rows: &[Row]) -> Option<Docume
         draft.comment(Comment { span, line: source.line_at(span.start) });
     }
     module.files.keep(source);
-    Some(draft.finish(source.clone(), Box::new(CodeGrammar { line_comment: file.front_end.line_comment })))
+    Some(draft.finish(
+        source.clone(),
+        Box::new(CodeGrammar { line_comment: file.front_end.line_comment, joined_lines: OnceLock::new() }),
+    ))
 }
 
 /// Replaces literals and adds comments. It never adds or removes a statement.
 struct CodeGrammar {
     line_comment: &'static str,
+    joined_lines: OnceLock<JoinedLines>,
+}
+
+impl CodeGrammar {
+    fn joined_lines(&self, source: &Source) -> &JoinedLines {
+        self.joined_lines.get_or_init(|| {
+            let bytes = source.bytes();
+            let continuations = ["\\\n", "\\\r\n"].into_iter().flat_map(|end| {
+                let spans = memchr::memmem::find_iter(bytes, end);
+                spans.map(|at| Span::new(at, bytes.len().min(at + end.len() + 1)))
+            });
+            let Literals { fragments, comments, .. } = Literals::of(source).unwrap_or_default();
+            let literals = fragments.iter().map(|fragment| fragment.literal);
+            JoinedLines::new(source, literals.chain(comments).chain(continuations))
+        })
+    }
 }
 
 impl Grammar for CodeGrammar {
@@ -127,17 +151,14 @@ impl Grammar for CodeGrammar {
 
     fn with_comment(&self, document: &Document, about: Option<Entry<'_>>, text: &str) -> Option<Change> {
         let source = document.source();
-        let line = source.line_span(about.or_else(|| document.entries().next())?.line)?;
-        let indent: String = source.text(line).chars().take_while(|c| matches!(c, ' ' | '\t')).collect();
-        let is_in_text_block = source.text(Span::new(0, line.start)).matches(r#"""""#).count() % 2 == 1;
-        // Java decodes `\u` even in comments, and a comment cannot follow a continued line.
-        let is_safe = !is_in_text_block
-            && !text.contains(['\\', '\n', '\r'])
-            && !source.bytes()[..line.start].trim_ascii_end().ends_with(b"\\");
-        is_safe.then(|| Change {
-            span: Span::at(line.start),
-            text: format!("{indent}{} {text}\n", self.line_comment),
-        })
+        let line = about.or_else(|| document.entries().next())?.line;
+        let comment = format!("{} {text}", self.line_comment);
+        // Java decodes `\u` even in comments.
+        self.joined_lines(source).insert_above(source, line, &comment).filter(|_| !text.contains('\\'))
+    }
+
+    fn first_joined_line(&self, source: &Source, line: usize) -> usize {
+        self.joined_lines(source).first(line)
     }
 
     /// A comment is about the setting on its own line, or else about the one in the next statement.
@@ -146,7 +167,8 @@ impl Grammar for CodeGrammar {
         let next = document.entries().find(|entry| entry.last_line >= line)?;
         let on_line = |entry: &Entry<'_>| entry.line == next.line && !entry.key.is_empty();
         let entry = document.entries_from(next.index).find(on_line).unwrap_or(next);
-        let between = source.text(Span::new(span.end, source.line_span(entry.line)?.start.max(span.end)));
+        let start = source.line_span(self.first_joined_line(source, entry.line))?.start;
+        let between = source.text(Span::new(span.end, start.max(span.end)));
         let leads_there =
             |line: &str| line.is_empty() || line.starts_with(self.line_comment) || line.ends_with(['(', '=']);
         between.lines().map(str::trim).all(leads_there).then_some(entry.index)
