@@ -1,15 +1,19 @@
 //! `ackward init`: the repository as it is → an `ackward.toml` to start from.
 
-use std::{fs::File, io::Write, path::Path, sync::Arc};
+use std::{collections::BTreeMap, fs::File, io::Write, path::Path, sync::Arc};
 
 use super::{Error, Status, Terminal, reading::here};
 use crate::{
-    build_files::{Detected, Detector, Says},
     classify::{Kind, classify},
-    lint::{Notices, Reading, Scope},
+    lint::{ClientFrom, Notices, ReadAs, Reading, Scope},
     project::{FILE_NAME, init},
     render::counted,
+    spoken::and_more,
+    vfs::{Disk, Memory},
 };
+
+/// How many releases are named.
+const MAX_RELEASES: usize = 3;
 
 /// Looks at what lies here, and writes the file; an existing one is left alone.
 pub(super) fn run(terminal: &mut Terminal) -> Result<Status, Error> {
@@ -18,24 +22,30 @@ pub(super) fn run(terminal: &mut Terminal) -> Result<Status, Error> {
     if path.symlink_metadata().is_ok() {
         return Err(Error::Exists(FILE_NAME.into()));
     }
-    let scope = Scope { here: here.clone(), isolated: true, ..Scope::default() };
-    let mut reading = Reading::prepare(&scope, terminal)?;
-    let mut seen = init::Seen::default();
+    // Reads the project as `check` will once the file exists.
+    let mut files = Memory::over(Arc::new(Disk));
+    files.insert(&path, b"".as_slice());
+    let mut reading = Reading::prepare_in(Arc::new(files), &Scope { here, ..Scope::default() }, terminal)?;
+    let (mut seen, mut releases) = (init::Seen::default(), BTreeMap::new());
     for (task, document) in reading.read(terminal) {
         let classification = classify(&document);
-        if !matches!(classification.kind, Kind::NotKafka | Kind::Dialect(_)) && classification.is_judged() {
-            seen.files.push((task.input.shown.clone(), classification.kind.name()));
+        if matches!(classification.kind, Kind::NotKafka | Kind::Dialect(_)) || !classification.is_judged() {
+            continue;
+        }
+        seen.files.push((task.input.shown.clone(), classification.kind.name()));
+        let ReadAs { clients, because, from } = task.applied.read_as_in(&document);
+        match from {
+            ClientFrom::BuildFiles | ClientFrom::File => {
+                releases.entry(clients.titled()).or_insert(because);
+            }
+            ClientFrom::Unclear | ClientFrom::TooOld => seen.unclear = Some(because.to_string()),
+            ClientFrom::Settings | ClientFrom::Nobody => {}
         }
     }
-    match detected(&seen, &here).map(|detected| (detected.says, detected.because(&here))) {
-        Some((Says::Releases(clients), because)) => seen.client = Some((clients.to_string(), because)),
-        Some((_, because)) => seen.unclear = Some(because),
-        None => {}
-    }
+    seen.client = describe(&releases);
     write(&path, &init::text(&seen))?;
-    let release = seen
-        .client
-        .map_or_else(String::new, |(release, because)| format!(", kafka-clients {release} ({because})"));
+    let release =
+        seen.client.map_or_else(String::new, |(release, because)| format!(", {release} ({because})"));
     terminal.note(&format!(
         "created {FILE_NAME}; {} found{release}",
         counted(seen.files.len(), "client configuration")
@@ -43,12 +53,15 @@ pub(super) fn run(terminal: &mut Terminal) -> Result<Status, Error> {
     Ok(Status::Clean)
 }
 
-/// What the build files nearest to the configuration files say of the release.
-fn detected(seen: &init::Seen, here: &Path) -> Option<Arc<Detected>> {
-    let top = crate::git::repository(here);
-    let mut detector = Detector::default();
-    let folders = seen.files.iter().filter_map(|(path, _)| here.join(path).parent().map(Path::to_owned));
-    folders.chain([here.to_owned()]).find_map(|folder| detector.detect(&folder, &top))
+/// The releases of the project's clients, and where they come from.
+fn describe(releases: &BTreeMap<String, Arc<str>>) -> Option<(String, String)> {
+    let (first, because) = releases.first_key_value()?;
+    if releases.len() == 1 {
+        return Some((first.clone(), because.to_string()));
+    }
+    let named: Vec<&str> = releases.keys().take(MAX_RELEASES).map(String::as_str).collect();
+    let more = and_more(releases.len() - named.len());
+    Some((format!("{}{more}", named.join(", ")), "it differs by module".into()))
 }
 
 fn write(path: &Path, text: &str) -> Result<(), Error> {

@@ -153,3 +153,26 @@ fn a_dependency_file_rechecks_the_clients_whose_release_it_names() {
         assert_eq!(reported(&folder.run(&[build_file, "--format=json"])), [client.0], "{build_file}");
     }
 }
+
+#[test]
+fn init_names_the_releases_that_check_uses() {
+    let python = "from confluent_kafka import Producer\nProducer({'bootstrap.servers': 'b:9092'})\n";
+    let folder = Folder::with(&[
+        ("a/send.py", python),
+        ("a/uv.lock", "[[package]]\nname = \"confluent-kafka\"\nversion = \"2.6.1\"\n"),
+    ]);
+    let config = folder.path().join("ackward.toml");
+    folder.run(&["init"]);
+    let text = std::fs::read_to_string(&config).unwrap();
+    assert!(
+        text.contains("Here that is librdkafka 2.6.1 (a/uv.lock") && !text.contains("4.4.0\"\n"),
+        "{text}"
+    );
+
+    std::fs::remove_file(&config).unwrap();
+    folder.write("b/producer.properties", b"acks=all\n");
+    folder
+        .write("b/build.gradle", b"dependencies { implementation 'org.apache.kafka:kafka-clients:3.0.0' }\n");
+    let run = folder.run(&["init"]);
+    assert!(run.err.contains("kafka-clients 3.0.0, librdkafka 2.6.1 (it differs by module)"), "{}", run.err);
+}

@@ -370,3 +370,24 @@ fn what_differs_between_releases_names_them() {
         assert_eq!(run.out.lines().filter(|line| line.contains(expected)).count(), 1);
     }
 }
+
+#[test]
+fn acks_zero_is_reported_as_loss_and_not_as_duplicates() {
+    for client in ["3.9.1", "kafka-python-latest"] {
+        let args = ["-", "--client", client, "--role", "producer"];
+        let [zero, one] = [b"acks=0\n", b"acks=1\n"].map(|text| Folder::new().pipe(text, &args).out);
+        assert!(zero.contains("records can be lost without an error"), "{zero}");
+        assert!(!zero.contains("duplicates") && !zero.contains("idempotence=false"), "{zero}");
+        assert!(one.contains("retries can write duplicates"), "{one}");
+    }
+}
+
+#[test]
+fn a_misspelt_login_module_keeps_its_semicolon() {
+    let text = "bootstrap.servers=b:9092\nacks=all\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\n\
+                sasl.jaas.config=org.apache.kafka.common.securty.plain.PlainLoginModule required \
+                username=\"a\" password=\"b\";\n";
+    let report = Folder::new().pipe(text.as_bytes(), &["-", "--client", "3.9.1", "--format", "json"]).json();
+    let help = report["findings"][0]["help"].as_str().unwrap();
+    assert_eq!(help, "use org.apache.kafka.common.security.plain.PlainLoginModule");
+}

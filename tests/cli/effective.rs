@@ -562,3 +562,18 @@ fn the_removal_of_a_prefix_is_named_as_an_assumption() {
         run.out
     );
 }
+
+#[test]
+fn a_value_that_is_set_at_run_time_is_not_called_invalid() {
+    let spring = "spring.kafka:\n  bootstrap-servers: ${KAFKA_SERVERS}\n  producer.acks: all\n";
+    let python =
+        "from kafka import KafkaProducer\nimport sys\nKafkaProducer(bootstrap_servers=sys.argv[1])\n";
+    for (name, text, expected) in [
+        ("application.yml", spring, "line 2: set at run time: ${KAFKA_SERVERS}"),
+        ("send.py", python, "line 3: set at run time"),
+        ("producer.properties", "linger.ms=soon\n", "line 1: the value is invalid"),
+    ] {
+        let out = Folder::with(&[(name, text)]).run(&["effective"]).out;
+        assert!(out.split_whitespace().collect::<Vec<_>>().join(" ").contains(expected), "{out}");
+    }
+}

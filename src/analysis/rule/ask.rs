@@ -2,7 +2,7 @@
 
 use super::{
     case::Case,
-    definition::{Argument, KeyRef, Native, PolicyFlag, Predicate, Rule, Test},
+    definition::{Argument, KeyRef, Native, PolicyFlag, Predicate, Rule, Test, Variant},
     extent::Extent,
     findings::{Findings, Grade},
     native,
@@ -28,10 +28,13 @@ pub(super) fn ask(rule: &'static Rule, case: &Case<'_>, findings: &mut Findings)
     match rule.predicate {
         Predicate::Require(key, test) if case.holds(key, &test) == Some(false) => {
             let limit = || {
-                Details::new([(
-                    Argument::Limit,
-                    case.bound(&test).map_or_else(String::new, |limit| limit.to_string()),
-                )])
+                let limit = case.bound(&test).map_or_else(String::new, |limit| limit.to_string());
+                // Zero often disables a feature, so a rule may have a text for it.
+                let is_zero = case.value(key).is_some_and(|value| value.to_string() == "0");
+                let texts = &rule.definition().texts;
+                let has_text = texts.label.is_some_and(|label| label.of(Some(Variant::Zero)).is_some());
+                let variant = (is_zero && has_text).then_some(Variant::Zero);
+                Details { variant, ..Details::new([(Argument::Limit, limit)]) }
             };
             tell(rule, grade(rule, key, case), &involved(rule, key, &test, case), case, limit, findings);
         }

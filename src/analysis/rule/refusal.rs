@@ -193,14 +193,13 @@ fn details(refusal: &Refusal, case: &Case<'_>) -> Details {
         details.arguments.push((Argument::Accepted, accepted::described(definition, version)));
         details.arguments.push((Argument::Meant, meant.unwrap_or_default()));
     }
-    let class = || {
-        class_name::fate(java_trim(refusal.part.as_deref().unwrap_or(&text)), version, case.own.file.asked)
-    };
+    let class_name = java_trim(refusal.part.as_deref().unwrap_or(&text));
+    let class = || class_name::fate(class_name, version, case.own.file.asked);
     details.variant = match refusal.reason {
         Reason::ClassNotFound | Reason::ClassNotFoundLate if refusal.part.as_deref() == Some("") => {
             Some(Variant::NoName)
         }
-        Reason::ClassNotFound | Reason::ClassNotFoundLate if java_trim(&text).ends_with(';') => {
+        Reason::ClassNotFound | Reason::ClassNotFoundLate if class_name.ends_with(';') => {
             Some(Variant::Semicolon)
         }
         Reason::ClassNotFound | Reason::ClassNotFoundLate => class().map(|fate| {

@@ -1,7 +1,7 @@
 //! Each text that is written → the value that the client makes of it, or why it refuses.
 
 use super::{
-    By, Origin, Reason, Written, classes,
+    By, Origin, Reason, Setting, Written, classes,
     classes::Lookup,
     is_placeholder_of,
     placeholder::{has_only_unknown_credentials, is_marked_unknown},
@@ -31,7 +31,9 @@ impl<'a> Stage<'a> {
                 By::Framework { because, .. } => (Origin::Framework, Some(because)),
             };
             let value = self.parse_text(definition.key, definition.kind, definition.validator, text);
-            self.settings[position].value = value;
+            let setting = &mut self.settings[position];
+            setting.because = setting.because.or(value.is_none().then_some(Setting::SET_AT_RUN_TIME));
+            setting.value = value.unwrap_or(Value::Unknown);
         }
     }
 
@@ -44,23 +46,30 @@ impl<'a> Stage<'a> {
         }
     }
 
-    fn parse_text(&mut self, key: KeyId, kind: Type, validator: Validator, text: &'a str) -> Value<'a> {
+    /// The value, or `None` if it is set at run time.
+    fn parse_text(
+        &mut self,
+        key: KeyId,
+        kind: Type,
+        validator: Validator,
+        text: &'a str,
+    ) -> Option<Value<'a>> {
         if providers::resolves(self.version, &self.written, text) {
             // What its provider does not know stays as it is.
             if let Err(refused) = Value::parse(kind, text).and_then(|mut value| value.validate(validator)) {
                 self.note(refused.into(), Some(key), &[key::CONFIG_PROVIDERS], Throws::CONFIG, false, None);
             }
-            return Value::Unknown;
+            return None;
         }
         let is_unknown = is_marked_unknown(text) || !self.complete && is_placeholder_of(key, text);
         if is_unknown && !(key == key::SASL_JAAS_CONFIG && has_only_unknown_credentials(text)) {
             if !matches!(kind, Type::String | Type::Password) || validator != Validator::Any {
                 self.note(Reason::Placeholder, Some(key), &[], Throws::CONFIG, false, None);
             }
-            return Value::Unknown;
+            return None;
         }
         let parsed = Value::parse(kind, text).and_then(|mut value| value.validate(validator).map(|()| value));
-        match parsed {
+        Some(match parsed {
             Ok(Value::Text(name)) if kind == Type::Class => {
                 match classes::lookup(&name, self.version) {
                     Lookup::Missing => {
@@ -86,6 +95,6 @@ impl<'a> Stage<'a> {
                 self.refuse(refused.into(), key, &[], Throws::CONFIG);
                 Value::Unknown
             }
-        }
+        })
     }
 }

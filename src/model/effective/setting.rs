@@ -83,6 +83,9 @@ impl Origin {
 }
 
 impl Setting<'_> {
+    /// The `because` of a value that is a placeholder, a variable or a config provider's reference.
+    pub(crate) const SET_AT_RUN_TIME: &'static str = "set at run time";
+
     /// The entry of the file that the value comes from, also where another value is in effect.
     pub fn entry(&self) -> Option<usize> {
         self.by.and_then(By::entry)

@@ -179,7 +179,7 @@ pub(super) fn why(setting: &Setting<'_>) -> Option<&'static str> {
         (Value::Unknown, None) if setting.definition.default == Default::Required => {
             Some("required, but not set here")
         }
-        (Value::Unknown, Some(_)) => Some("the value is invalid or unknown"),
+        (Value::Unknown, Some(_)) => Some("the value is invalid"),
         _ => None,
     })
 }

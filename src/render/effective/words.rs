@@ -83,11 +83,21 @@ pub(super) fn origin(client: &ClientOfFile<'_>, version: Version, setting: &Sett
         Some(why) => format!("{place}: {why}"),
         None => place,
     };
-    let known = known + &overrides(client, version, setting);
+    let known =
+        known + &placeholder(client, setting).unwrap_or_default() + &overrides(client, version, setting);
     match declared {
         Some(declared) if !known.contains("start-up log") => known + &declared,
         _ => known,
     }
+}
+
+/// `: ${NAME}` if a value is set at run time from that placeholder. Anything more could hold a secret.
+fn placeholder(client: &ClientOfFile<'_>, setting: &Setting<'_>) -> Option<String> {
+    let text = client.document.text(client.document.entry(setting.entry()?).value_span);
+    let name = text.trim_matches(['"', '\'', ' ']).strip_prefix("${")?.strip_suffix('}')?;
+    let is_name = name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '-'));
+    (setting.because == Some(Setting::SET_AT_RUN_TIME) && is_name && !setting.definition.is_secret())
+        .then(|| format!(": ${{{name}}}"))
 }
 
 /// `default`, or `default since 3.0.0` where it was another one, or the key unknown, before.

@@ -12,7 +12,7 @@ const LISTED: usize = 12;
 pub struct Seen {
     /// The configuration files: path from the folder of the `ackward.toml`, and what each configures.
     pub files: Vec<(String, &'static str)>,
-    /// The release that build files say, and the line that says it: `3.9.1`, `pom.xml:12: …`.
+    /// The release that build files say, and the line that says it: `kafka-clients 3.9.1`, `pom.xml:12: …`.
     pub client: Option<(String, String)>,
     /// The line that names a release which is not understood, or not known.
     pub unclear: Option<String>,
@@ -65,7 +65,7 @@ fn files(text: &mut String, seen: &Seen) {
 
 fn client(text: &mut String, seen: &Seen) {
     text.push_str(
-        "# The kafka-clients release: \"3.9.1\", a list, a range \"3.0.0..4.4.0\", \"all\", or \"auto\", \
+        "# The client release: \"3.9.1\", a list, a range \"3.0.0..4.4.0\", \"all\", or \"auto\", \
          which reads it\n",
     );
     let _ = if let Some((release, because)) = &seen.client {

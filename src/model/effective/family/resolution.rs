@@ -1,7 +1,7 @@
 //! The working state of a resolver: settings, and the issues found so far in the client's own order.
 
 use crate::{
-    effective::{By, Cause, Effective, Guarantees, Impact, Issue, Origin, Setting, Written},
+    effective::{By, Cause, Effective, Guarantees, Impact, Issue, Origin, Setting, Written, is_placeholder},
     kafka::{Client, Definition, KeyId, Value, family::lookup, key},
     version::Version,
 };
@@ -123,6 +123,14 @@ impl<'a> Resolution<'a> {
             By::Entry(_) => (Origin::Written, None),
             By::Framework { because, .. } => (Origin::Framework, Some(because)),
         };
+    }
+
+    /// Stores the value that was parsed from a written setting.
+    pub(super) fn set_parsed(&mut self, key: KeyId, value: Value<'a>, written: Written<'a>) {
+        self.set(key, value, written.by);
+        if let Some(setting) = self.setting_mut(key).filter(|_| is_placeholder(written.value)) {
+            setting.because.get_or_insert(Setting::SET_AT_RUN_TIME);
+        }
     }
 
     /// Stores a value that the client chooses, whether or not the key is set.

@@ -33,7 +33,7 @@ pub(super) fn set<'a>(config: &mut Resolution<'a>, written: Written<'a>) {
             }
         }
     };
-    config.set(definition.key, value, written.by);
+    config.set_parsed(definition.key, value, written);
     if is_misread(written, config.number(definition.key)) {
         config.report_entry(Impact::Starts, Cause::NumberMisread, written);
     }

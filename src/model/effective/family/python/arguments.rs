@@ -33,7 +33,7 @@ pub(super) fn bind<'a>(config: &mut Resolution<'a>, written: &[Written<'a>]) {
     for argument in written.iter().rev() {
         if let Some(definition) = config.definition_of(argument.key).filter(|one| !config.is_set(one.key)) {
             let value = convert(config, definition, *argument);
-            config.set(definition.key, value, argument.by);
+            config.set_parsed(definition.key, value, *argument);
         }
     }
 }
