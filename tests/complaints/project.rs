@@ -81,7 +81,7 @@ fn complaint_03_a_preset_is_pinned_and_new_rules_are_preview() {
     repository.write("ackward.toml", b"preset = \"2026.9\"\n");
     let run = repository.run(&[]);
     assert_eq!((run.status, run.out.as_str()), (2, ""));
-    assert_eq!(run.err, "error: ackward.toml:1:10: unknown preset `2026.9`; the newest is `2026.2`\n");
+    assert_eq!(run.err, "error: ackward.toml:1:10: unknown preset `2026.9`; the newest is `2026.3`\n");
     // The policy is said where users look for it.
     assert!(
         fs::read_to_string("docs/compatibility.md")
@@ -129,7 +129,7 @@ fn complaint_10_the_nearest_configuration_is_found_and_shown() {
         ("client", "3.9.1", "ackward.toml:1"),
         ("role", "producer", "team/ackward.toml:5"),
         ("fail-on", "never", "team/ackward.toml:2"),
-        ("preset", "2026.2", "default"),
+        ("preset", "2026.3", "default"),
     ] {
         let line = shown
             .out

@@ -6,6 +6,8 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
+use ignore::gitignore::Gitignore;
+
 use super::{Error, Notices, clients::Clients, files::Input, patches::Patches, scope::Overrides};
 use crate::{
     build_files::{Detector, Says},
@@ -163,6 +165,10 @@ pub struct Lookup {
     pub(super) file_system: Arc<dyn FileSystem>,
     /// The profiles of `--profile`.
     pub(super) profiles: Option<Vec<String>>,
+    /// The requested paths, absolute. Files below them count as requested if a client reads them.
+    pub(super) roots: Arc<[PathBuf]>,
+    /// The patterns of `--exclude`.
+    pub(super) exclusions: Arc<Gitignore>,
     projects: Arc<Projects>,
     pub(super) detector: Arc<Mutex<Detector>>,
     /// The last folder, where the same applies to all files in it.
@@ -197,6 +203,8 @@ impl Lookup {
             isolated,
             profiles: overrides.profiles(),
             overrides,
+            roots: Arc::default(),
+            exclusions: Arc::new(Gitignore::empty()),
             projects: Arc::new(Projects::new_in(Arc::clone(&file_system), here, config, isolated)?),
             detector: Arc::new(Mutex::new(Detector::in_file_system(Arc::clone(&file_system)))),
             file_system,

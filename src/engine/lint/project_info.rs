@@ -56,10 +56,11 @@ impl Lookup {
         Some(ask(&mut self.detector.lock().unwrap_or_else(PoisonError::into_inner), directory, &project.top))
     }
 
-    /// The same lookup without `--profile`.
-    pub(crate) fn with_all_profiles(&self) -> Self {
+    /// The same lookup without `--profile` and `--exclude`.
+    pub(crate) fn unrestricted(&self) -> Self {
         let mut lookup = self.silent();
         lookup.profiles = None;
+        lookup.exclusions = ignore::gitignore::Gitignore::empty().into();
         lookup
     }
 }

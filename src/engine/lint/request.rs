@@ -30,10 +30,6 @@ pub(super) struct Request {
     pub(super) lookup: Lookup,
     /// Sorted by name, without excluded files.
     pub(super) inputs: Vec<Input>,
-    /// The requested paths, absolute. Files below them count as requested if a client reads them.
-    pub(super) roots: Vec<PathBuf>,
-    /// The patterns of `--exclude`.
-    exclusions: Gitignore,
     /// Whether a path could not be followed.
     pub(super) failed: bool,
     /// Whether files were found and all of them are excluded.
@@ -56,8 +52,10 @@ impl Request {
         let mut roots = with_governed_directories(scope, &named);
         let (mut found, listings) = files::find_in(&overlay, scope, &roots);
         let file_system = Arc::new(Listed::new(listings, Arc::new(overlay)));
-        let lookup = Lookup::new_in(file_system, here, config.as_deref(), *isolated, overrides.clone())?;
+        let mut lookup = Lookup::new_in(file_system, here, config.as_deref(), *isolated, overrides.clone())?;
         add_dependents(scope, &named, &lookup, &mut roots, &mut found);
+        lookup.roots = roots.iter().map(|root| plain(here.join(root))).collect();
+        lookup.exclusions = Arc::new(scope.exclusions().unwrap_or_else(|_| Gitignore::empty()));
         found.errors.retain(|error| !is_excluded_directory(error, &lookup));
         found.errors.iter().for_each(|error| notices.error(error));
         found.notices.iter().for_each(|note| notices.note(note));
@@ -75,24 +73,15 @@ impl Request {
             None => note_excluded(&excluded, notices),
         }
         Ok(Self {
-            roots: roots.iter().map(|root| plain(here.join(root))).collect(),
-            exclusions: scope.exclusions().unwrap_or_else(|_| Gitignore::empty()),
             failed: !found.errors.is_empty(),
             all_excluded: inputs.is_empty() && !excluded.is_empty(),
             ..Self::of(lookup, inputs)
         })
     }
 
-    /// A request for exactly these files.
+    /// A request for these files, within the roots and exclusions of the lookup.
     pub(super) fn of(lookup: Lookup, inputs: Vec<Input>) -> Self {
-        Self {
-            lookup,
-            inputs,
-            roots: Vec::new(),
-            exclusions: Gitignore::empty(),
-            failed: false,
-            all_excluded: false,
-        }
+        Self { lookup, inputs, failed: false, all_excluded: false }
     }
 
     /// The names of the hidden and ignored inputs that their project's preset does not read.
@@ -101,7 +90,8 @@ impl Request {
             return HashSet::new();
         }
         let visible = std::cell::LazyCell::new(|| {
-            let files = self.roots.iter().flat_map(|root| visible_files(root, &*self.lookup.file_system));
+            let files =
+                self.lookup.roots.iter().flat_map(|root| visible_files(root, &*self.lookup.file_system));
             files.collect::<HashSet<_>>()
         });
         let is_hidden = |path: PathBuf| !self.lookup.has_2026_2(&path) && !visible.contains(&path);
@@ -116,12 +106,12 @@ impl Request {
 
     /// Whether a file lies below a requested directory.
     pub(super) fn covers(&self, path: &Path) -> bool {
-        self.roots.iter().any(|root| path.starts_with(root))
+        self.lookup.roots.iter().any(|root| path.starts_with(root))
     }
 
     /// Whether `--exclude` or the project excludes a file.
     pub(super) fn excludes(&self, input: &Input) -> bool {
-        files::is_excluded(&self.exclusions, input)
+        files::is_excluded(&self.lookup.exclusions, input)
             || self
                 .lookup
                 .project_of(input)

@@ -43,7 +43,7 @@ impl SingleFile {
         input.named =
             applied.role.is_none() && !is_candidate(&path.file_name().unwrap_or_default().to_string_lossy());
         request.inputs.push(input);
-        request.roots.push(path.into());
+        request.lookup.roots = [path.into()].into();
         Ok(Self { request, applied: Some(applied) })
     }
 

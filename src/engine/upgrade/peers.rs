@@ -29,7 +29,7 @@ impl Peers {
         let clients = documents.flat_map(Document::parts).filter_map(Document::client);
         let names: BTreeSet<&str> = clients.flat_map(Client::sources).map(Source::name).collect();
         let inputs = names.into_iter().map(|name| files::named(Path::new(name), &lookup.here)).collect();
-        let (loaded, _) = load_clients(lookup.with_all_profiles(), inputs, &mut Unheard)?;
+        let (loaded, _) = load_clients(lookup.unrestricted(), inputs, &mut Unheard)?;
         let classified = loaded.into_iter().map(|(_, document)| {
             let classification = classify(&document);
             (document, classification)

@@ -32,6 +32,7 @@ struct Known {
 pub(crate) enum Edition {
     V2026_1,
     V2026_2,
+    V2026_3,
 }
 
 impl Preset {
@@ -39,13 +40,14 @@ impl Preset {
         Self { name: "2026.1", edition: Edition::V2026_1, frozen: Some(include_str!("presets/2026.1.txt")) };
     const V2026_2: Self =
         Self { name: "2026.2", edition: Edition::V2026_2, frozen: Some(include_str!("presets/2026.2.txt")) };
+    const V2026_3: Self = Self { name: "2026.3", edition: Edition::V2026_3, frozen: None };
 
     /// Every preset, oldest first.
-    pub const ALL: &'static [Self] = &[Self::V2026_1, Self::V2026_2];
+    pub const ALL: &'static [Self] = &[Self::V2026_1, Self::V2026_2, Self::V2026_3];
 
     /// The preset of a project that names none. It changes with a major version only (before 1.0, with
     /// the second number).
-    pub const DEFAULT: &'static Self = &Self::V2026_2;
+    pub const DEFAULT: &'static Self = &Self::V2026_3;
 
     /// Whether the preset is unreleased and still gains every stable rule.
     pub const fn is_open(&self) -> bool {
