@@ -205,6 +205,7 @@ fn a_dump_without_a_version_line_has_a_gap_only_if_its_release_may_log_idempoten
         (dump("3.0.0"), &[], true),
         (dump("3.0.0"), &["--client=3.0.0"], true),
         (excerpt.to_owned(), &["--client=3.1.0"], true),
+        (excerpt.to_owned(), &["--client=3.9.1"], false),
         (format!("{excerpt}\tpartitioner.ignore.keys = false\n"), &[], false),
     ] {
         assert_eq!(findings(&log, flags), [], "{flags:?} {log}");

@@ -9,6 +9,7 @@ use crate::{
     reader::is_source_code,
     report::NotChecked,
     spoken::{and_more, counted},
+    version::VersionSet,
 };
 
 /// The files, and places in files, that were not checked.
@@ -20,13 +21,14 @@ pub(super) struct PassedOver {
 }
 
 /// The gaps of a document as entries of the report.
-pub(super) fn gaps_of(document: &Document) -> Vec<NotChecked> {
+pub(super) fn gaps_of(document: &Document, releases: VersionSet) -> Vec<NotChecked> {
     let source = document.source();
     let entry = |gap: Gap| {
         let line = gap.span.map(|span| format!(" (line {})", source.line_at(span.start)));
         NotChecked::new(source.name(), Gap { reason: gap.reason + &line.unwrap_or_default(), ..gap })
     };
     let mut gaps = document.gaps();
+    gaps.retain(|gap| gap.releases.is_none_or(|own| own.iter().any(|release| releases.contains(*release))));
     gaps.extend(unknown_values(document));
     gaps.sort();
     gaps.dedup();

@@ -19,6 +19,7 @@ use super::{
 use crate::{
     document::Document,
     report::NotChecked,
+    version::VersionSet,
     vfs::{Disk, FileSystem},
 };
 
@@ -72,7 +73,7 @@ impl Reading {
             self.cannot(&input, &error, notices);
         }
         for (_, document) in &documents {
-            self.failed |= report_limits(&gaps_of(document), notices);
+            self.failed |= report_limits(&gaps_of(document, VersionSet::ALL), notices);
         }
         documents
     }

@@ -4,7 +4,7 @@ use std::{collections::HashSet, sync::Arc};
 
 use super::{
     Error, Notices,
-    applied::Lookup,
+    applied::{ClientFrom, Lookup},
     context::Context,
     files::{Input, Whereabouts},
     findings::{self, FileFindings},
@@ -26,6 +26,7 @@ use crate::{
     finding::{FileId, Finding},
     report::{JudgedFile, Report},
     source::slashed,
+    version::VersionSet,
 };
 
 /// The result of a run.
@@ -163,7 +164,10 @@ impl Pass {
             self.owners.push(id);
         }
         if file.affected.contains(&true) {
-            self.skipped.not_checked.extend(gaps_of(&file.document));
+            // A gap is listed on any release that the file may be for.
+            let is_guessed = matches!(release.from, ClientFrom::Nobody | ClientFrom::Unclear);
+            let releases = if is_guessed { VersionSet::ALL } else { release.clients };
+            self.skipped.not_checked.extend(gaps_of(&file.document, releases));
         }
         if file.interest == Interest::Requested {
             self.requested.insert(id);
@@ -172,7 +176,7 @@ impl Pass {
     }
 
     fn skip(&mut self, file: &LoadedFile) {
-        let gaps = gaps_of(&file.document);
+        let gaps = gaps_of(&file.document, VersionSet::ALL);
         // An application may have no client under the chosen profiles.
         let is_unused = file.is_claimed
             && matches!(

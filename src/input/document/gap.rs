@@ -1,6 +1,6 @@
 //! What a reader could not check in a file, and why. Every gap is listed under `not_checked`.
 
-use crate::source::Span;
+use crate::{source::Span, version::Version};
 
 /// Kafka settings in a file that were not checked.
 ///
@@ -14,6 +14,8 @@ pub(crate) struct Gap {
     /// The kind as the summary lists it, such as `source code`.
     pub(crate) title: &'static str,
     pub(crate) reason: String,
+    /// The releases that it is limited to. `None` means all.
+    pub(crate) releases: Option<&'static [Version]>,
 }
 
 impl Gap {
@@ -22,7 +24,7 @@ impl Gap {
 
     /// A form that is not supported, or a value that is not known. It does not change the exit status.
     pub(crate) fn new(kind: &'static str, title: &'static str, reason: impl Into<String>) -> Self {
-        Self { span: None, kind, title, reason: reason.into() }
+        Self { span: None, kind, title, reason: reason.into(), releases: None }
     }
 
     /// A setting whose value is only known when the application runs.

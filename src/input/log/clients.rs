@@ -163,8 +163,10 @@ fn settings(dump: &Dump, entry: Entry<'_>, releases: VersionSet) -> Vec<Setting>
 }
 
 /// These releases log `enable.idempotence = true` by default, but apply it only if it is explicit (KAFKA-13598).
+const MISLEADING_RELEASES: &[Version] = &[release!("3.0.0"), release!("3.1.0")];
+
 fn misleading_releases() -> VersionSet {
-    [release!("3.0.0"), release!("3.1.0")].into_iter().collect()
+    MISLEADING_RELEASES.iter().copied().collect()
 }
 
 /// Makes idempotence unknown on the releases where only the lines after the dump would show it.
@@ -177,7 +179,8 @@ fn mark_unproven_idempotence(client: &mut Client, entry: Entry<'_>, keys: &[KeyI
     };
     if misleading_releases().iter().any(may_have_logged) {
         let reason = "on 3.0.0 and 3.1.0, this log does not show whether enable.idempotence takes effect";
-        client.gaps.push(Gap { reason: reason.into(), ..Gap::unknown_value(IDEMPOTENCE) }.at(entry.key_span));
+        let gap = Gap::unknown_value(IDEMPOTENCE).at(entry.key_span);
+        client.gaps.push(Gap { reason: reason.into(), releases: Some(MISLEADING_RELEASES), ..gap });
     }
 }
 
