@@ -2,7 +2,7 @@
 //! `cargo bench --bench lsp`. Set `ACKWARD` to measure another binary.
 #![allow(clippy::unwrap_used, clippy::print_stdout, reason = "a bench prints, and may panic")]
 
-#[path = "../tests/lsp/editor.rs"]
+#[path = "../tests/integration/lsp/editor.rs"]
 mod editor;
 
 use std::{collections::BTreeMap, env, fs, time::Instant};

@@ -42,9 +42,9 @@ jobs:
           fetch-depth: 0
       - run: cargo fmt --check
       - run: cargo clippy --locked --all-targets -- -D warnings
-      - run: tests/lint-scripts
-      - run: tests/dependencies/run
-      - run: tests/semver/run
+      - run: tests/harness/lint-scripts/run
+      - run: tests/harness/dependencies/run
+      - run: tests/harness/semver/run
       - name: Check with the compiler that Cargo.toml names
         run: |
           oldest=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
@@ -60,7 +60,7 @@ jobs:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           persist-credentials: false
-      - run: tests/hooks/run
+      - run: tests/harness/hooks/run
 
   editor:
     name: The language server in Neovim
@@ -72,7 +72,7 @@ jobs:
         with:
           persist-credentials: false
       - run: cargo build --locked
-      - run: tests/lsp/run
+      - run: tests/harness/lsp/run
 
   workflows:
     name: The workflows themselves
@@ -83,4 +83,4 @@ jobs:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           persist-credentials: false
-      - run: tests/workflows/run
+      - run: tests/harness/workflows/run

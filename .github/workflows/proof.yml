@@ -28,7 +28,7 @@ jobs:
       - name: The key tables are those of the releases
         run: JAVA_HOME=$JAVA_HOME_17_X64 tests/harness/run tables check
       - name: Every small mistake is caught by what was recorded
-        run: tests/mutants/run
+        run: tests/harness/mutants/run
       - name: The library says what the releases do
         run: |
           export JAVA_HOME=$JAVA_HOME_17_X64
@@ -49,6 +49,6 @@ jobs:
         with:
           persist-credentials: false
       - name: Every scenario, recorded anew
-        run: JAVA_HOME=$JAVA_HOME_17_X64 PATH=$JAVA_HOME_17_X64/bin:$PATH tests/brokers/run
+        run: JAVA_HOME=$JAVA_HOME_17_X64 PATH=$JAVA_HOME_17_X64/bin:$PATH tests/harness/brokers/run
       - name: The library says what was recorded
-        run: cargo test --test brokers
+        run: cargo test --test integration brokers::

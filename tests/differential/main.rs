@@ -14,7 +14,7 @@ mod properties;
 mod random;
 mod record;
 mod setups;
-#[path = "../truth/mod.rs"]
+#[path = "../integration/oracle/truth/mod.rs"]
 mod truth;
 mod vocabulary;
 

@@ -1,0 +1,52 @@
+//! Large and hostile applications are checked completely, or the limit is named.
+
+use super::{items, text};
+use crate::project::Project;
+
+fn repeated(count: usize, line: impl Fn(usize) -> String) -> String {
+    (0..count).map(line).collect()
+}
+
+#[test]
+fn every_channel_profile_and_binding_is_checked() {
+    let shapes: [fn(usize) -> String; 3] = [
+        |n| {
+            format!(
+                "mp.messaging.outgoing.c{n}.connector=smallrye-kafka\nmp.messaging.outgoing.c{n}.acks=7\n"
+            )
+        },
+        |n| format!("#---\nspring.config.activate.on-profile=p{n}\nspring.kafka.producer.acks=7\n"),
+        |n| format!("spring.cloud.stream.kafka.bindings.b{n}-out-0.producer.configuration.acks=7\n"),
+    ];
+    for shape in shapes {
+        let report = Project::repository(&[("application.properties", &repeated(550, shape))])
+            .json("check --client 3.9.1");
+        assert_eq!(report["summary"]["errors"], 550, "{}", shape(0));
+    }
+}
+
+#[test]
+fn placeholders_that_are_too_deep_or_too_large_fail_the_run() {
+    let deep = format!("spring.kafka.producer.acks={}1{}\n", "${A:".repeat(20_000), "}".repeat(20_000));
+    let doubling = repeated(40, |n| format!("a{n}=${{a{0}}}${{a{0}}}{1}\n", n + 1, "x".repeat(100)))
+        + "spring.kafka.producer.acks=${a0}\n";
+    for (file, limit) in [(deep, "nested placeholders"), (doubling, "bytes of text")] {
+        let output =
+            Project::repository(&[("application.properties", &file)]).run_line("check --format json");
+        let report = output.json();
+        assert_eq!(output.status, 2);
+        assert!(
+            items(&report["not_checked"]).iter().any(|gap| text(&gap["because"]).contains(limit)),
+            "{report}"
+        );
+    }
+}
+
+#[test]
+fn a_build_file_that_does_not_parse_is_named_with_its_line() {
+    let project = Project::repository(&[]);
+    project.write("pom.xml", "<project>\n<dependencies>\n</project>\n");
+    project.write("application.properties", "spring.kafka.producer.acks=all\n");
+    let notes = project.run_line("check").err;
+    assert!(notes.contains("pom.xml:3: invalid XML"));
+}

@@ -1,0 +1,18 @@
+//! What Spring Boot, Quarkus, Micronaut and Camel pass to their Kafka clients.
+
+mod examples;
+mod help;
+mod limits;
+mod manual;
+mod recorded;
+mod single_files;
+
+use serde_json::Value;
+
+fn items(value: &Value) -> &[Value] {
+    value.as_array().unwrap()
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}

@@ -1,0 +1,178 @@
+//! The release that build files name, and what is said where it is not understood.
+
+use ackward::version::Version;
+
+use crate::project::{PRODUCER, Project, Run};
+
+fn pom(dependency: &str) -> String {
+    format!(
+        "<project>\n<dependencies><dependency><groupId>org.apache.kafka</groupId>\n\
+         {dependency}</dependency></dependencies>\n</project>\n"
+    )
+}
+
+#[test]
+fn a_release_before_all_that_are_known_is_not_checked() {
+    let pom = pom("<artifactId>kafka_2.11</artifactId><version>0.8.2.1</version>");
+    let broken = "bootstrap.servers=a:1\nacks=everyone\n";
+    let folder = Project::with(&[("pom.xml", &pom), ("a.properties", broken), ("b.properties", broken)]);
+    let run = folder.run(&["."]);
+    let because = "pom.xml:3: kafka_2.11 is 0.8.2.1 (older than 0.9.0.0, the oldest supported release)";
+    assert_eq!(run.status, 0, "{}", run.out);
+    assert_eq!(
+        run.line(),
+        format!(
+            "note: not checked (unsupported old clients): a.properties: {because}; and 1 more; use --client \
+             to check another release"
+        )
+    );
+    assert_eq!(folder.run(&[".", "--client", "0.9.0.0"]).status, 1);
+    let run = folder.run(&["effective", "a.properties"]);
+    assert_eq!(
+        run.line(),
+        format!("note: read as kafka-clients {}, the newest known, though {because}", Version::NEWEST)
+    );
+}
+
+#[test]
+fn a_release_that_is_not_understood_is_named_with_its_line() {
+    let pom = pom("<artifactId>kafka-clients</artifactId><version>${kafka.version}</version>");
+    let folder = Project::with(&[("pom.xml", &pom), ("a.properties", PRODUCER)]);
+    let run = folder.run(&[".", "--format", "json"]);
+    let because = "the newest known release, since it is not clear which is used: pom.xml:3: kafka-clients is \
+         ${kafka.version} (the version is not specified in this repository)";
+    assert_eq!(
+        run.line(),
+        format!(
+            "note: read as kafka-clients {}, {because}; specify it with --client or in ackward.toml",
+            Version::NEWEST
+        )
+    );
+    let report: serde_json::Value = serde_json::from_str(&run.out).expect("JSON");
+    assert_eq!(report["files"][0]["client_because"], because);
+    assert_eq!(report["files"][0]["clients"], serde_json::json!([Version::NEWEST.to_string()]));
+    folder.run(&["init"]);
+    let written = std::fs::read_to_string(folder.path().join("ackward.toml")).expect("it was written");
+    assert!(written.contains("pom.xml:3: kafka-clients is ${kafka.version}"), "{written}");
+}
+
+#[test]
+fn a_key_that_releases_in_use_read_is_no_warning_where_nobody_names_one() {
+    let flows = "clusters=a, b\na.bootstrap.servers=x:1\nb.bootstrap.servers=y:1\na->b.enabled=true\n\
+                 topics.blacklist=x\n";
+    let folder = Project::with(&[("mm2.properties", flows)]);
+    let severity =
+        |found: &str| found.lines().find(|line| line.contains("earlier-release")).unwrap().contains("info[");
+    assert!(severity(&folder.run(&["--format", "concise"]).out));
+    assert!(!severity(&folder.run(&["--format", "concise", "--client", "4.0.0"]).out));
+}
+
+#[test]
+fn what_only_newer_frameworks_put_over_a_setting_is_said_softly_where_nobody_names_one() {
+    let text = "spring.kafka.properties.bootstrap.servers=broker1.example.test:9092\n\
+                spring.kafka.producer.acks=all\n";
+    let folder = Project::with(&[("application.properties", text)]);
+    let guessed = folder.run(&["--format", "concise"]).out;
+    assert!(guessed.contains("info[overruled-by-spring]"), "{guessed}");
+    let named = folder.run(&["--format", "concise", "--client", "3.9.1"]).out;
+    assert!(named.contains("warning[overruled-by-spring]"), "{named}");
+}
+
+#[test]
+fn what_only_newer_releases_refuse_is_no_error_where_nobody_names_one() {
+    let text = "partitioner.class=org.apache.kafka.clients.producer.internals.DefaultPartitioner\nacks=7\n";
+    let folder = Project::with(&[("producer.properties", text)]);
+    let guessed = folder.run(&["--format", "concise"]).out;
+    assert!(guessed.contains(":1:1: info[class-not-found]"), "{guessed}");
+    assert!(guessed.contains(", not on 3.9.2)"), "{guessed}");
+    assert!(guessed.contains(":2:1: error[value-not-accepted]"), "{guessed}");
+    let named = folder.run(&["--client", "4.0.0", "--format", "concise"]).out;
+    assert!(named.contains(":1:1: error[class-not-found]") && !named.contains("3.9.2"), "{named}");
+}
+
+const INVALID: &str = "bootstrap.servers=a:1\nacks=7\n";
+
+/// The files with a warning or an error.
+fn reported(run: &Run) -> Vec<String> {
+    let report = run.json();
+    let findings = report["findings"].as_array().unwrap().iter().filter(|found| found["severity"] != "info");
+    let mut paths: Vec<_> = findings.map(|found| found["path"].as_str().unwrap().to_owned()).collect();
+    paths.dedup();
+    paths
+}
+
+#[test]
+fn a_pom_rechecks_the_modules_that_inherit_from_it_and_no_others() {
+    let clients = pom("<artifactId>kafka-clients</artifactId><version>3.0.0</version>");
+    let named = |name: &str| format!("<project><groupId>g</groupId><artifactId>{name}</artifactId>");
+    let child = |name, parent| {
+        format!(
+            "{}<parent><groupId>g</groupId><artifactId>{parent}</artifactId><version>1</version>\
+             <relativePath>../{parent}</relativePath></parent></project>",
+            named(name)
+        )
+    };
+    let folder = Project::with(&[
+        ("parent/pom.xml", &clients.replace("<project>", &named("parent"))),
+        ("middle/pom.xml", &child("middle", "parent")),
+        ("app/pom.xml", &child("app", "middle")),
+        ("app/config/producer.properties", PRODUCER),
+        ("other/pom.xml", &clients),
+        ("other/producer.properties", INVALID),
+        ("producer.properties", INVALID),
+    ]);
+    let expected = ["app/config/producer.properties"];
+    let check = |arguments: &[&str]| reported(&folder.run(&[arguments, &["--format=json"]].concat()));
+    assert_eq!(check(&["parent/pom.xml"]), expected, "outside a repository");
+    folder.write(".git/HEAD", b"");
+    assert_eq!(check(&["parent/pom.xml"]), expected);
+    assert_eq!(check(&["middle/pom.xml"]), expected);
+    assert_eq!(check(&["parent/pom.xml", "--exclude", "app"]), [""; 0]);
+    assert_eq!(check(&["parent/pom.xml", "--isolated"]), [""; 0]);
+    let mut inside = folder.command(&["../parent/pom.xml", "--format=json"]);
+    let inside = Run::of(inside.current_dir(folder.path().join("app")), b"");
+    assert_eq!(reported(&inside), ["config/producer.properties"]);
+    folder.write(expected[0], INVALID.as_bytes());
+    folder.write("ackward.toml", b"preset = \"2026.1\"");
+    assert_eq!(check(&["parent/pom.xml"]), expected);
+}
+
+#[test]
+fn a_dependency_file_rechecks_the_clients_whose_release_it_names() {
+    let send = "from kafka import KafkaProducer\nKafkaProducer(bootstrap_servers='a:1', acks=1)\n";
+    let package = r#"<Project><PackageReference Include="Confluent.Kafka" Version="2.6.1"/></Project>"#;
+    let reference = r#"<Project><ProjectReference Include="../lib/lib.fsproj"/></Project>"#;
+    let settings = r#"{"Kafka": {"BootstrapServers": "a:1", "Acks": "Leader", "EnableIdempotence": true}}"#;
+    for (build_file, text, client) in [
+        ("requirements/base.txt", "kafka-python==3.0.13\n", ("app/send.py", send)),
+        ("Pipfile", "[packages]\nkafka-python = \"==3.0.13\"\n", ("app/send.py", send)),
+        ("lib/lib.fsproj", package, ("app/appsettings.json", settings)),
+    ] {
+        let folder =
+            Project::with(&[(build_file, text), client, ("app/app.csproj", reference), (".git/HEAD", "")]);
+        assert_eq!(reported(&folder.run(&[build_file, "--format=json"])), [client.0], "{build_file}");
+    }
+}
+
+#[test]
+fn init_names_the_releases_that_check_uses() {
+    let python = "from confluent_kafka import Producer\nProducer({'bootstrap.servers': 'b:9092'})\n";
+    let folder = Project::with(&[
+        ("a/send.py", python),
+        ("a/uv.lock", "[[package]]\nname = \"confluent-kafka\"\nversion = \"2.6.1\"\n"),
+    ]);
+    let config = folder.path().join("ackward.toml");
+    folder.run(&["init"]);
+    let text = std::fs::read_to_string(&config).unwrap();
+    assert!(
+        text.contains("Here that is librdkafka 2.6.1 (a/uv.lock") && !text.contains("4.4.0\"\n"),
+        "{text}"
+    );
+
+    std::fs::remove_file(&config).unwrap();
+    folder.write("b/producer.properties", b"acks=all\n");
+    folder
+        .write("b/build.gradle", b"dependencies { implementation 'org.apache.kafka:kafka-clients:3.0.0' }\n");
+    let run = folder.run(&["init"]);
+    assert!(run.err.contains("kafka-clients 3.0.0, librdkafka 2.6.1 (it differs by module)"), "{}", run.err);
+}

@@ -1,0 +1,209 @@
+//! `ackward.toml`: where it is found, and how its options apply.
+
+use std::fs;
+
+use ackward::version::Version;
+
+use crate::project::{Project, Run};
+
+/// A producer in which something is wrong, with the least text around it.
+const BAD: &str = "bootstrap.servers=broker-1:9092,broker-2:9092\nacks=1\n";
+
+/// What is wrong with it.
+const FINDING: &str = "idempotence-silently-off";
+
+/// The files with findings, and the rules.
+fn findings(run: &Run) -> Vec<String> {
+    let report = run.json();
+    let text = |value: &serde_json::Value| value.as_str().unwrap().to_owned();
+    let findings = report["findings"].as_array().unwrap().iter();
+    findings.map(|finding| format!("{} {}", text(&finding["path"]), text(&finding["rule"]))).collect()
+}
+
+#[test]
+fn excludes_apply_to_named_paths() {
+    let repository = Project::repository(&[
+        ("ackward.toml", "client = \"3.9.1\"\nexclude = [\"legacy/\", \"*.generated.properties\"]\n"),
+        ("legacy/old.properties", BAD),
+        ("x.generated.properties", BAD),
+        ("own.properties", BAD),
+    ]);
+    let named = ["legacy/old.properties", "x.generated.properties", "own.properties", "--format", "json"];
+    assert_eq!(findings(&repository.run(&named)), [format!("own.properties {FINDING}")]);
+    let alone = repository.run(&["legacy/old.properties"]);
+    assert_eq!((alone.status, alone.out.as_str()), (0, ""));
+    assert_eq!(
+        alone.err,
+        "note: legacy/old.properties is excluded (`legacy/`, ackward.toml:2), so nothing to check\n"
+    );
+    // Also where the path is written otherwise, and from within.
+    assert_eq!(repository.run(&["./own.properties/../legacy/old.properties"]).status, 2);
+    assert_eq!(repository.run(&["./legacy/./old.properties"]).status, 0);
+    let absolute = repository.path().join("legacy/old.properties");
+    assert_eq!(repository.run(&[absolute.to_str().unwrap()]).status, 0);
+    let within =
+        Run::of(repository.command(&["old.properties"]).current_dir(repository.path().join("legacy")), b"");
+    assert_eq!(within.status, 0, "{}", within.err);
+}
+
+#[test]
+fn a_preset_can_be_pinned_and_must_exist() {
+    let repository = Project::repository(&[
+        ("ackward.toml", "client = \"3.9.1\"\npreset = \"2026.1\"\n"),
+        ("p.properties", BAD),
+    ]);
+    assert_eq!(findings(&repository.run(&["--format", "json"])), [format!("p.properties {FINDING}")]);
+    // Every rule is in a frozen preset or is preview; tests/integration/presets.rs holds the lists.
+    repository.write("ackward.toml", b"preset = \"2026.9\"\n");
+    let run = repository.run(&[]);
+    assert_eq!((run.status, run.out.as_str()), (2, ""));
+    assert_eq!(run.err, "error: ackward.toml:1:10: unknown preset `2026.9`; the newest is `2026.3`\n");
+    // The policy is said where users look for it.
+    assert!(
+        fs::read_to_string("docs/compatibility.md")
+            .unwrap()
+            .contains("A frozen preset gets only corrections")
+    );
+}
+
+#[test]
+fn a_missing_path_is_an_error_but_an_excluded_one_is_not() {
+    let repository = Project::repository(&[
+        ("ackward.toml", "exclude = [\"*\"]\n"),
+        ("a.properties", BAD),
+        ("b.properties", BAD),
+    ]);
+    let missing = repository.run(&["nowhere.properties"]);
+    assert_eq!(
+        (missing.status, missing.err.as_str()),
+        (2, "error: nowhere.properties: no such file or directory\n")
+    );
+    let nothing = repository.run(&[]);
+    assert_eq!((nothing.status, nothing.out.as_str()), (0, ""));
+    assert_eq!(nothing.err, "note: 2 files excluded (`*`, ackward.toml:1), so nothing to check\n");
+    let empty = Project::repository(&[]);
+    let run = empty.run(&[]);
+    assert_eq!(run.status, 0);
+    assert!(run.err.starts_with("note: no Kafka client configuration found"), "{}", run.err);
+}
+
+#[test]
+fn the_nearest_configuration_is_found_and_shown() {
+    let repository = Project::repository(&[
+        ("ackward.toml", "client = \"3.9.1\"\n"),
+        (
+            "team/ackward.toml",
+            "extends = \"../ackward.toml\"\nfail-on = \"never\"\n[[override]]\npaths = [\"x.properties\"]\n\
+             role = \"producer\"\n",
+        ),
+        ("team/deep/x.properties", BAD),
+        ("x.properties", BAD),
+    ]);
+    assert_eq!(repository.run(&["team"]).status, 0);
+    assert_eq!(repository.run(&["x.properties"]).status, 1);
+    let shown = repository.run(&["--show-settings", "team/deep/x.properties"]);
+    assert_eq!(shown.status, 0);
+    for (setting, value, from) in [
+        ("configuration", "team/ackward.toml", "extends ackward.toml"),
+        ("client", "3.9.1", "ackward.toml:1"),
+        ("role", "producer", "team/ackward.toml:5"),
+        ("fail-on", "never", "team/ackward.toml:2"),
+        ("preset", "2026.3", "default"),
+    ] {
+        let line = shown
+            .out
+            .lines()
+            .find(|line| line.trim_start().starts_with(setting))
+            .unwrap_or_else(|| panic!("{}", shown.out));
+        let words: Vec<&str> = line.split_whitespace().collect();
+        assert!(words.contains(&value) && line.ends_with(from), "{line}");
+    }
+    // A repository inside is a project of its own.
+    fs::create_dir_all(repository.path().join("inner/.git")).unwrap();
+    repository.write("inner/x.properties", BAD.as_bytes());
+    let inner = repository.run(&["inner", "--format", "json"]);
+    assert!(inner.err.contains("the newest known"), "{}", inner.err);
+}
+
+#[test]
+fn named_standard_input_gets_the_options_of_that_file() {
+    let repository = Project::repository(&[
+        (
+            "ackward.toml",
+            "client = \"3.9.1\"\nexclude = [\"legacy/\"]\n[[override]]\npaths = [\"old.properties\"]\n\
+             client = \"2.8.2\"\n",
+        ),
+        ("new.properties", BAD),
+        ("old.properties", BAD),
+    ]);
+    for name in ["new.properties", "old.properties", "legacy/x.properties"] {
+        let piped = repository.pipe(BAD.as_bytes(), &["-", "--stdin-filename", name, "--format", "json"]);
+        repository.write("legacy/x.properties", BAD.as_bytes());
+        let named = repository.run(&[name, "--format", "json"]);
+        assert_eq!((piped.status, piped.out, piped.err), (named.status, named.out, named.err), "{name}");
+    }
+}
+
+#[test]
+fn the_release_is_reported_with_its_source() {
+    let repository = Project::repository(&[("a/p.properties", BAD), ("b/p.properties", BAD)]);
+    let run = repository.run(&["--format", "json"]);
+    assert!(
+        run.err.starts_with(&format!("note: read as kafka-clients {}, the newest known; ", Version::NEWEST)),
+        "{}",
+        run.err
+    );
+    assert_eq!(run.err.lines().count(), 1);
+    repository.write("a/build.gradle", b"implementation 'org.apache.kafka:kafka-clients:3.6.1'\n");
+    let run = repository.run(&["a", "--format", "json"]);
+    assert_eq!(run.err, "note: read as kafka-clients 3.6.1 (a/build.gradle:1: kafka-clients is 3.6.1)\n");
+    let report: serde_json::Value = serde_json::from_str(&run.out).unwrap();
+    assert_eq!(report["files"][0]["client_because"], "a/build.gradle:1: kafka-clients is 3.6.1");
+    assert_eq!(report["files"][0]["clients"][0], "3.6.1");
+    repository.write("ackward.toml", b"\nclient = \"3.9.1\"\n");
+    let run = repository.run(&["a", "--format", "json"]);
+    let report: serde_json::Value = serde_json::from_str(&run.out).unwrap();
+    assert_eq!(
+        (run.err.as_str(), report["files"][0]["client_because"].as_str()),
+        ("", Some("ackward.toml:2"))
+    );
+}
+
+#[test]
+fn an_unknown_rule_is_an_error_only_where_it_is_selected() {
+    let repository = Project::repository(&[("p.properties", BAD)]);
+    let misspelt = "idempotence-silent-off";
+    for (config, status, err) in [
+        (
+            format!("client = \"3.9.1\"\nselect = [\"{misspelt}\"]\n"),
+            2,
+            format!("error: ackward.toml:2:11: unknown rule `{misspelt}`; did you mean `{FINDING}`?\n"),
+        ),
+        (
+            format!("client = \"3.9.1\"\nignore = [\"{misspelt}\"]\n"),
+            1,
+            format!("warning: ackward.toml:2:11: unknown rule `{misspelt}`; did you mean `{FINDING}`?\n"),
+        ),
+        (
+            format!("client = \"3.9.1\"\n[severity]\n{misspelt} = \"info\"\n"),
+            1,
+            format!("warning: ackward.toml:3:1: unknown rule `{misspelt}`; did you mean `{FINDING}`?\n"),
+        ),
+        (
+            format!("client = \"3.9.1\"\n[[override]]\npaths = [\"*\"]\nselect = [\"{misspelt}\"]\n"),
+            2,
+            format!("error: ackward.toml:4:11: unknown rule `{misspelt}`; did you mean `{FINDING}`?\n"),
+        ),
+    ] {
+        repository.write("ackward.toml", config.as_bytes());
+        let run = repository.run(&[]);
+        assert_eq!((run.status, run.err), (status, err), "{config}");
+    }
+    fs::remove_file(repository.path().join("ackward.toml")).unwrap();
+    let selected = repository.run(&["--client", "3.9.1", "--select", misspelt]);
+    assert_eq!(selected.status, 2);
+    assert!(selected.err.contains(FINDING), "{}", selected.err);
+    let ignored = repository.run(&["--client", "3.9.1", "--ignore", misspelt]);
+    assert_eq!(ignored.status, 1);
+    assert!(ignored.err.starts_with("warning: ") && ignored.err.contains(FINDING), "{}", ignored.err);
+}

@@ -1,0 +1,583 @@
+//! `ackward effective`.
+
+use ackward::version::RELEASES;
+
+use crate::{
+    generated::assert_snapshot,
+    project::{PRODUCER, Project, Run},
+};
+
+fn effective(folder: &Project, args: &[&str]) -> Run {
+    folder.run(&[&["effective"], args].concat())
+}
+
+const ACKS_1: &str = "bootstrap.servers=broker-1:9092\n\
+                      key.serializer=org.apache.kafka.common.serialization.StringSerializer\nacks=1\n\
+                      linger.ms=20\nssl.key.password=hunter2\n";
+
+#[test]
+fn a_producer_in_words() {
+    let folder = Project::with(&[("producer.properties", ACKS_1)]);
+    let run = effective(&folder, &["producer.properties", "--client", "3.0.0"]);
+    assert_eq!((run.status, run.err.as_str()), (0, ""));
+    assert_snapshot(
+        run.out,
+        snapbox::str![[r#"
+producer.properties: a producer on kafka-clients 3.0.0. It starts (if broker-1
+  resolves).
+
+  duplicates on retry       yes  default true, not applied by 3.0.0 and 3.1.0
+                                 (KAFKA-13598); the start-up log says true
+  order within a partition  no   5 requests in flight, no idempotence
+  acknowledged by           the leader
+  exactly once              no   no transactional.id
+
+ key                                    value            from
+ acks                                   1                line 3
+ bootstrap.servers                      [broker-1:9092]  line 1
+ client.id                              producer-N       generated because it
+                                                         is not set
+ enable.idempotence                     false            default true, not
+                                                         applied by 3.0.0 and
+                                                         3.1.0 (KAFKA-13598);
+                                                         the start-up log says
+                                                         true
+ key.serializer                                          line 2
+     org.apache.kafka.common.serialization.StringSerializer
+ linger.ms                              20               line 4
+ max.in.flight.requests.per.connection  5                default
+ retries                                2147483647       default since 2.1.0
+ ssl.key.password                       [hidden]         line 5
+ transactional.id                       null             default
+ (60 more at their defaults: --all)
+
+"#]],
+    );
+}
+
+#[test]
+fn an_empty_text_in_the_log_is_said_to_be_one() {
+    let folder = Project::with(&[("producer.properties", ACKS_1)]);
+    let run = effective(&folder, &["producer.properties", "--client", "2.4.1", "--keys", "client.id"]);
+    let words = run.out.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(
+        words.ends_with("generated because it is not set; the start-up log shows an empty value"),
+        "{words}"
+    );
+}
+
+#[test]
+fn a_consumer_that_does_not_start() {
+    let text = "bootstrap.servers=localhost:9092\ngroup.id=g\nheartbeat.interval.ms=9000\n\
+                session.timeout.ms=8000\nisolation.level=read_committed\n";
+    let folder = Project::with(&[("c.properties", text)]);
+    let run = effective(&folder, &["c.properties", "--client", "3.9.1"]);
+    assert_eq!(run.status, 0);
+    assert_snapshot(
+        run.out,
+        snapbox::str![[r#"
+c.properties: a consumer on kafka-clients 3.9.1. It does not start:
+  KafkaException caused by IllegalArgumentException for heartbeat.interval.ms
+  (ackward explain heartbeat-not-below-session).
+
+ key                    value             from
+ auto.offset.reset      latest            default
+ bootstrap.servers      [localhost:9092]  line 1
+ client.id              consumer-g-N      generated because it is not set
+ enable.auto.commit     true              default
+ group.id               g                 line 2
+ heartbeat.interval.ms  9000              line 3
+ isolation.level        read_committed    line 5
+ session.timeout.ms     8000              line 4
+ (90 more at their defaults: --all)
+
+"#]],
+    );
+}
+
+#[test]
+fn json_has_an_element_for_each_run_of_releases() {
+    let folder = Project::with(&[("producer.properties", PRODUCER)]);
+    let keys = ["--keys", "acks,enable.idempotence,no.such.key"];
+    let run = effective(
+        &folder,
+        &[&["producer.properties", "--client", "2.8.0..3.1.1", "--format", "json"], &keys[..]].concat(),
+    );
+    let json = run.json();
+    let clients = json["files"][0]["clients"].as_array().unwrap();
+    let runs: Vec<String> = clients
+        .iter()
+        .map(|run| {
+            format!("{}..{} {}", run["client"], run["client_to"], run["settings"][1]["value"])
+                .replace('"', "")
+        })
+        .collect();
+    assert_eq!(
+        runs,
+        [
+            "2.8.0..2.8.2 false",
+            "3.0.0..3.0.0 false",
+            "3.0.1..3.0.2 true",
+            "3.1.0..3.1.0 false",
+            "3.1.1..3.1.1 true"
+        ]
+    );
+}
+
+#[test]
+fn json_is_as_the_contract_has_it() {
+    let folder = Project::with(&[("producer.properties", PRODUCER)]);
+    let run = effective(
+        &folder,
+        &["producer.properties", "--client", "3.0.0", "--format", "json", "--keys", "enable.idempotence"],
+    );
+    assert_eq!(run.status, 0);
+    assert_snapshot(
+        run.out,
+        snapbox::str![[r#"
+{
+  "version": 1,
+  "files": [
+    {
+      "path": "producer.properties",
+      "role": "producer",
+      "family": "java",
+      "client_name": null,
+      "client_of": null,
+      "name": null,
+      "profile": null,
+      "source": null,
+      "open": [],
+      "clients": [
+        {
+          "client": "3.0.0",
+          "client_to": "3.0.0",
+          "construction": {
+            "outcome": "starts",
+            "exception": null,
+            "wrapped": null,
+            "key": null,
+            "reason": null,
+            "rule": null,
+            "if_resolves": [
+              "broker-1"
+            ]
+          },
+          "settings": [
+            {
+              "key": "enable.idempotence",
+              "value": "false",
+              "origin": "default",
+              "declared": "true",
+              "line": null,
+              "because": "default true, not applied by 3.0.0 and 3.1.0 (KAFKA-13598); the start-up log says true",
+              "path": null,
+              "written": null,
+              "may_change": false,
+              "overrides": []
+            }
+          ],
+          "guarantees": {
+            "idempotent": false,
+            "transactional": false,
+            "ordered": false,
+            "acknowledged_by": "all",
+            "duplicates_on_retry": true,
+            "auto_commit": null,
+            "reads": null,
+            "group_protocol": null
+          }
+        }
+      ],
+      "not_measured": []
+    }
+  ]
+}
+
+"#]],
+    );
+}
+
+#[test]
+fn releases_that_are_no_neighbours_stay_apart() {
+    let folder = Project::with(&[("producer.properties", PRODUCER)]);
+    let json = effective(
+        &folder,
+        &["producer.properties", "--client", "3.7.0,3.7.2", "--format", "json", "--keys", "acks"],
+    )
+    .json();
+    assert_eq!(json["files"][0]["clients"].as_array().unwrap().len(), 2);
+    let json = effective(
+        &folder,
+        &["producer.properties", "--client", "3.7.0..3.7.2", "--format", "json", "--keys", "acks"],
+    )
+    .json();
+    let clients = json["files"][0]["clients"].as_array().unwrap();
+    assert_eq!(
+        (clients.len(), &clients[0]["client"], &clients[0]["client_to"]),
+        (1, &"3.7.0".into(), &"3.7.2".into())
+    );
+}
+
+#[test]
+fn a_file_for_several_clients_has_an_entry_for_each() {
+    let folder =
+        Project::with(&[("a.properties", "bootstrap.servers=broker-1:9092\nacks=all\ngroup.id=g\n")]);
+    let json = effective(
+        &folder,
+        &["a.properties", "--client", "3.9.1", "--format", "json", "--keys", "acks,group.id"],
+    )
+    .json();
+    let roles: Vec<&str> =
+        json["files"].as_array().unwrap().iter().map(|file| file["role"].as_str().unwrap()).collect();
+    assert_eq!(roles, ["producer", "consumer"]);
+}
+
+#[test]
+fn complete_counts_what_is_missing() {
+    let folder = Project::with(&[("a.properties", "acks=all\n")]);
+    let outcome = |args: &[&str]| {
+        let json =
+            effective(&folder, &[&["a.properties", "--client", "3.9.1", "--format", "json"], args].concat())
+                .json();
+        json["files"][0]["clients"][0]["construction"].clone()
+    };
+    assert_eq!(outcome(&[])["outcome"], "starts");
+    let construction = outcome(&["--complete"]);
+    assert_eq!((&construction["outcome"], &construction["reason"]), (&"refuses".into(), &"missing".into()));
+    assert_eq!(
+        (&construction["key"], &construction["rule"]),
+        (&"key.serializer".into(), &"required-key-missing".into())
+    );
+}
+
+#[test]
+fn a_refusal_names_the_rule_that_reports_it() {
+    let folder = Project::with(&[(
+        "a.properties",
+        "bootstrap.servers=broker-1:9092\nacks=1\nenable.idempotence=true\n",
+    )]);
+    let json = effective(
+        &folder,
+        &["a.properties", "--client", "2.8.2,3.9.1", "--format", "json", "--keys", "acks"],
+    )
+    .json();
+    for run in json["files"][0]["clients"].as_array().unwrap() {
+        assert_eq!(run["construction"]["reason"], "idempotence-needs-acks-all");
+        assert_eq!(run["construction"]["rule"], "idempotence-without-acks-all");
+    }
+    let rules = folder.run(&["a.properties", "--client", "3.9.1", "--format", "json"]).findings();
+    assert!(rules.contains(&"idempotence-without-acks-all:2".to_owned()), "{rules:?}");
+}
+
+#[test]
+fn a_file_that_java_cannot_load_starts_no_client() {
+    for text in [
+        "acks=all\nclient.id=\\u12\n",
+        "acks=all\nretries=\\u00g0\n",
+        "acks=all\n\\uzzzz=1\n",
+        "acks=all\nx=a\\u\n",
+    ] {
+        let folder = Project::with(&[("producer.properties", text)]);
+        for complete in [&[][..], &["--complete"]] {
+            let args = [&["producer.properties", "--client", "all", "--format", "json"], complete].concat();
+            let effective: serde_json::Value =
+                serde_json::from_str(&effective(&folder, &args).out).expect("JSON");
+            for client in effective["files"][0]["clients"].as_array().expect("releases") {
+                assert_eq!(
+                    client["construction"],
+                    serde_json::json!({
+                        "outcome": "refuses", "exception": "IllegalArgumentException", "wrapped": false,
+                        "key": null, "reason": "malformed-escape", "rule": "malformed-escape",
+                        "if_resolves": []
+                    }),
+                    "{text}"
+                );
+            }
+            let found = folder.run(&[&["check"], &args[..]].concat());
+            let found: serde_json::Value = serde_json::from_str(&found.out).expect("JSON");
+            let refusals: Vec<&serde_json::Value> = found["findings"]
+                .as_array()
+                .expect("findings")
+                .iter()
+                .filter(|it| it["outcome"] == "refuses-to-start")
+                .collect();
+            let said =
+                refusals.iter().find(|it| it["rule"] == "malformed-escape").expect("the escape is reported");
+            assert_eq!(said["clients"].as_array().map(Vec::len), Some(RELEASES.len()), "{text}");
+            assert!(
+                !complete.is_empty() || refusals.len() == 1,
+                "what the value would be is nobody's guess: {refusals:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_file_that_breaks_off_starts_no_client() {
+    let connector = r#"{"name": "x", "config": {"connector.class": "FileStreamSource", "topic": "t","#;
+    let application = "spring:\n  kafka:\n    producer:\n      acks: all\n     client-id: a\n";
+    let folder = Project::with(&[("c.json", connector), ("application.yml", application)]);
+    for (file, exception) in [("c.json", "JsonParseException"), ("application.yml", "YAMLException")] {
+        let json = effective(&folder, &[file, "--client", "3.9.1", "--format", "json"]).json();
+        let construction = &json["files"][0]["clients"][0]["construction"];
+        assert_eq!(
+            [&construction["outcome"], &construction["exception"], &construction["rule"]],
+            ["refuses", exception, "broken-syntax"]
+        );
+    }
+}
+
+#[test]
+fn a_pinned_file_runs_with_the_same_on_another_release() {
+    for text in
+        [ACKS_1, "group.id=g\ngroup.protocol=consumer\n", "group.id=g\nisolation.level=read_committed\n"]
+    {
+        let folder = Project::with(&[("a.properties", text)]);
+        let pinned = effective(&folder, &["a.properties", "--client", "3.9.1", "--format", "properties"]);
+        folder.write("pinned.properties", pinned.out.as_bytes());
+        let settings = |file: &str| {
+            let mut json = effective(&folder, &[file, "--client", "3.9.1", "--format", "json"]).json();
+            assert_eq!(json["files"].as_array().unwrap().len(), 1, "{file}");
+            let client = json["files"][0]["clients"][0].take();
+            let values: Vec<(String, String)> = client["settings"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .filter(|setting| setting["key"] != "ssl.key.password")
+                .map(|setting| (setting["key"].to_string(), setting["value"].to_string()))
+                .collect();
+            (client["construction"]["outcome"].to_string(), values)
+        };
+        assert_eq!(settings("pinned.properties"), settings("a.properties"), "{}", pinned.out);
+    }
+}
+
+#[test]
+fn what_is_no_client_is_said() {
+    let folder = Project::with(&[
+        ("b.properties", "process.roles=broker\nnode.id=1\nlog.dirs=/var/kafka\n"),
+        ("x.properties", "a=b\n"),
+    ]);
+    let run = effective(&folder, &["b.properties", "x.properties", "--client", "3.9.1"]);
+    assert_eq!((run.status, run.out.as_str()), (0, ""));
+    assert!(
+        run.err.contains("note: b.properties: no Kafka client (")
+            && run.err.contains("note: x.properties: no Kafka client ("),
+        "{}",
+        run.err
+    );
+}
+
+#[test]
+fn a_client_that_fetches_a_token_depends_on_who_gives_it() {
+    let text = "security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER\n\
+        sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;\n\
+        sasl.login.callback.handler.class=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler\n\
+        sasl.oauthbearer.token.endpoint.url=https://id.example.test/token\nacks=all\n";
+    let folder = Project::with(&[("a.properties", text)]);
+    let json = effective(&folder, &["a.properties", "--client", "3.9.1", "--format", "json"]).json();
+    let construction = &json["files"][0]["clients"][0]["construction"];
+    assert_eq!((&construction["outcome"], &construction["reason"]), (&"depends".into(), &"login".into()));
+}
+
+#[test]
+fn a_password_that_nobody_set_is_null_and_one_that_is_set_is_hidden() {
+    let folder =
+        Project::with(&[("a.properties", "acks=all\nssl.key.password=hunter2\nssl.keystore.password=\n")]);
+    let keys = "ssl.key.password,ssl.keystore.password,ssl.truststore.password,sasl.jaas.config";
+    let json = effective(
+        &folder,
+        &["a.properties", "--role", "producer", "--client", "all", "--keys", keys, "--format", "json"],
+    )
+    .json();
+    for client in json["files"][0]["clients"].as_array().unwrap() {
+        for setting in client["settings"].as_array().unwrap() {
+            let expected = if setting["line"].is_null() { "null" } else { "[hidden]" };
+            assert_eq!(setting["value"], expected, "{setting}");
+        }
+    }
+    let run =
+        effective(&folder, &["a.properties", "--role", "producer", "--client", "3.9.1", "--keys", keys]);
+    assert_eq!(run.out.matches("null").count(), 2, "{}", run.out);
+}
+
+#[test]
+fn what_only_the_machine_knows_is_said_once() {
+    let folder = Project::with(&[("a.properties", "acks=all\npartitioner.class=com.example.Partitioner\n")]);
+    let run = effective(&folder, &["a.properties", "--role", "producer", "--client", "3.9.1"]);
+    let words = run.out.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(
+        words.contains("depends on the environment (partitioner.class: a class that cannot be loaded)."),
+        "{words}"
+    );
+}
+
+const WORKER: &str = "bootstrap.servers=broker-1:9092\ngroup.id=g\n\
+    key.converter=com.example.C\nvalue.converter=com.example.C\n\
+    offset.storage.topic=o\nconfig.storage.topic=c\nstatus.storage.topic=s\n\
+    session.timeout.ms=20000\nacks=1\n\
+    producer.retries=0\nproducer.enable.idempotence=true\nproducer.linger.ms=9\n";
+
+#[test]
+fn a_worker_in_words() {
+    let folder = Project::with(&[("connect-distributed.properties", WORKER)]);
+    let run = effective(&folder, &["connect-distributed.properties", "--client", "3.9.1"]);
+    assert_eq!((run.status, run.err.as_str()), (0, ""));
+    assert_snapshot(
+        run.out,
+        snapbox::str![[r#"
+connect-distributed.properties: 12 clients on kafka-clients 3.9.1. Not all of
+  them start.
+
+ admin, task-admin
+    bootstrap.servers  [broker-1:9092]  line 1
+ group-member, offset-topic-consumer, status-topic-consumer,
+   config-topic-consumer
+    bootstrap.servers   [broker-1:9092]  line 1
+    group.id            g                line 2
+    session.timeout.ms  20000            line 8
+ offset-topic-producer, status-topic-producer, config-topic-producer
+    bootstrap.servers  [broker-1:9092]  line 1
+    acks               not set          line 9: Connect's internal topics
+                                        require all replicas
+ task-producer, dead-letter-producer. They do not start: ConfigException for
+   retries (ackward explain idempotence-without-retries).
+    enable.idempotence  true  line 11
+    linger.ms           9     line 12
+    retries             0     line 10
+ task-consumer
+
+ (use --all to show the other settings)
+
+"#]],
+    );
+}
+
+#[test]
+fn each_client_of_a_framework_has_a_name_and_a_reason() {
+    let folder = Project::with(&[
+        ("connect-distributed.properties", WORKER),
+        (
+            "streams.properties",
+            "application.id=orders\nbootstrap.servers=localhost:9092\nnum.stream.threads=x\n",
+        ),
+        (
+            "mm2.properties",
+            "clusters=a,b\na.bootstrap.servers=localhost:1\nb.bootstrap.servers=localhost:2\n\
+             a->b.enabled=true\nb->a.enabled=true\n",
+        ),
+    ]);
+    let files = ["connect-distributed.properties", "streams.properties", "mm2.properties"];
+    let json = effective(&folder, &[&files[..], &["--client", "3.9.1", "--format", "json"]].concat()).json();
+    let clients = json["files"].as_array().unwrap();
+    let outcome = |path: &str, name: &str| {
+        let found =
+            clients.iter().find(|client| client["path"] == path && client["client_name"] == name).unwrap();
+        let construction = &found["clients"][0]["construction"];
+        format!(
+            "{} {} {} {} {}",
+            found["role"],
+            found["client_of"],
+            construction["outcome"],
+            construction["reason"],
+            construction["key"]
+        )
+        .replace('"', "")
+    };
+    assert_eq!(outcome(files[0], "group-member"), "connect-worker worker starts null null");
+    assert_eq!(
+        outcome(files[0], "task-producer"),
+        "producer tasks refuses idempotence-needs-retries retries"
+    );
+    assert_eq!(
+        outcome(files[1], "main-consumer"),
+        "consumer streams main consumer refuses framework-value-refused num.stream.threads"
+    );
+    assert_eq!(outcome(files[2], "a->b source-consumer"), "consumer a->b starts null null");
+    let mut names: Vec<String> =
+        clients.iter().map(|client| format!("{} {}", client["path"], client["client_name"])).collect();
+    let all = names.len();
+    names.sort();
+    names.dedup();
+    assert_eq!(names.len(), all, "names are unique in a file");
+}
+
+#[test]
+fn a_release_that_was_not_measured_is_named() {
+    let folder = Project::with(&[("connect-distributed.properties", WORKER)]);
+    let args = ["connect-distributed.properties", "--client", "4.0.0..4.0.2"];
+    assert!(
+        effective(&folder, &args)
+            .out
+            .contains("(not measured, assumed to match the adjacent releases: 4.0.1)")
+    );
+    let json = effective(&folder, &[&args[..], &["--format", "json"]].concat()).json();
+    assert_eq!(json["files"][0]["not_measured"], serde_json::json!(["4.0.1"]));
+}
+
+#[test]
+fn what_a_framework_sets_says_so() {
+    let folder = Project::with(&[("connect-distributed.properties", WORKER)]);
+    let args = ["connect-distributed.properties", "--client", "3.9.1", "--format", "json", "--keys", "acks"];
+    let json = effective(&folder, &args).json();
+    let topic = json["files"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|client| client["client_name"] == "config-topic-producer")
+        .unwrap();
+    assert_eq!(topic["not_measured"], serde_json::json!([]));
+    let acks = &topic["clients"][0]["settings"][0];
+    assert_eq!(
+        (&acks["value"], &acks["origin"], &acks["line"]),
+        (&"-1".into(), &"framework".into(), &serde_json::Value::Null)
+    );
+}
+
+#[test]
+fn keys_that_no_client_has_are_left_out() {
+    let folder = Project::with(&[("a.properties", "acks=1\n")]);
+    let run =
+        effective(&folder, &["a.properties", "--client", "3.9.1", "--keys", "log.dirs", "--format", "json"]);
+    assert_eq!(run.json()["files"][0]["clients"][0]["settings"], serde_json::json!([]));
+    assert!(run.err.contains("unknown client setting `log.dirs`"), "{}", run.err);
+}
+
+#[test]
+fn a_rejected_guarantee_still_has_its_producer() {
+    let folder = Project::with(&[(
+        "a.properties",
+        "bootstrap.servers=b:9092\napplication.id=a\nprocessing.guarantee=exactly_once\n",
+    )]);
+    let json = effective(&folder, &["a.properties", "--client", "4.0.0", "--format", "json"]).json();
+    let producer =
+        json["files"].as_array().unwrap().iter().find(|client| client["role"] == "producer").unwrap();
+    assert_eq!(producer["clients"][0]["construction"]["outcome"], "refuses");
+}
+
+#[test]
+fn the_removal_of_a_prefix_is_named_as_an_assumption() {
+    let text = "kafka.bootstrap.servers=b:9092\nkafka.consumer.isolation.level=read_committed\n";
+    let run = effective(&Project::with(&[("a.properties", text)]), &["a.properties", "--client", "3.9.1"]);
+    assert!(
+        run.out.contains("(assumes that the application removes the prefix kafka.consumer.)"),
+        "{}",
+        run.out
+    );
+}
+
+#[test]
+fn a_value_that_is_set_at_run_time_is_not_called_invalid() {
+    let spring = "spring.kafka:\n  bootstrap-servers: ${KAFKA_SERVERS}\n  producer.acks: all\n";
+    let python =
+        "from kafka import KafkaProducer\nimport sys\nKafkaProducer(bootstrap_servers=sys.argv[1])\n";
+    for (name, text, expected) in [
+        ("application.yml", spring, "line 2: set at run time: ${KAFKA_SERVERS}"),
+        ("send.py", python, "line 3: set at run time"),
+        ("producer.properties", "linger.ms=soon\n", "line 1: the value is invalid"),
+    ] {
+        let out = Project::with(&[(name, text)]).run(&["effective"]).out;
+        assert!(out.split_whitespace().collect::<Vec<_>>().join(" ").contains(expected), "{out}");
+    }
+}

@@ -1,0 +1,314 @@
+//! `ackward explain`, `rules` and `schema`.
+
+use crate::{
+    generated::assert_snapshot,
+    project::{Project, Run},
+};
+
+fn explain(what: &str) -> Run {
+    Project::new().run(&["explain", what])
+}
+
+#[test]
+fn a_key_release_by_release() {
+    let run = explain("linger.ms");
+    assert_eq!((run.status, run.err.as_str()), (0, ""));
+    let (key, rules) = run.out.split_once("\nrelated rules").unwrap();
+    assert!(rules.contains("\n   delivery-timeout-too-short\n"), "{rules}");
+    assert_snapshot(
+        key,
+        snapbox::str![[r#"
+linger.ms: a setting of producer
+
+producer
+ releases          type  default  values      importance
+ 0.9.0.0 to 2.0.1  LONG  0        at least 0  medium
+ 2.1.0 to 2.2.0    INT   0        at least 0  medium
+ 2.2.1 to 3.9.2    LONG  0        at least 0  medium
+ 4.0.0 to 4.4.0    LONG  5        at least 0  medium
+   2.1.0   type LONG → INT
+   2.2.1   type INT → LONG
+   4.0.0   default 0 → 5
+
+"#]],
+    );
+}
+
+#[test]
+fn a_key_names_the_rules_that_are_about_it() {
+    let about = |key: &str| {
+        let run = explain(key);
+        let rules =
+            run.out.split_once("\nrelated rules (ackward explain RULE)\n").map(|(_, rules)| rules.to_owned());
+        rules
+            .unwrap_or_default()
+            .lines()
+            .map_while(|line| line.strip_prefix("   ").map(str::to_owned))
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(about("linger.ms"), ["delivery-timeout-too-short"]);
+    assert_eq!(about("client.id"), ["client-id-no-jmx-name"]);
+    let idle = about("connections.max.idle.ms");
+    assert_eq!(
+        idle,
+        [
+            "azure-idle-connections",
+            "idle-connection-below-poll-interval",
+            "idle-connection-below-request-timeout"
+        ]
+    );
+    let acks = about("acks");
+    assert!(acks.contains(&"idempotence-without-acks-all".to_owned()), "{acks:?}");
+    let idempotence = about("enable.idempotence");
+    for rule in ["idempotence-silently-off", "idempotence-default-not-applied"] {
+        assert!(idempotence.contains(&rule.to_owned()), "{idempotence:?}");
+    }
+    for any in ["bootstrap-address-malformed", "client-id-no-jmx-name", "list-empty", "value-not-accepted"] {
+        assert!(!acks.contains(&any.to_owned()), "{any} is about no key, or about another");
+    }
+}
+
+#[test]
+fn a_rule() {
+    assert_snapshot(
+        explain("delivery-timeout-too-short").out,
+        snapbox::str![[r#"
+delivery-timeout-too-short: delivery.timeout.ms is shorter than one send attempt
+error; refuses-to-start; producer; 2.1.0 to 4.4.0; kafka-python; group:producer;
+  unsafe fix
+
+One attempt can take linger.ms in the batch plus request.timeout.ms in flight.
+If a shorter delivery timeout is set explicitly, the producer throws
+`ConfigException: delivery.timeout.ms should be equal to or larger than
+linger.ms + request.timeout.ms`. Otherwise it raises the timeout. Since 4.0.0
+linger.ms defaults to 5, so delivery.timeout.ms=30000 alone is no longer valid.
+
+when
+  the client fails to start: delivery.timeout.ms below linger.ms +
+  request.timeout.ms (KIP-91)
+
+wrong (kafka-clients 2.1.0)
+  delivery.timeout.ms=20000
+
+fixed
+  delivery.timeout.ms=30000
+
+right (kafka-clients 3.9.2, equality is allowed)
+  delivery.timeout.ms=30000
+
+right (kafka-clients 3.9.2, the client raises the default automatically)
+  request.timeout.ms=200000
+
+sources
+  KIP-91
+  KafkaProducer.configureDeliveryTimeout, 2.1.0 to 4.4.0
+
+"#]],
+    );
+}
+
+#[test]
+fn a_name_that_is_a_key_and_a_topic_is_both() {
+    let run = explain("acks");
+    assert!(
+        run.out.starts_with("acks: a setting of producer\n")
+            && run.out.contains("\nacks: which replicas must have a record"),
+        "{}",
+        run.out
+    );
+}
+
+#[test]
+fn a_key_of_a_framework_is_explained_as_one_of_clients_is() {
+    let run = explain("offset.flush.interval.ms");
+    assert_eq!((run.status, run.err.as_str()), (0, ""));
+    assert_snapshot(
+        run.out,
+        snapbox::str![[r#"
+offset.flush.interval.ms: a setting of distributed Connect workers and
+  standalone Connect workers
+
+distributed Connect workers and standalone Connect workers
+ releases        type  default  values
+ 1.0.0 to 4.4.0  LONG  60000    any
+
+related rules (ackward explain RULE)
+   connect-key-in-client
+
+"#]],
+    );
+    assert_snapshot(
+        explain("processing.guarantee").out,
+        snapbox::str![[r#"
+processing.guarantee: a setting of Kafka Streams
+
+Kafka Streams
+ releases           type    default        values
+ 0.11.0.0 to 2.5.1  STRING  at_least_once  at_least_once, exactly_once
+ 2.6.0 to 2.8.2     STRING  at_least_once  at_least_once, exactly_once,
+                                           exactly_once_beta
+ 3.0.0 to 3.9.2     STRING  at_least_once  at_least_once, exactly_once,
+                                           exactly_once_beta, exactly_once_v2
+ 4.0.0 to 4.4.0     STRING  at_least_once  at_least_once, exactly_once_v2
+   2.6.0   values at_least_once, exactly_once → at_least_once, exactly_once,
+           exactly_once_beta
+   3.0.0   values at_least_once, exactly_once, exactly_once_beta →
+           at_least_once, exactly_once, exactly_once_beta, exactly_once_v2
+   4.0.0   values at_least_once, exactly_once, exactly_once_beta,
+           exactly_once_v2 → at_least_once, exactly_once_v2
+
+related rules (ackward explain RULE)
+   streams-guarantee-unknown
+   streams-key-in-client
+
+"#]],
+    );
+    assert_snapshot(
+        explain("zookeeper.connect").out,
+        snapbox::str![[r#"
+zookeeper.connect: a setting of Kafka Streams, brokers up to 3.9.2 and the Scala
+  consumer (removed after 1.1.1)
+
+Kafka Streams
+ releases           type    default  values
+ 0.10.0.0 to 1.1.1  STRING  ""       any
+
+the Java clients use bootstrap.servers instead
+
+related rules (ackward explain RULE)
+   old-client-name
+
+"#]],
+    );
+    assert_snapshot(
+        explain("spring.kafka.listener.ack-mode").out,
+        snapbox::str![[r#"
+spring.kafka.listener.ack-mode: a Spring Boot property, not passed to any client
+
+Spring Boot
+ with kafka-clients  value
+ 0.10.1.1 to 4.4.0   an enum constant, in any case
+
+"#]],
+    );
+}
+
+#[test]
+fn whose_a_key_is_stands_first() {
+    for (name, expected) in [
+        ("num.stream.threads", "a setting of Kafka Streams"),
+        ("plugin.path", "a setting of distributed Connect workers and standalone Connect workers"),
+        ("tasks.max", "a setting of source connectors and sink connectors"),
+        ("emit.checkpoints.interval.seconds", "a setting of MirrorMaker 2"),
+        ("transaction.max.timeout.ms", "a setting of brokers"),
+        ("log.retention.hours", "a setting of brokers"),
+        ("queue.buffering.max.ms", "a setting of the Scala producer (removed after 1.1.1)"),
+        ("producer.override.linger.ms", "linger.ms for the producer of source connectors"),
+        ("spring.kafka.producer.acks", "a Spring Boot property, passed to producers as acks"),
+    ] {
+        let out = explain(name).out.replace("\n  ", " ");
+        assert!(out.starts_with(&format!("{name}: {expected}")), "{out}");
+    }
+    // What a client is given is explained as well.
+    assert!(explain("spring.kafka.producer.acks").out.contains("\nacks: a setting of producer\n"));
+}
+
+#[test]
+fn every_topic_and_every_rule_can_be_explained() {
+    for topic in [
+        "idempotence",
+        "acks",
+        "ordering",
+        "metrics",
+        "transactions",
+        "exactly-once",
+        "transaction.max.timeout.ms",
+    ] {
+        assert_eq!(explain(topic).status, 0, "{topic}");
+    }
+    for rule in Project::new().run(&["rules", "--format", "list"]).out.lines() {
+        let run = explain(rule);
+        assert!(
+            run.status == 0 && run.out.starts_with(rule) && run.out.contains("\nwrong"),
+            "{rule}: {}",
+            run.err
+        );
+    }
+}
+
+#[test]
+fn what_cannot_be_explained_is_an_error_with_what_may_be_meant() {
+    let run = explain("lingr.ms");
+    assert_eq!(
+        (run.status, run.line()),
+        (2, "error: unknown error, rule, setting or topic `lingr.ms`; did you mean linger.ms?")
+    );
+    for (word, meant) in [("idempotent", "idempotence"), ("ack", "acks")] {
+        let run = explain(word);
+        assert!(run.status == 0 && run.out.contains(&format!("similar names\n  - {meant}\n")), "{}", run.out);
+    }
+    for (slip, meant) in [
+        ("num.stream.thread", "num.stream.threads"),
+        ("plugins.path", "plugin.path"),
+        ("spring.kafka.producer.ackz", "spring.kafka.producer.acks"),
+    ] {
+        let line = explain(slip).line().to_owned();
+        assert!(line.contains(&format!("did you mean {meant}")), "{line}");
+    }
+    assert_eq!(explain("\u{1b}[31m").line(), "error: unknown error, rule, setting or topic `\\u001b[31m`");
+}
+
+#[test]
+fn rules_are_listed_by_name() {
+    let folder = Project::new();
+    let run = folder.run(&["rules", "two-phase"]);
+    assert_snapshot(
+        run.out,
+        snapbox::str![[r#"
+group:transactions
+two-phase-commit-does-nothing: info
+    two-phase commit setting has no effect
+two-phase-commit-with-timeout: error
+    transaction.timeout.ms with two-phase commit
+
+"#]],
+    );
+    let list = folder.run(&["rules", "--format", "list"]).out;
+    assert!(list.lines().is_sorted() && list.lines().count() >= 60);
+    let json = folder.run(&["rules", "--format", "json"]).json();
+    assert_eq!(json.as_array().unwrap().len(), list.lines().count());
+    let none = folder.run(&["rules", "nothing like it"]);
+    assert_eq!((none.status, none.line()), (0, "note: no rule matches `nothing like it`"));
+}
+
+#[test]
+fn what_is_written_satisfies_its_schema() {
+    let folder = Project::with(&[
+        ("a.properties", crate::project::MISSPELT),
+        ("b.properties", crate::project::PRODUCER),
+    ]);
+    for (what, args) in [
+        ("check", &["check", ".", "--client", "all", "--format", "json"][..]),
+        ("effective", &["effective", ".", "--client", "all", "--format", "json"]),
+        (
+            "txn-window",
+            &[
+                "txn-window",
+                "--commit-interval",
+                "30s",
+                "--commit-latency",
+                "1s",
+                "--restart",
+                "60s",
+                "--format",
+                "json",
+            ],
+        ),
+    ] {
+        let schema = folder.run(&["schema", what]).json();
+        let run = folder.run(args);
+        let validator = jsonschema::validator_for(&schema).unwrap();
+        let errors: Vec<String> = validator.iter_errors(&run.json()).map(|error| error.to_string()).collect();
+        assert!(errors.is_empty(), "{what}: {errors:?}");
+    }
+}

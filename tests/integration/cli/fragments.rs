@@ -1,0 +1,89 @@
+//! Files that others complete: what is said of what they leave out.
+
+use crate::{generated::assert_snapshot, project::Project};
+
+const LOGIN: &str = "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \
+                     username=\"a\" password=\"b\";\n";
+
+#[test]
+fn what_a_snippet_leaves_out_is_said_where_someone_asks_for_it() {
+    let severity = "client = \"3.9.1\"\n[severity]\nsecurity-protocol-missing = \"warning\"\n";
+    let folder = Project::with(&[
+        ("login.properties", LOGIN),
+        ("strict/ackward.toml", severity),
+        ("strict/login.properties", LOGIN),
+    ]);
+    let told = |args: &[&str]| {
+        let run = folder.run(&[args, &["--format", "concise"]].concat());
+        (run.status, run.out.matches("security-protocol-missing").count())
+    };
+    assert_eq!(told(&["login.properties", "--client", "3.9.1"]), (0, 0));
+    assert_eq!(told(&["login.properties", "--client", "3.9.1", "--complete"]), (1, 1));
+    assert_eq!(told(&["strict/login.properties"]), (1, 1));
+    let connects =
+        Project::with(&[("login.properties", &format!("bootstrap.servers=broker-1:9093\n{LOGIN}"))]);
+    assert!(
+        connects
+            .run(&["login.properties", "--client", "3.9.1"])
+            .out
+            .contains("error[security-protocol-missing]")
+    );
+}
+
+#[test]
+fn what_any_client_may_read_is_no_consumers_beside_a_producer() {
+    let folder = Project::with(&[
+        ("client.properties", "bootstrap.servers=broker-1:9093\nsecurity.protocol=SSL\n"),
+        ("producer.properties", "bootstrap.servers=broker-1:9093\ntransactional.id=till\n"),
+    ]);
+    let run = folder.run(&["client.properties", "producer.properties", "--client", "3.9.1"]);
+    assert_eq!((run.status, run.out.lines().count()), (0, 1), "{}", run.out);
+}
+
+#[test]
+fn a_login_that_does_not_parse_is_not_said_to_start() {
+    let cut_off = "bootstrap.servers=broker-1:9093\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\n\
+        sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required\nusername=\"a\"\n";
+    let folder = Project::with(&[("client.properties", cut_off)]);
+    let run = folder.run(&["client.properties", "--client", "3.9.1", "--format", "json"]);
+    assert_eq!(run.findings(), ["jaas-config-malformed:4"]);
+}
+
+#[test]
+fn placeholders_of_many_files_are_one_line() {
+    let texts = ["a", "b", "c", "d", "e"]
+        .map(|name| (format!("{name}.properties"), "acks=all\nlinger.ms={LINGER}\n"));
+    let files: Vec<(&str, &str)> = texts.iter().map(|(name, text)| (name.as_str(), *text)).collect();
+    let run = Project::with(&files).run(&["--client", "3.9.1"]);
+    assert_snapshot(
+        run.out,
+        snapbox::str![[r#"
+5 infos not shown; use --show-info to see all findings
+5 infos in 5 files, checked against kafka-clients 3.9.1
+
+"#]],
+    );
+}
+
+#[test]
+fn placeholders_are_unknown_values() {
+    let text = "bootstrap.servers=${BOOTSTRAP}\nacks={{ acks }}\nlinger.ms=<LINGER>\n\
+        request.timeout.ms=@timeout@\n\
+                ssl.truststore.password=${file:/etc/secrets:key}\n\
+                max.in.flight.requests.per.connection=${N}\n\
+                {% if x %}\nbuffer.memory=%MEMORY%\n{% endif %}\n";
+    let repository = Project::repository(&[("p.properties", text)]);
+    let run = repository.run(&["--client", "all", "--format", "json", "--role", "producer"]);
+    let report: serde_json::Value = serde_json::from_str(&run.out).unwrap();
+    for finding in report["findings"].as_array().unwrap() {
+        assert_ne!(finding["severity"], "error", "{finding:#}");
+    }
+    // They were read, and as values each of them would be refused.
+    assert_eq!(report["files"].as_array().unwrap().len(), 1);
+    for placeholder in ["{{ acks }}", "<LINGER>", "@timeout@", "${N}", "%MEMORY%"] {
+        repository.write("p.properties", text.replace(placeholder, "none").as_bytes());
+        let errors =
+            repository.run(&["--client", "3.9.1", "--format", "json", "--role", "producer"]).findings();
+        assert!(errors.iter().any(|finding| finding.contains("value-not-")), "{placeholder}: {errors:?}");
+    }
+}

@@ -1,0 +1,30 @@
+//! What is generated from the command line and kept in the repository: `UPDATE=1 cargo test` renews it.
+
+use crate::{generated::assert_generated, project::Project};
+
+/// Holds a file of the repository against what the binary prints now.
+fn compare(file: &str, args: &[&str]) {
+    let run = Project::new().run(args);
+    assert_eq!((run.status, run.err.as_str()), (0, ""), "{args:?}");
+    assert_generated(file, &run.out);
+}
+
+#[test]
+fn completions_and_the_manual_page_are_up_to_date() {
+    for (shell, file) in [
+        ("bash", "ackward.bash"),
+        ("zsh", "_ackward"),
+        ("fish", "ackward.fish"),
+        ("powershell", "_ackward.ps1"),
+        ("man", "ackward.1"),
+    ] {
+        compare(&format!("completions/{file}"), &["completions", shell]);
+    }
+}
+
+#[test]
+fn schemas_are_up_to_date() {
+    for what in ["check", "effective", "upgrade", "txn-window", "rule", "config"] {
+        compare(&format!("tests/integration/cli/schemas/{what}.json"), &["schema", what]);
+    }
+}

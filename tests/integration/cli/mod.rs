@@ -1,0 +1,32 @@
+//! Runs of the real binary in folders of their own: what a user types, and what comes back.
+#![allow(clippy::format_collect, reason = "files are made here, not measured")]
+
+mod baseline;
+mod build_files;
+mod check;
+mod configuration;
+mod containers;
+mod effective;
+mod evidence;
+mod explain;
+mod flags;
+mod formats;
+mod fragments;
+mod generated;
+mod groups;
+mod ignored;
+mod input;
+mod joined;
+mod kinds;
+mod mend;
+mod neighbours;
+mod not_checked;
+mod pins;
+mod prefixed;
+mod readme;
+mod secrets;
+mod tree;
+mod upgrade;
+
+const FORMATS: [&str; 10] =
+    ["text", "concise", "json", "sarif", "github", "gitlab", "junit", "checkstyle", "rdjson", "markdown"];

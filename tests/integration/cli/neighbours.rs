@@ -1,0 +1,125 @@
+//! Clients and brokers that stand in one file, or whose brokers are told by the command line.
+
+use crate::project::Project;
+
+/// What is found: severity, rule, line.
+fn found(folder: &Project, args: &[&str], input: &str) -> Vec<String> {
+    let run = folder
+        .pipe(input.as_bytes(), &[&["--isolated", "--client", "3.9.1", "--format", "json"], args].concat());
+    let report = run.json();
+    let findings = report["findings"].as_array().unwrap().iter();
+    findings
+        .map(|one| format!("{} {} {}", one["severity"], one["rule"], one["line"]).replace('"', ""))
+        .collect()
+}
+
+const CLUSTER: &str = "\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata:
+  name: shop
+spec:
+  kafka:
+    version: 3.9.1
+    config:
+      message.max.bytes: 2000000
+      listeners: PLAINTEXT://:9092
+---
+apiVersion: kafka.strimzi.io/v1beta2
+kind: KafkaBridge
+metadata:
+  name: bridge
+spec:
+  bootstrapServers: shop-kafka-bootstrap:9092
+  producer:
+    config:
+      max.request.size: 3000000
+";
+
+#[test]
+fn a_client_is_held_against_the_brokers_beside_it() {
+    let folder = Project::with(&[
+        ("cluster.yaml", CLUSTER),
+        (
+            "other.yaml",
+            &CLUSTER
+                .replace("bootstrapServers: shop", "bootstrapServers: till")
+                .replace("      listeners", "      #"),
+        ),
+    ]);
+    let both = ["warning key-of-operator 10", "warning request-size-above-broker-maximum 20"];
+    assert_eq!(found(&folder, &["cluster.yaml"], ""), both);
+    assert!(!found(&folder, &["other.yaml"], "").iter().any(|found| found.contains("broker-maximum")));
+}
+
+#[test]
+fn a_limit_that_brokers_above_the_file_set_is_no_default() {
+    let compose = "services:\n  kafka:\n    image: apache/kafka:3.9.1\n    environment:\n      \
+                   KAFKA_NODE_ID: 1\n      KAFKA_PROCESS_ROLES: broker,controller\n      \
+                   KAFKA_GROUP_MIN_SESSION_TIMEOUT_MS: 100\n";
+    let consumer = "bootstrap.servers=b:9092\ngroup.id=g\nsession.timeout.ms=250\nheartbeat.interval.ms=50\n";
+    let folder = Project::with(&[
+        ("till/docker-compose.yaml", compose),
+        ("till/app/consumer.properties", consumer),
+        ("ledger/consumer.properties", consumer),
+    ]);
+    let run = folder.run(&["--isolated", "--client", "3.9.1", "--format", "concise"]);
+    let found: Vec<&str> = run.out.lines().filter(|line| line.contains("default-minimum")).collect();
+    assert!(matches!(found[..], [one] if one.starts_with("ledger/")), "{}", run.out);
+}
+
+const DESCRIBED: &str = "\
+All configs for broker 1 are:
+  message.max.bytes=2000000 sensitive=false synonyms={STATIC_BROKER_CONFIG:message.max.bytes=2000000}
+  ssl.keystore.password=null sensitive=true synonyms={}
+All configs for broker 2 are:
+  message.max.bytes=2000000 sensitive=false synonyms={STATIC_BROKER_CONFIG:message.max.bytes=2000000}
+";
+
+#[test]
+fn brokers_are_told_as_people_have_them() {
+    let producer = "bootstrap.servers=shop:9092\nmax.request.size=3000000\nacks=all\n";
+    let folder = Project::with(&[
+        ("producer.properties", producer),
+        ("described.txt", DESCRIBED),
+        ("cluster.yaml", CLUSTER),
+    ]);
+    let above = ["warning request-size-above-broker-maximum 2"];
+    for broker in ["described.txt", "cluster.yaml", "-"] {
+        assert_eq!(
+            found(&folder, &["--broker", broker, "producer.properties"], DESCRIBED),
+            above,
+            "{broker}"
+        );
+    }
+    // Where brokers differ, nothing is known.
+    let differing = DESCRIBED.replacen("2000000", "4000000", 1);
+    assert_eq!(
+        found(&folder, &["--broker", "-", "producer.properties"], &differing),
+        ["info request-size-above-default-maximum 2"]
+    );
+    let run = folder.pipe(b"", &["--broker", "-", "-"]);
+    assert_eq!((run.status, run.out.as_str()), (2, ""));
+    assert!(run.err.contains("--broker and PATH cannot both read standard input"), "{}", run.err);
+}
+
+#[test]
+fn a_workload_takes_variables_of_a_config_map_beside_it() {
+    let variables = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: env}\n\
+                     data:\n  CONNECT_PRODUCER_ACKS: '2'\n  CONNECT_GROUP_ID: a\n";
+    let workload = "\
+kind: Deployment
+spec:
+  template:
+    spec:
+      containers:
+      - image: confluentinc/cp-kafka-connect:7.9.1
+        envFrom: [{configMapRef: {name: env}}]
+        env: [{name: CONNECT_CONSUMER_AUTO_OFFSET_RESET, value: smallest}]
+";
+    let folder = Project::with(&[("connect.yaml", &format!("{variables}---\n{workload}"))]);
+    assert_eq!(
+        found(&folder, &["connect.yaml"], ""),
+        ["error value-not-accepted 5", "error auto-offset-reset-old-value 15"]
+    );
+}

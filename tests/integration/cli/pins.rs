@@ -1,0 +1,185 @@
+//! `ackward upgrade --pin` in files of every syntax: the lines come in the file's own words, where its
+//! clients read them.
+
+use std::{collections::BTreeSet, fs};
+
+use serde_json::Value;
+
+use crate::project::Project;
+
+/// A file, and lines that `--pin --fix` writes into it, one after the other, comments left out.
+const FILES: [(&str, &str, &[&str]); 15] = [
+    (
+        "application.yml",
+        "spring:\n  kafka:\n    bootstrap-servers: b:9092\n    producer:\n      # the batch\n      \
+         batch-size: 1000\n    \
+         consumer:\n      group-id: g\n      properties:\n        max.poll.interval.ms: 1000\n",
+        &[
+            "    producer:",
+            "      properties:",
+            "        linger.ms: 0",
+            "      # the batch",
+            "      properties:",
+            "        session.timeout.ms: 10000",
+            "        max.poll.interval.ms: 1000",
+        ],
+    ),
+    (
+        "application.properties",
+        "spring.kafka.bootstrap-servers=b:9092\nspring.kafka.producer.batch-size=1000\n",
+        &["spring.kafka.producer.properties.linger.ms=0"],
+    ),
+    (
+        "profiles/application.properties",
+        "spring.kafka.producer.batch-size=1000\n#---\nspring.config.activate.on-profile=prod\n\
+         server.port=1\n",
+        &["spring.kafka.producer.properties.linger.ms=0", "spring.config.activate.on-profile=prod"],
+    ),
+    (
+        "quarkus/application.properties",
+        "kafka.bootstrap.servers=b:9092\nmp.messaging.outgoing.orders.connector=smallrye-kafka\n\
+         mp.messaging.outgoing.orders.batch.size=1000\n",
+        &["mp.messaging.outgoing.orders.linger.ms=0"],
+    ),
+    (
+        "channel/application.properties",
+        "kafka.bootstrap.servers=b:9092\nmp.messaging.outgoing.orders.connector=smallrye-kafka\n\
+         mp.messaging.incoming.paid.connector=smallrye-kafka\nmp.messaging.incoming.paid.topic=x\n",
+        &["mp.messaging.outgoing.orders.linger.ms=0", "mp.messaging.incoming.paid.session.timeout.ms=10000"],
+    ),
+    (
+        "quarkus/application.yaml",
+        "mp:\n  messaging:\n    outgoing:\n      orders:\n        connector: smallrye-kafka\n        \
+         batch:\n          \
+         size: 1000\n",
+        &["        linger:", "          ms: 0"],
+    ),
+    (
+        "worker.env",
+        "export CONNECT_BOOTSTRAP_SERVERS=b:9092\nexport CONNECT_GROUP_ID=c\n\
+         export CONNECT_CONFIG_STORAGE_TOPIC=c",
+        &["export CONNECT_LINGER_MS=0", "export CONNECT_PRODUCER_LINGER_MS=0"],
+    ),
+    (
+        "compose.yaml",
+        "services:\n  connect:\n    image: confluentinc/cp-kafka-connect\n    environment:\n      \
+         CONNECT_BOOTSTRAP_SERVERS: b:9092\n      CONNECT_GROUP_ID: c\n    ports: [8083]\n",
+        &["      CONNECT_PRODUCER_LINGER_MS: \"0\"", "    ports: [8083]"],
+    ),
+    (
+        "list/compose.yaml",
+        "services:\n  connect:\n    image: confluentinc/cp-kafka-connect\n    environment:\n      \
+         - \"CONNECT_BOOTSTRAP_SERVERS=b:9092\"\n      - \"CONNECT_GROUP_ID=c\"\n",
+        &["      - \"CONNECT_PRODUCER_LINGER_MS=0\""],
+    ),
+    (
+        "deployment.yaml",
+        "apiVersion: apps/v1\nkind: Deployment\nspec:\n  template:\n    spec:\n      containers:\n        \
+         - image: confluentinc/cp-kafka-connect\n          env:\n            - name: \
+         CONNECT_BOOTSTRAP_SERVERS\n              \
+         value: b:9092\n            - name: CONNECT_GROUP_ID\n              value: c\n",
+        &["            - name: CONNECT_PRODUCER_LINGER_MS", "              value: \"0\""],
+    ),
+    (
+        "connector.json",
+        "{\n  \"config\": {\n    \"connector.class\": \"FileStreamSource\",\n    \"topic\": \"t\"\n  },\n  \
+         \"name\": \"n\"\n}\n",
+        &["    \"topic\": \"t\",", "    \"producer.override.linger.ms\": \"0\","],
+    ),
+    (
+        "configmap.yaml",
+        "apiVersion: v1\nkind: ConfigMap\ndata:\n  producer.properties: |\n    bootstrap.servers=b:9092\n    \
+         batch.size=1000\n  other.txt: x\n",
+        &["    linger.ms=0", "  other.txt: x"],
+    ),
+    (
+        "strimzi.yaml",
+        "apiVersion: kafka.strimzi.io/v1\nkind: KafkaConnect\n\
+         spec:\n  config:\n    offset.flush.interval.ms: 1000\n  \
+         bootstrapServers: b:9092\n  groupId: c\n",
+        &["    linger.ms: 0", "    producer.linger.ms: 0", "  bootstrapServers: b:9092"],
+    ),
+    (
+        "app/configmap.yaml",
+        "apiVersion: v1\nkind: ConfigMap\ndata:\n  application.yml: |\n    spring:\n      kafka:\n        \
+         producer:\n          \
+         batch-size: 1000\n  other: x\n",
+        &["        producer:", "          properties:", "            linger.ms: 0", "  other: x"],
+    ),
+    (
+        "mirrors.properties",
+        "clusters=a,b\na.bootstrap.servers=a:9092\nb.bootstrap.servers=b:9092\na->b.enabled=true\n",
+        &["a->b.producer.override.linger.ms=0"],
+    ),
+];
+
+#[test]
+fn the_lines_come_where_their_clients_read_them() {
+    for (name, text, expected) in FILES {
+        let folder = Project::with(&[(name, text)]);
+        let moving = ["upgrade", name, "--from", "2.8.2", "--to", "4.4.0"];
+        let ask = || folder.run(&[&moving[..], &["--format", "json"]].concat()).json();
+        let before = ask();
+        let shown = folder.run(&[&moving[..], &["--pin"]].concat()).out;
+        let written = folder.run(&[&moving[..], &["--pin", "--fix"]].concat());
+        assert_eq!(written.err, "note: 1 file changed\n", "{name}");
+        let now = fs::read_to_string(folder.path().join(name)).unwrap();
+        let is_comment = |line: &&str| line.trim_start().starts_with("# ") && *line != "      # the batch";
+        let lines: Vec<&str> = now.lines().filter(|line| !is_comment(line)).collect();
+        let mut rest = lines.iter();
+        for line in expected {
+            assert!(rest.any(|other| other == line), "{name} has no {line:?} there:\n{now}");
+        }
+        assert!(!shown.contains("add these manually"), "{name}:\n{shown}");
+        assert_eq!(changed(&ask(), &before), BTreeSet::new(), "{name}:\n{now}");
+        // What was there is there, line by line.
+        let mut rest = now.lines();
+        for old in text.lines() {
+            let is_it = |new: &str| new == old || new.strip_suffix(',') == Some(old);
+            assert!(rest.any(is_it), "{name} lost {old:?}:\n{now}");
+        }
+    }
+}
+
+/// What still changes for the clients of a file, and was not said to.
+fn changed(now: &Value, before: &Value) -> BTreeSet<String> {
+    let files = |json: &Value| json["files"].as_array().unwrap().clone();
+    let names = |file: &Value, list: &str, name: &str| -> BTreeSet<String> {
+        let all = file[list].as_array().unwrap().iter();
+        all.filter(|one| one["idle"].is_null())
+            .filter_map(|one| one[name].as_str().map(str::to_owned))
+            .collect()
+    };
+    let mut changed = BTreeSet::new();
+    for (now, before) in files(now).iter().zip(files(before)) {
+        let said = &names(&before, "unpinnable", "key") | &names(&before, "unpinnable", "name");
+        let found = &names(now, "values", "key") | &names(now, "guarantees", "name");
+        let client = format!("{} {}", now["role"], now["client_name"]);
+        changed.extend(found.difference(&said).map(|what| format!("{client}: {what}")));
+    }
+    changed
+}
+
+#[test]
+fn where_a_file_has_no_sure_place_its_words_are_shown() {
+    let text = "spring: {kafka: {producer: {batch-size: 1000}}}\n";
+    let folder = Project::with(&[("application.yml", text)]);
+    let moving = ["upgrade", "application.yml", "--from", "3.9.2", "--to", "4.0.0", "--pin"];
+    let shown = folder.run(&moving).out;
+    assert!(shown.contains("add these manually"), "{shown}");
+    assert!(shown.contains("\nspring.kafka.producer.properties.linger.ms: 0\n"), "{shown}");
+    assert_eq!(folder.run(&[&moving[..], &["--fix"]].concat()).err, "note: 0 files changed\n");
+    assert_eq!(fs::read_to_string(folder.path().join("application.yml")).unwrap(), text);
+}
+
+#[test]
+fn what_repeats_the_new_default_goes_from_the_part_that_has_it() {
+    let text = "spring.kafka.consumer.group-id=g\nspring.kafka.producer.batch-size=1000\n\
+                spring.kafka.producer.properties.linger.ms=5\nserver.port=8080\n";
+    let folder = Project::with(&[("application.properties", text)]);
+    let moving =
+        ["upgrade", "application.properties", "--from", "3.9.2", "--to", "4.0.0", "--adopt", "--fix"];
+    assert_eq!(folder.run(&moving).err, "note: 1 file changed\n");
+    let now = fs::read_to_string(folder.path().join("application.properties")).unwrap();
+    assert_eq!(now, text.replace("spring.kafka.producer.properties.linger.ms=5\n", ""));
+}

@@ -1,0 +1,228 @@
+//! Baselines, suppression comments, rule ids and presets of released versions keep working.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fs,
+};
+
+use ackward::{
+    project::preset::Preset,
+    render::check::{JudgedFile, Report},
+};
+use serde_json::{Value, json};
+
+use crate::project::Project;
+
+const BASELINE: &str = "ackward-baseline.json";
+
+/// Each released commit, with the mistakes in its project that it did not report.
+const RELEASES: [(&str, &[&str]); 3] = [
+    (
+        "f210034",
+        &[
+            "1.1.0/bootstrap-servers-missing-0-complete/producer.properties retries-left-at-zero",
+            "3.9.1/session-timeout-above-default-maximum-0/consumer.properties idle-connection-below-request-timeout",
+        ],
+    ),
+    ("cc7fb8a", &[]),
+    ("a4be2af", &[]),
+];
+
+fn unpack(commit: &str, name: &str) -> Project {
+    let files: BTreeMap<String, String> =
+        serde_json::from_str(&fixture(commit, name)).expect("texts by path");
+    Project::with(&files.iter().map(|(path, text)| (path.as_str(), text.as_str())).collect::<Vec<_>>())
+}
+
+/// Each warning and error as `path rule`.
+fn failures(project: &Project, args: &[&str]) -> Vec<String> {
+    let report = project.run(&[args, &["--format", "json"]].concat()).completed().json();
+    assert_ne!(report["summary"]["files"], 0);
+    let findings = report["findings"].as_array().expect("a list").iter();
+    findings
+        .filter(|finding| finding["severity"] != "info")
+        .map(|finding| format!("{} {}", finding["path"], finding["rule"]).replace('"', ""))
+        .collect()
+}
+
+fn fixture(commit: &str, name: &str) -> String {
+    fs::read_to_string(format!("fixtures/compat/{commit}/{name}")).expect("a fixture")
+}
+
+fn items<'a>(object: &'a Value, field: &str) -> impl Iterator<Item = &'a Value> + use<'a> {
+    object[field].as_array().unwrap_or_else(|| panic!("no list `{field}`")).iter()
+}
+
+/// The result of `effective`, in the format of `clients.tsv`.
+fn effective_clients(project: &Project) -> Vec<String> {
+    let keys = "acks,enable.idempotence,enable.auto.commit,isolation.level";
+    let text = |value: &Value| value.as_str().unwrap_or("?").to_owned();
+    let mut rows = Vec::new();
+    for file in items(&project.json(&format!("effective --keys {keys}")), "files") {
+        for client in items(file, "clients") {
+            let fields =
+                [&file["path"], &file["role"], &client["client"], &client["construction"]["outcome"]];
+            let settings =
+                items(client, "settings").map(|one| format!("{}={}", text(&one["key"]), text(&one["value"])));
+            let row = format!("{}\t{}", fields.map(text).join("\t"), settings.collect::<Vec<_>>().join(" "));
+            rows.push(row.trim_end().to_owned());
+        }
+    }
+    rows
+}
+
+#[test]
+fn every_command_finds_the_released_clients_under_every_preset() {
+    for (commit, _) in RELEASES {
+        let recorded = fixture(commit, "clients.tsv");
+        for preset in Preset::ALL {
+            let project = unpack(commit, "project.json");
+            let config = project.read("ackward.toml");
+            let overrides = &config[config.find("[[").unwrap()..];
+            project.write("ackward.toml", format!("preset = '{}'\n{overrides}", preset.name));
+            let context = format!("{commit} under {}", preset.name);
+            // The first preset reads only the Java client, and does not check Spring's conversion of values.
+            let is_newer =
+                |row: &str| row.contains("\tlibrdkafka-") || row.contains("/spring-value-invalid-");
+            let is_compared = |row: &&str| preset.name != "2026.1" || !is_newer(row);
+            let (found, expected) =
+                (effective_clients(&project), recorded.lines().filter(is_compared).collect::<Vec<_>>());
+            assert_eq!(
+                found.iter().map(String::as_str).filter(is_compared).collect::<Vec<_>>(),
+                expected,
+                "{context}"
+            );
+
+            let paths = |report: &Value| -> BTreeSet<String> {
+                items(report, "files").map(|file| file["path"].as_str().unwrap().to_owned()).collect()
+            };
+            let upgrade = project.json("upgrade --from 2.8.2 --to 3.0.0");
+            let simulate = project.run(&["simulate", "--fault", "lost-ack"]).completed().out;
+            let (checked, upgraded) = (paths(&project.json("check")), paths(&upgrade));
+            for row in expected.iter().filter(|row| {
+                row.contains("/producer.properties\tproducer\t") && !row.contains("\tlibrdkafka-")
+            }) {
+                let path = row.split('\t').next().unwrap();
+                assert!(
+                    checked.contains(path) && upgraded.contains(path) && simulate.contains(path),
+                    "{context}: {path}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn commands_read_and_edit_a_directory_under_every_preset() {
+    for preset in Preset::ALL {
+        let project = Project::with(&[
+            ("ackward.toml", &format!("preset = '{}'\nclient = '3.9.1'", preset.name)),
+            ("a/producer.properties", "bootstrap.servers=b:9092\n"),
+            ("b/producer.properties", "bootstrap.servers=b:9092\nacks='1'\ntransaction.timeout.ms=5000\n"),
+            (".hidden/producer.properties", "acks=1\n"),
+        ]);
+        let files = |command| items(&project.json(command), "files").count();
+        let expected = if preset.name == "2026.1" { 2 } else { 3 };
+        assert_eq!([files("check"), files("effective")], [expected; 2], "{}", preset.name);
+
+        let simulation = project.json("simulate a --fault lost-ack --client 2.8.2");
+        assert_eq!(simulation["runs"][0]["copies"], 2, "{}", preset.name);
+
+        // The second fix is only found after the first.
+        project.run(&["b", "--fix", "--unsafe-fixes"]).completed();
+        assert!(project.read("b/producer.properties").contains("acks=all\n"), "{}", preset.name);
+        project.run(&["upgrade", "a", "--from", "2.8.2", "--to", "3.9.1", "--pin", "--fix"]).completed();
+        assert!(project.read("a/producer.properties").contains("acks=1\n"), "{}", preset.name);
+        let diff = project.run(&["diff", "a/producer.properties", "b/producer.properties"]).completed().out;
+        assert!(diff.contains("enable.idempotence"), "{}: {diff}", preset.name);
+    }
+}
+
+#[test]
+fn released_baselines_cover_unchanged_files() {
+    for (commit, missed) in RELEASES {
+        let project = unpack(commit, "project.json");
+        project.write(BASELINE, fixture(commit, BASELINE));
+        assert_eq!(failures(&project, &["--baseline", BASELINE]), missed, "{commit}");
+    }
+}
+
+#[test]
+fn released_suppressions_cover_unchanged_files() {
+    for (commit, missed) in RELEASES {
+        assert_eq!(failures(&unpack(commit, "suppressed.json"), &[]), missed, "{commit}");
+    }
+}
+
+#[test]
+fn a_baseline_of_another_version_covers_only_the_recorded_value() {
+    let entry = json!({"path": "p.properties", "rule": "idempotence-silently-off", "role": "producer", "keys": {"acks": "1"}, "new": 1});
+    let baseline = json!({"version": 1, "findings": [entry], "new": 1}).to_string();
+    for (text, reported) in [("acks=1", 0), ("acks=0", 1), ("acks=1\nacks=0", 2)] {
+        let project = Project::with(&[(BASELINE, &baseline), ("p.properties", text)]);
+        assert_eq!(failures(&project, &["--baseline", BASELINE]).len(), reported, "{text}");
+    }
+}
+
+#[test]
+fn a_removed_id_stands_for_its_own_findings_only() {
+    let project = Project::with(&[
+        ("producer.properties", "acks=2"),
+        ("worker.properties", "group.id=c\nconfig.storage.topic=t\nproducer.acks=2"),
+    ]);
+    assert_eq!(
+        failures(&project, &["--select", "client-value-refused"]),
+        ["worker.properties value-not-accepted"]
+    );
+    let plain = ["producer.properties value-not-accepted"];
+    assert_eq!(failures(&project, &["--ignore", "client-value-refused"]), plain);
+    let others = "connect-task-refuses,connect-value-refused,list-empty,streams-exactly-once-contradicted";
+    assert_eq!(failures(&project, &["--select", others]), [""; 0]);
+    project.write("ackward.toml", "severity.client-value-refused = 'info'");
+    assert_eq!(failures(&project, &[]), plain);
+}
+
+#[test]
+fn a_pinned_preset_gets_no_new_rule_and_no_raised_severity() {
+    let streams = "application.id=a\nbootstrap.servers=b:9092\nprocessing.guarantee=exactly_once_v2\n\
+                   main.consumer.isolation.level=read_uncommitted";
+    let project = Project::with(&[
+        ("ackward.toml", "client = '3.0.0'"),
+        ("p.properties", "acks=all"),
+        ("s.properties", streams),
+    ]);
+    let new_rule = "s.properties exactly-once-reads-uncommitted";
+    assert_eq!(failures(&project, &[]), ["p.properties idempotence-default-not-applied", new_rule]);
+    assert_eq!(failures(&project, &["--select", "group:streams"]), [new_rule]);
+
+    project.write("ackward.toml", "client = '3.0.0'\npreset = '2026.1'");
+    for args in [&[][..], &["--select", "all"], &["--select", "group:streams"], &["--preview"]] {
+        assert_eq!(failures(&project, args), [""; 0], "{args:?}");
+    }
+    assert_eq!(failures(&project, &["--select", "exactly-once-reads-uncommitted"]), [new_rule]);
+}
+
+#[test]
+fn reports_keep_their_first_paths() {
+    let report: Report = ackward::lint::lint("p.properties", "acks=1", "3.9.1").unwrap();
+    let file: &JudgedFile = &report.files[0];
+    assert_eq!(file.role, "producer");
+}
+
+/// 0.1 reported a conflict between a profile and its base file in the profile.
+#[test]
+fn a_finding_that_moved_to_the_base_file_stays_covered() {
+    let (profile, rule) = ("application-p.properties", "idempotence-without-acks-all");
+    let key = "spring.kafka.producer.properties.enable.idempotence";
+    let entry =
+        json!({"path": profile, "rule": rule, "role": "producer", "keys": {"acks": null, key: "true"}});
+    let project = Project::with(&[
+        ("application.properties", "spring.kafka.producer.acks=1"),
+        (profile, &format!("{key}=true")),
+        (BASELINE, &json!({"version": 1, "findings": [entry]}).to_string()),
+    ]);
+    assert_eq!(failures(&project, &["--select", rule]).len(), 1);
+    assert_eq!(failures(&project, &["--select", rule, "--baseline", BASELINE]), [""; 0]);
+    project.write(profile, format!("# ackward: ignore[{rule}] accepted\n{key}=true"));
+    assert_eq!(failures(&project, &["--select", rule]), [""; 0]);
+}

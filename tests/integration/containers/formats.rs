@@ -1,0 +1,176 @@
+//! Flat YAML, HOCON, Helm templates and shell scripts.
+
+use super::{NONE, assert_findings, json, problems, values};
+use crate::project::Project;
+
+/// Asserts one finding, which the earlier preset does not report and no fix touches.
+#[track_caller]
+fn assert_read_only(name: &str, text: &str, line: usize) {
+    let project = Project::repository(&[(name, text)]);
+    assert_eq!(
+        problems(&project, &["--fix", "--unsafe-fixes"]),
+        [format!("{name}:{line} idempotence-without-acks-all")],
+        "{text}"
+    );
+    assert_eq!(project.read(name), text);
+    project.write("ackward.toml", "preset = \"2026.1\"\n");
+    assert_findings(&project, &[], &NONE);
+}
+
+fn template(lines: &str) -> String {
+    let header = "{{- if .Values.enabled }}\nkind: ConfigMap\nmetadata:\n  labels: {{- include \"x\" . | nindent 4 }}\n";
+    format!(
+        "{header}data:\n  producer.properties: |\n    {}\n{{{{- end }}}}\n",
+        lines.replace('\n', "\n    ")
+    )
+}
+
+#[test]
+fn flat_yaml_is_checked() {
+    let project = Project::repository(&[(
+        "client.yaml",
+        "bootstrap.servers: kafka:9092\nacks: 1\nenable.idempotence: true\n",
+    )]);
+    assert_findings(&project, &[], &["client.yaml:2 idempotence-without-acks-all"]);
+}
+
+#[test]
+fn literal_values_in_a_template_are_checked() {
+    assert_read_only(
+        "a.yaml",
+        &template("linger.ms={{ .Values.linger }}\nacks=1\nenable.idempotence=true"),
+        8,
+    );
+}
+
+#[test]
+fn what_a_template_decides_is_unknown() {
+    for lines in [
+        "enable.idempotence=true\nacks={{ if .Values.fast }}1{{ else }}all{{ end }}",
+        "linger.ms=5\n{{- if .Values.fast }}\nacks=1\n{{- else }}\nenable.idempotence=true\n{{- end }}",
+        "acks=1\n{{- range $key, $value := .Values.extra }}\n{{ $key }}={{ $value }}\n{{- end }}",
+        "security.protocol=SASL_SSL\nsasl.jaas.config=a.Login required \\\n{{ .Values.options }};",
+        "acks=all\nlinger.m{{ .Values.unit }}=5 {{/* }} é */}}",
+    ] {
+        let project = Project::repository(&[("a.yaml", &template(lines))]);
+        assert_eq!(problems(&project, &[]), NONE, "{lines}");
+        assert!(json(&project, &[])["not_checked"].to_string().contains("template"), "{lines}");
+    }
+}
+
+#[test]
+fn connectors_are_found_in_every_kind_of_shell_quoting() {
+    let body = r#"{"connector.class": "a.Source", "producer.override.linger.ms": "$linger",
+        "producer.override.acks": "1", "producer.override.enable.idempotence": true}"#;
+    for script in [
+        format!("# it's a source\ncurl -d '{}' \"$URL\"\n", body.replace("$linger", "'\"$linger\"'")),
+        format!("\nreply=$(curl --data=\"{}\")\n", body.replace('"', "\\\"")),
+        format!("curl -d @- <<-EOF\n{body}\nEOF\n"),
+        format!("curl -d @- <<'EOF'\n{}\nEOF\n", body.replace("$linger", "5")),
+    ] {
+        assert_read_only("register.sh", &script, 3);
+    }
+}
+
+#[test]
+fn a_body_that_is_not_json_yet_is_listed_as_not_checked() {
+    let project = Project::repository(&[("a.sh", "jq -n '{\"connector.class\": $class}'\n")]);
+    assert_findings(&project, &[], &NONE);
+    assert_eq!(json(&project, &[])["not_checked"][0]["kind"], "script");
+}
+
+#[test]
+fn hocon_is_merged_and_resolved() {
+    for text in [
+        "pekko.kafka.producer {\nkafka-clients { acks = 1 // fast\nenable { idempotence: true } }\n}",
+        "orders: ${akka.kafka.producer} {\nkafka-clients.acks = ${level} }\nlevel = 1\n\
+         akka.kafka.producer.kafka-clients { acks = all, enable.idempotence = true }",
+        "sink { \"kafka.bootstrap.servers\" = [\"a:1\", \"b:1\"]\n\"kafka.acks\" = \"1\"\n\
+         \"kafka.enable.idempotence\" = true, kafka.linger.ms = 5 ms }",
+    ] {
+        assert_read_only("application.conf", text, 2);
+    }
+}
+
+#[test]
+fn hocon_values_from_elsewhere_are_unknown() {
+    for settings in
+        ["acks = ${ACKS}", "acks = \"\"\nacks = ${?ACKS}", "acks = 7\ninclude \"more\"", "acks = ${a}"]
+    {
+        let text = format!("a = ${{b}}\nb = ${{a}}\nakka.kafka.producer.kafka-clients {{\n{settings}\n}}");
+        let project = Project::repository(&[("application.conf", &text)]);
+        assert_eq!(problems(&project, &[]), NONE, "{settings}");
+        assert_eq!(json(&project, &[])["files"][0]["role"], "producer");
+    }
+}
+
+#[test]
+fn alpakka_disables_auto_commit() {
+    let text = "akka.kafka.consumer.kafka-clients { group.id = orders, isolation.level = read_committed }";
+    assert_eq!(values(&Project::repository(&[("application.conf", text)]), "enable.auto.commit"), ["false"]);
+}
+
+#[test]
+fn a_value_with_a_custom_tag_is_unknown() {
+    let file = |value: &str| format!("bootstrap.servers: kafka:9092\nretries: {value}\nacks: all\n");
+    for value in ["!env RETRIES", "!Ref 'Retries'", "!If [Fast, 0, 5]", "!vault |\n  6231", "&a !env A"] {
+        let project = Project::repository(&[("producer.yaml", &file(value))]);
+        assert_eq!(problems(&project, &[]), NONE, "{value}");
+    }
+    let project = Project::repository(&[("producer.yaml", &file("!!str many"))]);
+    assert_findings(&project, &[], &["producer.yaml:2 value-not-a-number"]);
+}
+
+#[test]
+fn an_error_that_a_template_may_override_is_a_warning() {
+    let conflict = "enable.idempotence=true\nacks=1";
+    let condition = "{{- if .Values.safe }}\nacks=all\n{{- end }}";
+    let extra = "{{- range $k, $v := .Values.extra }}\n{{ $k }}={{ $v }}\n{{- end }}";
+    let other_file = "  other.properties: |\n    a=b\n    {{ .Values.other }}\n";
+    let spring = "spring.kafka.producer.properties.enable.idempotence=true\nspring.kafka.producer.acks=1";
+    let workload = "kind: Pod\nspec:\n  containers:\n  - image: shop\n    env:\n    \
+        - {name: SPRING_KAFKA_PRODUCER_ACKS, value: '7'}\n";
+    for (text, severity) in [
+        (template(&format!("{conflict}\n{condition}")), "warning"),
+        (template(&format!("{conflict}\n{extra}")), "warning"),
+        (
+            template(&format!("{spring}\n{extra}"))
+                .replace("producer.properties:", "application.properties:"),
+            "warning",
+        ),
+        (format!("{workload}    {{{{- toYaml .Values.env | nindent 4 }}}}\n"), "warning"),
+        (format!("{workload}    resources:\n      {{{{- toYaml .Values.size | nindent 6 }}}}\n"), "error"),
+        (template(&format!("linger.ms=5\n{extra}\n{conflict}")), "error"),
+        (template(conflict) + other_file, "error"),
+    ] {
+        let report = json(&Project::repository(&[("a.yaml", &text)]), &[]);
+        assert_eq!(report["findings"][0]["severity"], severity, "{text}");
+    }
+}
+
+#[test]
+fn application_conf_overrides_reference_conf() {
+    let producer = |settings: &str| format!("akka.kafka.producer.kafka-clients {{ {settings} }}\n");
+    let names = ["application.conf", "reference.conf"];
+    let project = Project::repository(&[
+        (names[0], &producer("acks = all")),
+        (names[1], &producer("acks = 1, enable.idempotence = true")),
+    ]);
+    assert_findings(&project, &names, &NONE);
+    for application in [producer("linger.ms = 5"), "port = 80\n".to_owned()] {
+        project.write(names[0], application);
+        assert_findings(&project, &names, &["reference.conf:1 idempotence-without-acks-all"]);
+        assert_eq!(values(&project, "acks"), ["1"]);
+    }
+}
+
+#[test]
+fn a_merged_map_is_checked_where_it_is_merged() {
+    let defaults = "defaults: &d\n  bootstrap.servers: kafka:9092\n  enable.idempotence: true\n  acks: 1\n";
+    let project = Project::repository(&[("a.yaml", &format!("{defaults}prod:\n  <<: *d\n  acks: all\n"))]);
+    assert_findings(&project, &[], &NONE);
+    for user in ["prod:\n  <<: *d\n  linger.ms: 5\n", "prod:\n  <<: *d\n", "prod: *d\n"] {
+        project.write("a.yaml", format!("{defaults}{user}"));
+        assert_findings(&project, &[], &["a.yaml:4 idempotence-without-acks-all"]);
+    }
+}

@@ -1,0 +1,161 @@
+//! Workloads, ConfigMaps and Strimzi's resources.
+
+use super::{CONFLUENT, NONE, assert_findings, json, values};
+use crate::project::Project;
+
+fn pod(container: &str) -> String {
+    format!("kind: Pod\nspec:\n  containers:\n  - image: {CONFLUENT}\n    {container}\n")
+}
+
+fn config_map(data: &str) -> String {
+    format!("kind: ConfigMap\nmetadata: {{name: worker}}\ndata:\n  {data}\n")
+}
+
+fn strimzi(kind: &str, spec: &str) -> Project {
+    Project::repository(&[(
+        "a.yaml",
+        &format!("apiVersion: kafka.strimzi.io/v1beta2\nkind: {kind}\nspec: {{{spec}}}\n"),
+    )])
+}
+
+#[test]
+fn env_is_merged_over_a_config_map_in_another_file() {
+    let workload =
+        |env: &str| pod(&format!("envFrom: [{{configMapRef: {{name: worker}}}}]\n    env: [{env}]"));
+    let project = Project::repository(&[(
+        "map.yaml",
+        &config_map("CONNECT_CONSUMER_AUTO_OFFSET_RESET: by_duration:P1D"),
+    )]);
+    for index in 0..70 {
+        project.write(&format!("{index}.yaml"), "kind: Service\n");
+    }
+    project.write("pod.yaml", workload(""));
+    assert_findings(&project, &["map.yaml", "pod.yaml"], &["map.yaml:4 value-not-accepted"]);
+    assert_eq!(json(&project, &["effective", "map.yaml"])["files"][0]["clients"][0]["client"], "3.6.0");
+    project.write("pod.yaml", workload("{name: CONNECT_CONSUMER_AUTO_OFFSET_RESET, value: latest}"));
+    assert_findings(&project, &["map.yaml", "pod.yaml"], &NONE);
+}
+
+#[test]
+fn key_references_and_earlier_variables_are_resolved() {
+    let reference = "valueFrom: {configMapKeyRef: {name: worker, key: level}}";
+    for env in [
+        format!("{{name: CONNECT_PRODUCER_ACKS, {reference}}}"),
+        format!("{{name: A, {reference}}}, {{name: CONNECT_PRODUCER_ACKS, value: $(A)}}"),
+    ] {
+        let map = config_map("level: '7'");
+        let project =
+            Project::repository(&[("map.yaml", &map), ("pod.yaml", &pod(&format!("env: [{env}]")))]);
+        assert_findings(&project, &["map.yaml", "pod.yaml"], &["pod.yaml:5 value-not-accepted"]);
+    }
+}
+
+#[test]
+fn a_value_that_the_command_rewrites_is_unknown() {
+    let map = config_map("producer.properties: |\n    linger.ms=later");
+    let project = Project::repository(&[("a.yaml", &map)]);
+    assert_findings(&project, &[], &["a.yaml:5 value-not-a-number"]);
+    project.write(
+        "a.yaml",
+        format!("{map}---\n{}", pod("command: [sh, -c, 'sed -i s/^linger.ms=.*/linger.ms=5/ f']")),
+    );
+    assert_findings(&project, &[], &NONE);
+}
+
+#[test]
+fn the_size_limit_counts_each_document() {
+    let filler = format!("---\ntext: >\n  a{}  b\n", "\n".repeat(150_000));
+    let text = config_map("producer.properties: |\n    acks=7") + &filler.repeat(2);
+    assert_findings(&Project::repository(&[("all.yaml", &text)]), &[], &["all.yaml:5 value-not-accepted"]);
+}
+
+#[test]
+fn the_operator_decides_the_security_protocol() {
+    for (spec, protocol, findings) in [
+        ("tls: {}", "SSL", &NONE[..]),
+        ("tls: {}, authentication: {type: scram-sha-512}", "SASL_SSL", &NONE),
+        ("tls: {}, authentication: {type: oauth}", "SASL_SSL", &NONE),
+        ("config: {producer.security.protocol: SSL}", "PLAINTEXT", &["a.yaml:3 key-of-operator"]),
+    ] {
+        let project = strimzi("KafkaConnect", &format!("bootstrapServers: 'kafka:9093', {spec}"));
+        assert_eq!(values(&project, "security.protocol"), [protocol]);
+        assert_findings(&project, &[], findings);
+    }
+}
+
+#[test]
+fn the_operator_drops_tasks_max() {
+    assert_findings(
+        &strimzi("KafkaConnector", "class: a.Source, config: {tasks.max: 4}"),
+        &[],
+        &["a.yaml:3 key-of-operator"],
+    );
+}
+
+#[test]
+fn mirror_connectors_get_their_cluster_settings_and_overrides() {
+    let spec = "clusters: [{alias: a, config: {security.protocol: SASL_SSL, sasl.mechanism: PLAIN}}], \
+                mirrors: [{topicsPattern: orders, sourceConnector: {config: \
+                {consumer.auto.offset.reset: latest, producer.override.acks: 7}}}]";
+    assert_findings(&strimzi("KafkaMirrorMaker2", spec), &[], &["a.yaml:3 value-not-accepted"]);
+}
+
+#[test]
+fn replicas_do_not_count_once_brokers_run_in_node_pools() {
+    let cluster = |version| {
+        strimzi(
+            "Kafka",
+            &format!(
+                "kafka: {{version: {version}, replicas: 1, config: {{offsets.topic.replication.factor: 3}}}}"
+            ),
+        )
+    };
+    assert_findings(&cluster("3.8.0"), &[], &["a.yaml:3 copies-above-brokers"]);
+    assert_findings(&cluster("4.1.0"), &[], &NONE);
+}
+
+fn resource(api: &str, kind: &str, name: &str, spec: &str) -> String {
+    format!(
+        "apiVersion: kafka.strimzi.io/{api}\nkind: {kind}\nmetadata: {{name: {name}}}\nspec: {{{spec}}}\n"
+    )
+}
+
+#[test]
+fn connect_clusters_in_one_directory_need_their_own_group_and_topics() {
+    let cluster = |name, fields| {
+        resource("v1beta2", "KafkaConnect", name, &format!("bootstrapServers: 'k:9092', {fields}"))
+    };
+    let project = Project::repository(&[("a.yaml", &cluster("a", ""))]);
+    for fields in ["", "groupId: b"] {
+        project.write("b.yaml", cluster("b", fields));
+        assert_findings(&project, &["a.yaml", "b.yaml"], &["b.yaml:4 connect-clusters-share-group"]);
+    }
+    project.write("b.yaml", cluster("a", ""));
+    assert_findings(&project, &[], &NONE);
+}
+
+#[test]
+fn a_v1_worker_needs_its_group_unless_it_may_be_a_patch() {
+    for (fields, expected) in
+        [("replicas: 1, version: 4.1.0", &["a.yaml:4 strimzi-field-missing"][..]), ("", &[])]
+    {
+        let worker = resource("v1", "KafkaConnect", "a", &format!("bootstrapServers: 'k:9092', {fields}"));
+        assert_findings(&Project::repository(&[("a.yaml", &worker)]), &[], expected);
+    }
+}
+
+#[test]
+fn the_version_of_a_connector_is_that_of_its_plugin() {
+    let config = "connector.plugin.version: 3.2.0, consumer.override.group.protocol: consumer";
+    let spec = format!("class: a.FileSinkConnector, version: 3.3.1, config: {{topics: t, {config}}}");
+    assert_findings(&strimzi("KafkaConnector", &spec), &[], &["a.yaml:3 key-of-operator"]);
+}
+
+#[test]
+fn older_operators_pass_on_quota_settings() {
+    assert_findings(
+        &strimzi("Kafka", "kafka: {version: 3.6.1, config: {client.quota.callback.static.produce: 5}}"),
+        &[],
+        &NONE,
+    );
+}

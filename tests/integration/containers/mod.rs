@@ -1,0 +1,55 @@
+//! Compose projects, images, Kubernetes, Strimzi, and the formats that are checked but not edited.
+
+mod compose;
+mod differential;
+mod formats;
+mod generate;
+mod images;
+mod kubernetes;
+mod workers;
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use crate::project::Project;
+
+const CONFLUENT: &str = "confluentinc/cp-kafka-connect:7.6.0";
+const NONE: [&str; 0] = [];
+
+fn json(project: &Project, args: &[&str]) -> Value {
+    project.run(&[args, &["--format", "json"]].concat()).json()
+}
+
+/// The errors and warnings, each as `path:line rule`.
+fn problems(project: &Project, args: &[&str]) -> Vec<String> {
+    let report = json(project, args);
+    let findings = report["findings"].as_array().unwrap().iter().filter(|found| found["severity"] != "info");
+    findings
+        .map(|found| format!("{}:{} {}", found["path"], found["line"], found["rule"]).replace('"', ""))
+        .collect()
+}
+
+/// Asserts the same findings for the directory and for each of some files.
+#[track_caller]
+fn assert_findings(project: &Project, paths: &[&str], expected: &[&str]) {
+    for path in ["."].iter().chain(paths) {
+        assert_eq!(problems(project, &[path]), expected, "checking {path}");
+    }
+}
+
+/// The distinct effective values of a key over all clients.
+fn values(project: &Project, key: &str) -> Vec<String> {
+    let report = json(project, &["effective", ".", "--keys", key]);
+    let files = report["files"].as_array().unwrap().iter();
+    let values = files.filter_map(|file| file["clients"][0]["settings"][0]["value"].as_str());
+    values.map(str::to_owned).collect::<BTreeSet<_>>().into_iter().collect()
+}
+
+/// A Compose file with one service, whose variables start on line 5.
+fn service(image: &str, variables: &[&str]) -> String {
+    format!(
+        "services:\n  connect:\n    image: {image}\n    environment:\n      {}\n",
+        variables.join("\n      ")
+    )
+}

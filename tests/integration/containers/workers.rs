@@ -1,0 +1,78 @@
+//! A connector takes the release and the override policy of its worker.
+
+use super::{CONFLUENT, NONE, assert_findings, service};
+use crate::project::Project;
+
+/// Valid from Kafka 4.0.0.
+const SINK: &str = r#"{"connector.class": "a.Sink", "topics": "a", "consumer.override.auto.offset.reset": "by_duration:P1D"}"#;
+
+fn worker(policy: &str) -> String {
+    format!(
+        "bootstrap.servers=kafka:9092\noffset.storage.topic=o\nconnector.client.config.override.policy={policy}\n"
+    )
+}
+
+#[test]
+fn the_policy_applies_whichever_file_is_named() {
+    let project = Project::repository(&[("worker.properties", &worker("None")), ("sink.json", SINK)]);
+    assert_findings(&project, &["worker.properties", "sink.json"], &["sink.json:1 override-not-allowed"]);
+    project.write("other.properties", worker("All"));
+    assert_findings(&project, &["sink.json"], &NONE);
+}
+
+#[test]
+fn the_release_comes_from_the_nearest_worker() {
+    let project = Project::repository(&[
+        ("shop/docker/compose.yaml", &service(CONFLUENT, &["CONNECT_GROUP_ID: workers"])),
+        ("shop/connectors/sink.json", SINK),
+        ("unrelated/sink.json", SINK),
+    ]);
+    let paths = ["shop/docker/compose.yaml", "shop/connectors/sink.json"];
+    assert_findings(&project, &paths, &["shop/connectors/sink.json:1 value-not-accepted"]);
+}
+
+#[test]
+fn a_built_worker_has_the_release_of_its_base_image() {
+    let project = Project::repository(&[
+        (
+            "compose.yaml",
+            &(service("local", &["CONNECT_OFFSET_STORAGE_TOPIC: offsets"]) + "    build: image\n"),
+        ),
+        ("image/Dockerfile", "ARG TAG=7.6.0\nFROM confluentinc/cp-kafka-connect:${TAG} AS base\nFROM base\n"),
+        ("sink.json", SINK),
+    ]);
+    assert_findings(&project, &["sink.json"], &["sink.json:1 value-not-accepted"]);
+}
+
+#[test]
+fn the_build_file_of_an_application_does_not_decide() {
+    let build = "dependencies { implementation 'org.apache.kafka:kafka-clients:3.6.1' }\n";
+    let project = Project::repository(&[("build.gradle", build), ("sink.json", SINK)]);
+    assert_findings(&project, &[], &NONE);
+    project.write(
+        "compose.yaml",
+        service("confluentinc/cp-kafka-connect:latest", &["CONNECT_GROUP_ID: workers"]),
+    );
+    assert_findings(&project, &[], &NONE);
+}
+
+#[test]
+fn a_strimzi_connector_runs_on_the_cluster_in_its_label() {
+    const API: &str = "apiVersion: kafka.strimzi.io/v1beta2";
+    let cluster = format!(
+        "{API}\nkind: KafkaConnect\nmetadata: {{name: strict}}\n\
+         spec: {{version: 3.9.1, config: {{connector.client.config.override.policy: None}}}}\n"
+    );
+    let connector = |cluster: &str| {
+        format!(
+            "{API}\nkind: KafkaConnector\nmetadata: {{labels: {{strimzi.io/cluster: {cluster}}}}}\n\
+         spec: {{class: a.Source, config: {{producer.override.linger.ms: 5}}}}\n"
+        )
+    };
+    let project = Project::repository(&[
+        ("cluster.yaml", &cluster),
+        ("a.yaml", &connector("strict")),
+        ("b.yaml", &connector("other")),
+    ]);
+    assert_findings(&project, &["cluster.yaml", "a.yaml"], &["a.yaml:4 override-not-allowed"]);
+}

@@ -1,0 +1,174 @@
+//! `explain ERROR`, with messages recorded from real clients and brokers.
+
+use std::{collections::BTreeMap, fs};
+
+use serde_json::Value;
+
+use super::{ackward, fixture, properties, recorded, text};
+
+/// The id of the symptom that explains an error.
+fn symptom(error: &str) -> String {
+    let output = ackward(&["explain", "-"], &[("-", error)]);
+    output.out.split(':').next().unwrap().to_owned()
+}
+
+#[test]
+fn recorded_run_time_errors_lead_to_their_cause() {
+    for row in recorded("errors") {
+        let error = text(&row["error"]);
+        let expected = match text(&row["cause"]).split('/').next().unwrap() {
+            "transaction-expired" if error.contains("InvalidTxnState") => "transaction-not-open",
+            "second-instance" | "transaction-expired" => "producer-fenced",
+            "timeout-above-maximum" => "transaction-timeout-rejected",
+            "no-transactional-id" => "transactional-id-missing",
+            "call-order" => "transaction-call-order",
+            "above-buffer" if error.contains("Queue full") => "buffer-full",
+            "above-client-limit" | "above-buffer" => "record-above-client-limit",
+            "above-broker-limit" => "record-too-large",
+            "missing-topic" => "topic-metadata-missing",
+            "no-response" => "delivery-timed-out",
+            "no-offset" => "no-committed-offset",
+            "session-timeout" => "session-timeout-rejected",
+            "slow-processing" => "poll-interval-exceeded",
+            "different-assignors" => "assignors-differ",
+            // The heartbeat thread may notice the other instance before the commit does.
+            "same-instance-id" if error.contains("CommitFailed") => "poll-interval-exceeded",
+            "same-instance-id" if error.contains("_FATAL") => "fatal-error",
+            "same-instance-id" => "instance-id-shared",
+            same => same,
+        };
+        assert_eq!(symptom(error), expected, "{error}");
+    }
+}
+
+#[test]
+fn recorded_start_up_failures_are_traced_to_their_configuration() {
+    let mut wrong = Vec::new();
+    for line in fixture("errors/start-up.jsonl").lines() {
+        let row: Value = serde_json::from_str(line).unwrap();
+        let role =
+            text(row.get("role").unwrap_or(&row["framework"])).replace("distributed", "connect-worker");
+        let flags = ["c.properties", "--complete", "--client", text(&row["release"]), "--role", &role];
+        let files = [("c.properties", &*properties(&row["config"]))];
+        let output = ackward(&[&["explain", text(&row["error"])], &flags[..]].concat(), &files);
+        // These messages do not say what is wrong.
+        let is_vague = ["NullPointerException", "ClassCastException: class java.lang.String"]
+            .iter()
+            .any(|part| text(&row["error"]).contains(part));
+        let is_recognized = output.status == 0 && !output.out.starts_with("client-not-created");
+        // A missing file or class is a failure that no rule can see.
+        let is_traced = || {
+            output.out.contains("causes in these files")
+                || text(&row["error"]).contains("com.fasterxml.jackson")
+                || !ackward(&[&flags[..], &["--format=json"]].concat(), &files)
+                    .out
+                    .contains("refuses-to-start")
+        };
+        if !(is_recognized || is_vague) || output.status == 0 && !is_traced() {
+            wrong.push(format!("{:?}: {} {}", output.out.split(':').next(), row["error"], row["config"]));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn recorded_failures_of_librdkafka_and_the_python_clients_are_recognized() {
+    let rows: Vec<Value> =
+        fixture("families/recorded.jsonl").lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    let kinds = fixture("families/errors.tsv");
+    let example = |kind: &str| {
+        rows.iter()
+            .filter_map(|row| row["error"].as_str())
+            .find(|error| error.contains(kind.split('\t').next().unwrap()))
+    };
+    let (known, unknown): (Vec<_>, Vec<_>) = kinds
+        .lines()
+        .filter_map(example)
+        .partition(|error| !matches!(&*symptom(error), "" | "client-not-created"));
+    assert!(known.len() > 40 && unknown.is_empty(), "{unknown:#?}");
+}
+
+#[test]
+fn accepts_names_codes_and_words() {
+    for (query, expected) in [
+        ("InvalidTxnTimeoutException", "transaction-timeout-rejected"),
+        ("RD_KAFKA_RESP_ERR_INVALID_TRANSACTION_TIMEOUT", "transaction-timeout-rejected"),
+        ("error code 50", "transaction-timeout-rejected"),
+        ("-192", "delivery-timed-out"),
+        ("Local_MsgTimedOut", "delivery-timed-out"),
+        ("kafka.errors.CommitFailedError", "poll-interval-exceeded"),
+        ("Must set acks to all in order\n  to use the idempotent producer", "idempotence-needs-acks"),
+        ("duplicate messages", "duplicates"),
+        ("read_committed", "read-committed"),
+        ("Flink", "flink"),
+        ("The KafkaConnect \"orders\" is invalid: spec.groupId: Required value", "strimzi-resource-rejected"),
+        ("Value for property kafka.acks resolved as null", "micronaut-configuration-failed"),
+        ("TopicExistsException", "36 TOPIC_ALREADY_EXISTS"),
+    ] {
+        assert!(ackward(&["explain", query], &[]).out.starts_with(expected), "{query}");
+    }
+}
+
+#[test]
+fn prefers_the_root_cause_to_wrappers_and_earlier_warnings() {
+    let trace = "WARN The configuration 'x' was supplied but isn't a known config.\n\
+        org.apache.kafka.common.KafkaException: Cannot execute transactional method because we are in an error state\n\
+        \tat org.apache.kafka.ProducerFencedException.wrap(Unknown Source)\n\
+        Caused by: org.apache.kafka.common.errors.ClusterAuthorizationException: Cluster authorization failed.\n";
+    assert_eq!(symptom(trace), "cluster-access-denied");
+    assert_eq!(symptom(&serde_json::json!({ "stack_trace": trace }).to_string()), "cluster-access-denied");
+}
+
+#[test]
+fn points_only_at_the_setting_in_the_message() {
+    let error = "Invalid value 5s for configuration linger.ms: Not a number of type LONG";
+    let explain = |file| {
+        ackward(
+            &["explain", error, "."],
+            &[("producer.properties", file), ("ackward.toml", "ignore = [\"value-not-a-number\"]")],
+        )
+        .out
+    };
+    let found = explain("retries=x\nlinger.ms=5s\n");
+    assert!(found.contains("producer.properties:2") && !found.contains("producer.properties:1"), "{found}");
+    assert!(explain("retries=x\n").contains("These files do not explain it"));
+}
+
+#[test]
+fn unknown_input_fails_with_suggestions_and_is_not_repeated() {
+    let output = ackward(&["explain", "ProducerFencdException"], &[]);
+    assert!(output.status == 2 && output.err.contains("ProducerFencedException"), "{}", output.err);
+    for query in [
+        "",
+        "java.util.concurrent.TimeoutException",
+        "FATAL SSL connection lost: password=SECRET",
+        "password=SECRET",
+    ] {
+        let output = ackward(&["explain", query], &[]);
+        assert!(output.status == 2 && !output.err.contains("SECRET"), "{query}: {}", output.out);
+    }
+}
+
+#[test]
+fn symptoms_are_complete_and_their_links_resolve() {
+    let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/src/analysis/symptom");
+    let codes = fs::read_to_string(format!("{directory}/codes.tsv")).unwrap();
+    let data: String = fs::read_dir(format!("{directory}/data"))
+        .unwrap()
+        .map(|file| fs::read_to_string(file.unwrap().path()).unwrap())
+        .collect();
+    let symptoms: BTreeMap<String, Value> = toml::from_str(&data).unwrap();
+    let rules = ackward(&["rules", "--format=json"], &[]).out;
+    let is_rule = |id: &str| rules.contains(&format!("\"{id}\""));
+    let listed = ackward(&["explain", "errors"], &[]).out;
+    for (id, symptom) in &symptoms {
+        let list = |field: &str| symptom[field].as_array().into_iter().flatten().map(text);
+        assert!(listed.contains(id) && !is_rule(id), "{id} cannot be looked up");
+        assert!(
+            ["title", "what", "fix"].iter().all(|field| symptom[field].is_string()),
+            "{id} is incomplete"
+        );
+        assert_eq!(list("rules").find(|rule| !is_rule(rule)), None);
+        assert_eq!(list("codes").find(|code| !codes.contains(&format!("\t{code}\t"))), None);
+    }
+}

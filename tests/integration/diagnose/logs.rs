@@ -1,0 +1,216 @@
+//! Start-up logs, recorded by `tests/harness/StartupLogs.java`.
+
+use serde_json::{Value, json};
+
+use super::{ackward, fixture, items, text};
+
+const DOWNGRADED: &str = "producer acks=1";
+
+/// The log of the first recorded client whose description starts with `client`.
+fn log(release: &str, client: &str) -> String {
+    let all = fixture(&format!("logs/{release}.log"));
+    all.split("## ")
+        .find(|section| section.starts_with(client))
+        .unwrap()
+        .split_once('\n')
+        .unwrap()
+        .1
+        .to_owned()
+}
+
+/// The release, start-up outcome, guarantees and values of each client.
+fn effective(name: &str, contents: &str, flags: &[&str]) -> Vec<Value> {
+    let output =
+        ackward(&[&["effective", name, "--format=json", "--all"], flags].concat(), &[(name, contents)])
+            .json();
+    let summary = |client: &Value| {
+        let values: Value = items(&client["settings"])
+            .iter()
+            .map(|setting| (text(&setting["key"]), setting["value"].clone()))
+            .collect();
+        json!([client["client"], client["construction"]["outcome"], client["guarantees"], values])
+    };
+    items(&output["files"]).iter().flat_map(|file| items(&file["clients"])).map(summary).collect()
+}
+
+/// The rule and line of each warning and error.
+fn findings(log: &str, flags: &[&str]) -> Vec<(String, usize)> {
+    let output = ackward(&[&["app.log", "--format=json"], flags].concat(), &[("app.log", log)]).json();
+    let findings = items(&output["findings"]).iter().filter(|finding| finding["severity"] != "info");
+    findings
+        .map(|finding| {
+            (text(&finding["rule"]).to_owned(), finding["line"].as_u64().unwrap().try_into().unwrap())
+        })
+        .collect()
+}
+
+fn finding_at(rule: &str, log: &str, part: &str) -> (String, usize) {
+    (rule.to_owned(), log.lines().position(|line| line.contains(part)).unwrap() + 1)
+}
+
+fn map_lines(log: &str, change: impl Fn(&str) -> String) -> String {
+    log.lines().map(|line| change(line) + "\n").collect()
+}
+
+#[test]
+fn a_log_gives_the_same_effective_values_as_the_configuration_behind_it() {
+    for release in ["0.10.2.2", "1.1.1", "2.4.1", "2.8.2", "3.0.0", "3.9.1", "4.4.0"] {
+        for section in fixture(&format!("logs/{release}.log")).split("## ").skip(1) {
+            let (description, log) = section.split_once('\n').unwrap();
+            let (role, settings) = description.split_once(' ').unwrap();
+            let common = log
+                .lines()
+                .filter(|line| line.contains("serializer = ") || line.contains("bootstrap.servers = "));
+            let file = common
+                .chain(settings.split(' '))
+                .collect::<Vec<_>>()
+                .join("\n")
+                .replace(['[', ']'], "")
+                .replace("class ", "");
+            let expected =
+                effective("c.properties", &file, &["--complete", "--client", release, "--role", role]);
+            assert_eq!(effective("-", log, &[]), expected, "{release} {description}");
+        }
+    }
+}
+
+#[test]
+fn prefixes_and_envelopes_do_not_change_the_result() {
+    for plain in [log("3.9.1", DOWNGRADED), log("3.0.0", "producer enable.idempotence")] {
+        let events = |separator: &str| plain.replace("\n\t", separator);
+        let json_events =
+            map_lines(&events("¶"), |event| json!({ "message": event.replace('¶', "\n\t") }).to_string());
+        let docker = |log: &str| map_lines(log, |line| json!({ "log": format!("{line}\n") }).to_string());
+        let rules = |log: &str| {
+            findings(log, &[]).into_iter().map(|(rule, _)| rule).collect::<std::collections::BTreeSet<_>>()
+        };
+        let expected = (effective("-", &plain, &[]), rules(&plain));
+        for shaped in [
+            map_lines(&plain, |line| format!("\u{1b}[36mshop-1  |\u{1b}[0m {line}\ndb-1    | retries = 0")),
+            map_lines(&plain, |line| format!("[pod/shop-7d9/app] 2026-01-01T10:00:{}Z {line}", line.len())),
+            map_lines(&plain, |line| format!("2026-01-01T10:00:00Z stdout F {line}")),
+            map_lines(&plain, |line| format!("Jan 01 10:00:00 host java[7]: {line}")),
+            map_lines(&plain, |line| format!("{}\r", line.trim())),
+            map_lines(&json_events, |line| format!("shop-1  | {line}")),
+            plain.replace("batch.size = 16384", "batch.size = 16384   <-- the default"),
+            events(" "),
+            events("#012#011"),
+            docker(&plain),
+            docker(&json_events),
+        ] {
+            assert_eq!((effective("-", &shaped, &[]), rules(&shaped)), expected, "{}", &shaped[..400]);
+        }
+    }
+}
+
+#[test]
+fn interleaved_containers_keep_their_own_releases() {
+    let logs = [log("3.0.0", "producer"), log("3.9.1", "producer")];
+    let line = |container: usize, index| {
+        Some(format!("shop-{container} | {}\n", logs[container].lines().nth(index)?))
+    };
+    let mixed: String = (0..200).flat_map(|index| [line(0, index), line(1, index)]).flatten().collect();
+    assert_eq!(
+        effective("-", &mixed, &["--client=4.4.0"]),
+        logs.map(|log| effective("-", &log, &[])).concat()
+    );
+}
+
+#[test]
+fn findings_point_at_the_logged_lines_and_nothing_is_fixed() {
+    for (release, client, rule, part) in [
+        ("3.0.0", "producer", "idempotence-default-not-applied", "enable.idempotence = true"),
+        ("3.9.1", DOWNGRADED, "idempotence-silently-off", "acks = 1"),
+        ("3.9.1", DOWNGRADED, "misspelt-key", "lingr.ms"),
+    ] {
+        let log = log(release, client);
+        for flags in [&["--fix", "--unsafe-fixes"][..], &["--client=2.8.2"], &["--add-suppressions=known"]] {
+            let found = findings(&log, flags);
+            assert!(found.contains(&finding_at(rule, &log, part)), "{rule} {flags:?}: {found:?}");
+        }
+    }
+}
+
+#[test]
+fn a_client_that_started_is_never_told_that_it_cannot() {
+    let started = log("3.9.1", "consumer group.id")
+        .replace("heartbeat.interval.ms = 3000", "heartbeat.interval.ms = 50000");
+    let failed = started.replace("Kafka version", "");
+    assert_eq!(effective("-", &started, &[])[0][1], "starts");
+    assert_eq!(effective("-", &failed, &[])[0][1], "refuses");
+    let finding = finding_at("heartbeat-not-below-session", &started, "heartbeat.interval.ms");
+    assert!(findings(&failed, &[]).contains(&finding) && !findings(&started, &[]).contains(&finding));
+}
+
+#[test]
+fn a_shortened_dump_proves_nothing_about_the_missing_keys() {
+    let shortened = log("3.9.1", "consumer group.id").replace("\tenable.auto.commit = true", "...");
+    assert_eq!(findings(&shortened, &[]), []);
+    assert_eq!(effective("-", &shortened, &[])[0][2]["auto_commit"], Value::Null);
+}
+
+#[test]
+fn a_log_above_the_file_size_limit_is_streamed_and_repeats_are_merged() {
+    let log = format!("INFO {}\n", "x".repeat(4090)).repeat(4200) + &log("3.9.1", DOWNGRADED).repeat(3);
+    assert!(findings(&log, &[]).contains(&finding_at("idempotence-silently-off", &log, "acks = 1")));
+    assert_eq!(effective("-", &log, &[]).len(), 1);
+}
+
+#[test]
+fn too_many_distinct_dumps_fail_the_run() {
+    let dumps: Vec<_> = (0..501)
+        .map(|size| format!("ProducerConfig values:\n\tbatch.size = {size}\nKafka version: 3.9.1\n"))
+        .collect();
+    assert_eq!(ackward(&["app.log"], &[("app.log", &dumps.concat())]).status, 2);
+}
+
+#[test]
+fn logs_are_read_only_when_named_and_not_under_an_older_preset() {
+    let log = log("3.9.1", DOWNGRADED);
+    assert_eq!(ackward(&["."], &[("app.log", &log)]).status, 0);
+    assert_eq!(ackward(&["app.log"], &[("app.log", &log)]).status, 1);
+    assert_eq!(
+        ackward(&["app.log"], &[("app.log", &log), ("ackward.toml", "preset = \"2026.1\"")]).status,
+        0
+    );
+}
+
+#[test]
+fn diff_compares_a_file_with_each_logged_client_on_the_logged_release() {
+    let log = log("3.9.1", "producer enable.idempotence") + &log("3.9.1", DOWNGRADED);
+    let output = ackward(
+        &["diff", "producer.properties", "app.log"],
+        &[("producer.properties", "acks=all\n"), ("app.log", &log)],
+    );
+    assert!(
+        output.status == 1 && output.out.contains("acks") && !output.out.contains("linger.ms  "),
+        "{}",
+        output.out
+    );
+}
+
+#[test]
+fn a_dump_without_a_version_line_has_a_gap_only_if_its_release_may_log_idempotence_wrongly() {
+    let dump = |release| {
+        let log = log(release, "producer enable.idempotence");
+        let lines =
+            log.lines().filter(|line| line.starts_with('\t') || line.contains("ProducerConfig values"));
+        lines.collect::<Vec<_>>().join("\n")
+    };
+    let excerpt = "ProducerConfig values:\n\tacks = -1\n\tenable.idempotence = true\n";
+    for (log, flags, has_gap) in [
+        (dump("3.9.1"), &[][..], false),
+        (dump("3.9.1"), &["--client=3.9.1"], false),
+        (dump("2.8.2"), &[], false),
+        (dump("3.0.0"), &[], true),
+        (dump("3.0.0"), &["--client=3.0.0"], true),
+        (excerpt.to_owned(), &["--client=3.1.0"], true),
+        (excerpt.to_owned(), &["--client=3.9.1"], false),
+        (format!("{excerpt}\tpartitioner.ignore.keys = false\n"), &[], false),
+    ] {
+        assert_eq!(findings(&log, flags), [], "{flags:?} {log}");
+        let report = ackward(&[&["app.log", "--format=json"], flags].concat(), &[("app.log", &log)]).json();
+        let gaps = report["not_checked"].to_string();
+        assert_eq!(gaps.contains("enable.idempotence"), has_gap, "{flags:?} {log}");
+    }
+}

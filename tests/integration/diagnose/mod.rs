@@ -1,0 +1,47 @@
+//! `explain ERROR`, `simulate` and start-up logs, checked against recordings of real clients and brokers.
+#![allow(clippy::print_stdout, reason = "the replay prints its totals")]
+
+mod explain;
+mod logs;
+mod replay;
+mod simulate;
+
+use std::fs;
+
+use serde_json::Value;
+
+use crate::project::{Project, Run};
+
+/// Runs the binary in a directory with these files, which it must leave unchanged. `-` is standard input.
+fn ackward(args: &[&str], files: &[(&str, &str)]) -> Run {
+    let project = Project::with(files);
+    let input = files.iter().find(|(name, _)| *name == "-").map_or("", |(_, text)| text);
+    let run = project.pipe(input.as_bytes(), args);
+    for (name, text) in files {
+        assert!(project.read(name) == *text, "{name} was edited");
+    }
+    run
+}
+
+fn fixture(path: &str) -> String {
+    fs::read_to_string(format!("{}/fixtures/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+/// The rows of a scenario of `tests/harness/brokers`.
+fn recorded(scenario: &str) -> Vec<Value> {
+    let recording: Value = serde_json::from_str(&fixture(&format!("brokers/{scenario}.json"))).unwrap();
+    items(&recording["rows"]).to_vec()
+}
+
+fn items(array: &Value) -> &[Value] {
+    array.as_array().unwrap()
+}
+
+fn text(string: &Value) -> &str {
+    string.as_str().unwrap()
+}
+
+/// A JSON object as a properties file.
+fn properties(config: &Value) -> String {
+    config.as_object().unwrap().iter().flat_map(|(key, value)| [key, "=", text(value), "\n"]).collect()
+}

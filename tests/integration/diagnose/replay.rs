@@ -1,0 +1,134 @@
+//! Replays every recording in `fixtures/brokers` that matches a fault. `--nocapture` prints the counts.
+
+use ackward::{simulate::Simulation, source::Source};
+use serde_json::{Value, json};
+
+use super::{ackward, items, properties, recorded, text};
+
+/// Simulates the configuration of a row. `FAULT/VARIATION` selects a variation, unless that is the main run.
+fn simulate(row: &Value, client: &str, fault: &str) -> Value {
+    let (fault, variation) = fault.split_once('/').unwrap_or((fault, ""));
+    let mut files = vec![("producer.properties", properties(&row["config"]) + "linger.ms=0\n")];
+    if fault == "consumer-crash" {
+        files.push(("consumer.properties", properties(&row["consumer"]) + "group.id=g\n"));
+    }
+    let sources = files
+        .into_iter()
+        .map(|(name, settings)| Source::new(name, spelled_for(client, settings).into_bytes()));
+    let simulation = Simulation::of_sources(sources, client, &[fault.parse().unwrap()]).unwrap();
+    let run = &json!(simulation)["runs"][0];
+    assert!(run.is_object(), "no producer on {client}: {row}");
+    items(&run["variations"]).iter().find(|other| other["name"] == variation).unwrap_or(run).clone()
+}
+
+/// The Python clients take keyword arguments.
+fn spelled_for(client: &str, settings: String) -> String {
+    if client.starts_with("kafka-python") || client.starts_with("aiokafka") {
+        settings.replace('.', "_").replace("true", "True").replace("false", "False")
+    } else {
+        settings
+    }
+}
+
+/// Compares (predicted, recorded) for each client of each row that `compare` accepts.
+fn replay(scenario: &str, compare: impl Fn(&Value, &str) -> Option<(Value, Value)>) {
+    let (mut reproduced, mut declined, mut wrong) = (0, 0, Vec::new());
+    for row in &recorded(scenario) {
+        for client in items(&row["clients"]).iter().map(text) {
+            match compare(row, client) {
+                Some((predicted, seen)) if predicted != seen => {
+                    wrong.push(format!("{client}: {predicted}, not {row}"));
+                }
+                Some((predicted, _)) if predicted == "unknown" => declined += items(&row["brokers"]).len(),
+                Some(_) => reproduced += items(&row["brokers"]).len(),
+                None => {}
+            }
+        }
+    }
+    println!("{scenario}: {reproduced} outcomes reproduced, {declined} reported as unknown");
+    assert!(reproduced > 0 && wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn lost_acknowledgments() {
+    replay("duplicates", |row, client| {
+        (row["harm"] != "cut-within-request" && row["sees"] != "no transactions").then(|| {
+            let run = simulate(row, client, "lost-ack");
+            let failed = (row["sees"] != "refuses").then_some(row["sees"] != "ok");
+            (json!([run["copies"], run["error_reported"]]), json!([row["copies"], failed]))
+        })
+    });
+}
+
+#[test]
+fn rejected_batches() {
+    replay("order", |row, client| {
+        let name = |number: &Value| {
+            [(1, "A"), (2, "B"), (3, "C")]
+                .into_iter()
+                .find(|(known, _)| number == known)
+                .map(|(_, name)| name)
+        };
+        let stored: Vec<_> = ["W"].into_iter().chain(items(&row["stored"]).iter().filter_map(name)).collect();
+        match text(&row["harm"]) {
+            "refused" => {
+                let run = simulate(row, client, "reorder");
+                Some((
+                    json!([run["visible"], run["error_reported"]]),
+                    json!([stored, row["sees"][0] != "ok"]),
+                ))
+            }
+            "refused-as-first" => Some((
+                simulate(row, client, "reorder/first-batch")["copies"].clone(),
+                json!(u8::from(stored.contains(&"A"))),
+            )),
+            _ => None,
+        }
+    });
+}
+
+#[test]
+fn crashes_and_zombies_with_their_offsets() {
+    replay("faults", |row, client| {
+        let run = simulate(row, client, text(&row["fault"]));
+        if !row["broken"].is_null() {
+            return Some((run["outcome"].clone(), json!("unknown")));
+        }
+        let Some(log) = run["log"].as_array() else {
+            return Some((run["copies"].clone(), json!(row["visible"].as_object().unwrap().len())));
+        };
+        let visible =
+            log.iter().filter(|entry| !entry["record"].is_null() && entry["transaction"] != "aborted");
+        let visible: Value =
+            visible.map(|entry| (entry["offset"].to_string(), entry["record"].clone())).collect();
+        Some((json!([visible, run["error_reported"]]), json!([row["visible"], row["failed"]])))
+    });
+}
+
+#[test]
+fn leader_failovers() {
+    replay("failover", |row, client| {
+        let run = simulate(row, client, "leader-failover");
+        Some((json!([run["copies"], run["error_reported"]]), json!([row["copies"], !row["error"].is_null()])))
+    });
+}
+
+#[test]
+fn recorded_stalls_end_within_the_predicted_bound() {
+    /// The time that the recording needs to notice the abort marker.
+    const POLLING_MS: i64 = 25;
+    replay("stalls", |row, client| {
+        let file = format!("transactional.id=t\ntransaction.timeout.ms={}\n", row["timeout_ms"]);
+        let sweep = format!(
+            "--broker-set=transaction.abort.timed.out.transaction.cleanup.interval.ms={}",
+            row["sweep_ms"]
+        );
+        let output = ackward(
+            &["simulate", "--fault=txn-timeout", "--format=json", "--client", client, &sweep],
+            &[("producer.properties", &file)],
+        );
+        let bound = output.json()["runs"][0]["stall_ms"].as_i64().unwrap();
+        let longest = items(&row["read_committed_after_ms"]).iter().filter_map(Value::as_i64).max().unwrap();
+        Some((json!((bound - 150..=bound + POLLING_MS).contains(&longest)), json!(true)))
+    });
+}

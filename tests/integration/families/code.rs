@@ -1,0 +1,211 @@
+//! Python and Go source code.
+
+use super::support::{assert_findings, output, problems, rows};
+use crate::project::Project;
+
+const ACKS: &str = "error idempotence-without-acks-all";
+
+#[track_caller]
+fn confluent(code: &str, expected: &[&str]) {
+    assert_findings("app.py", &format!("from confluent_kafka import *\n{code}\n"), "", expected);
+}
+
+#[track_caller]
+fn kafka_python(release: &str, call: &str, expected: &[&str]) {
+    assert_findings(
+        "app.py",
+        &format!("import kafka\nkafka.{call}\n"),
+        &format!("--client kafka-python-{release}"),
+        expected,
+    );
+}
+
+#[track_caller]
+fn go(body: &str, expected: &[&str]) {
+    let head = r#"package app; import ("time"; k "github.com/confluentinc/confluent-kafka-go/v2/kafka")"#;
+    assert_findings(
+        "app.go",
+        &format!("{head}; func run(n int64, safe bool) {{\n{body}\n}}\n"),
+        "",
+        expected,
+    );
+}
+
+#[test]
+fn only_what_reaches_the_constructor_counts() {
+    let base = "BASE = {'acks': 1, 'enable.idempotence': True}";
+    for mistaken in [
+        "Producer(BASE)",
+        "Producer(**BASE)",
+        "Producer(dict(BASE, retries=3))",
+        "Producer({k: v for k, v in BASE.items() if k != 'topic'})",
+        "def make(extra=None):\n  return Producer({**BASE, **(extra or {})})\nmake()",
+        "class A:\n  def __init__(self):\n    self.c = BASE.copy()\n  def run(self):\n    Producer(self.c)",
+        "def failed(error): pass\ntry:\n  p = Producer({'error_cb': failed, **BASE})\nexcept Exception:\n  raise",
+    ] {
+        confluent(&format!("{base}\n{mistaken}"), &[&format!("2 {ACKS}")]);
+    }
+    for sound in [
+        "Producer(BASE | {'acks': 'all'})",
+        "Producer(BASE, acks='all')",
+        "del BASE['acks']\nProducer(BASE)",
+        "BASE.update(acks=os.environ['ACKS'])\nProducer(BASE)",
+        "c = {**BASE, 'topic': 't'}\nc.pop('topic')\nc['acks'] = -1\nProducer(c)",
+        "def f(safe):\n  c = dict(BASE)\n  if safe:\n    c['acks'] = 'all'\n  else:\n    c['enable.idempotence'] = False\n  Producer(c)",
+        "def f():\n  BASE = {'acks': 1}\n  Producer(BASE)",
+        "@dataclass\nclass S:\n  acks: int = 1\ndef f(s):\n  Producer({**BASE, 'acks': S(acks=s).acks})",
+    ] {
+        confluent(&format!("{base}\n{sound}"), &[]);
+    }
+}
+
+#[test]
+fn the_python_binding_has_keys_and_checks_of_its_own() {
+    confluent(
+        "SerializingProducer({'key.serializer': s, 'on_delivery': f, 'client.id': None, 'linger.ms': 1e2})",
+        &[],
+    );
+    confluent("Producer({'key.serializer': s})", &["2 error unknown-key-rejected"]);
+    confluent("Producer({'acks': True})", &["2 error value-not-a-number"]);
+    confluent("Consumer({'bootstrap.servers': 'k'})", &["2 error binding-rejects-setting"]);
+    confluent("Consumer({'bootstrap.servers': 'k', **others()})", &[]);
+    confluent(
+        "Consumer({'group.id': 'g', 'default.topic.config': {'auto.offset.reset': 'none'}})",
+        &["2 error value-not-accepted"],
+    );
+    confluent(
+        "Producer({'transactional.id': f'orders-{uuid.uuid4()}'})",
+        &["2 warning transactional-id-random"],
+    );
+}
+
+#[test]
+fn kafka_python_changes_from_release_to_release() {
+    kafka_python("2.2.15", "KafkaProducer(acks=1)", &[]);
+    kafka_python("3.0.13", "KafkaProducer(acks=1, retries=3)", &["2 warning idempotence-silently-off"]);
+    kafka_python("2.0.2", "KafkaProducer(enable_idempotence=True)", &["2 error unknown-key-rejected"]);
+    kafka_python("2.0.2", "KafkaProducer(retries=3)", &["2 warning reordering-possible"]);
+    kafka_python("2.0.2", "KafkaProducer(retries=3, max_in_flight_requests_per_connection=1)", &[]);
+    kafka_python(
+        "2.2.15",
+        "KafkaProducer(enable_idempotence=True, api_version=(0, 10))",
+        &["2 error settings-incompatible"],
+    );
+    kafka_python("2.2.15", "KafkaProducer(acks=1, transactional_id=settings.id)", &[]);
+    kafka_python(
+        "2.2.15",
+        "KafkaConsumer('t', group_id='g', request_timeout_ms=5000)",
+        &["2 error request-timeout-below-session"],
+    );
+    kafka_python("2.2.15", "KafkaConsumer('t', group_id=None, request_timeout_ms=5000)", &[]);
+}
+
+#[test]
+fn go_maps_and_value_types_are_followed() {
+    let base = r#"c := k.ConfigMap{"acks": 1, "go.delivery.reports": false}"#;
+    go(
+        &format!("{base}\n_ = c.SetKey(\"enable.idempotence\", true)\np, err := k.NewProducer(&c)"),
+        &[&format!("2 {ACKS}")],
+    );
+    go(
+        &format!(
+            "{base}\nif safe {{ c[\"enable.idempotence\"] = true; c.Set(\"acks=all\") }}\nk.NewProducer(&c)"
+        ),
+        &[],
+    );
+    go(
+        r#"k.NewProducer(&k.ConfigMap{"message.timeout.ms": 30 * time.Second})"#,
+        &["2 warning number-misread"],
+    );
+    go(r#"k.NewProducer(&k.ConfigMap{"linger.ms": 50 * time.Millisecond, "batch.size": int(n)})"#, &[]);
+    go(r#"k.NewProducer(&k.ConfigMap{"batch.size": n})"#, &["2 error binding-rejects-setting"]);
+    go(r#"k.NewProducer(&k.ConfigMap{"go.events.channel.enable": true})"#, &["2 error unknown-key-rejected"]);
+    go(r#"size := 0; flag.IntVar(&size, "s", 1, ""); k.NewProducer(&k.ConfigMap{"batch.size": size})"#, &[]);
+}
+
+#[test]
+fn each_client_of_a_mixed_repository_gets_its_own_family() {
+    let report = Project::repository(&[
+        ("ackward.toml", "client = \"3.9.1\"\n"),
+        ("a/producer.properties", "bootstrap.servers=k:9092\nacks=1\n"),
+        ("b/requirements.txt", "confluent-kafka==2.6.1\naiokafka==0.12.0\n"),
+        ("b/alias.py", "from confluent_kafka import Producer as KafkaProducer\nKafkaProducer({'acks': 1})\n"),
+        ("b/async.py", "import aiokafka as k\nk.AIOKafkaProducer(acks=1)\n"),
+        ("b/own.py", "import aiokafka\nfrom .kafka import KafkaProducer\nKafkaProducer(topic='t')\n"),
+        ("c/main.go", "package c\nimport \"github.com/IBM/sarama\"\nvar c = sarama.NewConfig()\n"),
+        (
+            "c/w.go",
+            "package c\nimport k \"github.com/segmentio/kafka-go\"\nvar w = k.Writer{RequiredAcks: 1}\n",
+        ),
+        ("d/Program.cs", "using Confluent.Kafka;\nvar p = new ProducerBuilder<int, int>(config);\n"),
+    ])
+    .json("check");
+    assert_eq!(
+        rows(&report["files"], &["path", "family", "clients"]),
+        [
+            "a/producer.properties java 3.9.1",
+            "b/alias.py librdkafka librdkafka-2.6.1",
+            "b/async.py aiokafka aiokafka-0.12.0"
+        ]
+    );
+    assert_eq!(
+        rows(&report["findings"], &["path", "rule"]),
+        ["a/producer.properties idempotence-silently-off"]
+    );
+    let skipped = report["not_checked"].to_string();
+    assert!(["Sarama", "kafka-go", "Confluent.Kafka"].iter().all(|name| skipped.contains(name)), "{skipped}");
+}
+
+#[test]
+fn a_keyword_of_another_release_is_a_warning_until_the_release_is_pinned() {
+    let code = ("app.py", "from kafka import KafkaProducer\nKafkaProducer(buffer_memory=1)\n");
+    assert_eq!(problems(&Project::repository(&[code]), ""), ["2 warning unknown-key-rejected"]);
+    assert_eq!(
+        problems(&Project::repository(&[code, ("requirements.txt", "kafka-python==3.0.2")]), ""),
+        ["2 error unknown-key-rejected"]
+    );
+}
+
+#[test]
+fn the_keywords_of_a_wrapper_are_not_settings() {
+    confluent("from confluent_kafka.avro import AvroProducer\nAvroProducer({}, default_key_schema=s)", &[]);
+    confluent("DeserializingConsumer(conf={'group.id': 'g'})", &[]);
+}
+
+#[test]
+fn a_write_after_construction_is_reported() {
+    confluent(
+        "def run():\n  c = {}\n  p = Producer(c)\n  c['acks'] = 'all'",
+        &["5 warning write-after-construction"],
+    );
+}
+
+#[test]
+fn fixes_write_python_literals() {
+    let code = "import kafka\nkafka.KafkaProducer(acks=1, enable_idempotence=True)\n";
+    let project = Project::repository(&[("app.py", code)]);
+    project.run_line("check --fix --unsafe-fixes");
+    assert_eq!(project.read("app.py"), code.replace('1', "\"all\""));
+}
+
+#[test]
+fn upgrade_gives_each_client_its_own_failure() {
+    let code = "from kafka import KafkaProducer\nKafkaProducer(topic='t')\nKafkaProducer(buffer_memory=1)\n";
+    let text = output(
+        &Project::repository(&[("app.py", code)]),
+        "upgrade --from kafka-python-2.2.15 --to kafka-python-3.0.13",
+    );
+    assert_eq!(text.matches("`topic`").count(), 1, "{text}");
+    assert!(text.contains("will not start") && text.contains("buffer_memory"), "{text}");
+}
+
+#[test]
+fn a_fix_removes_the_quotes_of_a_boolean_keyword() {
+    let code = "import kafka\nkafka.KafkaConsumer(group_id='g', isolation_level='read_committed', \
+                enable_auto_commit=False)\n";
+    for string in ["'false'", "'True'"] {
+        let project = Project::repository(&[("app.py", &code.replace("False", string))]);
+        project.run_line("check --fix --unsafe-fixes");
+        assert_eq!(project.read("app.py"), code);
+    }
+}

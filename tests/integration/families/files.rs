@@ -1,0 +1,125 @@
+//! Configuration files: how each format is read, and how its family is chosen.
+
+use super::support::{assert_findings, output, problems, rows};
+use crate::project::Project;
+
+const RELEASE: &str = "--client librdkafka-2.6.1";
+
+#[test]
+fn defaults_are_quiet() {
+    for text in ["", "isolation.level=read_committed\nenable.auto.offset.store=false"] {
+        assert_findings("c.properties", &format!("bootstrap.servers=k\ngroup.id=g\n{text}"), RELEASE, &[]);
+    }
+    for text in
+        ["acks=1", "retries=0", "retries=5\nenable.idempotence=true", "retries=5\nenable.idempotence=${ON}"]
+    {
+        assert_findings("p.properties", &format!("bootstrap.servers=k\n{text}"), RELEASE, &[]);
+    }
+}
+
+#[test]
+fn explicit_choices_that_weaken_a_guarantee_are_reported() {
+    assert_findings(
+        "p.properties",
+        "bootstrap.servers=k\nretries=5",
+        RELEASE,
+        &["2 warning reordering-possible"],
+    );
+    let committed = "bootstrap.servers=k\ngroup.id=g\nisolation.level=read_committed";
+    assert_findings("c.properties", committed, RELEASE, &["3 warning read-committed-with-auto-commit"]);
+    assert_findings(
+        "c.properties",
+        "bootstrap.servers=k\nsasl.username=u",
+        RELEASE,
+        &["2 warning security-protocol-missing"],
+    );
+}
+
+#[test]
+fn an_applications_own_keys_count_only_in_a_complete_file() {
+    let text = "bootstrap.servers=k\ntopic=orders\nlinger.mss=5\nbuffer.memory=1\n";
+    let rejected =
+        ["2 error unknown-key-rejected", "3 error unknown-key-rejected", "4 error unknown-key-rejected"];
+    assert_findings("p.properties", text, RELEASE, &rejected[1..]);
+    assert_findings("p.properties", text, &format!("{RELEASE} --complete"), &rejected);
+}
+
+#[test]
+fn an_ini_section_inherits_the_default_section() {
+    let text = "[db]\nretries = many\n[default]\n; shared\nenable.idempotence = true\nsocket.keepalive.enable = true\n\
+                [producer]\nacks = 1\n";
+    assert_findings("app.ini", text, "", &["8 error idempotence-without-acks-all"]);
+}
+
+#[test]
+fn maps_are_read_wherever_they_are() {
+    let json =
+        "{\"app\": {\"rdkafkaConf\": {\n\"metadata.broker.list\": \"k\",\n\"message.timeout.ms\": \"30s\"}}}";
+    assert_findings("config.json", json, "", &["3 warning number-misread"]);
+    let yaml = "kafka:\n  bootstrap.servers: k\n  enable.partition.eof: yes\n  group.id: g\n  auto.offset.reset: none\n";
+    assert_findings("config.yaml", yaml, "", &["5 error value-not-accepted"]);
+}
+
+#[test]
+fn appsettings_use_the_names_and_enums_of_the_binding() {
+    let text = r#"{ // comments are allowed
+      "Database": { "IsolationLevel": "Serializable" },
+      "Kafka": { "BootstrapServers": "k", "Topic": "t", "Retries": 0, "SecurityProtocol": "SaslSsl",
+        "SaslMechanism": "ScramSha512", "EnableIdempotence": true,
+        "MaxInFlight": 6 } }"#;
+    let report = Project::repository(&[("appsettings.json", text)]).json("check");
+    assert_eq!(
+        rows(&report["findings"], &["line", "rule", "keys"]),
+        ["5 idempotence-above-five-in-flight max.in.flight,enable.idempotence"]
+    );
+    assert!(report["findings"][0]["help"].as_str().unwrap().contains("EnableIdempotence=false"));
+}
+
+#[test]
+fn kcat_converts_only_a_plain_login() {
+    let login = |module| {
+        format!(
+            "bootstrap.servers=k\nsasl.jaas.config=org.apache.kafka.common.security.{module}LoginModule required \
+                 username=\"u\" password=\"p\";\nsecurity.protocol=sasl_ssl\nsasl.mechanism=PLAIN\n"
+        )
+    };
+    assert_findings("kcat.conf", &login("plain.Plain"), "", &[]);
+    assert_findings("kcat.conf", &login("scram.Scram"), "", &["2 error unknown-key-rejected"]);
+}
+
+#[test]
+fn an_unclear_file_gets_only_the_findings_of_both_families() {
+    let file =
+        ("producer.properties", "bootstrap.servers=k:9092\nacks=1\ndelivery.timeout.ms=1\nlinger.ms=soon\n");
+    let project = Project::repository(&[file, ("requirements.txt", "confluent-kafka==2.6.1\n")]);
+    assert_eq!(problems(&project, ""), ["4 error value-not-a-number"]);
+    assert!(output(&project, "check").contains("--client librdkafka-latest"));
+    assert!(problems(&project, "--client latest").contains(&"2 warning idempotence-silently-off".into()));
+}
+
+#[test]
+fn the_first_preset_leaves_these_files_unchecked() {
+    let file = ("rdkafka.properties", "bootstrap.servers=k\nmessage.timeout.ms=-1\n");
+    assert_eq!(problems(&Project::repository(&[file]), ""), ["2 error value-out-of-range"]);
+    assert_eq!(
+        problems(&Project::repository(&[file, ("ackward.toml", "preset = \"2026.1\"\n")]), ""),
+        [""; 0]
+    );
+}
+
+#[test]
+fn fixes_and_suppressions_use_the_name_in_the_file() {
+    let text = "metadata.broker.list=k\nenable.idempotence=true\nrequest.required.acks=1\n";
+    let project = Project::repository(&[("p.conf", text)]);
+    assert_eq!(project.run_line("check --fix --unsafe-fixes").status, 0);
+    assert_eq!(project.read("p.conf"), text.replace("acks=1", "acks=all"));
+    let allowed = "metadata.broker.list=k\n# ackward: ignore[reordering-possible] metrics only\nretries=3\n";
+    assert_findings("p.conf", allowed, RELEASE, &[]);
+}
+
+#[test]
+fn a_malformed_kcat_line_is_an_error_for_every_role() {
+    let project = Project::repository(&[("kcat.conf", "bootstrap.servers = kafka:9092\n")]);
+    assert_eq!(problems(&project, ""), ["1 error binding-rejects-setting"]);
+    assert!(!output(&project, "check --format concise").contains("(for "));
+}

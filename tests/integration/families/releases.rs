@@ -1,0 +1,88 @@
+//! Choosing releases: `--client` and dependency files.
+
+use super::support::{output, rows};
+use crate::project::Project;
+
+const FILE: (&str, &str) = ("app/rdkafka.properties", "bootstrap.servers=k\nmessage.timeout.ms=1000\n");
+
+fn releases(project: &Project, arguments: &str) -> String {
+    rows(&project.json(&format!("check {arguments}"))["files"], &["clients"])
+        .join(" ")
+        .replace("librdkafka-", "")
+}
+
+#[test]
+fn client_takes_lists_ranges_and_unmeasured_releases() {
+    let project = Project::repository(&[FILE]);
+    for (spec, expected) in [
+        ("librdkafka-2.10.1,librdkafka-1.9.2", "1.9.2,2.10.1"),
+        ("librdkafka-2.6.1..librdkafka-2.10.1", "2.6.1,2.8.0,2.10.1"),
+        ("librdkafka-2.6..2.8", "2.6.1,2.8.0"),
+        ("..librdkafka-1.0.1", "0.11.6,1.0.1"),
+        ("librdkafka-1.4.0", "1.4.2"),
+        ("3.9.1,librdkafka-2.7.0", "2.6.1"),
+    ] {
+        assert_eq!(releases(&project, &format!("--client {spec}")), expected);
+    }
+    assert!(output(&project, "check --client librdkafka-1.4.0").contains("nearest measured"));
+    for invalid in ["librdkafka-0.9.5", "librdkafka-99.0.0", "3.9.1..librdkafka-2.6.1", "librdkafka-"] {
+        assert_eq!(project.run_line(&format!("check --client {invalid}")).status, 2, "{invalid}");
+    }
+}
+
+#[test]
+fn latest_and_confluent_versions_are_understood() {
+    let project = Project::repository(&[("producer.properties", "bootstrap.servers=k:9092\n")]);
+    assert_eq!(releases(&project, "--client latest"), ackward::version::Version::NEWEST.to_string());
+    for platform in ["7.5.0", "7.5.1-ccs"] {
+        assert!(output(&project, &format!("check --client {platform}")).contains("Apache Kafka 3.5"));
+    }
+}
+
+#[test]
+fn dependency_files_select_the_bundled_library() {
+    for (name, text, expected) in [
+        ("requirements.txt", "# confluent-kafka==1.0.1\nconfluent_kafka[avro]==2.9.0 ; os_name>'a'", "2.8.0"),
+        ("requirements/base.txt", "confluent-kafka >= 1.5, < 2", "1.9.2"),
+        ("requirements.in", "types-confluent-kafka==1.2.0\nconfluent-kafka~=2.3.0", "2.3.0"),
+        ("pyproject.toml", "dependencies = [\"attrs\", \"confluent-kafka (==2.2.0)\"]", "2.2.0"),
+        ("pyproject.toml", "confluent-kafka = { extras = [\"avro\"], version = \"^1.7\" }", "1.9.2"),
+        ("uv.lock", "[[package]]\nname = \"confluent-kafka\"\nversion = \"2.5.0\"", "2.5.3"),
+        ("Pipfile.lock", r#"{"default": {"confluent-kafka": {"version": "==1.8.2"}}}"#, "1.8.2"),
+        ("go.mod", "require github.com/confluentinc/confluent-kafka-go/v2 v2.5.4", "2.5.3"),
+        (
+            "a.csproj",
+            r#"<Project><PackageReference Include="Confluent.Kafka" Version="1.9.3"/></Project>"#,
+            "1.9.2",
+        ),
+        ("Cargo.lock", "name = \"rdkafka-sys\"\nversion = \"4.8.0+2.3.0\"", "2.3.0"),
+    ] {
+        assert_eq!(releases(&Project::repository(&[FILE, (name, text)]), ""), expected, "{text}");
+    }
+}
+
+#[test]
+fn a_workspace_lock_file_pins_a_range() {
+    let lock = ("poetry.lock", "name = \"confluent-kafka\"\nversion = \"2.4.0\"");
+    assert_eq!(
+        releases(&Project::repository(&[FILE, ("app/requirements.txt", "confluent-kafka"), lock]), ""),
+        "2.4.0"
+    );
+}
+
+#[test]
+fn a_dotnet_project_gets_the_release_of_the_nearest_project_that_it_references() {
+    let package = |version| format!(r#"<PackageReference Include="Confluent.Kafka" Version="{version}"/>"#);
+    let csproj = |other, package| {
+        format!(r#"<Project><ProjectReference Include="..\{other}\{other}.csproj"/>{package}</Project>"#)
+    };
+    for (own, expected) in [(String::new(), "2.3.0"), (package("2.6.1"), "2.6.1")] {
+        let project = Project::repository(&[
+            FILE,
+            ("app/app.csproj", &csproj("core", own)),
+            ("core/core.csproj", &csproj("bus", String::new())),
+            ("bus/bus.csproj", &csproj("app", package("2.3.0"))),
+        ]);
+        assert_eq!(releases(&project, ""), expected);
+    }
+}

@@ -1,0 +1,216 @@
+//! Diagnostics follow unsaved buffers, files on the disk and project settings.
+
+use serde_json::json;
+
+use super::{
+    Editor, NONE, PRODUCER, SILENTLY_OFF,
+    editor::{BINARY, span},
+    start,
+};
+use crate::project::Project;
+
+const BASE: &str = "application.properties";
+const PROFILE: &str = "application-prod.properties";
+const PROFILE_TEXT: &str = "spring.kafka.producer.acks=1\n";
+const NOT_IDEMPOTENT: &str = "spring.kafka.producer.properties.enable.idempotence=false\n";
+const RETRIES: &str = "spring.kafka.producer.retries=5\n";
+
+#[test]
+fn an_unsaved_file_is_checked_and_cleared() {
+    let (_folder, mut editor) = start(&[]);
+    for name in
+        ["new größe #1%/producer.properties", "untitled:Untitled-1", "git:/a/producer.properties?HEAD"]
+    {
+        editor.open(name, "acks=1\n");
+        assert_eq!(editor.codes(name), SILENTLY_OFF, "{name}");
+        let version = editor.change(name, "acks=all\n");
+        let published = editor.wait_for(|message| message["params"]["version"] == version);
+        assert_eq!(
+            published["params"],
+            json!({ "uri": editor.uri(name), "version": version, "diagnostics": [] })
+        );
+        editor.change(name, "acks=1\n");
+        assert_eq!(editor.codes(name), SILENTLY_OFF);
+        editor.close(name);
+        assert_eq!(editor.codes(name), NONE);
+    }
+}
+
+#[test]
+fn an_unsaved_base_file_updates_open_and_closed_profiles() {
+    let (_folder, mut editor) = start(&[(BASE, NOT_IDEMPOTENT), (PROFILE, PROFILE_TEXT)]);
+    for _ in ["closed", "open"] {
+        editor.open(BASE, NOT_IDEMPOTENT);
+        let saved = editor.codes(PROFILE);
+        assert_ne!(saved, SILENTLY_OFF);
+        editor.change(BASE, RETRIES);
+        assert_eq!(editor.codes(PROFILE), SILENTLY_OFF);
+        editor.close(BASE);
+        assert_eq!(editor.codes(PROFILE), saved);
+        editor.open(PROFILE, PROFILE_TEXT);
+    }
+}
+
+#[test]
+fn unsaved_build_and_project_files_apply() {
+    let pom = "<project><dependencies><dependency><groupId>org.apache.kafka</groupId>\
+        <artifactId>kafka-clients</artifactId><version>3.9.1</version></dependency></dependencies></project>";
+    let (_folder, mut editor) =
+        start(&[("ackward.toml", ""), ("pom.xml", pom), ("other.properties", "acks=7")]);
+    editor.open(PRODUCER, "max.in.flight.requests.per.connection=6\n");
+    assert_eq!(editor.codes(PRODUCER), ["idempotence-silently-off-by-in-flight"]);
+    editor.open("pom.xml", &pom.replace("3.9.1", "4.0.0"));
+    assert_eq!(editor.codes(PRODUCER), ["idempotence-above-five-in-flight"]);
+    assert_eq!(editor.codes("other.properties"), NONE);
+    editor.open("ackward.toml", "client = \"2.8.2\"\n");
+    assert_eq!(editor.codes(PRODUCER), ["reordering-possible"]);
+    editor.change("ackward.toml", "exclude = [\"prod*\"]\n");
+    assert_eq!(editor.codes(PRODUCER), NONE);
+}
+
+#[test]
+fn unchanged_code_follows_the_files_that_it_uses() {
+    let constant = "class Limits { static final String ACKS = \"VALUE\"; }";
+    for (statement, name, text) in [
+        ("p.put(\"acks\", Limits.ACKS);", "src/main/java/Limits.java", constant),
+        (
+            "p.put(\"acks\", acks);",
+            "src/main/resources/application.properties",
+            "spring.application.name=a\nmy.level=VALUE",
+        ),
+        (
+            "p.load(A.class.getResourceAsStream(\"/a.properties\"));",
+            "src/main/resources/a.properties",
+            "acks=VALUE",
+        ),
+    ] {
+        let (_folder, mut editor) = start(&[]);
+        let java = "src/main/java/A.java";
+        let code = format!(
+            "import org.apache.kafka.clients.producer.KafkaProducer;\n\
+            import org.springframework.beans.factory.annotation.Value;\n\
+            class A {{ @Value(\"${{my.level}}\") String acks; void a() {{ var p = new java.util.Properties();\n\
+            {statement} p.put(\"enable.idempotence\", true); new KafkaProducer<>(p); }} }}"
+        );
+        editor.open(java, &code);
+        let has_conflict = |editor: &mut Editor| {
+            [editor.codes(java), editor.codes(name)].concat().contains(&"idempotence-without-acks-all".into())
+        };
+        assert!(!has_conflict(&mut editor), "{name}");
+        for value in ["1", "all", "1"] {
+            editor.open(name, &text.replace("VALUE", value));
+            assert_eq!(has_conflict(&mut editor), value == "1", "{name}");
+        }
+        editor.close(name);
+        assert!(!has_conflict(&mut editor), "{name}");
+    }
+}
+
+#[test]
+fn changes_on_the_disk_apply_when_reported_or_on_save() {
+    let (folder, mut editor) = start(&[]);
+    editor.open(PROFILE, PROFILE_TEXT);
+    assert_eq!(editor.codes(PROFILE), SILENTLY_OFF);
+    assert_eq!(editor.count("client/registerCapability"), 1);
+    for (kind, text) in [(1, Some(NOT_IDEMPOTENT)), (2, Some(RETRIES)), (2, Some(NOT_IDEMPOTENT)), (3, None)]
+    {
+        match text {
+            Some(text) => folder.write(BASE, text.as_bytes()),
+            None => std::fs::remove_file(folder.path().join(BASE)).unwrap(),
+        }
+        let changes = json!({ "changes": [{ "uri": editor.uri(BASE), "type": kind }] });
+        editor.notify("workspace/didChangeWatchedFiles", &changes);
+        assert_eq!(editor.codes(PROFILE) == SILENTLY_OFF, text != Some(NOT_IDEMPOTENT), "{kind}");
+    }
+    folder.write(BASE, NOT_IDEMPOTENT.as_bytes());
+    editor.notify("textDocument/didSave", &json!({ "textDocument": { "uri": editor.uri(PROFILE) } }));
+    assert_ne!(editor.codes(PROFILE), SILENTLY_OFF);
+}
+
+#[test]
+fn an_invalid_project_file_is_reported_once_at_its_place() {
+    for (text, marked) in
+        [("\n  clinet = \"3.9.1\"\n", "clinet = \"3.9.1\""), ("\nclient = \"9\"\n", "client = \"9\"")]
+    {
+        let (_folder, mut editor) = start(&[("ackward.toml", text)]);
+        for name in [PRODUCER, "a/producer.properties"] {
+            editor.open(name, "acks=1\n");
+            assert_eq!(editor.codes(name), NONE);
+        }
+        let [error] = &editor.diagnostics("ackward.toml")[..] else { panic!("{:?}", editor.received) };
+        assert_eq!(&text[span(text, &error["range"])], marked);
+        assert_eq!(editor.count("window/showMessage"), 1);
+        editor.open("ackward.toml", "");
+        assert_eq!(editor.codes("ackward.toml"), NONE);
+        assert_eq!(editor.codes(PRODUCER), SILENTLY_OFF);
+    }
+}
+
+#[test]
+fn a_baseline_hides_its_findings_within_a_workspace_folder() {
+    let name = "a/producer.properties";
+    let folder = Project::with(&[(name, "acks=1\n")]);
+    folder.run(&["--write-baseline", "known.json"]);
+    let mut editor = Editor::spawn(BINARY, folder.path(), &["--baseline", "known.json"]);
+    editor.initialize(&json!({}));
+    editor.open(name, "lingr.ms=5\nacks=1\n");
+    assert_eq!(editor.codes(name), ["misspelt-key"]);
+    folder.write("known.json", b"{");
+    editor.change(name, "acks=1\n");
+    assert!(editor.codes("known.json")[0].contains("invalid baseline"));
+    let event = json!({ "added": [{ "uri": editor.uri("a"), "name": "a" }], "removed": [] });
+    editor.notify("workspace/didChangeWorkspaceFolders", &json!({ "event": event }));
+    assert_eq!(editor.codes(name), SILENTLY_OFF);
+}
+
+#[test]
+fn unrelated_files_stay_quiet_even_with_a_configured_role() {
+    for project in ["", "[[override]]\npaths = [\"**\"]\nrole = \"producer\"\n"] {
+        let (_folder, mut editor) = start(&[("ackward.toml", project)]);
+        for (name, text) in [
+            ("log4j.properties", "log4j.rootLogger=INFO\nlog4j.rootLogger=WARN\n"),
+            ("ci.yml", "jobs: [\n"),
+            ("package.json", "{\"name\": "),
+            ("Main.java", "class Main { void main( }"),
+            ("README.md", "Do not use\nacks=1\n"),
+        ] {
+            editor.open(name, text);
+            assert_eq!(editor.codes(name), NONE, "{name}");
+        }
+        assert_eq!(editor.count("window/showMessage"), 0);
+    }
+}
+
+#[test]
+fn an_exceeded_limit_is_an_error() {
+    let (_folder, mut editor) = start(&[]);
+    editor.open("sink.json", &format!("{{\"connector.class\": \"a\", \"a\": {}", "[".repeat(5000)));
+    assert!(editor.codes("sink.json").concat().contains("limit exceeded"));
+}
+
+#[test]
+fn columns_count_utf16_units() {
+    let (_folder, mut editor) = start(&[]);
+    for start in ["", "\u{feff}", "# 日本\r\n\r\n"] {
+        let text = format!("{start}spring.kafka.producer: {{client-id: 😀é日, acks: 1}}\r\n");
+        editor.open("application.yml", &text);
+        let found =
+            editor.diagnostics("application.yml").into_iter().find(|one| one["code"] == SILENTLY_OFF[0]);
+        assert_eq!(&text[span(&text, &found.unwrap()["range"])], "acks: 1");
+    }
+}
+
+#[test]
+fn a_buffer_is_checked_in_the_encoding_of_its_file() {
+    let (folder, mut editor) = start(&[]);
+    let text = "client.id=café\nacks=1\n";
+    for saved in [text.as_bytes(), b"client.id=caf\xe9\nacks=1\n", format!("\u{feff}{text}").as_bytes()] {
+        folder.write(PRODUCER, saved);
+        editor.open(PRODUCER, text);
+        super::fixtures::assert_equals_check(
+            &mut editor,
+            PRODUCER,
+            &folder.run(&["--format", "json"]).json(),
+        );
+    }
+}

@@ -1,0 +1,223 @@
+//! A minimal editor that drives `ackward lsp` in a temporary workspace.
+#![allow(dead_code, reason = "the bench uses only a part of it")]
+
+use std::{
+    collections::BTreeMap,
+    io::{BufRead, BufReader, Write},
+    path::{Path, PathBuf},
+    process::{Child, Command, Stdio},
+    sync::mpsc::{self, Receiver},
+    thread,
+    time::Duration,
+};
+
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use serde_json::{Value, json};
+
+pub(crate) const BINARY: &str = env!("CARGO_BIN_EXE_ackward");
+
+pub(crate) struct Editor {
+    root: PathBuf,
+    server: Child,
+    messages: Receiver<Value>,
+    /// The last request id or document version.
+    counter: i32,
+    /// Everything that the server has sent.
+    pub(crate) received: Vec<Value>,
+    /// The parameters of the last `publishDiagnostics` for each decoded URI.
+    published: BTreeMap<String, Value>,
+}
+
+impl Editor {
+    /// An initialized editor with every capability that the server uses.
+    pub(crate) fn new(root: &Path) -> Self {
+        let mut editor = Self::spawn(BINARY, root, &[]);
+        editor.initialize(&json!({
+            "workspace": {
+                "didChangeWatchedFiles": { "dynamicRegistration": true },
+                "workspaceEdit": { "documentChanges": true },
+            },
+            "textDocument": {
+                "publishDiagnostics": { "relatedInformation": true },
+                "hover": { "contentFormat": ["markdown"] },
+                "codeAction": { "codeActionLiteralSupport": { "codeActionKind": { "valueSet": [] } } },
+            },
+        }));
+        editor
+    }
+
+    pub(crate) fn spawn(binary: &str, root: &Path, args: &[&str]) -> Self {
+        let mut server = Command::new(binary)
+            .arg("lsp")
+            .args(args)
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()
+            .unwrap();
+        let mut output = BufReader::new(server.stdout.take().unwrap());
+        let (sender, messages) = mpsc::channel();
+        thread::spawn(move || std::iter::from_fn(|| read(&mut output)).try_for_each(|one| sender.send(one)));
+        Self {
+            root: root.into(),
+            server,
+            messages,
+            counter: 0,
+            received: Vec::new(),
+            published: BTreeMap::new(),
+        }
+    }
+
+    pub(crate) fn initialize(&mut self, capabilities: &Value) -> Value {
+        let response =
+            self.request("initialize", &json!({ "rootUri": self.uri(""), "capabilities": capabilities }));
+        self.notify("initialized", &json!({}));
+        response
+    }
+
+    /// The URI of a file in the workspace. A name with a colon is a URI already.
+    pub(crate) fn uri(&self, name: &str) -> String {
+        const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/');
+        if name.contains(':') {
+            return name.into();
+        }
+        let path = ackward::source::slashed(&self.root.join(name));
+        format!("file:///{}", utf8_percent_encode(path.trim_start_matches('/'), ENCODED))
+    }
+
+    pub(crate) fn write(&mut self, bytes: &[u8]) {
+        self.server.stdin.as_mut().unwrap().write_all(bytes).unwrap();
+    }
+
+    pub(crate) fn send(&mut self, body: &str) {
+        self.write(format!("Content-Length: {}\r\n\r\n{body}", body.len()).as_bytes());
+    }
+
+    pub(crate) fn notify(&mut self, method: &str, params: &Value) {
+        self.send(&json!({ "jsonrpc": "2.0", "method": method, "params": params }).to_string());
+    }
+
+    /// Returns the whole response.
+    pub(crate) fn request(&mut self, method: &str, params: &Value) -> Value {
+        self.counter += 1;
+        let id = self.counter;
+        self.send(&json!({ "jsonrpc": "2.0", "id": id, "method": method, "params": params }).to_string());
+        self.wait_for(|message| message["id"] == id)
+    }
+
+    pub(crate) fn wait_for(&mut self, is_wanted: impl Fn(&Value) -> bool) -> Value {
+        loop {
+            let message = self.messages.recv_timeout(Duration::from_secs(60)).unwrap();
+            if message["method"] == "textDocument/publishDiagnostics" {
+                self.published
+                    .insert(decode(message["params"]["uri"].as_str().unwrap()), message["params"].clone());
+            }
+            self.received.push(message.clone());
+            if is_wanted(&message) {
+                return message;
+            }
+        }
+    }
+
+    pub(crate) fn open(&mut self, name: &str, text: &str) {
+        let document =
+            json!({ "uri": self.uri(name), "languageId": "properties", "version": 0, "text": text });
+        self.notify("textDocument/didOpen", &json!({ "textDocument": document }));
+    }
+
+    /// Opens a text with `§` at the cursor, and returns the position of the cursor.
+    pub(crate) fn open_at_cursor(&mut self, name: &str, text: &str) -> Value {
+        self.open(name, &text.replace('§', ""));
+        end_of(text.split_once('§').unwrap().0)
+    }
+
+    /// Returns the new version.
+    pub(crate) fn change(&mut self, name: &str, text: &str) -> i32 {
+        self.counter += 1;
+        let document = json!({ "uri": self.uri(name), "version": self.counter });
+        self.notify(
+            "textDocument/didChange",
+            &json!({ "textDocument": document, "contentChanges": [{ "text": text }] }),
+        );
+        self.counter
+    }
+
+    pub(crate) fn close(&mut self, name: &str) {
+        self.notify("textDocument/didClose", &json!({ "textDocument": { "uri": self.uri(name) } }));
+    }
+
+    /// The result of a `hover`, `completion` or `codeAction` request, which must succeed.
+    pub(crate) fn ask(&mut self, feature: &str, name: &str, position: &Value) -> Value {
+        let params = json!({
+            "textDocument": { "uri": self.uri(name) },
+            "position": position,
+            "range": { "start": position, "end": position },
+            "context": { "diagnostics": [], "triggerKind": 1 },
+        });
+        let mut response = self.request(&format!("textDocument/{feature}"), &params);
+        assert!(response["error"].is_null(), "{feature} in {name} at {position}: {response}");
+        response["result"].take()
+    }
+
+    /// The diagnostics of a file once all checks are done: asking for the actions of an unknown file runs them.
+    pub(crate) fn diagnostics(&mut self, name: &str) -> Vec<Value> {
+        self.ask("codeAction", "untitled:not-open", &end_of(""));
+        let published = self.published.get(&decode(&self.uri(name)));
+        published.map_or_else(Vec::new, |params| params["diagnostics"].as_array().unwrap().clone())
+    }
+
+    /// The rule id of each diagnostic, or the message of an error.
+    pub(crate) fn codes(&mut self, name: &str) -> Vec<String> {
+        let code = |one: &Value| one["code"].as_str().or(one["message"].as_str()).unwrap().to_owned();
+        self.diagnostics(name).iter().map(code).collect()
+    }
+
+    pub(crate) fn count(&self, method: &str) -> usize {
+        self.received.iter().filter(|message| message["method"] == method).count()
+    }
+
+    /// Closes the server's input and returns its exit status.
+    pub(crate) fn disconnect(mut self) -> Option<i32> {
+        self.server.wait().unwrap().code()
+    }
+}
+
+impl Drop for Editor {
+    fn drop(&mut self) {
+        let _ = self.server.kill().and_then(|()| self.server.wait());
+    }
+}
+
+fn read(output: &mut impl BufRead) -> Option<Value> {
+    let header = output.lines().next()?.ok()?;
+    let mut body = vec![0; header.strip_prefix("Content-Length: ").unwrap().parse::<usize>().unwrap() + 2];
+    output.read_exact(&mut body).ok()?;
+    Some(serde_json::from_slice(&body).unwrap())
+}
+
+fn decode(uri: &str) -> String {
+    percent_decode_str(uri).decode_utf8_lossy().into()
+}
+
+/// The position after a text.
+pub(crate) fn end_of(text: &str) -> Value {
+    let last = text.rsplit('\n').next().unwrap();
+    json!({ "line": text.matches('\n').count(), "character": last.encode_utf16().count() })
+}
+
+/// The byte range of a protocol range.
+pub(crate) fn span(text: &str, range: &Value) -> std::ops::Range<usize> {
+    let offset = |position| {
+        (0..=text.len()).find(|at| text.get(..*at).map(end_of).as_ref() == Some(position)).unwrap()
+    };
+    offset(&range["start"])..offset(&range["end"])
+}
+
+pub(crate) fn apply(text: &str, edits: &[Value]) -> String {
+    let mut edits: Vec<_> = edits.iter().map(|edit| (span(text, &edit["range"]), &edit["newText"])).collect();
+    edits.sort_by_key(|(span, _)| span.start);
+    let mut text = text.to_owned();
+    for (span, new) in edits.into_iter().rev() {
+        text.replace_range(span, new.as_str().unwrap());
+    }
+    text
+}

@@ -1,0 +1,137 @@
+//! Hover in each kind of input.
+
+use pulldown_cmark::{Event, Parser, Tag};
+use snapbox::str;
+
+use super::{PRODUCER, start};
+use crate::generated::assert_snapshot;
+
+fn hover(files: &[(&str, &str)], name: &str, text: &str) -> String {
+    let (_folder, mut editor) = start(files);
+    let cursor = editor.open_at_cursor(name, text);
+    editor.ask("hover", name, &cursor)["contents"]["value"].as_str().unwrap_or_default().to_owned()
+}
+
+#[test]
+fn each_profile_has_its_value_and_origin() {
+    let profile = [("application-prod.yml", "spring.kafka.producer.acks: 1\n")];
+    let page = hover(&profile, "application.yml", "spring:\n  kafka:\n    producer:\n      ac§ks: all\n");
+    assert_snapshot(
+        &page,
+        str![[r#"
+`acks`: string, default all; valid values: all, -1, 0, 1
+
+Effective value:
+- producer: `-1` (line 4)
+- producer in application-prod.yml (profile prod): `1` (line 1; overrides all (application.yml:4))
+
+kafka-clients 3.9.1 (ackward.toml:1)
+"#]],
+    );
+    assert!(include_str!("../../../docs/editors.md").replace('\r', "").contains(&page.replace('`', "")));
+}
+
+#[test]
+fn releases_are_named_where_they_differ() {
+    assert_snapshot(
+        hover(&[("ackward.toml", "client = \"3.9.1,4.0.0\"")], PRODUCER, "§linger.ms=20"),
+        str![[r#"
+`linger.ms`: long, default 0; valid values: at least 0 (on 3.9.1)
+
+`linger.ms`: long, default 5; valid values: at least 0 (on 4.0.0)
+
+Effective value:
+- producer: `20` (line 1)
+
+kafka-clients 3.9.1 and 4.0.0 (ackward.toml:1)
+"#]],
+    );
+}
+
+#[test]
+fn frameworks_show_their_own_keys_and_forced_values() {
+    let streams =
+        |line| hover(&[], "a.properties", &format!("application.id=a\nbootstrap.servers=b:9092\n§{line}"));
+    assert_snapshot(
+        streams("processing.guarantee=exactly_once_v2"),
+        str![[r#"
+`processing.guarantee`: string, default at_least_once; valid values: at_least_once, exactly_once, exactly_once_beta, exactly_once_v2
+
+Effective value:
+- streams: `exactly_once_v2` (line 3)
+
+kafka-clients 3.9.1 (ackward.toml:1)
+"#]],
+    );
+    assert_snapshot(
+        streams("consumer.enable.auto.commit=true"),
+        str![[r#"
+`enable.auto.commit`: boolean, default true
+
+Effective value:
+- global-consumer: `false` (Streams commits offsets every commit.interval.ms)
+- restore-consumer: `false` (Streams commits offsets every commit.interval.ms)
+- main-consumer: `false` (Streams commits offsets every commit.interval.ms)
+
+kafka-clients 3.9.1 (ackward.toml:1)
+"#]],
+    );
+    assert_snapshot(
+        hover(&[], "application.properties", "spring.kafka.listener.§ack-mode=manual"),
+        str![[r#"
+`spring.kafka.listener.ack-mode`: an enum constant, in any case, read by Spring
+
+kafka-clients 3.9.1 (ackward.toml:1)
+"#]],
+    );
+}
+
+#[test]
+fn variables_placeholders_and_code_resolve_to_kafka_keys() {
+    let java = "import org.apache.kafka.clients.producer.*;\nclass A { void a() { var p = new java.util.Properties();\n\
+        /* 😀 */ p.put(ProducerConfig.§LINGER_MS_CONFIG, 4 * 5); new KafkaProducer<>(p); } }";
+    for (name, text) in [
+        (".env", "SPRING_KAFKA_PRODUCER_PROPERTIES_§LINGER_MS=20"),
+        (
+            "compose.yml",
+            "services:\n  a:\n    image: a\n    environment:\n      - SPRING_KAFKA_PRODUCER_PROPERTIES_§LINGER_MS=20",
+        ),
+        ("application.properties", "§delay=20\nspring.kafka.producer.properties.linger.ms=${delay}"),
+        ("application.properties", "mp.messaging.outgoing.a.§linger.ms=20"),
+        (PRODUCER, "§linger.ms=5\nlinger.ms=20"),
+        ("A.java", java),
+        ("a.py", "from kafka import KafkaProducer\nKafkaProducer(§linger_ms=20)"),
+    ] {
+        let page = hover(&[], name, text);
+        assert!(page.starts_with("`linger") && page.contains(": `20` (line "), "{text}\n{page}");
+    }
+}
+
+#[test]
+fn comments_and_unknown_keys_have_no_hover() {
+    assert_eq!(hover(&[], PRODUCER, "acks=1\n# §acks=1"), "");
+    assert_eq!(hover(&[], PRODUCER, "acks=1\n§vendor=1"), "");
+}
+
+#[test]
+fn user_text_is_not_markup() {
+    let value = "`` ![a](b) *c* `\\n# d";
+    let text = format!("spring.kafka.producer.client-id={value}");
+    let page = hover(&[("application-_a_.properties", &text)], "application.properties", &format!("§{text}"));
+    assert!(page.contains("![a](b)") && page.contains("profile"), "{page}");
+    for event in Parser::new(&page) {
+        let is_structure =
+            matches!(event, Event::Start(Tag::Paragraph | Tag::List(_) | Tag::Item) | Event::End(_));
+        assert!(is_structure || matches!(event, Event::Text(_) | Event::Code(_)), "{event:?} in {page}");
+    }
+}
+
+#[test]
+fn an_invalid_value_of_a_framework_is_not_shown_as_effective() {
+    let page = hover(
+        &[],
+        "streams.properties",
+        "bootstrap.servers=b:9092\napplication.id=a\n§num.stream.threads=many\n",
+    );
+    assert!(page.contains("- streams: unknown (line 3: invalid)"), "{page}");
+}

@@ -1,0 +1,33 @@
+//! Every test that needs only Rust and git. `cargo test --test integration cli::` runs one module.
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+// Shared helpers.
+mod generated;
+mod project;
+
+mod applications;
+mod brokers;
+mod cli;
+mod compatibility;
+mod containers;
+mod diagnose;
+mod families;
+mod formats;
+mod gate;
+mod layers;
+mod library;
+#[cfg(feature = "lsp")]
+mod lsp;
+mod model;
+mod oracle;
+mod packaging;
+mod policy;
+mod presets;
+mod properties_reader;
+mod rules;
+mod safety;
+mod silent;
+mod snapshots;
+mod source_code;
+mod suppressions;
+mod txn_window;

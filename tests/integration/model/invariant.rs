@@ -1,0 +1,209 @@
+//! A client gets the same findings from its directory, from any one of its files, and from unsaved text.
+
+use std::{collections::BTreeSet, path::Path, sync::Arc};
+
+use ackward::{
+    finding::Finding,
+    lint::{Check, Scope, Unheard},
+    source::Source,
+    vfs::{Disk, FileSystem, Memory, Recording},
+};
+use proptest::{prelude::*, sample::select, test_runner::RngSeed};
+
+use super::support::{SINK, WORKER, output};
+use crate::project::Project;
+
+type Settings = Vec<(&'static str, &'static str)>;
+type Files = Vec<(&'static str, String)>;
+
+const ALPAKKA: &str = "akka.kafka.producer.kafka-clients.";
+const DOCKERFILE: &str = "FROM eclipse-temurin:17-jre\n";
+
+const SETTINGS: &[(&str, &str)] = &[
+    ("acks", "1"),
+    ("acks", "all"),
+    ("acks", "7"),
+    ("enable.idempotence", "true"),
+    ("retries", "0"),
+    ("linger.ms", "200000"),
+    ("delivery.timeout.ms", "40000"),
+    ("lingr.ms", "5"),
+    ("max.in.flight.requests.per.connection", "6"),
+    ("compression.type", "lz5"),
+];
+
+fn lines(prefix: &str, settings: &Settings) -> String {
+    settings.iter().flat_map(|(key, value)| [prefix, key, "=", value, "\n"]).collect()
+}
+
+fn variables(prefix: &str, properties: &str) -> String {
+    let pairs = properties.lines().filter_map(|line| line.split_once('='));
+    let lines = pairs
+        .map(|(key, value)| format!("{prefix}CONNECT_{}={value}\n", key.to_uppercase().replace('.', "_")));
+    lines.collect::<Vec<_>>().concat()
+}
+
+/// Projects in which every file contributes to every client that has a finding. Each has at least one.
+fn projects([low, middle, high]: &[Settings; 3]) -> Vec<Files> {
+    let spring = |settings| lines("spring.kafka.producer.properties.", settings);
+    let service = "services:\n  connect:\n    image: confluentinc/cp-kafka-connect:7.6.0\n    env_file: env/connect.vars\n    environment:\n      - CONNECT_PRODUCER_BATCH_SIZE=x\n";
+    let producer = "bootstrap.servers=b:9092\ntransactional.id=t\ntransaction.timeout.ms=120000\n";
+    vec![
+        vec![
+            (
+                "app/application.properties",
+                format!("spring.config.import=classpath:kafka.properties\n{}", spring(low)),
+            ),
+            (
+                "app/kafka.properties",
+                format!("spring.kafka.producer.properties.batch.size=x\n{}", spring(middle)),
+            ),
+            ("app/application-prod.properties", spring(high)),
+        ],
+        vec![
+            ("compose.yaml", service.to_owned() + &variables("      - ", &lines("producer.", high))),
+            ("env/connect.vars", variables("", &format!("{WORKER}{}", lines("producer.", low)))),
+        ],
+        vec![
+            (
+                "compose.yaml",
+                "include: [kafka/inner.yaml]\nservices:\n  connect:\n    environment:\n".to_owned()
+                    + &variables("      - ", &lines("producer.", high)),
+            ),
+            ("kafka/inner.yaml", service.into()),
+            ("kafka/env/connect.vars", variables("", &format!("{WORKER}{}", lines("producer.", low)))),
+        ],
+        vec![
+            ("deploy/compose.yaml", "services:\n  app: {build: ../app, env_file: app.list}\n".into()),
+            (
+                "deploy/app.list",
+                "SIZE=x\n".to_owned() + &variables("", &spring(high)).replace("CONNECT_", ""),
+            ),
+            ("app/Dockerfile", DOCKERFILE.into()),
+            (
+                "app/src/main/resources/application.properties",
+                spring(&vec![("batch.size", "${SIZE}"), ("enable.idempotence", "true")]),
+            ),
+        ],
+        vec![
+            ("application.conf", "include \"more/kafka\"\n".to_owned() + &lines(ALPAKKA, high)),
+            ("more/kafka.conf", format!("{ALPAKKA}batch.size=x\n{}", lines(ALPAKKA, low))),
+        ],
+        vec![
+            ("worker.properties", format!("{WORKER}connector.client.config.override.policy=None\n")),
+            ("sink.json", SINK.into()),
+        ],
+        vec![
+            ("producer.properties", producer.into()),
+            (
+                "consumer.properties",
+                "bootstrap.servers=b:9092\ngroup.id=g\nenable.auto.commit=false\n".into(),
+            ),
+        ],
+        vec![
+            (
+                "ackward.toml",
+                "[[pipeline]]\nname = 'p'\nproducer = 'a/p.properties'\nbroker = 'b/server.properties'\n"
+                    .into(),
+            ),
+            ("a/p.properties", producer.to_owned() + &lines("", low)),
+            ("b/server.properties", "broker.id=1\nlog.dirs=/d\ntransaction.max.timeout.ms=60000\n".into()),
+        ],
+    ]
+}
+
+fn findings(file_system: Arc<dyn FileSystem>, mut scope: Scope, here: &Path) -> BTreeSet<String> {
+    scope.here = here.into();
+    scope.overrides = scope.overrides.with_profiles(&["prod".into()]);
+    let run = Check { scope, ..Check::default() }.run_in(file_system, &mut Unheard).unwrap();
+    assert!(!run.incomplete);
+    let describe = |Finding { file, span, rule, severity, clients, message, .. }: &Finding| {
+        format!("{} {span:?} {rule} {severity:?} {clients} {message}", run.report.file(*file).source().name())
+    };
+    run.report.findings.iter().map(describe).collect()
+}
+
+fn in_memory(files: &Files, here: &Path) -> Memory {
+    let mut memory = Memory::default();
+    for (name, text) in files {
+        memory.insert(here.join(name), text);
+    }
+    memory
+}
+
+fn naming(file: &str) -> Scope {
+    Scope { paths: vec![file.into()], ..Scope::default() }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 8, rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 16, ..ProptestConfig::default() })]
+
+    #[test]
+    fn findings_do_not_depend_on_how_the_client_is_reached(
+        layers in prop::array::uniform3(prop::collection::vec(select(SETTINGS), 1..4)),
+    ) {
+        for files in projects(&layers) {
+            let project = project_with(&files);
+            let here = project.path();
+            let expected = findings(Arc::new(Disk), Scope::default(), here);
+            prop_assert!(!expected.is_empty(), "{files:?}");
+            let elsewhere = Path::new("/project");
+            let from_memory = findings(Arc::new(in_memory(&files, elsewhere)), Scope::default(), elsewhere);
+            prop_assert_eq!(&from_memory, &expected, "from memory");
+            for (name, text) in &files {
+                prop_assert_eq!(&findings(Arc::new(Disk), naming(name), here), &expected, "naming {}", name);
+                project.write(name, "");
+                let unsaved = Scope { given: vec![Source::new(*name, text.clone().into())], ..Scope::default() };
+                prop_assert_eq!(&findings(Arc::new(Disk), unsaved, here), &expected, "unsaved {}", name);
+                project.write(name, text);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_run_records_the_files_it_depends_on_and_reads_no_unrelated_directory() {
+    let here = Path::new("/project");
+    let mut files = projects(&[(); 3].map(|()| vec![("acks", "1")])).remove(0);
+    files.push(("other/application.properties", "spring.kafka.producer.acks=7\n".into()));
+    let recording = Arc::new(Recording::new(Arc::new(in_memory(&files, here))));
+    findings(recording.clone(), naming("app/application-prod.properties"), here);
+    let paths = recording.paths();
+    for needed in ["app/application.properties", "app/kafka.properties", "ackward.toml"] {
+        assert!(paths.contains(&here.join(needed)), "{needed} is not among {paths:?}");
+    }
+    assert!(!paths.contains(&here.join("other/application.properties")));
+}
+
+#[test]
+fn a_module_does_not_load_the_others_that_its_compose_file_builds() {
+    let (here, own, other) = (
+        Path::new("/project"),
+        "a/src/main/resources/application.yml",
+        "b/src/main/resources/application.yml",
+    );
+    let compose =
+        "services:\n  a: {build: a, environment: [ACKS=7]}\n  b: {build: b, environment: [ACKS=7]}\n";
+    let mut files = vec![("compose.yaml", compose.into())];
+    files.extend(["a/Dockerfile", "b/Dockerfile"].map(|name| (name, DOCKERFILE.into())));
+    files.extend([own, other].map(|name| (name, "spring.kafka.producer.acks: ${ACKS}\n".into())));
+    let recording = Arc::new(Recording::new(Arc::new(in_memory(&files, here))));
+    assert_eq!(findings(recording.clone(), naming(own), here).len(), 1);
+    assert!(!recording.paths().contains(&here.join(other)));
+}
+
+#[test]
+fn a_baseline_is_read_from_the_file_system_of_the_run() {
+    let mut files = vec![("producer.properties", "acks=7\n".to_owned())];
+    let project = project_with(&files);
+    output(&project, "--write-baseline known.json");
+    files.push(("known.json", project.read("known.json")));
+    let mut check = Check::default();
+    (check.scope.here, check.baselines.known) = ("/project".into(), Some("known.json".into()));
+    let report = check.run_in(Arc::new(in_memory(&files, &check.scope.here)), &mut Unheard).unwrap().report;
+    assert_eq!((report.findings.len(), report.suppressed.len()), (0, 1));
+}
+
+fn project_with(files: &[(&str, String)]) -> Project {
+    Project::repository(&files.iter().map(|(name, text)| (*name, text.as_str())).collect::<Vec<_>>())
+}

@@ -1,0 +1,6 @@
+//! Clients that are assembled from several files, through the library and through every command.
+
+mod check;
+mod commands;
+mod invariant;
+mod support;

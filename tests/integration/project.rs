@@ -1,0 +1,141 @@
+//! A temporary project directory, and runs of the binary in it.
+
+use std::{
+    env, fs,
+    io::Write,
+    path::Path,
+    process::{Command, Stdio},
+};
+
+use serde_json::Value;
+use tempfile::TempDir;
+
+/// A temporary directory for one test.
+pub(crate) struct Project(TempDir);
+
+/// The exit status and output of a run.
+pub(crate) struct Run {
+    pub(crate) status: i32,
+    pub(crate) out: String,
+    pub(crate) err: String,
+}
+
+impl Project {
+    pub(crate) fn new() -> Self {
+        Self(TempDir::new().unwrap())
+    }
+
+    /// A project with these files.
+    pub(crate) fn with(files: &[(&str, &str)]) -> Self {
+        let project = Self::new();
+        for (name, text) in files {
+            project.write(name, text);
+        }
+        project
+    }
+
+    /// A project with these files and an empty `.git`, which ends the search for neighbouring files.
+    pub(crate) fn repository(files: &[(&str, &str)]) -> Self {
+        let project = Self::with(files);
+        fs::create_dir_all(project.path().join(".git")).unwrap();
+        project
+    }
+
+    pub(crate) fn path(&self) -> &Path {
+        self.0.path()
+    }
+
+    pub(crate) fn write(&self, name: &str, contents: impl AsRef<[u8]>) {
+        let path = self.path().join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, contents).unwrap();
+    }
+
+    pub(crate) fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.path().join(name)).unwrap()
+    }
+
+    /// The binary in this directory, with no input and only `PATH` in its environment.
+    pub(crate) fn command(&self, args: &[&str]) -> Command {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_ackward"));
+        command.current_dir(self.path()).args(args).stdin(Stdio::null());
+        command.env_clear().env("PATH", env::var_os("PATH").unwrap_or_default());
+        command
+    }
+
+    pub(crate) fn run(&self, args: &[&str]) -> Run {
+        Run::of(&mut self.command(args), b"")
+    }
+
+    /// Runs the binary with arguments that are separated by spaces.
+    pub(crate) fn run_line(&self, line: &str) -> Run {
+        self.run(&line.split_whitespace().collect::<Vec<_>>())
+    }
+
+    /// Runs the binary with this on standard input.
+    pub(crate) fn pipe(&self, input: &[u8], args: &[&str]) -> Run {
+        Run::of(self.command(args).stdin(Stdio::piped()), input)
+    }
+
+    /// The JSON report of a command line, which must exit with 0 or 1.
+    #[track_caller]
+    pub(crate) fn json(&self, line: &str) -> Value {
+        self.run_line(&format!("{line} --format json")).completed().json()
+    }
+}
+
+impl Run {
+    pub(crate) fn of(command: &mut Command, input: &[u8]) -> Self {
+        let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        if let Some(mut stdin) = child.stdin.take() {
+            // The program may exit before it has read everything.
+            let _ = stdin.write_all(input);
+        }
+        let output = child.wait_with_output().unwrap();
+        Self {
+            status: output.status.code().unwrap(),
+            out: String::from_utf8(output.stdout).unwrap(),
+            err: String::from_utf8(output.stderr).unwrap(),
+        }
+    }
+
+    /// Asserts that the exit status is 0 or 1.
+    #[track_caller]
+    pub(crate) fn completed(self) -> Self {
+        assert!(matches!(self.status, 0 | 1), "exit status {}: {}", self.status, self.err);
+        self
+    }
+
+    /// The only line of standard error.
+    #[track_caller]
+    pub(crate) fn line(&self) -> &str {
+        assert_eq!(self.err.lines().count(), 1, "{}", self.err);
+        self.err.trim_end()
+    }
+
+    #[track_caller]
+    pub(crate) fn json(&self) -> Value {
+        match serde_json::from_str(&self.out) {
+            Ok(json) => json,
+            Err(error) => panic!("{error}: {}{}", self.out, self.err),
+        }
+    }
+
+    /// Each finding of the JSON report as `rule:line`.
+    pub(crate) fn findings(&self) -> Vec<String> {
+        let json = self.json();
+        let findings = json["findings"].as_array().unwrap();
+        findings
+            .iter()
+            .map(|finding| format!("{}:{}", finding["rule"].as_str().unwrap(), finding["line"]))
+            .collect()
+    }
+}
+
+/// A producer without findings.
+pub(crate) const PRODUCER: &str = "bootstrap.servers=broker-1:9092\n\
+                                   key.serializer=org.apache.kafka.common.serialization.StringSerializer\n\
+                                   value.serializer=org.apache.kafka.common.serialization.StringSerializer\n";
+
+/// A producer with a misspelt key.
+pub(crate) const MISSPELT: &str = "bootstrap.servers=broker-1:9092\nacks=all\nenable.idempotent=true\n";

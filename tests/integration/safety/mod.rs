@@ -1,0 +1,38 @@
+//! What a CI gate relies on: no printed secret, no false pass, no harmful write.
+
+mod coverage;
+mod fixes;
+mod fuzzing;
+#[path = "../../harness/fuzz/harness.rs"]
+#[allow(unreachable_pub, reason = "it is also the library of the fuzz crate")]
+mod harness;
+mod limits;
+mod output;
+mod secrets;
+
+use std::process::Command;
+
+use crate::project::{Project, Run};
+
+/// A producer with exactly one error.
+const INVALID: &str = "bootstrap.servers=b:9092\nacks=7\n";
+
+/// Runs `check` with JSON output.
+fn check(folder: &Project, args: &[&str]) -> Run {
+    folder.run(&[&["--client", "3.9.1", "--format", "json"], args].concat())
+}
+
+/// One field of every element of a list in the JSON report.
+fn column(run: &Run, list: &str, field: &str) -> Vec<String> {
+    run.json()[list].as_array().unwrap().iter().map(|row| row[field].as_str().unwrap().to_owned()).collect()
+}
+
+fn git(folder: &Project, args: &[&str]) {
+    let output = Command::new("git")
+        .args(["-c", "core.autocrlf=false"])
+        .args(args)
+        .current_dir(folder.path())
+        .output()
+        .unwrap();
+    assert!(output.status.success(), "git {args:?}: {}", String::from_utf8_lossy(&output.stderr));
+}

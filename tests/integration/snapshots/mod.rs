@@ -1,0 +1,128 @@
+//! Snapshots of every command on the fixtures and the rule examples. They show what a change does to the output;
+//! other tests decide whether the output is right.
+//!
+//! Starting the binary costs more than checking a file, so most commands run once over a whole corpus.
+
+mod corpus;
+mod rows;
+
+use corpus::Corpus;
+use serde_json::Value;
+
+use crate::{
+    generated::assert_generated,
+    project::{Project, Run},
+};
+
+/// The settings that decide the guarantees.
+const KEYS: &str = "acks,enable.idempotence,max.in.flight.requests.per.connection,transactional.id,\
+                    enable.auto.commit,isolation.level,security.protocol";
+
+/// Adjacent releases with changed defaults and new start-up failures. Each release between them would cost time.
+const RELEASES: &str = "--from 3.9.2 --to 4.0.0";
+
+const DURATIONS: &str = "--commit-interval 10s --commit-latency 2s --restart 30s";
+
+#[test]
+fn check_on_rule_examples() {
+    check("rules", &Corpus::rule_examples(|_| true));
+}
+
+#[test]
+fn other_commands_on_the_first_bad_example_of_each_rule() {
+    other_commands("rules", &Corpus::rule_examples(|name| name == "bad0"));
+}
+
+#[test]
+fn every_command_on_fixture_projects() {
+    let corpus = Corpus::fixture_projects();
+    check("fixtures", &corpus);
+    other_commands("fixtures", &corpus);
+}
+
+#[test]
+fn check_on_silent_fixtures() {
+    check("silent", &Corpus::silent_fixtures());
+}
+
+/// The other snapshots condense JSON reports. This one has the complete output in the formats for people.
+#[test]
+fn complete_output_on_the_shop() {
+    let project = Project::repository(&[]);
+    for (name, text) in corpus::read_directory("fixtures/shop") {
+        project.write(&name, text);
+    }
+    let transcript = [
+        "check --client 3.9.1",
+        "check --client 3.9.1 --format markdown",
+        "check --client 3.9.1 --statistics",
+        "check --client 3.9.1 --diff --unsafe-fixes",
+        "effective --client 3.9.1",
+        "effective producer.properties --client 3.9.1 --format properties",
+        "upgrade --from 2.8.2 --to 4.1.0 --path",
+        "upgrade --from 2.8.2 --to 4.1.0 --format markdown",
+        "upgrade --from 2.8.2 --to 4.1.0 --pin --diff",
+        "diff producer.properties --from 2.8.2 --to 4.1.0",
+        "diff producer.properties --from 3.9.1 --to librdkafka-2.6.1",
+        "simulate --client 3.9.1",
+        "simulate --client 3.9.1 --fault lost-ack",
+        "explain duplicates . --client 3.9.1",
+        "explain idempotence-silently-off",
+        "txn-window producer.properties --client 3.9.1 --commit-interval 10s --commit-latency 2s --restart 30s",
+        "rules idempotence",
+        "init",
+    ]
+    .map(|line| {
+        let Run { status, out, err } = project.run_line(line);
+        format!("$ ackward {line}\n{out}{err}exit status {status}\n")
+    });
+    assert_generated("tests/integration/snapshots/fixtures/shop.txt", &transcript.join("\n"));
+}
+
+fn check(directory: &str, corpus: &Corpus) {
+    compare(directory, "check", &rows::check(&report(corpus, "check --preview")));
+}
+
+fn other_commands(directory: &str, corpus: &Corpus) {
+    compare(directory, "effective", &rows::effective(&report(corpus, &format!("effective --keys {KEYS}"))));
+    compare(directory, "upgrade", &rows::changes(&report(corpus, &format!("upgrade {RELEASES}"))));
+    compare(directory, "simulate", &rows::simulate(&report(corpus, "simulate")));
+    let diffs = for_each_file(corpus, &["acks", "flight"], &format!("diff {RELEASES}"), rows::changes);
+    compare(directory, "diff", &diffs);
+    let window = format!("txn-window {DURATIONS}");
+    compare(
+        directory,
+        "txn-window",
+        &for_each_file(corpus, &["transaction", "exactly"], &window, rows::window),
+    );
+}
+
+/// The JSON report of a command. Some fixtures are broken on purpose, so any exit status is accepted.
+fn report(corpus: &Corpus, command: &str) -> Value {
+    corpus.project.run_line(&format!("{command} --format json")).json()
+}
+
+/// Runs a command that takes a single file on each file that contains one of the words.
+fn for_each_file(
+    corpus: &Corpus,
+    words: &[&str],
+    command: &str,
+    rows: fn(&Value) -> Vec<rows::Row>,
+) -> Vec<rows::Row> {
+    let mut all = Vec::new();
+    for path in corpus.paths_containing(words) {
+        let run = corpus.project.run_line(&format!("{command} {path} --format json"));
+        let texts = if run.out.is_empty() {
+            vec![format!("exit status {}: {}", run.status, run.err.lines().last().unwrap_or_default())]
+        } else {
+            rows(&run.json()).into_iter().map(|(_, text)| text).collect()
+        };
+        all.extend(texts.into_iter().map(|text| (path.to_owned(), text)));
+    }
+    all
+}
+
+fn compare(directory: &str, command: &str, rows: &[rows::Row]) {
+    assert!(!rows.is_empty(), "{command} reported nothing on {directory}");
+    assert_generated(format!("tests/integration/snapshots/{directory}/{command}.txt"), &rows::render(rows));
+}

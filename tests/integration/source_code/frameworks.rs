@@ -1,0 +1,175 @@
+//! Settings that look wrong on their own, but that code or a framework makes valid.
+
+use std::collections::BTreeSet;
+
+use super::support::{reported_rules, sender};
+use crate::project::Project;
+
+#[test]
+fn a_listener_may_supply_what_the_deserializer_needs() {
+    let properties = "spring.kafka.bootstrap-servers=kafka:9092\n\
+        spring.kafka.consumer.value-deserializer=org.springframework.kafka.support.serializer.JsonDeserializer\n";
+    let listener = r#"class Orders {
+        @KafkaListener(topics = "orders", properties = "spring.json.value.default.type=shop.Order")
+        void receive(Order order) {}
+    }"#;
+    let project = Project::with(&[("application.properties", properties)]);
+    assert_eq!(reported_rules(&project, "."), ["serializer-setting-missing"]);
+    project.write("Orders.java", listener);
+    assert!(reported_rules(&project, ".").is_empty());
+}
+
+#[test]
+fn a_quarkus_property_that_code_reads_is_not_unknown() {
+    let properties = "quarkus.application.name=shop\nmp.messaging.incoming.orders.connector=smallrye-kafka\n\
+        kafka.bootstrap-servers=kafka:9092\n";
+    let project = Project::with(&[("application.properties", properties)]);
+    assert_eq!(reported_rules(&project, "."), ["key-in-other-style"]);
+    project.write(
+        "Shop.java",
+        r#"class Shop { @ConfigProperty(name = "kafka.bootstrap-servers") String servers; }"#,
+    );
+    assert!(reported_rules(&project, ".").is_empty());
+}
+
+#[test]
+fn streams_does_not_create_the_configured_deserializer() {
+    for (key, class, is_reported) in [
+        ("value.deserializer", "serializers.KafkaAvroDeserializer", false),
+        ("default.value.serde", "streams.serdes.avro.GenericAvroSerde", true),
+    ] {
+        let text =
+            format!("application.id=shop\nbootstrap.servers=kafka:9092\n{key}=io.confluent.kafka.{class}\n");
+        let rules = reported_rules(&Project::with(&[("streams.properties", &text)]), ".");
+        assert_eq!(rules.iter().any(|rule| rule == "serializer-setting-missing"), is_reported, "{key}");
+    }
+}
+
+#[test]
+fn a_package_name_is_not_a_spring_property() {
+    let project = Project::with(&[
+        ("producer.properties", "bootstrap.servers=kafka:9092\nacks=all\n"),
+        ("Order.java", "package shop.spring.kafka.model;\nclass Order {}\n"),
+    ]);
+    assert_eq!(project.json("check .")["summary"]["not_checked"], 0);
+}
+
+#[test]
+fn a_configuration_class_owns_the_properties_of_its_members() {
+    let micronaut = "micronaut.application.name=shop\nkafka.bootstrap.servers=kafka:9092\nkafka.";
+    let quarkus = "mp.messaging.incoming.orders.connector=smallrye-kafka\n%prod.kafka.";
+    let spring = "spring.kafka.bootstrap-servers=kafka:9092\nspring.kafka.consumer.properties.";
+    for (start, code) in [
+        (micronaut, r#"@ConfigurationProperties("kafka") record Shop(int maxPollRecords) {}"#),
+        (micronaut, r#"@ConfigurationProperties("kafka") interface Shop { int getMaxPollRecords(); }"#),
+        (micronaut, r#"class Shop { @Value("${kafka.max-poll-records:5}") int limit; }"#),
+        (quarkus, r#"@ConfigMapping(prefix = "kafka") interface Shop { int maxPollRecords(); }"#),
+        (
+            quarkus,
+            r#"@ConfigMapping(prefix = "kafka") interface Shop { @WithName("max-poll-records") int limit(); }"#,
+        ),
+        (
+            spring,
+            r#"@ConfigurationProperties(prefix = "spring.kafka.consumer.properties") class Shop { int maxPollRecords; }"#,
+        ),
+    ] {
+        let project = Project::with(&[("application.properties", &format!("{start}max-poll-records=5\n"))]);
+        assert_eq!(reported_rules(&project, "."), ["key-in-other-style"], "{code}");
+        project.write("Shop.java", code);
+        assert!(reported_rules(&project, ".").is_empty(), "{code}");
+        project.write("application.properties", format!("{start}max.pool.records=5\n"));
+        assert_eq!(reported_rules(&project, "."), ["misspelt-key"], "{code}");
+    }
+}
+
+#[test]
+fn code_that_reads_the_dotted_name_does_not_read_the_hyphenated_one() {
+    let project = Project::with(&[
+        ("application.properties", "micronaut.application.name=shop\nkafka.max-poll-records=5\n"),
+        ("Shop.java", r#"class Shop { @Value("${kafka.max.poll.records:1}") int limit; }"#),
+    ]);
+    assert_eq!(reported_rules(&project, "."), ["key-in-other-style"]);
+}
+
+#[test]
+fn a_factory_in_an_unused_method_is_not_paired() {
+    let is_paired = |annotation: &str, other: &str| {
+        let code = format!(
+            r#"import java.util.Map;
+            import org.springframework.kafka.core.*;
+            @Configuration class Shop {{
+                @Bean ConsumerFactory<String, String> readers() {{
+                    return new DefaultKafkaConsumerFactory<>(Map.of("bootstrap.servers", "kafka:9092"), keys, values);
+                }}
+                {annotation} ProducerFactory<String, String> writers() {{
+                    return new DefaultKafkaProducerFactory<>(
+                        Map.of("bootstrap.servers", "kafka:9092", "transactional.id", "shop"), keys, values);
+                }}
+            }}"#
+        );
+        let rules = reported_rules(&Project::with(&[("Shop.java", &code), ("Other.java", other)]), ".");
+        rules.iter().any(|rule| rule == "read-uncommitted-behind-transactions")
+    };
+    assert!(!is_paired("", ""));
+    assert!(is_paired("@Bean", ""));
+    assert!(is_paired("", "class Other { void send(Shop shop) { shop.writers(); } }"));
+}
+
+#[test]
+fn a_camel_endpoint_is_listed_as_not_checked() {
+    for (statement, expected) in [
+        (r#"from("kafka:orders").to("log:orders");"#, 1),
+        (r#"String uri = "kafka:" + topic + "?groupId=shop&brokers=kafka:9092";"#, 1),
+        (r#"String address = "kafka:9092";"#, 0),
+        (r#"Address.from("kafka:9092");"#, 0),
+    ] {
+        for code in [format!("class Sender {{ void configure() {{ {statement} }} }}"), sender(statement)] {
+            let report = Project::with(&[("Sender.java", &code), ("producer.properties", "acks=all\n")])
+                .json("check .");
+            assert_eq!(report["not_checked"].as_array().unwrap().len(), expected, "{code}");
+        }
+    }
+}
+
+#[test]
+fn a_shared_map_may_have_the_settings_of_another_client() {
+    for (body, expected) in [
+        ("Admin.create(settings());", &["key-of-other-client", "misspelt-key", "streams-key-in-client"][..]),
+        (
+            "Admin.create(settings()); Admin.create(settings());",
+            &["key-of-other-client", "misspelt-key", "streams-key-in-client"],
+        ),
+        ("Admin.create(settings()); job.configure(settings());", &["misspelt-key"]),
+        ("Properties all = settings(); Admin.create(all); job.configure(all);", &["misspelt-key"]),
+        (
+            "Properties all = settings(); Admin.create(all); new KafkaStreams(topology, all);",
+            &["misspelt-key"],
+        ),
+    ] {
+        let code = format!(
+            r#"import java.util.Properties;
+            import org.apache.kafka.clients.admin.Admin;
+            import org.apache.kafka.streams.KafkaStreams;
+            class Shop {{
+                Properties settings() {{
+                    Properties props = new Properties();
+                    props.put("bootstrap.servers", "kafka:9092");
+                    props.put("application.id", "shop");
+                    props.put("linger.ms", "5");
+                    props.put("request.timeuot.ms", "5000");
+                    return props;
+                }}
+                void start(Job job) {{ {body} }}
+            }}"#
+        );
+        let report = Project::with(&[("Shop.java", &code)])
+            .json("check --select key-of-other-client,misspelt-key,streams-key-in-client");
+        let rules: BTreeSet<&str> = report["findings"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter_map(|finding| finding["rule"].as_str())
+            .collect();
+        assert_eq!(Vec::from_iter(rules), expected, "{body}");
+    }
+}

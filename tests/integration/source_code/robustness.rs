@@ -1,0 +1,68 @@
+//! Code that is broken, or too large to follow, gives no crash and no wrong finding.
+
+use std::fs;
+
+use super::support::{problems, reported_rules, sender};
+use crate::project::Project;
+
+/// Statements with `#` replaced by each number below `count`, and `@` by the next number.
+fn numbered(template: &str, count: usize) -> String {
+    (0..count).map(|n| template.replace('#', &n.to_string()).replace('@', &(n + 1).to_string())).collect()
+}
+
+#[test]
+fn code_beyond_the_limits_is_listed_as_not_checked() {
+    let repair = r#"props.put("acks", "all");"#;
+    let blocks =
+        |depth: usize, inner: &str| format!("{}{inner}{}", "if (true) {".repeat(depth), "}".repeat(depth));
+    for (statements, classes) in [
+        (blocks(2_000, repair), String::new()),
+        (format!("props{}.clear();", ".self()".repeat(2_000)), String::new()),
+        (numbered("if (other.test(#)) return;", 1_500), String::new()),
+        (
+            "C0.run(props);".into(),
+            numbered(
+                &format!("class C# {{ static void run(Properties p) {{ {} }} }}", blocks(20, "C@.run(p);")),
+                20,
+            ),
+        ),
+        (
+            "C0.run(props);".into(),
+            numbered(
+                &format!("class C# {{ static void run(Properties p) {{ {} }} }}", "C@.run(p);".repeat(9)),
+                11,
+            ),
+        ),
+        ("props.putAll(C0.MAP);".into(), numbered("class C# { static Properties MAP = C@.MAP; }", 300)),
+        ("new A().run(props);".into(), "class A extends B {} class B extends A {}".into()),
+    ] {
+        let code = sender(&format!("props.put(\"acks\", \"none\"); {statements}")) + &classes;
+        let report = Project::with(&[("Sender.java", &code)]).json("check --client 3.9.1");
+        assert!(problems(&report).all(|finding| finding["severity"] != "error"), "{report}");
+        assert!(
+            report["not_checked"].as_array().unwrap().iter().any(|gap| gap["kind"] == "unresolved-client"),
+            "{report}"
+        );
+    }
+}
+
+#[test]
+fn a_syntax_error_elsewhere_does_not_stop_the_analysis() {
+    let code = sender(r#"int broken = = 1; props.put("lingr.ms", 5);"#) + "class Unfinished { void f( {";
+    assert_eq!(reported_rules(&Project::with(&[("Sender.java", &code)]), ""), ["misspelt-key"]);
+}
+
+#[test]
+fn files_that_are_being_typed_do_not_crash() {
+    let project = Project::with(&[]);
+    for name in ["java/Idioms.java", "kotlin/Idioms.kt", "scala/Idioms.scala"] {
+        let text = fs::read_to_string(format!("fixtures/source-code/{name}")).unwrap();
+        for cut in (0..text.len() - 9).step_by(401) {
+            project.write(
+                &name.replace('/', &cut.to_string()),
+                format!("{}é{}", &text[..cut], &text[cut + 9..]),
+            );
+        }
+    }
+    assert!(!reported_rules(&project, "").is_empty());
+}
