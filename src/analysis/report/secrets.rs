@@ -180,7 +180,7 @@ impl Secrets {
                 let is_assignment = matches!(entry.separator, Separator::Equals | Separator::Colon);
                 is_name(entry)
                     && looks_like_name(entry.key.as_bytes())
-                    && (is_assignment || entry.key.contains(['.', '[']))
+                    && (is_assignment || entry.key.contains('[') || !is_unfinished && entry.key.contains('.'))
             };
             if follows_secret && !is_known() && !is_setting() {
                 self.add(entry.span(), entry.key);

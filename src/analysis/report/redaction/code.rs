@@ -27,7 +27,9 @@ impl Redaction {
         }
         for Fragment { text: span, is_number, .. } in &fragments {
             let text = source.text(*span);
-            let is_short_number = *is_number && looks_like_name(text.trim_end_matches(['l', 'L']).as_bytes());
+            let digits = text.trim_end_matches(['l', 'L']);
+            let is_short_number =
+                *is_number && !digits.contains(['x', 'X']) && looks_like_name(digits.as_bytes());
             if is_short_number || KeyId::named_anywhere(&text).next().is_some() {
                 self.reveal(*span);
             }
