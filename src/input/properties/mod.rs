@@ -28,9 +28,8 @@ pub fn read(source: Source) -> Document {
     // Most lines are longer; a small file then takes one allocation.
     let mut draft = Draft::of_about((bytes.len() / 24).min(64));
     let mut lines = lines::Lines::new(bytes);
-    let mut has_sections = false;
+    let has_sections = sections::may_have_sections(bytes);
     while let Some(line) = lines.next(|comment| draft.comment(comment)) {
-        has_sections |= section_name(&source, line.key.cover(line.value)).is_some();
         let mut text = decode::Text::new(&source);
         let key = text.decode(line.key, line.has_backslash);
         let value = text.decode(line.value, line.has_backslash);

@@ -5,20 +5,31 @@ use std::ops::Range;
 use super::grammar::Properties;
 use crate::{
     document::{Change, Document, Entry, Grammar, Syntax, SyntaxProblem},
-    source::{Source, Span},
+    source::{BYTE_ORDER_MARK, Source, Span},
 };
 
-/// The name in a line that is a section header.
+/// The name in a line that is a section header. INI readers accept nested brackets, and any text after them.
 pub(crate) fn section_name(source: &Source, line: Span) -> Option<&str> {
-    source.bytes().get(line.start).filter(|first| **first == b'[')?;
-    let (name, rest) = source.borrowed(line)?[1..].split_once(']')?;
+    let line = source.borrowed(line)?.trim_start_matches('\u{feff}').strip_prefix('[')?;
+    let (name, rest) = line.split_once(']')?;
     // Spring writes map keys in brackets too: `[a.b]=c`.
-    matches!(rest.trim_start().chars().next(), None | Some('#' | ';')).then_some(name)
+    (!rest.trim_start().starts_with(['=', ':', '.'])).then_some(name.trim_start_matches('['))
 }
 
 /// Whether a flat file has a section header.
 pub(crate) fn has_sections(document: &Document) -> bool {
     document.entries().any(|entry| section_name(document.source(), entry.span()).is_some())
+}
+
+/// Whether any line starts with a bracket, even one that Java would join to the line before it.
+pub(super) fn may_have_sections(bytes: &[u8]) -> bool {
+    let bytes = bytes.strip_prefix(BYTE_ORDER_MARK).unwrap_or(bytes);
+    memchr::memchr_iter(b'[', bytes).any(|at| {
+        bytes[..at]
+            .iter()
+            .rfind(|byte| !matches!(byte, b' ' | b'\t'))
+            .is_none_or(|byte| matches!(byte, b'\n' | b'\r'))
+    })
 }
 
 /// The grammar of a file with sections. It only adds comments: the effect of any other edit depends on the reader.

@@ -114,8 +114,9 @@ impl Grammar for Yaml {
         let line = source.line_span(number)?;
         let indent: String = source.text(line).chars().take_while(|c| *c == ' ').collect();
         // The line may start inside the scalar of an earlier entry.
-        let is_free =
-            document.entry_on(number.saturating_sub(1)).is_none_or(|above| above.last_line < number);
+        let ends_above =
+            |above: Entry<'_>| source.bytes()[..above.value_span.end].trim_ascii_end().len() <= line.start;
+        let is_free = document.entry_on(number.saturating_sub(1)).is_none_or(ends_above);
         is_free.then(|| Change { span: Span::at(line.start), text: format!("{indent}# {text}\n") })
     }
 

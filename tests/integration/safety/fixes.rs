@@ -157,6 +157,18 @@ fn the_sections_of_an_ini_file_are_separate_clients_and_are_not_edited() {
 }
 
 #[test]
+fn no_form_of_section_header_lets_a_fix_merge_sections() {
+    for header in ["[[prod]]", "[prod] x", "[prod]// x", "[a[0]]", "ssl.ca.location=C:\\certs\\\n[prod]"] {
+        let text =
+            format!("bootstrap.servers=d:9092\nacks=all\n{header}\nbootstrap.servers=p:9092\nacks=all\n");
+        let names = ["a/k.ini", "b/k.conf", "c/k.properties"];
+        let folder = Project::with(&names.map(|name| (name, &*text)));
+        assert!(folder.run(&["--fix", "--unsafe-fixes"]).status < 2);
+        assert_eq!(names.map(|name| folder.read(name)), [&*text; 3]);
+    }
+}
+
+#[test]
 fn a_suppression_goes_above_the_lines_that_a_literal_or_a_comment_joins() {
     let java = |statements: &str| {
         format!(
@@ -189,6 +201,7 @@ fn a_suppression_goes_above_the_lines_that_a_literal_or_a_comment_joins() {
         ),
         ("a.sql", sql("'topic' = 't',\n§'connector' = 'kafka', 'properties.acks' = '1'"), "--"),
         ("a.sql", sql("'connector' = 'kafka',\n§'topic' = 'a\nb', 'properties.acks' = '1'"), "--"),
+        ("application.yml", "spring.kafka.producer:\n  client-id: |\n    a\n§  acks: 1\n".to_owned(), "#"),
         ("application.yml", "spring:\n§  kafka: {client-id: a, producer: {acks: 1}}\n".to_owned(), "#"),
     ];
     for (name, marked, sign) in cases {

@@ -151,10 +151,12 @@ impl Grammar for CodeGrammar {
 
     fn with_comment(&self, document: &Document, about: Option<Entry<'_>>, text: &str) -> Option<Change> {
         let source = document.source();
-        let line = about.or_else(|| document.entries().next())?.line;
+        let entry = about.or_else(|| document.entries().next())?;
         let comment = format!("{} {text}", self.line_comment);
         // Java decodes `\u` even in comments.
-        self.joined_lines(source).insert_above(source, line, &comment).filter(|_| !text.contains('\\'))
+        self.joined_lines(source)
+            .insert_above(source, entry.line, &comment)
+            .filter(|_| !(is_jvm(entry) && text.contains("\\u")))
     }
 
     fn first_joined_line(&self, source: &Source, line: usize) -> usize {
