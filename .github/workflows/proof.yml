@@ -51,4 +51,4 @@ jobs:
       - name: Every scenario, recorded anew
         run: JAVA_HOME=$JAVA_HOME_17_X64 PATH=$JAVA_HOME_17_X64/bin:$PATH tests/harness/brokers/run
       - name: The library says what was recorded
-        run: cargo test --test integration brokers::
+        run: 'cargo test --test integration brokers::'

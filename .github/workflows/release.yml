@@ -39,7 +39,7 @@ jobs:
           fi
       - name: Check that every preset is frozen
         if: github.ref_type == 'tag'
-        run: cargo test --locked --test integration presets:: -- --include-ignored
+        run: 'cargo test --locked --test integration presets:: -- --include-ignored'
 
   build:
     name: ${{ matrix.target }}
