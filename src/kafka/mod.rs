@@ -356,8 +356,8 @@ mod tests {
         for setting in BrokerSetting::all() {
             assert!(
                 BrokerSetting::of(setting.name, Version::NEWEST).is_some(),
-                "src/kafka/broker.tsv ends before {} for {}: `tests/brokers/run` asks a broker of that \
-                 release",
+                "src/kafka/broker.tsv ends before {} for {}: `tests/harness/brokers/run` asks a broker of \
+                 that release",
                 Version::NEWEST,
                 setting.name
             );
