@@ -165,6 +165,9 @@ fn add_dependents(
     roots: &mut Vec<PathBuf>,
     found: &mut Found,
 ) {
+    if ALWAYS_ISOLATED {
+        return;
+    }
     let absolute = |path: &Path| plain(scope.here.join(path));
     let build_files: Vec<PathBuf> =
         named.iter().filter(|path| !path.ends_with(FILE_NAME)).map(|path| absolute(path)).collect();
