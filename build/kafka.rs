@@ -16,6 +16,11 @@ pub(crate) const CLIENTS: [&str; 3] = ["producer", "consumer", "admin"];
 pub(crate) struct Releases(Vec<String>);
 
 impl Releases {
+    /// The families in a list of releases that are not the Java client's.
+    pub(crate) fn families(&self) -> impl Iterator<Item = &str> {
+        self.0.chunk_by(|a, b| family_of(a) == family_of(b)).map(|releases| family_of(&releases[0]))
+    }
+
     /// Reads one release a line.
     pub(crate) fn read(path: &Path) -> Self {
         Self(text_of(path).lines().map(str::to_owned).collect())
@@ -54,6 +59,11 @@ impl Releases {
         }
         out + &format!("];\nconst NAMES: [&str; {}] = {:?};\n", self.0.len(), self.0)
     }
+}
+
+/// The family of a release that is not the Java client's: `librdkafka` for `librdkafka-2.6.1`.
+pub(crate) fn family_of(release: &str) -> &str {
+    release.rsplit_once('-').expect("a release starts with its family").0
 }
 
 /// `OTHER_RELEASES` and `FAMILY_BITS`, from one release a line: `librdkafka-2.6.1`.

@@ -16,12 +16,7 @@ pub(super) fn triggers(o: &mut String, vocabulary: &Vocabulary, rules: &[(String
     let mut by_key = vec![vec![0_u64; words]; keys.len()];
     let mut always = vec![0_u64; words];
     for (index, (_, rule)) in rules.iter().enumerate() {
-        if rule.refusal.is_some()
-            || matches!(
-                rule.native,
-                Some(Native::File(_) | Native::Pair(_) | Native::Suppression | Native::External)
-            )
-        {
+        if rule.refusal.is_some() || !matches!(rule.native, None | Some(Native::Client(_))) {
             continue;
         }
         let wanted = wanted_keys(vocabulary, rule);
@@ -92,4 +87,16 @@ pub(super) fn reasons(o: &mut String, rules: &[(String, RuleFile)]) {
         writeln!(o, "        Reason::{} => &{of:?},", camel(reason)).expect(WRITES);
     }
     o.push_str("        #[allow(unreachable_patterns)]\n        _ => &[],\n    }\n}\n");
+}
+
+/// The rule that claims each kind of problem.
+pub(super) fn claims(o: &mut String, rules: &[(String, RuleFile)]) {
+    let mut claims = BTreeMap::new();
+    for (index, (id, rule)) in rules.iter().enumerate() {
+        let Some(Native::Problem(kinds)) = &rule.native else { continue };
+        for kind in kinds {
+            assert!(claims.insert(kind, index).is_none(), "{id}: another rule claims the problem `{kind}`");
+        }
+    }
+    writeln!(o, "pub(super) static CLAIMS: &[(&str, usize)] = &{:?};", Vec::from_iter(claims)).expect(WRITES);
 }

@@ -65,6 +65,7 @@ fn tables(vocabulary: &Vocabulary, categories: &[String], rules: &[(String, Rule
     o.push_str("];\n");
     index::triggers(o, vocabulary, rules, words);
     index::reasons(o, rules);
+    index::claims(o, rules);
     out
 }
 

@@ -20,7 +20,7 @@ pub(super) fn names(rules: &[(String, RuleFile)]) -> String {
             (|native| matches!(native, Native::Client(_))) as fn(&Native) -> bool,
         ),
         ("FileRule", "decided for a file as a whole", |native| {
-            matches!(native, Native::File(_) | Native::Pair(_) | Native::External)
+            !matches!(native, Native::Client(_) | Native::Suppression)
         }),
         ("SuppressionRule", "about comments that silence others", |native| *native == Native::Suppression),
     ] {
@@ -62,7 +62,7 @@ pub(super) fn calls(rules: &[(String, RuleFile)]) -> String {
             }
             Some(Native::File(function)) => for_files.entry(&function.0).or_default().extend(own),
             Some(Native::Pair(function)) => for_pairs.entry(&function.0).or_default().extend(own),
-            Some(Native::Suppression | Native::External) | None => {}
+            Some(Native::Problem(_) | Native::Suppression | Native::External) | None => {}
         }
     }
     out.push_str("    }\n}\n");

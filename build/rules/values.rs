@@ -4,8 +4,8 @@ use std::fmt::Write as _;
 
 use super::{
     format::{
-        self, Assigned, ClientFamily, Compute, Example, Group, KeyRef, Literal, Native, Piece, Quantity,
-        RuleFile, Sentence, Template, Test,
+        self, Assigned, Compute, Example, Group, KeyRef, Literal, Native, Piece, Quantity, RuleFile,
+        Sentence, Template, Test,
     },
     frozen,
     grade::Severity,
@@ -13,6 +13,7 @@ use super::{
     rust::{WRITES, camel, constant, list, option},
     vocabulary::{Vocabulary, release_index},
 };
+use crate::kafka::family_of;
 
 pub(super) fn rule(o: &mut String, vocabulary: &Vocabulary, id: &str, rule: &RuleFile) {
     let sentence = |text| sentence(text, Types::Frozen);
@@ -116,7 +117,6 @@ pub(super) fn definition(o: &mut String, vocabulary: &Vocabulary, category: &str
         ("category", format!("{category:?}")),
         ("groups", format!("&[{}]", list(&rule.groups, |group| format!("Group::{group:?}")))),
         ("status", format!("Status::{:?}", rule.status)),
-        ("families", format!("&[{}]", list(&rule.families, |family| format!("ClientFamily::{family:?}")))),
         ("native", option(native_kind(rule), |kind| format!("Native::{kind}({kind}Rule::{})", variant(id)))),
         ("needs_partner", matches!(rule.native, Some(Native::Pair(_))).to_string()),
         ("policy", format!("&[{}]", list(&rule.policy, |flag| format!("PolicyFlag::{flag:?}")))),
@@ -132,7 +132,7 @@ pub(super) fn definition(o: &mut String, vocabulary: &Vocabulary, category: &str
 fn native_kind(rule: &RuleFile) -> Option<&'static str> {
     Some(match rule.native.as_ref()? {
         Native::Client(_) => "Client",
-        Native::File(_) | Native::Pair(_) | Native::External => "File",
+        Native::File(_) | Native::Pair(_) | Native::Problem(_) | Native::External => "File",
         Native::Suppression => "Suppression",
     })
 }
@@ -147,7 +147,7 @@ fn write_struct(o: &mut String, name: &str, fields: &[(&str, String)]) {
 
 /// The releases of a rule, as a `VersionSet` holds them.
 fn bits(vocabulary: &Vocabulary, rule: &RuleFile) -> u128 {
-    if !rule.families.contains(&ClientFamily::Java) {
+    if !rule.families.iter().any(|family| family.includes("java")) {
         return 0;
     }
     let last = vocabulary.releases.len() - 1;
@@ -168,8 +168,9 @@ fn bits(vocabulary: &Vocabulary, rule: &RuleFile) -> u128 {
 /// The releases of a rule in the families other than Java.
 fn other_bits(vocabulary: &Vocabulary, rule: &RuleFile) -> u128 {
     let releases = &vocabulary.other_releases;
-    let ranges = rule.families.iter().filter_map(|family| {
-        let is_member = |name: &&String| name.starts_with(<&str>::from(family));
+    let ranges = releases.families().filter_map(|family| {
+        rule.families.iter().find(|listed| listed.includes(family))?;
+        let is_member = |name: &&String| family_of(name) == family;
         let first = rule.other_families.since.iter().chain(releases.names()).find(is_member)?;
         Some(releases.bits(first, releases.names().iter().rfind(is_member)?))
     });

@@ -69,6 +69,10 @@ pub(super) fn is_broker_key(name: &str) -> bool {
     known().broker_keys.contains(name)
 }
 
+pub(super) fn is_family(name: &str) -> bool {
+    name == "java" || known().other_releases.families().any(|family| family == name)
+}
+
 pub(super) fn is_reason(name: &str) -> bool {
     known().reasons.contains(name)
 }

@@ -180,7 +180,7 @@ fn native(native: Option<current::Native>) -> Option<Native> {
         current::Native::Client(function) => Some(Native::Client(function)),
         current::Native::File(function) | current::Native::Pair(function) => Some(Native::File(function)),
         current::Native::Suppression => Some(Native::Suppression),
-        current::Native::External => None,
+        current::Native::Problem(_) | current::Native::External => None,
     }
 }
 

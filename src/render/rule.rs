@@ -18,7 +18,7 @@ use crate::{
             Test,
         },
     },
-    base::version::VersionSet,
+    base::version::{Family, VersionSet},
     kafka::Role,
 };
 
@@ -98,7 +98,7 @@ pub fn write_list_json(rules: &[&Rule], out: &mut dyn Write) -> io::Result<()> {
             outcome: rule.outcome.name(),
             category: rule.category(),
             status: rule.definition().status.into(),
-            families: rule.definition().families.iter().map(Into::into).collect(),
+            families: rule.releases().families().map(Family::name).collect(),
             groups: rule.definition().groups.iter().map(|group| group.name()).collect(),
             roles: rule.roles.iter().map(|role| role.name()).collect(),
             clients: rule

@@ -7,7 +7,7 @@ use crate::{
         accepted, amount,
         client_context::ClientContext,
         collector::Grade,
-        definition::{Argument, FileRule, KeyRef, Rule, Variant},
+        definition::{Argument, KeyRef, Rule, Variant},
         file_context::FileContext,
         message::{Details, shown},
         nearest,
@@ -22,33 +22,14 @@ use crate::{
 
 /// The rule that reports a problem. `None` if only the environment can tell whether it is a mistake.
 pub(super) fn rule_for(problem: &ResolverProblem<'_>, version: Version) -> Option<&'static Rule> {
-    let rule = match problem.cause {
-        Cause::StringForNumber | Cause::StringForBoolean => FileRule::StringNotConverted,
-        _ if problem.impact == Impact::MAY_FAIL => return None,
-        Cause::BuildOption | Cause::Plugin => return None,
-        Cause::Shared(Reason::Missing) | Cause::SaslNeedsCredentials => FileRule::DependentSettingMissing,
-        Cause::Shared(reason) => return Rule::about(reason).find(|rule| rule.releases().contains(version)),
-        Cause::UnknownKey => FileRule::UnknownKeyRejected,
-        Cause::MaxPollBelowSession
-        | Cause::FetchMaxBelowMessageMax
-        | Cause::ReceiveMaxBelowFetchMax
-        | Cause::ReconnectMaxBelowBackoff
-        | Cause::MessageTimeoutNotAboveLinger
-        | Cause::IdleNotAboveRequest => FileRule::LimitBelowRelatedSetting,
-        Cause::SocketTimeoutAboveTransaction | Cause::MessageTimeoutAboveTransaction => {
-            FileRule::TimeoutAboveTransactionTimeout
+    match problem.cause {
+        Cause::StringForNumber => Rule::claiming(problem.cause.name()),
+        _ if problem.impact == Impact::MAY_FAIL => None,
+        Cause::Shared(reason) if reason != Reason::Missing => {
+            Rule::about(reason).find(|rule| rule.releases().contains(version))
         }
-        Cause::IdempotenceNeedsBackpressure1
-        | Cause::IdempotenceNeedsFifo
-        | Cause::GaplessNeedsIdempotence
-        | Cause::MutuallyExclusive
-        | Cause::ApiVersionTooOld => FileRule::SettingsIncompatible,
-        Cause::AssignorsMixed => FileRule::AssignorsMixed,
-        Cause::FirstTopicFails => FileRule::LingerAboveMessageTimeout,
-        Cause::NumberMisread => FileRule::NumberMisread,
-        Cause::InvalidWhenUsed => FileRule::ValueRejectedLater,
-    };
-    Some(Rule::of(rule))
+        cause => Rule::claiming(cause.name()),
+    }
 }
 
 pub(super) fn report_problem(

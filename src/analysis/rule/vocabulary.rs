@@ -1,7 +1,7 @@
 //! What the text of a rule may name; the build script asks the same questions of the tables' sources.
 
 use crate::{
-    base::version::RELEASES,
+    base::version::{Family, RELEASES},
     kafka::{BrokerSetting, KeyId},
     model::effective::Reason,
 };
@@ -16,6 +16,10 @@ pub(super) fn begins_key(stem: &str) -> bool {
 
 pub(super) fn is_broker_key(name: &str) -> bool {
     BrokerSetting::all().iter().any(|setting| setting.name == name)
+}
+
+pub(super) fn is_family(name: &str) -> bool {
+    Family::ALL.iter().any(|family| family.name() == name)
 }
 
 pub(super) fn is_reason(name: &str) -> bool {

@@ -4,7 +4,7 @@ use super::args::ExplainArgs;
 use crate::{
     analysis::symptom::{Diagnosis, ErrorCode, diagnose},
     cli::{Error, Status, Terminal, reading::scope},
-    engine::lint::{Check, Notices, Overrides, Unheard, list_scope},
+    engine::lint::{Check, GateOptions, GateResult, Notices, Overrides},
     input::client::Evidence,
     render::symptom::{write, write_code, write_findings},
 };
@@ -45,14 +45,11 @@ fn find_cause(diagnosis: &Diagnosis, args: &ExplainArgs, terminal: &mut Terminal
     }
     let brokers = args.broker.read(&args.reading)?;
     let check = Check { scope: scope(&args.reading, overrides)?, brokers, ..Check::default() };
-    let mut run = check.run(terminal)?;
-    let mut clients = Vec::new();
-    if !diagnosis.symptom.guarantees.is_empty() {
-        // The check has reported the same notices and failures.
-        clients = list_scope(&check.scope, &mut Unheard)?.0;
-        if clients.iter().any(|client| client.evidence != Evidence::Test) {
-            clients.retain(|client| client.evidence != Evidence::Test);
-        }
+    let gate =
+        GateOptions { lists_clients: !diagnosis.symptom.guarantees.is_empty(), ..GateOptions::default() };
+    let (mut run, GateResult { mut clients, .. }) = check.run_gate(gate, terminal)?;
+    if clients.iter().any(|client| client.evidence != Evidence::Test) {
+        clients.retain(|client| client.evidence != Evidence::Test);
     }
     let report = &mut run.report;
     report.findings.extend(report.suppressed.drain(..).map(|suppressed| suppressed.finding));

@@ -1,7 +1,7 @@
 //! One rule, and all of them.
 
 use super::{
-    super::file_format::{Applies, Argument, ClientFamily, Group, PolicyFlag, Status},
+    super::file_format::{Applies, Argument, Group, PolicyFlag, Status},
     natives::{ClientRule, FileRule, Native, SuppressionRule},
     parts::{Assigned, Example, Guarantee, KeyRef, Literal, Predicate, Quantity, Recipe, Test},
     texts::{Piece, Sentence, Texts, Variant},
@@ -32,7 +32,7 @@ mod tables {
 }
 
 pub(super) use tables::{ALWAYS, RULES, TRIGGERED, WORDS};
-use tables::{DEFINITIONS, about};
+use tables::{CLAIMS, DEFINITIONS, about};
 
 /// One rule: what is wrong, when, why, and how to mend it.
 #[derive(Debug)]
@@ -109,8 +109,6 @@ pub(crate) struct Definition {
     pub groups: &'static [Group],
     pub status: Status,
     pub policy: &'static [PolicyFlag],
-    /// The client libraries that the rule checks.
-    pub families: &'static [ClientFamily],
     /// The releases of the families other than Java, and the texts that differ for them.
     pub other_releases: VersionSet,
     pub other_message: Option<Sentence>,
@@ -140,7 +138,6 @@ static CUSTOM: Definition = Definition {
     category: "custom",
     groups: &[],
     status: Status::Preview,
-    families: &[ClientFamily::Java],
     other_releases: VersionSet::NONE,
     other_message: None,
     other_help: None,
@@ -219,6 +216,11 @@ impl Rule {
     /// The rules about a reason to refuse, those limited to some keys or cases first.
     pub(in crate::analysis::rule) fn about(reason: Reason) -> impl Iterator<Item = &'static Self> {
         about(reason).iter().map(|index| &RULES[usize::from(*index)])
+    }
+
+    /// The rule that reports a kind of problem that a resolver records.
+    pub(in crate::analysis::rule) fn claiming(kind: &str) -> Option<&'static Self> {
+        CLAIMS.iter().find(|(claimed, _)| *claimed == kind).map(|(_, index)| &RULES[*index])
     }
 
     /// The key of the brokers whose default it presumes, where nothing is known of them.

@@ -4,12 +4,12 @@ use super::super::vocabulary;
 
 /// A text that is checked as it is read.
 macro_rules! checked {
-    ($(#[$attribute:meta])* $name:ident, $check:expr) => {
+    ($(#[$attribute:meta])* $visibility:vis $name:ident, $check:expr) => {
         #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, serde::Deserialize)]
         #[cfg_attr(ackward_schema, derive(schemars::JsonSchema))]
         #[serde(try_from = "String")]
         $(#[$attribute])*
-        pub struct $name(pub String);
+        $visibility struct $name(pub String);
 
         impl TryFrom<String> for $name {
             type Error = String;
@@ -25,11 +25,11 @@ pub(super) use checked;
 
 checked! {
     /// A key that some client of some release knows.
-    Key, check_key
+    pub Key, check_key
 }
 checked! {
     /// A key, or the beginning of keys: `ssl.*`.
-    KeyPattern, |text| match text.strip_suffix(".*") {
+    pub KeyPattern, |text| match text.strip_suffix(".*") {
         Some(stem) if vocabulary::begins_key(&format!("{stem}.")) => Ok(()),
         Some(_) => Err(format!("no key begins with `{text}`")),
         None => check_key(text),
@@ -40,7 +40,7 @@ checked! {
     /// where the client runs with another value; `producer:acks` and `consumer:group.id` of another file of
     /// the pipeline; `broker:transaction.max.timeout.ms` where that is known; `default-broker:…`, Kafka's
     /// default, where it is not; `guarantee:ordered`.
-    KeyRef, |text| match text.split_once(':') {
+    pub KeyRef, |text| match text.split_once(':') {
         None => check_key(text),
         Some(("producer" | "consumer" | "written", key)) => check_key(key),
         Some(("broker" | "default-broker", key)) if vocabulary::is_broker_key(key) => Ok(()),
@@ -57,17 +57,35 @@ checked! {
 }
 checked! {
     /// A reason of the JSON contract: `below-min`.
-    Reason, |text| {
+    pub Reason, |text| {
         if vocabulary::is_reason(text) { Ok(()) } else { Err(format!("unknown refusal reason `{text}`")) }
     }
 }
 checked! {
+    /// A family of clients, such as `java` or `librdkafka`, or `all`.
+    pub(crate) FamilyName, |text| {
+        if text == "all" || vocabulary::is_family(text) { Ok(()) } else { Err(format!("unknown family `{text}`")) }
+    }
+}
+
+impl FamilyName {
+    pub(super) fn java_only() -> Vec<Self> {
+        vec![Self("java".into())]
+    }
+
+    #[allow(dead_code, reason = "the build script calls it")]
+    pub(crate) fn includes(&self, family: &str) -> bool {
+        self.0 == "all" || self.0 == family
+    }
+}
+
+checked! {
     /// A release: `3.9.1`.
-    Release, check_release
+    pub Release, check_release
 }
 checked! {
     /// Releases from one to another, both ends in: `2.1.0..4.0.1`, `2.1.0..`, `..2.0.1`, or one alone.
-    Range, |text| match text.split_once("..") {
+    pub Range, |text| match text.split_once("..") {
         None => check_release(text),
         Some(("", "")) => Err("`..` has no end".into()),
         Some((first, last)) => {

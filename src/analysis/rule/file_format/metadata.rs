@@ -15,28 +15,6 @@ pub(crate) enum Status {
     Preview,
 }
 
-/// A client library that a rule checks.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize, strum::IntoStaticStr)]
-#[cfg_attr(ackward_schema, derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-#[strum(serialize_all = "kebab-case")]
-pub(crate) enum ClientFamily {
-    /// kafka-clients.
-    Java,
-    /// librdkafka and its bindings.
-    Librdkafka,
-    /// kafka-python.
-    KafkaPython,
-    /// aiokafka.
-    Aiokafka,
-}
-
-impl ClientFamily {
-    pub(super) fn java_only() -> Vec<Self> {
-        vec![Self::Java]
-    }
-}
-
 /// Rules of a kind, selected together: `--select group:security`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Deserialize, strum::IntoStaticStr)]
 #[cfg_attr(ackward_schema, derive(schemars::JsonSchema))]

@@ -15,9 +15,10 @@ use std::{collections::BTreeMap, fmt};
 use serde::Deserialize;
 
 pub(crate) use argument::Argument;
+use checked::FamilyName;
 pub use checked::{Key, KeyPattern, KeyRef, Range, Reason, Release};
 pub use language::{Assigned, Compute, Literal, Quantity, Test};
-pub(crate) use metadata::{ClientFamily, Group, PolicyFlag, Status};
+pub(crate) use metadata::{Group, PolicyFlag, Status};
 pub use native::Function;
 pub(crate) use native::Native;
 pub(crate) use template::{Piece, pieces};
@@ -57,8 +58,8 @@ pub(crate) struct RuleFile {
     #[serde(default)]
     pub status: Status,
     /// The client libraries that the rule checks. The default is the Java client alone.
-    #[serde(default = "ClientFamily::java_only")]
-    pub families: Vec<ClientFamily>,
+    #[serde(default = "FamilyName::java_only")]
+    pub families: Vec<FamilyName>,
     /// What differs for the families other than Java.
     #[serde(default)]
     pub other_families: OtherFamilies,

@@ -15,6 +15,8 @@ pub(crate) enum Native {
     File(Function),
     /// A function that compares a connector with its worker, or a Streams application with another.
     Pair(Function),
+    /// The resolver of a client library, which records problems of these kinds.
+    Problem(Vec<String>),
     /// `suppress`, once all else is found: the rule is about comments that silence others.
     Suppression,
     /// Code that the engine calls itself, such as a check of several files. It names the rule as a `FileRule`.
@@ -23,7 +25,7 @@ pub(crate) enum Native {
 
 checked! {
     /// A function below `src/analysis/rule/native`, with its modules: `security::check_login_module`.
-    Function, |text| {
+    pub Function, |text| {
         let is_letter = |byte: u8| byte.is_ascii_lowercase() || byte == b'_';
         let is_name = |name: &str| !name.is_empty() && name.bytes().all(is_letter);
         let is_path = text.contains("::") && text.split("::").all(is_name);

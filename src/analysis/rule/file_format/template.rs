@@ -16,7 +16,7 @@ checked! {
     /// A text with places to be filled in: `{acks}` is the key's effective value, `{acks:written}` the text
     /// in the file, and `{{` a brace.
     #[cfg_attr(ackward_schema, schemars(transform = explain_arguments))]
-    Template, |text| pieces(text).map(drop)
+    pub Template, |text| pieces(text).map(drop)
 }
 
 /// One text; or several, of which the code of the rule names the one that is right.
