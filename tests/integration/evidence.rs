@@ -81,7 +81,7 @@ fn a_fallback_proves_nothing_together_with_another_branch() {
 #[test]
 fn an_applications_own_name_may_stand_for_the_missing_key() {
     let map = "ledger:\n  kafka:\n    retries: 0\n    linger.ms: 5\n    batch.size: 65536\n";
-    for (own, severity) in [("", "warning"), ("    idempotence: false\n", "info")] {
+    for (own, severity) in [("", "warning"), ("    idempotenceEnabled: false\n", "info")] {
         let rows = findings(&[("application.yml", &format!("{map}{own}"))], "--client 3.9.1");
         assert_eq!(rows, [format!("{severity} inferred idempotence-silently-off-by-retries")]);
     }

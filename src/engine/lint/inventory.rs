@@ -20,6 +20,7 @@ use super::{
     pipelines::place,
     request::Request,
     task::Task,
+    unclaimed,
 };
 use crate::{
     base::source::Source,
@@ -123,6 +124,7 @@ impl Inventory {
             }
             inventory.add(parsed, request, notices)?;
         }
+        unclaimed::add_gaps(&mut inventory.files, inventory.cache.project().profiles().is_some());
         inventory.mark_affected();
         inventory.links = links::resolve(&links, &mut inventory.files, &inventory.by_name);
         Ok(inventory)
@@ -296,7 +298,8 @@ impl Pending {
         let is_kept = is_needed
             || classification.kind != Kind::NotKafka
             || !document.gaps().is_empty()
-            || may_configure_librdkafka(&document);
+            || may_configure_librdkafka(&document)
+            || !unclaimed::sites(document.source()).is_empty();
         Ok(is_kept.then(|| Box::new(Parsed { input, interest, is_claimed, document, classification })))
     }
 }

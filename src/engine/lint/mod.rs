@@ -57,6 +57,7 @@ mod silence;
 mod single_file;
 mod task;
 mod test_paths;
+mod unclaimed;
 mod walk;
 
 pub use applied::{Applied, ClientFrom, Lookup, ReadAs, say_releases};

@@ -23,6 +23,7 @@ const DELIVERY_KEYS: [KeyId; 6] = [
     key::ISOLATION_LEVEL,
     key::ENABLE_AUTO_COMMIT,
 ];
+const ROLES: [(&str, Reader); 2] = [("producer", Reader::Producer), ("consumer", Reader::Consumer)];
 
 pub(super) fn clients(environment: &Environment, framework: Host) -> Vec<ClientDraft> {
     let mut blocks: BTreeMap<(&str, Reader), Vec<(KeyId, Definition<'_>)>> = BTreeMap::new();
@@ -30,19 +31,25 @@ pub(super) fn clients(environment: &Environment, framework: Host) -> Vec<ClientD
         let name = &definition.property.name;
         let first = name.split('.').next().unwrap_or_default();
         let is_own = !FRAMEWORK_PREFIXES.contains(&first) && (first != "kafka" || framework == Host::Spring);
-        if let Some((prefix, role, key)) = split(name).filter(|_| is_own) {
+        let Some((prefix, key)) = split(name).filter(|_| is_own) else { continue };
+        for role in roles(prefix, key) {
             blocks.entry((prefix, role)).or_default().push((key, definition));
         }
     }
+    // An application may have retries of its own.
+    let is_delivery =
+        |(key, _): &(KeyId, Definition<'_>)| DELIVERY_KEYS.contains(key) && *key != key::RETRIES;
+    blocks.retain(|(prefix, _), block| match named_role(prefix) {
+        Some(_) => block.iter().any(|(key, _)| *key != key::RETRIES),
+        None => block.iter().any(is_delivery),
+    });
     let needs_binding = |(key, found): &(KeyId, Definition<'_>)| {
         !found.property.name.ends_with(key.name()) || found.property.text.contains("${")
     };
-    let is_delivery = |(key, _): &(KeyId, Definition<'_>)| DELIVERY_KEYS.contains(key);
-    if !blocks.values().any(|block| block.iter().any(is_delivery) && block.iter().any(needs_binding)) {
+    let decides_delivery = |(key, _): &(KeyId, Definition<'_>)| DELIVERY_KEYS.contains(key);
+    if !blocks.values().any(|block| block.iter().any(decides_delivery) && block.iter().any(needs_binding)) {
         return Vec::new();
     }
-    // An application may have retries of its own.
-    blocks.retain(|_, block| block.iter().any(|(key, _)| *key != key::RETRIES));
     let client = |((prefix, role), block): ((&str, Reader), Vec<(KeyId, Definition<'_>)>)| {
         let mut draft = ClientDraft::new(Host::Application, role, prefix, block[0].1);
         draft.name = Some(prefix.to_owned());
@@ -63,12 +70,39 @@ pub(super) fn clients(environment: &Environment, framework: Host) -> Vec<ClientD
     blocks.into_iter().map(client).collect()
 }
 
-/// The block, its role and the key in `orders.kafka.producer.linger-ms` or `….producer.properties.linger.ms`.
-fn split(name: &str) -> Option<(&str, Reader, KeyId)> {
-    [("producer.", Reader::Producer), ("consumer.", Reader::Consumer)].into_iter().find_map(|(word, role)| {
-        let (prefix, rest) = name.split_at(name.rfind(word)? + word.len());
-        let rest = rest.strip_prefix("properties.").unwrap_or(rest);
-        let key = KeyId::named(&rest.replace('-', ".")).filter(|key| !is_for_other_role(key.name(), role))?;
-        prefix.contains("afka").then_some((prefix.trim_end_matches('.'), role, key))
+/// The block and the key in `orders.kafka.producer.lingerMs` or `orders.kafka.properties.linger.ms`.
+fn split(name: &str) -> Option<(&str, KeyId)> {
+    let kafka = name.find("afka")?;
+    name[kafka..].match_indices('.').find_map(|(dot, _)| {
+        let (prefix, rest) = name.split_at(kafka + dot);
+        let key = match &*dotted(&rest[1..]) {
+            "idempotence" | "idempotent" => key::ENABLE_IDEMPOTENCE,
+            name => KeyId::named(name)?,
+        };
+        Some((prefix.strip_suffix(".properties").unwrap_or(prefix), key))
+    })
+}
+
+/// A name in camel, kebab or snake case, spelt as Kafka's keys are.
+fn dotted(name: &str) -> String {
+    let mut dotted = String::with_capacity(name.len() + 4);
+    for (before, char) in std::iter::once('.').chain(name.chars()).zip(name.chars()) {
+        dotted.extend((char.is_ascii_uppercase() && before.is_ascii_lowercase()).then_some('.'));
+        dotted.push(if matches!(char, '-' | '_') { '.' } else { char.to_ascii_lowercase() });
+    }
+    dotted
+}
+
+/// The role that a block is named for.
+fn named_role(prefix: &str) -> Option<Reader> {
+    let prefix = prefix.to_ascii_lowercase();
+    ROLES.into_iter().filter_map(|(word, role)| Some((prefix.rfind(word)?, role))).max().map(|(_, role)| role)
+}
+
+/// The clients that a key of a block is for. Outside a block that names its role, `retries` may mean anything.
+fn roles(prefix: &str, key: KeyId) -> impl Iterator<Item = Reader> {
+    let named = named_role(prefix);
+    ROLES.into_iter().map(|(_, role)| role).filter(move |role| {
+        named.map_or(key != key::RETRIES, |named| named == *role) && !is_for_other_role(key.name(), *role)
     })
 }

@@ -22,6 +22,8 @@ pub(crate) enum InputKind {
     OtherFrameworks,
     /// Values that Spring Boot fails to convert.
     SpringConversions,
+    /// Delivery settings in configuration files that reach no known client.
+    UnclaimedSettings,
 }
 
 /// A set of kinds of input. The default has all of them.

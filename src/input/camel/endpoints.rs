@@ -24,3 +24,20 @@ pub(crate) fn find_endpoint_uri(text: &[u8]) -> Option<Span> {
     };
     memmem::find_iter(text, SCHEME).find(is_endpoint).map(|at| Span::new(at, at + SCHEME.len()))
 }
+
+/// Whether a file has an endpoint, and an option in a URI that decides a guarantee.
+#[cfg(feature = "tree-sitter")]
+pub(crate) fn has_endpoint_with_delivery_option(source: &crate::base::source::Source) -> bool {
+    const OPTIONS: [&str; 9] = [
+        "additionalProperties",
+        "allowManualCommit=",
+        "autoCommitEnable=",
+        "enableIdempotence=",
+        "isolationLevel=",
+        "maxInFlightRequest=",
+        "requestRequiredAcks=",
+        "retries=",
+        "transactionalId=",
+    ];
+    find_endpoint_uri(source.bytes()).is_some() && source.contains_any(&OPTIONS)
+}

@@ -12,6 +12,8 @@ use crate::{
     },
     input::document::{Host, Reader},
 };
+#[cfg(feature = "tree-sitter")]
+pub(crate) use endpoints::has_endpoint_with_delivery_option;
 
 const PREFIX: &str = "camel.component.kafka";
 const MAP: &str = "camel.component.kafka.additional-properties";

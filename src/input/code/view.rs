@@ -2,6 +2,7 @@
 
 use std::{
     cell::RefCell,
+    collections::BTreeMap,
     path::{Path, PathBuf},
     sync::Arc,
 };
@@ -16,10 +17,18 @@ use super::{
 };
 use crate::base::source::{Source, file_name};
 
-/// A search for the uses of a name that matches more files than this gives no answer.
-const MAX_MATCHES: usize = 24;
-/// The same for the search for its declaration.
-const MAX_DECLARING: usize = 256;
+/// The limits beyond which a search gives no answer.
+#[derive(Clone, Copy)]
+struct Search {
+    /// How many files may match.
+    files: usize,
+    /// The size of all files that one evaluation has looked at. Parsing them is most of its cost.
+    bytes: usize,
+}
+
+const USES: Search = Search { files: 24, bytes: 128 << 10 };
+const DECLARATION: Search = Search { files: 256, bytes: 256 << 10 };
+const MAX_BYTES_FOR_TEST: usize = 48 << 10;
 
 /// A module as one of its files sees it.
 pub(super) struct View<'a> {
@@ -28,7 +37,7 @@ pub(super) struct View<'a> {
     /// Resolves placeholders. With `true`, it may use their defaults.
     pub interpolate: &'a dyn Fn(&str, bool) -> Option<String>,
     /// The other files that the evaluation looked at.
-    pub consulted: RefCell<Vec<Source>>,
+    pub consulted: RefCell<BTreeMap<String, Source>>,
 }
 
 /// A directory as the first name of a Python or Go package. It has no dots, which separate names.
@@ -57,7 +66,7 @@ impl View<'_> {
     fn select<'f>(
         &self,
         candidates: impl Iterator<Item = &'f SourceFile>,
-        most: usize,
+        search: Search,
         matches: impl Fn(&SourceFile) -> bool,
     ) -> Option<Vec<Arc<Unit>>> {
         let own = &self.file.front_end.dialect;
@@ -66,9 +75,15 @@ impl View<'_> {
             (self.file.is_test || !file.is_test) && (dialect.name == own.name || dialect.is_jvm && own.is_jvm)
         };
         let found: Vec<_> =
-            candidates.filter(|file| is_visible(file) && matches(file)).take(most + 1).collect();
-        (found.len() <= most).then_some(())?;
-        self.consulted.borrow_mut().extend(found.iter().map(|file| file.source.clone()));
+            candidates.filter(|file| is_visible(file) && matches(file)).take(search.files + 1).collect();
+        let mut consulted = self.consulted.borrow_mut();
+        let is_new = |file: &&&SourceFile| !consulted.contains_key(file.source.name());
+        let new: Vec<&Source> = found.iter().filter(is_new).map(|file| &file.source).collect();
+        let size =
+            || consulted.values().chain(new.iter().copied()).map(|file| file.bytes().len()).sum::<usize>();
+        let limit = if self.file.is_test { search.bytes.min(MAX_BYTES_FOR_TEST) } else { search.bytes };
+        (found.len() <= search.files && (new.is_empty() || size() <= limit)).then_some(())?;
+        consulted.extend(new.into_iter().map(|file| (file.name().to_owned(), file.clone())));
         found.iter().map(|file| file.unit().cloned()).collect()
     }
 
@@ -97,18 +112,18 @@ impl View<'_> {
         if root == self.module.root {
             return self.select(
                 self.module.sources.iter().filter(|file| is_there(&file.path)),
-                MAX_DECLARING,
+                DECLARATION,
                 declares,
             );
         }
         let listing = Listing::at(root, files);
         let entries = listing.entries.iter().filter(|entry| is_there(&entry.path));
-        self.select(entries.filter_map(|entry| listing.shared(entry, files)), MAX_DECLARING, declares)
+        self.select(entries.filter_map(|entry| listing.shared(entry, files)), DECLARATION, declares)
     }
 
     fn in_jvm_package(&self, package: &str, name: &str) -> Option<Vec<Arc<Unit>>> {
         let (own, declares) = (self.module.in_package(package), |file: &SourceFile| file.may_declare(name));
-        let found = self.select(self.own(own), MAX_DECLARING, declares)?;
+        let found = self.select(self.own(own), DECLARATION, declares)?;
         // A repository may have the source of a client library.
         let is_library =
             JVM_PACKAGES.iter().any(|library| package.starts_with(library.trim_end_matches('.')));
@@ -120,7 +135,7 @@ impl View<'_> {
         }
         self.select(
             self.foreign(self.module.in_package_elsewhere(package).iter().copied()),
-            MAX_DECLARING,
+            DECLARATION,
             declares,
         )
     }
@@ -199,11 +214,11 @@ impl Environment for View<'_> {
 
     fn mentioning(&self, class: &str, member: &str) -> Option<Vec<Arc<Unit>>> {
         let candidates = self.module.mentioning(if class.is_empty() { member } else { class });
-        self.select(self.own(&candidates), MAX_MATCHES, |file| file.mentions(member, |_| true))
+        self.select(self.own(&candidates), USES, |file| file.mentions(member, |_| true))
     }
 
     fn extending(&self, class: &str) -> Option<Vec<Arc<Unit>>> {
-        self.select(self.own(self.module.extending(class)), MAX_MATCHES, |_| true)
+        self.select(self.own(self.module.extending(class)), USES, |_| true)
     }
 
     fn importing(&self, declaration: &Declaration) -> Option<Vec<Arc<Unit>>> {
@@ -230,7 +245,7 @@ impl Environment for View<'_> {
             ids
         };
         let ids = self.module.users.borrow_mut().entry(declaration.clone()).or_insert_with(search).clone();
-        self.select(self.foreign(ids), MAX_MATCHES, |_| true)
+        self.select(self.foreign(ids), USES, |_| true)
     }
 
     fn resource(&self, path: &str) -> Option<Source> {

@@ -104,7 +104,7 @@ pub(super) fn read(source: &Source) -> Option<Document> {
     // The requirements in ackward's own configuration quote settings.
     let only_quotes = || is_xml_report(source.bytes()) || source.contains_any(&["[[require]]"]);
     // The reader of source code lists its own sites, but knows neither all libraries nor Camel.
-    let is_accounted_for = is_evaluated(name) && library_name(source) == "Kafka";
+    let is_accounted_for = is_evaluated(name) && (!name.ends_with(".go") || library_name(source) == "Kafka");
     let marker = if is_accounted_for { find_endpoint_uri } else { find_client_marker };
     let gap = marker(source.bytes()).filter(|_| !only_quotes()).map(|span| {
         Gap::new(kind, title, format!("{} client settings in {what}", library_name(source))).at(span)

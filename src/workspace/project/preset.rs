@@ -8,7 +8,7 @@ pub use crate::compat::presets::PRESETS;
 use crate::{
     analysis::finding::Severity,
     analysis::rule::{RuleSet, definition::Status, rule, rules},
-    input::assembly::Inputs,
+    input::assembly::{InputKind, Inputs},
 };
 
 /// A named set of rules.
@@ -64,7 +64,8 @@ impl Preset {
     pub(crate) fn inputs(&self) -> Inputs {
         match self.edition {
             Edition::V2026_1 => Inputs::NONE,
-            Edition::V2026_2 | Edition::V2026_3 => Inputs::default(),
+            Edition::V2026_2 => Inputs::without(&[InputKind::UnclaimedSettings]),
+            Edition::V2026_3 => Inputs::default(),
         }
     }
 

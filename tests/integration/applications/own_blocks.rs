@@ -21,6 +21,9 @@ fn an_own_producer_block_may_have_hyphens_and_placeholders() {
             true,
         ),
         ("application.yml", "shop.kafka.producer:\n  acks: ${ACKS:ALL}\n", false),
+        ("application.yml", "shop.kafka:\n  acks: 1\n  lingerMs: 5\n  groupId: a\n", true),
+        ("application.yml", "shop.kafka:\n  acks: 1\n  lingerMs: 5\n  idempotence: false\n", false),
+        ("application.yml", "shop.kafka:\n  retries: 0\n  lingerMs: 5\n", false),
         ("application.yml", "shop.kafka.producer:\n  retries: ${RETRIES:0}\n", false),
         ("application.properties", "shop.acks=1\nshop.kafka.producer.acks=${shop.acks}\n", true),
         ("application.properties", "shop.kafka.consumer.isolation-level=READ_COMMITTED\n", false),
@@ -28,6 +31,32 @@ fn an_own_producer_block_may_have_hyphens_and_placeholders() {
         let expected = Vec::from_iter(is_reported.then(|| format!("idempotence-silently-off {name}")));
         assert_eq!(reported(&Project::repository(&[(name, text)]), "."), expected, "{text}");
     }
+}
+
+#[test]
+fn code_may_add_a_delivery_setting_to_an_own_block() {
+    let code = "import org.apache.kafka.clients.producer.KafkaProducer;\n\
+        class A { void a(java.util.Map<String, Object> p) { p.put(\"enable.idempotence\", false); new KafkaProducer<>(p); } }";
+    let project = Project::repository(&[
+        ("src/main/resources/application.yml", "shop.kafka:\n  acks: 1\n  lingerMs: 5\n"),
+        ("src/main/java/A.java", code),
+    ]);
+    assert_eq!(reported(&project, "."), [""; 0]);
+}
+
+#[test]
+fn a_delivery_setting_that_reaches_no_known_client_is_listed_at_its_line() {
+    let text =
+        "db:\n  isolation_level: read_committed\nkafka:\n  stacks: 2\n  writer:\n    requiredAcks: 1\n";
+    let project = Project::repository(&[("config.yaml", text), ("tests/config.yaml", text)]);
+    let listed = |arguments: &str| -> Vec<String> {
+        let report = project.json(&format!("check {arguments}"));
+        let gaps = report["not_checked"].as_array().into_iter().flatten();
+        gaps.map(|gap| format!("{} {}", gap["path"], gap["because"]).replace('"', "")).collect()
+    };
+    assert_eq!(listed("."), ["config.yaml acks is set, but no client is known to receive it (line 6)"]);
+    project.write("ackward.toml", "preset = \"2026.2\"\n");
+    assert_eq!(listed("."), [""; 0]);
 }
 
 #[test]
@@ -72,4 +101,50 @@ fn the_replicas_of_a_quarkus_application_need_their_own_transactional_ids() {
     assert!(!is_reported("quarkus.kubernetes.replicas=1", id));
     assert!(!is_reported("quarkus.kubernetes.replicas=3", &format!("{id}-${{HOSTNAME}}")));
     assert!(!is_reported("quarkus.kubernetes.replicas=3", &format!("%dev.{id}")));
+}
+
+/// One guarantee of each client, by the client's name.
+fn guarantee(project: &Project, name: &str) -> Vec<String> {
+    let report = project.json("guarantees --client 3.9.1");
+    let clients = report["clients"].as_array().unwrap().iter();
+    let answers = clients.filter_map(|client| Some((&client["name"], client["guarantees"].get(name)?)));
+    answers.map(|(client, holds)| format!("{client} {holds}").replace('"', "")).collect()
+}
+
+#[test]
+fn a_camel_endpoint_can_override_its_component() {
+    let route =
+        |options: &str| format!("class R {{ void r() {{ from(\"direct:a\").to(\"kafka:t?{options}\"); }} }}");
+    let project = Project::repository(&[
+        ("src/main/resources/application.properties", "camel.component.kafka.request-required-acks=all\n"),
+        ("src/main/java/R.java", &route("key=a")),
+        ("routes.yaml", "- from:\n    uri: \"kafka:orders\"\n"),
+    ]);
+    assert_eq!(guarantee(&project, "acks-all"), ["null true"]);
+    assert!(project.json("check")["not_checked"].to_string().contains("a Camel endpoint"));
+    project.write("src/main/java/R.java", &route("requestRequiredAcks=0"));
+    assert_eq!(guarantee(&project, "acks-all"), ["null null"]);
+}
+
+#[test]
+fn a_listener_overrides_the_consumer_of_a_compose_service() {
+    let listener = "import org.springframework.kafka.annotation.KafkaListener;\n\
+        class L { @KafkaListener(topics = \"t\", properties = \"isolation.level=read_uncommitted\") void on(String m) {} }";
+    let compose =
+        "services:\n  shop:\n    build: shop\n    environment:\n      SPRING_KAFKA_CONSUMER_GROUP_ID: b\n";
+    let project = Project::repository(&[
+        ("compose.yaml", compose),
+        ("shop/Dockerfile", "FROM eclipse-temurin:17\nCOPY target/a.jar a.jar\n"),
+        ("shop/pom.xml", "<project/>"),
+        (
+            "shop/src/main/resources/application.properties",
+            "spring.kafka.consumer.isolation-level=read_committed\n",
+        ),
+        ("shop/src/main/java/L.java", listener),
+    ]);
+    let answers = guarantee(&project, "read-committed");
+    assert!(
+        answers.iter().any(|answer| answer.starts_with("service shop") && answer.ends_with("false")),
+        "{answers:?}"
+    );
 }

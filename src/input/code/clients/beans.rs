@@ -7,6 +7,7 @@ use super::{
 };
 use crate::{
     input::application::{Application, Scenario},
+    input::camel::has_endpoint_with_delivery_option,
     input::code::{
         ir::{Class, Modifiers, simple_name},
         jvm::CHANGE_FACTORY,
@@ -32,6 +33,8 @@ pub(super) struct FrameworkUsage {
     pub injected: Vec<Role>,
     /// Whether code uses Quarkus's `KafkaTransactions`, which makes a channel transactional.
     pub uses_quarkus_transactions: bool,
+    /// Whether the URI of a Camel endpoint may override a delivery setting of the component.
+    pub has_endpoint_options: bool,
     pub listeners: Listeners,
     pub own_properties: OwnProperties,
 }
@@ -49,6 +52,7 @@ impl FrameworkUsage {
         for file in module.sources.iter().filter(|file| !file.is_test && file.front_end.dialect.is_jvm) {
             let text = file.source.bytes();
             memmem::find_iter(text, "afka").for_each(|at| usage.note(text.split_at(at)));
+            usage.has_endpoint_options |= has_endpoint_with_delivery_option(&file.source);
         }
         for Scanned { file, evaluation, .. } in scanned.iter().filter(|scanned| !scanned.file.is_test) {
             if evaluation.job_calls.iter().any(|call| CHANGE_FACTORY.contains(&&*call.name)) {

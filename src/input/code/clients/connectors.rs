@@ -4,7 +4,7 @@ use crate::{
     input::client::{Client, Layer, Problem, Setting, Value},
     input::code::{
         jvm::{FLINK, SPARK},
-        site::{CodeClient, RuntimeType, Write},
+        site::{CodeClient, OpenReason, RuntimeType, Write},
         target::Lifecycle,
     },
     kafka::Role,
@@ -17,6 +17,7 @@ pub(super) fn check(client: &mut Client, code: &CodeClient) {
         }
         (FLINK, Role::Consumer) if code.target.lifecycle == Lifecycle::Builder => {
             check_flink_source(client, code);
+            client.problems.extend(replaced_offset_reset(code));
         }
         _ => {}
     }
@@ -63,4 +64,26 @@ fn check_flink_source(client: &mut Client, code: &CodeClient) {
             _ => {}
         }
     }
+}
+
+/// Flink derives `auto.offset.reset` from the starting offsets, which are the earliest by default.
+fn replaced_offset_reset(code: &CodeClient) -> Option<Problem> {
+    const INITIALIZERS: [(&str, &str); 4] = [
+        (".earliest()", "earliest"),
+        (".latest()", "latest"),
+        (".EARLIEST)", "earliest"),
+        (".LATEST)", "latest"),
+    ];
+    let write = code.writes().filter(|write| &*write.key == "auto.offset.reset").last()?;
+    let instead = match code.option("setStartingOffsets") {
+        None if code.open_reason() == Some(OpenReason::Escaped) => return None,
+        None => "earliest",
+        Some(call) => {
+            let text = call.location.source.text(call.location.span);
+            let is_plain = !code.is_branch && !text.contains('?') && !text.contains("if");
+            INITIALIZERS.iter().find(|(written, _)| is_plain && text.contains(written))?.1
+        }
+    };
+    let is_replaced = write.is_certain && !write.value.known()?.trim().eq_ignore_ascii_case(instead);
+    is_replaced.then(|| write.problem("flink-offset-reset-replaced").with("instead", instead))
 }

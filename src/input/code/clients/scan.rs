@@ -125,9 +125,7 @@ fn scan_file<'a>(module: &'a Module<'a>, file: &'a SourceFile, scenario: usize) 
     };
     let view = View { module, file, interpolate: &interpolate, consulted: RefCell::default() };
     let evaluation = evaluate(file.unit()?, scenario, &view);
-    let mut consulted = view.consulted.into_inner();
-    consulted.sort_by(|a, b| a.name().cmp(b.name()));
-    consulted.dedup_by(|a, b| a.name() == b.name());
+    let consulted = view.consulted.into_inner().into_values().collect();
     let is_linked = reads_properties.get() || evaluation.clients.iter().any(CodeClient::uses_application);
     Some(Scanned {
         file,

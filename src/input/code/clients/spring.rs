@@ -16,8 +16,8 @@ use crate::{
     base::version::Version,
     input::application::Applications,
     input::assembly::{Assembler, Assembly, Files},
-    input::client::{Client, Layer, Problem, Setting},
-    input::code::languages::front_end,
+    input::client::{Client, Layer, Problem, Setting, Value},
+    input::code::{keys::is_delivery_key, languages::front_end},
     input::config_source::is_application_file,
     input::document::{Gap, Host, Reader},
     kafka::{self, KeyId, Role},
@@ -48,11 +48,6 @@ impl Assembler for ApplicationsWithCode {
         let injected: Vec<Reader> =
             usage.injected.iter().filter(|role| !is_built(role)).copied().map(reader_of).collect();
         let mut assembly = Applications::assemble_with(root, files, &usage.micronaut.clients, &injected);
-        let is_consumed = |client: &Client| {
-            Host::Spring.holds(&client.place)
-                && client.place.reader == Some(Reader::Consumer)
-                && client.name.is_none()
-        };
         if !usage.replaced.contains(&Role::Consumer)
             && !assembly.clients.iter().any(is_consumed)
             && !root.ends_with("test/resources")
@@ -68,13 +63,15 @@ impl Assembler for ApplicationsWithCode {
             assembly.gaps.extend(unchecked);
         }
         correct_all(&mut assembly.clients, &code, &usage.micronaut.unread);
-        if !usage.replaced.contains(&Role::Consumer) {
-            let instances =
-                |client| if is_consumed(&client) { usage.listeners.consumers(client) } else { vec![client] };
-            assembly.clients = assembly.clients.into_iter().flat_map(instances).collect();
-        }
         assembly
     }
+}
+
+/// Whether it is the consumer that Spring Boot gives to listeners.
+fn is_consumed(client: &Client) -> bool {
+    Host::Spring.holds(&client.place)
+        && client.place.reader == Some(Reader::Consumer)
+        && client.name.is_none()
 }
 
 /// The applications of a module, whose clients may get settings from its annotations.
@@ -110,6 +107,9 @@ pub(crate) fn corrected_for_code(
 /// `annotated` are the roles whose Micronaut annotations have settings that the clients lack.
 fn correct_all(clients: &mut Vec<Client>, code: &ModuleClients, annotated: &[Reader]) {
     code.usage.own_properties.mark(clients);
+    for client in clients.iter_mut().filter(|client| Host::Application.holds(&client.place)) {
+        add_keys_set_in_code(client, &code.assembly.clients);
+    }
     for client in clients.iter_mut().filter(|client| Host::Micronaut.holds(&client.place)) {
         let is_annotated = annotated.iter().any(|role| client.place.reader == Some(*role));
         client.layers.extend(is_annotated.then(|| Layer::open("an annotation adds settings")));
@@ -122,9 +122,28 @@ fn correct_all(clients: &mut Vec<Client>, code: &ModuleClients, annotated: &[Rea
             client.layers.push(Layer::open("KafkaTransactions may make the channel transactional"));
         }
     }
+    for client in clients.iter_mut().filter(|client| Host::Camel.holds(&client.place)) {
+        let is_overridden = code.usage.has_endpoint_options;
+        client.layers.extend(is_overridden.then(|| Layer::open("an endpoint's URI has delivery options")));
+    }
     // The binder of Spring Cloud Stream reads `spring.kafka.*` whatever beans there are.
     let has_bindings = clients.iter().any(|client| client.name.is_some());
     clients.retain_mut(|client| !Host::Spring.holds(&client.place) || correct(client, code, has_bindings));
+    if !code.usage.replaced.contains(&Role::Consumer) {
+        let listeners = &code.usage.listeners;
+        let instances =
+            |client| if is_consumed(&client) { listeners.consumers(client) } else { vec![client] };
+        *clients = std::mem::take(clients).into_iter().flat_map(instances).collect();
+    }
+}
+
+/// The code that passes on an application's own block may add the delivery settings that it gives any client.
+fn add_keys_set_in_code(block: &mut Client, in_code: &[Client]) {
+    let is_peer = |client: &&Client| !client.is_test && client.role.map(reader_of) == block.place.reader;
+    let keys = in_code.iter().filter(is_peer).flat_map(Client::settings).map(|setting| &*setting.key);
+    let keys: BTreeSet<&str> = keys.filter(|key| is_delivery_key(key)).collect();
+    let unknown = |key| Setting::framework(key, Value::Unknown, "the application's code may set it");
+    block.layers.insert(0, Layer::new(keys.into_iter().map(unknown)));
 }
 
 /// Corrects one client, and returns whether anything is left to check.

@@ -31,6 +31,8 @@ use crate::{
 
 const STEPS_PER_ENTRY_POINT: usize = 50_000;
 const STEPS_PER_FILE: usize = 300_000;
+/// For all callers in other files together.
+const STEPS_FOR_CALLERS: usize = 10_000;
 /// How many callers in a row are searched for in other files.
 const MAX_FOREIGN_LEVELS: usize = 2;
 const CLIENTS: Limit = Limit::new(500, "clients in one source file");
@@ -93,8 +95,7 @@ pub(crate) fn evaluate(unit: &Arc<Unit>, environment: &dyn Environment) -> Evalu
     let entry_points =
         relevant(ClassRef::all_in(unit).flat_map(|class| entry_points(resolver, &class)).collect());
     let (usage, evaluation) = Default::default();
-    let mut file =
-        FileRun { unit, resolver, usage, evaluation, fuel: [STEPS_PER_ENTRY_POINT, STEPS_PER_FILE] };
+    let mut file = FileRun { unit, resolver, usage, evaluation, fuel: [STEPS_FOR_CALLERS, STEPS_PER_FILE] };
     let (mut covered, mut started) = (HashSet::default(), HashSet::default());
     for entry in &entry_points {
         // An inherited method runs once for each class that can be instantiated.

@@ -62,11 +62,12 @@ impl Machine<'_> {
         if !is_reachable || self.heap.cells[slot.cell].is_current {
             return Some(self.load(slot.cell));
         }
-        let is_reassigned = !slot.is_final && !slot.is_injected && {
+        let is_known = !matches!(self.heap.cells[slot.cell].value, Value::Unknown(_));
+        let is_reassigned = is_known && !slot.is_final && !slot.is_injected && {
             let writers = self.usage.writers(self.resolver, &slot.class, name);
             writers.iter().any(|writer| writer.assigns && !writer.is_accounted_for(&self.context.entered))
         };
-        if is_reassigned && !matches!(self.heap.cells[slot.cell].value, Value::Unknown(_)) {
+        if is_reassigned {
             self.in_advance(Frame::new(slot.class.clone(), owner.clone()), |machine| {
                 machine.forget(slot.cell, at);
             });
