@@ -1,7 +1,7 @@
 //! Turns the key tables in `src/kafka/family` into constants.
 //!
-//! Their keys are numbered after the Java client's: first librdkafka's properties, then the keywords of the
-//! Python clients.
+//! Their keys are numbered after the Java client's, in the order of `releases.txt`. Each family has a module of
+//! constants, but the Python clients share theirs.
 
 use std::{collections::BTreeMap, path::Path};
 
@@ -33,8 +33,24 @@ struct Tables {
 /// The code for `kafka::tables`, and the code for `kafka::family`.
 pub(crate) fn tables(directory: &Path) -> (String, String) {
     let mut tables = Tables::default();
-    tables.add("property", &read(directory, &["librdkafka"]));
-    tables.add("keyword", &read(directory, &["kafka-python", "aiokafka"]));
+    let releases = Releases::read(&directory.join("releases.txt"));
+    let families: Vec<&str> = releases.families().collect();
+    for sharing in families.chunk_by(|a, b| module_of(a) == module_of(b)) {
+        tables.add(&module_of(sharing[0]), &read(directory, sharing));
+    }
+    let counterparts = rows(&directory.join("counterparts.tsv"));
+    let key_tables = families.iter().map(|family| {
+        let module = module_of(family);
+        let renamed = counterparts.iter().filter(|row| row[0] == *family);
+        let renamed =
+            renamed.map(|row| format!("(key::{}, {module}::{})", constant(&row[1]), constant(&row[2])));
+        let separator = if module == "keyword" { "_" } else { "." };
+        format!(
+            "KeyTable {{ indices: {module}::INDICES, separator: {separator:?}, renamed: &[{}] }}",
+            renamed.collect::<Vec<_>>().join(", ")
+        )
+    });
+    let key_tables = key_tables.collect::<Vec<_>>().join(",\n");
     let Tables { names, ranges, definitions, traits, aliases, constants } = tables;
     let keys = format!(
         "pub(super) static FAMILY_NAMES: &[&str] = &{names:?};\n\
@@ -43,12 +59,21 @@ pub(crate) fn tables(directory: &Path) -> (String, String) {
         definitions.join(",\n")
     );
     let details = format!(
-        "{constants}pub(super) static TRAITS: &[&[Trait]] = &[{}];\n\
+        "{constants}pub(super) static KEY_TABLES: &[KeyTable] = &[KeyTable::JAVA, {key_tables}];\n\
+         pub(super) static TRAITS: &[&[Trait]] = &[{}];\n\
          pub(super) static ALIASES: &[(&str, KeyId, VersionSet)] = &[{}];\n",
         traits.join(",\n"),
         aliases.join(",\n")
     );
     (keys, details)
+}
+
+fn module_of(family: &str) -> String {
+    match family {
+        "librdkafka" => "property".into(),
+        "kafka-python" | "aiokafka" => "keyword".into(),
+        _ => family.replace('-', "_"),
+    }
 }
 
 fn read(directory: &Path, families: &[&str]) -> BTreeMap<String, Vec<Row>> {
@@ -87,11 +112,11 @@ impl Tables {
             }
             let key = format!("KeyId::after_java({})", self.names.len());
             line(&mut self.constants, &format!("pub(crate) const {}: KeyId = {key};", constant(name)));
-            // Every librdkafka client accepts every property.
-            let ranges = if module == "property" {
-                [self.define(&key, name, rows.into_iter()); CLIENTS.len()]
-            } else {
+            // Only the Python clients reject the keys of other roles.
+            let ranges = if module == "keyword" {
                 CLIENTS.map(|of| self.define(&key, name, rows.iter().copied().filter(|row| row.client == of)))
+            } else {
+                [self.define(&key, name, rows.into_iter()); CLIENTS.len()]
             };
             self.names.push(name.clone());
             self.ranges.push(ranges);
@@ -120,15 +145,25 @@ impl Tables {
             ));
             let flags = row.flags.split(',').filter(|flag| !flag.is_empty());
             let variant = |flag: &str| format!("Trait::{}", flag.split('-').map(capital).collect::<String>());
-            let traits: Vec<String> = flags.chain(is_common.then_some("any-role")).map(variant).collect();
+            let traits: Vec<String> = flags
+                .chain(is_common.then_some("any-role"))
+                .chain(Some("duration").filter(|kind| row.kind == *kind))
+                .map(variant)
+                .collect();
             self.traits.push(format!("&[{}]", traits.join(", ")));
         }
         (first, self.definitions.len() - first)
     }
 }
 
+/// `Producer.RequiredAcks` becomes `PRODUCER_REQUIRED_ACKS`.
 fn constant(name: &str) -> String {
-    name.replace('.', "_").to_uppercase()
+    let mut constant = String::new();
+    for (before, char) in std::iter::once('.').chain(name.chars()).zip(name.chars()) {
+        constant.extend((before.is_ascii_lowercase() && char.is_ascii_uppercase()).then_some('_'));
+        constant.push(if char == '.' { '_' } else { char.to_ascii_uppercase() });
+    }
+    constant
 }
 
 fn type_and_validator(name: &str, row: &Row) -> (&'static str, String) {
@@ -143,6 +178,7 @@ fn type_and_validator(name: &str, row: &Row) -> (&'static str, String) {
     let kind = match row.kind.as_str() {
         "boolean" => "Boolean",
         "integer" => "Int",
+        "duration" => "Long",
         "float" => "Double",
         "flags" => "List",
         _ if SECRET_ENDINGS.iter().any(|ending| name.ends_with(ending)) => "Password",
@@ -157,7 +193,7 @@ fn default(row: &Row) -> String {
         ("boolean", text) => format!("Boolean({text})"),
         ("integer", "inf") => "Double(f64::INFINITY)".into(),
         ("integer" | "float", text) if text.contains('.') => format!("Double({text})"),
-        ("integer" | "float", text) => format!("Number({text})"),
+        ("integer" | "float" | "duration", text) => format!("Number({text})"),
         (_, text) => format!("Text({text:?})"),
     }
 }

@@ -85,7 +85,9 @@ pub(super) fn variants_in_use(rules: &[(String, RuleFile)]) -> BTreeMap<&str, BT
     let mut variants: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for (id, rule) in rules {
         let title = rule.fix.as_ref().and_then(|fix| fix.title.as_ref());
-        let sentences = [Some(&rule.message), rule.label.as_ref(), rule.help.as_ref(), title];
+        let others = [&rule.other_families.message, &rule.other_families.help].map(Option::as_ref);
+        let sentences =
+            [Some(&rule.message), rule.label.as_ref(), rule.help.as_ref(), title, others[0], others[1]];
         for variant in
             sentences.into_iter().flatten().flat_map(Sentence::texts).filter_map(|(variant, _)| variant)
         {

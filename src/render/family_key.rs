@@ -1,4 +1,4 @@
-//! Describes a setting of librdkafka, kafka-python or aiokafka, release by release.
+//! Describes a setting of a client other than the Java client, release by release.
 
 use std::io::{self, Write};
 
@@ -16,7 +16,8 @@ use crate::{
 pub(crate) fn write(name: &str, follows_text: bool, look: Look, out: &mut dyn Write) -> io::Result<bool> {
     let families = Family::ALL.iter().copied().filter(|family| *family != Family::Java);
     let mut is_known = false;
-    for (family, key) in families.filter_map(|family| Some((family, KeyId::named_in(family, name)?))) {
+    let keys = families.filter_map(|family| Some((family, KeyId::named_in(family, name)?)));
+    for (family, key) in keys.filter(|(_, key)| !key.has(Trait::Derived)) {
         if follows_text || is_known {
             writeln!(out)?;
         }
@@ -24,6 +25,7 @@ pub(crate) fn write(name: &str, follows_text: bool, look: Look, out: &mut dyn Wr
         let mut heading = vec![format!("{name}: a setting of {family}")];
         let names: Vec<&str> = key.aliases().chain([key.name()]).filter(|other| *other != name).collect();
         heading.extend((!names.is_empty()).then(|| format!("also named {}", list(&names))));
+        heading.extend(key.has(Trait::Duration).then(|| "a duration, shown in milliseconds".into()));
         writeln!(out, "{}", look.fill(&heading.join(", "), "", "  "))?;
         let tables = Client::ALL.into_iter().map(|client| (client.name(), rows(key, family, client)));
         let tables = tables.filter(|(_, rows)| !rows.is_empty());
@@ -33,11 +35,11 @@ pub(crate) fn write(name: &str, follows_text: bool, look: Look, out: &mut dyn Wr
 }
 
 fn rows(key: KeyId, family: Family, client: Client) -> Vec<[String; 3]> {
-    // librdkafka's admin client is a producer.
+    // Where every client accepts every key, the admin client adds nothing.
     let applies = |definition: &&Definition| {
         definition.releases.family() == family
             && definition.is_used_by(client)
-            && (family, client) != (Family::Librdkafka, Client::Admin)
+            && (client != Client::Admin || family != Family::Librdkafka && !family.is_go())
     };
     let rows = definitions::rows(key.definitions(client).iter().filter(applies).map(|definition| {
         let accepted =

@@ -7,6 +7,8 @@ use serde::Serialize;
 
 use super::decimal::{Decimal, DecimalError};
 
+use crate::kafka::{KeyId, family::Trait};
+
 /// The longest duration that is taken as meant: 100 years. Everything computed from such inputs
 /// stays far inside an `i64`.
 const LONGEST: i64 = 36_525 * DAY;
@@ -23,6 +25,12 @@ const DAY: i64 = 24 * HOUR;
 pub struct Millis(i64);
 
 impl Millis {
+    /// The time as the value of a setting. In Go, a bare number would be nanoseconds.
+    pub(crate) fn assigned_to(self, key: &str) -> String {
+        let is_duration = KeyId::named_anywhere(key).any(|key| key.has(Trait::Duration));
+        format!("{key}={}{}", self.get(), if is_duration { "*time.Millisecond" } else { "" })
+    }
+
     /// No time at all.
     pub const ZERO: Self = Self(0);
 

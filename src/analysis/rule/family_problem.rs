@@ -1,4 +1,4 @@
-//! Turns the problems of librdkafka and the Python clients into findings.
+//! Turns the problems of the clients other than the Java client into findings.
 
 use super::unknown_key;
 use crate::{
@@ -83,7 +83,9 @@ fn details(
         others.pop();
         required.extend(problem.with.last().copied().map(name));
     }
-    let suggestion = entry.and_then(|entry| suggestion(problem, definition, entry.value, effective.version));
+    let suggestion = entry
+        .filter(|_| !effective.version.family().is_go())
+        .and_then(|entry| suggestion(problem, definition, entry.value, effective.version));
     // An edit keeps the quotes of a Python string, and those are the mistake.
     let is_editable = |entry: &Entry<'_>| !entry.value.starts_with('"');
     let change =

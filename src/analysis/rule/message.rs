@@ -58,10 +58,10 @@ impl Rendered {
     /// Renders a rule's texts. `cx` is `None` for a rule about a whole file.
     pub(super) fn of(rule: &Rule, details: &Details, cx: Option<&ClientContext<'_>>) -> Self {
         let texts = &rule.definition().texts;
-        let other =
-            cx.filter(|cx| cx.own.effective.version.family() != Family::Java).map(|_| rule.definition());
-        let help = other.and_then(|rule| rule.other_help).or(texts.help);
-        let message = other.and_then(|rule| rule.other_message).unwrap_or(texts.message).of(details.variant);
+        let family = cx.map_or(Family::Java, |cx| cx.own.effective.version.family());
+        let help = for_family(rule.definition().other_help, family).or(texts.help);
+        let message =
+            for_family(rule.definition().other_message, family).unwrap_or(texts.message).of(details.variant);
         debug_assert!(message.is_some(), "{} has no message for {:?}", rule.id, details.variant);
         let mut message = message.map(|text| render(text, details, cx).into_owned()).unwrap_or_default();
         if let Some(exception) = details.argument(Argument::Exception).filter(|name| !name.is_empty()) {
@@ -82,6 +82,14 @@ impl Rendered {
             }),
         }
     }
+}
+
+/// The text that replaces the Java client's. Its variants are the names of families, `go` and `default`.
+fn for_family(sentence: Option<Sentence>, family: Family) -> Option<Sentence> {
+    let sentence = sentence.filter(|_| family != Family::Java)?;
+    let names = [Some(family.name()), family.is_go().then_some("go"), Some("default")];
+    let mut variants = names.into_iter().flatten().filter_map(Variant::named);
+    variants.find_map(|variant| sentence.of(Some(variant))).map(Sentence::One)
 }
 
 /// Renders a template. `None` if the rule lacks it, or one of its arguments is unknown.

@@ -45,7 +45,7 @@ fn for_other_family(words: &mut Rendered, cx: &ClientContext<'_>) {
     };
     respell(words, spelling);
     words.message = words.message.split_inclusive(' ').map(|word| respell_word(word, &spelling)).collect();
-    if family != Family::Librdkafka {
+    if matches!(family, Family::KafkaPython | Family::Aiokafka) {
         let texts = words.help.iter_mut().chain(words.fix.iter_mut().map(|fix| &mut fix.title));
         for text in texts.map(Cow::to_mut).chain([&mut words.message]) {
             *text = text.replace("=true", "=True").replace("=false", "=False").replace("=all", "=\"all\"");

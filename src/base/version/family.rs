@@ -15,11 +15,25 @@ pub enum Family {
     KafkaPython,
     /// The asyncio client `aiokafka`.
     Aiokafka,
+    /// The Go client Sarama.
+    Sarama,
+    /// The Go client `segmentio/kafka-go`.
+    KafkaGo,
+    /// The Go client `twmb/franz-go`.
+    FranzGo,
 }
 
 impl Family {
     /// Every family.
-    pub const ALL: &[Self] = &[Self::Java, Self::Librdkafka, Self::KafkaPython, Self::Aiokafka];
+    pub const ALL: &[Self] = &[
+        Self::Java,
+        Self::Librdkafka,
+        Self::KafkaPython,
+        Self::Aiokafka,
+        Self::Sarama,
+        Self::KafkaGo,
+        Self::FranzGo,
+    ];
 
     /// The name in JSON, in rule files and as the prefix of a release: `java`, `kafka-python`.
     pub const fn name(self) -> &'static str {
@@ -28,7 +42,24 @@ impl Family {
             Self::Librdkafka => "librdkafka",
             Self::KafkaPython => "kafka-python",
             Self::Aiokafka => "aiokafka",
+            Self::Sarama => "sarama",
+            Self::KafkaGo => "kafka-go",
+            Self::FranzGo => "franz-go",
         }
+    }
+
+    /// The ends of its module paths, if it is written in Go.
+    pub(crate) const fn go_modules(self) -> &'static [&'static str] {
+        match self {
+            Self::Java | Self::Librdkafka | Self::KafkaPython | Self::Aiokafka => &[],
+            Self::Sarama => &["IBM/sarama", "Shopify/sarama", "Shopify/sarama.v1"],
+            Self::KafkaGo => &["segmentio/kafka-go"],
+            Self::FranzGo => &["twmb/franz-go"],
+        }
+    }
+
+    pub(crate) const fn is_go(self) -> bool {
+        !self.go_modules().is_empty()
     }
 
     /// Names the library once before a text about its releases: `librdkafka 2.0.2 to 2.6.1`.

@@ -1,4 +1,4 @@
-//! Gives the clients of librdkafka, kafka-python and aiokafka their family and their releases.
+//! Gives the clients other than the Java client their family and their releases.
 //!
 //! The releases that apply to a file as a whole are always the Java client's. These clients carry their own.
 
@@ -53,7 +53,8 @@ pub(super) fn assign(document: &Document, task: &Task, lookup: &Lookup, files: &
     // A project's Java release does not rule out other clients in the project.
     let only_family = requested.families().next().filter(|_| requested.families().count() == 1);
     let hints = FamilyHints {
-        requested: only_family.filter(|family| *family != Family::Java || matches!(spec.by, By::Flag(_))),
+        requested: only_family
+            .filter(|family| !family.is_go() && (*family != Family::Java || matches!(spec.by, By::Flag(_)))),
         role: applied.role.as_ref().map(|(role, _)| *role),
         is_complete: applied.complete,
         is_named: task.input.named,

@@ -129,7 +129,15 @@ impl Run {
 
 /// Why the model cannot predict a fault for this client, if it cannot.
 fn outside_model(setup: &Setup<'_, '_>, fault: Fault) -> Option<&'static str> {
+    let known = setup.producer.effective.guarantees;
+    let is_unmodelled = |guarantee: Option<bool>| setup.family().is_go() && guarantee.is_none();
     match fault {
+        Fault::Reorder if is_unmodelled(known.ordered) => {
+            Some("depends on how the library orders its retries, which is not modelled for these settings")
+        }
+        Fault::LostAck | Fault::LeaderFailover if is_unmodelled(known.duplicates_on_retry) => {
+            Some("depends on how often the library retries, which is not modelled for these settings")
+        }
         Fault::Restart | Fault::PartialWrite | Fault::Zombie | Fault::ConsumerCrash
             if setup.producer.is_random(key::TRANSACTIONAL_ID) =>
         {

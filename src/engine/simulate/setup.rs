@@ -56,8 +56,8 @@ impl Setup<'_, '_> {
             acks: guarantees.acknowledged_by.unwrap_or(Acknowledged::All),
             retries: count(key::RETRIES),
             in_flight: match self.family() {
-                // It holds back a partition until the previous batch is answered.
-                Family::Aiokafka => 1,
+                // Such a client holds back a partition until the previous batch is answered.
+                _ if self.producer.effective.setting(IN_FLIGHT).is_none() => 1,
                 // It queues the next request behind those in flight, so a retry cannot overtake that one.
                 Family::Librdkafka => count(IN_FLIGHT).saturating_add(1),
                 _ => count(IN_FLIGHT),

@@ -60,7 +60,7 @@ pub(crate) fn write_timeouts(
             let place = entry
                 .map_or(document.source().name().into(), |at| format!("{}:{}", at.source().name(), at.line));
             let name = document.name_of(&key);
-            edits.failures.push(format!("{place}: {reason}; set {name}={} yourself", timeout.get()));
+            edits.failures.push(format!("{place}: {reason}; set {} yourself", timeout.assigned_to(&name)));
         }
     }
     Ok(edits)

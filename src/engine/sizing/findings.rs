@@ -98,8 +98,8 @@ pub(super) fn in_values(answer: &Answer) -> Vec<Note> {
         let interval = answer.inputs.commit_interval.get();
         let written = match answer.origin(InputName::Timeout) {
             Some(Origin::Release(_)) => String::new(),
-            Some(Origin::File { key, .. }) => format!("{key}={}", timeout.get()),
-            _ => format!("{}={}", answer.timeout_key, timeout.get()),
+            Some(Origin::File { key, .. }) => timeout.assigned_to(key),
+            _ => timeout.assigned_to(answer.timeout_key),
         };
         texts.push((
             Role::Streams,

@@ -24,6 +24,8 @@ pub(crate) enum InputKind {
     SpringConversions,
     /// Delivery settings in configuration files that reach no known client.
     UnclaimedSettings,
+    /// The clients that are written in Go.
+    GoClients,
 }
 
 /// A set of kinds of input. The default has all of them.

@@ -26,18 +26,13 @@ pub(crate) fn attach(document: Document, clients: Vec<Client>) -> Document {
 
 fn flatten(client: Client, file: &Document, map: &Arc<SourceMap>, problems: &Arc<ProblemCache>) -> Document {
     let mut place = client.place.clone();
-    let mut written = Vec::new();
-    for Winner { position, setting, releases } in winners(&client) {
+    let (mut written, all) = (Vec::new(), VersionSet::all_of(client.library.family()));
+    for Winner { position, setting, releases } in winners(&client, all) {
         let Some(value) = setting.value.text().filter(|_| setting.explicit != Explicit::No) else { continue };
         match &setting.origin {
             Origin::File(at) => written.push((entry(&setting.key, value, at, map), position, releases)),
             Origin::Framework(reason) => {
-                place.given.push(Given::new(
-                    setting.key.clone(),
-                    value,
-                    reason,
-                    releases.unwrap_or(VersionSet::ALL),
-                ));
+                place.given.push(Given::new(setting.key.clone(), value, reason, releases.unwrap_or(all)));
             }
         }
     }
@@ -68,15 +63,15 @@ struct Winner<'a> {
 }
 
 /// The winning settings, and the duplicates that they repeat.
-fn winners(client: &Client) -> Vec<Winner<'_>> {
+fn winners(client: &Client, all: VersionSet) -> Vec<Winner<'_>> {
     let mut winners: Vec<Winner<'_>> = Vec::new();
     // For each key, the releases that are still undecided and the latest of its winners.
     let mut keys: HashMap<&str, (VersionSet, usize)> = HashMap::new();
     for (level, layer) in client.layers.iter().enumerate().rev() {
         for (index, setting) in layer.settings.iter().enumerate().rev() {
-            let reach = setting.releases.unwrap_or(VersionSet::ALL);
+            let reach = setting.releases.unwrap_or(all);
             let (undecided, releases) = match keys.get(&*setting.key) {
-                None => (VersionSet::ALL, setting.releases.filter(|releases| *releases != VersionSet::ALL)),
+                None => (all, setting.releases.filter(|releases| *releases != all)),
                 Some(&(undecided, above)) => {
                     let above = &winners[above];
                     let is_duplicate = layer.reports_duplicates

@@ -1,11 +1,9 @@
 //! The package through which an application uses Kafka.
 
-use strum::VariantArray;
-
 use crate::base::version::Family;
 
 /// A client library or a binding. It decides the family, and which dependency names the release.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug, VariantArray)]
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(crate) enum Library {
     #[default]
     Java,
@@ -19,6 +17,8 @@ pub(crate) enum Library {
     ConfluentDotnet,
     KafkaPython,
     Aiokafka,
+    /// A client that is written in Go. Only code can configure it.
+    Go(Family),
 }
 
 /// The place where a package is published.
@@ -35,6 +35,20 @@ pub(crate) enum Registry {
 type Package = (Registry, &'static str);
 
 impl Library {
+    pub(crate) fn all() -> impl Iterator<Item = Self> {
+        use Library::{
+            Aiokafka, ConfluentDotnet, ConfluentGo, ConfluentPython, Java, KafkaPython, Kcat, Librdkafka,
+            LibrdkafkaOrJava,
+        };
+        let go = Family::ALL.iter().copied().filter(|family| family.is_go()).map(Self::Go);
+        let bindings = [ConfluentPython, ConfluentGo, ConfluentDotnet];
+        [Java, Librdkafka, LibrdkafkaOrJava, Kcat]
+            .into_iter()
+            .chain(bindings)
+            .chain([KafkaPython, Aiokafka])
+            .chain(go)
+    }
+
     /// The family and the packages. If a project declares several of them, the first decides the release.
     const fn definition(self) -> (Family, &'static [Package]) {
         use Registry::{Cargo, Go, NuGet, PyPi};
@@ -49,6 +63,7 @@ impl Library {
             }
             Self::KafkaPython => (Family::KafkaPython, &[(PyPi, "kafka-python"), (PyPi, "kafka-python-ng")]),
             Self::Aiokafka => (Family::Aiokafka, &[(PyPi, "aiokafka")]),
+            Self::Go(family) => (family, &[]),
         }
     }
 
@@ -60,9 +75,11 @@ impl Library {
 impl Registry {
     /// The packages of all libraries in this registry.
     pub(crate) fn packages(self) -> impl Iterator<Item = (&'static str, Library)> {
-        Library::VARIANTS.iter().flat_map(move |library| {
-            let own = library.definition().1.iter().filter(move |(registry, _)| *registry == self);
-            own.map(|(_, name)| (*name, *library))
+        Library::all().flat_map(move |library| {
+            let (family, packages) = library.definition();
+            let all =
+                packages.iter().copied().chain(family.go_modules().iter().map(|path| (Self::Go, *path)));
+            all.filter(move |(registry, _)| *registry == self).map(move |(_, name)| (name, library))
         })
     }
 }
@@ -70,7 +87,7 @@ impl Registry {
 /// The first library of a family is the one that stands for it.
 impl From<Family> for Library {
     fn from(family: Family) -> Self {
-        Self::VARIANTS.iter().copied().find(|library| library.family() == family).unwrap_or_default()
+        Self::all().find(|library| library.family() == family).unwrap_or_default()
     }
 }
 

@@ -219,6 +219,14 @@ impl Build {
         self.importers.get(&hash(name.as_bytes())).map_or(&[], Vec::as_slice)
     }
 
+    /// The source files of the modules that mention Kafka, which are in memory.
+    pub(super) fn near_kafka<'a>(&'a self, files: &'a Files) -> impl Iterator<Item = &'a SourceFile> + Clone {
+        let modules = self.modules.iter().filter(|module| module.mentions_kafka);
+        modules.flat_map(move |module| {
+            module.entries.iter().filter_map(move |entry| module.shared(entry, files))
+        })
+    }
+
     pub(super) fn module(&self, (module, _): FileId) -> &Listing {
         &self.modules[module as usize]
     }

@@ -9,11 +9,11 @@ use memchr::memmem;
 use tree_sitter::Node;
 
 use super::{
-    ir::{Expr, Kind, Site, Unit, simple_name},
-    keys::{BOOTSTRAP_SERVERS, CONNECTOR_CLASS, DELIVERY_KEYS, is_kafka_prefix},
+    ir::{Expr, Import, Kind, Site, Unit, simple_name},
+    keys::{BOOTSTRAP_SERVERS, CONNECTOR_CLASS, DELIVERY_KEYS, is_delivery_key, is_kafka_prefix},
     target::Configuration,
 };
-use crate::base::source::Span;
+use crate::{base::source::Span, kafka::KeyId};
 
 /// How many levels of syntax, and how many bytes, are searched around a word.
 const MAX_LEVELS: usize = 24;
@@ -27,8 +27,12 @@ const READERS: &[&str] = &[
 
 /// The sites of a lowered file, in order. The first of the roots that has an offset applies to it.
 pub(super) fn find(unit: &Unit, roots: &[Node<'_>]) -> Vec<Site> {
-    let mut sites = writes(unit, roots);
+    // The Go libraries have fields instead of keys, so a key in a string is something else there.
+    let is_typed = |import: &Import| unit.dialect.typed_library(&import.path).is_some();
+    let has_keys = !unit.imports.iter().any(is_typed) || unit.source.contains_any(&["confluent-kafka-go"]);
+    let mut sites = if has_keys { writes(unit, roots) } else { Vec::new() };
     sites.extend(lost_constructions(unit, roots));
+    sites.extend(typed_sites(unit, roots));
     sites.sort_by_key(|site| site.span);
     sites.dedup_by_key(|site| site.span);
     sites
@@ -86,6 +90,36 @@ fn writes(unit: &Unit, roots: &[Node<'_>]) -> Vec<Site> {
     SPELLINGS.iter().flat_map(|spellings| spellings.find_iter(text)).filter_map(site).collect()
 }
 
+/// The assignments and options of the Go libraries that decide a guarantee, and their clients that are not modelled.
+fn typed_sites(unit: &Unit, roots: &[Node<'_>]) -> Vec<Site> {
+    let (text, mut sites) = (unit.source.bytes(), Vec::new());
+    let site = |at: usize, word: &str, key| {
+        let word = Word::at(text, Span::new(at, at + word.trim_end_matches(['(', '{']).len()), roots)?;
+        word.is_code().then(|| word.site(key))
+    };
+    for (import, (library, _)) in
+        unit.imports.iter().filter_map(|import| Some((import, unit.dialect.typed_library(&import.path)?)))
+    {
+        for word in library.unread {
+            sites.extend(memmem::find_iter(text, word).filter_map(|at| site(at, word, None)));
+        }
+        for key in library.keys().map(KeyId::name).filter(|key| is_delivery_key(key)) {
+            let (word, follower) = match (&import.alias, library.option_types) {
+                (Some(alias), [_, ..]) => (format!("{alias}.{key}"), &b"("[..]),
+                _ => (key.to_owned(), &b"=:"[..]),
+            };
+            let is_write = |at: &usize| {
+                !text[..*at].last().is_some_and(|before| is_word_byte(*before))
+                    && matches!(text[at + word.len()..].trim_ascii_start(), [next, after, ..] if follower.contains(next) && *after != b'=')
+            };
+            sites.extend(
+                memmem::find_iter(text, &word).filter(is_write).filter_map(|at| site(at, &word, Some(key))),
+            );
+        }
+    }
+    sites
+}
+
 /// The imported client classes that are called, or passed on, in code which the front end does not understand.
 fn lost_constructions(unit: &Unit, roots: &[Node<'_>]) -> Vec<Site> {
     let text = unit.source.bytes();
@@ -118,6 +152,7 @@ fn lost_constructions(unit: &Unit, roots: &[Node<'_>]) -> Vec<Site> {
                 .any(|word| before.trim_ascii_end().ends_with(word.as_bytes()));
             if is_declared
                 || before.last().into_iter().chain(text.get(end)).any(|byte| is_word_byte(*byte))
+                || unit.dialect.name == "go" && !before.ends_with(b".")
                 || unit.dialect.is_jvm && !has_arguments(&text[end..])
             {
                 continue;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::target::Target;
+use super::target::{Target, TypedLibrary};
 use crate::base::source::{Source, Span};
 
 /// An identifier, or several joined by dots.
@@ -250,6 +250,13 @@ impl Dialect {
     pub(crate) fn is_client_library(&self, path: &str) -> bool {
         let mut targets = self.targets.iter().flat_map(|target| target.paths);
         targets.any(|target| target.split('.').next() == path.split('.').next())
+    }
+
+    /// The library with fields or options that has a package, and the rest of a qualified name in it.
+    pub(crate) fn typed_library<'p>(&self, path: &'p str) -> Option<(&'static TypedLibrary, &'p str)> {
+        let (package, name) = path.split_once('.').unwrap_or((path, ""));
+        let mut libraries = self.targets.iter().filter_map(|target| target.typed);
+        Some((libraries.find(|library| library.family.name() == package)?, name))
     }
 }
 

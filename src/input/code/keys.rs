@@ -1,5 +1,7 @@
 //! The settings that are accounted for one by one in source code.
 
+use crate::kafka::KeyId;
+
 /// The keys that decide delivery guarantees.
 pub(super) const DELIVERY_KEYS: [&str; 8] = [
     "acks",
@@ -15,9 +17,10 @@ pub(super) const TRANSACTIONAL_ID: &str = "transactional.id";
 pub(super) const BOOTSTRAP_SERVERS: &str = "bootstrap.servers";
 pub(super) const CONNECTOR_CLASS: &str = "connector.class";
 
-/// Whether a key decides a guarantee. It may have a prefix, or be spelt as a Python keyword.
+/// Whether a key decides a guarantee. It may have a prefix, or be a Python keyword or a Go field or option.
 pub(super) fn is_delivery_key(key: &str) -> bool {
-    let key = key.replace('_', ".");
+    let typed = key.starts_with(char::is_uppercase).then(|| KeyId::named_anywhere(key).next()).flatten();
+    let key = typed.map_or(key, |key| key.java_or_self().name()).replace('_', ".");
     let prefixes = DELIVERY_KEYS.iter().filter_map(|known| key.strip_suffix(known));
     prefixes.into_iter().any(|prefix| prefix.is_empty() || is_kafka_prefix(prefix))
 }

@@ -193,7 +193,7 @@ impl Location {
     /// The span of a call without its arguments.
     pub(crate) fn callee(&self) -> Span {
         let Span { start, end } = self.span;
-        let length = self.source.bytes()[start..end].iter().position(|byte| b"(\r\n".contains(byte));
+        let length = self.source.bytes()[start..end].iter().position(|byte| b"({\r\n".contains(byte));
         Span::new(start, length.map_or(end, |length| start + length))
     }
 }

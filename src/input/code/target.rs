@@ -1,9 +1,13 @@
 //! How a library takes a client's configuration. Each language lists its targets as data.
 
-use crate::{input::client::Library, kafka::Role};
+use crate::{
+    base::version::Family,
+    input::client::Library,
+    kafka::{KeyId, Role, family::Trait},
+};
 
 /// A constructor or factory method that configures a client.
-#[derive(Debug)]
+#[derive(Clone, Copy, Debug)]
 pub(crate) struct Target {
     /// Its qualified names, as imports resolve them: `org.apache.kafka.clients.admin.Admin.create`. A target
     /// without a name takes the maps that no construction is seen to take.
@@ -34,6 +38,68 @@ pub(crate) struct Target {
     pub forced: &'static [Implied],
     /// The keys and values that the constructor writes over its argument. Later methods can change them.
     pub initial: &'static [(&'static str, &'static str)],
+    /// Its library, if that has fields or options instead of a map.
+    pub typed: Option<&'static TypedLibrary>,
+}
+
+/// A Go library that is configured by the fields of a struct, or by functions that return options.
+///
+/// Its keys are those of its family. Other fields and options are ignored. In qualified names, the family's name
+/// stands for the import path: `sarama.NewConfig`.
+#[derive(Debug)]
+pub(crate) struct TypedLibrary {
+    pub family: Family,
+    /// The name of its package, and that package's path below the module.
+    pub package: (&'static str, &'static str),
+    /// The struct types whose zero value has the defaults, and the functions that return one with the defaults.
+    pub configurations: &'static [&'static str],
+    /// The types of its options. Each function that returns one is a key.
+    pub option_types: &'static [&'static str],
+    /// The values of its constants, and of the functions that stand for constants.
+    pub constant: fn(&str) -> Option<LibraryValue>,
+    /// The types that a number can be converted to.
+    pub number_types: &'static [&'static str],
+    /// The flags that are true if the configuration is nil.
+    pub set_by_nil: &'static [&'static str],
+    /// Groups of texts that show how the application uses a client. The resolver gets those found as `calls`.
+    pub calls: &'static [&'static [&'static str]],
+    /// The texts that create a client in a way that is not modelled.
+    pub unread: &'static [&'static str],
+}
+
+/// The value of a library's constant.
+pub(crate) enum LibraryValue {
+    Number(i64),
+    Text(String),
+}
+
+impl TypedLibrary {
+    /// The fields or options that code can set.
+    pub(crate) fn keys(&self) -> impl Iterator<Item = KeyId> + use<> {
+        KeyId::all_in(self.family).filter(|key| !key.has(Trait::Derived))
+    }
+
+    /// Whether an import path is that of its package, or of a fork under the same name.
+    pub(crate) fn is_imported_as(&self, path: &str) -> bool {
+        let Some(module) = path.strip_suffix(self.package.1) else { return false };
+        let mut names = self.family.go_modules().iter().filter_map(|known| known.split('/').next_back());
+        module.split('/').count() == 3 && names.any(|name| module.rsplit('/').next() == Some(name))
+    }
+
+    /// A constructor that takes the configuration as its last argument, or else options.
+    pub(crate) const fn constructor(&'static self, role: Role, paths: &'static [&'static str]) -> Target {
+        Target {
+            client_library: Library::Go(self.family),
+            configuration: if self.option_types.is_empty() {
+                Configuration::Fields
+            } else {
+                Configuration::Options
+            },
+            conversion: Conversion::GoValue,
+            typed: Some(self),
+            ..Target::new(self.family.name(), role, paths)
+        }
+    }
 }
 
 /// Keys that a library sets, their value if it is known, and the reason.
@@ -46,6 +112,8 @@ pub(crate) enum Conversion {
     Jvm,
     /// As Go formats them.
     GoString,
+    /// As the typed values that they are.
+    GoValue,
     /// As Python's `str` formats them.
     PythonString,
     /// As the Python objects that they are.
@@ -67,6 +135,12 @@ pub(crate) enum Configuration {
     RetainedMap,
     /// The first argument is a factory, and the last overrides its settings in a copy.
     Overrides,
+    /// The last argument is a struct. The one before it sets the key in `supplied`, if there is one.
+    Fields,
+    /// All arguments are options.
+    Options,
+    /// The target is a struct, whose fields count when it is first used.
+    Literal,
 }
 
 /// When the configuration is final.
@@ -122,6 +196,7 @@ impl Target {
             defaults: &[],
             forced: &[],
             initial: &[],
+            typed: None,
         }
     }
 }

@@ -4,12 +4,13 @@
 use std::sync::LazyLock;
 
 use aho_corasick::{AhoCorasick, MatchKind};
+use memchr::memmem;
 
 use super::names::{FileType, has_own_syntax};
 use crate::{
     base::source::{Source, Span, Utf16, to_utf8},
     input::camel::find_endpoint_uri,
-    input::document::{Document, Gap, Syntax, unread},
+    input::document::{Document, Gap, Limit, Syntax, unread},
 };
 
 /// Text that shows that a file configures a Kafka client, in any letter case.
@@ -46,23 +47,40 @@ const CLIENT_MARKERS: &[&str] = &[
     "requiredacks:",
     "new producerbuilder<",
     "new consumerbuilder<",
+    "kafka.producer(",
+    "kafka.consumer(",
+    "futureproducer = ",
+    "streamconsumer = ",
+    "baseproducer = ",
+    "baseconsumer = ",
 ];
 
-/// Client libraries whose use in code is not checked: text in the import, and the library's name.
-const UNCHECKED_LIBRARIES: [(&str, &str); 8] = [
-    ("using Confluent.Kafka", "Confluent.Kafka"),
-    ("@confluentinc/kafka-javascript", "confluent-kafka-javascript"),
-    ("node-rdkafka", "node-rdkafka"),
-    ("kafkajs", "KafkaJS"),
-    ("rdkafka::", "rust-rdkafka"),
-    ("/sarama\"", "Sarama"),
-    ("twmb/franz-go", "franz-go"),
-    ("segmentio/kafka-go", "kafka-go"),
+const JAVASCRIPT_CLIENTS: &[&str] = &[".producer(", ".consumer(", ".Producer(", ".KafkaConsumer("];
+
+/// Client libraries whose use in code is not checked: text in the import, the library's name, and the texts that
+/// create a client.
+const UNCHECKED_LIBRARIES: [(&str, &str, &[&str]); 10] = [
+    ("using Confluent.Kafka", "Confluent.Kafka", &["new ProducerBuilder<", "new ConsumerBuilder<"]),
+    ("@confluentinc/kafka-javascript", "confluent-kafka-javascript", JAVASCRIPT_CLIENTS),
+    ("node-rdkafka", "node-rdkafka", JAVASCRIPT_CLIENTS),
+    ("kafkajs", "KafkaJS", JAVASCRIPT_CLIENTS),
+    ("rdkafka::", "rust-rdkafka", &[".create()", ".create::<", ".create_with_context"]),
+    ("/sarama\"", "Sarama", &[]),
+    ("twmb/franz-go", "franz-go", &[]),
+    ("segmentio/kafka-go", "kafka-go", &[]),
+    // The instance often comes from another file.
+    ("afka.producer(", "Kafka", JAVASCRIPT_CLIENTS),
+    ("afka.consumer(", "Kafka", JAVASCRIPT_CLIENTS),
 ];
 
-fn library_name(source: &Source) -> &'static str {
-    let text = source.text(Span::new(0, source.bytes().len()));
-    UNCHECKED_LIBRARIES.iter().find(|(import, _)| text.contains(import)).map_or("Kafka", |(_, name)| name)
+/// The library that a file uses, and the places that create its clients.
+fn unchecked_clients(source: &Source) -> (&'static str, Vec<Span>) {
+    let text = source.bytes();
+    let library =
+        UNCHECKED_LIBRARIES.iter().find(|(import, ..)| memmem::find(text, import.as_bytes()).is_some());
+    let Some((_, name, constructors)) = library else { return ("Kafka", Vec::new()) };
+    let places = |word: &'static &str| memmem::find_iter(text, word).map(|at| Span::new(at, at + word.len()));
+    (name, constructors.iter().flat_map(places).take(Limit::CLIENTS.max).collect())
 }
 
 /// Finds the first sign that a text configures a Kafka client. For UTF-16, the span is in the decoded text.
@@ -103,13 +121,17 @@ pub(super) fn read(source: &Source) -> Option<Document> {
     };
     // The requirements in ackward's own configuration quote settings.
     let only_quotes = || is_xml_report(source.bytes()) || source.contains_any(&["[[require]]"]);
-    // The reader of source code lists its own sites, but knows neither all libraries nor Camel.
-    let is_accounted_for = is_evaluated(name) && (!name.ends_with(".go") || library_name(source) == "Kafka");
-    let marker = if is_accounted_for { find_endpoint_uri } else { find_client_marker };
-    let gap = marker(source.bytes()).filter(|_| !only_quotes()).map(|span| {
-        Gap::new(kind, title, format!("{} client settings in {what}", library_name(source))).at(span)
-    });
-    Some(unread(source, Syntax::Properties).with_gaps(gap))
+    // The reader of source code lists its own sites, but does not know Camel.
+    let marker = if is_evaluated(name) { find_endpoint_uri } else { find_client_marker }(source.bytes());
+    if marker.is_none() || only_quotes() {
+        return Some(unread(source, Syntax::Properties));
+    }
+    let (library, mut places) = unchecked_clients(source);
+    if places.is_empty() || kind != "source-code" || is_evaluated(name) {
+        places = Vec::from_iter(marker);
+    }
+    let gap = |span| Gap::new(kind, title, format!("{library} client settings in {what}")).at(span);
+    Some(unread(source, Syntax::Properties).with_gaps(places.into_iter().map(gap)))
 }
 
 #[cfg_attr(not(feature = "tree-sitter"), allow(unused_variables, reason = "this build reads no source code"))]

@@ -1,7 +1,7 @@
-//! The settings of librdkafka, kafka-python and aiokafka, and how they correspond to the Java client's.
+//! The settings of the clients other than the Java client, and how they correspond to the Java client's.
 //!
-//! The `.tsv` files in this directory are generated from the released libraries. Each setting has a [`KeyId`]
-//! of its own, which spells the name as its library does.
+//! The `.tsv` files in this directory are generated from the released libraries, or compared with them.
+//! Each setting has a [`KeyId`] of its own, which spells the name as its library does.
 
 use std::ops::Range;
 
@@ -12,13 +12,13 @@ use super::{
 use crate::base::version::{Family, VersionSet};
 
 #[allow(dead_code, clippy::unreadable_literal, reason = "written by the build script")]
-mod generated {
-    use super::{KeyId, Trait, VersionSet};
+pub(crate) mod keys {
+    use super::{KeyId, KeyTable, Trait, VersionSet, key};
     include!(concat!(env!("OUT_DIR"), "/family_details.rs"));
 }
 
-use generated::{ALIASES, TRAITS};
-pub(crate) use generated::{keyword, property};
+use keys::{ALIASES, KEY_TABLES, TRAITS};
+pub(crate) use keys::{keyword, property};
 
 /// A fact about a setting for which the Java client's `ConfigDef` has no field.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -34,41 +34,30 @@ pub(crate) enum Trait {
     Ignored,
     /// A numeric keyword for which a string makes the constructor raise `TypeError`.
     TypeChecked,
+    /// A Go duration. Its value is in milliseconds.
+    Duration,
+    /// No field or option of a Go client: it follows from those, or from the code around them.
+    Derived,
 }
 
 /// The keys of a family, and how they correspond to the Java client's.
+#[derive(Clone)]
 struct KeyTable {
     /// Their positions in `FAMILY_NAMES`.
     indices: Range<usize>,
     /// The text between the words of a name.
     separator: &'static str,
-    /// The Java settings whose counterpart has another name and no alias.
+    /// The Java settings whose counterpart has another name and no alias, from `counterparts.tsv`.
     renamed: &'static [(KeyId, KeyId)],
 }
 
 impl KeyTable {
-    const fn of(family: Family) -> Self {
-        const PARTITIONER: (KeyId, KeyId) = (key::PARTITIONER_CLASS, keyword::PARTITIONER);
-        let (indices, separator, renamed): (_, _, &[_]) = match family {
-            Family::Java => (0..0, ".", &[]),
-            Family::Librdkafka => (property::INDICES, ".", &RENAMED_PROPERTIES),
-            Family::KafkaPython => (keyword::INDICES, "_", &[PARTITIONER]),
-            Family::Aiokafka => {
-                (keyword::INDICES, "_", &[PARTITIONER, (key::BATCH_SIZE, keyword::MAX_BATCH_SIZE)])
-            }
-        };
-        Self { indices, separator, renamed }
+    const JAVA: Self = Self { indices: 0..0, separator: ".", renamed: &[] };
+
+    fn of(family: Family) -> Self {
+        KEY_TABLES[family as usize].clone()
     }
 }
-
-const RENAMED_PROPERTIES: [(KeyId, KeyId); 6] = [
-    (key::FETCH_MAX_WAIT_MS, property::FETCH_WAIT_MAX_MS),
-    (key::MAX_REQUEST_SIZE, property::MESSAGE_MAX_BYTES),
-    (key::METADATA_MAX_AGE_MS, property::TOPIC_METADATA_REFRESH_INTERVAL_MS),
-    (key::PARTITIONER_CLASS, property::PARTITIONER),
-    (key::RECEIVE_BUFFER_BYTES, property::SOCKET_RECEIVE_BUFFER_BYTES),
-    (key::SEND_BUFFER_BYTES, property::SOCKET_SEND_BUFFER_BYTES),
-];
 
 impl KeyId {
     /// The key that a name or an alias sets in some release of a family.
@@ -102,7 +91,10 @@ impl KeyId {
                 let mut candidates = names
                     .filter_map(|name| Self::named(&name.replace('_', ".")))
                     .chain(KeyTable::of(own).renamed.iter().map(|(java, _)| *java));
-                candidates.find(|java| java.counterpart(own) == Some(self))?.counterpart(family)
+                match candidates.find(|java| java.counterpart(own) == Some(self)) {
+                    Some(java) => java.counterpart(family),
+                    None => Self::named_in(family, self.name()).filter(|_| family.is_go()),
+                }
             }
         }
     }
@@ -115,6 +107,11 @@ impl KeyId {
     /// The keys that a name sets in any family.
     pub(crate) fn named_anywhere(name: &str) -> impl Iterator<Item = Self> {
         Family::ALL.iter().filter_map(move |family| Self::named_in(*family, name))
+    }
+
+    /// Whether some definition of the key has a trait.
+    pub(crate) fn has(self, wanted: Trait) -> bool {
+        self.definitions(Client::Producer).iter().any(|definition| definition.has(wanted))
     }
 
     /// The other names of a librdkafka property.
@@ -137,8 +134,8 @@ impl Definition {
 
 /// The key that a name sets in a family other than Java, and the releases in which some client accepts it.
 pub(crate) fn lookup(family: Family, name: &str) -> Option<(KeyId, VersionSet)> {
-    let is_of_topic = |key: KeyId| key.definitions(Client::Producer).iter().any(|one| one.has(Trait::Topic));
-    let scoped = || lookup_exact(family, name.strip_prefix("topic.")?).filter(|(key, _)| is_of_topic(*key));
+    let scoped =
+        || lookup_exact(family, name.strip_prefix("topic.")?).filter(|(key, _)| key.has(Trait::Topic));
     lookup_exact(family, name).or_else(scoped)
 }
 

@@ -14,9 +14,12 @@ mod construction;
 mod consumer;
 mod era;
 mod family_guarantees;
+mod franz_go;
+mod go;
 mod guarantees;
 mod idempotence;
 mod jaas;
+mod kafka_go;
 mod librdkafka;
 mod parse;
 mod placeholder;
@@ -25,6 +28,7 @@ mod producer;
 mod providers;
 mod python;
 mod resolution;
+mod sarama;
 mod sasl;
 mod security;
 mod setting;
@@ -74,6 +78,9 @@ pub fn resolve<'a>(
         (Family::Librdkafka, _) => librdkafka::run,
         (Family::KafkaPython, _) => python::run_kafka_python,
         (Family::Aiokafka, _) => python::run_aiokafka,
+        (Family::Sarama, _) => sarama::run,
+        (Family::KafkaGo, _) => kafka_go::run,
+        (Family::FranzGo, _) => franz_go::run,
     };
     run(&mut config);
     Some(config.finish())

@@ -41,6 +41,8 @@ pub(crate) struct Impact {
 pub(crate) enum Cause {
     /// A reason for which the Java client fails too.
     Shared(Reason),
+    /// A kind that needs no code of its own, by the name under which a rule claims it.
+    Named(&'static str),
     UnknownKey,
     MaxPollBelowSession,
     FetchMaxBelowMessageMax,
@@ -104,6 +106,7 @@ impl Cause {
     pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Shared(reason) => reason.name(),
+            Self::Named(name) => name,
             own => own.into(),
         }
     }

@@ -235,6 +235,15 @@ impl<'a> Resolution<'a> {
         }
     }
 
+    /// Stores the value of a key that another one decides. It takes the place of that one, if that is set.
+    pub(super) fn follow(&mut self, key: KeyId, value: Value<'a>, cause: KeyId, because: &'static str) {
+        let by = self.setting(cause).and_then(|setting| setting.by);
+        self.override_with(key, value, because, Shows::After);
+        if let Some(setting) = self.setting_mut(key) {
+            setting.by = by;
+        }
+    }
+
     /// Records a problem, and returns it so that details can be added.
     pub(super) fn record(
         &mut self,

@@ -56,7 +56,7 @@ impl Guarantee {
             Self::Transactional => known.transactional,
             Self::ReadCommitted => known.reads.map(|reads| reads == Reads::Committed),
             Self::ManualCommit if awaits_group(client) => None,
-            // librdkafka's timer commits only stored offsets, which the application may store itself.
+            // Some timers commit only stored offsets, which the application may store itself.
             Self::ManualCommit => {
                 match (known.auto_commit?, client.value(property::ENABLE_AUTO_OFFSET_STORE)) {
                     (true, Some(_)) => client
@@ -126,6 +126,11 @@ impl ResolvedClient<'_> {
                 let never_retries = client.value(key::RETRIES) == Some(&Value::Number(0));
                 Some(if never_retries { key::RETRIES } else { key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION })
             }
+            Some(true)
+                if guarantee == Guarantee::ManualCommit && client.guarantees.auto_commit == Some(true) =>
+            {
+                Some(property::ENABLE_AUTO_OFFSET_STORE)
+            }
             Some(_) => None,
         };
         self.answer_about(deciding.unwrap_or(keys[0]), holds)
@@ -168,6 +173,7 @@ impl ResolvedClient<'_> {
 fn awaits_group(client: &Effective<'_>) -> bool {
     let commits = client.setting(key::ENABLE_AUTO_COMMIT);
     !client.is_complete
+        && !client.version.family().is_go()
         && !client.is_assigned
         && commits.is_some_and(|commits| commits.by.is_none() && commits.origin == Origin::Override)
 }
@@ -190,8 +196,10 @@ fn describe(setting: &Setting<'_>, client: &Effective<'_>, is_decided: bool) -> 
             format!("{name} may be set elsewhere ({})", client.open_reasons.join("; "))
         }
         (Certainty::Unknown, _, Some(Setting::SET_AT_RUN_TIME)) => format!("{name} is set at run time"),
+        (Certainty::Unknown, _, Some(because)) if client.version.family().is_go() => because.into(),
         (Certainty::Unknown, ..) => format!("the value of {name} is invalid or unknown"),
         (_, Some(By::Framework { because, .. }), _) => format!("{name}={value} ({because})"),
+        (_, _, Some(because)) if client.version.family().is_go() => format!("{name}={value} ({because})"),
         _ if !is_decided && awaits_group(client) => {
             format!("{name} depends on whether code sets group.id")
         }

@@ -176,6 +176,8 @@ fn producer(effective: &Effective<'_>) -> Vec<Line> {
     });
     add("acknowledged by", by, String::new());
     let because = match transactional {
+        Some(true) if effective.version.family().is_go() => "with transactions and read_committed consumers",
+        _ if effective.version.family().is_go() => "no transactional id",
         Some(true) => "with initTransactions() and read_committed consumers",
         _ => "no transactional.id",
     };

@@ -66,8 +66,8 @@ pub(crate) fn write_markdown(overviews: &[Overview], out: &mut dyn Write) -> io:
 }
 
 fn setting(overview: &Overview) -> String {
-    let value = overview.timeout.map_or_else(|| "?".into(), |timeout| timeout.get().to_string());
-    format!("{}={value}", overview.timeout_key)
+    let key = overview.timeout_key;
+    overview.timeout.map_or_else(|| format!("{key}=?"), |timeout| timeout.assigned_to(key))
 }
 
 fn verdict(overview: &Overview) -> &'static str {

@@ -64,7 +64,7 @@ impl Preset {
     pub(crate) fn inputs(&self) -> Inputs {
         match self.edition {
             Edition::V2026_1 => Inputs::NONE,
-            Edition::V2026_2 => Inputs::without(&[InputKind::UnclaimedSettings]),
+            Edition::V2026_2 => Inputs::without(&[InputKind::UnclaimedSettings, InputKind::GoClients]),
             Edition::V2026_3 => Inputs::default(),
         }
     }

@@ -147,7 +147,8 @@ fn each_client_of_a_mixed_repository_gets_its_own_family() {
         [
             "a/producer.properties java 3.9.1",
             "b/alias.py librdkafka librdkafka-2.6.1",
-            "b/async.py aiokafka aiokafka-0.12.0"
+            "b/async.py aiokafka aiokafka-0.12.0",
+            "c/w.go kafka-go kafka-go-0.4.51"
         ]
     );
     assert_eq!(
@@ -155,7 +156,7 @@ fn each_client_of_a_mixed_repository_gets_its_own_family() {
         ["a/producer.properties idempotence-silently-off"]
     );
     let skipped = report["not_checked"].to_string();
-    assert!(["Sarama", "kafka-go", "Confluent.Kafka"].iter().all(|name| skipped.contains(name)), "{skipped}");
+    assert!(skipped.contains("Confluent.Kafka"), "{skipped}");
 }
 
 #[test]

@@ -148,7 +148,7 @@ pub(crate) struct RuleFile {
 pub(crate) struct OtherFamilies {
     /// The first release of a family that the rule checks, such as `kafka-python-3.0.0`. The default is its oldest.
     pub since: Vec<String>,
-    /// Replaces `message`.
+    /// Replaces `message`. Its variants are the names of families, `go` for the Go clients, and `default`.
     pub message: Option<Sentence>,
     /// Replaces `help`.
     pub help: Option<Sentence>,

@@ -147,6 +147,7 @@ pub(super) fn gaps<'a>(
     let unknown = own.filter(|write| {
         is_delivery_key(&write.key)
             && !write.key.replace('_', ".").ends_with(TRANSACTIONAL_ID)
+            && !write.key.ends_with("ID")
             && write.place.key_form != KeyForm::Library
             && !known.contains(&position(&write.place.key))
     });

@@ -15,12 +15,13 @@ use super::{
     layers::Stacker,
     libraries, problems, references,
     scan::{Scanned, scan},
+    typed,
     variation::Variations,
 };
 use crate::{
     base::source::file_name,
     input::application::{Application, Scenario},
-    input::assembly::{Assembler, Assembly, Files},
+    input::assembly::{Assembler, Assembly, Files, InputKind},
     input::camel::find_endpoint_uri,
     input::client::{Client, Inference, Layer, Variation},
     input::code::{
@@ -155,6 +156,14 @@ fn assemble_module(
             assembly.gaps.push((code.site.source.clone(), gap.at(code.site.callee())));
             continue;
         }
+        let inputs = || module.files.project().inputs(&scanned.file.path);
+        if code.target.typed.is_some() && !inputs().contains(InputKind::GoClients) {
+            let reason =
+                format!("{} client settings in source code are read from preset 2026.3", code.target.library);
+            let gap = Gap::new("source-code", "source code", reason).at(code.site.callee());
+            assembly.gaps.push((code.site.source.clone(), gap));
+            continue;
+        }
         let mut client = client(module, scanned, code, &documents, variations);
         if code.target.library == SPRING && !client.is_test {
             let role = code.target.role;
@@ -168,7 +177,10 @@ fn assemble_module(
         assembly.gaps.extend(
             client.open_reasons().find(|_| !client.is_test).map(|reason| unresolved(&code.site, reason)),
         );
-        assembly.clients.extend(usage.listeners.instances(client, code));
+        assembly.clients.extend(match code.target.typed {
+            Some(library) => typed::complete(client, code, library, module),
+            None => usage.listeners.instances(client, code),
+        });
     }
     assembly.clients.extend(scripts.iter().flat_map(|sql| sql.clients(&documents, module)));
     report_shared_prefixes(&mut assembly.clients, &SinksByPrefix::default());

@@ -18,7 +18,7 @@ const RULE: &str = "binding-rejects-setting";
 /// Turns a setting's value into the text that the library's resolver expects.
 pub(super) fn convert(setting: &mut Setting, conversion: Conversion, write: &Write) {
     let (is_python, is_python_literal) = match conversion {
-        Conversion::Jvm => return,
+        Conversion::Jvm | Conversion::GoValue => return,
         Conversion::GoString => {
             if let Some(key) = topic_key(write) {
                 setting.key = key.into();

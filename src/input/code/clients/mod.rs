@@ -19,6 +19,7 @@ mod problems;
 mod references;
 mod scan;
 mod spring;
+mod typed;
 mod variation;
 
 pub(crate) use self::{

@@ -14,6 +14,9 @@ use crate::input::code::{
 
 impl Machine<'_> {
     pub(super) fn construct(&mut self, target: &'static Target, call: Call<'_>) -> Value {
+        if let Some(library) = target.typed {
+            return self.construct_typed(target, library, call);
+        }
         let (positional, keywords): (Vec<_>, Vec<_>) = call
             .operands
             .iter()
@@ -36,7 +39,11 @@ impl Machine<'_> {
                 self.open(map, OpenReason::UnknownMap, call.location);
             }
             Configuration::First => given = self.take_arguments(map, target, &positional),
-            Configuration::Keywords | Configuration::Methods => {}
+            Configuration::Keywords
+            | Configuration::Methods
+            | Configuration::Fields
+            | Configuration::Options
+            | Configuration::Literal => {}
             Configuration::Overrides => {
                 let [factory, .., overrides] = &positional[..] else {
                     return self.call_unknown(&Value::Null, call);
@@ -59,21 +66,24 @@ impl Machine<'_> {
             Some(named) if self.dialect().is_jvm => self.open(map, OpenReason::UnknownMap, &named.location),
             _ => self.merge_all(map, &keywords),
         }
-        let pending = if self.context.is_muted { Guard::NEVER } else { self.path };
         let copied = given.map(|given| (given, self.heap.maps[given].log.len()));
-        let (is_in_loop, is_deferred) = (self.context.is_in_loop, self.context.is_deferred);
-        let site = call.location.clone();
-        self.heap.maps[map].builder = Some(Builder {
-            target,
-            site,
-            pending,
-            retained,
-            copied,
-            is_in_loop,
-            is_deferred,
-            is_passed_on: false,
-        });
+        self.heap.maps[map].builder =
+            Some(Builder { retained, copied, ..self.builder(target, call.location) });
         if target.lifecycle == Lifecycle::Immediate { self.build(map) } else { Value::Map(map) }
+    }
+
+    /// A client whose construction starts on the current path.
+    pub(super) fn builder(&self, target: &'static Target, site: &Location) -> Builder {
+        Builder {
+            target,
+            site: site.clone(),
+            pending: if self.context.is_muted { Guard::NEVER } else { self.path },
+            retained: None,
+            copied: None,
+            is_in_loop: self.context.is_in_loop,
+            is_deferred: self.context.is_deferred,
+            is_passed_on: false,
+        }
     }
 
     /// Constructs the client that the current object extends. Calls on that object are not followed.
@@ -182,7 +192,7 @@ impl Machine<'_> {
     }
 
     /// Records the clients that a builder describes on the current path, and returns the client object.
-    fn build(&mut self, map: usize) -> Value {
+    pub(super) fn build(&mut self, map: usize) -> Value {
         if let Some(builder) = &mut self.heap.maps[map].builder {
             builder.pending = self.guards.and(builder.pending, !self.path);
             let builder = builder.clone();
@@ -255,6 +265,7 @@ impl Machine<'_> {
             }
             self.build(map);
         }
+        self.finish_struct_clients(returns);
         self.mark_alternatives();
         let constructions = std::mem::take(&mut self.output.constructions);
         constructions.into_iter().flat_map(|construction| self.with_later_writes(construction)).collect()

@@ -20,7 +20,7 @@ use super::{
 use crate::{
     base::source::Span,
     input::code::{
-        ir::{Expr, Function, Import, Kind, Literal, Name, Passing, Unit, qualify, simple_name},
+        ir::{Argument, Expr, Function, Import, Kind, Literal, Name, Passing, Unit, qualify, simple_name},
         jvm::COPY_FACTORY,
         keys::is_delivery_key,
         site::{CodeClient, Evaluation, Location, Write},
@@ -335,6 +335,13 @@ impl EntryPoint {
                     if !callee.last_name().is_some_and(|name| is_observer(name) || &**name == "cast") {
                         values.extend(arguments.iter().map(|argument| &argument.value));
                     }
+                }
+                Kind::Struct(name, fields) => {
+                    let is_site = |field: &Argument| matches!(field.passing, Passing::Keyword(_, span) if scope.unit.has_site(span));
+                    self.writes_setting |= fields.iter().flatten().any(is_site);
+                    let site = Location { source: scope.unit.source.clone(), span: part.span };
+                    let target = target_of(resolver, scope, &Expr::path(name, part.span));
+                    self.sites.extend(target.map(|target| (target, site)));
                 }
                 Kind::Assign(_, value)
                 | Kind::Let(_, value)

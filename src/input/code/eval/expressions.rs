@@ -342,6 +342,7 @@ impl Machine<'_> {
         self.split(&owner, |machine, owner| {
             if let Some(cell) = machine.struct_field(owner, name) {
                 machine.store_field(cell, &operand.value);
+                machine.note_assignment(owner, name, location, operand);
             } else if machine.write_field(owner, name, operand).is_none() {
                 let name = &accessor("set", name);
                 machine.call_method(owner, Call { name, operands: std::slice::from_ref(operand), location });

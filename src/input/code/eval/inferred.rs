@@ -23,7 +23,7 @@ impl Machine<'_> {
         let mut clients = Vec::new();
         for map in (0..self.heap.maps.len()).filter(|map| !copied.contains(map)) {
             let object = &self.heap.maps[map];
-            if object.builder.is_some() || object.is_internal || self.is_exhausted() {
+            if object.builder.is_some() || object.is_options || object.is_internal || self.is_exhausted() {
                 continue;
             }
             let writes: Vec<(Guard, &Name, &Location)> = object

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::{
     machine::{Frame, Machine},
-    methods::{CALL_IN_PLACE, is_observer},
+    methods::{CALL_IN_PLACE, is_observer, may_fill_arguments},
     overloads::Method,
     value::{Call, Operand, Value},
 };
@@ -113,8 +113,11 @@ impl Machine<'_> {
         }
         let is_static_merge = &**call.name == "putAll" && call.operands.len() > 1;
         let only_reads = is_observer(call.name) && !is_static_merge || self.is_kafka_library(receiver);
+        let was_filling = std::mem::replace(&mut self.context.is_filling, may_fill_arguments(call.name));
         for input in &inputs {
             match input {
+                Value::Struct(_) | Value::Pointer(_)
+                    if only_reads && self.configuration_of(input).is_some() => {}
                 Value::Closure(closure) if CALL_IN_PLACE.contains(&&**call.name) => {
                     self.run_callback(*closure, call.location);
                 }
@@ -125,6 +128,7 @@ impl Machine<'_> {
                 _ => self.escape(input, call.location),
             }
         }
+        self.context.is_filling = was_filling;
         for operand in call.operands.iter().filter(|_| !only_reads) {
             self.split(&operand.value, |machine, object| {
                 machine.forget_fields(object, call.location);

@@ -19,6 +19,9 @@ use crate::{
 impl Machine<'_> {
     /// The value of a name outside the module.
     pub(super) fn external(&mut self, path: Name) -> Value {
+        if let Some(value) = self.library_constant(&path) {
+            return value;
+        }
         match (constant(&path), short_name(&path)) {
             (Some(LibraryConstant::String(text)), _) => Value::text(text),
             (Some(LibraryConstant::Int(number)), _) => Value::Number(number, Width::Int),
@@ -33,6 +36,7 @@ impl Machine<'_> {
             _ if &*path == "time.Millisecond" => Value::Duration(1),
             _ if &*path == "time.Second" => Value::Duration(1000),
             _ if &*path == "time.Minute" => Value::Duration(60_000),
+            _ if &*path == "time.Hour" => Value::Duration(3_600_000),
             (_, "Boolean.TRUE") => Value::Boolean(true),
             (_, "Boolean.FALSE") => Value::Boolean(false),
             (_, "Map.empty") => Value::Map(self.new_map()),
@@ -135,6 +139,9 @@ impl Machine<'_> {
     pub(super) fn call_library(&mut self, path: &str, call: Call<'_>) -> Option<Value> {
         if let Some(target) = target_named(&self.frame.class.unit, path) {
             return Some(self.construct(target, call));
+        }
+        if let Some(result) = self.call_typed_library(path, call) {
+            return Some(result);
         }
         if path == "globals" {
             self.forget_fields(&Value::Static(self.frame.class.enclosing().last()?), call.location);

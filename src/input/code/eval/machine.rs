@@ -15,7 +15,7 @@ use crate::{
     input::code::{
         ir::{Dialect, Function, Name},
         site::{CodeClient, Location, MethodCall, OpenReason, Step, WritePlace},
-        target::Target,
+        target::{Target, TypedLibrary},
     },
 };
 
@@ -59,6 +59,7 @@ pub(super) struct Heap {
     pub instances: Vec<Instance>,
     pub closures: Vec<Closure>,
     pub structs: Vec<Struct>,
+    pub configurations: Vec<TypedConfiguration>,
     /// The short string literals that were evaluated, by the address of their text.
     pub literals: HashMap<*const u8, (Name, Location)>,
     /// The property prefixes of the instances that a configuration class holds.
@@ -112,6 +113,8 @@ pub(super) struct MapObject {
     pub is_internal: bool,
     /// Whether Kotlin code holds it as a `Map`, on which `+=` makes a copy.
     pub has_read_only_alias: bool,
+    /// Whether it stands for a slice of a library's options, or for one option.
+    pub is_options: bool,
     /// Whether `put` returns the map itself.
     pub is_fluent: bool,
     /// Whether a field holds it, so that it outlives the entry point.
@@ -165,6 +168,31 @@ pub(super) struct Struct {
     pub class: Option<ClassRef>,
     pub fields: Vec<(Name, usize)>,
     pub has_escaped: bool,
+    /// The library's configuration that it is a copy or a part of, and the path that leads to its fields.
+    pub part_of: Option<(usize, Name)>,
+}
+
+/// A library's configuration struct, with all its copies.
+pub(super) struct TypedConfiguration {
+    pub library: &'static TypedLibrary,
+    /// The places that assign its keys.
+    pub writes: Vec<Location>,
+    /// The constructions whose clients keep a pointer to it.
+    pub holders: Vec<usize>,
+    /// Set if the struct is the client itself.
+    pub client: Option<StructClient>,
+}
+
+#[derive(Clone)]
+pub(super) struct StructClient {
+    pub target: &'static Target,
+    pub site: Location,
+    /// The paths on which it has yet to be reported.
+    pub pending: Guard,
+    /// The copy that was assigned last.
+    pub object: usize,
+    /// The number of its fields while none has been set.
+    pub blank_size: usize,
 }
 
 pub(super) struct Closure {
@@ -187,6 +215,7 @@ pub(super) struct Symbols {
 }
 
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(super) struct Context {
     pub depth: usize,
     pub stack: Vec<*const Function>,
@@ -198,6 +227,8 @@ pub(super) struct Context {
     pub is_in_loop: bool,
     /// Whether this code may run later than where it is written.
     pub is_deferred: bool,
+    /// Whether values escape to code that may fill them by reflection, or that the caller supplies.
+    pub is_filling: bool,
 }
 
 #[derive(Default)]
@@ -380,7 +411,7 @@ impl<'a> Machine<'a> {
             0 => Value::Null,
             1 => merged.remove(0).1,
             2..=MAX_ALTERNATIVES => Value::Choice(merged.into()),
-            _ => self.give_up(&[Value::Choice(merged.into())], &self.locate(Span::default())),
+            _ => self.merged_or_unknown(Value::Choice(merged.into())),
         };
         self.path = path;
         value

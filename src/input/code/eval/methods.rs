@@ -100,3 +100,21 @@ pub(super) const MAP_CLASSES: &[&str] =
 pub(super) fn is_observer(name: &str) -> bool {
     OBSERVERS.contains(&name) || name.starts_with("assert")
 }
+
+/// Whether a Go function decodes into its arguments, or is an option that the caller supplies.
+pub(super) fn may_fill_arguments(name: &str) -> bool {
+    const STARTS: &[&str] = &[
+        "Apply",
+        "Bind",
+        "Copy",
+        "Decode",
+        "Merge",
+        "Parse",
+        "Process",
+        "ReadConfig",
+        "ReadEnv",
+        "Unmarshal",
+        "apply",
+    ];
+    name == "invoke" || STARTS.iter().any(|start| name.starts_with(start))
+}

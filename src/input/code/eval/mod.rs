@@ -34,6 +34,8 @@ mod records;
 mod scalars;
 mod standard;
 mod structs;
+mod typed_options;
+mod typed_structs;
 mod usage;
 mod value;
 

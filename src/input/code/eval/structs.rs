@@ -21,6 +21,9 @@ const MAX_EMBEDDING: usize = 4;
 impl Machine<'_> {
     /// A struct literal, or without fields the zero value of a type.
     pub(super) fn eval_struct(&mut self, name: &Name, fields: Option<&[Operand]>, at: &Location) -> Value {
+        if let Some(configuration) = self.library_struct(name, fields, at) {
+            return configuration;
+        }
         let class = self.resolver.class(&self.frame.class, name);
         let is_keyed = |fields: &[Operand]| fields.iter().all(|field| field.passing != Passing::Positional);
         if class.is_none() && !fields.is_some_and(is_keyed) {
@@ -68,7 +71,7 @@ impl Machine<'_> {
             let value = self.convert(&value, declared_type.as_ref());
             fields.push((field.name.clone(), self.new_cell(value, declared_type)));
         }
-        self.heap.structs.push(Struct { class: class.cloned(), fields, has_escaped: false });
+        self.heap.structs.push(Struct { class: class.cloned(), fields, has_escaped: false, part_of: None });
         self.heap.structs.len() - 1
     }
 
@@ -191,7 +194,7 @@ impl Machine<'_> {
     }
 
     /// The struct that a value is or points to, and then those that it embeds, the nearest first.
-    fn promoted(&mut self, owner: &Value) -> Vec<usize> {
+    pub(super) fn promoted(&mut self, owner: &Value) -> Vec<usize> {
         let (mut found, mut level) = (Vec::new(), vec![owner.clone()]);
         for _ in 0..MAX_EMBEDDING {
             for value in std::mem::take(&mut level) {
@@ -252,6 +255,9 @@ impl Machine<'_> {
                 );
             }
         }
+        if let Some(result) = self.call_configuration_method(receiver, call) {
+            return result;
+        }
         let target = self.dereference(receiver);
         self.split(&target, |machine, target| match target {
             Value::Map(_) | Value::Unknown(_) if matches!(&**call.name, "SetKey" | "put") => {
@@ -263,6 +269,10 @@ impl Machine<'_> {
 
     /// From now on unknown code may assign all fields.
     pub(super) fn escape_struct(&mut self, object: usize, at: &Location) {
+        // The build is searched for the code that assigns a field of a client.
+        if self.is_client_struct(object) && !self.context.is_filling {
+            return;
+        }
         self.heap.structs[object].has_escaped = true;
         for (_, cell) in self.heap.structs[object].fields.clone() {
             self.escape_cell(cell, at);

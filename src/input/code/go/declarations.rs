@@ -72,11 +72,15 @@ fn specs(node: Node<'_>) -> impl Iterator<Item = Node<'_>> {
 
 fn import(lowering: &mut Lowering<'_>, spec: Node<'_>) {
     let path = lowering.name_of(spec, "path").unwrap_or_default();
-    let package = path.trim_matches('"').rsplit('/').next().unwrap_or_default();
+    let mut libraries = lowering.dialect().targets.iter().filter_map(|target| target.typed);
+    let library = libraries.find(|library| library.is_imported_as(path.trim_matches('"')));
+    let last = path.trim_matches('"').rsplit('/').next().unwrap_or_default();
+    let package = library.map_or(last, |library| library.package.0);
     let alias = lowering.name_of(spec, "name").unwrap_or_else(|| package.into());
     // The binding's path differs between its major versions.
-    let path = match package {
-        "kafka" if path.contains(CONFLUENT_GO) => CONFLUENT_GO.into(),
+    let path = match (library, package) {
+        (Some(library), _) => library.family.name().into(),
+        (_, "kafka") if path.contains(CONFLUENT_GO) => CONFLUENT_GO.into(),
         _ => path.trim_matches('"').into(),
     };
     lowering.imports.push(Import { path, alias: Some(alias).filter(|alias| &**alias != ".") });
@@ -89,12 +93,25 @@ pub(super) fn variables(lowering: &mut Lowering<'_>, node: Node<'_>) -> Vec<(Nam
         let mut values = spec.child_by_field_name("value").map(children).unwrap_or_default().into_iter();
         for name in children_in(spec, "name") {
             let zero = lowering.name_of(spec, "type").filter(|_| spec.child_by_field_name("value").is_none());
-            let zero = zero.map_or(Expr::unknown(span(name)), |zero| Kind::Struct(zero, None).at(span(name)));
+            let zero = zero.map_or(Expr::unknown(span(name)), |zero| {
+                let is_options = is_option_slice(lowering, &zero);
+                if is_options { Kind::Map(Vec::new()) } else { Kind::Struct(zero, None) }.at(span(name))
+            });
             let value = values.next().map_or(zero, |value| lowering.lower(value));
             variables.push((lowering.name(name), value.cast(declared_type(lowering, spec))));
         }
     }
     variables
+}
+
+/// Whether a type is a slice of a library's options, which is evaluated as a map.
+pub(super) fn is_option_slice(lowering: &Lowering<'_>, written: &str) -> bool {
+    let Some((alias, name)) = written.strip_prefix("[]").and_then(|element| element.split_once('.')) else {
+        return false;
+    };
+    let import = lowering.imports.iter().find(|import| import.alias.as_deref() == Some(alias));
+    let library = import.and_then(|import| lowering.dialect().typed_library(&import.path));
+    library.is_some_and(|(library, _)| library.option_types.contains(&name))
 }
 
 /// Only the types that the binding rejects are tracked.

@@ -1,6 +1,6 @@
 //! Go expressions.
 
-use super::declarations::{CONFLUENT_GO, declared_type};
+use super::declarations::{CONFLUENT_GO, declared_type, is_option_slice};
 use crate::input::code::{
     bindings::{SIZED_NUMBERS, map_entry},
     ir::{Argument, Expr, Kind, Literal, Passing},
@@ -14,6 +14,8 @@ pub(super) fn expression(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<
         "identifier" => Kind::Name(lowering.name(node)).at(at),
         "nil" => Expr::null(at),
         "true" | "false" => Expr::boolean(node.kind() == "true", at),
+        // Only Java gives this number two types.
+        "int_literal" if lowering.text(node) == "2147483648" => number("2147483648L", at),
         "int_literal" | "float_literal" => number(&lowering.text(node), at),
         "interpreted_string_literal" => {
             unescaped(lowering.text(node).strip_prefix('"')?.strip_suffix('"')?, at)
@@ -39,6 +41,9 @@ pub(super) fn expression(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<
             let entries = entries
                 .map(|entry| Some(map_entry(lowering.field(entry, "key")?, lowering.field(entry, "value")?)));
             Kind::Map(entries.collect::<Option<_>>()?).at(at)
+        }
+        "composite_literal" if is_option_slice(lowering, &lowering.name_of(node, "type")?) => {
+            Kind::Map(lowering.lower_all(&children(node.child_by_field_name("body")?))).at(at)
         }
         "composite_literal" => structure(lowering, node)
             .or_else(|| Some(lowering.field(node, "body")?.cast(declared_type(lowering, node))))?,
@@ -100,6 +105,11 @@ fn call(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
     Some(match (&*name, &values[..]) {
         ("panic" | "Exit" | "Fatalf" | "Fatalln" | "Panicf", _) | ("Fatal", [_, ..]) => Kind::Throw.at(at),
         ("make", [_, ..]) if is_map(lowering, nodes[0]) => Kind::Map(Vec::new()).at(at),
+        ("make", [_, Expr { kind: Kind::Literal(Literal::Int(0)), .. }, ..])
+            if is_option_slice(lowering, &lowering.text(nodes[0])) =>
+        {
+            Kind::Map(Vec::new()).at(at)
+        }
         ("new", [_]) => Kind::Address(Kind::Struct(lowering.name(nodes[0]), None).at(at).into()).at(at),
         ("ConfigMap", [_]) if matches!(&callee.kind, Kind::Member(package, _) if is_binding(lowering, package)) => {
             values.pop()?

@@ -1,7 +1,10 @@
-//! The Go front end: confluent-kafka-go.
+//! The Go front end: confluent-kafka-go, and the clients that are written in Go.
 
 mod declarations;
 mod expressions;
+mod franz_go;
+mod kafka_go;
+mod sarama;
 mod statements;
 
 use self::declarations::CONFLUENT_GO;
@@ -18,11 +21,11 @@ pub(super) static FRONT_END: FrontEnd = FrontEnd {
         name: "go",
         is_jvm: false,
         has_implicit_calls: false,
-        targets: TARGETS,
+        targets: &TARGETS,
         job_methods: &[],
     },
     extensions: &["go"],
-    markers: &[CONFLUENT_GO],
+    markers: &[CONFLUENT_GO, "/sarama\"", "/sarama.v1\"", "/kafka-go\"", "/pkg/kgo\""],
     line_comment: "//",
     grammar: || tree_sitter_go::LANGUAGE.into(),
     file: declarations::file,
@@ -30,7 +33,29 @@ pub(super) static FRONT_END: FrontEnd = FrontEnd {
     blocks: &["source_file", "block", "statement_list"],
 };
 
-const TARGETS: &[Target] = &[
+const LIBRARIES: &[&[Target]] = &[CONFLUENT, sarama::TARGETS, kafka_go::TARGETS, franz_go::TARGETS];
+
+static TARGETS: [Target; target_count(LIBRARIES)] = {
+    let (mut all, mut index) = ([CONFLUENT[0]; target_count(LIBRARIES)], 0);
+    while index < all.len() {
+        all[index] = nth_target(LIBRARIES, index);
+        index += 1;
+    }
+    all
+};
+
+const fn target_count(libraries: &[&[Target]]) -> usize {
+    if let [first, others @ ..] = libraries { first.len() + target_count(others) } else { 0 }
+}
+
+const fn nth_target(libraries: &[&[Target]], index: usize) -> Target {
+    match libraries {
+        [first, others @ ..] if index >= first.len() => nth_target(others, index - first.len()),
+        _ => libraries[0][index],
+    }
+}
+
+const CONFLUENT: &[Target] = &[
     confluent(Role::Producer, &["confluent-kafka-go.NewProducer"]),
     confluent(Role::Consumer, &["confluent-kafka-go.NewConsumer"]),
     confluent(Role::Admin, &["confluent-kafka-go.NewAdminClient"]),

@@ -30,8 +30,11 @@ pub fn headline(answer: &Answer) -> String {
 
 /// The setting that the verdict is about: the current timeout, or else the recommended one.
 pub(crate) fn setting(answer: &Answer) -> String {
-    let value = answer.timeout().map(|value| format!("={}", value.get())).unwrap_or_default();
-    format!("{}{}", answer.timeout_key, if answer.is_timeout_unknown() { "=?" } else { &value })
+    match answer.timeout() {
+        _ if answer.is_timeout_unknown() => format!("{}=?", answer.timeout_key),
+        Some(timeout) => timeout.assigned_to(answer.timeout_key),
+        None => answer.timeout_key.into(),
+    }
 }
 
 /// The advice as an instruction. `None` if the verdict says it all.
@@ -40,7 +43,7 @@ pub(crate) fn advice(answer: &Answer, advice: Advice) -> Option<String> {
     match advice {
         Advice::Keep(timeout) => Some(format!("keep {timeout}")),
         Advice::Set(timeout) if answer.judgement.is_none() && answer.timeout() == Some(timeout) => None,
-        Advice::Set(timeout) => Some(format!("set {key}={} ({timeout})", timeout.get())),
+        Advice::Set(timeout) => Some(format!("set {} ({timeout})", timeout.assigned_to(key))),
         Advice::None if answer.window.recommended.is_none() || !answer.has_transactions => None,
         Advice::None if answer.is_timeout_unknown() => Some(format!(
             "the timeout in force is unknown; keep it if it is from {} to {}",

@@ -149,15 +149,31 @@ fn pipfile_lock(text: &str) -> Vec<Dependency> {
 }
 
 fn go_mod(text: &str) -> Vec<Dependency> {
-    let lines = text.lines().zip(1..).filter(|(line, _)| !line.contains("// indirect"));
-    let required = lines.filter_map(|(line, number)| {
+    let required = text.lines().zip(1..).filter_map(|(line, number)| {
         let code = line.split("//").next()?;
-        let (path, library) = Registry::Go.packages().find(|(path, _)| code.contains(path))?;
-        let (_, version) = code.rsplit_once(path)?.1.rsplit_once(" v")?;
+        let known = |side: &str| {
+            let module = side.rsplit_once(" v").map_or(side, |(module, _)| module).trim_end();
+            let module = module.trim_end_matches("/v2").trim_end_matches(".v1");
+            Registry::Go.packages().find(|(path, _)| module.ends_with(path))
+        };
+        let target = code.rsplit("=>").next()?;
+        // The version of a fork says nothing about the release.
+        let ((path, library), version) = match known(target) {
+            Some(package) => (package, target.rsplit_once(" v")?.1),
+            None => (known(code.split_once("=>")?.0)?, ""),
+        };
+        // An indirect dependency says nothing about the project's configuration files.
+        (library.family().is_go() || !line.contains("// indirect")).then_some(())?;
         let dependency = Dependency::new((path.rsplit('/').next()?, library), version, number);
-        Some(Dependency { is_central: line.contains("=>"), ..dependency })
+        Some((line.contains("=>"), dependency))
     });
-    required.collect()
+    let (replaced, mut required): (Vec<_>, Vec<_>) = required.partition(|(is_replaced, _)| *is_replaced);
+    for (_, dependency) in &mut required {
+        if let Some((_, other)) = replaced.iter().find(|(_, other)| other.library == dependency.library) {
+            (dependency.requirement, dependency.line) = (other.requirement.clone(), other.line);
+        }
+    }
+    required.into_iter().map(|(_, dependency)| dependency).collect()
 }
 
 fn msbuild(text: &str) -> Vec<Dependency> {

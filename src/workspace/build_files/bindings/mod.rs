@@ -1,12 +1,10 @@
-//! Finds the release of librdkafka or of a Python client in Python, Go, .NET and Rust dependency files.
+//! Finds the release of a client other than the Java client in Python, Go, .NET and Rust dependency files.
 
 mod manifests;
 mod project_references;
 mod requirement;
 
 use std::path::Path;
-
-use strum::VariantArray;
 
 use self::manifests::Dependency;
 pub(super) use self::manifests::manifest_patterns;
@@ -74,8 +72,8 @@ pub(crate) fn release_of(library: Library, directory: &Path, files: &Files) -> O
 
 /// The lines that decide the release of each library for the files in a directory.
 pub(super) fn declarations_for(directory: &Path, files: &Files) -> Vec<Option<String>> {
-    let declaration = |library: &Library| Some(release_of(*library, directory, files)?.release.because);
-    Library::VARIANTS.iter().map(declaration).collect()
+    let declaration = |library| Some(release_of(library, directory, files)?.release.because);
+    Library::all().map(declaration).collect()
 }
 
 fn read_directory(directory: &Path, files: &Files) -> Declared {

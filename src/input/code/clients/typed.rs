@@ -1,0 +1,123 @@
+//! Completes a client of a Go library with what the rest of the build shows about its use.
+
+use std::path::Path;
+
+use memchr::memmem;
+
+use crate::{
+    input::{
+        client::{Client, Explicit, Layer, Setting, Value},
+        code::{
+            ir::simple_name,
+            module::Module,
+            site::CodeClient,
+            source_file::SourceFile,
+            target::{Configuration, TypedLibrary},
+        },
+    },
+    kafka::{self, KeyId, Role},
+};
+
+/// Texts that show that code produces with a client that can do both.
+const PRODUCING: [&str; 3] = [".Produce(", ".ProduceSync(", ".TryProduce("];
+/// Texts that show that code creates a consumer.
+const CONSUMING: [&str; 3] = ["kafka.NewReader(", ".NewConsumerGroup", "kgo.NewClient("];
+
+/// The client once for each role that it has.
+pub(super) fn complete(
+    mut client: Client,
+    code: &CodeClient,
+    library: &TypedLibrary,
+    module: &Module<'_>,
+) -> Vec<Client> {
+    let constructor = code.target.paths.first().map_or("", |path| simple_name(path));
+    let mut facts = vec![Setting::framework("constructor", constructor.into(), "the code calls it")];
+    if code.target.role == Role::Consumer && !library.calls.is_empty() {
+        let found = library.calls.iter().flat_map(|group| nearest_calls(group, module));
+        let names: Vec<&str> = found.map(|text| text.trim_matches(['.', '('])).collect();
+        facts.push(Setting::framework("calls", names.join(", ").as_str().into(), "found in the code"));
+    }
+    let is_struct = code.target.role == Role::Producer && has_struct_client(library, module, code);
+    let assigned = library.keys().filter(|key| is_struct && is_only_for(*key, kafka::Client::Producer));
+    facts.extend(assigned.filter(|key| may_be_assigned_elsewhere(key.name(), code, module)).map(|key| {
+        Setting {
+            explicit: Explicit::Conditional,
+            ..Setting::framework(key.name(), Value::Unknown, "other code may assign it")
+        }
+    }));
+    client.layers.push(Layer::new(facts));
+    if code.target.role != Role::Shared {
+        return vec![client];
+    }
+    let has_option = |role| {
+        let mut keys = code.writes().filter_map(|write| KeyId::named_in(library.family, &write.key));
+        client.is_open() || keys.any(|key| is_only_for(key, role))
+    };
+    let consumes = has_option(kafka::Client::Consumer);
+    let produces =
+        !consumes || has_option(kafka::Client::Producer) || !nearest_calls(&PRODUCING, module).is_empty();
+    let roles = [produces.then_some(Role::Producer), consumes.then_some(Role::Consumer)];
+    roles.into_iter().flatten().map(|role| Client { role: Some(role), ..client.clone() }).collect()
+}
+
+fn is_only_for(key: KeyId, client: kafka::Client) -> bool {
+    key.definitions(client).iter().all(|definition| definition.client == client)
+}
+
+/// Whether the library's producer is a struct with exported fields.
+fn has_struct_client(library: &TypedLibrary, module: &Module<'_>, code: &CodeClient) -> bool {
+    let targets = module.unit_of(&code.site.source).map_or(&[][..], |unit| unit.dialect.targets);
+    targets.iter().any(|target| {
+        target.configuration == Configuration::Literal && target.library == library.family.name()
+    })
+}
+
+fn is_go_code(file: &&SourceFile) -> bool {
+    !file.is_test && file.front_end.dialect.name == "go"
+}
+
+/// The texts of a group in the code that can reach the client: its package, and the packages that create no consumer
+/// of their own. If those have none, the whole build is searched.
+fn nearest_calls(group: &[&'static str], module: &Module<'_>) -> Vec<&'static str> {
+    let has = |file: &SourceFile, text: &str| {
+        let bytes = file.source.bytes();
+        // These methods take arguments, unlike the `ReadMessage()` of a WebSocket.
+        memmem::find_iter(bytes, text)
+            .any(|at| !text.ends_with('(') || bytes.get(at + text.len()) != Some(&b')'))
+    };
+    let found_in = |files: &[&SourceFile]| {
+        Vec::from_iter(group.iter().copied().filter(|text| files.iter().any(|file| has(file, text))))
+    };
+    let build: Vec<&SourceFile> = module.build().near_kafka(module.files).filter(is_go_code).collect();
+    let package = |file: &SourceFile| file.path.parent().map(Path::to_owned);
+    let owners = build.iter().filter(|file| CONSUMING.iter().any(|text| has(file, text)));
+    let owners: Vec<_> = owners.map(|file| package(file)).collect();
+    let others = build.iter().copied().filter(|file| !owners.contains(&package(file)));
+    let found = found_in(&Vec::from_iter(module.sources.iter().filter(is_go_code).chain(others)));
+    if found.is_empty() { found_in(&build) } else { found }
+}
+
+/// Whether the build has an assignment to a field of this name that the client's settings do not account for.
+fn may_be_assigned_elsewhere(field: &str, code: &CodeClient, module: &Module<'_>) -> bool {
+    let is_set = code.writes().any(|write| *write.key == *field);
+    let has_assignment = |file: &SourceFile| {
+        let (text, name) = (file.source.bytes(), file.source.name());
+        file.occurrences(field).any(|at| {
+            let line = text[..at].rsplit(|byte| b"\n(, \t".contains(byte)).next().unwrap_or_default();
+            let is_write = line.starts_with(b"&")
+                || matches!(text[at + field.len()..].trim_ascii_start(), [b'=', next, ..] if *next != b'=');
+            if !is_write || !line.ends_with(b".") {
+                return false;
+            }
+            if code.inputs.iter().any(|input| input.source.name() == name && input.span.contains(at)) {
+                return !is_set;
+            }
+            // A function that creates another client assigns the fields of that one.
+            let start = memmem::rfind(&text[..at], b"\nfunc ").unwrap_or(0);
+            let is_own = code.site.source.name() == name && (start..at).contains(&code.site.span.start);
+            let creates = |word: &&str| memmem::find(&text[start..at], word.as_bytes()).is_some();
+            is_own || ![".Writer{", ".NewWriter(", ".WriterConfig{", ".NewConfig("].iter().any(creates)
+        })
+    };
+    module.build().near_kafka(module.files).filter(is_go_code).any(has_assignment)
+}

@@ -1,0 +1,37 @@
+//! How code configures kafka-go: a `Writer` literal, or a struct that `NewWriter` or `NewReader` copies.
+
+use crate::{
+    base::version::Family,
+    input::code::target::{Configuration, LibraryValue, Target, TypedLibrary},
+    kafka::Role,
+};
+
+static LIBRARY: TypedLibrary = TypedLibrary {
+    family: Family::KafkaGo,
+    package: ("kafka", ""),
+    configurations: &["ReaderConfig", "WriterConfig"],
+    option_types: &[],
+    constant,
+    number_types: &["IsolationLevel", "RequiredAcks"],
+    set_by_nil: &[],
+    calls: &[&[".ReadMessage(", ".FetchMessage("], &[".CommitMessages"]],
+    unread: &[".DialLeader(", ".DialPartition(", "kafka.NewConsumerGroup(", "kafka.ProduceRequest{"],
+};
+
+pub(super) const TARGETS: &[Target] = &[
+    Target {
+        configuration: Configuration::Literal,
+        ..LIBRARY.constructor(Role::Producer, &["kafka-go.Writer"])
+    },
+    LIBRARY.constructor(Role::Producer, &["kafka-go.NewWriter"]),
+    LIBRARY.constructor(Role::Consumer, &["kafka-go.NewReader"]),
+];
+
+fn constant(name: &str) -> Option<LibraryValue> {
+    Some(LibraryValue::Number(match name {
+        "RequireAll" => -1,
+        "RequireNone" | "ReadUncommitted" => 0,
+        "RequireOne" | "ReadCommitted" => 1,
+        _ => return None,
+    }))
+}

@@ -1,0 +1,53 @@
+//! How code configures Sarama: `NewConfig`, assignments to its fields, and a constructor.
+
+use crate::{
+    base::version::Family,
+    input::code::target::{LibraryValue, Lifecycle, Target, TypedLibrary},
+    kafka::Role,
+};
+
+static LIBRARY: TypedLibrary = TypedLibrary {
+    family: Family::Sarama,
+    package: ("sarama", ""),
+    configurations: &["NewConfig"],
+    option_types: &[],
+    constant,
+    number_types: &["CompressionCodec", "IsolationLevel", "RequiredAcks"],
+    set_by_nil: &["Producer.Return.Successes"],
+    calls: &[&[".Mark"], &[".Commit"], &["ToTxn("]],
+    unread: &[],
+};
+
+pub(super) const TARGETS: &[Target] = &[
+    keeping(Role::Producer, &["sarama.NewSyncProducer", "sarama.NewSyncProducerFromClient"]),
+    keeping(Role::Producer, &["sarama.NewAsyncProducer", "sarama.NewAsyncProducerFromClient"]),
+    keeping(Role::Consumer, &["sarama.NewConsumer", "sarama.NewConsumerFromClient"]),
+    Target {
+        supplied: &["groupID"],
+        ..keeping(Role::Consumer, &["sarama.NewConsumerGroup", "sarama.NewConsumerGroupFromClient"])
+    },
+    keeping(Role::Admin, &["sarama.NewClient"]),
+    keeping(Role::Admin, &["sarama.NewClusterAdmin"]),
+];
+
+/// Every client keeps the pointer to its configuration.
+const fn keeping(role: Role, paths: &'static [&'static str]) -> Target {
+    Target { lifecycle: Lifecycle::Factory, ..LIBRARY.constructor(role, paths) }
+}
+
+fn constant(name: &str) -> Option<LibraryValue> {
+    Some(LibraryValue::Number(match name {
+        "WaitForAll" => -1,
+        "NoResponse" | "ReadUncommitted" | "CompressionNone" => 0,
+        "WaitForLocal" | "ReadCommitted" | "CompressionGZIP" => 1,
+        "CompressionSnappy" => 2,
+        "CompressionLZ4" => 3,
+        "CompressionZSTD" => 4,
+        _ => {
+            let numbers = name
+                .strip_prefix('V')
+                .filter(|rest| rest.starts_with(|first: char| first.is_ascii_digit()))?;
+            return Some(LibraryValue::Text(numbers.replace('_', ".")));
+        }
+    }))
+}

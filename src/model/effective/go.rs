@@ -1,0 +1,95 @@
+//! Reads the values of the Go clients' fields and options, and holds the checks that those clients share.
+//!
+//! A value is the text of a Go constant: a number, `true`, or a string without quotes. A duration is `1500ms`, or a
+//! bare number of nanoseconds.
+
+use super::{
+    Guarantees, Impact, Reads, Reason,
+    placeholder::is_marked_unknown,
+    resolution::{Resolution, decimal},
+};
+use crate::kafka::{Definition, KeyId, Type, Value, family::Trait, key};
+
+const ISOLATION_LEVELS: [(&str, &str); 2] = [("0", "read_uncommitted"), ("1", "read_committed")];
+
+/// Sets each field or option. One that the release lacks would not compile, so it is left out.
+pub(super) fn bind(config: &mut Resolution<'_>) {
+    for written in &*config.written.clone() {
+        if let Some(definition) = config.definition_of(written.key) {
+            let value = parse(definition, written.value);
+            let is_unknown = value == Value::Unknown;
+            config.set(definition.key, value, written.by, is_unknown);
+        }
+    }
+}
+
+fn parse<'a>(definition: &Definition, text: &'a str) -> Value<'a> {
+    let value = match definition.kind {
+        _ if is_marked_unknown(text) => None,
+        _ if definition.has(Trait::Duration) => match text.strip_suffix("ms") {
+            Some(millis) => millis.parse().ok().map(Value::Number),
+            None => text.parse().ok().map(|nanos: f64| decimal(nanos / 1e6)),
+        },
+        _ if definition.key.java_or_self() == key::ISOLATION_LEVEL => {
+            let level = ISOLATION_LEVELS.iter().find(|(number, _)| *number == text);
+            Some(Value::Text(level.map_or(text, |(_, name)| name).into()))
+        }
+        Type::Boolean => text.parse().ok().map(Value::Boolean),
+        Type::Int => text.parse().ok().map(Value::Number),
+        _ => Some(Value::Text(text.into())),
+    };
+    value.unwrap_or(Value::Unknown)
+}
+
+/// Reports a number below a minimum. `accepted` describes the valid values.
+pub(super) fn require_at_least(
+    config: &mut Resolution<'_>,
+    impact: Impact,
+    key: KeyId,
+    minimum: f64,
+    accepted: &'static [&'static str],
+) {
+    if config.number(key) < minimum {
+        config.report(impact, Reason::BelowMin, &[key]).accepted = accepted;
+    }
+}
+
+/// Whether a string is not empty. A known part of an unknown one decides that too.
+pub(super) fn has_text(config: &Resolution<'_>, key: KeyId) -> Option<bool> {
+    match config.value(key) {
+        Value::Unknown => {
+            let written = config.written.iter().rfind(|written| written.key == key.name())?;
+            (written.value != crate::input::document::UNKNOWN).then_some(true)
+        }
+        value => Some(value.as_text().is_some_and(|text| !text.is_empty())),
+    }
+}
+
+/// Whether the code calls a method, according to the list in a `calls` key.
+pub(super) fn is_called(config: &Resolution<'_>, calls: KeyId, method: &str) -> bool {
+    config.text(calls).is_some_and(|names| names.split(", ").any(|name| name == method))
+}
+
+/// The guarantees of a producer without transactions. Its acks become text, as rules and commands read them.
+pub(super) fn producer_guarantees(
+    config: &mut Resolution<'_>,
+    acks: KeyId,
+    idempotent: Option<bool>,
+    never_retries: Option<bool>,
+    one_at_a_time: Option<bool>,
+) -> Guarantees {
+    let text = config.integer(acks).map(|number| number.to_string());
+    if let Some(text) = &text {
+        config.canonical(acks, Value::Text(text.clone().into()));
+    }
+    Guarantees::of_producer(idempotent, never_retries, one_at_a_time, text.as_deref())
+}
+
+/// What a consumer with this isolation level reads.
+pub(super) fn reads(config: &Resolution<'_>, level: KeyId) -> Option<Reads> {
+    match config.text(level)? {
+        "read_committed" => Some(Reads::Committed),
+        "read_uncommitted" => Some(Reads::Uncommitted),
+        _ => None,
+    }
+}

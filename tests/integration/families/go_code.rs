@@ -1,0 +1,209 @@
+//! Sarama, kafka-go and franz-go in source code, with every command.
+
+use super::support::{output, problems, rows};
+use crate::project::Project;
+
+const GO_MOD: &str = "module app
+require (
+    github.com/IBM/sarama v1.43.3
+    github.com/segmentio/kafka-go v0.4.47 // indirect
+    github.com/twmb/franz-go v1.18.1
+)
+";
+const HEAD: &str = r#"package app; import ("time"; "github.com/IBM/sarama"; "github.com/segmentio/kafka-go"; "github.com/twmb/franz-go/pkg/kgo")"#;
+const ACKS_ZERO: &str = "2 warning acks-zero-by-default";
+
+/// A module with one function, whose body starts on line 2.
+fn function(body: &str) -> Project {
+    let text = format!("{HEAD}; func Run(hosts []string, safe bool) {{\n{body}\n}}\n");
+    Project::repository(&[("go.mod", GO_MOD), ("app.go", &text)])
+}
+
+#[track_caller]
+fn assert_problems(body: &str, expected: &[&str]) {
+    assert_eq!(problems(&function(body), ""), expected, "{body}");
+}
+
+/// The rows of the `guarantees` tables, without the name of the function.
+fn guarantees(project: &Project) -> Vec<String> {
+    let text = project.run_line("guarantees").out;
+    let rows = text.lines().filter_map(|line| line.split_once(", ").filter(|_| line.starts_with("  ")));
+    rows.map(|(_, row)| row.split_whitespace().collect::<Vec<_>>().join(" ")).collect()
+}
+
+#[test]
+fn a_writer_without_required_acks_is_reported_unless_code_may_set_them() {
+    assert_problems("w := &kafka.Writer{Topic: \"t\"}\nw.WriteMessages(ctx)", &[ACKS_ZERO]);
+    assert_problems("w := kafka.Writer{Topic: \"t\"}\nw.Async = true\nw.WriteMessages(ctx)", &[ACKS_ZERO]);
+    for blank in ["var w kafka.Writer", "w := new(kafka.Writer)", "w := &kafka.Writer{}"] {
+        assert_problems(
+            &format!("{blank}\nw.Addr = kafka.TCP(hosts...)\nw.WriteMessages(ctx)"),
+            &[ACKS_ZERO],
+        );
+    }
+    for sound in [
+        "w := &kafka.Writer{RequiredAcks: kafka.RequireAll}",
+        "w := &kafka.Writer{RequiredAcks: kafka.RequireNone}",
+        "w := &kafka.Writer{RequiredAcks: kafka.RequiredAcks(settings.Acks)}",
+        "w := &kafka.Writer{Topic: \"t\"}\nw.RequiredAcks = kafka.RequireOne",
+        "w := &kafka.Writer{Topic: \"t\"}\nfor _, option := range options { option(w) }",
+        "w := kafka.NewWriter(kafka.WriterConfig{Brokers: hosts})",
+    ] {
+        assert_problems(&format!("{sound}\nw.WriteMessages(ctx)"), &[]);
+    }
+}
+
+#[test]
+fn an_assignment_in_another_package_prevents_the_finding() {
+    let writer = format!("{HEAD}\nfunc New() *kafka.Writer {{ return &kafka.Writer{{Topic: \"t\"}} }}\n");
+    let files = [("go.mod", GO_MOD), ("app.go", &writer)];
+    assert_eq!(problems(&Project::repository(&files), ""), [ACKS_ZERO]);
+    let other = "package b\nimport \"github.com/segmentio/kafka-go\"\n\
+                 func Harden(w *kafka.Writer) { w.RequiredAcks = kafka.RequireAll }\n";
+    let project = Project::repository(&[files[0], files[1], ("b/b.go", other)]);
+    assert_eq!(problems(&project, ""), [""; 0]);
+    assert!(guarantees(&project)[0].starts_with("kafka-go 0.4.47 unknown"));
+}
+
+#[test]
+fn sarama_is_checked_when_the_client_is_constructed() {
+    let config =
+        "c := sarama.NewConfig(); c.Producer.Idempotent = true; c.Producer.RequiredAcks = sarama.WaitForAll";
+    assert_problems(
+        &format!("{config}\nsarama.NewAsyncProducer(hosts, c)"),
+        &["2 error idempotence-above-one-in-flight"],
+    );
+    assert_problems(&format!("{config}\nc.Net.MaxOpenRequests = 1\nsarama.NewAsyncProducer(hosts, c)"), &[]);
+    assert_problems(&format!("{config}\ntuning.Apply(c)\nsarama.NewAsyncProducer(hosts, c)"), &[]);
+    assert_problems("sarama.NewSyncProducer(hosts, nil)", &[]);
+    assert_problems(
+        "sarama.NewSyncProducer(hosts, sarama.NewConfig())",
+        &["2 error sync-producer-without-results"],
+    );
+}
+
+#[test]
+fn the_older_sarama_path_has_its_own_default_version() {
+    let code = "package app\nimport \"github.com/Shopify/sarama\"\n\
+                func Run() { sarama.NewConsumerGroup(hosts, \"g\", sarama.NewConfig()) }\n";
+    for (release, expected) in [("1.27.0", &["3 error protocol-version-too-old"][..]), ("1.38.1", &[])] {
+        let module = format!("module app\nrequire github.com/Shopify/sarama v{release}\n");
+        assert_eq!(problems(&Project::repository(&[("go.mod", &module), ("app.go", code)]), ""), expected);
+    }
+}
+
+#[test]
+fn a_package_of_the_same_name_is_not_the_library() {
+    let code = "package app\nimport \"example.com/app/kafka\"\nvar w = &kafka.Writer{Topic: \"t\"}\n";
+    let report = Project::repository(&[("go.mod", GO_MOD), ("app.go", code)]).json("check");
+    assert_eq!(rows(&report["files"], &["path"]), [""; 0]);
+}
+
+#[test]
+fn the_java_rule_for_read_committed_does_not_apply() {
+    assert_problems(
+        "c := sarama.NewConfig(); c.Consumer.IsolationLevel = sarama.ReadCommitted
+         sarama.NewConsumerGroup(hosts, \"g\", c)
+         kgo.NewClient(kgo.ConsumerGroup(\"g\"), kgo.FetchIsolationLevel(kgo.ReadCommitted()))",
+        &[],
+    );
+}
+
+#[test]
+fn guarantees_follow_each_library() {
+    let project = function(
+        "sarama.NewAsyncProducer(hosts, sarama.NewConfig())
+         kafka.NewWriter(kafka.WriterConfig{Brokers: hosts})
+         options := []kgo.Opt{kgo.SeedBrokers(hosts...)}
+         kgo.NewClient(append(options, kgo.TransactionalID(\"t\"))...)
+         r := kafka.NewReader(kafka.ReaderConfig{GroupID: \"g\", IsolationLevel: kafka.ReadCommitted})
+         r.ReadMessage(ctx)",
+    );
+    assert_eq!(
+        guarantees(&project),
+        [
+            "sarama 1.43.3 no no unknown no",
+            "kafka-go 0.4.47 yes no yes no",
+            "franz-go 1.18.1 yes yes yes yes",
+            "kafka-go 0.4.47 no no"
+        ]
+    );
+    let unmet = problems(&project, "--require idempotent");
+    assert_eq!(
+        unmet.iter().filter(|finding| finding.ends_with("requirement-not-met")).count(),
+        2,
+        "{unmet:?}"
+    );
+}
+
+#[test]
+fn unknown_options_give_no_guarantee() {
+    let project = function("kgo.NewClient(append(extra.Options(), kgo.SeedBrokers(hosts...))...)");
+    assert_eq!(guarantees(&project)[0], "franz-go 1.18.1 unknown unknown unknown unknown");
+}
+
+#[test]
+fn the_other_commands_use_the_names_of_the_library() {
+    let project =
+        function("kgo.NewClient(kgo.TransactionalID(\"t\"), kgo.TransactionTimeout(20 * time.Second))");
+    for (command, expected) in [
+        ("effective app.go", "TransactionTimeout 20000 line 2"),
+        ("txn-window app.go --commit-interval 30s", "TransactionTimeout=20000*time.Millisecond too short"),
+        ("simulate app.go", "the old producer is fenced"),
+        ("explain TransactionTimeout", "40000"),
+    ] {
+        let text = output(&project, command);
+        assert!(text.contains(expected), "{command}: {text}");
+    }
+    let sarama = function("sarama.NewAsyncProducer(hosts, sarama.NewConfig())");
+    let text = output(&sarama, "diff app.go --from sarama-1.38.1 --to sarama-1.43.3");
+    assert!(text.contains("Version 1.0.0.0 2.1.0.0"), "{text}");
+    assert!(output(&sarama, "simulate app.go").contains("not modelled"));
+}
+
+#[test]
+fn an_older_preset_lists_these_clients_as_not_checked() {
+    let code = format!("{HEAD}\nvar w = &kafka.Writer{{Topic: \"t\"}}\n");
+    let report =
+        Project::repository(&[("app.go", &code), ("ackward.toml", "preset = \"2026.2\"\n")]).json("check");
+    assert_eq!(rows(&report["findings"], &["rule"]), [""; 0]);
+    assert!(report["not_checked"].to_string().contains("kafka-go client settings"));
+}
+
+#[test]
+fn clients_of_other_languages_never_meet_a_requirement() {
+    for (name, code) in [
+        (
+            "app.js",
+            "const { Kafka } = require('kafkajs')\nconst p = new Kafka({}).producer({ idempotent: true })\n",
+        ),
+        ("App.cs", "using Confluent.Kafka;\nvar p = new ProducerBuilder<int, int>(config).Build();\n"),
+        (
+            "app.rs",
+            "use rdkafka::producer::FutureProducer;\nfn f() { let p: FutureProducer = config.create().unwrap(); }\n",
+        ),
+    ] {
+        let project = Project::repository(&[(name, code)]);
+        let text = output(&project, "guarantees");
+        assert!(text.contains(name) && text.contains("unknown"), "{text}");
+        assert_eq!(project.run_line("check --require idempotent").status, 1, "{name}");
+    }
+}
+
+#[test]
+fn a_reader_that_is_passed_to_another_package_may_commit_there() {
+    let code = format!(
+        "{HEAD}\nfunc Run() {{ r := kafka.NewReader(kafka.ReaderConfig{{GroupID: \"g\"}}); r.FetchMessage(ctx); util.Drain(r) }}\n"
+    );
+    let other = "package util\nimport \"github.com/segmentio/kafka-go\"\nfunc Drain(r *kafka.Reader) { r.ReadMessage(ctx) }\n";
+    let project = Project::repository(&[("go.mod", GO_MOD), ("app.go", &code), ("util/util.go", other)]);
+    assert_eq!(guarantees(&project), ["kafka-go 0.4.47 no unknown"]);
+}
+
+#[test]
+fn the_release_of_a_fork_is_a_guess() {
+    let module = format!("{GO_MOD}replace github.com/IBM/sarama => github.com/elastic/sarama v1.19.1\n");
+    let code = format!("{HEAD}\nfunc Run() {{ sarama.NewAsyncProducer(hosts, sarama.NewConfig()) }}\n");
+    let rows = guarantees(&Project::repository(&[("go.mod", &module), ("app.go", &code)]));
+    assert!(rows[0].starts_with("sarama 1.62.0?"), "{rows:?}");
+}
