@@ -3,7 +3,6 @@
 mod examples;
 mod help;
 mod limits;
-mod manual;
 mod own_blocks;
 mod recorded;
 mod single_files;

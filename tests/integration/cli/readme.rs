@@ -11,9 +11,6 @@ use ackward::version::Version;
 
 use crate::generated::assert_generated;
 
-/// Where their commands run.
-const EXAMPLE: &str = "fixtures/shop";
-
 #[test]
 fn pages_show_what_the_binary_prints() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
@@ -21,7 +18,7 @@ fn pages_show_what_the_binary_prints() {
     let is_markdown = |path: &PathBuf| path.extension().is_some_and(|extension| extension == "md");
     for path in pages.filter(is_markdown).chain([root.join("README.md")]) {
         let page = fs::read_to_string(&path).unwrap().replace("\r\n", "\n");
-        let real = with_real_releases(&with_real_output(&page, &root.join(EXAMPLE)));
+        let real = with_real_releases(&with_real_output(&page, root));
         // Another test regenerates one of these pages at the same time, so only a page that differs may be written.
         if real != page {
             assert_generated(&path, &real);
@@ -29,31 +26,44 @@ fn pages_show_what_the_binary_prints() {
     }
 }
 
-/// The page with what each command in it prints, run in a folder or after `$ cd DIRECTORY`.
-fn with_real_output(page: &str, folder: &Path) -> String {
-    let mut folder = folder.to_owned();
-    let mut blocks = page.split("```console\n");
-    let mut real = blocks.next().unwrap().to_owned();
-    for block in blocks {
-        let (console, rest) = block.split_once("```\n").unwrap();
-        real.push_str("```console\n");
-        if let Some(directory) = console.lines().find_map(|line| line.strip_prefix("$ cd ")) {
-            folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(directory);
-            real.extend(["$ cd ", directory, "\n"]);
+/// The page with the output of each command in its console blocks, run as written in the repository's root.
+fn with_real_output(page: &str, root: &Path) -> String {
+    let mut real = String::new();
+    let mut is_console = false;
+    for line in page.split_inclusive('\n') {
+        if line.starts_with("```") {
+            is_console = line == "```console\n";
+            real.push_str(line);
+        } else if let Some(command) = line.strip_prefix("$ ") {
+            assert!(is_console, "only a console block is tested: {line}");
+            real.push_str(line);
+            real.push_str(&output_of(command.trim_end(), root));
+        } else if !is_console {
+            real.push_str(line);
         }
-        for command in console.lines().filter_map(|line| line.strip_prefix("$ ackward ")) {
-            let output = Command::new(env!("CARGO_BIN_EXE_ackward"))
-                .args(command.split(' '))
-                .current_dir(&folder)
-                .env_clear()
-                .output()
-                .unwrap();
-            let text = String::from_utf8(output.stdout).unwrap() + &String::from_utf8(output.stderr).unwrap();
-            real.extend(["$ ackward ", command, "\n", &text]);
-        }
-        real.extend(["```\n", rest]);
     }
     real
+}
+
+/// Runs `ackward ARGUMENTS` or `cat FILE`. Any other command, such as `cd`, fails the test.
+fn output_of(command: &str, root: &Path) -> String {
+    let needs_shell = command.contains(['"', '\'', '|', '<', '>', '$', '*', '&', ';', '#']);
+    assert!(!needs_shell, "an example cannot use shell syntax: {command}");
+    if let Some(file) = command.strip_prefix("cat ") {
+        return fs::read_to_string(root.join(file)).unwrap().replace("\r\n", "\n");
+    }
+    let Some(arguments) = command.strip_prefix("ackward ") else {
+        panic!("an example can only run ackward or cat: {command}");
+    };
+    let output = Command::new(env!("CARGO_BIN_EXE_ackward"))
+        .args(arguments.split(' '))
+        .current_dir(root)
+        .env_clear()
+        .output()
+        .unwrap();
+    let text = String::from_utf8(output.stdout).unwrap() + &String::from_utf8(output.stderr).unwrap();
+    assert!(matches!(output.status.code(), Some(0 | 1)), "{command} failed: {text}");
+    text
 }
 
 /// The README says which releases are known.
