@@ -3,6 +3,7 @@
 
 mod classes;
 mod config_def;
+mod description;
 pub(crate) mod family;
 mod hash;
 mod java;

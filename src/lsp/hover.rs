@@ -20,7 +20,14 @@ const MAX_VALUES: usize = 20;
 
 pub(super) fn hover(document: OpenDocument<'_>, position: Position, markup: Markup) -> Option<Hover> {
     let clients = Clients::load(document)?;
-    let mut page = Page { document, markup, definitions: Vec::new(), values: Vec::new(), notes: Vec::new() };
+    let mut page = Page {
+        document,
+        markup,
+        definitions: Vec::new(),
+        description: None,
+        values: Vec::new(),
+        notes: Vec::new(),
+    };
     let (mut range, mut all_releases) = (None, VersionSet::NONE);
     for (config, releases) in clients.configs() {
         for target in targets(document, config.document, position) {
@@ -85,6 +92,7 @@ struct Page<'a> {
     document: OpenDocument<'a>,
     markup: Markup,
     definitions: Lines,
+    description: Option<&'static str>,
     values: Lines,
     notes: Lines,
 }
@@ -124,6 +132,7 @@ impl Page<'_> {
         for Resolved { info, client, value, origin } in resolved {
             let definition = format!("{}: {}", markup.code(info.name), markup.text(&info.summary()));
             include(&mut self.definitions, definition, release);
+            self.description = self.description.or(info.description());
             let [client, origin] =
                 [format!("{client}{file}{label}"), origin].map(|text| markup.text(&secrets.scrub(&text)));
             let value = value.map_or("unknown".into(), |value| markup.code(&secrets.scrub(&value)));
@@ -148,6 +157,7 @@ impl Page<'_> {
             ));
         }
         let mut paragraphs: Vec<String> = self.definitions.iter().map(qualify).collect();
+        paragraphs.extend(self.description.map(|text| self.markup.text(text)));
         paragraphs.extend((!values.is_empty()).then(|| format!("Effective value:\n{}", values.join("\n"))));
         paragraphs.extend(self.notes.iter().map(|(note, _)| note.clone()));
         paragraphs.join("\n\n")

@@ -50,6 +50,10 @@ impl KeyInfo {
         }
     }
 
+    pub(super) fn description(&self) -> Option<&'static str> {
+        self.definition?.0.key.description()
+    }
+
     pub(super) fn accepts(&self, text: &str) -> bool {
         Value::parse(self.kind, text).and_then(|mut value| value.validate(self.validator)).is_ok()
     }

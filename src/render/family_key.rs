@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use super::{
     Look, definitions,
-    key::{default, values},
+    key::{default, values, write_description},
     list,
 };
 use crate::{
@@ -18,7 +18,8 @@ pub(crate) fn write(name: &str, follows_text: bool, look: Look, out: &mut dyn Wr
     let mut is_known = false;
     let keys = families.filter_map(|family| Some((family, KeyId::named_in(family, name)?)));
     for (family, key) in keys.filter(|(_, key)| !key.has(Trait::Derived)) {
-        if follows_text || is_known {
+        let is_first = !follows_text && !is_known;
+        if !is_first {
             writeln!(out)?;
         }
         is_known = true;
@@ -27,6 +28,9 @@ pub(crate) fn write(name: &str, follows_text: bool, look: Look, out: &mut dyn Wr
         heading.extend((!names.is_empty()).then(|| format!("also named {}", list(&names))));
         heading.extend(key.has(Trait::Duration).then(|| "a duration, shown in milliseconds".into()));
         writeln!(out, "{}", look.fill(&heading.join(", "), "", "  "))?;
+        if is_first {
+            write_description(key, look, out)?;
+        }
         let tables = Client::ALL.into_iter().map(|client| (client.name(), rows(key, family, client)));
         let tables = tables.filter(|(_, rows)| !rows.is_empty());
         definitions::write(["releases", "default", "values"], tables, look, out)?;

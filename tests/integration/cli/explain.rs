@@ -20,6 +20,9 @@ fn a_key_release_by_release() {
         snapbox::str![[r#"
 linger.ms: a setting of producers
 
+How long a batch waits for more records before it is sent. A longer wait gives
+larger batches and more latency.
+
 producer
  releases          type  default  values      importance
  0.9.0.0 to 2.0.1  LONG  0        at least 0  medium

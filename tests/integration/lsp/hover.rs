@@ -21,6 +21,8 @@ fn each_profile_has_its_value_and_origin() {
         str![[r#"
 `acks`: string, default all; valid values: all, -1, 0, 1
 
+How many replicas must have a record before a send succeeds: none (0), the leader (1), or all in-sync replicas.
+
 Effective value:
 - producer: `-1` (line 4)
 - producer in application-prod.yml (profile prod): `1` (line 1; overrides all (application.yml:4))
@@ -39,6 +41,8 @@ fn releases_are_named_where_they_differ() {
 `linger.ms`: long, default 0; valid values: at least 0 (on 3.9.1)
 
 `linger.ms`: long, default 5; valid values: at least 0 (on 4.0.0)
+
+How long a batch waits for more records before it is sent. A longer wait gives larger batches and more latency.
 
 Effective value:
 - producer: `20` (line 1)
@@ -67,6 +71,8 @@ kafka-clients 3.9.1 (ackward.toml:1)
         streams("consumer.enable.auto.commit=true"),
         str![[r#"
 `enable.auto.commit`: boolean, default true
+
+Whether the consumer commits offsets periodically by itself, instead of when the application says so.
 
 Effective value:
 - global-consumer: `false` (Streams commits offsets every commit.interval.ms)
