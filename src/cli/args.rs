@@ -12,16 +12,22 @@ use super::{
 };
 use crate::workspace::project::nearest;
 
+const EXAMPLES: &str = "\
+Examples:
+  ackward                                      Check the current directory
+  ackward producer.properties --client 3.9.1   Check one file on one release
+  ackward --diff-base origin/main              Report only new findings
+  ackward guarantees                           List what each client guarantees
+  ackward explain linger.ms                    Explain a setting, rule or error
+
+`ackward check --help` lists all options of the default command.
+Exit status: 0 passed, 1 findings at or above --fail-on, 2 incomplete run.";
+
 /// Lint Kafka client configuration and size transaction timeouts
-///
-/// Resolves the effective settings of each client for its exact release, and reports problems at the line
-/// that causes them.
 #[derive(Parser, Debug)]
 #[command(name = "ackward", version)]
 #[command(override_usage = "ackward [OPTIONS] [PATH]...\n       ackward <COMMAND>")]
-#[command(
-    after_help = "Exit status: 0 no findings at or above --fail-on, 1 findings, 2 invalid usage or unreadable input."
-)]
+#[command(after_help = EXAMPLES)]
 pub struct Cli {
     /// What to do.
     #[command(subcommand)]
@@ -49,7 +55,13 @@ impl Cli {
     /// command's and forgotten.
     pub fn read(args: impl IntoIterator<Item = OsString>) -> Result<Self, clap::Error> {
         let mut command = Self::command();
-        let matches = command.try_get_matches_from_mut(args)?;
+        let args = Vec::from_iter(args);
+        let matches = match command.try_get_matches_from_mut(&args) {
+            Err(error) if error.kind() == ErrorKind::DisplayHelp => {
+                Self::overview().try_get_matches_from(&args)?
+            }
+            result => result?,
+        };
         if let Some((name, _)) = matches.subcommand() {
             let typed = |id: &&clap::Id| matches.value_source(id.as_str()) == Some(ValueSource::CommandLine);
             if matches
@@ -62,6 +74,12 @@ impl Cli {
             }
         }
         Self::from_arg_matches(&matches)
+    }
+
+    /// The command for the top-level help, which leaves the options to `check --help`.
+    fn overview() -> clap::Command {
+        Self::command()
+            .mut_args(|arg| if arg.is_global_set() || arg.is_positional() { arg } else { arg.hide(true) })
     }
 }
 

@@ -2,10 +2,16 @@
 
 use std::io::Write;
 
-use clap::{Command, ValueEnum};
+use clap::{Arg, Command, ValueEnum, builder::PossibleValuesParser};
 use clap_complete::Shell;
 
 use super::{Error, Status, terminal::Terminal};
+use crate::{
+    analysis::rule::rules,
+    base::version::{Family, VersionSet},
+    model::resolve::Guarantee,
+    render::check::Format,
+};
 
 /// What to write for the command line itself.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
@@ -36,9 +42,34 @@ impl Target {
                 return Ok(out);
             }
         };
+        command.build();
+        command = command.mut_args(with_values).mut_subcommands(|command| command.mut_args(with_values));
         clap_complete::generate(shell, &mut command, "ackward", &mut out);
+        if self == Self::Fish {
+            // The generator leaves out positional arguments.
+            let (condition, ids) = ("__fish_ackward_using_subcommand explain", rule_ids().join(" "));
+            writeln!(out, "complete -c ackward -n \"{condition}\" -a \"{ids}\"")?;
+        }
         Ok(out)
     }
+}
+
+fn rule_ids() -> Vec<&'static str> {
+    rules().iter().map(|rule| rule.id).collect()
+}
+
+/// Lists the usual values of an argument whose own parser accepts more than a list.
+fn with_values(arg: Arg) -> Arg {
+    let releases = Family::ALL.iter().flat_map(|family| VersionSet::all_of(*family).iter());
+    let values: Vec<&'static str> = match arg.get_long().unwrap_or(arg.get_id().as_str()) {
+        _ if !arg.get_possible_values().is_empty() => return arg,
+        "select" | "ignore" | "what" => rule_ids(),
+        "client" | "from" | "to" => releases.map(|release| &*release.to_string().leak()).collect(),
+        "format" => Format::ALL.map(Format::name).into(),
+        "require" => Guarantee::ALL.map(Guarantee::name).into(),
+        _ => return arg,
+    };
+    arg.value_parser(PossibleValuesParser::new(values))
 }
 
 /// Writes it to standard output.

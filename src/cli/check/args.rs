@@ -21,7 +21,8 @@ pub struct CheckArgs {
     #[allow(missing_docs, reason = "a doc comment would become the help text")]
     pub reading: ReadingArgs,
 
-    /// Output format; FORMAT=FILE writes it to a file; can be repeated
+    /// text, concise, json, sarif, github, gitlab, junit, checkstyle, rdjson or markdown; FORMAT=FILE writes it to
+    /// a file; can be repeated
     #[arg(long, value_name = "FORMAT[=FILE]", help_heading = "Output")]
     pub format: Vec<FormatSpec>,
 

@@ -14,12 +14,16 @@ pub struct BaselineArgs {
     #[arg(long, value_name = "REV")]
     pub diff_base: Option<String>,
 
-    /// Report only findings that are not in this baseline
+    /// Report only findings that are not in this baseline [default: `baseline` in ackward.toml]
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     pub baseline: Option<PathBuf>,
 
-    /// Save the findings as a baseline [default: ackward-baseline.json]; with --baseline, only remove fixed
-    /// findings from it
+    /// Also report the findings in the baseline of ackward.toml
+    #[arg(long, conflicts_with_all = ["baseline", "write_baseline"])]
+    pub(crate) no_baseline: bool,
+
+    /// Save the findings as a baseline [default: that of ackward.toml, or ackward-baseline.json]; with
+    /// --baseline, only remove fixed findings from it
     #[arg(long, value_name = "FILE.json", value_hint = ValueHint::FilePath)]
     #[allow(clippy::option_option, reason = "the flag with or without a value")]
     pub write_baseline: Option<Option<PathBuf>>,

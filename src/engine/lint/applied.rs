@@ -204,6 +204,9 @@ pub struct Lookup {
 pub(crate) struct GateOptions {
     pub(crate) required: Option<Arc<Requirement>>,
     pub(crate) fails_on_unchecked: bool,
+    /// Whether to disregard the `baseline` of `ackward.toml`.
+    #[cfg(feature = "system")]
+    pub(crate) ignores_baseline: bool,
     /// Whether to resolve the guarantees of every client.
     pub(crate) lists_clients: bool,
     pub(crate) detail: Detail,

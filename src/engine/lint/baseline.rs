@@ -1,12 +1,13 @@
 //! Findings that are known already are kept back, or become known.
 
 use std::{
+    collections::BTreeSet,
     io,
     path::{Path, PathBuf},
     sync::Arc,
 };
 
-use super::{Error, Notices, run::Run};
+use super::{Error, Notices, Unheard, applied::Lookup, run::Run};
 use crate::{
     analysis::fix::write_new,
     analysis::report::{Base, Baseline, DEFAULT_FILE, Known},
@@ -14,6 +15,7 @@ use crate::{
     base::source::{Source, plain, slashed},
     base::spoken::counted,
     base::vfs::{Disk, FileSystem, read_named},
+    workspace::git::shown_in,
 };
 
 /// Which findings are known already, and which are to be.
@@ -33,7 +35,49 @@ impl Baselines {
         self.apply_in(Arc::new(Disk), run, here, notices)
     }
 
-    pub(super) fn apply_in(
+    /// Applies the named baseline, or else those that the `ackward.toml` files of the run name.
+    ///
+    /// If `is_partial`, the report lacks the findings of a base revision, so stale entries cannot be told.
+    pub(super) fn apply_with_configured(
+        &self,
+        lookup: &Lookup,
+        is_partial: bool,
+        run: &mut Run,
+        notices: &mut dyn Notices,
+    ) -> Result<(), Error> {
+        let (files, here) = (&lookup.file_system, &lookup.here);
+        let paths: BTreeSet<&Path> =
+            run.tasks.iter().filter_map(|task| task.applied.project.baseline()).collect();
+        let configured: Vec<PathBuf> =
+            paths.into_iter().map(|path| shown_in(&**files, path, here).into()).collect();
+        if self.write {
+            let only = configured.first().filter(|_| configured.len() == 1 && self.known.is_none());
+            let target = self.target.as_ref().or(only).cloned();
+            let path = target.clone().or_else(|| self.known.clone()).unwrap_or_else(|| DEFAULT_FILE.into());
+            Self { target, ..self.clone() }.apply_in(Arc::clone(files), run, here, notices)?;
+            let is_configured = configured.iter().any(|one| plain(here.join(one)) == plain(here.join(&path)));
+            let shown = slashed(&path);
+            if is_configured {
+                notices.note(&format!("next, commit {shown}"));
+            } else if self.known.is_none() {
+                notices
+                    .note(&format!("next, add `baseline = {shown:?}` to ackward.toml and commit both files"));
+            }
+            return Ok(());
+        }
+        let baselines = match &self.known {
+            Some(named) => vec![named.clone()],
+            None if lookup.gate.ignores_baseline => Vec::new(),
+            None => configured,
+        };
+        for path in baselines {
+            let notices: &mut dyn Notices = if is_partial { &mut Unheard } else { &mut *notices };
+            Self { known: Some(path), ..Self::default() }.apply_in(Arc::clone(files), run, here, notices)?;
+        }
+        Ok(())
+    }
+
+    fn apply_in(
         &self,
         file_system: Arc<dyn FileSystem>,
         run: &mut Run,

@@ -200,7 +200,7 @@ impl Check {
         let run = &mut pass.run;
         // The baseline must see every finding of a listed file, or it would take the others for fixed.
         run.report.findings.extend(pass.unaffected.iter().cloned());
-        self.baselines.apply_in(Arc::clone(&request.lookup.file_system), run, &self.scope.here, notices)?;
+        self.baselines.apply_with_configured(&request.lookup, self.diff_base.is_some(), run, notices)?;
         run.report.findings.retain(|finding| !pass.unaffected.contains(finding));
         run.report.suppressed.retain(|known| !pass.unaffected.contains(&known.finding));
         Ok(changed)

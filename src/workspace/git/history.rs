@@ -55,6 +55,10 @@ impl Git {
     pub fn base(&self, revision: &str) -> Result<String, GitError> {
         let commit = format!("{revision}^{{commit}}");
         let commit = run(&self.top, ["rev-parse", "--verify", "--quiet", "--end-of-options", &commit]);
+        if commit.is_err() && revision == "HEAD" {
+            // Before the first commit, everything is new.
+            return run(&self.top, ["hash-object", "-t", "tree", "--stdin"]).map(|empty| text(&empty));
+        }
         let refused = |what: String| {
             let shallow = run(&self.top, ["rev-parse", "--is-shallow-repository"])
                 .is_ok_and(|answer| text(&answer) == "true");

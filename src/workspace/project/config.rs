@@ -201,7 +201,7 @@ impl Config {
 }
 
 /// The top-level keys that [`Config`] lacks.
-const GATE_KEYS: [&str; 2] = ["fail-on-unchecked", "require"];
+const GATE_KEYS: [&str; 3] = ["baseline", "fail-on-unchecked", "require"];
 
 /// Reads either the [`GATE_KEYS`] of a file or all the others.
 pub(super) fn read_table<T: DeserializeOwned>(source: &Source, of_gate: bool) -> Result<T, Error> {

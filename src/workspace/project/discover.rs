@@ -81,6 +81,8 @@ pub struct Layer {
     /// Each `[[require]]` with its `paths`.
     requirements: Vec<(Globs, Arc<Requirement>)>,
     fail_on_unchecked: Option<bool>,
+    #[cfg_attr(not(feature = "system"), expect(dead_code, reason = "baselines are files"))]
+    baseline: Option<PathBuf>,
     source: Source,
 }
 
@@ -223,6 +225,12 @@ impl Project {
         self.layers.iter().find_map(|layer| layer.fail_on_unchecked).unwrap_or(false)
     }
 
+    /// The absolute path of the configured baseline.
+    #[cfg(feature = "system")]
+    pub(crate) fn baseline(&self) -> Option<&Path> {
+        self.layers.iter().find_map(|layer| layer.baseline.as_deref())
+    }
+
     /// Whether files of one folder may have different settings.
     pub fn tells_files_apart(&self) -> bool {
         self.layers
@@ -252,6 +260,7 @@ impl Layer {
         Ok(Self {
             requirements: requirements.collect::<Result<_, Error>>()?,
             fail_on_unchecked: gate.fail_on_unchecked,
+            baseline: gate.baseline.as_ref().map(|path| plain(folder.join(path))),
             exclude,
             overrides: overrides?,
             override_index: OverrideIndex::new(&config),

@@ -1,8 +1,8 @@
-//! The keys of `ackward.toml` that say what a run must prove: `[[require]]` and `fail-on-unchecked`.
+//! The keys of `ackward.toml` that say what a run must prove: `[[require]]`, `fail-on-unchecked` and `baseline`.
 //!
 //! [`Config`](super::Config) is released with only public fields and cannot grow, so they are read separately.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -22,6 +22,8 @@ use crate::{
 #[derive(Debug, Default, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case", default)]
 pub(super) struct Gate {
+    /// Report only findings that are not in this baseline. The path is relative to this file.
+    pub(super) baseline: Option<PathBuf>,
     /// Report each file or client that could not be checked as an error of the rule `not-checked`.
     pub(super) fail_on_unchecked: Option<bool>,
     /// Guarantees and settings that clients must have. Those of an extended file apply too.

@@ -34,6 +34,8 @@ pub fn text(seen: &Seen) -> String {
          #fail-on = \"warning\"\n\n\
          # Also fail if a file or a client cannot be checked.\n\
          #fail-on-unchecked = true\n\n\
+         # Report only findings that are not in this file. `ackward --write-baseline` creates it.\n\
+         #baseline = \"ackward-baseline.json\"\n\n\
          # Files to skip, in .gitignore syntax, even if a hook names them.\n\
          #exclude = [\"legacy/\", \"*.template\"]\n\n\
          # Rules to disable. `ackward rules` lists them all.\n\

@@ -130,3 +130,64 @@ fn entries_hold_the_file_rule_keys_and_values_but_no_line() {
     folder.write("a.properties", b"acks=1\nlinger.ms=2s\n");
     assert_eq!(check().findings(), ["value-not-a-number:2"]);
 }
+
+#[test]
+fn the_baseline_of_ackward_toml_applies_without_a_flag() {
+    let project = Project::repository(&[("a/producer.properties", "acks=1\n")]);
+    let written = project.run_line("--write-baseline");
+    assert!(
+        written.err.contains("add `baseline = \"ackward-baseline.json\"` to ackward.toml"),
+        "{}",
+        written.err
+    );
+    assert_eq!(project.run_line("check").status, 1);
+    project.write("ackward.toml", "baseline = \"ackward-baseline.json\"\n");
+    project.write("a/ackward.toml", "extends = \"../ackward.toml\"\n");
+    for (arguments, status) in
+        [("check", 0), ("check a/producer.properties", 0), ("--no-baseline", 1), ("--isolated", 1)]
+    {
+        assert_eq!(project.run_line(arguments).status, status, "{arguments}");
+    }
+    project.write("b/producer.properties", "acks=1\n");
+    assert_eq!(project.run_line("check").status, 1);
+}
+
+#[test]
+fn each_directory_can_have_its_own_baseline() {
+    let project = Project::repository(&[
+        ("a/producer.properties", "acks=1\n"),
+        ("a/ackward.toml", "baseline = \"known.json\"\n"),
+        ("b/producer.properties", "acks=1\n"),
+        ("b/ackward.toml", "baseline = \"known.json\"\n"),
+    ]);
+    let missing = project.run_line("check");
+    assert!(missing.status == 2 && missing.err.contains("a/known.json"), "{}", missing.err);
+    for directory in ["a", "b"] {
+        let written = project.run_line(&format!("check {directory} --write-baseline"));
+        assert!(written.err.contains(&format!("next, commit {directory}/known.json")), "{}", written.err);
+    }
+    assert_eq!(project.run_line("check").status, 0);
+}
+
+#[test]
+fn everything_is_new_before_the_first_commit() {
+    let project = Project::with(&[("producer.properties", "acks=1\n")]);
+    project.git(&["init", "-q"]);
+    assert_eq!(project.run_line("--diff-base HEAD").status, 1);
+    project.write("producer.properties", "acks=all\n");
+    assert_eq!(project.run_line("--diff-base HEAD").status, 0);
+}
+
+#[test]
+fn a_diff_base_does_not_make_baseline_entries_stale() {
+    let project = Project::with(&[
+        ("producer.properties", "acks=1\n"),
+        ("ackward.toml", "baseline = \"known.json\"\n"),
+    ]);
+    project.git(&["init", "-q"]);
+    project.run_line("--write-baseline");
+    project.git(&["add", "."]);
+    project.git(&["commit", "-qm", "start"]);
+    let run = project.run_line("--diff-base HEAD");
+    assert!(run.status == 0 && !run.err.contains("stale"), "{}", run.err);
+}

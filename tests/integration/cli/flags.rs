@@ -266,3 +266,22 @@ Found 2 warnings in 2 files. Checked 2 clients (kafka-clients 3.9.1): 2
 "#]],
     );
 }
+
+#[test]
+fn the_top_level_help_is_short_and_check_lists_the_options() {
+    let project = Project::repository(&[]);
+    let help = project.run_line("--help").out;
+    assert!(help.lines().count() <= 50 && help.contains("Examples:"), "{help}");
+    assert!(project.run_line("check --help").out.contains("--write-baseline"));
+}
+
+#[test]
+fn completions_offer_rules_releases_and_formats() {
+    for shell in ["bash", "zsh", "fish"] {
+        let script = Project::repository(&[]).run(&["completions", shell]).out;
+        for value in ["idempotence-silently-off", "3.9.1", "librdkafka-2.6.1", "idempotent"] {
+            assert!(script.contains(value), "{shell}: {value}");
+        }
+        assert!(script.contains("rdjson markdown") || script.contains("rdjson\\t"), "{shell}");
+    }
+}
