@@ -30,6 +30,8 @@ pub(super) struct Checked {
     pub(super) findings: Vec<(PathBuf, Diagnostic)>,
     /// The errors for which `ackward check` would exit with status 2.
     pub(super) errors: Vec<(PathBuf, Diagnostic)>,
+    /// Earlier findings of the document, if it now has a syntax error.
+    pub(super) kept: Vec<Diagnostic>,
     /// Warnings, and the settings that were not checked.
     pub(super) log: Vec<String>,
     /// The files that were read or looked for, and the directories that were listed.
@@ -53,7 +55,7 @@ impl Checked {
             log.push(format!("findings omitted: the limit is {MAX_FINDINGS} for each rule and file"));
         }
         let findings = Shown::all(&report).map(|shown| convert(&shown, &report, document, editor)).collect();
-        Self { report, findings, errors, log, dependencies: files.paths() }
+        Self { report, findings, errors, kept: Vec::new(), log, dependencies: files.paths() }
     }
 
     /// The result of a check that did not finish.

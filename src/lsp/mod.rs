@@ -8,6 +8,7 @@ mod clients;
 mod completion;
 mod hover;
 mod key_info;
+mod last_valid;
 mod markup;
 mod positions;
 mod publisher;

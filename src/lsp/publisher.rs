@@ -10,7 +10,12 @@ use gen_lsp_types::{
 };
 use lsp_server::Notification;
 
-use super::{buffer::Buffer, checked::Checked, workspace::Workspace};
+use super::{
+    buffer::Buffer,
+    checked::Checked,
+    last_valid::{LastValid, is_syntax_error},
+    workspace::Workspace,
+};
 use crate::base::source::escaped;
 
 /// The maps are by document key.
@@ -20,6 +25,7 @@ pub(super) struct Publisher {
     results: BTreeMap<PathBuf, Checked>,
     /// The version and the diagnostics that the editor has.
     published: BTreeMap<PathBuf, (Option<i32>, Vec<Diagnostic>)>,
+    last_valid: BTreeMap<PathBuf, LastValid>,
     logged: HashSet<String>,
     last_edited: PathBuf,
 }
@@ -56,15 +62,31 @@ impl Publisher {
     pub(super) fn update(
         &mut self,
         key: &Path,
-        checked: Checked,
+        mut checked: Checked,
         workspace: &Workspace,
     ) -> Vec<Notification> {
+        if let Some(buffer) = workspace.buffers.get(key) {
+            self.keep_findings(buffer, &mut checked);
+        }
         let new_lines = checked.log.iter().filter(|line| self.logged.insert((*line).clone()));
         let log =
             new_lines.map(|line| LogMessageParams { kind: MessageType::Info, message: escaped(line).into() });
         let log: Vec<_> = log.map(|params| Notification::new("window/logMessage".into(), params)).collect();
         self.results.insert(key.into(), checked);
         [self.publish(key, workspace), log].concat()
+    }
+
+    fn keep_findings(&mut self, buffer: &Buffer, checked: &mut Checked) {
+        let own = checked.findings.iter().filter(|(file, _)| *file == buffer.key);
+        let diagnostics: Vec<Diagnostic> = own.map(|(_, diagnostic)| diagnostic.clone()).collect();
+        if !diagnostics.iter().any(is_syntax_error) {
+            self.last_valid.insert(buffer.key.clone(), LastValid { text: buffer.text.clone(), diagnostics });
+        } else if let Some(last) = self.last_valid.get(&buffer.key) {
+            checked.kept = last.moved_to(&buffer.text);
+            checked
+                .kept
+                .retain(|old| diagnostics.iter().all(|new| (new.range, &new.code) != (old.range, &old.code)));
+        }
     }
 
     /// Publishes and clears the diagnostics of other files. They would flicker if results were still stale.
@@ -79,6 +101,7 @@ impl Publisher {
     /// Clears the diagnostics of a document that was closed, under the URI that the editor used for it.
     pub(super) fn clear(&mut self, buffer: Buffer) -> Notification {
         self.published.remove(&buffer.key);
+        self.last_valid.remove(&buffer.key);
         diagnostics_notification(buffer.uri, None, Vec::new())
     }
 
@@ -116,6 +139,7 @@ impl Publisher {
                 }
             }
         }
+        diagnostics.extend(self.result(key).into_iter().flat_map(|checked| checked.kept.clone()));
         diagnostics
     }
 }

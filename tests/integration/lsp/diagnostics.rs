@@ -214,3 +214,28 @@ fn a_buffer_is_checked_in_the_encoding_of_its_file() {
         );
     }
 }
+
+#[test]
+fn findings_stay_while_a_line_is_half_typed() {
+    let (name, yaml) =
+        ("application.yml", |line| format!("spring:\n  kafka:\n{line}    producer:\n      acks: 1\n"));
+    let (_folder, mut editor) = start(&[]);
+    editor.open(name, &yaml(""));
+    assert_eq!(editor.codes(name), SILENTLY_OFF);
+    let version = editor.change(name, &yaml("    client-id: a\n    bootstr\n"));
+    let published = editor.wait_for(|message| message["params"]["version"] == version);
+    let [syntax, kept] = &published["params"]["diagnostics"].as_array().unwrap()[..] else {
+        panic!("{published}")
+    };
+    assert_eq!(syntax["code"], "broken-syntax");
+    assert_eq!((&kept["code"], &kept["range"]["start"]["line"]), (&json!(SILENTLY_OFF[0]), &json!(5)));
+}
+
+#[test]
+fn the_baseline_of_ackward_toml_hides_known_findings() {
+    let (folder, mut editor) =
+        start(&[(PRODUCER, "acks=1\n"), ("ackward.toml", "baseline = \"known.json\"\n")]);
+    assert_eq!(folder.run_line("--write-baseline").status, 0);
+    editor.open(PRODUCER, "acks=1\n");
+    assert_eq!(editor.codes(PRODUCER), NONE);
+}
