@@ -26,7 +26,11 @@ fn every_rule_of_a_preset_is_in_the_catalogue() {
 
 #[test]
 fn a_released_preset_never_changes() {
-    for (name, expected) in [("2026.1", 0x94d7_fc62_d7d5_54e4_u64), ("2026.2", 0x17cf_2640_981a_53e9)] {
+    for (name, expected) in [
+        ("2026.1", 0x94d7_fc62_d7d5_54e4_u64),
+        ("2026.2", 0x17cf_2640_981a_53e9),
+        ("2026.3", 0x2dbc_c149_a3cf_1c7c),
+    ] {
         let mut hash = Sha256::new();
         for (id, severity) in Preset::named(name).unwrap().rules() {
             hash.update(format!("{id}\t{}\n", severity.name()));
