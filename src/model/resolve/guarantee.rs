@@ -204,7 +204,9 @@ fn describe(setting: &Setting<'_>, client: &Effective<'_>, is_decided: bool) -> 
             format!("{name} depends on whether code sets group.id")
         }
         _ if !is_decided => format!("{name} conflicts with another setting"),
-        (_, _, Some(because)) if setting.origin == Origin::Override => format!("{name}={value} ({because})"),
+        (_, _, Some(because)) if setting.origin == Origin::Override || setting.declared.is_some() => {
+            format!("{name}={value} ({because})")
+        }
         (_, Some(By::Entry(_)), _) => format!("{name}={value}"),
         _ if setting.value == Value::Null => format!("{name} is not set"),
         _ => format!("{name} defaults to {value} in this release of {}", client.version.family()),
