@@ -21,7 +21,7 @@ inputs:
     description: Also write SARIF to this file, for github/codeql-action/upload-sarif
     default: ''
   version:
-    description: Ignored; the action builds ackward from the commit that the workflow references
+    description: Ignored; the action runs the ackward of the commit that the workflow references
     deprecationMessage: The commit in `uses` selects the version.
     required: false
   args:
@@ -31,10 +31,88 @@ inputs:
 runs:
   using: composite
   steps:
-    - name: Build ackward
+    - name: Identify the source
+      id: source
       shell: bash
       working-directory: ${{ github.action_path }}
-      run: cargo install --locked --force --path .
+      env:
+        ACKWARD_REPOSITORY: ${{ github.action_repository }}
+        ACKWARD_REF: ${{ github.action_ref }}
+      run: |
+        # Commits after a release keep its version, so only the tag's own commit may use the release's binary.
+        tag=v$(sed -n 's/^version = "\(.*\)".*/\1/p' Cargo.toml | head -n 1)
+        url='' revision=''
+        # Inside another composite action, the context can describe that action. The path always describes this one.
+        if [[ $PWD == */"$ACKWARD_REPOSITORY/$ACKWARD_REF" ]]; then
+          url=$GITHUB_SERVER_URL/$ACKWARD_REPOSITORY revision=$ACKWARD_REF
+        elif [ -e .git ] && changes=$(git status --porcelain) && [ -z "$changes" ]; then
+          url=$(git config remote.origin.url | sed 's|://[^/]*@|://|; s|/$||; s|\.git$||') || true
+          revision=$(git rev-parse HEAD)
+        fi
+        if [[ $url == http*://* && $revision =~ ^[0-9a-f]{40}$ ]]; then
+          # An annotated tag has a second line, with its commit.
+          tagged=$(GIT_TERMINAL_PROMPT=0 git ls-remote "$url" "refs/tags/$tag" "refs/tags/$tag^{}" | tail -n 1 | cut -f 1) || true
+          [ "$tagged" != "$revision" ] || revision=$tag
+        fi
+        [ "$revision" != "$tag" ] || echo "base-url=$url/releases/download" >> "$GITHUB_OUTPUT"
+
+        # A binary is reused for the same source files, platform and C library.
+        sources() { find Cargo.toml Cargo.lock build.rs build rules src -type f -print0 | LC_ALL=C sort -z; }
+        digest=$({
+          sources
+          sources | xargs -0 git hash-object --no-filters --
+          getconf GNU_LIBC_VERSION 2> /dev/null || true
+        } | git hash-object --stdin)
+        key=ackward-$RUNNER_OS-$RUNNER_ARCH-$digest
+        printf 'key=%s\ndir=%s\n' "$key" "$RUNNER_TEMP/$key" >> "$GITHUB_OUTPUT"
+
+    - name: Download the release
+      id: download
+      if: steps.source.outputs.base-url != ''
+      shell: bash
+      working-directory: ${{ github.action_path }}
+      env:
+        ACKWARD_BASE_URL: ${{ steps.source.outputs.base-url }}
+        ACKWARD_DIR: ${{ steps.source.outputs.dir }}
+      run: |
+        status=0
+        sh install.sh --no-build --base-url "$ACKWARD_BASE_URL" --dir "$ACKWARD_DIR" || status=$?
+        case $status in
+          0) echo installed=true >> "$GITHUB_OUTPUT" ;;
+          3) echo 'The archive is unavailable; using a build from source.' ;;
+          *) exit "$status" ;;
+        esac
+
+    - name: Restore an earlier build
+      id: cache
+      if: steps.download.outputs.installed != 'true'
+      uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      with:
+        key: ${{ steps.source.outputs.key }}
+        path: ${{ steps.source.outputs.dir }}
+
+    - name: Build ackward
+      if: steps.download.outputs.installed != 'true' && steps.cache.outputs.cache-hit != 'true'
+      shell: bash
+      working-directory: ${{ github.action_path }}
+      env:
+        ACKWARD_DIR: ${{ steps.source.outputs.dir }}
+      run: sh install.sh --dir "$ACKWARD_DIR"
+
+    # Saved before the check: actions/cache itself saves nothing in a job that findings have failed.
+    - name: Save the build
+      if: steps.download.outputs.installed != 'true' && steps.cache.outputs.cache-hit != 'true'
+      uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      with:
+        key: ${{ steps.source.outputs.key }}
+        path: ${{ steps.source.outputs.dir }}
+
+    # Later steps of the job can run ackward too. The directory's name contains no input.
+    - name: Add ackward to the path
+      shell: bash
+      env:
+        ACKWARD_DIR: ${{ steps.source.outputs.dir }}
+      run: echo "$ACKWARD_DIR" >> "$GITHUB_PATH" # zizmor: ignore[github-env]
 
     - name: Check
       shell: bash
