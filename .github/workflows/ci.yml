@@ -62,6 +62,19 @@ jobs:
           persist-credentials: false
       - run: tests/harness/hooks/run
 
+  recipes:
+    name: The install script, the action and the recipes
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      - run: cargo build --locked
+      - run: tests/harness/hooks/install
+      - run: tests/harness/install/run --gradle
+
   editor:
     name: The language server in Neovim
     runs-on: ubuntu-24.04

@@ -52,3 +52,16 @@ jobs:
         run: JAVA_HOME=$JAVA_HOME_17_X64 PATH=$JAVA_HOME_17_X64/bin:$PATH tests/harness/brokers/run
       - name: The library says what was recorded
         run: 'cargo test --test integration brokers::'
+
+  installation:
+    name: Every route of the installation page
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - run: tests/harness/hooks/install --build
