@@ -1,10 +1,13 @@
-//! Runs `check`, `effective` and `simulate` on one pasted file.
+//! Runs `check`, `guarantees`, `effective` and `simulate` on one pasted file.
 
 use std::{collections::BTreeMap, error::Error, sync::Arc};
 
 use serde::{Deserialize, Serialize};
 
-use super::output::{Remarks, capture};
+use super::{
+    guarantees::{self, ClientGuarantees},
+    output::{Remarks, capture},
+};
 use crate::{
     analysis::rule::rule,
     base::source::Source,
@@ -45,6 +48,7 @@ pub(super) struct CheckedFile {
     remarks: Remarks,
     /// The explanation of each reported rule, by id.
     explanations: BTreeMap<&'static str, &'static str>,
+    guarantees: Vec<ClientGuarantees>,
     clients: Vec<ClientValues>,
     strips: Vec<ReleaseStrip>,
     producers: Vec<SimulatedProducer>,
@@ -63,6 +67,7 @@ pub(super) fn run(file: &PastedFile) -> Result<CheckedFile, Box<dyn Error>> {
         let report = EffectiveReport { clients: clients.into_iter(), keys: None };
         (family, values, capture(|out| EffectiveFormat::Json.write(report, Look::default(), out)))
     })?;
+    let files = file.reading(&file.release)?.read(&mut Unheard);
     let all_releases = match family.unwrap_or_default() {
         Family::Java => "all".to_owned(),
         other => format!("{}-all", other.name()),
@@ -73,6 +78,7 @@ pub(super) fn run(file: &PastedFile) -> Result<CheckedFile, Box<dyn Error>> {
         simulate_json: capture(|out| write_json(&simulation, out))?,
         remarks,
         explanations: rules.map(|rule| (rule.id, rule.why)).collect(),
+        guarantees: files.iter().flat_map(|(task, document)| guarantees::list(task, document)).collect(),
         clients,
         strips: file.with_clients(&all_releases, |clients| {
             producers_first(&clients).map(ReleaseStrip::of).collect()

@@ -2,6 +2,7 @@
 
 mod check;
 mod choices;
+mod guarantees;
 mod output;
 mod window;
 

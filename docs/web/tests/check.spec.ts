@@ -25,9 +25,72 @@ for (const [name, text, release] of [
     expect(await app.copy("Simulated failures", "JSON")).toBe(json("simulate", name, text, release));
     const messages = (JSON.parse(report) as Report).findings.map((finding) => finding.message);
     expect(messages).not.toEqual([]);
-    await expect(app.card("Findings").locator("h3")).toHaveText(messages);
+    await expect(app.card("Findings").locator("h3")).toHaveText(
+      messages.map((message) => message.replaceAll("`", "")),
+    );
   });
 }
+
+for (const text of ["acks=1", `${SERVERS}acks=1`]) {
+  test(`reports ${JSON.stringify(text)} on the newest release`, async ({ app }) => {
+    await app.open("#check");
+    const [newest] = JSON.parse(ackward(["check", "-", "--format=json"], text)).files[0].clients;
+    await app.paste(text);
+    await expect(app.card("Findings")).toContainText("acks=1 silently disables idempotence");
+    await expect(app.list("Release")).toHaveValue(newest);
+    await expect(app.card("Guarantees")).toContainText("idempotent no acks=1");
+  });
+}
+
+test("detects the format of a pasted file, and keeps a chosen release", async ({ app }) => {
+  await app.open("#check");
+  await app.list("Release").selectOption("3.9.1");
+  for (const [name, text] of [
+    ...readdirSync("src/check/examples").map((file) => [file, example(file)] as const),
+    ["Orders.java", 'props.put("acks", "1");'],
+    ["application.properties", "%prod.mp.messaging.outgoing.orders.acks=1"],
+    [PROPERTIES, "# props.put(key, value)\nclient.id:\nacks: 1"],
+    ["application.yml", "spring.kafka:\r\n  # Orders\r\n  producer.acks: 1"],
+  ] as const) {
+    await app.paste(text);
+    await expect(app.list("Format")).toHaveValue(name);
+  }
+  await expect(app.card("Findings")).toContainText("silently disables idempotence");
+  await expect(app.list("Release")).toHaveValue("3.9.1");
+});
+
+test("a paste into a text keeps its format", async ({ app, page }) => {
+  await app.open("#check");
+  await app.paste("acks=1\n");
+  await app.list("Format").selectOption("application.properties");
+  await app.field("Configuration or code").press("ControlOrMeta+End");
+  await page.keyboard.press("ControlOrMeta+v");
+  await expect(app.field("Configuration or code")).toHaveText("acks=1acks=1");
+  await expect(app.list("Format")).toHaveValue("application.properties");
+});
+
+test("the guarantees equal the command's", async ({ app }) => {
+  await app.open("#check");
+  for (const [name, text, release = "3.9.1"] of [
+    ...readdirSync("src/check/examples").map((file) => [file, example(file)] as const),
+    [PROPERTIES, SERVERS + "acks=${ACKS}"],
+    [PROPERTIES, `${SERVERS}acks=all`, "librdkafka-2.6.1"],
+    ["Orders.java", example("Orders.java").replace('"1");', '"all"); props.putAll(Settings.load());')],
+  ] as const) {
+    const { clients } = JSON.parse(json("guarantees", name, text, release)) as {
+      clients: { guarantees: Record<string, boolean | null> }[];
+    };
+    const expected = clients
+      .flatMap((client) => Object.entries(client.guarantees))
+      .map(([guarantee, holds]) => `${guarantee} ${holds === null ? "unknown" : holds ? "yes" : "no"}`);
+    expect(expected).not.toEqual([]);
+    await app.check(name, text, release);
+    const rows = await app.card("Guarantees").locator(".guarantees li").allTextContents();
+    expect(rows.map((row) => row.split(" ", 2).join(" ")).toSorted()).toEqual(expected.toSorted());
+  }
+  await app.check(PROPERTIES, SERVERS);
+  await expect(app.card("Guarantees")).toContainText("unknown: its role is unknown");
+});
 
 test("the strip agrees with the command on every release, and selects one", async ({ app, page }) => {
   await app.open("#check");
@@ -48,6 +111,7 @@ test("the strip agrees with the command on every release, and selects one", asyn
     expected,
   );
 
+  await app.list("Release").selectOption("3.0.0");
   await expect(app.card("Simulated failures")).toContainText("A is delivered twice");
   await page.getByRole("radio", { name: "3.0.0: not idempotent" }).press("ArrowRight");
   await expect(app.list("Release")).toHaveValue("3.0.1");

@@ -53,9 +53,15 @@ test("shows each invalid input's message beside it, and no result", async ({ app
   await expect(app.card("Window")).toBeHidden();
 });
 
+test("notes name the fields, not the command's flags", async ({ app }) => {
+  await app.open("#window?commit-interval=30s&commit-latency=12s&restart=180s");
+  await expect(app.card("Window")).toContainText("use “Application”");
+  await expect(app.card("Window")).not.toContainText("--");
+});
+
 test("rejects a link with an unknown input, which would change the verdict", async ({ app, page }) => {
   await app.open(`#window?${EXAMPLE}&visibilty=100s`);
-  await expect(page.getByRole("alert")).toContainText("unknown input `visibilty`");
+  await expect(page.getByRole("alert")).toContainText("unknown input visibilty");
   await expect(app.card("Window")).toBeHidden();
   await page.getByRole("button", { name: "Reset" }).click();
   await expect(app.card("Window")).toBeVisible();

@@ -3,24 +3,26 @@ import type { Choices, PastedFile, Report } from "../engine/types";
 import { useEngine } from "../engine/useEngine";
 import { Card } from "../ui/Card";
 import { Remarks } from "../ui/Remarks";
+import { detectFormat } from "./detectFormat";
 import { Editor } from "./editor";
 import { EffectiveValues } from "./EffectiveValues";
 import { FileOptions } from "./FileOptions";
 import { Findings, MAX_FINDINGS } from "./Findings";
 import { formatOf, FORMATS } from "./formats";
+import { Guarantees } from "./Guarantees";
 import { ReleaseStrip } from "./ReleaseStrip";
 import { Simulation } from "./Simulation";
 
-const EXAMPLE: PastedFile = {
+const EXAMPLE: Omit<PastedFile, "release"> = {
   name: FORMATS[0].name,
   text: FORMATS[0].example,
-  release: "3.0.0",
   role: null,
   complete: false,
 };
 
 export function CheckTab({ choices, active }: { choices: Choices; active: boolean }) {
-  const [file, setFile] = useState(EXAMPLE);
+  const newest = choices.libraries[0]?.[1][0] ?? "";
+  const [file, setFile] = useState<PastedFile>({ ...EXAMPLE, release: newest });
   const { result, error, pending } = useEngine("check", file, 150);
   const report = useMemo(() => result && (JSON.parse(result.check_json) as Report), [result]);
   const host = useRef<HTMLDivElement>(null);
@@ -28,9 +30,10 @@ export function CheckTab({ choices, active }: { choices: Choices; active: boolea
 
   useEffect(() => {
     if (host.current)
-      editorRef.current = new Editor(host.current, EXAMPLE.text, (text) =>
-        setFile((old) => ({ ...old, text })),
-      );
+      editorRef.current = new Editor(host.current, EXAMPLE.text, (text, isPastedWhole) => {
+        const detected = isPastedWhole ? detectFormat(text) : undefined;
+        setFile((old) => ({ ...old, text, name: detected ?? old.name }));
+      });
   }, []);
   useEffect(() => editorRef.current?.setLanguage(formatOf(file.name).language), [file.name]);
   useEffect(() => editorRef.current?.underline(report?.findings.slice(0, MAX_FINDINGS) ?? []), [report]);
@@ -67,6 +70,7 @@ export function CheckTab({ choices, active }: { choices: Choices; active: boolea
               result={result}
               onSelect={(finding) => editorRef.current?.select(finding)}
             />
+            <Guarantees clients={result.guarantees} report={report} />
             <Simulation result={result} />
             <EffectiveValues result={result} />
           </>

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import type { CheckedFile } from "../engine/types";
 import { Card } from "../ui/Card";
 import { CopyButton } from "../ui/CopyButton";
+import { Prose } from "../ui/Prose";
 import { useClientPicker } from "./useClientPicker";
 
 export function EffectiveValues({ result }: { result: CheckedFile }) {
@@ -19,7 +20,7 @@ export function EffectiveValues({ result }: { result: CheckedFile }) {
       }
     >
       <p class="muted">
-        {client.title} on {client.release}. {client.summary.join(" ")}
+        {client.title} on {client.release}. <Prose text={client.summary.join(" ")} />
       </p>
       <table>
         <thead>

@@ -1,6 +1,7 @@
 import type { CheckedFile, Finding, Report } from "../engine/types";
 import { Card } from "../ui/Card";
 import { CopyButton } from "../ui/CopyButton";
+import { Prose } from "../ui/Prose";
 
 /** More would make the page slow. */
 export const MAX_FINDINGS = 200;
@@ -15,7 +16,7 @@ export function Findings({ report, result, onSelect }: Props) {
   return (
     <Card title="Findings" actions={<CopyButton what="JSON" text={result.check_json} />}>
       <p class="muted" role="status">
-        {summary(report)}
+        <Prose text={summary(report)} />
       </p>
       <ul class="findings">
         {report.findings.slice(0, MAX_FINDINGS).map((finding, index) => (
@@ -29,13 +30,17 @@ export function Findings({ report, result, onSelect }: Props) {
               )}{" "}
               {finding.profile && <span class="muted">profile {finding.profile}</span>}
             </p>
-            <h3>{finding.message}</h3>
-            <p>{finding.help}</p>
+            <h3>
+              <Prose text={finding.message} />
+            </h3>
+            <p>
+              <Prose text={finding.help} />
+            </p>
             <details class="muted">
               <summary>
                 <code>{finding.rule}</code>
               </summary>
-              {result.explanations[finding.rule]}
+              <Prose text={result.explanations[finding.rule]} />
             </details>
           </li>
         ))}

@@ -1,5 +1,6 @@
 import type { Status, Strip, Tone } from "../engine/types";
 import { Card } from "../ui/Card";
+import { Prose } from "../ui/Prose";
 import { Remarks } from "../ui/Remarks";
 import { useClientPicker } from "./useClientPicker";
 
@@ -52,7 +53,9 @@ export function ReleaseStrip({ strips, selected, onSelect }: Props) {
               ))}
             </b>
             <span class={`badge ${TONES[status]}`}>{label(status)}</span>
-            <span class="muted">{reason}</span>
+            <span class="muted">
+              <Prose text={reason} />
+            </span>
           </li>
         ))}
       </ul>

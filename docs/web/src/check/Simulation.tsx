@@ -3,6 +3,7 @@ import type { CheckedFile, Scenario, Tone } from "../engine/types";
 import { Card } from "../ui/Card";
 import { CopyButton } from "../ui/CopyButton";
 import { Figure } from "../ui/Figure";
+import { Prose } from "../ui/Prose";
 import { SequenceDiagram } from "./SequenceDiagram";
 import { useClientPicker } from "./useClientPicker";
 
@@ -45,7 +46,9 @@ export function Simulation({ result }: { result: CheckedFile }) {
         {shown.conclusions.map(([label, text], index) => (
           <div key={index}>
             <dt>{label}</dt>
-            <dd>{text}</dd>
+            <dd>
+              <Prose text={text.replace("; pass it with --broker-set", "")} />
+            </dd>
           </div>
         ))}
       </dl>

@@ -1,16 +1,24 @@
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { lintGutter, setDiagnostics } from "@codemirror/lint";
-import { Compartment, type Extension } from "@codemirror/state";
+import { Compartment, type Extension, type Transaction } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import type { Finding } from "../engine/types";
 import { editorTheme } from "./editorTheme";
+
+/** Whether a paste or a drop leaves nothing but blanks of the earlier text. */
+function pastesWholeText(change: Transaction) {
+  if (!change.isUserEvent("input.paste") && !change.isUserEvent("input.drop")) return false;
+  let kept = "";
+  change.changes.iterGaps((from, _, length) => (kept += change.startState.sliceDoc(from, from + length)));
+  return kept.trim() === "";
+}
 
 /** CodeMirror with findings. Tab is not bound, so the keyboard can leave it. */
 export class Editor {
   readonly #language = new Compartment();
   readonly #view: EditorView;
 
-  constructor(host: HTMLElement, doc: string, onChange: (text: string) => void) {
+  constructor(host: HTMLElement, doc: string, onChange: (text: string, isPastedWhole: boolean) => void) {
     // In a shadow root, CodeMirror adds its styles without inline <style> elements, which the CSP forbids.
     const root = host.attachShadow({ mode: "open" });
     const extensions = [
@@ -22,7 +30,9 @@ export class Editor {
       editorTheme,
       this.#language.of([]),
       EditorView.contentAttributes.of({ "aria-label": "Configuration or code", tabindex: "0" }),
-      EditorView.updateListener.of((update) => update.docChanged && onChange(update.state.doc.toString())),
+      EditorView.updateListener.of(({ docChanged, state, transactions }) => {
+        if (docChanged) onChange(state.doc.toString(), transactions.some(pastesWholeText));
+      }),
     ];
     this.#view = new EditorView({ doc, extensions, root, parent: root });
   }

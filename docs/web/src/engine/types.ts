@@ -86,6 +86,7 @@ export interface CheckedFile {
   simulate_json: string;
   remarks: Remark[];
   explanations: Record<string, string>;
+  guarantees: ClientGuarantees[];
   clients: ClientValues[];
   strips: Strip[];
   producers: { title: string; scenarios: Scenario[] }[];
@@ -95,6 +96,7 @@ export interface CheckedFile {
 export interface Report {
   files: { role: string; role_because: string }[];
   findings: Finding[];
+  not_checked: { because: string }[];
 }
 
 export interface Finding {
@@ -107,6 +109,16 @@ export interface Finding {
   profile?: string;
   message: string;
   help: string | null;
+}
+
+export interface ClientGuarantees {
+  role: string | null;
+  name: string | null;
+  line: number | null;
+  profiles: string[];
+  release: string;
+  answers: { guarantee: string; holds: boolean | null; because: string }[];
+  not_read: string | null;
 }
 
 export interface ClientValues {

@@ -1,5 +1,7 @@
 import { bisectCenter, range } from "d3-array";
 import type { Field } from "../engine/types";
+import { Prose } from "../ui/Prose";
+import { withoutFlags } from "./withoutFlags";
 
 /** Slider stops, and how many of the engine's units make one of theirs. */
 const SECONDS = {
@@ -56,7 +58,7 @@ export function SliderField({ field, text, error, pending, onChange }: Props) {
         onInput={(event) => onChange(`${stops[event.currentTarget.valueAsNumber]}${suffix}`)}
       />
       <p id={`${name}-message`} class={`message ${error ? "error" : "warning"}`} aria-live="polite">
-        {error ?? field.warning}
+        <Prose text={withoutFlags(error ?? field.warning ?? "")} />
       </p>
       <p id={`${name}-help`} class="muted">
         {field.help}

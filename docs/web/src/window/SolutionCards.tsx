@@ -5,6 +5,7 @@ import { Figure } from "../ui/Figure";
 import { Remarks } from "../ui/Remarks";
 import { NumberLine } from "./NumberLine";
 import { StallChart } from "./StallChart";
+import { withoutFlags } from "./withoutFlags";
 
 export function SolutionCards({
   solution: { view, markdown, json },
@@ -30,7 +31,7 @@ export function SolutionCards({
             </div>
           ))}
         </dl>
-        <Remarks remarks={view.remarks} />
+        <Remarks remarks={view.remarks.map(([severity, text]) => [severity, withoutFlags(text)])} />
       </Card>
       {view.fixes.length > 0 && (
         <Card title="Ways to make it fit">

@@ -2,6 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { Choices, Form } from "../engine/types";
 import { useEngine } from "../engine/useEngine";
 import { Card } from "../ui/Card";
+import { Prose } from "../ui/Prose";
 import { formInUrl, linkTo } from "./link";
 import { SliderField } from "./SliderField";
 import { Headlines, SolutionCards } from "./SolutionCards";
@@ -45,7 +46,7 @@ export function WindowTab({ choices, active }: { choices: Choices; active: boole
       >
         {result?.errors.link && (
           <p class="message error" role="alert">
-            {result.errors.link}
+            <Prose text={result.errors.link} />
           </p>
         )}
         <div class="field">
@@ -65,7 +66,7 @@ export function WindowTab({ choices, active }: { choices: Choices; active: boole
             ))}
           </select>
           <p id="application-error" class="message error">
-            {result?.errors.for}
+            <Prose text={result?.errors.for} />
           </p>
         </div>
         {result?.fields.map((field) => (

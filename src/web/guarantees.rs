@@ -1,0 +1,64 @@
+//! The rows of `ackward guarantees` for one pasted file.
+
+use serde::Serialize;
+
+use crate::{
+    analysis::{
+        finding::FileId,
+        rule::{File, ListedClient, Target, list_clients},
+    },
+    base::source::escaped,
+    engine::lint::{Context, Task},
+    input::document::Document,
+    kafka::Role,
+};
+
+#[derive(Serialize)]
+pub(super) struct ClientGuarantees {
+    /// `None` if the client was not read.
+    role: Option<&'static str>,
+    name: Option<String>,
+    line: Option<usize>,
+    profiles: Vec<String>,
+    release: String,
+    answers: Vec<Answer>,
+    /// Why there are no answers, if that is so.
+    not_read: Option<String>,
+}
+
+#[derive(Serialize)]
+struct Answer {
+    guarantee: &'static str,
+    /// `None` if it is unknown.
+    holds: Option<bool>,
+    because: String,
+}
+
+/// Each producer and consumer of a file.
+pub(super) fn list(task: &Task, document: &Document) -> Vec<ClientGuarantees> {
+    let classification = task.classify(document);
+    if !classification.is_judged() || document.is_skipped() {
+        return Vec::new();
+    }
+    let file = File { id: FileId(0), document, classification: &classification };
+    let target =
+        Target { is_role_given: task.applied.role.is_some(), ..Target::new(&file, task.applied.clients) };
+    list_clients(&target, &Context::default().options(task)).into_iter().map(row).collect()
+}
+
+fn row(client: ListedClient) -> ClientGuarantees {
+    let answers = client.guarantees.iter().map(|listed| Answer {
+        guarantee: listed.guarantee.name(),
+        holds: listed.answer.holds,
+        because: escaped(&listed.answer.because).into(),
+    });
+    ClientGuarantees {
+        role: client.role.map(Role::name),
+        name: client.name.map(|name| escaped(&name).into()),
+        line: client.line,
+        profiles: client.profiles.iter().map(|name| escaped(name).into()).collect(),
+        release: client.role.map(|_| client.releases.titled()).unwrap_or_default(),
+        answers: answers.collect(),
+        not_read: client.unread,
+    }
+}
