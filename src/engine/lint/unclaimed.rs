@@ -12,7 +12,7 @@ use crate::{
     base::source::{Source, Span},
     input::{
         assembly::InputKind,
-        client::Setting,
+        client::{Client, Setting},
         document::{Document, Gap},
     },
     model::classify::Kind,
@@ -124,7 +124,7 @@ fn claimed_lines(files: &[LoadedFile]) -> HashSet<(String, usize)> {
             add(source, span);
         }
         let clients = file.document.parts().iter().filter_map(Document::client);
-        for location in clients.flat_map(|client| client.settings()).filter_map(Setting::location) {
+        for location in clients.flat_map(Client::settings).filter_map(Setting::location) {
             add(location.source(), location.entry().key_span);
             location.via.as_ref().map(|via| add(&via.source, via.span));
         }

@@ -209,6 +209,7 @@ fn describe(setting: &Setting<'_>, client: &Effective<'_>, is_decided: bool) -> 
         }
         (_, Some(By::Entry(_)), _) => format!("{name}={value}"),
         _ if setting.value == Value::Null => format!("{name} is not set"),
+        _ if setting.value == Value::Unknown => format!("other settings decide it, whatever {name} is"),
         _ => format!("{name} defaults to {value} in this release of {}", client.version.family()),
     }
 }

@@ -122,7 +122,7 @@ fn a_camel_endpoint_can_override_its_component() {
     ]);
     assert_eq!(guarantee(&project, "acks-all"), ["null true"]);
     assert!(project.json("check")["not_checked"].to_string().contains("a Camel endpoint"));
-    project.write("src/main/java/R.java", &route("requestRequiredAcks=0"));
+    project.write("src/main/java/R.java", route("requestRequiredAcks=0"));
     assert_eq!(guarantee(&project, "acks-all"), ["null null"]);
 }
 

@@ -72,7 +72,7 @@ fn has_struct_client(library: &TypedLibrary, module: &Module<'_>, code: &CodeCli
     })
 }
 
-fn is_go_code(file: &&SourceFile) -> bool {
+fn is_go_code(file: &SourceFile) -> bool {
     !file.is_test && file.front_end.dialect.name == "go"
 }
 
@@ -86,14 +86,16 @@ fn nearest_calls(group: &[&'static str], module: &Module<'_>) -> Vec<&'static st
             .any(|at| !text.ends_with('(') || bytes.get(at + text.len()) != Some(&b')'))
     };
     let found_in = |files: &[&SourceFile]| {
-        Vec::from_iter(group.iter().copied().filter(|text| files.iter().any(|file| has(file, text))))
+        group.iter().copied().filter(|text| files.iter().any(|file| has(file, text))).collect::<Vec<_>>()
     };
-    let build: Vec<&SourceFile> = module.build().near_kafka(module.files).filter(is_go_code).collect();
+    let build: Vec<&SourceFile> =
+        module.build().near_kafka(module.files).filter(|file| is_go_code(file)).collect();
     let package = |file: &SourceFile| file.path.parent().map(Path::to_owned);
     let owners = build.iter().filter(|file| CONSUMING.iter().any(|text| has(file, text)));
     let owners: Vec<_> = owners.map(|file| package(file)).collect();
     let others = build.iter().copied().filter(|file| !owners.contains(&package(file)));
-    let found = found_in(&Vec::from_iter(module.sources.iter().filter(is_go_code).chain(others)));
+    let found =
+        found_in(&module.sources.iter().filter(|file| is_go_code(file)).chain(others).collect::<Vec<_>>());
     if found.is_empty() { found_in(&build) } else { found }
 }
 
@@ -119,5 +121,5 @@ fn may_be_assigned_elsewhere(field: &str, code: &CodeClient, module: &Module<'_>
             is_own || ![".Writer{", ".NewWriter(", ".WriterConfig{", ".NewConfig("].iter().any(creates)
         })
     };
-    module.build().near_kafka(module.files).filter(is_go_code).any(has_assignment)
+    module.build().near_kafka(module.files).filter(|file| is_go_code(file)).any(has_assignment)
 }
