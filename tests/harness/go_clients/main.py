@@ -132,7 +132,7 @@ def main(mode: str, argument: str) -> None:
         return
     random, recorded = Random(argument), []
     for releases in RELEASES.values():
-        count = 300 if mode == "sample" else 10_000 // len(releases) + 1
+        count = 400 if mode == "sample" else 10_000 // len(releases) + 1
         rows = observe(driver, "construct", requests(releases[-1], random, count))
         if mode != "sample":
             for release in releases[:-1]:
