@@ -164,6 +164,7 @@ fn looks_like_properties(source: &Source) -> bool {
             continue;
         }
         if line.ends_with("Config values:")
+            || line.starts_with("apiVersion:")
             || matches!(line, "{" | "}" | "}," | "EOF" | "fi" | "done" | "```")
         {
             return false;

@@ -19,10 +19,15 @@ use crate::{
 const SCALA: [Mark; 3] = [Mark::ScalaProducer, Mark::ScalaConsumer, Mark::Zookeeper];
 /// What librdkafka took over from them.
 const TAKEN_OVER: [Mark; 2] = [Mark::LibrdkafkaOrScalaProducer, Mark::LibrdkafkaOrScalaConsumer];
+/// The package of a framework that has the keys of Kafka Connect, but other rules for them.
+const ROCKETMQ_CONNECT: &str = "org.apache.rocketmq.connect.";
 
 pub(super) fn decide(document: &Document, tally: &Tally<'_>) -> Verdict {
     let name = FileName::of(document.file_name());
     let is_kafka = is_kafka(document, tally, &name);
+    if document.last("connector.class").is_some_and(|class| class.value.starts_with(ROCKETMQ_CONNECT)) {
+        return (Kind::NotKafka, "it is a connector of RocketMQ Connect".into());
+    }
     if let Some(reader) = document.reader() {
         return of_reader(document, tally, reader);
     }

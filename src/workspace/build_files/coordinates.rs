@@ -249,9 +249,9 @@ impl Scripts {
             .trim_end_matches(".get")
             .trim_end_matches(".toString");
         let quoted = inner.split(['"', '\'']).nth(1);
-        let last = inner.rsplit('.').next()?;
-        let mut names =
-            [quoted, Some(inner), Some(last)].into_iter().flatten().filter(|name| !name.is_empty());
+        // Looking up one name twice would double the work at each level of a circular definition.
+        let last = inner.rsplit_once('.').map(|(_, last)| last);
+        let mut names = [quoted, Some(inner), last].into_iter().flatten().filter(|name| !name.is_empty());
         names.find_map(|name| self.assigned(name, depth))
     }
 

@@ -257,3 +257,17 @@ fn mistakes_are_found_mended_and_silenced_in_every_kind_of_file() {
         assert_eq!(changed.concat(), mended, "{name}");
     }
 }
+
+#[test]
+fn rocketmq_connectors_and_helm_partials_get_no_findings() {
+    let class = "org.apache.rocketmq.connect.file.FileSinkConnector";
+    let partial = "{{- define \"app\" }}\napiVersion: v1\nspec:\n  bootstrap.servers: '{{ .Values.brokers }}'\n{{- end }}\n";
+    let report = Project::repository(&[
+        ("sink.properties", &format!("name=a\nconnector.class={class}\nconnect.topicnames=t\n")),
+        ("sink.conf", &format!(r#"{{"connector.class": "{class}", "errors.tolerance": "ALL"}}"#)),
+        ("templates/_app.tpl", partial),
+    ])
+    .json("check");
+    assert_eq!(report["findings"], serde_json::json!([]));
+    assert!(report["not_checked"].to_string().contains("_app.tpl"));
+}
