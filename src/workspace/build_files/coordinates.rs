@@ -4,6 +4,7 @@ use std::{
     fmt::Write as _,
     iter,
     path::{Path, PathBuf},
+    sync::Arc,
 };
 
 use super::{
@@ -15,7 +16,7 @@ use super::{
 /// Scripts that share variables. The first definition of a variable wins.
 #[derive(Debug, Default)]
 pub(super) struct Scripts {
-    pub(super) scripts: Vec<(PathBuf, Script)>,
+    pub(super) scripts: Vec<(PathBuf, Arc<Script>)>,
 }
 
 /// An artifact or a plugin that a script or a version catalog names.
@@ -57,7 +58,7 @@ const DEEPEST: usize = 8;
 
 impl Scripts {
     pub(super) fn add(&mut self, path: &Path, text: &str, comments: Comments) {
-        self.scripts.push((path.into(), Script::new(text, comments)));
+        self.scripts.push((path.into(), Script::new(text, comments).into()));
     }
 
     /// Adds variables that stand in a file of another kind, each with its line, as a script that assigns

@@ -1,10 +1,16 @@
 //! The text of a build script (Groovy, Kotlin, Scala, Starlark, Clojure) → its string literals and
 //! assignments. No language is parsed; what all of them have in common is enough.
 
+use std::sync::{Mutex, PoisonError};
+
+use foldhash::HashMap;
+
 /// A script without its comments; every byte stays where it was.
 #[derive(Debug)]
 pub(super) struct Script {
     text: String,
+    /// The start and the end of the literals that are assigned to each name that was asked about.
+    assignments: Mutex<HashMap<String, Vec<(usize, usize)>>>,
 }
 
 /// A string literal.
@@ -57,7 +63,7 @@ impl Script {
             bytes[at..at + length].iter_mut().filter(|byte| **byte != b'\n').for_each(|byte| *byte = b' ');
             at += length;
         }
-        Self { text: String::from_utf8_lossy(&bytes).into_owned() }
+        Self { text: String::from_utf8_lossy(&bytes).into_owned(), assignments: Mutex::default() }
     }
 
     /// The text, comments blanked.
@@ -105,7 +111,18 @@ impl Script {
     /// The literals that are assigned to a name, and where they stand: `name = "…"`, `name: '…'`,
     /// `ext['name'] = "…"`, `set("name", "…")`, `val name: String by extra("…")`, and
     /// `name = findProperty(…) ?: "…"`.
-    pub(super) fn assigned<'a>(&'a self, name: &'a str) -> impl Iterator<Item = Literal<'a>> {
+    pub(super) fn assigned(&self, name: &str) -> impl Iterator<Item = Literal<'_>> + use<'_> {
+        let mut known = self.assignments.lock().unwrap_or_else(PoisonError::into_inner);
+        let spans = known.get(name).cloned().unwrap_or_else(|| {
+            let spans: Vec<_> =
+                self.find_assigned(name).map(|literal| (literal.start, literal.end)).collect();
+            known.insert(name.to_owned(), spans.clone());
+            spans
+        });
+        spans.into_iter().map(|(start, end)| Literal { text: &self.text[start + 1..end - 1], start, end })
+    }
+
+    fn find_assigned<'a>(&'a self, name: &'a str) -> impl Iterator<Item = Literal<'a>> {
         self.text.match_indices(name).filter_map(move |(start, _)| {
             let bytes = self.text.as_bytes();
             let end = start + name.len();

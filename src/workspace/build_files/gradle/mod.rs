@@ -16,7 +16,7 @@ use foldhash::{HashMap, HashSet};
 
 use self::{
     declarations::{Declaration, Declarations, Scope, Usage, Version, project_path},
-    sources::{SETTINGS, Sources, catalogs_in, scripts_in},
+    sources::{Directories, SETTINGS, Sources, catalogs_in, scripts_in},
 };
 use super::{
     evidence::Evidence,
@@ -28,9 +28,12 @@ use super::{
 /// The most subprojects, and the most project dependencies, that are looked at.
 const MAX_PROJECTS: usize = 200;
 
-/// The declarations of the projects that have been read, by directory.
+/// The projects that have been read.
 #[derive(Debug, Default)]
-pub(super) struct Projects(HashMap<PathBuf, Arc<Declarations>>);
+pub(super) struct Projects {
+    declarations: HashMap<PathBuf, Arc<Declarations>>,
+    directories: Directories,
+}
 
 impl Projects {
     /// The release of the project in a directory, else those of its subprojects, else any that its files name.
@@ -47,7 +50,11 @@ impl Projects {
             directories.iter().filter_map(|subproject| self.release(subproject, top, files)).collect()
         };
         let found = Evidence::first_understood(iter::once(own).chain(iter::once_with(of_subprojects)));
-        if found.is_empty() { unused(&Sources::read(directory, top, files)) } else { found }
+        if found.is_empty() {
+            unused(&Sources::read(directory, top, files, &mut self.directories))
+        } else {
+            found
+        }
     }
 
     fn release(&mut self, directory: &Path, top: &Path, files: &mut Files) -> Option<Evidence> {
@@ -81,8 +88,9 @@ impl Projects {
     }
 
     fn declarations(&mut self, directory: &Path, top: &Path, files: &mut Files) -> Arc<Declarations> {
-        let read = || Arc::new(Declarations::of(&Sources::read(directory, top, files)));
-        Arc::clone(self.0.entry(directory.to_owned()).or_insert_with(read))
+        let read =
+            || Arc::new(Declarations::of(&Sources::read(directory, top, files, &mut self.directories)));
+        Arc::clone(self.declarations.entry(directory.to_owned()).or_insert_with(read))
     }
 
     /// The versions that apply to the project in a directory, and all others that its files name.
@@ -92,7 +100,7 @@ impl Projects {
             Version::Known(evidence) => Some(evidence.clone()),
             _ => None,
         });
-        applied.chain(named(&Sources::read(directory, top, files)).cloned()).collect()
+        applied.chain(named(&Sources::read(directory, top, files, &mut self.directories)).cloned()).collect()
     }
 }
 

@@ -3,8 +3,10 @@
 use std::{
     ops::Range,
     path::{Path, PathBuf},
+    sync::Arc,
 };
 
+use foldhash::HashMap;
 use java_properties::{LineContent, PropertiesIter};
 
 use super::{
@@ -38,11 +40,12 @@ pub(super) struct Parsed {
     pub(super) index: usize,
     /// The directory of the project that it belongs to.
     pub(super) owner: PathBuf,
-    pub(super) statements: Statements,
+    pub(super) statements: Arc<Statements>,
     /// The coordinates that are not assigned to a variable, by offset.
     pub(super) coordinates: Vec<(usize, Coordinates)>,
 }
 
+#[derive(Clone, Debug)]
 pub(super) struct Alias {
     /// `libs.kafka.clients`, or the last part of a variable's name.
     pub(super) name: String,
@@ -50,41 +53,67 @@ pub(super) struct Alias {
     pub(super) coordinates: Coordinates,
 }
 
+/// The parsed files of each directory. All projects below a directory share them.
+#[derive(Debug, Default)]
+pub(super) struct Directories(HashMap<PathBuf, Directory>);
+
+#[derive(Debug, Default)]
+struct Directory {
+    /// Its scripts, and then its properties and catalogs.
+    variables: Scripts,
+    /// The statements of each script.
+    statements: Vec<Arc<Statements>>,
+    aliases: Vec<Alias>,
+}
+
+impl Directory {
+    fn read(owner: &Path, files: &mut Files) -> Self {
+        let Self { mut variables, mut aliases, .. } = Self::default();
+        for path in scripts_in(owner, files) {
+            if let Some(text) = files.text(&path) {
+                variables.add(&path, &text, Comments::Slashes);
+            }
+        }
+        let statements =
+            variables.scripts.iter().map(|(_, script)| Statements::new(script.code()).into()).collect();
+        let mut assign = |path: &Path, rows: Vec<(usize, String, String)>| {
+            variables.add_assigned(path, rows.iter().map(|(line, name, value)| (*line, &**name, &**value)));
+        };
+        let path = owner.join("gradle.properties");
+        if let Some(text) = files.text(&path) {
+            assign(&path, properties(&text));
+        }
+        for path in catalogs_in(owner, files) {
+            let Some(text) = files.text(&path) else { continue };
+            assign(&path, catalog::versions(&text));
+            let entries = catalog::read(&path, &text).into_iter();
+            aliases.extend(entries.map(|(name, coordinates)| Alias {
+                name,
+                owner: owner.into(),
+                coordinates,
+            }));
+        }
+        Self { variables, statements, aliases }
+    }
+}
+
 impl Sources {
-    pub(super) fn read(directory: &Path, top: &Path, files: &mut Files) -> Self {
+    pub(super) fn read(directory: &Path, top: &Path, files: &mut Files, known: &mut Directories) -> Self {
         let parents =
             || directory.ancestors().take_while(|parent| parent.starts_with(top) || *parent == directory);
         let root =
             parents().find(|parent| SETTINGS.iter().any(|name| files.text(&parent.join(name)).is_some()));
         let (mut variables, mut owners, mut aliases) = (Scripts::default(), Vec::new(), Vec::new());
         for owner in parents() {
-            for path in scripts_in(owner, files) {
-                if let Some(text) = files.text(&path) {
-                    owners.push((variables.scripts.len(), owner.to_owned()));
-                    variables.add(&path, &text, Comments::Slashes);
-                }
-            }
-            let mut assign = |path: &Path, rows: Vec<(usize, String, String)>| {
-                variables
-                    .add_assigned(path, rows.iter().map(|(line, name, value)| (*line, &**name, &**value)));
-            };
-            let path = owner.join("gradle.properties");
-            if let Some(text) = files.text(&path) {
-                assign(&path, properties(&text));
-            }
-            for path in catalogs_in(owner, files) {
-                let Some(text) = files.text(&path) else { continue };
-                assign(&path, catalog::versions(&text));
-                let entries = catalog::read(&path, &text).into_iter();
-                aliases.extend(entries.map(|(name, coordinates)| Alias {
-                    name,
-                    owner: owner.into(),
-                    coordinates,
-                }));
-            }
+            let own = known.0.entry(owner.to_owned()).or_insert_with(|| Directory::read(owner, files));
+            let indices = variables.scripts.len()..;
+            owners.extend(
+                indices.zip(&own.statements).map(|(index, one)| (index, owner.to_owned(), Arc::clone(one))),
+            );
+            variables.scripts.extend_from_slice(&own.variables.scripts);
+            aliases.extend_from_slice(&own.aliases);
         }
-        let parse = |(index, owner): (usize, PathBuf)| {
-            let statements = Statements::new(variables.scripts[index].1.code());
+        let parse = |(index, owner, statements): (usize, PathBuf, Arc<Statements>)| {
             let mut coordinates = variables.coordinates(index);
             coordinates.retain(|(at, found)| {
                 let name = statements.at(*at).and_then(|statement| assigned_name(statement, *at));

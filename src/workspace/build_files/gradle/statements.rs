@@ -6,12 +6,14 @@ use std::ops::Range;
 const MAX_DEPTH: usize = 32;
 
 /// The statements of a script, in the order of their starts.
+#[derive(Debug)]
 pub(super) struct Statements {
     /// The script without comments, and with its literals masked.
     code: String,
     nodes: Vec<Node>,
 }
 
+#[derive(Debug)]
 struct Node {
     /// Includes the statement's blocks.
     span: Range<usize>,
