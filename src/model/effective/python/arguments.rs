@@ -56,7 +56,8 @@ fn convert<'a>(config: &mut Resolution<'a>, definition: &Definition, argument: W
         (Type::Boolean, Value::Null) => Value::Boolean(false),
         (Type::Boolean, Value::Number(number)) => Value::Boolean(number != 0),
         (Type::Boolean, Value::Text(text)) => {
-            if ["false", "no", "off", "0"].iter().any(|word| word.eq_ignore_ascii_case(&text)) {
+            // These strings have the effect that they suggest.
+            if !["", "true", "yes", "on", "1"].iter().any(|word| word.eq_ignore_ascii_case(&text)) {
                 config.report_entry(Impact::STARTS, Cause::StringForBoolean, argument);
             }
             Value::Boolean(!text.is_empty())
