@@ -145,10 +145,10 @@ impl Listing {
         entry.file.get_or_init(|| SourceFile::read(&entry.path, &self.root, files)).as_ref()
     }
 
-    /// All files, for the module itself. Their IR is freed with them.
+    /// All files, for the module itself.
     pub(super) fn sources(&self, files: &Files) -> Vec<SourceFile> {
         let copy = |entry: &Entry| match entry.file.get() {
-            Some(file) => file.as_ref().map(SourceFile::without_unit),
+            Some(file) => file.as_ref().map(SourceFile::detached),
             None => SourceFile::read(&entry.path, &self.root, files),
         };
         self.entries.iter().filter_map(copy).collect()

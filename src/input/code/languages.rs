@@ -1,8 +1,8 @@
 //! The front ends that this build includes.
 
-use std::sync::LazyLock;
+use std::sync::OnceLock;
 
-use aho_corasick::{AhoCorasick, MatchKind};
+use aho_corasick::{AhoCorasick, AhoCorasickKind, MatchKind};
 
 use super::{inventory::is_word_byte, syntax::FrontEnd};
 
@@ -43,18 +43,17 @@ pub(super) fn front_end(name: &str) -> Option<&'static FrontEnd> {
 
 /// Whether a text may configure a client. Searching costs a small fraction of parsing.
 pub(super) fn has_marker(front_end: &FrontEnd, text: &[u8]) -> bool {
-    static MARKERS: LazyLock<Vec<Option<AhoCorasick>>> = LazyLock::new(|| {
-        // Only leftmost matching can use vector instructions.
-        let build = |markers: &[&str]| {
-            AhoCorasick::builder()
-                .match_kind(MatchKind::LeftmostLongest)
-                .build(markers.iter().chain(KEY_MARKERS))
-        };
-        FRONT_ENDS.iter().map(|front_end| build(front_end.markers).ok()).collect()
-    });
+    static MARKERS: [OnceLock<Option<AhoCorasick>>; FRONT_ENDS.len()] =
+        [const { OnceLock::new() }; FRONT_ENDS.len()];
+    // Only leftmost matching can use vector instructions. They do most of the work, so a DFA is not worth building.
+    let build = || {
+        let mut builder = AhoCorasick::builder();
+        builder.match_kind(MatchKind::LeftmostLongest).kind(Some(AhoCorasickKind::ContiguousNFA));
+        builder.build(front_end.markers.iter().chain(KEY_MARKERS)).ok()
+    };
     let index = FRONT_ENDS.iter().position(|known| std::ptr::eq(*known, front_end));
     index
-        .and_then(|index| MARKERS[index].as_ref())
+        .and_then(|index| MARKERS[index].get_or_init(build).as_ref())
         .is_none_or(|markers| markers.find_iter(text).any(|found| is_whole(text, found.start(), found.end())))
 }
 

@@ -37,7 +37,7 @@ pub(super) struct SourceFile {
     pub is_test: bool,
     /// Whether a text search says that it may configure a client.
     pub has_marker: bool,
-    unit: OnceLock<Option<Arc<Unit>>>,
+    unit: Arc<OnceLock<Option<Arc<Unit>>>>,
 }
 
 impl SourceFile {
@@ -50,13 +50,15 @@ impl SourceFile {
             source,
             front_end,
             is_test: is_test(path, root),
-            unit: OnceLock::new(),
+            unit: Arc::default(),
         })
     }
 
-    /// The same file, not yet lowered.
-    pub(super) fn without_unit(&self) -> Self {
-        Self { path: self.path.clone(), source: self.source.clone(), unit: OnceLock::new(), ..*self }
+    /// A copy whose IR is freed with it, unless other modules are likely to need that too.
+    pub(super) fn detached(&self) -> Self {
+        let is_shared = self.has_marker && !self.is_test || self.unit.get().is_some();
+        let unit = if is_shared { Arc::clone(&self.unit) } else { Arc::default() };
+        Self { path: self.path.clone(), source: self.source.clone(), unit, ..*self }
     }
 
     /// The names in its imports. On the JVM, these are classes, members, and packages that it sees in full.
