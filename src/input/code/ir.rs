@@ -246,6 +246,11 @@ impl Dialect {
         self.name == "python"
     }
 
+    /// Whether a qualified name is that of a constructor or factory method.
+    pub(crate) fn is_target(&self, path: &str) -> bool {
+        self.targets.iter().any(|target| target.paths.contains(&path))
+    }
+
     /// Whether a path is a package or a class of a client library.
     pub(crate) fn is_client_library(&self, path: &str) -> bool {
         let mut targets = self.targets.iter().flat_map(|target| target.paths);
@@ -305,6 +310,17 @@ impl Unit {
         let functions = self.top.functions.iter().map(|function| &*function.name);
         let classes = self.classes.iter().map(|class| &*class.name);
         functions.chain(classes).chain(self.top.fields.iter().map(|field| &*field.name))
+    }
+
+    /// The names that show that its code configures a job. The plain setters need an import of Flink.
+    pub(crate) fn job_methods(&self) -> impl Iterator<Item = &'static str> + use<> {
+        let may_use_flink =
+            self.imports.is_empty() || self.imports.iter().any(|import| import.path.contains("flink"));
+        self.dialect
+            .job_methods
+            .iter()
+            .copied()
+            .filter(move |name| may_use_flink || !matches!(*name, "set" | "setString"))
     }
 
     /// Whether a span has a site in it.

@@ -10,7 +10,7 @@ use std::{
 use super::{
     build::{FileId, Listing, root_of},
     clients::imports::JVM_PACKAGES,
-    eval::{Declaration, Environment},
+    eval::{Declaration, Environment, Interpolated},
     ir::{PARENT_PACKAGE, THIS_PACKAGE, Unit, simple_name},
     module::Module,
     source_file::SourceFile,
@@ -35,7 +35,7 @@ pub(super) struct View<'a> {
     pub module: &'a Module<'a>,
     pub file: &'a SourceFile,
     /// Resolves placeholders. With `true`, it may use their defaults.
-    pub interpolate: &'a dyn Fn(&str, bool) -> Option<String>,
+    pub interpolate: &'a dyn Fn(&str, bool) -> Option<Interpolated>,
     /// The other files that the evaluation looked at.
     pub consulted: RefCell<BTreeMap<String, Source>>,
 }
@@ -259,11 +259,7 @@ impl Environment for View<'_> {
             .find_map(|directory| self.module.files.source(&self.module.root.join(directory).join(path)).ok())
     }
 
-    fn interpolate(&self, template: &str) -> Option<String> {
-        (self.interpolate)(template, false)
-    }
-
-    fn interpolate_with_defaults(&self, template: &str) -> Option<String> {
-        (self.interpolate)(template, true)
+    fn interpolate(&self, template: &str, uses_defaults: bool) -> Option<Interpolated> {
+        (self.interpolate)(template, uses_defaults)
     }
 }

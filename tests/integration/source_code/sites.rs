@@ -277,3 +277,62 @@ fn the_settings_classes_of_scala_libraries_are_clients() {
         assert!(is_reported(&Project::with(&[("A.scala", &code)]).json("check"), "A.scala", 2), "{code}");
     }
 }
+
+#[test]
+fn unrelated_work_does_not_hide_a_client() {
+    // Following `f0` would take 4^11 calls.
+    let work: Vec<String> =
+        (0..11).map(|n| format!("void f{n}() {{ {} }}", format!("f{}();", n + 1).repeat(4))).collect();
+    for (before, after) in [("", "f0();"), ("f0();", "")] {
+        let code = format!(
+            r#"{JAVA} class A {{ void start() {{ {before}
+                Properties p = new Properties(); p.put("bootstrap.servers", "k:1");
+                p.put("acks", "1");
+                new KafkaProducer<>(p, k, v);
+                {after}
+            }} {} }}"#,
+            work.concat()
+        );
+        let report = Project::with(&[("A.java", &code)]).json("check");
+        assert!(is_reported(&report, "A.java", 3), "{report:#}");
+        assert_eq!(report["not_checked"].as_array().unwrap().len(), 0, "{report:#}");
+    }
+}
+
+#[test]
+fn a_call_is_followed_while_it_can_still_affect_a_client() {
+    let header = format!(
+        r#"{JAVA} class A {{ Properties p = new Properties(); int n = 0;
+        void send() {{ p.put("bootstrap.servers", "k:1"); p.put("acks", "" + n); new KafkaProducer<>(p, k, v); }}
+        void change() {{ n = 1; }} void again() {{ send(); }}"#
+    );
+    for body in ["send(); change(); again();", "for (int i = 0; i < 2; i++) { send(); change(); }"] {
+        let code = format!(
+            "{header} public static void main(String[] a) {{ new A().run(); }} private void run() {{ {body} }} }}"
+        );
+        let report = Project::with(&[("A.java", &code)]).json("effective --keys acks A.java");
+        let values = report["files"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|file| &file["clients"][0]["settings"][0]["value"]);
+        assert!(values.into_iter().any(|value| *value != "0"), "{body}: {report:#}");
+    }
+}
+
+#[test]
+fn a_finding_about_an_injected_value_names_the_line_of_the_property() {
+    let code = format!(
+        r#"{JAVA} @Configuration class A {{ @Value("${{app.acks}}") String acks;
+        @Bean Object producer() {{ return new KafkaProducer<>(Map.of("bootstrap.servers", "k:1", "acks", acks), k, v); }} }}"#
+    );
+    let properties = "src/main/resources/application.properties";
+    let report = Project::with(&[
+        ("src/main/java/A.java", &code),
+        (properties, "spring.application.name=a\napp.acks=7\n"),
+    ])
+    .json("check");
+    let finding = problems(&report).find(|finding| finding["rule"] == "value-not-accepted").unwrap();
+    let mut places = finding["related"].as_array().unwrap().iter();
+    assert!(places.any(|place| place["path"] == properties && place["line"] == 2), "{finding:#}");
+}

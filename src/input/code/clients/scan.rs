@@ -10,11 +10,11 @@ use crate::{
     base::source::Source,
     input::application::{Application, Scenario},
     input::assembly::{Files, InputKind},
-    input::client::Value,
+    input::client::{FileSpan, Value},
     input::code::{
-        eval::evaluate,
+        eval::{Interpolated, evaluate},
         module::Module,
-        site::{CodeClient, Evaluation, RANDOM},
+        site::{CodeClient, Evaluation, Location, RANDOM},
         source_file::{SourceFile, parse_all},
         view::View,
     },
@@ -116,12 +116,15 @@ fn scan_file<'a>(module: &'a Module<'a>, file: &'a SourceFile, scenario: usize) 
             Some(application) => fixed_value(application.scenarios.get(scenario)?, template)?,
             None => written_default(template).filter(|_| uses_defaults && !file.is_test)?,
         };
-        match value {
+        let text = match value {
             // An empty value is there to be filled in, and `#{…}` is an expression.
-            Value::Known(text) if !text.is_empty() && !text.contains("#{") => Some(text),
-            Value::Random => Some(RANDOM.into()),
-            _ => None,
-        }
+            Value::Known(text) if !text.is_empty() && !text.contains("#{") => text,
+            Value::Random => RANDOM.into(),
+            _ => return None,
+        };
+        let definition = application()
+            .and_then(|application| definition_of(template, application.scenarios.get(scenario)?));
+        Some(Interpolated { text, definition })
     };
     let view = View { module, file, interpolate: &interpolate, consulted: RefCell::default() };
     let evaluation = evaluate(file.unit()?, scenario, &view);
@@ -145,6 +148,15 @@ fn fixed_value(scenario: &Scenario, template: &str) -> Option<Value> {
     };
     let mut names = template.split("${").skip(1).filter_map(|rest| rest.split([':', '}']).next());
     (value == Value::Random || names.all(is_fixed)).then_some(value)
+}
+
+/// Where the value of the property `a` is written, for the template `${a}` or `${a:b}`.
+fn definition_of(template: &str, scenario: &Scenario) -> Option<Location> {
+    let placeholder = template.strip_prefix("${")?.strip_suffix('}')?;
+    let property = scenario.property(placeholder.split(':').next()?)?;
+    let written = property.location()?;
+    let FileSpan { source, span } = written.via.clone().unwrap_or_else(|| written.entry().into());
+    Some(Location { source, span })
 }
 
 /// The `b` of `${a:b}`.

@@ -6,7 +6,7 @@
 use super::{
     guard::Guard,
     machine::{Frame, Machine, Operation},
-    names::{ClassRef, target_named},
+    names::{ClassRef, Interpolated, target_named},
     value::{Call, Value, Width, runtime_type_named},
 };
 use crate::input::code::{
@@ -100,13 +100,23 @@ impl Machine<'_> {
         kind: Option<&RuntimeType>,
         at: &Location,
     ) -> Value {
-        let text = self.resolver.environment.interpolate_with_defaults(template);
-        let Some(default) = text.as_ref().zip(kind).and_then(|(text, kind)| parsed(text, kind)) else {
-            return unknown;
-        };
-        let is_written_here = text.is_some_and(|text| template.ends_with(&format!(":{text}}}")));
-        let default = if is_written_here { self.defined_at(default, at) } else { default };
-        self.or_default(unknown, &default)
+        let Some(mut found) = self.resolver.environment.interpolate(template, true) else { return unknown };
+        found.definition = found
+            .definition
+            .or_else(|| template.ends_with(&format!(":{}}}", found.text)).then(|| at.clone()));
+        match kind.and_then(|kind| self.property(&found, kind)) {
+            Some(default) => self.or_default(unknown, &default),
+            None => unknown,
+        }
+    }
+
+    /// A property as a value of the type that it is injected into.
+    pub(super) fn property(&mut self, found: &Interpolated, kind: &RuntimeType) -> Option<Value> {
+        let value = parsed(&found.text, kind)?;
+        Some(match &found.definition {
+            Some(at) => self.defined_at(value, at),
+            None => value,
+        })
     }
 
     /// The value of a field that a library may fill: a bound property, or else the initial value.
@@ -248,8 +258,7 @@ impl Machine<'_> {
     }
 }
 
-/// A property's text as a value of the type that it is injected into.
-pub(super) fn parsed(text: &str, kind: &RuntimeType) -> Option<Value> {
+fn parsed(text: &str, kind: &RuntimeType) -> Option<Value> {
     match kind {
         RuntimeType::String => Some(Value::text(text)),
         RuntimeType::Boolean => text.trim().parse().ok().map(Value::Boolean),

@@ -10,7 +10,7 @@ use foldhash::HashSet;
 use super::{
     guard::Guard,
     instances::is_setup,
-    machine::Machine,
+    machine::{Machine, Output, RelevantNames},
     methods::is_observer,
     names::{ClassRef, Environment, Global, Resolver, target_class, target_named},
     overloads::Method,
@@ -31,6 +31,8 @@ use crate::{
 
 const STEPS_PER_ENTRY_POINT: usize = 50_000;
 const STEPS_PER_FILE: usize = 300_000;
+/// For all shallow runs together.
+const STEPS_FOR_RETRIES: usize = 50_000;
 /// For all callers in other files together.
 const STEPS_FOR_CALLERS: usize = 10_000;
 /// How many callers in a row are searched for in other files.
@@ -78,9 +80,10 @@ struct FileRun<'a> {
     unit: &'a Arc<Unit>,
     resolver: &'a Resolver<'a>,
     usage: FieldUsage,
+    names: RelevantNames,
     evaluation: Evaluation,
-    /// The steps that are left for the entry points of other files, and for those of this one.
-    fuel: [usize; 2],
+    /// The steps that are left for the entry points of other files, for those of this one, and for shallow runs.
+    fuel: [usize; 3],
 }
 
 enum Start {
@@ -94,8 +97,13 @@ pub(crate) fn evaluate(unit: &Arc<Unit>, environment: &dyn Environment) -> Evalu
     let resolver = &Resolver::new(environment);
     let entry_points =
         relevant(ClassRef::all_in(unit).flat_map(|class| entry_points(resolver, &class)).collect());
+    if entry_points.is_empty() {
+        return Evaluation::default();
+    }
     let (usage, evaluation) = Default::default();
-    let mut file = FileRun { unit, resolver, usage, evaluation, fuel: [STEPS_FOR_CALLERS, STEPS_PER_FILE] };
+    let names = RelevantNames::new(unit, entry_points.iter().filter_map(EntryPoint::called_as).collect());
+    let fuel = [STEPS_FOR_CALLERS, STEPS_PER_FILE, STEPS_FOR_RETRIES];
+    let mut file = FileRun { unit, resolver, usage, names, evaluation, fuel };
     let (mut covered, mut started) = (HashSet::default(), HashSet::default());
     for entry in &entry_points {
         // An inherited method runs once for each class that can be instantiated.
@@ -135,17 +143,21 @@ impl FileRun<'_> {
         self.evaluation.clients.iter().any(|client| client.site == *site)
     }
 
-    /// Runs an entry point, and returns the functions that it covered.
-    fn run(&mut self, entry: &EntryPoint) -> HashSet<*const Function> {
+    /// Runs an entry point, and returns the functions that it covered. If the steps run out, a shallow run looks
+    /// for the clients that were not reached.
+    fn run(&mut self, entry: &EntryPoint, is_shallow: bool) -> HashSet<*const Function> {
         let is_own = Arc::ptr_eq(&entry.class.unit, self.unit);
-        let fuel = &mut self.fuel[usize::from(is_own)];
+        let fuel = &mut self.fuel[usize::from(is_own) + usize::from(is_shallow)];
         let budget = STEPS_PER_ENTRY_POINT.min(*fuel);
-        let mut machine = Machine::new(self.resolver, &self.usage, &entry.class, budget);
+        let mut machine = Machine::new(self.resolver, &self.usage, &self.names, &entry.class, budget);
+        machine.context.is_shallow = is_shallow;
         let returns = machine.run(entry);
         let mut clients = machine.finish(returns);
         clients.extend(is_own.then(|| machine.inferred_clients(self.unit, returns)).into_iter().flatten());
         let keywords = machine.output.keywords.iter().filter(|at| is_own && self.unit.has_site(at.span));
         self.evaluation.keywords.extend(keywords.cloned());
+        let known = &self.evaluation.clients;
+        clients.retain(|client| !is_shallow || known.iter().all(|other| other.site != client.site));
         for client in clients {
             if is_own || client.site.source.name() == self.unit.source.name() {
                 let client = CodeClient {
@@ -157,21 +169,25 @@ impl FileRun<'_> {
             }
         }
         *fuel = fuel.saturating_sub(budget - machine.fuel + machine.guards.work());
-        if machine.is_exhausted() && !is_own {
+        let (is_exhausted, Output { job_calls, covered, .. }) = (machine.is_exhausted(), machine.output);
+        if is_exhausted && !is_own {
             return HashSet::default();
         }
-        for call in machine.output.job_calls {
+        for call in job_calls.into_iter().filter(|_| !is_shallow) {
             if is_own && !self.evaluation.job_calls.contains(&call) {
                 self.evaluation.job_calls.push(call);
             }
         }
-        machine.output.covered
+        if is_exhausted && !is_shallow && entry.may_configure() {
+            self.run(entry, true);
+        }
+        covered
     }
 
     /// Runs an entry point. If its clients depend on its arguments, those of its callers take their place.
     fn run_with_callers(&mut self, entry: &EntryPoint, levels: usize) -> HashSet<*const Function> {
         let known = self.evaluation.clients.len();
-        let covered = self.run(entry);
+        let covered = self.run(entry, false);
         let may_depend = entry.takes_arguments() || entry.has_constructor_arguments();
         if levels == 0 || !may_depend || !self.evaluation.clients[known..].iter().any(is_incomplete) {
             return covered;
@@ -205,6 +221,7 @@ impl FileRun<'_> {
     fn run_other_callers(&mut self, entry: &EntryPoint, levels: usize) -> Option<usize> {
         let (name, resolver) = (entry.called_as()?, self.resolver);
         let mut units = resolver.users(&entry.class, Some(&name))?;
+        self.names.functions.insert(name.clone());
         // The callers in the evaluated file have run already.
         units.retain(|unit| !Arc::ptr_eq(unit, self.unit));
         let is_renamed = |import: &Import| {
@@ -385,7 +402,7 @@ impl EntryPoint {
             || self.writes_setting
             || !self.sites.is_empty()
             || !self.references.is_empty()
-            || mentions(self.class.unit.dialect.job_methods)
+            || self.class.unit.job_methods().any(|name| self.mentions.contains(name))
             || mentions(&["bootstrap.servers", "BOOTSTRAP_SERVERS_CONFIG", COPY_FACTORY])
             || mentions(&["ProducerSettings", "ConsumerSettings"])
             || mentions(&["kafka"]) && mentions(&["format", "ConfigMap"])

@@ -119,7 +119,7 @@ impl Machine<'_> {
     /// Runs a closure any number of times with unknown arguments.
     pub(super) fn run_callback(&mut self, closure: usize, at: &Location) {
         let (function, path) = (self.heap.closures[closure].function.clone(), self.path);
-        self.in_frame(self.heap.closures[closure].frame.clone(), |machine| {
+        self.in_frame(self.frame_of(closure, at), |machine| {
             machine.repeat(function.body.as_ref(), at, &mut |machine| {
                 let result = machine.call_closure(closure, None, None, at);
                 machine.escape(&result, at);

@@ -39,6 +39,9 @@ impl Machine<'_> {
     fn eval_kind(&mut self, kind: &Kind, span: Span) -> Value {
         let at = &self.locate(span);
         match kind {
+            Kind::Call(..) | Kind::Member(..) | Kind::Struct(..) if !self.is_needed_from(span.start) => {
+                self.unknown()
+            }
             Kind::Literal(literal) => self.defined_at(literal.into(), at),
             Kind::Struct(name, fields) => {
                 let fields = fields.as_ref().map(|fields| self.operands(fields));

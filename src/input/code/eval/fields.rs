@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use super::{
-    defaults::parsed,
     machine::{Frame, Machine},
     names::ClassRef,
     value::{Operand, Symbol, Value, runtime_type_named},
@@ -264,8 +263,8 @@ impl Machine<'_> {
             (None, None) => format!("${{{}}}", argument("name")??),
         };
         let kind = runtime_type_named(field.declared_type.as_ref()?)?;
-        if let Some(text) = self.resolver.environment.interpolate(&template) {
-            return parsed(&text, &kind);
+        if let Some(found) = self.resolver.environment.interpolate(&template, false) {
+            return self.property(&found, &kind);
         }
         let at = self.locate(annotation.arguments.last()?.value.span);
         Some(self.or_property(unknown.clone(), &template, Some(&kind), &at))

@@ -11,7 +11,7 @@ use std::{
 
 use super::{
     entry_points,
-    names::{Declaration, Environment},
+    names::{Declaration, Environment, Interpolated},
 };
 use crate::{
     base::source::Source,
@@ -90,12 +90,11 @@ pub(crate) fn evaluate(unit: &Arc<Unit>, scenario: usize, environment: &dyn Envi
 enum Query {
     Locate(String, String),
     Importing(Declaration),
-    InterpolateWithDefaults(String),
     Declaring(String, String),
     Mentioning(String, String),
     Extending(String),
     Resource(String),
-    Interpolate(String),
+    Interpolate(String, bool),
 }
 
 /// The result of a query, in the field of its type.
@@ -104,6 +103,7 @@ struct Answer {
     units: Option<Vec<Arc<Unit>>>,
     resource: Option<Source>,
     text: Option<String>,
+    interpolated: Option<Interpolated>,
 }
 
 impl Query {
@@ -114,12 +114,11 @@ impl Query {
             Self::Mentioning(class, member) => answer.units = environment.mentioning(class, member),
             Self::Locate(importer, path) => answer.text = environment.locate(importer, path),
             Self::Importing(declaration) => answer.units = environment.importing(declaration),
-            Self::InterpolateWithDefaults(template) => {
-                answer.text = environment.interpolate_with_defaults(template);
-            }
             Self::Extending(class) => answer.units = environment.extending(class),
             Self::Resource(path) => answer.resource = environment.resource(path),
-            Self::Interpolate(template) => answer.text = environment.interpolate(template),
+            Self::Interpolate(template, uses_defaults) => {
+                answer.interpolated = environment.interpolate(template, *uses_defaults);
+            }
         }
         answer
     }
@@ -127,9 +126,9 @@ impl Query {
 
 impl PartialEq for Answer {
     fn eq(&self, other: &Self) -> bool {
-        let [left, right] = [self, other].map(|Self { units, resource, text }| {
+        let [left, right] = [self, other].map(|Self { units, resource, text, interpolated }| {
             let units = units.as_ref().map(|units| units.iter().map(Arc::as_ptr).collect::<Vec<_>>());
-            (units, resource.as_ref().map(|source| (source.name(), source.bytes())), text)
+            (units, resource.as_ref().map(|source| (source.name(), source.bytes())), text, interpolated)
         });
         left == right
     }
@@ -161,10 +160,6 @@ impl Environment for Recorder<'_> {
         self.ask(Query::Importing(declaration.clone())).units
     }
 
-    fn interpolate_with_defaults(&self, template: &str) -> Option<String> {
-        self.ask(Query::InterpolateWithDefaults(template.into())).text
-    }
-
     fn declaring(&self, package: &str, name: &str) -> Vec<Arc<Unit>> {
         self.ask(Query::Declaring(package.into(), name.into())).units.unwrap_or_default()
     }
@@ -181,7 +176,7 @@ impl Environment for Recorder<'_> {
         self.ask(Query::Resource(path.into())).resource
     }
 
-    fn interpolate(&self, template: &str) -> Option<String> {
-        self.ask(Query::Interpolate(template.into())).text
+    fn interpolate(&self, template: &str, uses_defaults: bool) -> Option<Interpolated> {
+        self.ask(Query::Interpolate(template.into(), uses_defaults)).interpolated
     }
 }

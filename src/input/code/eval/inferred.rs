@@ -19,11 +19,15 @@ use crate::{
 impl Machine<'_> {
     /// A client for each such map that the file writes to, as it is on the paths of `returns`.
     pub(super) fn inferred_clients(&mut self, unit: &Unit, returns: Guard) -> Vec<CodeClient> {
-        let copied: BTreeSet<usize> = self.heap.maps.iter().flat_map(|map| &map.sources).copied().collect();
         let mut clients = Vec::new();
-        for map in (0..self.heap.maps.len()).filter(|map| !copied.contains(map)) {
+        for map in 0..self.heap.maps.len() {
             let object = &self.heap.maps[map];
-            if object.builder.is_some() || object.is_options || object.is_internal || self.is_exhausted() {
+            if object.is_copied
+                || object.builder.is_some()
+                || object.is_options
+                || object.is_internal
+                || self.is_exhausted()
+            {
                 continue;
             }
             let writes: Vec<(Guard, &Name, &Location)> = object

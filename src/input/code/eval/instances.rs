@@ -122,10 +122,18 @@ impl Machine<'_> {
     pub(super) fn initialize_statics(&mut self, class: &ClassRef) -> usize {
         let instance = self.allocate(class, true, true);
         self.heap.statics.insert(class.clone(), instance);
-        self.in_advance(Frame::new(class.clone(), Value::Static(class.clone())), |machine| {
-            machine.eval_block(&class.static_initializer);
-            machine.run_setup(class, true);
-        });
+        // Unless it is the entry point, other code waits for the fields.
+        let defaults = class.fields.iter().flat_map(|field| &field.default);
+        let is_last = !self.context.is_muted && !class.functions.iter().any(|function| is_setup(function));
+        let horizon =
+            is_last.then(|| self.horizon_of(class.static_initializer.iter().chain(defaults), &class.unit));
+        self.in_advance(
+            Frame { horizon, ..Frame::new(class.clone(), Value::Static(class.clone())) },
+            |machine| {
+                machine.eval_block(&class.static_initializer);
+                machine.run_setup(class, true);
+            },
+        );
         self.heap.instances[instance].is_initialized = true;
         instance
     }

@@ -9,7 +9,7 @@ use super::{
     value::{Call, Operand, Value},
 };
 use crate::input::code::{
-    ir::{Function, RETURN},
+    ir::{Function, RETURN, simple_name},
     site::Location,
 };
 
@@ -27,17 +27,30 @@ impl Machine<'_> {
         at: &Location,
     ) -> Value {
         if let Some(operands) = operands
-            && method.class.unit.dialect.is_python()
-            && method.function.modifiers.has_unknown_decorator()
+            && self.is_skipped(method)
         {
+            receiver.into_iter().for_each(|receiver| self.escape(receiver, at));
             return self.skip_call(this, operands, at);
         }
         let mut frame = Frame::new(method.class.clone(), this.clone());
         frame.receivers.extend(receiver.cloned());
+        frame.horizon = (!self.is_needed_from(at.span.end))
+            .then(|| self.horizon_of(method.function.code(), &method.class.unit));
         self.in_frame(frame, |machine| {
             let result = machine.labeled(RETURN, |machine| machine.run_body(&method.function, operands, at));
             machine.convert(&result, method.function.return_type.as_ref())
         })
+    }
+
+    /// Whether a decorator hides what a method does, or a shallow run can do without it.
+    fn is_skipped(&self, Method { class, function }: &Method) -> bool {
+        let is_needed = || {
+            self.names.functions.contains(simple_name(&function.name))
+                || function.body.as_ref().is_some_and(|body| class.unit.has_site(body.span))
+                || class.constructors.iter().any(|constructor| Arc::ptr_eq(constructor, function))
+        };
+        class.unit.dialect.is_python() && function.modifiers.has_unknown_decorator()
+            || self.context.is_shallow && !is_needed()
     }
 
     pub(super) fn call_closure(
@@ -47,9 +60,9 @@ impl Machine<'_> {
         operands: Option<&[Operand]>,
         at: &Location,
     ) -> Value {
-        let closure = &mut self.heap.closures[closure];
-        closure.has_run = true;
-        let (function, mut frame) = (closure.function.clone(), closure.frame.clone());
+        self.heap.closures[closure].has_run = true;
+        let (function, mut frame) =
+            (self.heap.closures[closure].function.clone(), self.frame_of(closure, at));
         // The lambda takes its argument apart, or has it as an implicit receiver.
         let is_mismatch = |operands: &&[Operand]| {
             function.name.is_empty()
@@ -65,6 +78,13 @@ impl Machine<'_> {
         self.in_frame(frame, |machine| {
             machine.labeled(label, |machine| machine.run_body(&function, operands, at))
         })
+    }
+
+    /// The frame in which a closure runs if it is called here.
+    pub(super) fn frame_of(&self, closure: usize, at: &Location) -> Frame {
+        let mut frame = self.heap.closures[closure].frame.clone();
+        frame.horizon.take_if(|_| self.is_needed_from(at.span.end));
+        frame
     }
 
     fn run_body(&mut self, function: &Arc<Function>, operands: Option<&[Operand]>, at: &Location) -> Value {

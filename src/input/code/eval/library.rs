@@ -222,8 +222,8 @@ impl Machine<'_> {
         let name = name.value.known_text().filter(|name| !name.contains([':', '{', '}']))?;
         let default = call.operands.get(1).map(|default| format!(":{}", default.value.string_form()));
         let template = format!("${{{name}{}}}", default.unwrap_or_default());
-        if let Some(text) = self.resolver.environment.interpolate(&template) {
-            return Some(Value::text(&text));
+        if let Some(found) = self.resolver.environment.interpolate(&template, false) {
+            return self.property(&found, &RuntimeType::String);
         }
         let unknown = self.derived(&template, &[]);
         Some(self.or_property(unknown, &template, Some(&RuntimeType::String), call.location))

@@ -26,6 +26,7 @@ const MAX_ALTERNATIVES: usize = 8;
 pub(super) struct Machine<'a> {
     pub resolver: &'a Resolver<'a>,
     pub usage: &'a FieldUsage,
+    pub names: &'a RelevantNames,
     pub guards: Guards,
     /// The condition under which the current code runs.
     pub path: Guard,
@@ -48,6 +49,24 @@ pub(super) struct Frame {
     pub variables: Vec<(Name, usize)>,
     /// Indexes into [`Heap::exits`].
     pub labels: Vec<(Name, usize)>,
+    /// Where its relevant code ends. `None` if the code after it may depend on all of it.
+    pub horizon: Option<Rc<Horizon>>,
+}
+
+/// The names that make a statement relevant.
+pub(super) struct RelevantNames {
+    /// Those of the client libraries.
+    pub library: HashSet<&'static str>,
+    /// The functions and classes of the build that lead to a client.
+    pub functions: HashSet<Name>,
+}
+
+/// How far the relevant code of one function reaches, as offsets in its file.
+#[derive(Default)]
+pub(super) struct Horizon {
+    pub end: usize,
+    /// The same for each name, which counts only while it is a variable that holds settings.
+    pub mentions: HashMap<Name, usize>,
 }
 
 #[derive(Default)]
@@ -108,6 +127,8 @@ pub(super) struct MapObject {
     /// The maps that were copied into it.
     pub sources: Vec<usize>,
     pub builder: Option<Builder>,
+    /// Whether it is among the `sources` of another map.
+    pub is_copied: bool,
     pub is_immutable: bool,
     /// Whether the evaluator made it for its own use.
     pub is_internal: bool,
@@ -229,6 +250,8 @@ pub(super) struct Context {
     pub is_deferred: bool,
     /// Whether values escape to code that may fill them by reflection, or that the caller supplies.
     pub is_filling: bool,
+    /// Whether only the calls that lead to a client or write a delivery setting are followed.
+    pub is_shallow: bool,
 }
 
 #[derive(Default)]
@@ -256,7 +279,7 @@ impl Context {
 
 impl Frame {
     pub(super) const fn new(class: ClassRef, this: Value) -> Self {
-        Self { class, this, receivers: Vec::new(), variables: Vec::new(), labels: Vec::new() }
+        Self { class, this, receivers: Vec::new(), variables: Vec::new(), labels: Vec::new(), horizon: None }
     }
 
     pub(super) fn variable(&self, name: &str) -> Option<usize> {
@@ -268,14 +291,17 @@ impl<'a> Machine<'a> {
     pub(super) fn new(
         resolver: &'a Resolver<'a>,
         usage: &'a FieldUsage,
+        names: &'a RelevantNames,
         class: &ClassRef,
         fuel: usize,
     ) -> Self {
-        let frame = Frame::new(class.clone(), Value::Static(class.clone()));
+        let frame =
+            Frame { horizon: Some(Rc::default()), ..Frame::new(class.clone(), Value::Static(class.clone())) };
         let (heap, symbols, context, output) = Default::default();
         Self {
             resolver,
             usage,
+            names,
             guards: Guards::new(),
             path: Guard::ALWAYS,
             frame,

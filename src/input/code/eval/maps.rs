@@ -158,6 +158,7 @@ impl Machine<'_> {
 
     fn merge_map(&mut self, map: usize, from: usize, at: &Location) {
         self.heap.maps[map].sources.push(from);
+        self.heap.maps[from].is_copied = true;
         let is_copy =
             self.heap.maps[map].log.iter().all(|(guard, _)| !self.guards.overlap(*guard, self.path));
         let mut has_files = false;

@@ -19,6 +19,7 @@ mod expressions;
 mod fields;
 mod guard;
 mod hierarchy;
+mod horizon;
 pub(super) mod incremental;
 mod inferred;
 mod instances;
@@ -41,5 +42,5 @@ mod value;
 
 pub(super) use self::{
     incremental::evaluate,
-    names::{Declaration, Environment},
+    names::{Declaration, Environment, Interpolated},
 };

@@ -15,6 +15,7 @@ use crate::{
     input::code::{
         constants,
         ir::{Class, Field, Import, Name, THIS_PACKAGE, Unit, qualify, simple_name},
+        site::Location,
         target::Target,
     },
     kafka,
@@ -34,10 +35,17 @@ pub(crate) trait Environment {
     fn importing(&self, declaration: &Declaration) -> Option<Vec<Arc<Unit>>>;
     /// The `.properties` file at this path on the class path.
     fn resource(&self, path: &str) -> Option<Source>;
-    /// A text with the application's properties in place of its `${…}` placeholders.
-    fn interpolate(&self, template: &str) -> Option<String>;
-    /// The same, if the deployment sets no property.
-    fn interpolate_with_defaults(&self, template: &str) -> Option<String>;
+    /// A text with the application's properties in place of its `${…}` placeholders. With `uses_defaults`, it is
+    /// the text that applies if the deployment sets no property.
+    fn interpolate(&self, template: &str, uses_defaults: bool) -> Option<Interpolated>;
+}
+
+/// A template with its placeholders resolved.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Interpolated {
+    pub text: String,
+    /// The property that holds the text, if the template is one placeholder.
+    pub definition: Option<Location>,
 }
 
 /// A member of a class, which has no name at the top level. Without a member, the class as a supertype.

@@ -1,0 +1,157 @@
+//! Finds where the code that can affect a client ends, so that the calls after it need not be followed.
+//!
+//! Most of an application runs after its clients exist. Following it would parse much of the build, and would use up
+//! the steps that the next client needs.
+
+use std::rc::Rc;
+
+use foldhash::HashSet;
+
+use super::{
+    guard::Guard,
+    machine::{Horizon, Machine, MapObject, Operation, RelevantNames},
+    names::target_class,
+    value::Value,
+};
+use crate::{
+    input::code::{
+        ir::{Expr, Kind, Literal, Name, Passing, Unit, simple_name},
+        jvm::COPY_FACTORY,
+        keys::is_delivery_key,
+    },
+    kafka::KeyId,
+};
+
+/// Names and strings that show that code configures a client, apart from those of the client classes.
+const CONFIGURING: &[&str] = &[
+    "BOOTSTRAP_SERVERS_CONFIG",
+    "ConsumerConfig",
+    "ProducerConfig",
+    "StreamsConfig",
+    "bootstrap.servers",
+    "kafka",
+    COPY_FACTORY,
+];
+
+impl RelevantNames {
+    pub(super) fn new(unit: &Unit, functions: HashSet<Name>) -> Self {
+        let targets = unit.dialect.targets.iter();
+        let paths =
+            targets.clone().flat_map(|target| target.paths).map(|path| simple_name(target_class(path)));
+        let accessors = targets.flat_map(|target| target.accessors).map(|(name, _)| *name);
+        let others = unit.job_methods().chain(CONFIGURING.iter().copied());
+        Self { library: paths.chain(accessors).chain(others).collect(), functions }
+    }
+
+    /// Whether a name is a library's, or is imported under another name and so may be.
+    fn is_of_library(&self, name: &str, unit: &Unit) -> bool {
+        self.library.contains(name)
+            || unit.imports.iter().any(|import| {
+                import.alias.as_deref() == Some(name)
+                    && (simple_name(&import.path) != name || unit.dialect.is_target(&import.path))
+            })
+    }
+}
+
+impl Horizon {
+    /// `end` is that of the statement around the expression, or of the outermost loop if `is_in_loop`.
+    fn scan(&mut self, expr: &Expr, (end, is_in_loop): (usize, bool), unit: &Unit, names: &RelevantNames) {
+        let end = end.max(expr.span.end);
+        let has_key =
+            |passing: &Passing| matches!(passing, Passing::Keyword(_, span) if unit.has_site(*span));
+        let configures = match &expr.kind {
+            Kind::Name(name) | Kind::Member(_, name) | Kind::Literal(Literal::Text(name)) => {
+                // The function may be the last thing that matters here. Any other statement is needed as a whole.
+                if names.functions.contains(name) {
+                    self.end = self.end.max(end + usize::from(is_in_loop));
+                }
+                if matches!(expr.kind, Kind::Name(_)) {
+                    let last = self.mentions.entry(name.clone()).or_default();
+                    *last = (end + 1).max(*last);
+                }
+                unit.has_site(expr.span) || names.is_of_library(name, unit)
+            }
+            Kind::Call(callee, arguments) => {
+                matches!(callee.kind, Kind::This | Kind::Super)
+                    || arguments.iter().any(|one| has_key(&one.passing))
+            }
+            Kind::Struct(name, fields) => {
+                names.library.contains(simple_name(name))
+                    || fields.iter().flatten().any(|one| has_key(&one.passing))
+            }
+            _ => false,
+        };
+        if configures {
+            self.end = self.end.max(end + 1);
+        }
+        let around = match expr.kind {
+            _ if is_in_loop => (end, true),
+            Kind::Loop(..) => (end, true),
+            Kind::Block(_) | Kind::Exit(..) => (0, false),
+            _ => (end, false),
+        };
+        expr.for_each_child(&mut |child| self.scan(child, around, unit, names));
+    }
+}
+
+impl Machine<'_> {
+    /// The horizon of some code of a file.
+    pub(super) fn horizon_of<'e>(
+        &self,
+        code: impl IntoIterator<Item = &'e Expr>,
+        unit: &Unit,
+    ) -> Rc<Horizon> {
+        let mut horizon = Horizon::default();
+        code.into_iter().for_each(|expr| horizon.scan(expr, (0, false), unit, self.names));
+        horizon.into()
+    }
+
+    /// Whether the code from an offset in the current function on, or the code after that function, may affect a client.
+    pub(super) fn is_needed_from(&self, offset: usize) -> bool {
+        let Some(horizon) = &self.frame.horizon else { return true };
+        let is_used = |name| horizon.mentions.get(name).is_some_and(|last| offset < *last);
+        let mut variables = self.frame.variables.iter();
+        offset < horizon.end
+            || variables
+                .any(|(name, cell)| self.may_hold_settings(&self.heap.cells[*cell].value) && is_used(name))
+            || self.frame.receivers.iter().any(|receiver| self.may_hold_settings(receiver))
+            || self.heap.maps.iter().any(MapObject::awaits_use)
+            || self
+                .heap
+                .configurations
+                .iter()
+                .flat_map(|one| &one.client)
+                .any(|client| client.pending != Guard::NEVER)
+    }
+
+    /// A function or a library's class counts, because calling it may create a client.
+    fn may_hold_settings(&self, value: &Value) -> bool {
+        match value {
+            Value::Map(_) | Value::Closure(_) | Value::External(_) | Value::Pair(_) => true,
+            Value::Unknown(symbol) => self.heap.adopted.contains_key(&symbol.id),
+            Value::Choice(all) => all.iter().any(|(_, one)| self.may_hold_settings(one)),
+            Value::List(list) => self.heap.lists[*list]
+                .iter()
+                .flatten()
+                .any(|item| matches!(item, Value::Map(_) | Value::Pair(_))),
+            Value::Struct(object) => self.heap.structs[*object].part_of.is_some(),
+            Value::Pointer(cell) => {
+                let target = &self.heap.cells[*cell].value;
+                !matches!(target, Value::Pointer(_) | Value::Choice(_)) && self.may_hold_settings(target)
+            }
+            _ => false,
+        }
+    }
+}
+
+impl MapObject {
+    /// Whether a field holds an unfinished client, or settings that nothing has taken yet. Any call may use it.
+    fn awaits_use(&self) -> bool {
+        let is_setting = |(_, operation): &(Guard, Operation)| matches!(operation, Operation::Write(key, ..) if KeyId::named(key).is_some() || is_delivery_key(key));
+        self.is_stored
+            && match &self.builder {
+                Some(builder) => builder.pending != Guard::NEVER,
+                None => !self.is_copied && self.log.iter().any(is_setting),
+            }
+    }
+}
