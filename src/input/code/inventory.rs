@@ -50,7 +50,7 @@ fn keys() -> impl Iterator<Item = &'static str> {
 }
 
 fn writes(unit: &Unit, roots: &[Node<'_>]) -> Vec<Site> {
-    const SEPARATORS: [&str; 3] = [".", "_", "-"];
+    const SEPARATORS: [&str; 4] = [".", "_", "-", ""];
     static SPELLINGS: LazyLock<Option<AhoCorasick>> = LazyLock::new(|| {
         let spellings = keys().flat_map(|key| SEPARATORS.map(|separator| key.replace('.', separator)));
         AhoCorasick::builder().ascii_case_insensitive(true).build(spellings).ok()
@@ -71,7 +71,10 @@ fn writes(unit: &Unit, roots: &[Node<'_>]) -> Vec<Site> {
         let word = Word::at(text, Span::new(found.start(), end), roots)?;
         // After a syntax error, a string may not be parsed as one.
         let is_quoted = start > 0 && text[start - 1] == b'"' && text[end..].starts_with(b"\",");
-        let is_write = if is_quoted && word.nodes.iter().take(4).any(Node::has_error) {
+        let is_write = if found.len() < key.len() {
+            // Without separators, it is only a name that wrappers give to their parameters.
+            is_delivery_key(key) && word.is_named_argument(unit)
+        } else if is_quoted && word.nodes.iter().take(4).any(Node::has_error) {
             true
         } else if !word.is_code() {
             (prefix.is_empty() || is_kafka_prefix(prefix))
@@ -80,9 +83,7 @@ fn writes(unit: &Unit, roots: &[Node<'_>]) -> Vec<Site> {
         } else if is_constant || text[found.start()..].starts_with(b"MAX_IN") {
             return word.has_value(end, unit.dialect.name).then(|| word.site(Some(key)));
         } else {
-            word.nodes.get(1).is_some_and(|parent| {
-                parent.kind() == "keyword_argument" && parent.start_byte() == found.start()
-            }) && unit.imports.iter().any(|import| import.path.contains("afka"))
+            word.is_named_argument(unit)
         };
         // Many libraries have a setting of this name.
         (is_write && (key != "retries" || word.is_near("ootstrap"))).then(|| word.site(Some(key)))
@@ -197,6 +198,16 @@ impl<'a> Word<'a> {
 
     fn is_code(&self) -> bool {
         !self.nodes[0].kind().contains("string")
+    }
+
+    /// Whether it names an argument in Python, Kotlin or Scala, in a file that imports something of Kafka's.
+    fn is_named_argument(&self, unit: &Unit) -> bool {
+        let [name, argument, list, ..] = self.nodes[..] else { return false };
+        let kinds = (argument.kind(), list.kind());
+        matches!(kinds, ("keyword_argument" | "value_argument", _) | ("assignment_expression", "arguments"))
+            && argument.start_byte() == self.span.start
+            && name.next_sibling().is_some_and(|next| next.kind() == "=")
+            && unit.imports.iter().any(|import| import.path.contains("afka"))
     }
 
     /// Whether it is passed to a function, and not the base of a class.

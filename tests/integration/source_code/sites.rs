@@ -71,6 +71,7 @@ fn no_site_in_scala_is_silent() {
             "new KafkaProducer[A, B](other.settings)",
             r#"library.start(Map("acks" -> "1"))"#,
             r#"m("acks") = "1""#,
+            "library.Conf(group, enableAutoCommit = false)",
         ],
         &[
             "given p: Sink =\n  §",
@@ -335,4 +336,20 @@ fn a_finding_about_an_injected_value_names_the_line_of_the_property() {
     let finding = problems(&report).find(|finding| finding["rule"] == "value-not-accepted").unwrap();
     let mut places = finding["related"].as_array().unwrap().iter();
     assert!(places.any(|place| place["path"] == properties && place["line"] == 2), "{finding:#}");
+}
+
+#[test]
+fn a_named_argument_is_listed_unless_it_leads_to_a_client() {
+    let kotlin = r#"import org.apache.kafka.clients.producer.*
+        data class Conf(val enableIdempotence: Boolean)
+        fun send(c: Conf) = KafkaProducer(mapOf("bootstrap.servers" to "k:1", "enable.idempotence" to c.enableIdempotence), k, v)
+        fun a() = send(Conf(enableIdempotence = true))
+        fun b() = send(Conf(true).copy(enableIdempotence = false))
+        fun c() = library.start(Conf(enableIdempotence = false))
+        fun d() = library.start(acks = "1")"#;
+    let python = "from kafka import KafkaProducer\ndef send(acks): KafkaProducer(bootstrap_servers='k:1', acks=acks)\n\
+        def keep(acks): library.start(acks)\ndef a(): send(acks=1)\ndef b(): keep(acks=1)";
+    let report = Project::with(&[("A.kt", kotlin), ("a.py", python)]).json("check");
+    let listed = |path| (4..=7).filter(|line| is_listed(&report, path, *line)).collect::<Vec<_>>();
+    assert_eq!([listed("A.kt"), listed("a.py")], [vec![6, 7], vec![5]], "{report:#}");
 }

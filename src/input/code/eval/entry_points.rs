@@ -154,8 +154,10 @@ impl FileRun<'_> {
         let returns = machine.run(entry);
         let mut clients = machine.finish(returns);
         clients.extend(is_own.then(|| machine.inferred_clients(self.unit, returns)).into_iter().flatten());
-        let keywords = machine.output.keywords.iter().filter(|at| is_own && self.unit.has_site(at.span));
-        self.evaluation.keywords.extend(keywords.cloned());
+        if is_own && !clients.is_empty() {
+            let keywords = machine.output.keywords.iter().filter(|at| self.unit.has_site(at.span));
+            self.evaluation.keywords.extend(keywords.cloned());
+        }
         let known = &self.evaluation.clients;
         clients.retain(|client| !is_shallow || known.iter().all(|other| other.site != client.site));
         for client in clients {

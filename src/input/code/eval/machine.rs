@@ -258,7 +258,7 @@ pub(super) struct Context {
 pub(super) struct Output {
     pub constructions: Vec<Construction>,
     pub job_calls: Vec<MethodCall>,
-    /// The keywords of the Python arguments that were bound to parameters.
+    /// The names of the named arguments that were bound to parameters.
     pub keywords: Vec<Location>,
     /// The functions whose clients were recorded.
     pub covered: HashSet<*const Function>,

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::input::code::{
     ir::{Field, Function, Name, Passing, simple_name},
-    site::{Location, RuntimeType},
+    site::RuntimeType,
 };
 
 /// A function and the class that declares it.
@@ -111,12 +111,8 @@ impl Machine<'_> {
                 Some(operands) => self.parameter_value(parameter, index, operands),
                 None => self.default_client(parameter).unwrap_or_else(|| self.injected_value(parameter)),
             };
-            if let Some(operand) = operands.and_then(|operands| argument_for(parameter, index, operands))
-                && let Passing::Keyword(_, span) = operand.passing
-                && self.dialect().is_python()
-            {
-                self.output.keywords.push(Location { span, ..operand.location.clone() });
-            }
+            let given = operands.and_then(|operands| argument_for(parameter, index, operands));
+            self.output.keywords.extend(given.and_then(Operand::keyword_location));
             let value = self.convert(&value, parameter.declared_type.as_ref());
             self.declare(&parameter.name, value, parameter.declared_type.clone());
         }

@@ -32,6 +32,7 @@ impl Machine<'_> {
                 ),
             });
         }
+        self.output.keywords.extend(call.operands.iter().filter_map(Operand::keyword_location));
         Some(self.instantiate(&class, Call { operands: &operands, ..call }))
     }
 

@@ -197,6 +197,12 @@ impl From<&Literal> for Value {
 }
 
 impl Operand {
+    /// Where the name of a named argument is written.
+    pub(super) fn keyword_location(&self) -> Option<Location> {
+        let Passing::Keyword(_, span) = self.passing else { return None };
+        Some(Location { span, ..self.location.clone() })
+    }
+
     /// A positional argument that is not written as a literal.
     pub(super) fn computed(value: Value, location: &Location) -> Self {
         Self { value, passing: Passing::Positional, location: location.clone(), is_literal: false }
