@@ -55,8 +55,10 @@ pub(super) fn clients(environment: &Environment, framework: Host) -> Vec<ClientD
         draft.name = Some(prefix.to_owned());
         for (key, definition) in block {
             let mut setting = environment.setting(definition, key.name());
-            // The application may bind the value to a duration, a size or an enum.
             match &mut setting.value {
+                // Outside a block that names its role, it may be the client's setting or the application's.
+                _ if key == key::RETRIES && named_role(prefix).is_none() => setting.value = Value::Unknown,
+                // The application may bind the value to a duration, a size or an enum.
                 Value::Known(text) if has_unit(text) || text.is_empty() => setting.value = Value::Unknown,
                 Value::Known(text) if DELIVERY_KEYS.contains(&key) || key == key::AUTO_OFFSET_RESET => {
                     *text = text.to_lowercase().replace("read-", "read_");
@@ -99,10 +101,11 @@ fn named_role(prefix: &str) -> Option<Reader> {
     ROLES.into_iter().filter_map(|(word, role)| Some((prefix.rfind(word)?, role))).max().map(|(_, role)| role)
 }
 
-/// The clients that a key of a block is for. Outside a block that names its role, `retries` may mean anything.
+/// The clients that a key of a block is for.
 fn roles(prefix: &str, key: KeyId) -> impl Iterator<Item = Reader> {
     let named = named_role(prefix);
-    ROLES.into_iter().map(|(_, role)| role).filter(move |role| {
-        named.map_or(key != key::RETRIES, |named| named == *role) && !is_for_other_role(key.name(), *role)
-    })
+    ROLES
+        .into_iter()
+        .map(|(_, role)| role)
+        .filter(move |role| named.is_none_or(|named| named == *role) && !is_for_other_role(key.name(), *role))
 }

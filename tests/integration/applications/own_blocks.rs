@@ -24,6 +24,12 @@ fn an_own_producer_block_may_have_hyphens_and_placeholders() {
         ("application.yml", "shop.kafka:\n  acks: 1\n  lingerMs: 5\n  groupId: a\n", true),
         ("application.yml", "shop.kafka:\n  acks: 1\n  lingerMs: 5\n  idempotence: false\n", false),
         ("application.yml", "shop.kafka:\n  retries: 0\n  lingerMs: 5\n", false),
+        ("application.yml", "shop.kafka:\n  acks: 1\n  retries: 3\n  lingerMs: 5\n", true),
+        (
+            "application.yml",
+            "shop.kafka:\n  retries: 0\n  idempotence: false\n  max.in.flight.requests.per.connection: 5\n",
+            false,
+        ),
         ("application.yml", "shop.kafka.producer:\n  retries: ${RETRIES:0}\n", false),
         ("application.properties", "shop.acks=1\nshop.kafka.producer.acks=${shop.acks}\n", true),
         ("application.properties", "shop.kafka.consumer.isolation-level=READ_COMMITTED\n", false),
