@@ -261,7 +261,7 @@ impl Secrets {
 
     fn text(&mut self, text: &str) {
         let text = text.trim();
-        if text.len() >= SHORTEST_TEXT && !is_common_word(text) {
+        if text.len() >= SHORTEST_TEXT && !is_common_word(text) && text.parse::<bool>().is_err() {
             self.texts.add(text);
             // Rules may quote a part of it: the value of an option, the password behind a user.
             let parts = text
@@ -370,6 +370,8 @@ mod tests {
             "org.apache.kafka",
             "what stands there anyway tells nothing"
         );
+        let secrets = Secrets::of(&self::document("use.token=true\n"));
+        assert_eq!(secrets.scrub("enable.idempotence=true"), "enable.idempotence=true");
         let text = "ssl.key.password=confluent\ninterceptor.classes=io.confluent.X\n";
         assert_eq!(Secrets::of(&self::document(text)).scrub("io.confluent.X"), "io.confluent.X");
         assert_eq!(self::hidden(text), ["confluent"]);
