@@ -29,7 +29,9 @@ impl Machine<'_> {
         if let Some(operands) = operands
             && self.is_skipped(method)
         {
-            receiver.into_iter().for_each(|receiver| self.escape(receiver, at));
+            if let Some(receiver) = receiver {
+                self.escape(receiver, at);
+            }
             return self.skip_call(this, operands, at);
         }
         let mut frame = Frame::new(method.class.clone(), this.clone());
