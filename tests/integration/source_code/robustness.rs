@@ -66,3 +66,12 @@ fn files_that_are_being_typed_do_not_crash() {
     }
     assert!(!reported_rules(&project, "").is_empty());
 }
+
+#[test]
+fn deeply_nested_loops_are_evaluated() {
+    // Work that doubled with each level would not finish.
+    let loops = format!("int n = 0; {} n++; {}", "while (more()) {".repeat(22), "}".repeat(22));
+    let code = sender(&format!(r#"{loops} props.put("acks", "1");"#));
+    let rules = reported_rules(&Project::with(&[("Sender.java", &code)]), "");
+    assert_eq!(rules, ["idempotence-silently-off"]);
+}

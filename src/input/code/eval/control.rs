@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use foldhash::HashSet;
+
 use super::{
     machine::{Machine, Mutation, Operation},
     value::{Operand, Value, Width},
@@ -166,8 +168,7 @@ impl Machine<'_> {
         self.when(runs, run);
         self.context.is_in_loop = was_in_loop;
 
-        let (forgotten, mutations) =
-            (self.heap.trail[before..start].to_vec(), self.heap.trail[start..].to_vec());
+        let (forgotten, mutations) = (self.heap.trail[before..start].to_vec(), self.mutations_since(start));
         let feeds_back = mutations.iter().any(|mutation| match *mutation {
             Mutation::Cell(cell) => cell < cells && !forgotten.contains(mutation),
             Mutation::Map(map, _) => self.heap.maps[map].last_read.is_some_and(|(then, _)| then < fuel),
@@ -182,6 +183,16 @@ impl Machine<'_> {
             }
         }
         self.path = exit;
+    }
+
+    /// Each cell occurs once. Forgetting one is a mutation too, so repeats would double with each enclosing loop.
+    fn mutations_since(&self, start: usize) -> Vec<Mutation> {
+        let mut seen = HashSet::default();
+        let is_new = |mutation: &Mutation| match mutation {
+            Mutation::Cell(cell) => seen.insert(*cell),
+            Mutation::Map(..) => true,
+        };
+        self.heap.trail[start..].iter().copied().filter(is_new).collect()
     }
 
     fn forget_assigned(&mut self, body: &Expr, at: &Location) {
@@ -225,7 +236,7 @@ impl Machine<'_> {
     pub(super) fn eval_try(&mut self, body: &Expr, handlers: &[Expr], finally: &Expr) -> Value {
         let (entry, start, maps) = (self.path, self.heap.trail.len(), self.heap.maps.len());
         let (value, at) = (self.eval(body), &self.locate(body.span));
-        let mutations = self.heap.trail[start..].to_vec();
+        let mutations = self.mutations_since(start);
         let (completed, mut succeeds, mut results) = (self.path, entry, Vec::new());
         for handler in handlers {
             let is_caught = self.guards.fresh();
