@@ -246,11 +246,6 @@ impl Dialect {
         self.name == "python"
     }
 
-    /// Whether a qualified name is that of a constructor or factory method.
-    pub(crate) fn is_target(&self, path: &str) -> bool {
-        self.targets.iter().any(|target| target.paths.contains(&path))
-    }
-
     /// Whether a path is a package or a class of a client library.
     pub(crate) fn is_client_library(&self, path: &str) -> bool {
         let mut targets = self.targets.iter().flat_map(|target| target.paths);
@@ -321,6 +316,11 @@ impl Unit {
             .iter()
             .copied()
             .filter(move |name| may_use_flink || !matches!(*name, "set" | "setString"))
+    }
+
+    /// Whether the name of an argument is a site.
+    pub(crate) fn is_keyword_site(&self, argument: &Argument) -> bool {
+        matches!(argument.passing, Passing::Keyword(_, span) if self.has_site(span))
     }
 
     /// Whether a span has a site in it.

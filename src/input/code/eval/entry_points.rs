@@ -20,7 +20,7 @@ use super::{
 use crate::{
     base::source::Span,
     input::code::{
-        ir::{Argument, Expr, Function, Import, Kind, Literal, Name, Passing, Unit, qualify, simple_name},
+        ir::{Expr, Function, Import, Kind, Literal, Name, Unit, qualify, simple_name},
         jvm::COPY_FACTORY,
         keys::is_delivery_key,
         site::{CodeClient, Evaluation, Location, Write},
@@ -342,7 +342,8 @@ impl EntryPoint {
                 }
                 Kind::Call(callee, arguments) => {
                     self.calls.extend(callee.last_name().cloned());
-                    self.writes_setting |= arguments.iter().any(|argument| matches!(argument.passing, Passing::Keyword(_, span) if scope.unit.has_site(span)));
+                    self.writes_setting |=
+                        arguments.iter().any(|argument| scope.unit.is_keyword_site(argument));
                     let site = || Location { source: scope.unit.source.clone(), span: part.span };
                     // A template without overrides only uses its factory.
                     let is_site = |target: &&Target| {
@@ -356,8 +357,8 @@ impl EntryPoint {
                     }
                 }
                 Kind::Struct(name, fields) => {
-                    let is_site = |field: &Argument| matches!(field.passing, Passing::Keyword(_, span) if scope.unit.has_site(span));
-                    self.writes_setting |= fields.iter().flatten().any(is_site);
+                    self.writes_setting |=
+                        fields.iter().flatten().any(|field| scope.unit.is_keyword_site(field));
                     let site = Location { source: scope.unit.source.clone(), span: part.span };
                     let target = target_of(resolver, scope, &Expr::path(name, part.span));
                     self.sites.extend(target.map(|target| (target, site)));

@@ -10,12 +10,12 @@ use foldhash::HashSet;
 use super::{
     guard::Guard,
     machine::{Horizon, Machine, MapObject, Operation, RelevantNames},
-    names::target_class,
+    names::{target_class, target_named},
     value::Value,
 };
 use crate::{
     input::code::{
-        ir::{Expr, Kind, Literal, Name, Passing, Unit, simple_name},
+        ir::{Expr, Kind, Literal, Name, Unit, simple_name},
         jvm::COPY_FACTORY,
         keys::is_delivery_key,
     },
@@ -48,7 +48,7 @@ impl RelevantNames {
         self.library.contains(name)
             || unit.imports.iter().any(|import| {
                 import.alias.as_deref() == Some(name)
-                    && (simple_name(&import.path) != name || unit.dialect.is_target(&import.path))
+                    && (simple_name(&import.path) != name || target_named(unit, &import.path).is_some())
             })
     }
 }
@@ -57,8 +57,6 @@ impl Horizon {
     /// `end` is that of the statement around the expression, or of the outermost loop if `is_in_loop`.
     fn scan(&mut self, expr: &Expr, (end, is_in_loop): (usize, bool), unit: &Unit, names: &RelevantNames) {
         let end = end.max(expr.span.end);
-        let has_key =
-            |passing: &Passing| matches!(passing, Passing::Keyword(_, span) if unit.has_site(*span));
         let configures = match &expr.kind {
             Kind::Name(name) | Kind::Member(_, name) | Kind::Literal(Literal::Text(name)) => {
                 // The function may be the last thing that matters here. Any other statement is needed as a whole.
@@ -73,11 +71,11 @@ impl Horizon {
             }
             Kind::Call(callee, arguments) => {
                 matches!(callee.kind, Kind::This | Kind::Super)
-                    || arguments.iter().any(|one| has_key(&one.passing))
+                    || arguments.iter().any(|one| unit.is_keyword_site(one))
             }
             Kind::Struct(name, fields) => {
                 names.library.contains(simple_name(name))
-                    || fields.iter().flatten().any(|one| has_key(&one.passing))
+                    || fields.iter().flatten().any(|one| unit.is_keyword_site(one))
             }
             _ => false,
         };
