@@ -68,10 +68,14 @@ fn collect_maps<'a>(
     {
         parts.push(Part::text(&member.name, HOLDER, text).completed());
     }
-    look_at(&member.value, reader, parts);
+    collect_below(&member.value, reader, parts);
 }
 
-fn look_at<'a>(node: &'a Node<'_>, reader: &dyn Fn(&Node<'_>) -> Option<Reader>, parts: &mut Vec<Part<'a>>) {
+fn collect_below<'a>(
+    node: &'a Node<'_>,
+    reader: &dyn Fn(&Node<'_>) -> Option<Reader>,
+    parts: &mut Vec<Part<'a>>,
+) {
     if node.is_alias {
         return;
     }
@@ -86,7 +90,7 @@ fn look_at<'a>(node: &'a Node<'_>, reader: &dyn Fn(&Node<'_>) -> Option<Reader>,
         parts.push(part);
     }
     node.members().iter().for_each(|member| collect_maps(member, reader, parts));
-    node.items().iter().for_each(|node| look_at(node, reader, parts));
+    node.items().iter().for_each(|node| collect_below(node, reader, parts));
 }
 
 /// The key of a client that a name is, as nothing else is named.

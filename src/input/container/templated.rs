@@ -40,7 +40,7 @@ impl Part<'_> {
             variable.value.take_if(|_| is_unknown(variable.name_span, variable.value_span));
         }
         if !holes.is_empty() {
-            self.problems.clear();
+            self.client_problems.clear();
             self.problems.retain(|problem| {
                 matches!(problem.kind, SyntaxKind::Dropped { .. }) && !has_hole(problem.span)
             });

@@ -44,6 +44,14 @@ fn literal_values_in_a_template_are_checked() {
 }
 
 #[test]
+fn a_literal_key_that_the_operator_drops_is_reported_in_a_template() {
+    let text = "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaConnect\nmetadata:\n  name: a\nspec:\n  \
+                bootstrapServers: k:9092\n  config:\n    group.id: {{ .Values.group }}\n    rest.port: 8084\n";
+    let report = json(&Project::repository(&[("a.yaml", text)]), &[]);
+    assert!(report["findings"].to_string().contains("key-of-operator"), "{report:#}");
+}
+
+#[test]
 fn what_a_template_decides_is_unknown() {
     for lines in [
         "enable.idempotence=true\nacks={{ if .Values.fast }}1{{ else }}all{{ end }}",
