@@ -46,7 +46,10 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
             return is_reported.then(|| Deployment::unchecked(source, gap));
         }
     };
-    if !(file.is_unambiguous || is_alpakka || has_hocon_name || is_included) {
+    // Outside a JVM project, a flat `.conf` is more often read by kcat or a Kafka tool, which keep the quotes.
+    let is_quoted_resource = path.ancestors().any(|directory| directory.ends_with("resources"))
+        && file.assignments.iter().any(|own| source.bytes().get(own.value_span.end) == Some(&b'"'));
+    if !(file.is_unambiguous || is_alpakka || has_hocon_name || is_included || is_quoted_resource) {
         return None;
     }
     let expanded = Expanded::new(file.assignments, &path, files);

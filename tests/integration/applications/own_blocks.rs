@@ -154,3 +154,13 @@ fn a_listener_overrides_the_consumer_of_a_compose_service() {
         "{answers:?}"
     );
 }
+
+#[test]
+fn a_flat_conf_with_a_quoted_value_is_hocon_in_a_resources_directory() {
+    let text = "bootstrap.servers = \"kafka:9092\"\nacks = 1\ncompression.type = lz4\n";
+    let resource = "src/main/resources/kafka-producer.conf";
+    let found = reported(&Project::repository(&[(resource, text)]), ".");
+    assert_eq!(found, [format!("idempotence-silently-off {resource}")]);
+    let found = reported(&Project::repository(&[("kafka-producer.conf", text)]), ".");
+    assert!(found.contains(&"bootstrap-address-malformed kafka-producer.conf".to_owned()), "{found:?}");
+}
