@@ -29,6 +29,13 @@ impl<'a> Channel<'a> {
             .map(|text| text.trim().to_ascii_lowercase())
     }
 
+    /// A placeholder exists to be switched on somewhere, so its default does not disable the channel.
+    fn is_disabled(&self) -> bool {
+        self.attribute("enabled").is_some_and(|flag| {
+            matches!(&*flag.property.text.trim().to_ascii_lowercase(), "false" | "no" | "off" | "0")
+        })
+    }
+
     fn has_kafka_key(&self) -> bool {
         let keys = self.definitions.iter().map(|found| found.property.name_after(&self.prefix));
         keys.into_iter().any(|key| KeyId::named(&key.trim_matches('"').replace('_', ".")).is_some())
@@ -63,9 +70,7 @@ pub(super) fn find(environment: &Environment) -> Vec<Channel<'_>> {
     let is_only_connector = uses_kafka && !connectors.contains(&false);
     let is_used = |channel: &Channel<'_>| {
         names_kafka(channel).unwrap_or_else(|| is_only_connector || channel.has_kafka_key())
-            && channel
-                .text("enabled", environment)
-                .is_none_or(|flag| !matches!(&*flag, "false" | "no" | "off" | "0"))
+            && !channel.is_disabled()
     };
     channels.into_values().filter(is_used).collect()
 }

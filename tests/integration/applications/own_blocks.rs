@@ -164,3 +164,18 @@ fn a_flat_conf_with_a_quoted_value_is_hocon_in_a_resources_directory() {
     let found = reported(&Project::repository(&[("kafka-producer.conf", text)]), ".");
     assert!(found.contains(&"bootstrap-address-malformed kafka-producer.conf".to_owned()), "{found:?}");
 }
+
+#[test]
+fn a_quarkus_channel_that_a_placeholder_can_enable_is_checked() {
+    for (flag, is_checked) in [("false", false), ("${ORDERS_ENABLED:false}", true)] {
+        let channel = "mp.messaging.outgoing.orders";
+        let text =
+            format!("{channel}.connector=smallrye-kafka\n{channel}.enabled={flag}\n{channel}.acks=7\n");
+        let found = reported(&Project::repository(&[("application.properties", &text)]), ".");
+        assert_eq!(
+            found.contains(&"value-not-accepted application.properties".to_owned()),
+            is_checked,
+            "{found:?}"
+        );
+    }
+}
