@@ -13,7 +13,7 @@ use super::{
 use crate::{
     input::client::Setting,
     input::config_source::{
-        Bound, ClientDraft, Context, Definition, Environment, Framework, Versions, relaxed,
+        Bound, ClientDraft, Context, Definition, Environment, Framework, Versions, is_for_other_role, relaxed,
     },
     input::document::{Host, Reader},
 };
@@ -112,6 +112,15 @@ fn add_boot_clients(binder: &Binder<'_>, clients: &mut Vec<ClientDraft>) {
                 stream::add_streams_binder(binder, &mut client);
             }
             clients.push(client);
+        }
+    }
+    // A shared key that no client so far reads, such as `acks` beside a consumer, is for the other role.
+    let shared = format!("{PREFIX}.properties");
+    for declared in environment.under(&shared) {
+        let is_read_by = |role: &Reader| !is_for_other_role(declared.property.name_after(&shared), *role);
+        if !clients.iter().any(|client| is_read_by(&client.role)) {
+            let role = [Reader::Producer, Reader::Consumer].into_iter().find(is_read_by);
+            clients.extend(role.map(|role| boot::client(binder, role, declared)));
         }
     }
 }

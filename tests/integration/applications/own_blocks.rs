@@ -179,3 +179,15 @@ fn a_quarkus_channel_that_a_placeholder_can_enable_is_checked() {
         );
     }
 }
+
+#[test]
+fn a_shared_spring_property_is_checked_for_the_role_that_reads_it() {
+    for (own, shared, rule) in [
+        ("consumer.group-id=orders", "acks=1", "idempotence-silently-off"),
+        ("producer.acks=all", "enable.auto.commit=maybe", "value-not-a-boolean"),
+    ] {
+        let text = format!("spring.kafka.{own}\nspring.kafka.properties.{shared}\n");
+        let found = reported(&Project::repository(&[("application.properties", &text)]), ".");
+        assert_eq!(found, [format!("{rule} application.properties")], "{text}");
+    }
+}

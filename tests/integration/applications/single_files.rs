@@ -146,17 +146,21 @@ spring:
       properties:
         session: {timeout.ms: 7}
 ";
-    let expected = "Consumer: bootstrap.servers=a:1,b:1 request.timeout.ms=5 max.poll.records=5 \
-        enable.auto.commit=true session.timeout.ms=7";
-    assert_eq!(given("application.yml", yaml), [expected]);
+    let expected = [
+        "Producer: bootstrap.servers=a:1,b:1 request.timeout.ms=5 retries=9",
+        "Consumer: bootstrap.servers=a:1,b:1 request.timeout.ms=5 max.poll.records=5 \
+        enable.auto.commit=true session.timeout.ms=7",
+    ];
+    assert_eq!(given("application.yml", yaml), expected);
     let properties = "\
 spring.kafka.bootstrapServers=a:1,b:1
 spring.kafka.properties.request.timeout.ms=5
+spring.kafka.properties[retries]=9
 spring.kafka.consumer.max-poll-records=5
 spring.kafka.consumer.enable_auto_commit=on
 spring.kafka.consumer.properties[session.timeout.ms]=7
 ";
-    assert_eq!(given("application.properties", properties), [expected]);
+    assert_eq!(given("application.properties", properties), expected);
 }
 
 #[test]
