@@ -1,7 +1,9 @@
 //! The allow list: settings whose values may be printed. Every other value is treated as a secret.
 
+use std::sync::OnceLock;
+
 use super::is_secret_key;
-use crate::kafka::{Client, Definition, KeyId};
+use crate::kafka::{Client, Definition, KEY_COUNT, KeyId};
 
 /// Every known setting name in dotted form, sorted: those of the key tables, and of `other_names.tsv`.
 static NAMES: &[&str] = &include!(concat!(env!("OUT_DIR"), "/setting_names.rs"));
@@ -35,6 +37,10 @@ const MAX_KEY_BYTES: usize = 256;
 ///
 /// The key may have a prefix and any spelling: `linger.ms`, `lingerMs` or `KAFKA_LINGER_MS`.
 pub(crate) fn is_public_setting(key: &str, value: &str) -> bool {
+    static IS_SENSITIVE: [OnceLock<bool>; KEY_COUNT] = [const { OnceLock::new() }; KEY_COUNT];
+    if let Some(id) = KeyId::named(key) {
+        return !IS_SENSITIVE[id.index()].get_or_init(|| is_sensitive(key));
+    }
     if KeyId::named_anywhere(key).next().is_some() {
         return !is_sensitive(key);
     }
