@@ -10,7 +10,7 @@ use std::{
 };
 
 use super::{
-    entry_points,
+    file_run,
     names::{Declaration, Environment, Interpolated},
 };
 use crate::{
@@ -64,11 +64,11 @@ pub(crate) fn unit(source: &Source, lower: impl FnOnce() -> Option<Unit>) -> Opt
     })
 }
 
-/// Like [`entry_points::evaluate`]. The environment gets the same distinct queries whether or not a result is reused.
+/// Like [`file_run::evaluate`]. The environment gets the same distinct queries whether or not a result is reused.
 pub(crate) fn evaluate(unit: &Arc<Unit>, scenario: usize, environment: &dyn Environment) -> Evaluation {
     let key = || (unit.source.name().to_owned(), scenario);
     let Some(earlier) = cache().map(|cache| cache.evaluations.get(&key()).cloned()) else {
-        return entry_points::evaluate(unit, environment);
+        return file_run::evaluate(unit, environment);
     };
     if let Some(earlier) = earlier
         && Arc::ptr_eq(&earlier.unit, unit)
@@ -77,7 +77,7 @@ pub(crate) fn evaluate(unit: &Arc<Unit>, scenario: usize, environment: &dyn Envi
         return earlier.evaluation.clone();
     }
     let recorder = Recorder { environment, seen: RefCell::default(), queries: RefCell::default() };
-    let evaluation = entry_points::evaluate(unit, &recorder);
+    let evaluation = file_run::evaluate(unit, &recorder);
     if let Some(mut cache) = cache() {
         let (unit, queries) = (Arc::clone(unit), recorder.queries.into_inner());
         cache.evaluations.insert(key(), Arc::new(Recorded { unit, queries, evaluation: evaluation.clone() }));

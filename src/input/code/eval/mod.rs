@@ -17,6 +17,7 @@ mod entry_points;
 mod escape;
 mod expressions;
 mod fields;
+mod file_run;
 mod guard;
 mod hierarchy;
 mod horizon;

@@ -1,0 +1,294 @@
+//! Runs the entry points of a file, and collects their clients.
+//!
+//! Callers run before the functions that they call, because they know the arguments. The clients of a function
+//! with unknown arguments count only if it has no caller in the build, or one that cannot be followed.
+
+use std::sync::Arc;
+
+use foldhash::HashSet;
+
+use super::{
+    entry_points::{EntryPoint, Start, entry_points, relevant},
+    guard::Guard,
+    machine::{Machine, Output, RelevantNames},
+    names::{ClassRef, Environment, Resolver},
+    usage::FieldUsage,
+    value::Value,
+};
+use crate::{
+    base::source::Span,
+    input::code::{
+        ir::{Function, Import, Site, Unit, simple_name},
+        keys::is_delivery_key,
+        site::{CodeClient, Evaluation, Location, Write},
+    },
+    input::document::Limit,
+};
+
+const STEPS_PER_ENTRY_POINT: usize = 50_000;
+const STEPS_PER_FILE: usize = 300_000;
+/// For all shallow runs together.
+const STEPS_FOR_RETRIES: usize = 50_000;
+/// For all callers in other files together.
+const STEPS_FOR_CALLERS: usize = 10_000;
+/// How many callers in a row are searched for in other files.
+const MAX_FOREIGN_LEVELS: usize = 2;
+const CLIENTS: Limit = Limit::new(500, "clients in one source file");
+
+/// The evaluation of one file.
+struct FileRun<'a> {
+    unit: &'a Arc<Unit>,
+    resolver: &'a Resolver<'a>,
+    usage: FieldUsage,
+    names: RelevantNames,
+    evaluation: Evaluation,
+    fuel: Fuel,
+}
+
+/// The steps that are left for each kind of run.
+struct Fuel {
+    own: usize,
+    callers: usize,
+    retries: usize,
+}
+
+/// Finds the clients that a file constructs or configures.
+pub(crate) fn evaluate(unit: &Arc<Unit>, environment: &dyn Environment) -> Evaluation {
+    let resolver = &Resolver::new(environment);
+    let entry_points =
+        relevant(ClassRef::all_in(unit).flat_map(|class| entry_points(resolver, &class)).collect());
+    if entry_points.is_empty() {
+        return Evaluation::default();
+    }
+    let (usage, evaluation) = Default::default();
+    let names = RelevantNames::new(unit, entry_points.iter().filter_map(EntryPoint::called_as).collect());
+    let fuel = Fuel { own: STEPS_PER_FILE, callers: STEPS_FOR_CALLERS, retries: STEPS_FOR_RETRIES };
+    let mut file = FileRun { unit, resolver, usage, names, evaluation, fuel };
+    let (mut covered, mut started) = (HashSet::default(), HashSet::default());
+    for entry in &entry_points {
+        // An inherited method runs once for each class that can be instantiated.
+        let is_covered =
+            entry.functions().iter().map(Arc::as_ptr).any(|id| {
+                covered.contains(&id) && (entry.class.modifiers.is_abstract || !started.contains(&id))
+            });
+        if is_covered
+            && entry.sites.iter().all(|(_, site)| file.is_reached(site))
+            && (!entry.takes_arguments() || file.run_other_callers(entry, 1).is_some())
+        {
+            continue;
+        }
+        covered.extend(file.run_with_callers(entry, if is_covered { 0 } else { MAX_FOREIGN_LEVELS }));
+        started.extend(entry.functions().iter().map(Arc::as_ptr));
+    }
+    let sites: Vec<_> = entry_points.iter().flat_map(|entry| &entry.sites).collect();
+    // A class that is used as a value is called somewhere under another name.
+    let is_called = |target| {
+        let mut clients = file.evaluation.clients.iter();
+        clients.any(|client| {
+            std::ptr::eq(client.target, target) && sites.iter().all(|(_, site)| *site != client.site)
+        })
+    };
+    let references =
+        entry_points.iter().flat_map(|entry| &entry.references).filter(|(target, _)| !is_called(*target));
+    let unreached = sites.iter().copied().chain(references);
+    let unreached =
+        unreached.filter(|(_, site)| site.source.name() == unit.source.name() && !file.is_reached(site));
+    let unreached = unreached.cloned().collect();
+    let exceeded = (file.evaluation.clients.len() > CLIENTS.max).then_some(CLIENTS);
+    Evaluation { unreached, exceeded, ..file.evaluation }
+}
+
+impl FileRun<'_> {
+    fn is_reached(&self, site: &Location) -> bool {
+        self.evaluation.clients.iter().any(|client| client.site == *site)
+    }
+
+    /// Runs an entry point, and returns the functions that it covered. If the steps run out, a shallow run looks
+    /// for the clients that were not reached.
+    fn run(&mut self, entry: &EntryPoint, is_shallow: bool) -> HashSet<*const Function> {
+        let is_own = Arc::ptr_eq(&entry.class.unit, self.unit);
+        let fuel = match (is_shallow, is_own) {
+            (true, _) => &mut self.fuel.retries,
+            (false, true) => &mut self.fuel.own,
+            (false, false) => &mut self.fuel.callers,
+        };
+        let budget = STEPS_PER_ENTRY_POINT.min(*fuel);
+        let mut machine = Machine::new(self.resolver, &self.usage, &self.names, &entry.class, budget);
+        machine.context.is_shallow = is_shallow;
+        let returns = machine.run(entry);
+        let mut clients = machine.finish(returns);
+        clients.extend(is_own.then(|| machine.inferred_clients(self.unit, returns)).into_iter().flatten());
+        let keywords = keyword_sites(self.unit, &machine.output.keywords);
+        let known = &self.evaluation.clients;
+        clients.retain(|client| !is_shallow || known.iter().all(|other| other.site != client.site));
+        for client in clients {
+            let received = keywords.iter().filter(|site| client.may_receive(site, &self.unit.source));
+            let received: Vec<_> =
+                received.map(|site| Location { source: self.unit.source.clone(), span: site.span }).collect();
+            let is_from_file = |at: &Location| at.source.name() == self.unit.source.name();
+            let has_own_write = || client.writes().any(|write| is_from_file(&write.place.key));
+            if is_from_file(&client.site) || is_own && (!received.is_empty() || has_own_write()) {
+                self.evaluation.keywords.extend(received);
+                let client = CodeClient {
+                    entry_point: entry.name(),
+                    expects_failure: entry.expects_failure(),
+                    ..client
+                };
+                add_client(&mut self.evaluation.clients, client);
+            }
+        }
+        *fuel = fuel.saturating_sub(budget - machine.fuel + machine.guards.work());
+        let (is_exhausted, Output { job_calls, covered, .. }) = (machine.is_exhausted(), machine.output);
+        if is_exhausted && !is_own {
+            return HashSet::default();
+        }
+        for call in job_calls.into_iter().filter(|_| !is_shallow) {
+            if is_own && !self.evaluation.job_calls.contains(&call) {
+                self.evaluation.job_calls.push(call);
+            }
+        }
+        if is_exhausted && !is_shallow && entry.may_configure() {
+            self.run(entry, true);
+        }
+        covered
+    }
+
+    /// Runs an entry point. If its clients depend on its arguments, those of its callers take their place.
+    fn run_with_callers(&mut self, entry: &EntryPoint, levels: usize) -> HashSet<*const Function> {
+        let known = self.evaluation.clients.len();
+        let covered = self.run(entry, false);
+        let may_depend = entry.takes_arguments() || entry.has_constructor_arguments();
+        if levels == 0 || !may_depend || !self.evaluation.clients[known..].iter().any(is_incomplete) {
+            return covered;
+        }
+        let own = self.evaluation.clients.split_off(known);
+        // A framework may call it too.
+        let is_replaced = self.run_other_callers(entry, levels).is_some_and(|callers| callers > 0)
+            && entry
+                .functions()
+                .iter()
+                .all(|function| function.modifiers.annotation(&["Bean", "Produces"]).is_none());
+        let is_repeated = |client: &CodeClient| {
+            let others = self.evaluation.clients[known..].iter().filter(|other| other.site == client.site);
+            others.clone().next().is_some()
+                && client
+                    .writes()
+                    .all(|write| others.clone().any(|other| other.inputs.contains(&write.place.key)))
+        };
+        // The branch with the defaults of the parameters goes with the one in which they are unknown.
+        let replaced: Vec<Location> = own
+            .iter()
+            .filter(|client| is_replaced && is_incomplete(client) && is_repeated(client))
+            .map(|client| client.site.clone())
+            .collect();
+        let kept: Vec<_> = own
+            .into_iter()
+            .filter(|client| !(replaced.contains(&client.site) && is_repeated(client)))
+            .collect();
+        let of_callers = self.evaluation.clients.split_off(known);
+        for client in kept.into_iter().chain(of_callers) {
+            add_client(&mut self.evaluation.clients, client);
+        }
+        covered
+    }
+
+    /// Runs the callers in other files, which may pass other arguments. Returns their number if all were followed.
+    fn run_other_callers(&mut self, entry: &EntryPoint, levels: usize) -> Option<usize> {
+        let (name, resolver) = (entry.called_as()?, self.resolver);
+        let mut units = resolver.users(&entry.class, Some(&name))?;
+        self.names.functions.insert(name.clone());
+        // The callers in the evaluated file have run already.
+        units.retain(|unit| !Arc::ptr_eq(unit, self.unit));
+        let is_renamed = |import: &Import| {
+            simple_name(&import.path) == &*name && import.alias.as_ref().is_some_and(|alias| *alias != name)
+        };
+        let mut is_followed = !units.iter().flat_map(|unit| &unit.imports).any(is_renamed);
+        let overloads = entry.class.functions.iter().filter(|function| function.name == name);
+        let functions: Vec<_> = overloads.chain(entry.functions()).map(Arc::as_ptr).collect();
+        let classes = units.iter().flat_map(ClassRef::all_in);
+        let mut callers: Vec<_> = classes.flat_map(|class| entry_points(resolver, &class)).collect();
+        // Outside the JVM, a function can be passed on by its name.
+        callers.retain(|caller| {
+            if self.unit.dialect.is_jvm { &caller.calls } else { &caller.mentions }.contains(&name)
+        });
+        for caller in &callers {
+            is_followed &=
+                self.run_with_callers(caller, levels - 1).iter().any(|function| functions.contains(function));
+        }
+        is_followed.then_some(callers.len())
+    }
+}
+
+/// The sites of a file that are among some named arguments.
+fn keyword_sites<'u>(unit: &'u Unit, keywords: &[Location]) -> Vec<&'u Site> {
+    let is_keyword = |site: &&Site| keywords.iter().any(|at| at.is_at(site, &unit.source));
+    unit.sites.iter().filter(is_keyword).collect()
+}
+
+/// Whether arguments that are not known may decide the guarantees of a client.
+fn is_incomplete(client: &CodeClient) -> bool {
+    let is_unknown = |write: &Write| write.value.known().is_none() && is_delivery_key(&write.key);
+    !client.is_inferred() && (client.open_reason().is_some() || client.writes().any(is_unknown))
+}
+
+/// Adds a client unless it is a repetition.
+fn add_client(clients: &mut Vec<CodeClient>, client: CodeClient) {
+    let is_same = |known: &CodeClient| {
+        known.site == client.site
+            && known.steps == client.steps
+            && known.expects_failure == client.expects_failure
+    };
+    if clients.len() <= CLIENTS.max && !clients.iter().any(is_same) {
+        clients.push(client);
+    }
+}
+
+impl Machine<'_> {
+    /// Runs an entry point, and returns the paths on which it ends normally.
+    fn run(&mut self, entry: &EntryPoint) -> Guard {
+        let class = &entry.class;
+        let at = &self.locate(
+            entry
+                .functions()
+                .first()
+                .and_then(|function| function.body.as_ref())
+                .map_or(Span::default(), |body| body.span),
+        );
+        if let Start::Method(method) = &entry.start {
+            let receiver = method.function.receiver.as_ref();
+            let go_type = receiver.filter(|_| self.dialect().name == "go");
+            let this = if let Some(name) = go_type {
+                self.unknown_receiver(name)
+            } else if method.function.modifiers.is_static {
+                Value::Static(class.clone())
+            } else {
+                Value::Instance(self.injected(class, None))
+            };
+            let receiver = receiver.filter(|_| go_type.is_none()).map(|name| self.unknown_of(Some(name)));
+            let result = self.invoke(method, &this, receiver.as_ref(), None, at);
+            self.escape(&result, at);
+        } else {
+            let is_static = matches!(entry.start, Start::Statics);
+            let instance = if is_static {
+                self.initialize_statics(class)
+            } else {
+                self.initialize_injected(class, None)
+            };
+            for field in class
+                .fields
+                .iter()
+                .filter(|field| field.default.is_some() && field.modifiers.is_static == is_static)
+            {
+                self.read_field(&Value::Instance(instance), &field.name, at);
+            }
+        }
+        let returns = self.path;
+        for closure in 0..self.heap.closures.len() {
+            if !self.heap.closures[closure].has_run {
+                self.path = self.heap.closures[closure].created_on;
+                self.escape_closure(closure, at);
+            }
+        }
+        returns
+    }
+}
