@@ -236,3 +236,13 @@ fn diff_names_a_client_that_only_one_side_has() {
     assert!(run.err.contains("only the right side has this producer (channel audit)"), "{}", run.err);
     assert_eq!(run.err.matches("only the").count(), 1);
 }
+
+#[test]
+fn flat_yaml_is_inferred_if_half_of_its_keys_are_not_kafkas() {
+    let kafka = "bootstrap.servers: b:9092\nacks: all\ncompression.type: gzp\n";
+    let mixed = format!("{kafka}spout.count: 1\nbolt.count: 2\nbolt.name: a\n");
+    let found =
+        |text: &str| findings(&[("producer.yaml", text)], "--client 3.9.1 --select value-not-accepted");
+    assert_eq!(found(kafka), ["error observed value-not-accepted fix"]);
+    assert_eq!(found(&mixed), ["info inferred value-not-accepted"]);
+}

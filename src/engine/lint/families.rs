@@ -9,7 +9,7 @@ use super::{
 use crate::{
     base::version::{Family, VersionSet},
     input::assembly::{Files, InputKind},
-    input::client::{Client, Library, ReleaseSource, attach},
+    input::client::{Client, Inference, Library, ReleaseSource, attach},
     input::document::{Document, Gap, Named, unread},
     model::classify::{Kind, classify},
     model::family::FamilyHints,
@@ -77,8 +77,9 @@ pub(super) fn assign(document: &Document, task: &Task, lookup: &Lookup, files: &
 fn choose_release(client: &mut Client, requested: Named, detect: impl Fn(Library) -> Option<Selected>) {
     if !requested.releases.is_empty() {
         (client.place.release, client.release_source) = (Some(requested), ReleaseSource::Requested);
-    } else if let Some(Selected { release, is_pinned }) = detect(client.library) {
+    } else if let Some(Selected { release, is_pinned, is_fork }) = detect(client.library) {
         client.place.release = Some(release);
+        client.inference = client.inference.or(is_fork.then_some(Inference::Fork));
         client.release_source = if is_pinned { ReleaseSource::Pinned } else { ReleaseSource::Allowed };
     }
     if let (Library::LibrdkafkaOrJava, Some(release)) = (client.library, &mut client.place.release) {

@@ -20,6 +20,10 @@ pub(crate) enum Inference {
     UncertainLibrary,
     /// The settings are in a file of defaults, which is never the top layer.
     DefaultsFile,
+    /// The settings are literals in code that was not followed to a client or a map.
+    Unattached,
+    /// The project depends on a fork of the client library.
+    Fork,
 }
 
 impl Evidence {
@@ -41,6 +45,8 @@ impl Evidence {
             Inference::OwnMap => "the keys are in a map that only the application can pass on",
             Inference::UncertainLibrary => "the file suits more than one client library",
             Inference::DefaultsFile => "the file holds defaults that other files may replace",
+            Inference::Unattached => "the value leads to no known client, and a wrapper may translate it",
+            Inference::Fork => "the project depends on a fork of the library, which may have other settings",
         })
     }
 }

@@ -127,7 +127,7 @@ impl Client {
     }
 
     /// All settings, from the lowest priority to the highest.
-    pub(crate) fn settings(&self) -> impl DoubleEndedIterator<Item = &Setting> {
+    pub(crate) fn settings(&self) -> impl DoubleEndedIterator<Item = &Setting> + Clone {
         self.layers.iter().flat_map(|layer| &layer.settings)
     }
 
@@ -144,6 +144,12 @@ impl Client {
             && self.name.is_none()
             && self.application.is_none()
             && !self.is_open()
+    }
+
+    /// Whether it is only some values in code that lead to no known client. Rules check them, but commands that
+    /// describe clients skip them.
+    pub(crate) fn is_unattached(&self) -> bool {
+        self.inference == Some(Inference::Unattached)
     }
 
     /// Why the client may receive settings that cannot be seen.

@@ -2,7 +2,7 @@
 //!
 //! Whatever the evaluator loses is still found here, and is then listed as not checked.
 
-use std::sync::LazyLock;
+use std::{cell::LazyCell, sync::LazyLock};
 
 use aho_corasick::AhoCorasick;
 use memchr::memmem;
@@ -56,6 +56,7 @@ fn writes(unit: &Unit, roots: &[Node<'_>]) -> Vec<Site> {
         AhoCorasick::builder().ascii_case_insensitive(true).build(spellings).ok()
     });
     let text = unit.source.bytes();
+    let mentions_kafka = LazyCell::new(|| unit.source.contains_any(&["afka"]));
     let site = |found: aho_corasick::Match| {
         let key = keys().nth(found.pattern().as_usize() / SEPARATORS.len())?;
         let is_part = |byte: &&u8| is_word_byte(**byte) || b".-".contains(byte);
@@ -71,19 +72,22 @@ fn writes(unit: &Unit, roots: &[Node<'_>]) -> Vec<Site> {
         let word = Word::at(text, Span::new(found.start(), end), roots)?;
         // After a syntax error, a string may not be parsed as one.
         let is_quoted = start > 0 && text[start - 1] == b'"' && text[end..].starts_with(b"\",");
-        let is_write = if found.len() < key.len() {
-            // Without separators, it is only a name that wrappers give to their parameters.
-            is_delivery_key(key) && word.is_named_argument(unit)
-        } else if is_quoted && word.nodes.iter().take(4).any(Node::has_error) {
-            true
+        let is_write = if is_quoted && word.nodes.iter().take(4).any(Node::has_error) {
+            found.len() == key.len()
         } else if !word.is_code() {
-            (prefix.is_empty() || is_kafka_prefix(prefix))
+            found.len() == key.len()
+                && (prefix.is_empty() || is_kafka_prefix(prefix))
                 && text[found.start()].is_ascii_lowercase()
                 && word.is_string_key(start, unit.dialect.name)
         } else if is_constant || text[found.start()..].starts_with(b"MAX_IN") {
-            return word.has_value(end, unit.dialect.name).then(|| word.site(Some(key)));
+            let is_write = found.len() == key.len() && word.has_value(end, unit.dialect.name);
+            return is_write.then(|| word.site(Some(key)));
+        } else if !*mentions_kafka || !word.may_name_setting(key) {
+            false
+        } else if word.is_named_argument() {
+            is_delivery_key(key) || found.len() == key.len()
         } else {
-            word.is_named_argument(unit)
+            return word.variable_site(key);
         };
         // Many libraries have a setting of this name.
         (is_write && (key != "retries" || word.is_near("ootstrap"))).then(|| word.site(Some(key)))
@@ -171,8 +175,13 @@ fn lost_constructions(unit: &Unit, roots: &[Node<'_>]) -> Vec<Site> {
 
 /// Whether a text starts with a parenthesis, or with type arguments and one.
 fn has_arguments(text: &[u8]) -> bool {
+    after_type_arguments(text).starts_with(b"(")
+}
+
+/// A text without the type arguments at its start.
+pub(super) fn after_type_arguments(text: &[u8]) -> &[u8] {
     let mut depth = 0_usize;
-    let next = text.iter().take(MAX_CONTEXT).find(|byte| {
+    let end = text.iter().take(MAX_CONTEXT).position(|byte| {
         match byte {
             b'<' | b'[' => depth += 1,
             b'>' | b']' if depth > 0 => depth -= 1,
@@ -180,7 +189,7 @@ fn has_arguments(text: &[u8]) -> bool {
         }
         false
     });
-    next == Some(&b'(')
+    end.map_or(&[], |end| &text[end..])
 }
 
 pub(super) const fn is_word_byte(byte: u8) -> bool {
@@ -200,14 +209,55 @@ impl<'a> Word<'a> {
         !self.nodes[0].kind().contains("string")
     }
 
-    /// Whether it names an argument in Python, Kotlin or Scala, in a file that imports something of Kafka's.
-    fn is_named_argument(&self, unit: &Unit) -> bool {
+    /// Whether a name is likely to be meant for Kafka. Databases have an isolation level too.
+    fn may_name_setting(&self, key: &str) -> bool {
+        key != "isolation.level" || ["consumer", "kafka", "bootstrap"].iter().any(|word| self.is_near(word))
+    }
+
+    /// Whether it names an argument in Python, Kotlin or Scala.
+    fn is_named_argument(&self) -> bool {
         let [name, argument, list, ..] = self.nodes[..] else { return false };
         let kinds = (argument.kind(), list.kind());
         matches!(kinds, ("keyword_argument" | "value_argument", _) | ("assignment_expression", "arguments"))
             && argument.start_byte() == self.span.start
             && name.next_sibling().is_some_and(|next| next.kind() == "=")
-            && unit.imports.iter().any(|import| import.path.contains("afka"))
+    }
+
+    /// The site of a variable, a field or a parameter that is named like a key and is given a literal.
+    fn variable_site(&self, key: &'static str) -> Option<Site> {
+        let site = self.site(Some(key));
+        let value = site.literal.map(|span| self.text[span.start..span.end].to_ascii_lowercase())?;
+        let is_text = value.ends_with(b"\"") || value.ends_with(b"'");
+        // A constant may hold the key itself, and a number named `acks` may be a counter.
+        let is_value = |word: &str| memmem::find(&value, word.as_bytes()).is_none();
+        let is_setting = match key {
+            "acks" => value == b"-1" || is_text && is_value("ack"),
+            "enable.auto.commit" => is_value("commit"),
+            "enable.idempotence" => is_value("idempoten"),
+            "isolation.level" => is_text && is_value("isolation"),
+            _ => false,
+        };
+        let is_assigned = !self.text[self.span.end..].trim_ascii_start().starts_with(b",");
+        (is_setting && is_assigned).then_some(Site { is_variable: true, ..site })
+    }
+
+    /// The innermost statement or declaration around the word.
+    fn statement(&self) -> Node<'a> {
+        let lists_statements = |node: Node<'_>| {
+            ["block", "body", "module", "statement_list", "lambda_literal", "source_file", "compilation_unit"]
+                .iter()
+                .any(|kind| node.kind().ends_with(kind))
+        };
+        let pair = self.nodes.windows(2).find(|pair| lists_statements(pair[1]));
+        pair.map_or(self.nodes[self.nodes.len() - 1], |pair| pair[0])
+    }
+
+    /// The literal that is the whole value of the word.
+    fn literal(&self, statement: Node<'_>) -> Option<Span> {
+        let span = literal_after(self.text, self.span.end)?;
+        // Inside a string, as in SQL, the node is longer.
+        let node = statement.named_descendant_for_byte_range(span.start, span.end)?;
+        (node.byte_range() == (span.start..span.end)).then_some(span)
     }
 
     /// Whether it is passed to a function, and not the base of a class.
@@ -224,7 +274,15 @@ impl<'a> Word<'a> {
         {
             broken = Some(inner);
         }
-        Site { span: self.span, key, error: broken.map(|node| node.start_byte()) }
+        let statement = self.statement();
+        Site {
+            span: self.span,
+            key,
+            error: broken.map(|node| node.start_byte()),
+            literal: key.and_then(|_| self.literal(statement)),
+            statement: statement.start_byte(),
+            is_variable: false,
+        }
     }
 
     /// Whether the statement or the small block around the word has a text.
@@ -289,4 +347,39 @@ fn is_reader(before: &[u8]) -> bool {
     let name = if simple_name(&path) == "of" { &path } else { simple_name(&path) };
     name == "set" && before.ends_with(b"Set") && !path.contains('.')
         || READERS.iter().any(|word| name.contains(word))
+}
+
+/// The short string, number or boolean that follows a key, if that ends the expression.
+fn literal_after(text: &[u8], key_end: usize) -> Option<Span> {
+    let skip =
+        |text: &[u8], skips: fn(u8) -> bool| text.iter().take(64).take_while(|byte| skips(**byte)).count();
+    let mut rest = &text[key_end..];
+    rest = rest[skip(rest, |byte| b"\"'])".contains(&byte))..].trim_ascii_start();
+    // A declared type: `acks: str = "all"`.
+    if let [b':', b' ', typed @ ..] = rest
+        && let [b' ', b'=', ..] = &typed[skip(typed, is_word_byte)..]
+    {
+        rest = typed[skip(typed, is_word_byte)..].trim_ascii_start();
+    }
+    let separators = [":=", "->", "to ", "=", ":", ","];
+    let value =
+        separators.iter().find_map(|separator| rest.strip_prefix(separator.as_bytes()))?.trim_ascii_start();
+    let word = |text| skip(text, |byte| is_word_byte(byte) || byte == b'-');
+    let length = match value {
+        [quote @ (b'"' | b'\''), inside @ ..]
+            if word(inside) > 0 && inside.get(word(inside)) == Some(quote) =>
+        {
+            word(inside) + 2
+        }
+        _ => {
+            let bare = str::from_utf8(&value[..word(value)]).ok()?;
+            let is_literal =
+                matches!(bare, "true" | "false" | "True" | "False") || bare.parse::<i32>().is_ok();
+            is_literal.then_some(bare.len())?
+        }
+    };
+    let after = &value[length..];
+    let next = after.get(skip(after, |byte| byte == b' ' || byte == b'\t'));
+    let start = text.len() - value.len();
+    next.is_none_or(|next| b"),;}]\r\n#/".contains(next)).then(|| Span::new(start, start + length))
 }

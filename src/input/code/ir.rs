@@ -65,6 +65,12 @@ pub(crate) struct Site {
     pub key: Option<&'static str>,
     /// The offset of a syntax error in the code around it.
     pub error: Option<usize>,
+    /// The value, with its quotes, if that is a literal.
+    pub literal: Option<Span>,
+    /// The offset of the statement around it.
+    pub statement: usize,
+    /// Whether it assigns a variable or a field that is named like the key.
+    pub is_variable: bool,
 }
 
 /// A class without a qualified name. Its code is in the function that declares it.
@@ -239,6 +245,12 @@ pub(crate) enum Passing {
     Spread,
     /// `**map`
     KeywordSpread,
+}
+
+impl Site {
+    pub(crate) const fn overlaps(&self, span: Span) -> bool {
+        span.start < self.span.end && self.span.start < span.end
+    }
 }
 
 impl Dialect {

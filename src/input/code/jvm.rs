@@ -51,7 +51,7 @@ pub(super) const MARKERS: &[&str] = &[
     "ConsumerStrategies",
     "KafkaSource",
     "KafkaSink",
-    "(\"kafka\")",
+    "format(\"kafka\")",
     "new KafkaTemplate",
     "KafkaTemplate(",
     COPY_FACTORY,

@@ -30,3 +30,9 @@ pub(super) fn is_kafka_prefix(prefix: &str) -> bool {
     const ENDS: [&str; 4] = ["producer.", "consumer.", "properties.", "request.required."];
     prefix.ends_with('.') && (prefix.contains("kafka") || ENDS.iter().any(|end| prefix.ends_with(end)))
 }
+
+/// Whether a key of a client, in any of the spellings of [`is_delivery_key`], is this one of [`DELIVERY_KEYS`].
+pub(super) fn is_spelling_of(name: &str, key: &str) -> bool {
+    let typed = name.starts_with(char::is_uppercase).then(|| KeyId::named_anywhere(name).next()).flatten();
+    typed.map_or(name, |typed| typed.java_or_self().name()).replace('_', ".").ends_with(key)
+}

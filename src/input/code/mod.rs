@@ -25,6 +25,7 @@ mod keys;
 mod kotlin;
 mod languages;
 mod literals;
+mod markers;
 mod module;
 #[cfg(feature = "python")]
 mod python;

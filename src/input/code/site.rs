@@ -2,7 +2,11 @@
 
 use std::sync::Arc;
 
-use super::{ir::Name, target::Target};
+use super::{
+    ir::{Name, Site},
+    keys::is_spelling_of,
+    target::Target,
+};
 use crate::{
     base::source::{Source, Span},
     input::document::Limit,
@@ -25,7 +29,7 @@ pub(crate) struct Evaluation {
     pub exceeded: Option<Limit>,
     /// Calls that configure a job as a whole: `enableCheckpointing`, `executeSql`.
     pub job_calls: Vec<MethodCall>,
-    /// The keywords of the Python arguments that were bound to parameters.
+    /// The named arguments that were followed to a client.
     pub keywords: Vec<Location>,
 }
 
@@ -169,6 +173,18 @@ impl CodeClient {
         self.steps.iter().filter_map(Step::as_write)
     }
 
+    /// Whether it has the key of a site, and the site's literal, in a write that takes its value from elsewhere.
+    pub(crate) fn may_receive(&self, site: &Site, source: &Source) -> bool {
+        let literal = site.literal.map(|span| Constant::of_literal(&source.text(span)));
+        let mut writes =
+            self.writes().filter(|write| site.key.is_some_and(|key| is_spelling_of(&write.key, key)));
+        writes.any(|write| {
+            literal.as_ref().is_none_or(|literal| {
+                !write.place.is_value_literal && write.value.text.eq_ignore_ascii_case(&literal.text)
+            })
+        })
+    }
+
     /// Whether it is only a map, which no construction was seen to take.
     pub(crate) fn is_inferred(&self) -> bool {
         self.target.paths.is_empty()
@@ -190,6 +206,11 @@ impl Step {
 }
 
 impl Location {
+    /// Whether it overlaps a site of a file.
+    pub(crate) fn is_at(&self, site: &Site, file: &Source) -> bool {
+        site.overlaps(self.span) && self.source.name() == file.name()
+    }
+
     /// The span of a call without its arguments.
     pub(crate) fn callee(&self) -> Span {
         let Span { start, end } = self.span;
@@ -218,6 +239,16 @@ impl OpenReason {
 impl Constant {
     pub(crate) fn unknown() -> Self {
         Self { text: HOLE.into(), runtime_type: None }
+    }
+
+    /// The value of a [site's literal](Site::literal).
+    pub(crate) fn of_literal(written: &str) -> Self {
+        let (text, runtime_type) = match written.trim_matches(['"', '\'']) {
+            text if text != written => (text.into(), RuntimeType::String),
+            number if number.parse::<i32>().is_ok() => (number.into(), RuntimeType::Integer),
+            flag => (flag.to_lowercase(), RuntimeType::Boolean),
+        };
+        Self { text, runtime_type: Some(runtime_type) }
     }
 
     /// The text, if all of it is known.

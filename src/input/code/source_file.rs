@@ -16,7 +16,8 @@ use super::{
     eval::incremental,
     inventory::is_word_byte,
     ir::{Unit, simple_name},
-    languages::{front_end, has_marker},
+    languages::front_end,
+    markers::has_marker,
     syntax::FrontEnd,
 };
 use crate::{
@@ -94,11 +95,12 @@ impl SourceFile {
 
     /// Why the file is not evaluated, although it may configure a client.
     pub(super) fn reason_to_skip(&self, files: &Files) -> Option<Gap> {
-        if !self.has_marker {
+        let text = self.source.bytes();
+        let is_too_large = text.len() > SIZE.max && imports_client_library(self.front_end, text);
+        if !self.has_marker && !is_too_large {
             None
         } else if files.project().inputs(&self.path).contains(InputKind::SourceCode) {
-            let text = self.source.bytes();
-            (text.len() > SIZE.max && imports_client_library(self.front_end, text)).then(|| SIZE.exceeded())
+            is_too_large.then(|| SIZE.exceeded())
         } else {
             Some(Gap::newer_preset("source files"))
         }

@@ -20,7 +20,7 @@ const MAX_DEPTH: usize = 100;
 pub(crate) struct FrontEnd {
     pub dialect: Dialect,
     pub extensions: &'static [&'static str],
-    /// A file is evaluated only if it contains one of these strings.
+    /// The names of client classes on the JVM, and the imports of client libraries in other languages.
     pub markers: &'static [&'static str],
     /// `//` or `#`.
     pub line_comment: &'static str,

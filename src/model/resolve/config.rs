@@ -3,7 +3,7 @@
 use super::{certainty, client::ResolvedClient, settings::ClientSettings, startup};
 use crate::{
     base::version::Version,
-    input::document::Document,
+    input::{client::Client, document::Document},
     kafka::Role,
     model::{
         classify::Classification,
@@ -37,6 +37,9 @@ impl<'a> ClientConfig<'a> {
         let has_several = document.parts().len() > 1;
         let mut configs = Vec::new();
         for (part, (document, classification)) in file.each(document).enumerate() {
+            if document.client().is_some_and(Client::is_unattached) {
+                continue;
+            }
             let connector = document.last("name").filter(|_| has_several).map(|entry| entry.value);
             let parse_failure = startup::parse_failure(document);
             let complete = complete || document.client().is_some_and(|client| client.is_complete);

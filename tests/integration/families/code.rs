@@ -245,3 +245,15 @@ fn the_go_binding_rejects_some_types_and_understands_the_topic_prefix() {
     let report = nested.json("effective --client librdkafka-2.6.1");
     assert!(report["files"][0]["clients"][0]["guarantees"]["acknowledged_by"].is_null(), "{report}");
 }
+
+#[test]
+fn a_fork_of_a_library_may_have_other_keywords() {
+    let code = ("app.py", "from aiokafka import AIOKafkaProducer\nAIOKafkaProducer(flush_spans=f)\n");
+    for (requirements, expected) in [
+        ("acme-aiokafka>=1.1", &[][..]),
+        ("acme-aiokafka>=1.1\naiokafka>=0.10", &["2 error unknown-key-rejected"]),
+        ("types-aiokafka", &["2 error unknown-key-rejected"]),
+    ] {
+        assert_eq!(problems(&Project::repository(&[code, ("requirements.txt", requirements)]), ""), expected);
+    }
+}

@@ -353,3 +353,81 @@ fn a_named_argument_is_listed_unless_it_leads_to_a_client() {
     let listed = |path| (4..=7).filter(|line| is_listed(&report, path, *line)).collect::<Vec<_>>();
     assert_eq!([listed("A.kt"), listed("a.py")], [vec![6, 7], vec![5]], "{report:#}");
 }
+
+#[test]
+fn a_literal_that_leads_to_no_client_is_listed_and_checked_as_an_info() {
+    let python = "from company.kafka import Conf";
+    for (path, header, statement) in [
+        (
+            "A.java",
+            JAVA,
+            r#"class A { void f() { spout.setProp(ProducerConfig.ACKS_CONFIG, "§").start(); } }"#,
+        ),
+        ("A.java", JAVA, r#"class A { private String acks = "§"; Object p = new KafkaProducer<>(m); }"#),
+        ("A.scala", JAVA, r#"object A { val c = Conf(enableIdempotence = false, acks = "§") }"#),
+        ("a.py", python, r#"conf = Conf(acks="§")"#),
+        ("a.go", GO, r#"var o = Options{EnableIdempotence: false, Acks: "§"}"#),
+    ] {
+        for (value, is_invalid) in [("every", true), ("all", false)] {
+            let code = format!("{header}\n{}\n", statement.replace('§', value));
+            let project = Project::with(&[(path, &code)]);
+            let report = project.json("check");
+            assert!(is_listed(&report, path, 2) && problems(&report).next().is_none(), "{report:#}");
+            let mut findings = report["findings"].as_array().unwrap().iter();
+            let invalid = findings.find(|finding| finding["message"].as_str().unwrap().contains("every"));
+            assert_eq!(invalid.is_some(), is_invalid, "{report:#}");
+            assert!(invalid.is_none_or(|finding| finding["line"] == 2 && finding["evidence"] == "inferred"));
+            // No command describes it as a client.
+            let described = project.run_line("effective --keys acks");
+            assert!(!described.out.contains("every"), "{}", described.out);
+        }
+    }
+}
+
+#[test]
+fn a_name_that_only_resembles_a_setting_is_not_listed() {
+    let java = format!(
+        r#"{JAVA} class A {{ static final String ACKS = "acks"; int acks = 0;
+        Object p = new KafkaProducer<>(Map.of("bootstrap.servers", "k:1"), k, v); }}"#
+    );
+    let python = format!(
+        "{PYTHON}\nProducer({{}})\ndef database():\n  return create_engine(url, isolation_level='SERIALIZABLE')"
+    );
+    let report = Project::with(&[("A.java", &java), ("a.py", &python)]).json("check");
+    assert_eq!(report["not_checked"], serde_json::json!([]));
+}
+
+#[test]
+fn a_field_that_reaches_a_client_is_not_listed() {
+    let code = java_producer(r#"private final String acks = "all";"#, "acks");
+    assert_eq!(Project::with(&[("A.java", &code)]).json("check")["not_checked"], serde_json::json!([]));
+}
+
+#[test]
+fn the_default_of_a_parameter_is_assumed_unless_all_callers_are_known() {
+    let library = ("lib/queue.py", &*format!("{PYTHON}\ndef make(acks=1): Producer({{'acks': acks}})"));
+    assert_acks("1 ?", &[library]);
+    assert_acks("0", &[library, ("app/m.py", "from lib.queue import make\nmake(0)")]);
+}
+
+#[test]
+fn a_value_that_a_library_may_replace_is_listed() {
+    let code = r#"import reactor.kafka.receiver.ReceiverOptions;
+        class A { Object f() { return ReceiverOptions.create(Map.of("group.id", "g",
+            "enable.auto.commit", true)); } }"#;
+    let report = Project::with(&[("A.java", code)]).json("check");
+    assert!(is_listed(&report, "A.java", 3), "{report:#}");
+}
+
+#[test]
+fn a_property_that_an_own_factory_contradicts_is_reported() {
+    for (in_code, expected) in [("0", true), ("-1", false)] {
+        let code = format!(
+            r#"import org.springframework.kafka.core.*; @Configuration class A {{ @Bean ProducerFactory<K, V> f() {{
+            return new DefaultKafkaProducerFactory<>(Map.of("bootstrap.servers", "k:1", "acks", "{in_code}")); }} }}"#
+        );
+        let properties = ("application.properties", "spring.kafka.producer.acks=all\n");
+        let report = Project::with(&[("A.java", &code), properties]).json("check");
+        assert_eq!(is_reported(&report, properties.0, 1), expected, "{report:#}");
+    }
+}

@@ -10,7 +10,7 @@ use crate::{
         client::{Evidence, Inference, Library},
         document::Entry,
     },
-    kafka::KeyId,
+    kafka::{KeyId, Role},
 };
 
 /// The settings that decide whether records are lost, duplicated or reordered.
@@ -77,18 +77,26 @@ fn inference_for<'a>(
     match document.client() {
         Some(client) if client.library == Library::LibrdkafkaOrJava => Some(Inference::UncertainLibrary),
         Some(client) if client.inference.is_some() => client.inference,
+        _ if is_mixed_yaml(input) => Some(Inference::OwnMap),
         _ => (input.is_prefixed() || entries.any(has_prefix)).then_some(Inference::OwnPrefix),
     }
+}
+
+/// No Kafka tool reads flat YAML. If half of the keys are foreign, the others may be the application's own too.
+fn is_mixed_yaml(input: &RuleInput<'_>) -> bool {
+    let entries = input.document.entries();
+    let is_foreign = |entry: &Entry<'_>| input.keys[entry.index].is_none() && !input.reads(entry.key);
+    input.document.holder(None) == Some("yaml")
+        && input.role != Role::Connector
+        && !input.document.is_broken_off()
+        && 2 * entries.clone().filter(is_foreign).count() >= entries.len()
 }
 
 pub(super) fn highest_severity(evidence: Evidence, finding: &Finding) -> Severity {
     match evidence {
         Evidence::Observed => Severity::Error,
-        Evidence::Inferred(inference)
-            if inference != Inference::DefaultsFile && is_about_delivery(finding) =>
-        {
-            Severity::Warning
-        }
+        Evidence::Inferred(Inference::DefaultsFile | Inference::Unattached) => Severity::Info,
+        Evidence::Inferred(_) if is_about_delivery(finding) => Severity::Warning,
         Evidence::Inferred(_) | Evidence::Test => Severity::Info,
     }
 }

@@ -26,6 +26,15 @@ pub(super) struct Dependents {
     pub files: Vec<Source>,
 }
 
+/// The sites of one file that belong to no client.
+pub(super) struct LostSites<'a, 's> {
+    pub scanned: &'a Scanned<'s>,
+    pub unit: &'a Unit,
+    pub sites: Vec<&'a Site>,
+    /// The writes of literals that reach a client only under a condition that is not followed.
+    pub conditional: Vec<&'a Site>,
+}
+
 type Position<'a> = (&'a str, usize);
 
 fn position(at: &Location) -> Position<'_> {
@@ -110,31 +119,66 @@ pub(super) fn drop_superseded(scanned: &mut [Scanned<'_>], dependents: &Dependen
     }
 }
 
-/// The sites outside tests that belong to no client, and the delivery settings whose values are not known.
-pub(super) fn gaps<'a>(
-    scanned: &'a [Scanned<'_>],
+/// The sites of each file outside tests that belong to no client.
+pub(super) fn lost_sites<'s, 'a: 'w, 'w>(
+    scanned: &'a [Scanned<'s>],
     dependents: &'a Dependents,
-    sql_options: impl Iterator<Item = &'a Write>,
-) -> Vec<(Source, Gap)> {
+    sql_options: impl Iterator<Item = &'w Write>,
+) -> Vec<LostSites<'a, 's>> {
     let clients: Vec<&CodeClient> = outside_tests(scanned).chain(dependents.clients()).collect();
     let files = || scanned.iter().filter(|scanned| !scanned.file.is_test);
-    let unreached = || files().flat_map(|scanned| &scanned.evaluation.unreached).map(|(_, site)| site);
     let keywords = files().flat_map(|scanned| &scanned.evaluation.keywords);
     let inputs = clients.iter().flat_map(|client| &*client.inputs);
-    let keys = by_file(inputs.chain(keywords).chain(sql_options.map(|write| &write.place.key)));
-    let constructions = by_file(clients.iter().map(|client| &client.site).chain(unreached()));
-
-    let lost = unreached().filter(|site| clients.iter().all(|client| client.site != **site));
-    let mut gaps: Vec<_> =
-        lost.map(|site| unresolved(site, "the analysis did not reach this client")).collect();
-    for unit in files().filter_map(|scanned| scanned.file.unit()) {
+    let mut keys = by_file(inputs.chain(keywords));
+    for at in sql_options.map(|write| &write.place.key) {
+        keys.entry(at.source.name()).or_default().insert(at.span);
+    }
+    let constructions = by_file(clients.iter().map(|client| &client.site).chain(unreached(scanned)));
+    // A file is scanned once for each profile.
+    let files = scanned.chunk_by(|a, b| std::ptr::eq(a.file, b.file)).map(|profiles| &profiles[0]);
+    let lost = files.filter(|scanned| !scanned.file.is_test).filter_map(|scanned| {
+        let unit = scanned.file.unit()?;
         let is_lost = |site: &&Site| {
             let known = if site.key.is_some() { &keys } else { &constructions }.get(unit.source.name());
-            !known.into_iter().flatten().any(|span| span.start < site.span.end && site.span.start < span.end)
+            !(known.into_iter().flatten().any(|span| site.overlaps(*span))
+                || site.is_variable && clients.iter().any(|client| client.may_receive(site, &unit.source)))
         };
-        gaps.extend(
-            unit.sites.iter().filter(is_lost).map(|site| (unit.source.clone(), lost_site(unit, site))),
-        );
+        let is_conditional = |site: &&Site| {
+            let is_site = |write: &&Write| write.place.key.is_at(site, &unit.source);
+            let mut writes = clients.iter().flat_map(|client| client.writes()).filter(is_site).peekable();
+            site.literal.is_some()
+                && writes.peek().is_some()
+                && writes.all(|write| write.value.known().is_none())
+        };
+        let sites = unit.sites.iter().filter(is_lost).collect();
+        Some(LostSites {
+            scanned,
+            unit,
+            sites,
+            conditional: unit.sites.iter().filter(is_conditional).collect(),
+        })
+    });
+    lost.collect()
+}
+
+fn unreached<'a>(scanned: &'a [Scanned<'_>]) -> impl Iterator<Item = &'a Location> {
+    let files = scanned.iter().filter(|scanned| !scanned.file.is_test);
+    files.flat_map(|scanned| &scanned.evaluation.unreached).map(|(_, site)| site)
+}
+
+/// Lists the lost sites, and the delivery settings whose values are not known or are replaced by a library.
+pub(super) fn gaps(
+    scanned: &[Scanned<'_>],
+    dependents: &Dependents,
+    lost: &[LostSites<'_, '_>],
+) -> Vec<(Source, Gap)> {
+    let clients: Vec<&CodeClient> = outside_tests(scanned).chain(dependents.clients()).collect();
+    let unreached = unreached(scanned).filter(|site| clients.iter().all(|client| client.site != **site));
+    let mut gaps: Vec<_> =
+        unreached.map(|site| unresolved(site, "the analysis did not reach this client")).collect();
+    for LostSites { unit, sites, .. } in lost {
+        gaps.extend(sites.iter().map(|site| (unit.source.clone(), lost_site(unit, site))));
+        gaps.extend(unit.sites.iter().filter_map(|site| replaced_site(unit, site, &clients)));
     }
 
     let writes = || clients.iter().filter(|client| !client.is_inferred()).flat_map(|client| client.writes());
@@ -155,6 +199,19 @@ pub(super) fn gaps<'a>(
         (place.key.source.clone(), Gap::unknown_value(key).at(place.key.span))
     }));
     gaps
+}
+
+/// The gap for a write of a key that the library of a client sets too, afterwards.
+fn replaced_site(unit: &Unit, site: &Site, clients: &[&CodeClient]) -> Option<(Source, Gap)> {
+    let key = site.key?;
+    let is_replaced = |client: &CodeClient| {
+        client.target.forced.iter().any(|(keys, ..)| keys.contains(&key))
+            || client.writes().any(|write| *write.key == *key && write.place.key_form == KeyForm::Library)
+    };
+    let is_site = |at: &Location| at.is_at(site, &unit.source);
+    let client = clients.iter().find(|client| is_replaced(client) && client.inputs.iter().any(is_site))?;
+    let reason = format!("{} may replace this value of {key}", client.target.library);
+    Some((unit.source.clone(), Gap::new("source-code", "source code", reason).at(site.span)))
 }
 
 fn by_file<'a>(locations: impl Iterator<Item = &'a Location>) -> HashMap<&'a str, HashSet<Span>> {

@@ -15,11 +15,11 @@ use super::{
     layers::Stacker,
     libraries, problems, references,
     scan::{Scanned, scan},
-    typed,
+    typed, unattached,
     variation::Variations,
 };
 use crate::{
-    base::source::file_name,
+    base::source::{Source, file_name},
     input::application::{Application, Scenario},
     input::assembly::{Assembler, Assembly, Files, InputKind},
     input::camel::find_endpoint_uri,
@@ -132,10 +132,17 @@ fn assemble_module(
     let scripts: Vec<_> = scanned.iter().filter_map(EmbeddedSql::of).collect();
     let annotated = usage.annotated_writes(module);
     let sql_options = scripts.iter().flat_map(|sql| &sql.writes).chain(&annotated);
-    let documents = Documents::new(module, all().map(|(_, code)| code), sql_options.clone());
     let outside_tests: Vec<_> =
         all().filter(|(scanned, _)| !scanned.file.is_test).map(|(_, code)| code).collect();
-    let gaps = accounting::gaps(scanned, dependents, sql_options);
+    let lost = accounting::lost_sites(scanned, dependents, sql_options.clone());
+    let libraries: Vec<_> = outside_tests.iter().map(|code| code.target.client_library).collect();
+    let unattached: Vec<_> = lost
+        .iter()
+        .flat_map(|lost| unattached::clients(lost, &libraries).into_iter().map(|code| (lost.scanned, code)))
+        .collect();
+    let with_unattached = all().map(|(_, code)| code).chain(unattached.iter().map(|(_, code)| code));
+    let documents = Documents::new(module, with_unattached, sql_options);
+    let gaps = accounting::gaps(scanned, dependents, &lost);
     let mut assembly = Assembly { gaps, borrowed: dependents.files.clone(), ..Assembly::default() };
     let constructions = scanned.iter().flat_map(|scanned| {
         let groups =
@@ -182,23 +189,35 @@ fn assemble_module(
             None => usage.listeners.instances(client, code),
         });
     }
+    assembly.clients.extend(unattached.iter().map(|(scanned, code)| Client {
+        inference: Some(Inference::Unattached),
+        assumes_no_other_settings: false,
+        ..client(module, scanned, code, &documents, &Variations::of(&[]))
+    }));
     assembly.clients.extend(scripts.iter().flat_map(|sql| sql.clients(&documents, module)));
     report_shared_prefixes(&mut assembly.clients, &SinksByPrefix::default());
-    for file in &*module.sources {
-        assembly.gaps.extend(file.reason_to_skip(module.files).map(|gap| (file.source.clone(), gap)));
-    }
-    for Scanned { file, evaluation, .. } in scanned {
-        let endpoint = find_endpoint_uri(file.source.bytes()).filter(|_| !evaluation.clients.is_empty());
-        assembly.gaps.extend(endpoint.map(|span| {
-            let gap = Gap::new("source-code", "source code", "Kafka client settings in a Camel endpoint URI");
-            (file.source.clone(), gap.at(span))
-        }));
-        assembly.gaps.extend(evaluation.exceeded.map(|limit| (file.source.clone(), limit.exceeded())));
-    }
+    assembly.gaps.extend(gaps_of_files(module, scanned));
     assembly.gaps.sort_by(|a, b| (a.0.name(), &a.1).cmp(&(b.0.name(), &b.1)));
     assembly.gaps.dedup_by(|a, b| (a.0.name(), a.1.span, a.1.kind) == (b.0.name(), b.1.span, b.1.kind));
     assembly.claimed = documents.into_all();
     assembly
+}
+
+/// The files that were skipped or exceeded a limit, and the Camel endpoints beside clients.
+fn gaps_of_files(module: &Module<'_>, scanned: &[Scanned<'_>]) -> Vec<(Source, Gap)> {
+    let mut gaps = Vec::new();
+    for file in &*module.sources {
+        gaps.extend(file.reason_to_skip(module.files).map(|gap| (file.source.clone(), gap)));
+    }
+    for Scanned { file, evaluation, .. } in scanned {
+        let endpoint = find_endpoint_uri(file.source.bytes()).filter(|_| !evaluation.clients.is_empty());
+        gaps.extend(endpoint.map(|span| {
+            let gap = Gap::new("source-code", "source code", "Kafka client settings in a Camel endpoint URI");
+            (file.source.clone(), gap.at(span))
+        }));
+        gaps.extend(evaluation.exceeded.map(|limit| (file.source.clone(), limit.exceeded())));
+    }
+    gaps
 }
 
 fn client(

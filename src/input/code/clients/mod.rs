@@ -20,6 +20,7 @@ mod references;
 mod scan;
 mod spring;
 mod typed;
+mod unattached;
 mod variation;
 
 pub(crate) use self::{

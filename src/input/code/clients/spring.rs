@@ -43,7 +43,11 @@ impl Assembler for ApplicationsWithCode {
         let usage = &code.usage;
         let is_built = |role: &Role| {
             usage.replaced.contains(role)
-                || code.assembly.clients.iter().any(|own| own.role == Some(*role) && !own.is_test)
+                || code
+                    .assembly
+                    .clients
+                    .iter()
+                    .any(|own| own.role == Some(*role) && !own.is_test && !own.is_unattached())
         };
         let injected: Vec<Reader> =
             usage.injected.iter().filter(|role| !is_built(role)).copied().map(reader_of).collect();
@@ -198,10 +202,18 @@ fn not_passed_on(setting: &Setting, role: Role, own: &[&Client], usage: &Framewo
     let definition = KeyId::named(&setting.key)?.definition(role.client()?, Version::NEWEST)?;
     let is_default =
         kafka::Value::parse(definition.kind, &text).is_ok_and(|value| value == definition.default.value());
-    let is_set_in_code =
-        own.iter().flat_map(|client| client.settings()).any(|other| other.key == setting.key);
+    // Code that sets another value of a delivery setting makes the property misleading.
+    let canonical = |text: &str| if text == "all" { "-1".into() } else { text.trim().to_lowercase() };
+    let differs = |other: &Setting| {
+        is_delivery_key(&other.key)
+            && matches!((&setting.value, &other.value), (Value::Known(a), Value::Known(b)) if canonical(a) != canonical(b))
+    };
+    let mut in_code =
+        own.iter().flat_map(|client| client.settings()).filter(|other| other.key == setting.key);
+    let is_set_in_code = in_code.clone().next().is_some();
+    let is_lost = if is_set_in_code { in_code.all(differs) } else { !is_default };
     let is_for_role = at.written.starts_with(&format!("spring.kafka.{}.", role.name()));
-    (is_for_role && !is_default && !is_set_in_code && !usage.reads(&at.written)).then(|| {
+    (is_for_role && is_lost && !usage.reads(&at.written)).then(|| {
         Problem::new("setting-not-passed-on", &at.written).at(at.entry()).with("client", role.name())
     })
 }

@@ -81,6 +81,23 @@ impl Machine<'_> {
         }
     }
 
+    /// The argument of an unknown caller. The literal default of a delivery setting's parameter is assumed.
+    pub(super) fn unknown_argument(&mut self, parameter: &Field) -> Value {
+        let (value, name) = (self.injected_value(parameter), parameter.name.to_lowercase());
+        let is_setting = ["acks", "commit", "idempoten", "isolation"].iter().any(|word| name.contains(word));
+        match &parameter.default {
+            Some(default @ Expr { kind: Kind::Literal(_), .. })
+                if is_setting
+                    && matches!(value, Value::Unknown(_))
+                    && parameter.modifiers.annotations.is_empty() =>
+            {
+                let default = self.eval(default);
+                self.or_default(value, &default)
+            }
+            _ => value,
+        }
+    }
+
     /// The client class that is the default of a parameter. Only tests pass another.
     pub(super) fn default_client(&mut self, parameter: &Field) -> Option<Value> {
         let default = parameter

@@ -109,7 +109,7 @@ impl Machine<'_> {
         for (index, parameter) in function.parameters.iter().enumerate() {
             let value = match operands {
                 Some(operands) => self.parameter_value(parameter, index, operands),
-                None => self.default_client(parameter).unwrap_or_else(|| self.injected_value(parameter)),
+                None => self.default_client(parameter).unwrap_or_else(|| self.unknown_argument(parameter)),
             };
             let given = operands.and_then(|operands| argument_for(parameter, index, operands));
             self.output.keywords.extend(given.and_then(Operand::keyword_location));

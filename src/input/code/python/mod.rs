@@ -36,6 +36,10 @@ const TARGETS: &[Target] = &[
     confluent(Role::Admin, &["confluent_kafka.admin.AdminClient"]),
     wrapper(Role::Producer, &[]),
     wrapper(Role::Consumer, &[]),
+    keywords(Library::KafkaPython, Role::Producer, &[]),
+    keywords(Library::KafkaPython, Role::Consumer, &[]),
+    keywords(Library::Aiokafka, Role::Producer, &[]),
+    keywords(Library::Aiokafka, Role::Consumer, &[]),
     wrapper(
         Role::Producer,
         &[

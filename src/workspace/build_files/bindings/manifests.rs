@@ -13,6 +13,8 @@ pub(super) struct Dependency {
     pub(super) line: usize,
     /// Whether it fixes the version for all projects below it, as a lock file does.
     pub(super) is_central: bool,
+    /// Whether it is another package whose name ends with that of `package`, such as `robinhood-aiokafka`.
+    pub(super) is_fork: bool,
 }
 
 impl Dependency {
@@ -25,6 +27,7 @@ impl Dependency {
             requirement: requirement.trim_matches([' ', '.', ',']).into(),
             line,
             is_central: false,
+            is_fork: false,
         }
     }
 }
@@ -111,7 +114,7 @@ pub(super) fn constraints_files(text: &str) -> impl Iterator<Item = &str> {
 fn specifier(text: &str, line: usize) -> Option<Dependency> {
     let end =
         text.find(|char: char| !char.is_ascii_alphanumeric() && !"-_.".contains(char)).unwrap_or(text.len());
-    let package = package(&text[..end])?;
+    let Some(package) = package(&text[..end]) else { return fork(&text[..end], line) };
     let rest = text[end..].trim_start_matches(['"', ' ']);
     let rest = if rest.starts_with('[') { rest.split_once(']')?.1 } else { rest };
     let requirement = match rest.strip_prefix('=').map(str::trim_start) {
@@ -120,6 +123,14 @@ fn specifier(text: &str, line: usize) -> Option<Dependency> {
         _ => rest.trim_start_matches([' ', '(']),
     };
     Some(Dependency::new(package, requirement, line))
+}
+
+/// A package that has a library's name after its maintainer's. Type stubs and plug-ins are named so too.
+fn fork(name: &str, line: usize) -> Option<Dependency> {
+    let (maintainer, library) = name.split_once(['-', '_'])?;
+    let is_addition = matches!(maintainer, "types" | "pytest" | "python" | "mock" | "fake");
+    let dependency = Dependency::new(package(library).filter(|_| !is_addition)?, "", line);
+    Some(Dependency { is_fork: true, ..dependency })
 }
 
 fn quoted(text: &str) -> &str {

@@ -32,6 +32,8 @@ pub(crate) struct Selected {
     pub(crate) release: Named,
     /// Whether they allow only one version. Otherwise it is the newest that they allow.
     pub(crate) is_pinned: bool,
+    /// Whether they name a fork instead of the library.
+    pub(crate) is_fork: bool,
 }
 
 /// The release of a library for the files in a directory. The nearest exact version wins.
@@ -49,7 +51,8 @@ pub(crate) fn release_of(library: Library, directory: &Path, files: &Files) -> O
             declared.0.iter().filter(|(one, ..)| provides(one) && (one.is_central || !is_declared));
         for (dependency, place, priority) in relevant.clone() {
             let (version, remark) = requirement::select(dependency);
-            let because = format!("{place}: {}{remark}", dependency.package);
+            let fork = if dependency.is_fork { "a fork of " } else { "" };
+            let because = format!("{place}: {fork}{}{remark}", dependency.package);
             let release = Named { releases: VersionSet::one(version), because };
             if let Some(exact) = requirement::exact(&dependency.requirement) {
                 let contradicts = |(other, _, rank): &&(Dependency, String, Priority)| {
@@ -59,12 +62,16 @@ pub(crate) fn release_of(library: Library, directory: &Path, files: &Files) -> O
                         && (is_rival || *priority == Priority::Development && rank < priority)
                 };
                 let Some((_, other, _)) = relevant.clone().find(contradicts) else {
-                    return Some(Selected { release, is_pinned: true });
+                    return Some(Selected { release, is_pinned: true, is_fork: false });
                 };
                 let because = format!("a guess from {} ({other} allows another version)", release.because);
-                return Some(Selected { release: Named { because, ..release }, is_pinned: false });
+                return Some(Selected {
+                    release: Named { because, ..release },
+                    is_pinned: false,
+                    is_fork: false,
+                });
             }
-            nearest.get_or_insert(Selected { release, is_pinned: false });
+            nearest.get_or_insert(Selected { release, is_pinned: false, is_fork: dependency.is_fork });
         }
     }
     nearest
@@ -106,7 +113,7 @@ fn read_directory(directory: &Path, files: &Files) -> Declared {
             declared.push((dependency, place, priority));
         }
     }
-    declared.sort_by_key(|(.., priority)| *priority);
+    declared.sort_by_key(|(dependency, _, priority)| (dependency.is_fork, *priority));
     Declared(declared)
 }
 

@@ -1,0 +1,82 @@
+//! Literal values of delivery settings that lead to no known client, such as the arguments of a wrapper.
+//!
+//! The settings of one statement are checked together. Nothing is known about the rest of their client.
+
+use std::sync::Arc;
+
+use super::accounting::LostSites;
+use crate::{
+    input::client::Library,
+    input::code::{
+        ir::{Name, Site, Unit},
+        site::{CodeClient, Constant, KeyForm, Location, OpenReason, Step, Write, WritePlace},
+        target::{Conversion, Target},
+    },
+    kafka::Role,
+};
+
+fn role_of(key: &str) -> Option<Role> {
+    match key {
+        "acks" | "enable.idempotence" | "max.in.flight.requests.per.connection" | "retries" => {
+            Some(Role::Producer)
+        }
+        "enable.auto.commit" | "isolation.level" => Some(Role::Consumer),
+        _ => None,
+    }
+}
+
+/// A client for each statement and role among the lost sites. `libraries` are those of the module's clients.
+pub(super) fn clients(lost: &LostSites<'_, '_>, libraries: &[Library]) -> Vec<CodeClient> {
+    let mut clients = Vec::new();
+    let statements = lost.sites.chunk_by(|a, b| a.statement == b.statement);
+    for statement in statements.chain(lost.conditional.chunks(1)) {
+        for role in [Role::Producer, Role::Consumer] {
+            let is_wanted = |site: &&Site| site.literal.is_some() && site.key.and_then(role_of) == Some(role);
+            let sites: Vec<&Site> = statement.iter().copied().filter(is_wanted).collect();
+            clients.extend(client(lost.unit, &sites, role, libraries));
+        }
+    }
+    clients
+}
+
+fn client(unit: &Unit, sites: &[&Site], role: Role, libraries: &[Library]) -> Option<CodeClient> {
+    let site = Location { source: unit.source.clone(), span: sites.first()?.span };
+    let targets =
+        || unit.dialect.targets.iter().filter(|target| target.paths.is_empty() && target.role == role);
+    let target =
+        targets().find(|target| libraries.contains(&target.client_library)).or_else(|| targets().next())?;
+    let writes = sites.iter().filter_map(|site| write(unit, site, target)).map(Step::Set);
+    Some(CodeClient {
+        target,
+        entry_point: Name::default(),
+        steps: writes.chain([Step::Open(OpenReason::NoClient, site.clone())]).collect(),
+        site,
+        defaults: None,
+        late_writes: Vec::new(),
+        inputs: Arc::default(),
+        is_map_shared: true,
+        is_branch: false,
+        is_alternative: false,
+        expects_failure: false,
+    })
+}
+
+fn write(unit: &Unit, site: &Site, target: &Target) -> Option<Write> {
+    let (key, value) = (site.key?, site.literal?);
+    let separator = if target.conversion == Conversion::PythonObject { "_" } else { "." };
+    // The wrapper may convert the value, so its type says nothing.
+    let constant = Constant::of_literal(&unit.source.text(value));
+    let is_typed = constant.text.parse::<i32>().is_ok() || constant.text.parse::<bool>().is_ok();
+    Some(Write {
+        key: key.replace('.', separator).into(),
+        value: if is_typed { Constant::of_literal(&constant.text) } else { constant },
+        place: WritePlace {
+            key: Location { source: unit.source.clone(), span: site.span },
+            value,
+            key_form: KeyForm::Computed,
+            is_value_literal: true,
+        },
+        definition: None,
+        is_certain: true,
+    })
+}
