@@ -188,4 +188,12 @@ impl<'a> Module<'a> {
         };
         self.mentions.borrow_mut().entry(word.to_owned()).or_insert_with(search).clone()
     }
+
+    pub(super) fn mentioning_both(&self, class: &str, member: &str) -> Rc<[usize]> {
+        let users = self.mentioning(class);
+        let search = || {
+            users.iter().copied().filter(|index| self.sources[*index].mentions(member, |_| true)).collect()
+        };
+        self.mentions.borrow_mut().entry(format!("{class} {member}")).or_insert_with(search).clone()
+    }
 }

@@ -213,8 +213,8 @@ impl Environment for View<'_> {
     }
 
     fn mentioning(&self, class: &str, member: &str) -> Option<Vec<Arc<Unit>>> {
-        let candidates = self.module.mentioning(if class.is_empty() { member } else { class });
-        self.select(self.own(&candidates), USES, |file| file.mentions(member, |_| true))
+        let users = self.module.mentioning_both(if class.is_empty() { member } else { class }, member);
+        self.select(self.own(&users), USES, |_| true)
     }
 
     fn extending(&self, class: &str) -> Option<Vec<Arc<Unit>>> {
