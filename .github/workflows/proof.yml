@@ -32,9 +32,9 @@ jobs:
       - name: The library says what the releases do
         run: |
           export JAVA_HOME=$JAVA_HOME_17_X64
-          cargo test --locked --features differential --test differential -- compare --seed "$GITHUB_RUN_NUMBER" --pairs 1000000
-          cargo test --locked --features differential --test differential -- compare --framework all --seed "$GITHUB_RUN_NUMBER" --pairs 300000
-          cargo test --locked --features differential --test differential -- properties --seed "$GITHUB_RUN_NUMBER" --inputs 1000000
+          cargo test --locked --test differential -- compare --seed "$GITHUB_RUN_NUMBER" --pairs 1000000
+          cargo test --locked --test differential -- compare --framework all --seed "$GITHUB_RUN_NUMBER" --pairs 300000
+          cargo test --locked --test differential -- properties --seed "$GITHUB_RUN_NUMBER" --inputs 1000000
 
   brokers:
     name: What real brokers do

@@ -1,6 +1,6 @@
 //! The differential driver: the library against the real clients, by the million.
 //!
-//! `cargo test --features differential --test differential -- COMMAND`; see CONTRIBUTING.md.
+//! `cargo test --test differential -- COMMAND`; see CONTRIBUTING.md.
 
 #![allow(clippy::print_stdout, reason = "it is a program of its own")]
 
@@ -9,6 +9,7 @@ mod compare;
 mod frameworks;
 mod generate;
 mod jvm;
+#[cfg(feature = "differential")]
 mod mutants;
 mod properties;
 mod random;
@@ -28,7 +29,7 @@ compare --framework streams|connect|mirror|all [--seed N] [--pairs N] [--release
     the clients inside frameworks, as their own code puts them together
 record --framework all [--releases A,B] [--workers N]
     write fixtures/frameworks; of other releases it keeps what is there
-mutants
+mutants (needs --features differential)
     whether fixtures/frameworks tells each thing that frameworks do
 record [--file NAME] [--workers N]
     write fixtures/oracle from tests/harness/scenarios
@@ -47,6 +48,7 @@ fn main() -> ExitCode {
         "record" => record::run(&options),
         "properties" => properties::run(&options),
         "random" => random_scenarios(&options),
+        #[cfg(feature = "differential")]
         "mutants" => Ok(mutants::run()),
         _ => Err(USAGE.into()),
     });
