@@ -48,6 +48,8 @@ struct Version {
     at: usize,
     /// The variable that holds it, if one does.
     name: Option<String>,
+    /// Whether the script also gives that variable another version.
+    is_reassigned: bool,
 }
 
 /// How much of a line is shown that is not understood.
@@ -193,7 +195,13 @@ impl Scripts {
         let name = "org.apache.kafka/kafka-clients";
         let end = script.text().find(name)? + name.len();
         let version = script.literals().into_iter().find(|literal| literal.start >= end)?;
-        let version = Version { text: version.text.into(), script: index, at: version.start, name: None };
+        let version = Version {
+            text: version.text.into(),
+            script: index,
+            at: version.start,
+            name: None,
+            is_reassigned: false,
+        };
         let evidence = Some(self.say(Kind::Clients, CLIENTS, &version));
         Some((
             end,
@@ -239,6 +247,7 @@ impl Scripts {
             script: index,
             at: literal.start,
             name: None,
+            is_reassigned: false,
         })
     }
 
@@ -261,13 +270,9 @@ impl Scripts {
         for (index, (_, script)) in self.scripts.iter().enumerate() {
             for literal in script.assigned(name) {
                 if is_version(literal.text) {
-                    let name = Some(name.to_owned());
-                    return Some(Version {
-                        text: literal.text.into(),
-                        script: index,
-                        at: literal.start,
-                        name,
-                    });
+                    return self
+                        .overriding_property(script, &literal)
+                        .or_else(|| Some(self.version(index, &literal, name)));
                 }
                 if depth < DEEPEST && literal.text.starts_with('$') {
                     return self.variable(literal.text, depth + 1);
@@ -275,6 +280,28 @@ impl Scripts {
             }
         }
         None
+    }
+
+    fn version(&self, script: usize, literal: &Literal<'_>, name: &str) -> Version {
+        let mut all = self.scripts[script].1.assigned(name);
+        let is_reassigned = all.any(|other| is_version(other.text) && other.text != literal.text);
+        Version {
+            text: literal.text.into(),
+            script,
+            at: literal.start,
+            name: Some(name.into()),
+            is_reassigned,
+        }
+    }
+
+    /// The value in `gradle.properties` that replaces the literal in `findProperty('kafka') ?: '3.9.1'`.
+    fn overriding_property(&self, script: &Script, fallback: &Literal<'_>) -> Option<Version> {
+        let (_, lookup) = script.text()[..fallback.start].rsplit(['\n', ';']).next()?.split_once("ropert")?;
+        let name = lookup.split(['"', '\'']).nth(1).filter(|_| lookup.contains('?'))?;
+        let files =
+            self.scripts.iter().enumerate().filter(|(_, (path, _))| path.ends_with("gradle.properties"));
+        let mut values = files.filter_map(|(index, (_, file))| Some((index, file.assigned(name).next()?)));
+        values.next().map(|(index, literal)| self.version(index, &literal, name))
     }
 
     /// A literal with its variables filled in; `None` where one of them is not known.
@@ -309,6 +336,7 @@ impl Scripts {
     fn say(&self, kind: Kind, artifact: &str, version: &Version) -> Evidence {
         let (path, script) = &self.scripts[version.script];
         Evidence::new(kind, artifact, &version.text, path, script.line(version.at), version.name.as_deref())
+            .doubted(version.is_reassigned.then_some("the variable is also given another version"))
     }
 }
 

@@ -180,7 +180,7 @@ pub(super) fn depends_directly(group: &str, artifact: &str) -> bool {
 
 /// Whether the name of an artifact suggests that it depends on kafka-clients.
 pub(super) fn may_depend_on_clients(group: &str, artifact: &str) -> bool {
-    group == "io.confluent"
+    matches!(group, "io.confluent" | "io.debezium")
         || group != "org.testcontainers" && (group.contains("kafka") || artifact.contains("kafka"))
 }
 

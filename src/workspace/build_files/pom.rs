@@ -123,7 +123,7 @@ impl Pom {
         Self {
             path: path.into(),
             properties: properties.map(|node| (node.tag_name().name().to_owned(), content(node))).collect(),
-            dependencies: dependencies(Some(profile)),
+            dependencies: without_duplicates(dependencies(Some(profile))),
             managed: dependencies(child(profile, "dependencyManagement")),
             modules: child(profile, "modules")
                 .into_iter()
@@ -146,6 +146,20 @@ impl Pom {
             ..self.clone()
         }
     }
+}
+
+/// Maven replaces a dependency by a later one of the same artifact.
+fn without_duplicates(declared: Vec<Dependency>) -> Vec<Dependency> {
+    let (mut kept, mut positions) = (Vec::new(), foldhash::HashMap::default());
+    for one in declared {
+        let name = (one.group.clone(), one.artifact.clone(), one.is_variant);
+        let position = *positions.entry(name).or_insert(kept.len());
+        match kept.get_mut(position) {
+            Some(earlier) => *earlier = one,
+            None => kept.push(one),
+        }
+    }
+    kept
 }
 
 fn parent(node: Node<'_, '_>) -> Option<Parent> {

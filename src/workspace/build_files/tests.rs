@@ -522,3 +522,35 @@ fn the_real_disk_is_read_too() {
     let detected = Detector::default().detect(&deep, folder.path()).unwrap();
     assert_eq!(detected.evidence[0].path, PathBuf::from(folder.path()).join("app/build.gradle"));
 }
+
+#[test]
+fn a_gradle_property_replaces_the_fallback_of_its_lookup() {
+    let script =
+        "def kv = findProperty('kafka') ?: '3.9.1'\nimplementation \"org.apache.kafka:kafka-clients:$kv\"";
+    assert_eq!(says(&[("build.gradle", script)]), "build.gradle:1: kv is 3.9.1 → 3.9.1");
+    let found = says(&[("build.gradle", script), ("gradle.properties", "kafka=3.0.0")]);
+    assert_eq!(found, "gradle.properties:1: kafka is 3.0.0 → 3.0.0");
+}
+
+#[test]
+fn a_version_that_something_else_may_replace_is_a_guess() {
+    for other in ["kv = '3.0.0'", "implementation 'io.debezium:debezium-embedded:2.7.0.Final'"] {
+        let script =
+            format!("def kv = '3.9.1'\n{other}\nimplementation \"org.apache.kafka:kafka-clients:$kv\"");
+        let files = Files::of([(PathBuf::from("repo/build.gradle"), script)].into_iter());
+        let detected = Detector { files, ..Detector::default() }.detect(Path::new("repo"), Path::new("repo"));
+        assert!(detected.unwrap().evidence[0].is_guess, "{other}");
+    }
+}
+
+#[test]
+fn maven_takes_the_last_of_two_declarations() {
+    let [first, last] = ["3.9.1", "3.0.0"].map(|version| {
+        format!(
+            "<dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId>\
+             <version>{version}</version></dependency>"
+        )
+    });
+    let pom = format!("<project><dependencies>{first}\n{last}</dependencies></project>");
+    assert_eq!(says(&[("pom.xml", &pom)]), "pom.xml:2: kafka-clients is 3.0.0 → 3.0.0");
+}
