@@ -71,3 +71,26 @@ fn a_secret_in_an_annotation_is_not_printed() {
         assert!(out.contains("enable.auto.commit") && !out.contains("SECRET"), "{out}");
     }
 }
+
+#[test]
+fn a_consumer_from_an_injected_factory_has_no_container_that_disables_auto_commit() {
+    for (call, is_reported) in [
+        ("factory.createConsumer()", true),
+        ("factory.createConsumer(a, b, c, overrides)", false),
+        ("log(factory)", false),
+    ] {
+        let code =
+            format!("class Replay {{ ConsumerFactory<String, String> factory; void run() {{ {call}; }} }}");
+        let properties =
+            "spring.kafka.consumer.group-id=a\nspring.kafka.consumer.isolation-level=read_committed\n";
+        let project = Project::repository(&[
+            ("pom.xml", "<project/>"),
+            ("src/main/java/Replay.java", &code),
+            ("src/main/resources/application.properties", properties),
+        ]);
+        let expected = Vec::from_iter(is_reported.then_some("read-committed-with-auto-commit"));
+        assert_eq!(super::support::reported_rules(&project, "."), expected, "{call}");
+        let is_proved = project.run_line("check --client 3.9.1 --require manual-commit").status == 0;
+        assert_eq!(is_proved, !call.contains("createConsumer"), "{call}");
+    }
+}

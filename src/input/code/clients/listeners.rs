@@ -17,6 +17,7 @@ use crate::{
 };
 
 const LISTENER: &str = "KafkaListener";
+const CREATE_CONSUMER: &str = "createConsumer";
 
 #[derive(Default)]
 pub(super) struct Listeners {
@@ -25,6 +26,8 @@ pub(super) struct Listeners {
     /// Whether anything uses a factory's settings as they are.
     has_plain_user: bool,
     has_one_factory: bool,
+    /// The most arguments with which code calls `createConsumer` on a factory from elsewhere.
+    direct_call: Option<usize>,
     manual_modes: Vec<ManualMode>,
     /// Whether listeners or containers have properties that are not known, or not known to reach one factory.
     pub(super) are_unread: bool,
@@ -47,7 +50,8 @@ impl Listeners {
             Some(first) => is_replaced && factories.all(|other| other.site == first.site),
             None => !is_replaced,
         };
-        let mut listeners = Self { has_one_factory, ..Self::default() };
+        let mut listeners =
+            Self { has_one_factory, direct_call: direct_call(module, scanned), ..Self::default() };
         let mut selects_container = false;
         for file in files_with(module, LISTENER).into_iter().filter(|file| !uses_micronaut(file)) {
             // Parsing is needed only if there are properties.
@@ -69,14 +73,9 @@ impl Listeners {
         listeners.are_unread |=
             module.has_container_properties() || !has_one_factory && !listeners.overrides.is_empty();
         listeners.has_plain_user |= !listeners.overrides.is_empty()
-            && [
-                "createConsumer",
-                "createContainer",
-                "ConcurrentMessageListenerContainer",
-                "KafkaMessageListenerContainer",
-            ]
-            .iter()
-            .any(|word| !files_with(module, word).is_empty());
+            && ["createContainer", "ConcurrentMessageListenerContainer", "KafkaMessageListenerContainer"]
+                .iter()
+                .any(|word| !files_with(module, word).is_empty());
         // With overrides, it matters which container factory each listener uses.
         let applies = |function: &Function| {
             listeners.overrides.is_empty()
@@ -95,7 +94,7 @@ impl Listeners {
     pub(super) fn instances(&self, client: Client, code: &CodeClient) -> Vec<Client> {
         let is_factory =
             code.target.library == SPRING && code.target.role == Role::Consumer && !client.is_test;
-        if is_factory && code.option("createConsumer").is_none() {
+        if is_factory && code.option(CREATE_CONSUMER).is_none() {
             self.consumers(client)
         } else {
             vec![client]
@@ -103,7 +102,28 @@ impl Listeners {
     }
 
     /// The consumers that are created from the settings of a factory.
-    pub(super) fn consumers(&self, mut factory: Client) -> Vec<Client> {
+    pub(super) fn consumers(&self, factory: Client) -> Vec<Client> {
+        let direct = self.direct_call.map(|arguments| self.without_container(factory.clone(), arguments));
+        self.in_containers(factory).into_iter().chain(direct).collect()
+    }
+
+    /// The result of `createConsumer`. Only a listener container disables auto-commit.
+    fn without_container(&self, mut client: Client, arguments: usize) -> Client {
+        client.name = client.name_of(Some(CREATE_CONSUMER.into()));
+        for layer in &mut client.layers {
+            layer.settings.retain(|setting| {
+                setting.key != "spring.kafka.listener.ack-mode"
+                    && (setting.key != "enable.auto.commit" || setting.location().is_some())
+            });
+        }
+        let has_properties = arguments > 3;
+        if has_properties || !self.has_one_factory {
+            client.layers.push(Layer::open("the call may add properties or use another factory"));
+        }
+        client
+    }
+
+    fn in_containers(&self, mut factory: Client) -> Vec<Client> {
         if self.are_unread {
             let keys = self.overrides.iter().flat_map(|(_, settings)| settings).map(|setting| &setting.key);
             factory.layers.push(Layer::new(
@@ -127,6 +147,25 @@ impl Listeners {
         }
         clients
     }
+}
+
+fn direct_call(module: &Module<'_>, scanned: &[Scanned<'_>]) -> Option<usize> {
+    let is_evaluated = |file: &SourceFile| {
+        let clients = scanned.iter().flat_map(|one| &one.evaluation.clients);
+        clients
+            .filter_map(|code| code.option(CREATE_CONSUMER))
+            .any(|call| call.location.source.name() == file.source.name())
+    };
+    let mut files = files_with(module, CREATE_CONSUMER);
+    files.retain(|file| file.mentions("ConsumerFactory", |_| true) && !is_evaluated(file));
+    let classes = files.iter().filter_map(|file| file.unit()).flat_map(|unit| unit.all_classes());
+    let functions = classes.flat_map(|class| class.functions.iter().chain(&class.constructors));
+    let calls = functions.flat_map(|function| function.code()).flat_map(Expr::descendants);
+    let arguments = calls.filter_map(|part| match &part.kind {
+        Kind::Call(callee, arguments) if matches!(&callee.kind, Kind::Member(_, name) if &**name == CREATE_CONSUMER) => Some(arguments.len()),
+        _ => None,
+    });
+    arguments.max()
 }
 
 /// The listener annotations of classes and methods, with the name of what they annotate.
