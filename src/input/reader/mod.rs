@@ -58,7 +58,7 @@ pub(crate) fn parse_among(source: Source, neighbours: &dyn Neighbours, image: Op
     let extension = source.file_name().rsplit_once('.').map(|(_, extension)| extension.to_ascii_lowercase());
     let is = |name: &str| extension.as_deref() == Some(name);
     let source = source.decode_utf16();
-    if is("json") || json::looks_like_it(source.bytes()) {
+    if is("json") || !is("ipynb") && json::looks_like_it(source.bytes()) {
         return json::read(&source);
     }
     if is("yaml") || is("yml") || yaml::looks_like_it(source.bytes()) {

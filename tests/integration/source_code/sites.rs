@@ -431,3 +431,71 @@ fn a_property_that_an_own_factory_contradicts_is_reported() {
         assert_eq!(is_reported(&report, properties.0, 1), expected, "{report:#}");
     }
 }
+
+#[test]
+fn a_caller_that_is_not_followed_gives_a_client_with_unknown_arguments() {
+    let python = format!("{PYTHON}\ndef make(level): Producer({{'acks': level}})\nmake(1)");
+    assert_acks("1", &[("a.py", &python)]);
+    for passed_on in ["pool.submit(make, 0)", "handlers = [make]"] {
+        assert_acks("1 ?", &[("a.py", &format!("{python}\n{passed_on}"))]);
+        assert_acks(
+            "1 ?",
+            &[("a.py", &python), ("b.py", &format!("from a import make\nmake(1)\n{passed_on}"))],
+        );
+    }
+    let class = format!(
+        "{PYTHON}\nclass F:\n  def make(self, level): Producer({{'acks': level}})\n  def own(self): self.make(1)"
+    );
+    assert_acks("1 ?", &[("a.py", &class), ("b.py", "def start(factory): factory.make(0)")]);
+
+    let java = format!(
+        r#"package lib; {JAVA} public class P implements Factory {{ public Object of() {{ return of("1"); }}
+        public Object of(String acks) {{ return new KafkaProducer<>(Map.of("acks", acks)); }} }}"#
+    );
+    for (module, call) in [
+        ("lib", r#"void f(Registry all) { all.first().of("0"); }"#),
+        ("app", r#"void f(Factory factory) { factory.of("0"); }"#),
+        ("app", r#"void f() { Stream.of("0").map(new P()::of); }"#),
+    ] {
+        assert_acks(
+            "1 ?",
+            &[
+                ("lib/src/main/java/lib/P.java", &java),
+                (
+                    "lib/src/main/java/lib/Factory.java",
+                    "package lib; public interface Factory { Object of(String a); }",
+                ),
+                (
+                    &format!("{module}/src/main/java/app/M.java"),
+                    &format!("package app; import lib.*; class M {{ {call} }}"),
+                ),
+            ],
+        );
+    }
+}
+
+#[test]
+fn a_deferred_function_may_change_a_named_result() {
+    for (expected, deferred) in [("?", "level = \"0\""), ("1", "err = nil")] {
+        let code = format!(
+            "{GO}\nfunc acks() (level string, err error) {{ defer func() {{ {deferred} }}(); return \"1\", nil }}\n\
+             func main() {{ level, _ := acks(); kafka.NewProducer(&kafka.ConfigMap{{\"acks\": level}}) }}"
+        );
+        assert_acks(expected, &[("a.go", &code)]);
+    }
+}
+
+#[test]
+fn an_unknown_value_is_listed_even_if_another_call_gives_a_known_one() {
+    let code = format!("{PYTHON}\ndef make(level): Producer({{'acks': level}})\nmake(1)\nmake(read())");
+    assert!(is_listed(&Project::repository(&[("a.py", &code)]).json("check"), "a.py", 2));
+}
+
+#[test]
+fn scala_scripts_and_notebooks_are_listed() {
+    let notebook = r#"{"cells": [{"source": ["KafkaProducer(bootstrap_servers='k:9092', acks=1)"]}]}"#;
+    for (name, text) in [("send.sc", r#"props.put("bootstrap.servers", "k:9092")"#), ("send.ipynb", notebook)]
+    {
+        assert!(is_listed(&Project::repository(&[(name, text)]).json("check"), name, 1), "{name}");
+    }
+}

@@ -186,14 +186,17 @@ pub(super) fn gaps(
         .filter(|write| write.value.known().is_some())
         .map(|write| position(&write.place.key))
         .collect();
-    let own = outside_tests(scanned).filter(|client| !client.is_inferred()).flat_map(CodeClient::writes);
+    // A branch in which a value is unknown goes with the one that has its default.
+    let own = outside_tests(scanned).filter(|client| !client.is_inferred()).flat_map(|client| {
+        let has_default = |write: &Write| client.is_branch && known.contains(&position(&write.place.key));
+        client.writes().filter(move |write| write.value.known().is_none() && !has_default(write))
+    });
     // An id is expected to be unknown.
     let unknown = own.filter(|write| {
         is_delivery_key(&write.key)
             && !write.key.replace('_', ".").ends_with(TRANSACTIONAL_ID)
             && !write.key.ends_with("ID")
             && write.place.key_form != KeyForm::Library
-            && !known.contains(&position(&write.place.key))
     });
     gaps.extend(unknown.map(|Write { key, place, .. }| {
         (place.key.source.clone(), Gap::unknown_value(key).at(place.key.span))

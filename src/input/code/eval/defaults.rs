@@ -60,9 +60,8 @@ impl Machine<'_> {
             })
         };
         let default = match (&**call.name, call.operands) {
-            ("getenv" | "getOrDefault" | "getOrElse", [_, default]) | ("orElse" | "getOrElse", [default]) => {
-                default
-            }
+            ("getenv" | "getOrDefault" | "getOrElse" | "requireNonNullElse" | "Or", [_, default])
+            | ("orElse" | "getOrElse", [default]) => default,
             (
                 "get" | "pop" | "getProperty" | "getString" | "getInt" | "getInteger" | "getBoolean",
                 [_, default],

@@ -11,7 +11,8 @@ use super::{
     overloads::Method,
 };
 use crate::input::code::{
-    ir::{Expr, Function, Kind, Literal, Name, qualify, simple_name},
+    desugar::SUBJECT,
+    ir::{Argument, Expr, Function, Kind, Literal, Name, Passing, qualify, simple_name},
     jvm::COPY_FACTORY,
     site::Location,
     target::{Configuration, Target},
@@ -44,6 +45,8 @@ pub(super) struct EntryPoint {
     pub mentions: HashSet<Name>,
     /// The names of the functions that it calls.
     pub calls: HashSet<Name>,
+    /// The names that may be functions which it passes on as values.
+    pub passes: HashSet<Name>,
     pub sites: Vec<(&'static Target, Location)>,
     /// The places that use a client class as a value.
     pub references: Vec<(&'static Target, Location)>,
@@ -109,12 +112,13 @@ pub(super) fn relevant(all: Vec<EntryPoint>) -> Vec<EntryPoint> {
 
 impl EntryPoint {
     fn new(class: &ClassRef, start: Start) -> Self {
-        let (mentions, calls, sites, references) = Default::default();
+        let (mentions, calls, passes, sites, references) = Default::default();
         Self {
             class: class.clone(),
             start,
             mentions,
             calls,
+            passes,
             sites,
             references,
             writes_setting: false,
@@ -123,8 +127,13 @@ impl EntryPoint {
     }
 
     fn scan<'a>(&mut self, resolver: &Resolver<'_>, scope: &ClassRef, code: impl Iterator<Item = &'a Expr>) {
+        let has_function_values = !matches!(scope.unit.dialect.name, "java" | "kotlin");
+        let mut callees = HashSet::default();
         for part in code.flat_map(Expr::descendants) {
             let mut values: Vec<&Expr> = Vec::new();
+            if has_function_values && !callees.remove(&std::ptr::from_ref(part)) {
+                self.passes.extend(part.last_name().cloned());
+            }
             match &part.kind {
                 Kind::Name(name) | Kind::Member(_, name) | Kind::Literal(Literal::Text(name)) => {
                     self.mentions.insert(name.clone());
@@ -132,6 +141,8 @@ impl EntryPoint {
                 }
                 Kind::Call(callee, arguments) => {
                     self.calls.extend(callee.last_name().cloned());
+                    callees.extend(has_function_values.then_some(std::ptr::from_ref(&**callee)));
+                    self.passes.extend(callee.last_name().filter(|_| is_reference(arguments)).cloned());
                     self.writes_setting |=
                         arguments.iter().any(|argument| scope.unit.is_keyword_site(argument));
                     let site = || Location { source: scope.unit.source.clone(), span: part.span };
@@ -255,6 +266,12 @@ impl EntryPoint {
         tests.any(|test| test.argument("expected").or(test.argument("expectedExceptions")).is_some())
             || EXPECTATIONS.iter().any(|name| self.mentions.contains(*name))
     }
+}
+
+/// Whether the arguments are those that [`Expr::reference`] gives the call in a method reference.
+fn is_reference(arguments: &[Argument]) -> bool {
+    matches!(arguments, [only] if only.passing == Passing::Spread
+        && only.value.last_name().is_some_and(|name| &**name == SUBJECT))
 }
 
 fn has_parameters(function: &Function) -> bool {

@@ -18,7 +18,7 @@ use super::{
 use crate::{
     base::source::Span,
     input::code::{
-        ir::{Function, Import, Site, Unit, simple_name},
+        ir::{Function, Import, Name, Site, Unit, simple_name},
         keys::is_delivery_key,
         site::{CodeClient, Evaluation, Location, Write},
     },
@@ -41,6 +41,8 @@ struct FileRun<'a> {
     resolver: &'a Resolver<'a>,
     usage: FieldUsage,
     names: RelevantNames,
+    /// The functions that the file may pass on as values.
+    passed: HashSet<Name>,
     evaluation: Evaluation,
     fuel: Fuel,
 }
@@ -63,7 +65,8 @@ pub(crate) fn evaluate(unit: &Arc<Unit>, environment: &dyn Environment) -> Evalu
     let (usage, evaluation) = Default::default();
     let names = RelevantNames::new(unit, entry_points.iter().filter_map(EntryPoint::called_as).collect());
     let fuel = Fuel { own: STEPS_PER_FILE, callers: STEPS_FOR_CALLERS, retries: STEPS_FOR_RETRIES };
-    let mut file = FileRun { unit, resolver, usage, names, evaluation, fuel };
+    let passed = entry_points.iter().flat_map(|entry| &entry.passes).cloned().collect();
+    let mut file = FileRun { unit, resolver, usage, names, passed, evaluation, fuel };
     let (mut covered, mut started) = (HashSet::default(), HashSet::default());
     for entry in &entry_points {
         // An inherited method runs once for each class that can be instantiated.
@@ -195,14 +198,21 @@ impl FileRun<'_> {
     /// Runs the callers in other files, which may pass other arguments. Returns their number if all were followed.
     fn run_other_callers(&mut self, entry: &EntryPoint, levels: usize) -> Option<usize> {
         let (name, resolver) = (entry.called_as()?, self.resolver);
-        let mut units = resolver.users(&entry.class, Some(&name))?;
+        let is_virtual =
+            matches!(&entry.start, Start::Method(method) if !method.function.modifiers.is_static);
+        let mut units = if is_virtual {
+            resolver.callers(&entry.class, &name)
+        } else {
+            resolver.users(&entry.class, Some(&name))
+        }?;
         self.names.functions.insert(name.clone());
         // The callers in the evaluated file have run already.
         units.retain(|unit| !Arc::ptr_eq(unit, self.unit));
         let is_renamed = |import: &Import| {
             simple_name(&import.path) == &*name && import.alias.as_ref().is_some_and(|alias| *alias != name)
         };
-        let mut is_followed = !units.iter().flat_map(|unit| &unit.imports).any(is_renamed);
+        let mut is_followed =
+            !self.passed.contains(&name) && !units.iter().flat_map(|unit| &unit.imports).any(is_renamed);
         let overloads = entry.class.functions.iter().filter(|function| function.name == name);
         let functions: Vec<_> = overloads.chain(entry.functions()).map(Arc::as_ptr).collect();
         let classes = units.iter().flat_map(ClassRef::all_in);
@@ -213,7 +223,8 @@ impl FileRun<'_> {
         });
         for caller in &callers {
             is_followed &=
-                self.run_with_callers(caller, levels - 1).iter().any(|function| functions.contains(function));
+                self.run_with_callers(caller, levels - 1).iter().any(|function| functions.contains(function))
+                    && !caller.passes.contains(&name);
         }
         is_followed.then_some(callers.len())
     }

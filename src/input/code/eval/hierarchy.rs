@@ -1,10 +1,10 @@
 //! Inheritance: the order in which members are looked up, and what subclasses may override.
 
-use std::rc::Rc;
+use std::{rc::Rc, sync::Arc};
 
 use super::names::{ClassRef, Global, Resolver, target_named};
 use crate::input::code::{
-    ir::{Name, simple_name},
+    ir::{Name, Unit, simple_name},
     target::Target,
 };
 
@@ -113,6 +113,20 @@ impl Resolver<'_> {
         };
         let key = (class.clone(), member.clone());
         *self.overridden.borrow_mut().entry(key).or_insert_with(|| search().unwrap_or(true))
+    }
+
+    /// The files that may call an instance method, which they can do without naming its class. `None` if there
+    /// are too many.
+    pub(super) fn callers(&self, class: &ClassRef, method: &Name) -> Option<Vec<Arc<Unit>>> {
+        let mut units = self.environment.mentioning("", method)?;
+        for owner in self.lineage(class).iter().filter(|owner| *owner == class || owner.declares(method)) {
+            for unit in self.users(owner, Some(method))? {
+                if !units.iter().any(|known| Arc::ptr_eq(known, &unit)) {
+                    units.push(unit);
+                }
+            }
+        }
+        Some(units)
     }
 
     /// The direct and indirect subclasses in the module; `None` if there are too many.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::input::code::{
     bindings::SIZED_NUMBERS,
-    ir::{Class, Expr, Field, Function, Import, Kind, Modifiers, Name, qualify, simple_name},
+    ir::{Class, Expr, Field, Function, Import, Kind, Modifiers, Name, RETURN, qualify, simple_name},
     syntax::{Lowering, Node, child, children, children_in, span},
 };
 
@@ -145,7 +145,8 @@ pub(super) fn function(lowering: &mut Lowering<'_>, node: Node<'_>) -> Function 
         }
     }
     let results = list("result").into_iter().flat_map(|one| children_in(one, "name"));
-    let mut body: Vec<Expr> = results.map(|name| Expr::unknown(at).bind(lowering.name(name))).collect();
+    let results: Vec<Name> = results.map(|name| lowering.name(name)).collect();
+    let mut body: Vec<Expr> = results.iter().map(|name| Expr::unknown(at).bind(name.clone())).collect();
     // The receiver is always passed as a pointer.
     let this = Kind::This.at(at);
     let this = if written.is_some_and(|name| name.starts_with('*')) {
@@ -155,5 +156,15 @@ pub(super) fn function(lowering: &mut Lowering<'_>, node: Node<'_>) -> Function 
     };
     body.extend(receiver.and_then(|receiver| lowering.name_of(receiver, "name")).map(|name| this.bind(name)));
     body.extend(lowering.field(node, "body"));
-    Function { body: Some(Kind::Block(body).at(at)), ..function }
+    let mut body = Kind::Block(body).at(at);
+    if results.first().is_some_and(|result| is_used_later(&body, result)) {
+        body = Kind::Opaque(vec![body.labeled(RETURN)]).at(at);
+    }
+    Function { body: Some(body), ..function }
+}
+
+/// Whether a function literal or a deferred call has a variable. It may change a named result after `return`.
+fn is_used_later(body: &Expr, variable: &Name) -> bool {
+    let later = body.descendants().filter(|part| matches!(part.kind, Kind::Lambda(_)));
+    later.flat_map(Expr::descendants).any(|part| matches!(&part.kind, Kind::Name(name) if name == variable))
 }
