@@ -3,6 +3,7 @@
 //! Each file is read once for it. Only the texts of modules that mention Kafka stay in memory.
 
 use std::{
+    ffi::OsStr,
     hash::BuildHasher,
     path::{Path, PathBuf},
     sync::{Arc, OnceLock},
@@ -225,6 +226,13 @@ impl Build {
         modules.flat_map(move |module| {
             module.entries.iter().filter_map(move |entry| module.shared(entry, files))
         })
+    }
+
+    pub(super) fn with_extension(&self, extension: &OsStr) -> Vec<FileId> {
+        let all = (0..).zip(&self.modules).flat_map(|(module, listing)| {
+            (0..).zip(&listing.entries).map(move |(file, entry)| ((module, file), entry))
+        });
+        all.filter(|(_, entry)| entry.path.extension() == Some(extension)).map(|(id, _)| id).collect()
     }
 
     pub(super) fn module(&self, (module, _): FileId) -> &Listing {

@@ -3,7 +3,10 @@
 use std::sync::Arc;
 
 use super::target::{Target, TypedLibrary};
-use crate::base::source::{Source, Span};
+use crate::{
+    base::source::{Source, Span},
+    kafka::Role,
+};
 
 /// An identifier, or several joined by dots.
 pub(crate) type Name = Arc<str>;
@@ -39,6 +42,8 @@ pub(crate) struct Dialect {
     pub targets: &'static [Target],
     /// The methods whose calls are recorded because they configure a job as a whole.
     pub job_methods: &'static [&'static str],
+    /// The methods that derive settings with other guarantees from immutable ones, and the roles that have them.
+    pub deriving_methods: &'static [(&'static str, &'static [Role])],
 }
 
 /// One source file.
@@ -319,15 +324,19 @@ impl Unit {
         functions.chain(classes).chain(self.top.fields.iter().map(|field| &*field.name))
     }
 
-    /// The names that show that its code configures a job. The plain setters need an import of Flink.
+    /// The methods with which its code may configure a job, or settings from elsewhere. Common names need an import.
     pub(crate) fn job_methods(&self) -> impl Iterator<Item = &'static str> + use<> {
         let may_use_flink =
             self.imports.is_empty() || self.imports.iter().any(|import| import.path.contains("flink"));
+        let has_settings = self.imports.iter().any(|import| import.path.contains(".kafka"));
+        let derive =
+            self.dialect.deriving_methods.iter().filter(move |_| has_settings).map(|(name, _)| *name);
         self.dialect
             .job_methods
             .iter()
             .copied()
             .filter(move |name| may_use_flink || !matches!(*name, "set" | "setString"))
+            .chain(derive)
     }
 
     /// Whether the name of an argument is a site.

@@ -11,7 +11,7 @@ pub(crate) const SPRING: &str = "spring-kafka";
 pub(super) const REACTOR: &str = "reactor-kafka";
 pub(crate) const VERTX: &str = "vertx-kafka-client";
 pub(super) const ALPAKKA: &str = "alpakka-kafka";
-const FS2: &str = "fs2-kafka";
+pub(super) const FS2: &str = "fs2-kafka";
 /// The library of a map that no construction is seen to take.
 const UNKNOWN_LIBRARY: &str = "unknown";
 pub(crate) const SPARK: &str = "spark-sql-kafka";
@@ -25,7 +25,14 @@ pub(super) const COPY_FACTORY: &str = "copyWithConfigurationOverride";
 pub(super) const CHANGE_FACTORY: [&str; 2] = ["updateConfigs", "removeConfig"];
 
 pub(super) const fn dialect(name: &'static str, has_implicit_calls: bool) -> Dialect {
-    Dialect { name, is_jvm: true, has_implicit_calls, targets: TARGETS, job_methods: JOB_METHODS }
+    Dialect {
+        name,
+        is_jvm: true,
+        has_implicit_calls,
+        targets: TARGETS,
+        job_methods: JOB_METHODS,
+        deriving_methods: &DERIVE_SETTINGS,
+    }
 }
 
 /// A file that configures a client contains one of these.
@@ -57,6 +64,21 @@ pub(super) const MARKERS: &[&str] = &[
     COPY_FACTORY,
     ".updateConfigs(",
     ".removeConfig(",
+    "akka.kafka.",
+    "fs2.kafka.",
+    "pekko.kafka.",
+];
+
+/// The methods of fs2-kafka, Alpakka and Pekko that derive settings with other guarantees, and the roles that have them.
+pub(super) const DERIVE_SETTINGS: [(&str, &[Role]); 8] = [
+    ("withAcks", &[Role::Producer]),
+    ("withEnableAutoCommit", &[Role::Consumer]),
+    ("withEnableIdempotence", &[Role::Producer]),
+    ("withIsolationLevel", &[Role::Consumer]),
+    ("withMaxInFlightRequestsPerConnection", &[Role::Producer]),
+    ("withProperties", &[Role::Producer, Role::Consumer]),
+    ("withProperty", &[Role::Producer, Role::Consumer]),
+    ("withRetries", &[Role::Producer]),
 ];
 
 /// Methods that configure a Flink job as a whole, or a Spring factory that was built elsewhere.

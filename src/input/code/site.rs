@@ -150,6 +150,7 @@ pub(crate) struct MethodCall {
 /// Why not all keys of a map are known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum OpenReason {
+    ChangedProperties,
     UnknownMap,
     UnknownKey,
     UnknownFile,
@@ -222,6 +223,7 @@ impl Location {
 impl OpenReason {
     pub(crate) const fn describe(self) -> &'static str {
         match self {
+            Self::ChangedProperties => "code changes Spring Boot's KafkaProperties",
             Self::UnknownMap => "settings come from a map that is only known at run time",
             Self::UnknownKey => "a key is only known at run time",
             Self::UnknownFile => "settings are loaded from a file that is only known at run time",

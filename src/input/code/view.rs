@@ -10,7 +10,7 @@ use std::{
 use super::{
     build::{FileId, Listing, root_of},
     clients::imports::JVM_PACKAGES,
-    eval::{Declaration, Environment, Interpolated},
+    eval::{ANY_OBJECT, Declaration, Environment, Interpolated},
     ir::{PARENT_PACKAGE, THIS_PACKAGE, Unit, simple_name},
     module::Module,
     source_file::SourceFile,
@@ -28,6 +28,7 @@ struct Search {
 
 const USES: Search = Search { files: 24, bytes: 128 << 10 };
 const DECLARATION: Search = Search { files: 256, bytes: 256 << 10 };
+const MAX_FILES_TO_SEARCH: usize = 500;
 const MAX_BYTES_FOR_TEST: usize = 48 << 10;
 
 /// A module as one of its files sees it.
@@ -213,7 +214,17 @@ impl Environment for View<'_> {
     }
 
     fn mentioning(&self, class: &str, member: &str) -> Option<Vec<Arc<Unit>>> {
-        let users = self.module.mentioning_both(if class.is_empty() { member } else { class }, member);
+        // A Python or Go object crosses directories without an import.
+        if class == ANY_OBJECT && !self.file.front_end.dialect.is_jvm {
+            let ids = self.module.build().with_extension(self.file.path.extension()?);
+            (self.module.build().is_complete && ids.len() <= MAX_FILES_TO_SEARCH).then_some(())?;
+            return self.select(self.foreign(ids), USES, |file| {
+                file.mentions(member, |before| before.ends_with(b"."))
+            });
+        }
+        let users = self
+            .module
+            .mentioning_both(if matches!(class, "" | ANY_OBJECT) { member } else { class }, member);
         self.select(self.own(&users), USES, |_| true)
     }
 

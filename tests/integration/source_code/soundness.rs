@@ -227,3 +227,76 @@ fn an_initial_zero_is_not_assumed_for_a_field_that_a_library_fills() {
         } }"#;
     assert_values("retries", &[("A.java", code)], "?");
 }
+
+/// Whether every client of a project is proved to have a guarantee.
+fn is_proved(guarantee: &str, files: &[(&str, &str)]) -> bool {
+    let run = Project::repository(files).run_line(&format!("check --client 3.9.1 --require {guarantee}"));
+    assert!(run.status < 2, "{}", run.err);
+    run.status == 0
+}
+
+#[test]
+fn scala_settings_that_are_derived_elsewhere_count() {
+    let base = r#"import fs2.kafka._
+        object Conf { def base = ProducerSettings[IO, K, V].withBootstrapServers("k:1").withRetries(5) }"#;
+    for (derived, expected) in [
+        (r#"Conf.base.withClientId("a")"#, true),
+        ("Conf.base.withAcks(Acks.One)", false),
+        ("Conf.base.withProperties(extra)", false),
+        ("extra.foldLeft(Conf.base) { case (all, (key, value)) => all.withProperty(key, value) }", false),
+        (r#"TransactionalProducerSettings("tx", Conf.base)"#, false),
+    ] {
+        let user = format!(
+            "import fs2.kafka._\nclass M(extra: Map[String, String]) {{ def run = start({derived}) }}"
+        );
+        assert_eq!(
+            is_proved("idempotent", &[("Conf.scala", base), ("M.scala", &user)]),
+            expected,
+            "{derived}"
+        );
+    }
+}
+
+#[test]
+fn a_method_may_be_called_from_a_directory_that_does_not_import_it() {
+    let bus = "from confluent_kafka import Consumer\nclass Bus:\n  def consumer(self, auto=False):\n    \
+               return Consumer({'bootstrap.servers': 'k:1', 'group.id': 'a', 'enable.auto.commit': auto})\n\
+               Bus().consumer()";
+    for (call, expected) in [("bus.close()", true), ("bus.consumer(auto=True)", false)] {
+        let user = format!("def run(bus): {call}");
+        let project = Project::repository(&[("app/bus.py", bus), ("app/services/metrics.py", &user)]);
+        assert_eq!(project.run_line("check --require manual-commit").status == 0, expected, "{call}");
+    }
+}
+
+#[test]
+fn changes_to_kafka_properties_and_beans_without_a_declared_type_count() {
+    let imports = "import org.springframework.boot.autoconfigure.kafka.KafkaProperties\n\
+                   import org.springframework.kafka.core.*";
+    let factory = "DefaultKafkaProducerFactory<K, V>(all.buildProducerProperties(null)";
+    for (acks, bean, expected) in [
+        ("all", format!("fun f(): ProducerFactory<K, V> {{\nreturn {factory})\n}}"), true),
+        (
+            "all",
+            format!("fun f(): ProducerFactory<K, V> {{\nall.producer.acks = level\nreturn {factory})\n}}"),
+            false,
+        ),
+        (
+            "all",
+            format!("fun f(): ProducerFactory<K, V> {{\nall.properties.putAll(more)\nreturn {factory})\n}}"),
+            false,
+        ),
+        ("1", format!("fun f() = {factory} + mapOf(\"acks\" to \"all\"))"), true),
+    ] {
+        let code = format!(
+            "{imports}\n@Configuration\nclass C(private val all: KafkaProperties) {{\n@Bean\n{bean}\n}}"
+        );
+        let properties = format!("spring.kafka.bootstrap-servers=k:1\nspring.kafka.producer.acks={acks}\n");
+        let files = [
+            ("pom.xml", "<project/>"),
+            ("src/main/kotlin/C.kt", &code),
+            ("src/main/resources/application.properties", &properties),
+        ];
+        assert_eq!(is_proved("idempotent", &files), expected, "{bean}");
+    }
+}

@@ -36,7 +36,6 @@ use crate::{
         job_directories,
         prefixes::{SinksByPrefix, report_shared_prefixes},
     },
-    kafka::Role,
 };
 
 /// The reader of source code. Its unit is a module.
@@ -114,6 +113,7 @@ pub(super) fn module_clients(root: &Path, files: &Files) -> Arc<ModuleClients> {
         let dependents = Dependents::of(&module, &scanned);
         accounting::drop_superseded(&mut scanned, &dependents);
         let usage = FrameworkUsage::of(&module, &scanned);
+        usage.doubt_kafka_properties(&mut scanned);
         let mut assembly = assemble_module(&module, &scanned, &usage, &dependents);
         usage.own_properties.mark(&mut assembly.clients);
         ModuleClients { assembly, usage }
@@ -172,13 +172,8 @@ fn assemble_module(
             continue;
         }
         let mut client = client(module, scanned, code, &documents, variations);
-        if code.target.library == SPRING && !client.is_test {
-            let role = code.target.role;
-            let listens = role == Role::Consumer && usage.listeners.are_unread;
-            client.layers.extend(listens.then(|| Layer::open("a listener adds consumer properties")));
-            client
-                .layers
-                .extend(usage.updated.contains(&role).then(|| Layer::open("other code changes a factory")));
+        if !client.is_test {
+            client.layers.extend(usage.unseen_changes(code, module).map(Layer::open));
         }
         references::mark_shared_settings(&mut client, code, &outside_tests, module);
         assembly.gaps.extend(

@@ -9,10 +9,10 @@ use crate::{
     input::application::{Application, Scenario},
     input::camel::has_endpoint_with_delivery_option,
     input::code::{
-        ir::{Class, Modifiers, simple_name},
-        jvm::CHANGE_FACTORY,
+        ir::{Class, Expr, Kind, Modifiers, Name, simple_name},
+        jvm::{ALPAKKA, CHANGE_FACTORY, DERIVE_SETTINGS, FS2, SPRING},
         module::Module,
-        site::Write,
+        site::{CodeClient, OpenReason, Step, Write},
     },
     kafka::Role,
 };
@@ -27,6 +27,10 @@ pub(super) struct FrameworkUsage {
     pub customized: Vec<Role>,
     /// The roles for which code changes a factory that it did not build.
     pub updated: Vec<Role>,
+    /// The roles for which code derives fs2-kafka, Alpakka or Pekko settings from ones that were not followed.
+    pub derived: Vec<Role>,
+    /// Why the values of Spring Boot's `KafkaProperties` may differ from the application's files.
+    pub properties_doubt: Option<OpenReason>,
     pub micronaut: Annotations,
     pub uses_kafka_properties: bool,
     /// The roles that code uses through `KafkaTemplate` or `@KafkaListener`.
@@ -61,14 +65,55 @@ impl FrameworkUsage {
                     .filter(|(_, name)| memmem::find(file.source.bytes(), name.as_bytes()).is_some());
                 usage.updated.extend(named.map(|(role, _)| *role));
             }
+            let is_called = |name: &str| evaluation.job_calls.iter().any(|call| *call.name == *name);
+            let derived = DERIVE_SETTINGS.into_iter().filter(|(name, _)| is_called(name));
+            usage.derived.extend(derived.flat_map(|(_, roles)| roles));
         }
         usage.customized.extend(&usage.updated);
+        let is_changed = usage.uses_kafka_properties && changes_kafka_properties(module);
+        usage.properties_doubt = is_changed.then_some(OpenReason::ChangedProperties);
         let units =
             scanned.iter().filter(|scanned| !scanned.file.is_test).filter_map(|scanned| scanned.file.unit());
         usage.replaced =
             units.flat_map(|unit| &unit.classes).flat_map(|class| factory_beans(class)).collect();
         usage.listeners = Listeners::read(module, scanned, usage.replaced.contains(&Role::Consumer));
         usage
+    }
+
+    /// Makes what clients get from `KafkaProperties` uncertain, if code changes that bean.
+    pub(super) fn doubt_kafka_properties(&self, scanned: &mut [Scanned<'_>]) {
+        let Some(reason) = self.properties_doubt else { return };
+        for client in scanned.iter_mut().flat_map(|one| &mut one.evaluation.clients) {
+            if let Some(last) = client.steps.iter().rposition(|step| matches!(step, Step::Application(..))) {
+                client.steps.insert(last + 1, Step::Open(reason, client.site.clone()));
+            }
+        }
+    }
+
+    /// The reasons why other code of the module may change the settings of a client.
+    pub(super) fn unseen_changes(
+        &self,
+        code: &CodeClient,
+        module: &Module<'_>,
+    ) -> impl Iterator<Item = &'static str> {
+        let (library, role) = (code.target.library, code.target.role);
+        let has = |word| !annotations::files_with(module, word).is_empty();
+        let may_be_transactional = library == ALPAKKA && has("Transactional")
+            || library == FS2 && role == Role::Producer && has("TransactionalProducerSettings");
+        [
+            (
+                library == SPRING && role == Role::Consumer && self.listeners.are_unread,
+                "a listener adds consumer properties",
+            ),
+            (library == SPRING && self.updated.contains(&role), "other code changes a factory"),
+            (
+                [ALPAKKA, FS2].contains(&library) && self.derived.contains(&role),
+                "other code derives settings from these",
+            ),
+            (may_be_transactional, "the library's transactions may add settings"),
+        ]
+        .into_iter()
+        .filter_map(|(applies, reason)| applies.then_some(reason))
     }
 
     /// The settings in annotations that reach a client. Their files need entries for suppression comments.
@@ -144,7 +189,44 @@ fn factory_beans(class: &Class) -> impl Iterator<Item = Role> {
         .iter()
         .filter(move |function| is_configuration && is_active(&function.modifiers, &["Bean"][..]));
     beans.filter_map(|bean| {
-        let returned = simple_name(bean.return_type.as_ref()?).trim_start_matches("DefaultKafka");
+        let returned = bean.return_type.as_ref().or_else(|| constructed_class(bean.body.as_ref()?))?;
+        let returned = simple_name(returned).trim_start_matches("DefaultKafka");
         FACTORIES.iter().find(|(_, name)| *name == returned).map(|(role, _)| *role)
     })
+}
+
+/// The class that Kotlin infers as the type of an expression, if that is a call of its constructor.
+fn constructed_class(value: &Expr) -> Option<&Name> {
+    match &value.kind {
+        Kind::Block(statements) if statements.len() == 1 => constructed_class(&statements[0]),
+        Kind::Exit(_, value) => constructed_class(value),
+        Kind::Call(callee, _) => match &callee.kind {
+            Kind::Member(owner, name) if matches!(&**name, "apply" | "also") => constructed_class(owner),
+            _ => callee.last_name(),
+        },
+        _ => None,
+    }
+}
+
+/// Whether a file that uses Spring Boot's `KafkaProperties` writes to something like one of its parts.
+fn changes_kafka_properties(module: &Module<'_>) -> bool {
+    const PARTS: [&str; 6] =
+        ["consumer", "getConsumer", "getProducer", "getProperties", "producer", "properties"];
+    const SETTERS: [&str; 3] = ["setAcks", "setEnableAutoCommit", "setIsolationLevel"];
+    let is_part = |owner: &Expr| {
+        let getter = if let Kind::Call(callee, _) = &owner.kind { callee } else { owner };
+        matches!(&getter.kind, Kind::Member(whole, name) if PARTS.contains(&&**name) && !matches!(whole.kind, Kind::This))
+    };
+    let is_write = |part: &Expr| match &part.kind {
+        Kind::Assign(place, _) => matches!(&place.kind, Kind::Member(owner, _) if is_part(owner)),
+        Kind::Call(callee, _) => {
+            matches!(&callee.kind, Kind::Member(owner, name) if SETTERS.contains(&&**name)
+            || ["set", "put", "remove"].iter().any(|verb| name.starts_with(verb)) && is_part(owner))
+        }
+        _ => false,
+    };
+    let mut files = annotations::files_with(module, "KafkaProperties");
+    files.retain(|file| file.source.contains_any(&["autoconfigure.kafka", "kafka.autoconfigure"]));
+    let classes = files.iter().filter_map(|file| file.unit()).flat_map(|unit| unit.all_classes());
+    classes.flat_map(|class| class.code()).flat_map(Expr::descendants).any(is_write)
 }

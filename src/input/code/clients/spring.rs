@@ -23,6 +23,8 @@ use crate::{
     kafka::{self, KeyId, Role},
 };
 
+const OWN_FACTORY: &str = "the application defines its own factory";
+
 /// Assembles applications, and then takes their code into account.
 pub(crate) struct ApplicationsWithCode;
 
@@ -155,7 +157,13 @@ fn correct(client: &mut Client, code: &ModuleClients, has_bindings: bool) -> boo
     let usage = &code.usage;
     retain_settings(client, |setting| !is_unbound(setting) || !usage.reads(&setting.key));
     let is_role = |role: &Role| client.name.is_none() && client.place.reader == Some(reader_of(*role));
-    let Some(role) = [Role::Producer, Role::Consumer].into_iter().find(is_role) else { return true };
+    let role = [Role::Producer, Role::Consumer].into_iter().find(is_role);
+    client.layers.extend(usage.properties_doubt.map(|reason| Layer::open(reason.describe())));
+    let Some(role) = role else {
+        let is_replaced = client.place.reader == Some(Reader::Clients) && !usage.replaced.is_empty();
+        client.layers.extend(is_replaced.then(|| Layer::open(OWN_FACTORY)));
+        return true;
+    };
     if !usage.replaced.contains(&role) {
         if role == Role::Consumer && usage.listeners.are_unread {
             client.layers.push(Layer::open("a listener adds consumer properties"));
@@ -183,7 +191,7 @@ fn correct(client: &mut Client, code: &ModuleClients, has_bindings: bool) -> boo
         retain_settings(client, |setting| setting.key.starts_with("spring.kafka."));
     }
     client.application = None;
-    client.layers.push(Layer::open("the application defines its own factory"));
+    client.layers.push(Layer::open(OWN_FACTORY));
     client.settings().next().is_some() || !client.problems.is_empty()
 }
 

@@ -161,7 +161,9 @@ impl Machine<'_> {
 
     /// Calls a method of a value that is not a choice.
     pub(super) fn call_method(&mut self, receiver: &Value, call: Call<'_>) -> Value {
-        if self.dialect().job_methods.contains(&&**call.name)
+        let derives = || self.dialect().deriving_methods.iter().any(|(name, _)| **name == **call.name);
+        let is_start = matches!(receiver, Value::External(_));
+        if (self.dialect().job_methods.contains(&&**call.name) || !is_start && derives())
             && !matches!(receiver, Value::Map(map) if self.heap.maps[*map].builder.is_some())
             && !self.context.is_muted
             && !self.is_exhausted()

@@ -20,7 +20,8 @@ use crate::{
     input::code::{
         ir::{Function, Import, Name, Site, Unit, simple_name},
         keys::is_delivery_key,
-        site::{CodeClient, Evaluation, Location, Write},
+        site::{CodeClient, Evaluation, Location, Step, Write},
+        target::Lifecycle,
     },
     input::document::Limit,
 };
@@ -129,7 +130,12 @@ impl FileRun<'_> {
             let received: Vec<_> =
                 received.map(|site| Location { source: self.unit.source.clone(), span: site.span }).collect();
             let is_from_file = |at: &Location| at.source.name() == self.unit.source.name();
-            let has_own_write = || client.writes().any(|write| is_from_file(&write.place.key));
+            let has_own_write = || {
+                client.steps.iter().any(|step| match step {
+                    Step::Open(_, at) => client.target.lifecycle == Lifecycle::Immutable && is_from_file(at),
+                    _ => step.as_write().is_some_and(|write| is_from_file(&write.place.key)),
+                })
+            };
             if is_from_file(&client.site) || is_own && (!received.is_empty() || has_own_write()) {
                 self.evaluation.keywords.extend(received);
                 let client = CodeClient {
@@ -198,8 +204,7 @@ impl FileRun<'_> {
     /// Runs the callers in other files, which may pass other arguments. Returns their number if all were followed.
     fn run_other_callers(&mut self, entry: &EntryPoint, levels: usize) -> Option<usize> {
         let (name, resolver) = (entry.called_as()?, self.resolver);
-        let is_virtual =
-            matches!(&entry.start, Start::Method(method) if !method.function.modifiers.is_static);
+        let is_virtual = matches!(&entry.start, Start::Method(method) if !method.function.modifiers.is_static || method.function.receiver.is_some());
         let mut units = if is_virtual {
             resolver.callers(&entry.class, &name)
         } else {

@@ -2,7 +2,7 @@
 
 use std::{rc::Rc, sync::Arc};
 
-use super::names::{ClassRef, Global, Resolver, target_named};
+use super::names::{ANY_OBJECT, ClassRef, Global, Resolver, target_named};
 use crate::input::code::{
     ir::{Name, Unit, simple_name},
     target::Target,
@@ -118,7 +118,7 @@ impl Resolver<'_> {
     /// The files that may call an instance method, which they can do without naming its class. `None` if there
     /// are too many.
     pub(super) fn callers(&self, class: &ClassRef, method: &Name) -> Option<Vec<Arc<Unit>>> {
-        let mut units = self.environment.mentioning("", method)?;
+        let mut units = self.environment.mentioning(ANY_OBJECT, method)?;
         for owner in self.lineage(class).iter().filter(|owner| *owner == class || owner.declares(method)) {
             for unit in self.users(owner, Some(method))? {
                 if !units.iter().any(|known| Arc::ptr_eq(known, &unit)) {

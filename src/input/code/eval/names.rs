@@ -21,6 +21,9 @@ use crate::{
     kafka,
 };
 
+/// In place of a class: the callers of a method are wanted, whatever they call it on.
+pub(crate) const ANY_OBJECT: &str = "*";
+
 /// What surrounds the evaluated file. The same file must always be the same `Arc`.
 pub(crate) trait Environment {
     /// The qualified name of what a Python or Go file imports, if that is in the build.

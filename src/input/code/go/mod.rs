@@ -23,6 +23,7 @@ pub(super) static FRONT_END: FrontEnd = FrontEnd {
         has_implicit_calls: false,
         targets: &TARGETS,
         job_methods: &[],
+        deriving_methods: &[],
     },
     extensions: &["go"],
     markers: &[CONFLUENT_GO, "/sarama\"", "/sarama.v1\"", "/kafka-go\"", "/pkg/kgo\""],

@@ -20,6 +20,7 @@ pub(super) static FRONT_END: FrontEnd = FrontEnd {
         has_implicit_calls: false,
         targets: TARGETS,
         job_methods: &[],
+        deriving_methods: &[],
     },
     extensions: &["py"],
     markers: &["confluent_kafka", "aiokafka", "from kafka", "import kafka"],
