@@ -151,6 +151,7 @@ pub(crate) struct MethodCall {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum OpenReason {
     ChangedProperties,
+    InjectedFactory,
     UnknownMap,
     UnknownKey,
     UnknownFile,
@@ -224,6 +225,7 @@ impl OpenReason {
     pub(crate) const fn describe(self) -> &'static str {
         match self {
             Self::ChangedProperties => "code changes Spring Boot's KafkaProperties",
+            Self::InjectedFactory => "the injected factory may have more than Spring Boot's settings",
             Self::UnknownMap => "settings come from a map that is only known at run time",
             Self::UnknownKey => "a key is only known at run time",
             Self::UnknownFile => "settings are loaded from a file that is only known at run time",

@@ -173,3 +173,23 @@ fn a_shared_map_may_have_the_settings_of_another_client() {
         assert_eq!(Vec::from_iter(rules), expected, "{body}");
     }
 }
+
+#[test]
+fn a_template_overrides_the_factory_of_spring_boot() {
+    let code = r#"import org.springframework.kafka.core.*;
+@Configuration class Templates {
+    @Bean KafkaTemplate<String, String> fast(ProducerFactory<String, String> factory) {
+        return new KafkaTemplate<>(factory, Map.of("acks", "1"));
+    }
+}"#;
+    for (property, expected) in [
+        ("", &["idempotence-silently-off"][..]),
+        ("spring.kafka.producer.properties.enable.idempotence=false", &[]),
+    ] {
+        let properties = format!("spring.kafka.bootstrap-servers=kafka:9092\n{property}");
+        let project = Project::with(&[("application.properties", &properties), ("Templates.java", code)]);
+        let mut rules = reported_rules(&project, ".");
+        rules.retain(|rule| rule != "reordering-possible");
+        assert_eq!(rules, expected, "{property}");
+    }
+}

@@ -29,7 +29,7 @@ use crate::{
         jvm::{ALPAKKA, FLINK, SPRING},
         languages::front_end,
         module::{Module, is_source_tree, root_of},
-        site::CodeClient,
+        site::{CodeClient, OpenReason},
     },
     input::document::Gap,
     input::flink::{
@@ -246,6 +246,7 @@ fn client(
     }
     client.assumes_no_other_settings = code.is_inferred()
         || code.target.library == ALPAKKA
+        || code.open_reason() == Some(OpenReason::InjectedFactory)
         || client.settings().any(|setting| setting.variation == Some(Variation::Fallback));
     libraries::complete(&mut client, code);
     if code.target.library == FLINK {

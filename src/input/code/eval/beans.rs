@@ -8,10 +8,13 @@ use super::{
     overloads::Method,
     value::{Call, Operand, Value},
 };
-use crate::input::code::{
-    ir::{Function, simple_name},
-    jvm::{COPY_FACTORY, KAFKA_TEMPLATE},
-    site::Location,
+use crate::{
+    input::code::{
+        ir::{Function, simple_name},
+        jvm::{COPY_FACTORY, KAFKA_TEMPLATE},
+        site::{Location, OpenReason, Step},
+    },
+    kafka::Role,
 };
 
 fn is_bean_of(function: &Function, types: &[&str]) -> bool {
@@ -55,7 +58,8 @@ impl Machine<'_> {
         Some(self.construct(target_named(&self.frame.class.unit, KAFKA_TEMPLATE)?, Call { operands, ..call }))
     }
 
-    /// The producer factory that Spring injects, if the module has only one and the current class defines it.
+    /// The producer factory that Spring injects: Spring Boot's if the module has none, or the module's only one if
+    /// the current class defines it.
     pub(super) fn injected_factory(&mut self, value: &Value, at: &Location) -> Option<Value> {
         matches!(value, Value::Unknown(symbol) if symbol.is_bean).then_some(())?;
         let units = self.resolver.environment.mentioning("Bean", "DefaultKafkaProducerFactory")?;
@@ -66,6 +70,13 @@ impl Machine<'_> {
             beans.extend(
                 functions.map(|function| Method { class: class.clone(), function: function.clone() }),
             );
+        }
+        if beans.is_empty() {
+            // A library or a customizer may still change it.
+            let map = self.new_map();
+            self.add_step(map, Step::Application(Role::Producer, at.clone()));
+            self.open(map, OpenReason::InjectedFactory, at);
+            return Some(Value::Map(map));
         }
         let [bean] = &beans[..] else { return None };
         let is_injected = self.context.stack.len() == 1
