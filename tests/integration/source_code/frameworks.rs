@@ -193,3 +193,19 @@ fn a_template_overrides_the_factory_of_spring_boot() {
         assert_eq!(rules, expected, "{property}");
     }
 }
+
+#[test]
+fn the_default_value_of_a_bound_record_is_assumed() {
+    let record = r#"@ConfigurationProperties("shop") record Shop(@DefaultValue("1") String acks) {}"#;
+    let factory = r#"import org.springframework.kafka.core.*;
+@Configuration class Factories {
+    @Bean ProducerFactory<String, String> factory(Shop shop) {
+        return new DefaultKafkaProducerFactory<>(Map.of("bootstrap.servers", "k:1", "acks", shop.acks()), keys, values);
+    }
+}"#;
+    for (properties, expected) in [("a=b", &["idempotence-silently-off"][..]), ("shop.acks=all", &[])] {
+        let files =
+            [("application.properties", properties), ("Shop.java", record), ("Factories.java", factory)];
+        assert_eq!(reported_rules(&Project::with(&files), "."), expected, "{properties}");
+    }
+}

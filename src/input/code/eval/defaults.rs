@@ -291,8 +291,11 @@ fn initial_expression<'c>(class: &'c ClassRef, name: &Name, is_bound: bool) -> O
         _ => None,
     });
     let parameters = class.constructors.iter().filter(|_| is_bound).flat_map(|function| &function.parameters);
-    let defaults =
-        parameters.filter(|parameter| parameter.name == *name).flat_map(|parameter| &parameter.default);
+    let parameters = parameters.filter(|parameter| parameter.name == *name);
+    let defaults = parameters.filter_map(|parameter| {
+        let annotated = parameter.modifiers.annotation(&["DefaultValue"]);
+        annotated.and_then(|annotation| annotation.argument("value")).or(parameter.default.as_ref())
+    });
     let is_constant = |part: &Expr| {
         matches!(part.kind, Kind::Literal(_) | Kind::Name(_) | Kind::Member(..) | Kind::Binary(..))
     };

@@ -14,6 +14,7 @@ use crate::input::code::{
 
 /// Annotations that do not make a framework set the field.
 const INERT: &[&str] = &[
+    "DefaultValue",
     "Deprecated",
     "Getter",
     "JvmField",
