@@ -209,3 +209,14 @@ fn the_default_value_of_a_bound_record_is_assumed() {
         assert_eq!(reported_rules(&Project::with(&files), "."), expected, "{properties}");
     }
 }
+
+#[test]
+fn only_streams_removes_a_client_prefix_from_the_shared_properties() {
+    let properties = "spring.kafka.bootstrap-servers=kafka:9092\nspring.kafka.properties.producer.acks=1\n";
+    let project = Project::with(&[("application.properties", properties)]);
+    let output = project.run_line("check --client 3.9.1 --format concise").out;
+    assert!(output.contains("did you mean `spring.kafka.producer.properties.acks`?"), "{output}");
+    project
+        .write("application.properties", format!("{properties}spring.kafka.streams.application-id=shop\n"));
+    assert!(!reported_rules(&project, ".").contains(&"key-unknown-to-spring".into()));
+}

@@ -10,7 +10,7 @@ use crate::{
     base::version::VersionSet,
     input::document::{Document, Entry, Host, Syntax},
     input::spring,
-    kafka::{Client, KeyId, key},
+    kafka::{Client, KeyId, key, prefix::PrefixKind},
 };
 
 /// Checks one client of a Spring application.
@@ -36,6 +36,8 @@ fn check_property(cx: &mut FileContext<'_>, entry: Entry<'_>) {
         cx.report_at(FileRule::TrustedPackagesQuoted, entry).fix(unquoted);
     } else if let Some(meant) = spring::home_of_stray(entry.key) {
         report_misplaced(cx, entry, meant);
+    } else if let Some(meant) = without_streams_prefix(cx.file.document, entry) {
+        report_unknown(cx, entry, meant).variant(Variant::Prefix);
     } else if let Some(name) = spring::own_name(entry.key) {
         if name == "listener.ack-mode" {
             check_manual_ack(cx, entry);
@@ -43,6 +45,15 @@ fn check_property(cx: &mut FileContext<'_>, entry: Entry<'_>) {
             check_unknown_name(cx, entry, &name);
         }
     }
+}
+
+/// The property that `spring.kafka.properties.producer.acks` stands for. Only Kafka Streams removes such a prefix.
+fn without_streams_prefix(document: &Document, entry: Entry<'_>) -> Option<String> {
+    let (client, name) = PrefixKind::Plain.split(entry.key)?;
+    let key = KeyId::named(&name.replace('-', ".")).filter(|key| key.is_known_to(client))?;
+    let is_for_all = spring::own_name(entry.written())?.starts_with("properties.");
+    let is_used = mentions(document, "streams") || mentions(document, &format!("${{{}", entry.written()));
+    (is_for_all && !is_used).then(|| format!("spring.kafka.{}.properties.{}", client.name(), key.name()))
 }
 
 /// Reports a property in the wrong place. A wrongly indented YAML block is one finding, at its first line.
