@@ -7,6 +7,7 @@ use std::borrow::Cow;
 use memchr::memmem;
 use tree_sitter::{Node, Parser, Point, Range, Tree};
 
+use super::inventory::is_word_byte;
 use crate::base::source::Span;
 
 /// A file with more broken declarations than this is read as it parses.
@@ -89,24 +90,36 @@ pub(super) fn isolate_errors(parser: &mut Parser, text: &[u8], root: Node<'_>) -
     Some((rest, broken.iter().map(parse_alone).collect::<Option<_>>()?))
 }
 
-/// Splits a span where an empty line or a closing brace precedes a line at the outermost indentation.
+/// Splits a span before each declaration at the outermost indentation. Annotations stay with their declaration.
 fn declarations(text: &[u8], span: Span, root: Node<'_>) -> Vec<Span> {
-    let (mut starts, mut at, mut outermost, mut is_after_end) = (vec![span.start], span.start, None, false);
+    let (mut starts, mut at, mut outermost, mut has_declaration) =
+        (vec![span.start], span.start, None, false);
     for line in text[span.start..span.end].split_inclusive(|byte| *byte == b'\n') {
         let (code, indent) = (line.trim_ascii(), line.len() - line.trim_ascii_start().len());
         let is_outermost = !code.is_empty() && *outermost.get_or_insert(indent) == indent;
         let is_in_literal = || {
-            root.descendant_for_byte_range(at - 1, at + indent + 1)
+            root.descendant_for_byte_range(at.saturating_sub(1), at + indent + 1)
                 .is_some_and(|node| node.kind().contains("string") || node.kind().ends_with("comment"))
         };
-        if is_after_end && is_outermost && !b"}).".contains(&code[0]) && !is_in_literal() {
-            starts.push(at);
+        let declares = is_outermost && starts_declaration(code);
+        if (declares || is_outermost && code[0] == b'@') && !is_in_literal() {
+            starts.extend(has_declaration.then_some(at));
+            has_declaration = declares;
         }
-        is_after_end = code.is_empty() || is_outermost && code == b"}";
         at += line.len();
     }
     starts.push(span.end);
     starts.windows(2).map(|pair| Span::new(pair[0], pair[1])).collect()
+}
+
+/// Whether a line has the keyword of a declaration after its annotations and modifiers.
+fn starts_declaration(line: &[u8]) -> bool {
+    const KEYWORDS: [&str; 10] =
+        ["class", "constructor", "fun", "init", "interface", "object", "package", "typealias", "val", "var"];
+    let mut words = line.split(|byte| !is_word_byte(*byte));
+    (line[0] == b'@' || line[0].is_ascii_lowercase())
+        && words.any(|word| KEYWORDS.iter().any(|keyword| word == keyword.as_bytes()))
+        && memmem::find(line, b"::class").is_none_or(|_| line[0] != b'@')
 }
 
 /// The text between the braces of a class or an object.

@@ -75,3 +75,22 @@ fn deeply_nested_loops_are_evaluated() {
     let rules = reported_rules(&Project::with(&[("Sender.java", &code)]), "");
     assert_eq!(rules, ["idempotence-silently-off"]);
 }
+
+#[test]
+fn a_kotlin_declaration_is_read_directly_below_one_that_the_grammar_rejects() {
+    let function =
+        r#"fun start() = KafkaProducer(mapOf("bootstrap.servers" to "k:1", "acks" to "1"), keys, values)"#;
+    for code in [
+        format!("class A {{ var a = 1; var b = 2 }}\nclass B {{ val c: Int get() = 2 }}\n{function}\n"),
+        format!(
+            "class A {{\n    val a = object {{ val b = 1 }}\n    fun c() = ) 3\n    @Bean\n    {function}\n}}\n"
+        ),
+    ] {
+        let code = format!("import org.apache.kafka.clients.producer.KafkaProducer\n{code}");
+        assert_eq!(
+            reported_rules(&Project::with(&[("A.kt", &code)]), ""),
+            ["idempotence-silently-off"],
+            "{code}"
+        );
+    }
+}
