@@ -17,19 +17,20 @@
     |(^|/)ackward\.toml$
     # A test in src/workspace/build_files/names.rs prints this list.
     |(^|/)(
-      pom\.xml|ivy\.xml|gradle\.properties|[^/]*\.gradle
-      |[^/]*\.kts|[^/]*\.versions\.toml|[^/]*\.lockfile|[^/]*\.lock
-      |[^/]*\.sbt|project/[^/]*\.scala|build\.sc|build\.mill
-      |MODULE\.bazel|WORKSPACE[^/]*|[^/]*_install\.json|[^/]*\.edn
-      |[^/]*\.clj|buildSrc/[^/]*\.groovy|buildSrc/[^/]*\.java|buildSrc/[^/]*\.kt
-      |buildSrc/src/main/[^/]*/[^/]*\.groovy|buildSrc/src/main/[^/]*/[^/]*\.java|buildSrc/src/main/[^/]*/[^/]*\.kt|dockerfile
-      |dockerfile\.[^/]*|[^/]*\.dockerfile|containerfile|containerfile\.[^/]*
-      |[^/]*\.containerfile|poetry\.lock|uv\.lock|pdm\.lock
-      |pylock\.toml|Cargo\.lock|Pipfile\.lock|pyproject\.toml
-      |Pipfile|setup\.py|setup\.cfg|[^/]*requirements[^/]*\.txt
-      |[^/]*requirements[^/]*\.in|requirements/[^/]*\.txt|requirements/[^/]*\.in|constraints[^/]*\.txt
-      |constraints[^/]*\.in|environment\.yml|environment\.yaml|tox\.ini
-      |go\.mod|Directory\.Packages\.props|[^/]*\.csproj|[^/]*\.fsproj
+      pom\.xml|\.mvn/maven\.config|ivy\.xml|gradle\.properties
+      |[^/]*\.gradle|[^/]*\.kts|[^/]*\.versions\.toml|[^/]*\.lockfile
+      |[^/]*\.lock|[^/]*\.sbt|project/[^/]*\.scala|build\.sc
+      |build\.mill|MODULE\.bazel|WORKSPACE[^/]*|[^/]*_install\.json
+      |[^/]*\.edn|[^/]*\.clj|buildSrc/[^/]*\.groovy|buildSrc/[^/]*\.java
+      |buildSrc/[^/]*\.kt|buildSrc/src/main/[^/]*/[^/]*\.groovy|buildSrc/src/main/[^/]*/[^/]*\.java|buildSrc/src/main/[^/]*/[^/]*\.kt
+      |dockerfile|dockerfile\.[^/]*|[^/]*\.dockerfile|containerfile
+      |containerfile\.[^/]*|[^/]*\.containerfile|poetry\.lock|uv\.lock
+      |pdm\.lock|pylock\.toml|Cargo\.lock|Pipfile\.lock
+      |pyproject\.toml|Pipfile|setup\.py|setup\.cfg
+      |[^/]*requirements[^/]*\.txt|[^/]*requirements[^/]*\.in|requirements/[^/]*\.txt|requirements/[^/]*\.in
+      |constraints[^/]*\.txt|constraints[^/]*\.in|environment\.yml|environment\.yaml
+      |tox\.ini|go\.mod|Directory\.Packages\.props|[^/]*\.csproj
+      |[^/]*\.fsproj
     )$
   require_serial: true
   minimum_pre_commit_version: '3.2.0'

@@ -57,3 +57,54 @@ fn replay(name: &str) {
     let exact = builds.iter().filter(is_exact).count();
     assert!(exact * 100 > builds.len() * 80, "only {exact} of {} releases are exact", builds.len());
 }
+
+fn release_because(files: &[(&str, &str)]) -> String {
+    let project = Project::repository(files);
+    project.write("producer.properties", "bootstrap.servers=a:1\nacks=all\n");
+    project.json("check producer.properties")["files"][0]["client_because"].as_str().unwrap().to_owned()
+}
+
+/// Maven 3.8.7 resolves 3.0.0 for each of these.
+#[test]
+fn maven_config_overrides_the_properties_of_every_pom() {
+    let boot = "<groupId>org.springframework.boot</groupId><version>3.5.7</version>";
+    for (start, version) in [
+        (
+            "<properties><kafka.version>3.6.0</kafka.version></properties>".into(),
+            "<version>${kafka.version}</version>",
+        ),
+        (format!("<parent>{boot}<artifactId>spring-boot-starter-parent</artifactId></parent>"), ""),
+        (
+            format!(
+                "<dependencyManagement><dependencies><dependency>{boot}<artifactId>spring-boot-dependencies</artifactId>\
+                 <type>pom</type><scope>import</scope></dependency></dependencies></dependencyManagement>"
+            ),
+            "",
+        ),
+    ] {
+        let pom = format!(
+            "<project>{start}<dependencies><dependency><groupId>org.apache.kafka</groupId>\
+             <artifactId>kafka-clients</artifactId>{version}</dependency></dependencies></project>"
+        );
+        let because =
+            release_because(&[("pom.xml", &pom), (".mvn/maven.config", "-B\n-Dkafka.version=3.0.0\n")]);
+        assert_eq!(because, ".mvn/maven.config:2: kafka.version is 3.0.0", "{pom}");
+    }
+}
+
+#[test]
+fn a_catalog_version_that_the_settings_script_overrides_is_a_guess() {
+    let catalog = "[versions]\nkafka = '3.6.0'\n[libraries]\n\
+                   clients = { module = 'org.apache.kafka:kafka-clients', version.ref = 'kafka' }\n";
+    for (name, is_guess) in [("kafka", true), ("groovy", false)] {
+        let settings = format!(
+            "dependencyResolutionManagement {{ versionCatalogs {{ libs {{ version('{name}', '3.0.0') }} }} }}"
+        );
+        let because = release_because(&[
+            ("gradle/libs.versions.toml", catalog),
+            ("settings.gradle", &settings),
+            ("build.gradle", "dependencies { implementation libs.clients }"),
+        ]);
+        assert!(because.contains("3.6.0") && because.starts_with("a guess") == is_guess, "{because}");
+    }
+}

@@ -7,6 +7,7 @@ use super::{
 
 const JVM: &[&str] = &[
     "pom.xml",
+    ".mvn/maven.config",
     "ivy.xml",
     "gradle.properties",
     "*.gradle",

@@ -20,7 +20,12 @@ struct Catalog {
 }
 
 /// The libraries, bundles and plugins of a catalog, by the names that scripts use: `libs.kafka.clients`.
-pub(super) fn read(path: &Path, text: &str) -> Vec<(String, Coordinates)> {
+/// `is_overridden` says whether a script sets a version of that name too.
+pub(super) fn read(
+    path: &Path,
+    text: &str,
+    is_overridden: impl Fn(&str) -> bool,
+) -> Vec<(String, Coordinates)> {
     let Ok(catalog) = toml::from_str::<Catalog>(text) else { return Vec::new() };
     let prefix = file_name(path).split('.').next().unwrap_or_default();
     let accessor = |section: &str, name: &str| format!("{prefix}.{section}{}", name.replace(['-', '_'], "."));
@@ -29,7 +34,8 @@ pub(super) fn read(path: &Path, text: &str) -> Vec<(String, Coordinates)> {
         let evidence =
             Coordinates::kind(&group, &artifact).zip(version.as_ref()).map(|(kind, (version, at, name))| {
                 let label = if artifact.is_empty() { &group } else { &artifact };
-                Evidence::new(kind, label, version, path, line_of(text, *at), *name)
+                let doubt = name.is_some_and(&is_overridden).then_some("the settings script overrides it");
+                Evidence::new(kind, label, version, path, line_of(text, *at), *name).doubted(doubt)
             });
         Coordinates { group, artifact, has_version: version.is_some(), evidence }
     };

@@ -76,6 +76,10 @@ impl Directory {
         }
         let statements =
             variables.scripts.iter().map(|(_, script)| Statements::new(script.code()).into()).collect();
+        let mut settings = variables.scripts.clone();
+        settings.retain(|(_, script)| script.text().contains("versionCatalogs"));
+        let is_overridden =
+            |name: &str| settings.iter().any(|(_, script)| script.assigned(name).next().is_some());
         let mut assign = |path: &Path, rows: Vec<(usize, String, String)>| {
             variables.add_assigned(path, rows.iter().map(|(line, name, value)| (*line, &**name, &**value)));
         };
@@ -86,7 +90,7 @@ impl Directory {
         for path in catalogs_in(owner, files) {
             let Some(text) = files.text(&path) else { continue };
             assign(&path, catalog::versions(&text));
-            let entries = catalog::read(&path, &text).into_iter();
+            let entries = catalog::read(&path, &text, is_overridden).into_iter();
             aliases.extend(entries.map(|(name, coordinates)| Alias {
                 name,
                 owner: owner.into(),

@@ -26,6 +26,8 @@ const MAX_REACTOR_SIZE: usize = 5000;
 #[derive(Clone)]
 pub(super) struct Project {
     pub(super) chain: Vec<Arc<Pom>>,
+    /// The `-D` options of `.mvn/maven.config`. They override the properties of every POM, imported ones too.
+    user_properties: Option<Arc<Pom>>,
 }
 
 /// The POMs of each multi-module build by group and artifact, under the directory of its top POM.
@@ -51,12 +53,28 @@ impl Repository<'_> {
     /// A POM with its parents. One that is not at its relative path may be another module of the build.
     pub(super) fn project(&mut self, path: &Path) -> Option<Project> {
         let pom = self.files.pom(path)?;
-        Some(Project::with_parents(pom, |pom| {
+        let project = Project::with_parents(pom, |pom| {
             relative_parent(pom, self.files).or_else(|| {
                 let parent = pom.parent.as_ref()?;
                 self.find(&pom.path, &parent.group, &parent.artifact)
             })
-        }))
+        });
+        Some(Project { user_properties: self.user_properties(path).map(Arc::new), ..project })
+    }
+
+    /// The properties in the nearest `.mvn/maven.config`, as a POM that has nothing else.
+    fn user_properties(&mut self, pom: &Path) -> Option<Pom> {
+        let directories = pom.ancestors().skip(1).take_while(|directory| directory.starts_with(self.top));
+        let mut paths = directories.map(|directory| directory.join(".mvn/maven.config"));
+        let (text, path) = paths.find_map(|path| Some((self.files.text(&path)?, path)))?;
+        let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim_start().starts_with('#'));
+        let words = lines.flat_map(|(line, text)| text.split_whitespace().map(move |word| (line, word)));
+        let properties = words.filter_map(|(line, word)| {
+            // The option may also be a word of its own.
+            let (name, value) = word.trim_start_matches("-D").split_once('=')?;
+            Some((name.to_owned(), Text { text: value.into(), line }))
+        });
+        Some(Pom { properties: properties.collect(), path, ..Pom::default() })
     }
 
     /// The module of the same build that a dependency names. Another version of it comes from a registry.
@@ -104,8 +122,11 @@ impl Project {
 
     fn with_parents(pom: Arc<Pom>, mut parent: impl FnMut(&Pom) -> Option<Arc<Pom>>) -> Self {
         let chain = std::iter::successors(Some(pom), |pom| parent(pom)).take(MAX_DEPTH).collect();
-        let written = Self { chain };
-        Self { chain: written.chain.iter().map(|pom| written.with_interpolated_names(pom)).collect() }
+        let written = Self { chain, user_properties: None };
+        Self {
+            chain: written.chain.iter().map(|pom| written.with_interpolated_names(pom)).collect(),
+            ..written
+        }
     }
 
     /// The POM that Quarkus generates imports `${quarkus.platform.artifact-id}`.
@@ -134,7 +155,10 @@ impl Project {
             let active = pom.profiles.iter().filter(|profile| profile.is_active_by_default);
             active.fold(Arc::clone(pom), |pom, profile| Arc::new(pom.with(profile)))
         };
-        Self { chain: self.chain.iter().map(activate).collect() }
+        Self {
+            chain: self.chain.iter().map(activate).collect(),
+            user_properties: self.user_properties.clone(),
+        }
     }
 
     /// The project under each profile that can change a version.
@@ -187,10 +211,11 @@ impl Project {
     }
 
     pub(super) fn property(&self, name: &str) -> Option<(&Pom, &Text)> {
-        self.chain.iter().find_map(|pom| {
-            let (_, text) = pom.properties.iter().rfind(|(known, _)| known == name)?;
-            Some((&**pom, text))
-        })
+        self.user_property(name).or_else(|| self.chain.iter().find_map(|pom| property_of(pom, name)))
+    }
+
+    pub(super) fn user_property(&self, name: &str) -> Option<(&Pom, &Text)> {
+        property_of(self.user_properties.as_ref()?, name)
     }
 
     fn text(&self, text: &str) -> Option<String> {
@@ -226,6 +251,10 @@ impl Project {
         };
         Some((pom, version?))
     }
+}
+
+fn property_of<'a>(pom: &'a Pom, name: &str) -> Option<(&'a Pom, &'a Text)> {
+    pom.properties.iter().rfind(|(known, _)| known == name).map(|(_, text)| (pom, text))
 }
 
 fn group_of(pom: &Pom) -> Option<&str> {

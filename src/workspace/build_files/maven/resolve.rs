@@ -72,12 +72,8 @@ impl Management {
         if let Some((pom, parent)) =
             project.external_parent().filter(|_| is_clients && self.version.is_none())
         {
-            // Only a parent's properties can be overridden, not those of an imported BOM.
-            let name = Library::of(&parent.group, &parent.artifact).and_then(|library| library.property);
             self.add_external(project, pom, &parent.group, &parent.artifact, &parent.version);
-            if let Some((name, (owner, text))) = name.and_then(|name| Some((name, project.property(name)?))) {
-                self.version = self.version.take().map(|_| project.evidence(owner, text, name, kind));
-            }
+            self.override_external(project, &parent.group, &parent.artifact, Project::property);
         }
         for (pom, import) in project.managed().filter(|(_, one)| one.is_import) {
             if self.version.is_some() {
@@ -91,9 +87,25 @@ impl Management {
                 }
                 (None, Some(version)) if is_clients => {
                     self.add_external(project, pom, &import.group, &import.artifact, version);
+                    // The properties of a POM do not reach a BOM that it imports.
+                    self.override_external(project, &import.group, &import.artifact, Project::user_property);
                 }
                 _ => {}
             }
+        }
+    }
+
+    /// Applies the property from which an external parent or BOM takes its version of kafka-clients.
+    fn override_external(
+        &mut self,
+        project: &Project,
+        group: &str,
+        artifact: &str,
+        lookup: for<'a> fn(&'a Project, &str) -> Option<(&'a Pom, &'a Text)>,
+    ) {
+        let name = Library::of(group, artifact).and_then(|library| library.property);
+        if let Some((name, (owner, text))) = name.and_then(|name| Some((name, lookup(project, name)?))) {
+            self.version = self.version.take().map(|_| project.evidence(owner, text, name, Kind::Clients));
         }
     }
 
