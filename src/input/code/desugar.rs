@@ -15,21 +15,27 @@ pub(crate) const SUBJECT: &str = "<subject>";
 const MAX_CHAIN: usize = 32;
 
 impl Kind {
-    pub(crate) const fn at(self, span: Span) -> Expr {
+    pub(crate) fn at(mut self, span: Span) -> Expr {
+        // Most lists have one or two items, and all stay in memory for the whole run.
+        match &mut self {
+            Self::Call(_, arguments) => arguments.shrink_to_fit(),
+            Self::Block(parts) | Self::Opaque(parts) => parts.shrink_to_fit(),
+            _ => {}
+        }
         Expr { kind: self, span }
     }
 }
 
 impl Expr {
-    pub(crate) const fn unknown(span: Span) -> Self {
+    pub(crate) fn unknown(span: Span) -> Self {
         Kind::Opaque(Vec::new()).at(span)
     }
 
-    pub(crate) const fn null(span: Span) -> Self {
+    pub(crate) fn null(span: Span) -> Self {
         Kind::Literal(Literal::Null).at(span)
     }
 
-    pub(crate) const fn boolean(value: bool, span: Span) -> Self {
+    pub(crate) fn boolean(value: bool, span: Span) -> Self {
         Kind::Literal(Literal::Boolean(value)).at(span)
     }
 

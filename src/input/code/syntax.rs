@@ -1,7 +1,8 @@
 //! What every front end needs: parsing with tree-sitter, access to nodes, and bounded, error-tolerant lowering.
 
-use std::{borrow::Cow, sync::Arc};
+use std::{borrow::Cow, cell::RefCell, sync::Arc};
 
+use foldhash::HashSet;
 pub(crate) use tree_sitter::Node;
 
 use tree_sitter::{Parser, Tree};
@@ -42,6 +43,8 @@ pub(crate) struct Lowering<'a> {
     anonymous: Vec<Anonymous>,
     /// The declarations with syntax errors that were parsed apart from the file.
     isolated: Vec<Tree>,
+    /// The identifiers so far. Each is allocated once.
+    names: RefCell<HashSet<Name>>,
     front_end: &'static FrontEnd,
     depth: usize,
 }
@@ -81,6 +84,7 @@ impl FrontEnd {
             classes,
             anonymous,
             isolated: isolated.clone(),
+            names: RefCell::default(),
             front_end: self,
             depth: 0,
         };
@@ -124,7 +128,13 @@ impl<'a> Lowering<'a> {
     }
 
     pub(crate) fn name(&self, node: Node<'_>) -> Name {
-        self.text(node).trim_matches('`').into()
+        let (text, mut names) = (self.text(node), self.names.borrow_mut());
+        let text = text.trim_matches('`');
+        names.get(text).cloned().unwrap_or_else(|| {
+            let name = Name::from(text);
+            names.insert(name.clone());
+            name
+        })
     }
 
     /// The text of a node's field.
