@@ -6,7 +6,6 @@ use crate::{
     base::version::Version,
     input::document::{Document, Entry, Reader},
     kafka::{BrokerSetting, Default, Type, Value},
-    model::effective::is_placeholder,
 };
 
 /// What is known of the brokers.
@@ -81,7 +80,7 @@ impl BrokerFacts {
             ("topic.creation.default.min.insync.replicas", "min.insync.replicas"),
         ];
         let written = OF_TOPICS.iter().filter_map(|(key, name)| Some((connector.last(key)?, *name)));
-        let own: Vec<(Entry<'_>, &str)> = written.filter(|(entry, _)| !is_placeholder(entry.value)).collect();
+        let own: Vec<(Entry<'_>, &str)> = written.collect();
         let mut facts = Some(self.clone()).filter(|_| !own.is_empty())?;
         for (entry, name) in own {
             let origin = format!("{}:{}", connector.source().name(), entry.line);

@@ -38,6 +38,11 @@ impl<'a> Entry<'a> {
         Value::parse(Type::Long, self.value).ok()?.as_number()
     }
 
+    /// Whether the value is this word, or is unknown.
+    pub(super) fn may_be(self, word: &str) -> bool {
+        self.is_word(word) || self.literal().is_none()
+    }
+
     /// Whether the trimmed value is this word, in any case.
     pub(super) fn is_word(self, word: &str) -> bool {
         self.trimmed().eq_ignore_ascii_case(word)
@@ -55,7 +60,17 @@ impl<'a> RuleInput<'a> {
         self.get(key).is_some()
     }
 
-    /// The entry for a key, if its value is known.
+    /// The trimmed value of a key, or `default` if it is not set. `None` if it is unknown.
+    pub(super) fn value_or(&self, key: &str, default: &'a str) -> Option<&'a str> {
+        self.get(key).map_or(Some(default), Entry::literal)
+    }
+
+    /// Whether a key is set to an unknown value, so that its default does not apply.
+    pub(super) fn is_unknown(&self, key: &str) -> bool {
+        self.value_or(key, "").is_none()
+    }
+
+    /// The entry for a key, if its value is known. `None` does not mean that the default applies.
     pub(super) fn known(&self, key: &str) -> Option<Entry<'a>> {
         self.get(key).filter(|entry| entry.literal().is_some())
     }

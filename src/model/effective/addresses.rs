@@ -26,7 +26,8 @@ impl Resolution<'_> {
     /// 4.4.0 (KIP-909): with a time to resolve, addresses are looked at after the channel, and only what is
     /// no address at all fails.
     fn resolves_later(&self) -> bool {
-        self.integer(key::BOOTSTRAP_RESOLVE_TIMEOUT_MS).is_some_and(|timeout| timeout > 0)
+        self.is_unknown(key::BOOTSTRAP_RESOLVE_TIMEOUT_MS)
+            || self.integer(key::BOOTSTRAP_RESOLVE_TIMEOUT_MS).is_some_and(|timeout| timeout > 0)
     }
 
     /// The addresses of a list; `None` where they are not known.

@@ -64,6 +64,7 @@ fn default_api_timeout(config: &mut Resolution<'_>) {
     if config.version < release!("2.5.0") {
         return;
     }
+    config.default_depends_on(key::DEFAULT_API_TIMEOUT_MS, &[key::REQUEST_TIMEOUT_MS]);
     let (Some(api), Some(request)) =
         (config.integer(key::DEFAULT_API_TIMEOUT_MS), config.integer(key::REQUEST_TIMEOUT_MS))
     else {

@@ -60,6 +60,7 @@ impl Resolution<'_> {
                 "capped at socket.connection.setup.timeout.max.ms",
             ),
         ] {
+            self.depends_on(first, &[max]);
             if let (Some(first_ms), Some(max_ms)) = (self.integer(first), self.integer(max))
                 && first_ms > max_ms
             {

@@ -74,13 +74,14 @@ pub(super) fn run(config: &mut Resolution<'_>) {
         empty_group(config, &group, share, modern);
     }
     network_thread(config, modern);
+    let may_be_modern = modern || config.is_unknown(key::GROUP_PROTOCOL);
     // The consumer protocol makes its network client in a thread of its own up to 4.1.2, where a
     // security error does not reach the constructor.
-    if !modern || config.version >= release!("4.2.0") {
+    if !may_be_modern || config.version >= release!("4.2.0") {
         config.channel();
     }
-    assignors(config, modern);
-    heartbeat(config, &group, modern);
+    assignors(config, may_be_modern);
+    heartbeat(config, &group, may_be_modern);
     guarantees(config, &group, share);
 }
 
@@ -333,6 +334,7 @@ fn client_id(config: &mut Resolution<'_>, group: &Group) {
     let instance = config.text(key::GROUP_INSTANCE_ID).unwrap_or("N").to_owned();
     let id = match group {
         _ if config.version < release!("2.4.0") => Some("consumer-N".to_owned()),
+        _ if config.is_unknown(key::GROUP_INSTANCE_ID) => None,
         Group::Named(group) => Some(format!("consumer-{group}-{instance}")),
         Group::None | Group::Empty if config.version < release!("2.6.0") => Some("consumer-N".to_owned()),
         Group::Empty => Some(format!("consumer--{instance}")),

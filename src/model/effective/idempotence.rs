@@ -58,16 +58,11 @@ pub(super) fn on_by_default(config: &mut Resolution<'_>, era: Era) -> Option<boo
 
 /// Whether a value that is only known at run time could disable idempotence without stopping the producer.
 fn may_be_silently_disabled(config: &Resolution<'_>, era: Era) -> bool {
-    // An invalid value is unknown too, but then the producer fails to start.
-    let is_unknown = |key| {
-        config.known(key).is_none()
-            && !config.problems.iter().any(|problem| problem.impact.is_fatal() && problem.key == Some(key))
-    };
     !config.is_set(key::ENABLE_IDEMPOTENCE)
         && !config.is_set(key::TRANSACTIONAL_ID)
-        && (is_unknown(key::ACKS)
-            || is_unknown(key::RETRIES)
-            || era != Era::StrictInFlight && is_unknown(key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION))
+        && (config.is_unknown(key::ACKS)
+            || config.is_unknown(key::RETRIES)
+            || era != Era::StrictInFlight && config.is_unknown(key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION))
 }
 
 pub(super) const BY_TRANSACTIONAL_ID: &str = "enabled by transactional.id";
@@ -101,6 +96,9 @@ fn asking(config: &Resolution<'_>) -> KeyId {
 }
 
 pub(super) fn retries(config: &mut Resolution<'_>, idempotent: Option<bool>, throws: Impact) {
+    if config.integer(key::RETRIES) == Some(0) {
+        config.default_depends_on(key::RETRIES, &[key::ENABLE_IDEMPOTENCE]);
+    }
     if idempotent != Some(true) {
         return;
     }
@@ -119,10 +117,13 @@ pub(super) fn retries(config: &mut Resolution<'_>, idempotent: Option<bool>, thr
 }
 
 pub(super) fn acks(config: &mut Resolution<'_>, idempotent: Option<bool>, throws: Impact, shows: Shows) {
+    let weaker = config.known(key::ACKS).is_some_and(|acks| acks.as_text() != Some("-1"));
+    if weaker {
+        config.default_depends_on(key::ACKS, &[key::ENABLE_IDEMPOTENCE]);
+    }
     if idempotent != Some(true) {
         return;
     }
-    let weaker = config.known(key::ACKS).is_some_and(|acks| acks.as_text() != Some("-1"));
     if !config.is_set(key::ACKS) {
         if weaker {
             config.override_with(key::ACKS, Value::Text(Cow::Borrowed("-1")), BY_IDEMPOTENCE, shows);
@@ -135,6 +136,9 @@ pub(super) fn acks(config: &mut Resolution<'_>, idempotent: Option<bool>, throws
 /// `KafkaProducer.configureInflightRequests`: one request in 0.11, up to five later.
 pub(super) fn in_flight(config: &mut Resolution<'_>, era: Era, idempotent: Option<bool>) {
     let key = key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION;
+    if era == Era::OneInFlight {
+        config.default_depends_on(key, &[key::ENABLE_IDEMPOTENCE]);
+    }
     let Some(in_flight) = config.integer(key).filter(|_| idempotent == Some(true)) else { return };
     let throws = Impact::wrapped("ConfigException");
     if era == Era::OneInFlight {

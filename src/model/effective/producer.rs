@@ -194,6 +194,7 @@ fn delivery_timeout(config: &mut Resolution<'_>) {
             Shows::Before,
         );
     }
+    config.default_depends_on(key::DELIVERY_TIMEOUT_MS, &[key::LINGER_MS, key::REQUEST_TIMEOUT_MS]);
     let (Some(delivery), Some(linger), Some(request)) = (
         config.integer(key::DELIVERY_TIMEOUT_MS),
         config.integer(key::LINGER_MS),
@@ -236,7 +237,9 @@ fn rack_and_buffer(config: &mut Resolution<'_>) {
     if !strategy.is_some_and(|strategy| equals_ignoring_case(strategy, "incremental")) {
         return;
     }
-    if config.integer(key::BATCH_SIZE).is_some_and(|size| size < 16_384) {
+    if config.is_unknown(key::BATCH_SIZE) {
+        config.depends_on(key::BUFFER_MEMORY_ALLOCATION_STRATEGY, &[key::BATCH_SIZE]);
+    } else if config.integer(key::BATCH_SIZE).is_some_and(|size| size < 16_384) {
         config.override_with(
             key::BUFFER_MEMORY_ALLOCATION_STRATEGY,
             Value::Text(Cow::Borrowed("full")),
@@ -283,6 +286,7 @@ fn old_timeouts(config: &mut Resolution<'_>) {
             Shows::Before,
         );
     }
+    config.depends_on(key::MAX_BLOCK_MS, &[key::BLOCK_ON_BUFFER_FULL]);
 }
 
 /// A client id that is generated: `producer-N`, from 2.4.0 `producer-<transactional.id>`.

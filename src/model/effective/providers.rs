@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::{
     Reason, Refusal, Written,
     classes::{Lookup, lookup},
+    is_placeholder, is_unknown,
     problem::Impact,
     resolution::Resolution,
 };
@@ -44,7 +45,8 @@ fn references(text: &str) -> impl Iterator<Item = Reference<'_>> {
 /// The class of a provider that the file declares. The names are split at commas and not trimmed, up to
 /// 4.4.0.
 fn class_of<'a>(written: &[Written<'a>], name: &str) -> Option<&'a str> {
-    let declared = last(written, "config.providers")?.split(',').any(|declared| declared == name);
+    let names = last(written, "config.providers")?;
+    let declared = is_unknown(names, true) || names.split(',').any(|declared| declared == name);
     if declared { last(written, &class_key(name)) } else { None }
 }
 
@@ -130,7 +132,7 @@ impl Resolution<'_> {
             return;
         };
         for path in paths.split(',').filter(|path| !path.is_empty()) {
-            let relative = !path.starts_with('/');
+            let relative = !path.starts_with('/') && !is_placeholder(path);
             let key = Some(key::CONFIG_PROVIDERS);
             self.record(Reason::ConfigProviderFile, key, &[], Impact::CONFIG.certain_if(relative)).part =
                 Some(path.to_owned());

@@ -133,6 +133,12 @@ impl<'a> Resolution<'a> {
         self.setting(key).map(|setting| &setting.value).filter(|value| !matches!(value, Value::Unknown))
     }
 
+    /// Whether the value is only known at run time. An invalid value is not: the client fails on it.
+    pub(super) fn is_unknown(&self, key: KeyId) -> bool {
+        *self.value(key) == Value::Unknown
+            && !self.problems.iter().any(|problem| problem.impact.is_fatal() && problem.key == Some(key))
+    }
+
     /// The untrimmed text that the Java client receives for a key.
     pub(super) fn written_text(&self, key: KeyId) -> Option<&'a str> {
         *self.texts.get(self.position(key)?)?
@@ -232,6 +238,20 @@ impl<'a> Resolution<'a> {
     pub(super) fn derive(&mut self, key: KeyId, number: Option<i64>, because: &'static str) {
         if !self.is_set(key) {
             self.replace(key, number.map_or(Value::Unknown, Value::Number), because);
+        }
+    }
+
+    /// Makes a value unknown if one of the values that may change it is unknown.
+    pub(super) fn depends_on(&mut self, key: KeyId, causes: &[KeyId]) {
+        if causes.iter().any(|cause| self.is_unknown(*cause)) {
+            self.replace(key, Value::Unknown, "depends on a value that is not known");
+        }
+    }
+
+    /// Like [`Self::depends_on`], for a value that the client only changes if the key is not set.
+    pub(super) fn default_depends_on(&mut self, key: KeyId, causes: &[KeyId]) {
+        if !self.is_set(key) {
+            self.depends_on(key, causes);
         }
     }
 

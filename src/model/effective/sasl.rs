@@ -118,7 +118,9 @@ impl Resolution<'_> {
         let kerberos = match self.class_of(key::SASL_LOGIN_CLASS) {
             Some(Lookup::Known(class)) => class.name.ends_with(".KerberosLogin"),
             Some(_) => false,
-            None => self.text(key::SASL_MECHANISM) == Some("GSSAPI"),
+            None => {
+                !self.is_unknown(key::SASL_LOGIN_CLASS) && self.text(key::SASL_MECHANISM) == Some("GSSAPI")
+            }
         };
         let in_jaas =
             module.options.iter().find(|(name, _)| name == "serviceName").map(|(_, value)| value.as_str());

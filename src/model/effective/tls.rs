@@ -118,7 +118,9 @@ impl Resolution<'_> {
     }
 
     fn store_of(&mut self, store: &Store, part: Part) {
-        let pem = self.text(store.kind) == Some("PEM");
+        // An unknown type is taken to be one that suits the other settings.
+        let suits_pem = || self.is_set(store.inline) || !self.is_set(store.password);
+        let pem = self.known(store.kind).map_or_else(suits_pem, |kind| kind.as_text() == Some("PEM"));
         if !self.is_set(store.inline) {
             self.store_file(store, pem, part);
         } else if !pem || self.is_set(store.location) {

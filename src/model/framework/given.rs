@@ -107,6 +107,10 @@ impl<'f> Gathered<'f> {
             if met == Some(false) {
                 continue;
             }
+            if met.is_none() {
+                self.make_unknown(row.key, row.because, precedence);
+                continue;
+            }
             if precedence == Precedence::Refused {
                 if self.written(row.key).is_some() {
                     self.refusals.push(refused(Reason::FrameworkValueRefused, row.key));
@@ -118,7 +122,6 @@ impl<'f> Gathered<'f> {
                 continue;
             }
             let (value, of) = match row.value {
-                _ if met.is_none() => (OPEN, None),
                 Text::Plain(text) => (text, None),
                 Text::Made(index) => (file.made[index].text.as_str(), file.made[index].of),
             };
@@ -128,6 +131,17 @@ impl<'f> Gathered<'f> {
             if !self.written(row.key).is_some_and(is_so) {
                 self.put(Written { key: row.key, value, by: By::Framework { because: row.because, of } });
             }
+        }
+    }
+
+    /// Applies a row whose condition is unknown. A written value may arrive after all, so it is not called ignored.
+    fn make_unknown(&mut self, key: &'static str, because: &'static str, precedence: Precedence) {
+        let only_affects_written =
+            matches!(precedence, Precedence::Refused | Precedence::Ignored | Precedence::IgnoredEverywhere);
+        if !only_affects_written || self.written(key).is_some() {
+            let ignored = self.ignored.len();
+            self.put(Written { key, value: OPEN, by: By::Framework { because, of: None } });
+            self.ignored.truncate(ignored);
         }
     }
 

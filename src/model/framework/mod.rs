@@ -241,7 +241,7 @@ impl<'a> File<'a> {
         let of = self.flow().unwrap_or(client.of);
         let mut inner = Gathered::of(self, client, version, state).finish(client, of);
         if self.framework == Framework::Streams {
-            streams::finish(self, &mut inner, version);
+            streams::finish(self, &mut inner, version, complete);
         } else {
             if complete {
                 connect::fill_in(self, &mut inner, version);

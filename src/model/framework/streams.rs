@@ -7,7 +7,7 @@ use super::{
 use crate::{
     base::version::{Version, release},
     kafka::{Type, Value, java_trim, key},
-    model::effective::{Reason, Refusal, Written, is_unknown},
+    model::effective::{Reason, Refusal, Written, is_placeholder, is_unknown},
 };
 
 const TRANSACTION_TIMEOUT: &str = "producer.transaction.timeout.ms";
@@ -34,7 +34,7 @@ pub(super) fn state(file: &File<'_>, version: Version, complete: bool) -> State 
 pub(super) fn refusals(file: &File<'_>, version: Version, state: State, complete: bool) -> Vec<Refusal> {
     let checks = [
         metrics_push(file, version),
-        tags(file, version),
+        tags(file, version, complete),
         static_members(file, version),
         commit_interval(file, version, state, complete),
     ];
@@ -54,11 +54,10 @@ fn metrics_push(file: &File<'_>, version: Version) -> Option<Refusal> {
 }
 
 /// `StreamsConfig.validateRackAwarenessConfiguration`, 3.2.0: each tag wants a value of its own.
-fn tags(file: &File<'_>, version: Version) -> Option<Refusal> {
+fn tags(file: &File<'_>, version: Version, complete: bool) -> Option<Refusal> {
     let tags = file.last("rack.aware.assignment.tags").filter(|_| version >= release!("3.2.0"))?;
     let lacks = |tag: &str| !tag.is_empty() && file.last(&format!("client.tag.{tag}")).is_none();
-    let is_refused = !crate::model::effective::is_unknown(tags.value, true)
-        && tags.value.split(',').map(java_trim).any(lacks);
+    let is_refused = !is_unknown(tags.value, complete) && tags.value.split(',').map(java_trim).any(lacks);
     is_refused.then(|| keys::refused(Reason::FrameworkValueRefused, "rack.aware.assignment.tags"))
 }
 
@@ -97,11 +96,11 @@ fn commit_interval(file: &File<'_>, version: Version, state: State, complete: bo
 }
 
 /// What the getter of the main consumer's settings changes and refuses.
-pub(super) fn finish<'f>(file: &'f File<'_>, client: &mut Inner<'f>, version: Version) {
+pub(super) fn finish<'f>(file: &'f File<'_>, client: &mut Inner<'f>, version: Version, complete: bool) {
     if client.name != "main-consumer" {
         return;
     }
-    client.refusals.extend(segment_size(file, version));
+    client.refusals.extend(segment_size(file, version, complete));
     // Each thread of the application is a member of its own.
     if version >= release!("2.3.0")
         && let Some(id) =
@@ -114,9 +113,12 @@ pub(super) fn finish<'f>(file: &'f File<'_>, client: &mut Inner<'f>, version: Ve
 }
 
 /// `StreamsConfig.getMainConsumerConfigs`, 2.2.1: a segment holds a batch at least.
-fn segment_size(file: &File<'_>, version: Version) -> Option<Refusal> {
+fn segment_size(file: &File<'_>, version: Version, complete: bool) -> Option<Refusal> {
     let segment = file.last("topic.segment.bytes").filter(|_| version >= release!("2.2.1"))?;
     let batch = file.last("producer.batch.size").or_else(|| file.last("batch.size"))?;
+    if is_unknown(segment.value, complete) || is_unknown(batch.value, complete) {
+        return None;
+    }
     // It parses them untrimmed.
     let number = |written: &Written<'_>| written.value.parse::<i32>().ok();
     let exception = match (number(segment), number(batch)) {
@@ -149,6 +151,6 @@ pub(super) fn in_flight(
     if version < release!("2.1.0") {
         Some(Refusal { exception: "ClassCastException", ..refused })
     } else {
-        number.is_none_or(|number| number > 5).then_some(refused)
+        number.map_or(!is_placeholder(setting.value), |number| number > 5).then_some(refused)
     }
 }

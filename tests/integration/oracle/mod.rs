@@ -4,6 +4,7 @@
 mod frameworks;
 mod pins;
 mod truth;
+mod unknown_values;
 mod upgrade;
 
 use std::{

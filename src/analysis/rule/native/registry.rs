@@ -27,7 +27,9 @@ pub(super) fn check_credentials_source(cx: &mut FileContext<'_>) {
         // Kafka's own converters use no registry.
         let converter = prefix.strip_suffix('.').and_then(|key| file.get(key));
         let needs_credentials = get("schema.registry.url").is_some_and(|url| !url.value.contains('@'))
-            && converter.is_none_or(|class| !class.trimmed().starts_with("org.apache.kafka."));
+            && converter.is_none_or(|class| {
+                class.literal().is_some_and(|name| !name.starts_with("org.apache.kafka."))
+            });
         if needs_credentials && !is_read && !entry.trimmed().is_empty() {
             let meant = format!("{prefix}basic.auth.credentials.source");
             cx.report_at(FileRule::RegistryLoginUnread, entry)

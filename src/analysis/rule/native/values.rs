@@ -12,6 +12,7 @@ use crate::{
             file_context::FileContext,
             message::{names, shown},
             report::ClientProblem,
+            text::literal,
         },
     },
     base::{
@@ -43,6 +44,7 @@ pub(super) fn check_placeholders(cx: &mut FileContext<'_>) {
             // The worker that runs a connector declares its providers.
             Some(_) if file.role == Role::Connector => continue,
             _ if first_provider(entry.value).is_some_and(|name| declared.contains(name)) => {}
+            Some(_) if file.is_unknown("config.providers") => {}
             // Whatever completes a snippet may declare the provider.
             Some(provider) if !file.completeness.is_snippet() => {
                 cx.report_at(FileRule::ConfigProviderUndeclared, entry)
@@ -105,6 +107,9 @@ fn declared_providers(document: &Document) -> HashSet<&str> {
     declarations.flat_map(|entry| entry.value.split(',')).map(str::trim).collect()
 }
 
+/// How long the load balancer of Azure Event Hubs keeps an idle connection.
+const LOAD_BALANCER_TIMEOUT_MS: i64 = 240_000;
+
 /// Whether a client connects to Azure Event Hubs.
 fn is_azure(cx: &ClientContext<'_>) -> bool {
     cx.addresses().iter().any(|address| address.to_lowercase().contains(".servicebus.windows.net:"))
@@ -133,12 +138,13 @@ pub(super) fn check_idle_below_poll(cx: &ClientContext<'_>) -> Option<ClientProb
     // With the new group protocol, a background thread uses the connections.
     let is_new =
         cx.string(key::GROUP_PROTOCOL).is_some_and(|protocol| protocol.eq_ignore_ascii_case("consumer"));
-    (is_below && !is_new && !is_azure(cx)).then(|| ClientProblem::at([idle, poll]))
+    let may_be_for_azure = cx.number(idle)? <= LOAD_BALANCER_TIMEOUT_MS
+        && cx.text(KeyRef::Own(key::BOOTSTRAP_SERVERS)).is_some_and(|text| literal(text).is_none());
+    (is_below && !is_new && !is_azure(cx) && !may_be_for_azure).then(|| ClientProblem::at([idle, poll]))
 }
 
 /// Reports connections to Azure Event Hubs that stay idle for longer than its load balancer keeps them.
 pub(super) fn check_azure_idle(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    const LOAD_BALANCER_TIMEOUT_MS: i64 = 240_000;
     if !is_azure(cx) {
         return None;
     }

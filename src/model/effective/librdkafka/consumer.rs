@@ -110,10 +110,11 @@ pub(super) fn check_assignors(config: &mut Resolution<'_>) {
 
 /// Before 2.10, the local assignors choose the broker's.
 pub(super) fn derive_remote_assignor(config: &mut Resolution<'_>) {
-    if config.text(GROUP_PROTOCOL) == Some("consumer")
-        && !config.since(&[2, 10])
-        && !config.has_value(GROUP_REMOTE_ASSIGNOR)
-    {
+    if config.since(&[2, 10]) || config.has_value(GROUP_REMOTE_ASSIGNOR) {
+        return;
+    }
+    config.depends_on(GROUP_REMOTE_ASSIGNOR, &[GROUP_PROTOCOL]);
+    if config.text(GROUP_PROTOCOL) == Some("consumer") {
         let remote = config.text(PARTITION_ASSIGNMENT_STRATEGY).map_or(Value::Unknown, |local| {
             Value::Text(if local.contains("range") { "range" } else { "uniform" }.into())
         });

@@ -65,6 +65,7 @@ fn finalize_common(config: &mut Resolution<'_>) {
     if config.text(property::METADATA_BROKER_LIST).is_some_and(|list| list.to_lowercase().contains("azure")) {
         config.derive(property::CONNECTIONS_MAX_IDLE_MS, Some(230_000), "the default for an Azure address");
     }
+    config.depends_on(property::LOG_LEVEL, &[property::DEBUG]);
     if config.text(property::DEBUG).is_some() {
         config.replace(property::LOG_LEVEL, Value::Number(7), "debug is set");
     }

@@ -77,6 +77,7 @@ fn is_loaded(config: &Resolution<'_>, key: KeyId) -> bool {
 
 /// The checks for the chosen `security.protocol`.
 pub(super) fn check_protocol(config: &mut Resolution<'_>) {
+    config.default_depends_on(property::ENABLED_EVENTS, &[property::ENABLE_SASL_OAUTHBEARER_UNSECURE_JWT]);
     let has_builtin_token = config.flag(property::ENABLE_SASL_OAUTHBEARER_UNSECURE_JWT) == Some(true);
     if has_builtin_token && config.text(property::SASL_OAUTHBEARER_METHOD) != Some("oidc") {
         config.derive(property::ENABLED_EVENTS, Some(0x100), "the token refresh event");

@@ -22,6 +22,9 @@ use crate::{
 
 pub(super) fn finalize(config: &mut Resolution<'_>, sets_topic_property: bool) {
     let rejects_linger = !config.since(&[1, 5]) || config.since(&[1, 9]) && config.is_set(LINGER_MS);
+    if !rejects_linger {
+        config.depends_on(LINGER_MS, &[MESSAGE_TIMEOUT_MS]);
+    }
     let conflicts_early = sets_topic_property && config.since(&[1, 6]) && linger_conflicts(config);
     if conflicts_early && rejects_linger {
         reject_linger(config, sets_topic_property);
@@ -82,6 +85,7 @@ fn lower_linger(config: &mut Resolution<'_>) {
 }
 
 pub(super) fn limit_compression_level(config: &mut Resolution<'_>) {
+    config.depends_on(COMPRESSION_LEVEL, &[TOPIC_COMPRESSION_CODEC, COMPRESSION_CODEC]);
     let of_topic = config.text(TOPIC_COMPRESSION_CODEC).filter(|codec| *codec != "inherit");
     let level = match of_topic.or(config.text(COMPRESSION_CODEC)).zip(config.integer(COMPRESSION_LEVEL)) {
         Some(("gzip", level)) => level.min(9),

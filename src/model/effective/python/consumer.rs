@@ -32,6 +32,9 @@ pub(super) fn construct(config: &mut Resolution<'_>) {
     check_offset_reset(config);
     check_request_timeout(config);
     let response = config.number(FETCH_MAX_BYTES) + config.number(MAX_PARTITION_FETCH_BYTES);
+    if config.since(&[3, 0, 13]) {
+        config.depends_on(RECEIVE_MESSAGE_MAX_BYTES, &[FETCH_MAX_BYTES, MAX_PARTITION_FETCH_BYTES]);
+    }
     if config.since(&[3, 0, 13]) && config.number(RECEIVE_MESSAGE_MAX_BYTES) < response {
         config.replace(
             RECEIVE_MESSAGE_MAX_BYTES,
@@ -59,6 +62,8 @@ fn check_request_timeout(config: &mut Resolution<'_>) {
 
 fn adapt_to_api_version(config: &mut Resolution<'_>) {
     let because = "the default for this api_version";
+    config.default_depends_on(SESSION_TIMEOUT_MS, &[API_VERSION]);
+    config.default_depends_on(MAX_POLL_INTERVAL_MS, &[API_VERSION]);
     if api_version_is_below(config, SEPARATE_POLL_INTERVAL) {
         let session = if config.is_set(MAX_POLL_INTERVAL_MS) {
             config.integer(MAX_POLL_INTERVAL_MS)

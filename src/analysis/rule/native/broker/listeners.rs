@@ -81,7 +81,7 @@ pub(in crate::analysis::rule) fn check_listeners(cx: &mut FileContext<'_>) {
         find(listeners, |one| one.port.is_some_and(|port| port != 0 && !addresses.insert((one.host, port))));
     report(cx, VersionSet::ALL, Variant::SamePlace, repeated);
     check_controller_listeners(cx, listeners, advertised);
-    if let Some(entry) = advertised.or(listeners) {
+    if let Some(entry) = advertised.or(listeners).filter(|_| !cx.file.is_unknown(ADVERTISED)) {
         check_inter_broker_listener(cx, entry);
     }
     report(cx, VersionSet::ALL, Variant::Nowhere, find(advertised, |one| one.host == WILDCARD_ADDRESS));
@@ -130,15 +130,19 @@ fn check_controller_listeners(
 /// Brokers must connect to each other through a listener that they advertise.
 fn check_inter_broker_listener(cx: &mut FileContext<'_>, advertised: Entry<'_>) {
     let (file, document) = (cx.file, cx.file.document);
-    let named = file.known_non_blank("inter.broker.listener.name");
-    let protocol = file.known_non_blank("security.inter.broker.protocol");
+    let keys = ["inter.broker.listener.name", "security.inter.broker.protocol"];
+    if keys.iter().any(|key| file.is_unknown(key)) {
+        return;
+    }
+    let [named, protocol] = keys.map(|key| file.known_non_blank(key));
     if let (Some(named), Some(_)) = (named, protocol) {
         cx.report_at(FileRule::ListenerRefused, named)
             .variant(Variant::SaidTwice)
             .with(Argument::Part, named.value);
         return;
     }
-    let is_broker = file.known_non_blank("process.roles").is_none_or(|roles| roles.value.contains("broker"));
+    let is_broker =
+        file.value_or("process.roles", "").is_some_and(|roles| roles.is_empty() || roles.contains("broker"));
     let is_complete =
         document.container().is_none_or(|container| container.is_whole) && !document.is_completed();
     let name = named.or(protocol).map_or("PLAINTEXT", Entry::trimmed);
@@ -165,7 +169,9 @@ pub(in crate::analysis::rule) fn check_advertised_localhost(cx: &mut FileContext
         let listener = parse(advertised).find(|one| one.is_named(bound.name))?;
         matches!(listener.host, "localhost" | "127.0.0.1").then_some((*port, listener))
     });
-    if let Some((port, listener)) = found.filter(|_| find_unmapped(file).is_none()) {
+    if let Some((port, listener)) =
+        found.filter(|_| find_unmapped(file).is_none() && !file.is_unknown(LISTENERS))
+    {
         cx.report_at(FileRule::BrokerSendsClientsHome, advertised)
             .with(Argument::Part, format!("{}:{}", listener.host, listener.port.unwrap_or(port)))
             .with(Argument::Limit, port);

@@ -62,7 +62,7 @@ pub(in crate::analysis::rule) fn check_registry_url(cx: &mut FileContext<'_>) {
     let file = cx.file;
     // With this key, Confluent Cloud supplies its own registry.
     let is_managed =
-        file.get("confluent.custom.schema.registry.auto").is_some_and(|entry| entry.is_word("true"));
+        file.get("confluent.custom.schema.registry.auto").is_some_and(|entry| entry.may_be("true"));
     if is_managed || file.document.is_completed() {
         return;
     }

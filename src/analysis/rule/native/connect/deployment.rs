@@ -19,11 +19,11 @@ const SOURCE_SUPPORT: &str = "exactly.once.source.support";
 /// `ConnectorClientConfigOverridePolicy` defaults to None up to 2.8.2, and to All from 3.0.0.
 pub(in crate::analysis::rule) fn check_overrides_allowed(cx: &mut FileContext<'_>, worker: &RuleInput<'_>) {
     let policy = worker.get(OVERRIDE_POLICY).map(Entry::trimmed);
-    let allowlist = worker.get("connector.client.config.override.allowlist").map_or("", Entry::trimmed);
+    let allowlist = worker.value_or("connector.client.config.override.allowlist", "");
     let is_allowed = |key: &str| match policy {
         None | Some("None") => false,
         Some("Principal") => matches!(key, "sasl.jaas.config" | "sasl.mechanism" | "security.protocol"),
-        Some("Allowlist") => split_list(allowlist).any(|name| name == key),
+        Some("Allowlist") => allowlist.is_none_or(|names| split_list(names).any(|name| name == key)),
         Some(_) => true,
     };
     let rejected = cx.file.entries_where(|entry| {
@@ -42,7 +42,7 @@ pub(in crate::analysis::rule) fn check_exactly_once_support(
     cx: &mut FileContext<'_>,
     worker: &RuleInput<'_>,
 ) {
-    let support = worker.known(SOURCE_SUPPORT).map_or("disabled", Entry::trimmed);
+    let Some(support) = worker.value_or(SOURCE_SUPPORT, "disabled") else { return };
     let Some(entry) = cx.file.get("exactly.once.support") else { return };
     if entry.is_word("required") && !support.eq_ignore_ascii_case("enabled") {
         cx.report_at(FileRule::ExactlyOnceNotOffered, entry).with(Argument::Worker, support);
@@ -63,9 +63,9 @@ pub(in crate::analysis::rule) fn check_transaction_interval(
     }
     let millis = |entry: Option<Entry<'_>>| entry.map_or(Some(60_000), Entry::long);
     let own_timeout = cx.file.get("producer.override.transaction.timeout.ms");
-    let own_interval = cx.file.known("transaction.boundary.interval.ms");
+    let own_interval = cx.file.get("transaction.boundary.interval.ms");
     if let Some(timeout) = millis(own_timeout.or_else(|| worker.get("producer.transaction.timeout.ms")))
-        && let Some(interval) = millis(own_interval.or_else(|| worker.known("offset.flush.interval.ms")))
+        && let Some(interval) = millis(own_interval.or_else(|| worker.get("offset.flush.interval.ms")))
         && interval > timeout
     {
         cx.report_at(FileRule::TransactionBoundaryAboveTimeout, own_interval.unwrap_or(boundary))
@@ -78,7 +78,7 @@ pub(in crate::analysis::rule) fn check_transaction_interval(
 pub(in crate::analysis::rule) fn check_sink_group(cx: &mut FileContext<'_>, worker: &RuleInput<'_>) {
     let file = cx.file;
     let Some(group) = worker.get("group.id").and_then(Entry::literal) else { return };
-    let clashing = match file.known("consumer.override.group.id") {
+    let clashing = match file.get("consumer.override.group.id") {
         Some(id) => Some(id).filter(|id| id.trimmed() == group),
         None => file.known("name").filter(|name| group.strip_prefix("connect-") == Some(name.trimmed())),
     };
@@ -93,7 +93,7 @@ pub(in crate::analysis::rule) fn check_created_topic_size(cx: &mut FileContext<'
     if let Some(limit) = cx.file.get("topic.creation.default.max.message.bytes")
         && let Some(request) = worker.get("producer.max.request.size")
         && request.long().zip(limit.long()).is_some_and(|(request, limit)| request > limit)
-        && worker.known("topic.creation.enable").is_none_or(|entry| entry.is_word("true"))
+        && worker.get("topic.creation.enable").is_none_or(|entry| entry.is_word("true"))
         && !cx.file.has("producer.override.max.request.size")
     {
         cx.report_at(FileRule::CreatedTopicsBelowRequestSize, limit)

@@ -43,10 +43,10 @@ pub(in crate::analysis::rule) fn check_dead_letter_queue(cx: &mut FileContext<'_
     let Some(class) = non_blank(file, "connector.class") else { return };
     let Some(queue) = non_blank(file, "errors.deadletterqueue.topic.name") else { return };
     let is_source = is_kind(class, "Source") || class.trimmed().starts_with("io.debezium.connector.");
-    let may_tolerate = |entry: Entry<'_>| entry.is_word("all") || entry.literal().is_none();
+
     if is_source && !is_kind(class, "Sink") && non_blank(file, "topics").is_none() {
         cx.report_at(FileRule::DeadLettersWithoutUse, queue).variant(Variant::Source);
-    } else if !file.get("errors.tolerance").is_some_and(may_tolerate) {
+    } else if !file.get("errors.tolerance").is_some_and(|entry| entry.may_be("all")) {
         cx.report_at(FileRule::DeadLettersWithoutUse, queue)
             .variant(Variant::Sink)
             .with(Argument::Meant, "errors.tolerance=all");

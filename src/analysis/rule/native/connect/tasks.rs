@@ -70,5 +70,5 @@ fn report_unsecured(cx: &mut FileContext<'_>, clients: &[&str]) {
 
 /// Whether a `security.protocol` is known to be other than `PLAINTEXT`.
 pub(super) fn is_secure(protocol: Entry<'_>) -> bool {
-    protocol.literal().is_some() && !protocol.is_word("PLAINTEXT")
+    !protocol.may_be("PLAINTEXT")
 }

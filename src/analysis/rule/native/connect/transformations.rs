@@ -10,7 +10,6 @@ use crate::{
         text::split_list,
     },
     base::spoken::list,
-    input::document::Entry,
 };
 
 /// Reports transformations and predicates that are listed without a type, or have a type without being listed.
@@ -60,7 +59,7 @@ pub(in crate::analysis::rule) fn check_predicate_references(cx: &mut FileContext
 
 /// The elements of a list, which is blank if it is not set. `None` if they are unknown.
 fn listed_aliases<'a>(file: &RuleInput<'a>, key: &str) -> Option<Vec<&'a str>> {
-    Some(split_list(file.get(key).map_or(Some(""), Entry::literal)?).collect())
+    Some(split_list(file.value_or(key, "")?).collect())
 }
 
 /// The alias in a key such as `transforms.ALIAS.type`.

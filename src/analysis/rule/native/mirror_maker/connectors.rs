@@ -5,10 +5,10 @@ use crate::{
         definition::{Argument, FileRule},
         file_context::FileContext,
         input::RuleInput,
-        text::split_list,
+        text::{literal, split_list},
     },
     input::document::{Entry, Host},
-    kafka::{Role, java_trim},
+    kafka::Role,
 };
 
 const POLICY: &str = "replication.policy.class";
@@ -47,8 +47,8 @@ pub(in crate::analysis::rule) fn check_checkpoint_policy(cx: &mut FileContext<'_
     let (file, document) = (cx.file, cx.file.document);
     let Some(source) = document.container().and_then(|container| container.policy.as_deref()) else { return };
     let entry = file.get(POLICY);
-    let [source, own] = [java_trim(source), entry.map_or("", Entry::trimmed)]
-        .map(|policy| if policy.is_empty() { DEFAULT_POLICY } else { policy });
+    let (Some(source), Some(own)) = (literal(source), file.value_or(POLICY, "")) else { return };
+    let [source, own] = [source, own].map(|policy| if policy.is_empty() { DEFAULT_POLICY } else { policy });
     if let Some(entry) =
         entry.or_else(|| document.entries().next()).filter(|_| source != own && is_mirror(file))
     {

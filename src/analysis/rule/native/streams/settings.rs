@@ -88,7 +88,7 @@ fn find_conflict<'a>(
     let first = |names: &[&str]| names.iter().find_map(|name| file.get(name));
     match refusal.key_name()? {
         key @ "rack.aware.assignment.tags" => {
-            let entry = file.get(key)?;
+            let entry = file.known(key)?;
             let tags = split_list(entry.value).filter(|tag| !tag.is_empty());
             let missing = tags.map(|tag| format!("client.tag.{tag}")).find(|key| !file.has(key))?;
             Some((entry, Variant::Tags, Argument::Meant, missing))
