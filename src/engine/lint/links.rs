@@ -1,4 +1,4 @@
-//! Finds the clients that links point to, and gives each connector the release of its worker.
+//! Finds the clients that links point to, and gives each connector the release and the settings of its worker.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -37,7 +37,13 @@ pub(super) fn resolve(
     for pairs in pairs.chunk_by(|a, b| a.0.file == b.0.file) {
         let releases =
             pairs.iter().map(|(connector, worker)| (connector.part, release_of(*worker, files))).collect();
-        inherit(&mut files[pairs[0].0.file], &releases);
+        let file = pairs[0].0.file;
+        inherit(&mut files[file], &releases);
+        let mut document = files[file].document.copy();
+        for (connector, worker) in pairs {
+            document.set_worker(connector.part, files[worker.file].parts()[worker.part].shared());
+        }
+        files[file].document = Arc::new(document);
     }
     for (connector, worker) in &pairs {
         if files[worker.file].affected[worker.part] && files[connector.file].interest == Interest::Related {

@@ -122,6 +122,7 @@ impl Draft {
             grammar: grammar.into(),
             source_map: None,
             backing: None,
+            worker: None,
             shared: OnceLock::new(),
             lookups: Lookups::default(),
         }

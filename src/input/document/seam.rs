@@ -33,6 +33,8 @@ pub struct Document {
     /// Set where entries come from several files.
     pub(super) source_map: Option<Arc<SourceMap>>,
     pub(super) backing: Option<Arc<dyn Any + Send + Sync>>,
+    /// The Connect worker that runs this connector, if it is known.
+    pub(super) worker: Option<Arc<Document>>,
     pub(super) shared: OnceLock<Arc<Document>>,
     pub(super) lookups: Lookups,
 }

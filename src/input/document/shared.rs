@@ -62,6 +62,16 @@ impl Document {
         Self { backing: Some(backing), ..self }
     }
 
+    /// The Connect worker that runs this connector, if it is known.
+    pub(crate) fn worker(&self) -> Option<&Self> {
+        self.worker.as_deref()
+    }
+
+    /// Sets the worker of a part, or of the whole file if it has no parts.
+    pub(crate) fn set_worker(&mut self, part: usize, worker: Arc<Self>) {
+        *self.parts.get_mut(part).map_or(&mut self.worker, |part| &mut part.worker) = Some(worker);
+    }
+
     /// A shared copy without the parts. Only the first call copies.
     pub(crate) fn shared(&self) -> Arc<Self> {
         Arc::clone(self.shared.get_or_init(|| Arc::new(self.copy_without_parts())))
@@ -102,6 +112,7 @@ impl Document {
             lookups: Lookups::default(),
             source_map: self.source_map.clone(),
             backing: self.backing.clone(),
+            worker: self.worker.clone(),
             shared: std::sync::OnceLock::new(),
         }
     }

@@ -6,7 +6,7 @@ use crate::{
     input::{client::Client, document::Document},
     kafka::Role,
     model::{
-        classify::Classification,
+        classify::{Classification, classify_as},
         effective::{By, Effective, Reason, Written},
         framework::{File, InnerName},
     },
@@ -23,6 +23,8 @@ pub struct ClientConfig<'a> {
     pub(crate) settings: ClientSettings<'a>,
     /// `None` for a plain client.
     pub(crate) framework: Option<File<'a>>,
+    /// A connector's settings over those of its worker, if the worker is known.
+    on_worker: Option<File<'a>>,
     /// The index of `framework` among the flows of a MirrorMaker 2 file.
     flow: usize,
     /// The connector's name, if the file has several.
@@ -53,6 +55,7 @@ impl<'a> ClientConfig<'a> {
                     role: view.role,
                     part,
                     settings: settings.clone(),
+                    on_worker: on_worker(document, framework.as_ref()),
                     framework,
                     flow,
                     connector,
@@ -103,10 +106,15 @@ impl<'a> ClientConfig<'a> {
         };
         let Some(inside) = framework.on(version, self.complete) else { return Vec::new() };
         let among = framework.qualifier().or(self.connector);
+        let joined = self.on_worker.as_ref().and_then(|joined| joined.on(version, self.complete));
         let clients = inside.clients.iter().filter(|client| only.is_none_or(|only| only.name == client.name));
         let clients = clients.filter_map(|client| {
             let name = InnerName { among, name: client.name, of: client.of };
-            Some(resolved(Some(name), client.ignored.clone(), inside.resolve(client)?))
+            let on_worker = joined.as_ref().and_then(|joined| {
+                let same = joined.clients.iter().find(|other| other.name == client.name)?;
+                Some(joined.by_itself(same)?.behind(inside.refusals.iter()))
+            });
+            Some(resolved(Some(name), client.ignored.clone(), on_worker.or_else(|| inside.resolve(client))?))
         });
         clients.collect()
     }
@@ -125,7 +133,8 @@ impl<'a> ClientConfig<'a> {
 
     fn apply_open_layers(&self, resolved: &mut ResolvedClient<'_>) {
         let document = resolved.document;
-        if let Some(client) = document.client().filter(|client| client.is_open()) {
+        let clients = [document.client(), document.worker().and_then(Document::client)];
+        if let Some(client) = clients.into_iter().flatten().find(|client| client.is_open()) {
             let prefixes = self.prefixes(resolved.inner, resolved.effective.version);
             certainty::apply_open_layers(&mut resolved.effective, document, client, &prefixes);
         }
@@ -165,6 +174,25 @@ impl<'a> ClientConfig<'a> {
         }));
         let framework = settings.frameworks().into_iter().nth(self.flow);
         let Self { document, role, part, flow, connector, complete, parse_failure, .. } = *self;
-        ClientConfig { document, role, part, settings, framework, flow, connector, complete, parse_failure }
+        let on_worker = on_worker(document, framework.as_ref());
+        ClientConfig {
+            document,
+            role,
+            part,
+            settings,
+            framework,
+            on_worker,
+            flow,
+            connector,
+            complete,
+            parse_failure,
+        }
     }
+}
+
+/// The settings of a connector over those of its worker.
+fn on_worker<'a>(document: &'a Document, connector: Option<&File<'a>>) -> Option<File<'a>> {
+    let worker = document.worker()?;
+    let view = classify_as(worker, Role::ConnectWorker, "").views.pop()?;
+    Some(connector?.on_worker(&ClientSettings::new(&view, worker).frameworks().pop()?))
 }

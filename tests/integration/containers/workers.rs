@@ -76,3 +76,22 @@ fn a_strimzi_connector_runs_on_the_cluster_in_its_label() {
     ]);
     assert_findings(&project, &["cluster.yaml", "a.yaml"], &["a.yaml:4 override-not-allowed"]);
 }
+
+#[test]
+fn a_connector_has_the_guarantees_that_its_worker_gives_it() {
+    for (of_worker, of_connector, guarantee, holds) in [
+        ("", "", "acks-all", true),
+        ("producer.acks=1", "", "acks-all", false),
+        ("producer.acks=1", "producer.override.acks=all", "acks-all", true),
+        ("", "", "transactional", false),
+        ("exactly.once.source.support=enabled", "", "transactional", true),
+    ] {
+        let project = Project::repository(&[
+            ("worker.properties", &format!("{}group.id=g\n{of_worker}", worker("All"))),
+            ("source.properties", &format!("name=a\nconnector.class=a.Source\n{of_connector}")),
+        ]);
+        let output =
+            project.run_line(&format!("check source.properties --client 3.9.1 --require {guarantee}"));
+        assert_eq!(output.status == 0, holds, "{of_worker}: {}", output.out);
+    }
+}
