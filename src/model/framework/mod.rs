@@ -29,7 +29,7 @@ pub use crate::compat::resolved::{Configured, Subject};
 use crate::{
     base::version::{Version, VersionSet},
     kafka::{KeyId, Role, java_trim, prefix::PrefixKind},
-    model::effective::{By, Effective, Refusal, Written, refused_providers, resolve},
+    model::effective::{By, Effective, Refusal, Written, is_unknown, refused_providers, resolve},
 };
 use file::{Flow, Made, OPEN};
 use given::Gathered;
@@ -339,7 +339,7 @@ const ASSIGNED: [&str; 8] = [
     "target-consumer",
 ];
 
-/// The flows that are enabled, in the order of the clusters.
+/// The flows that are enabled or may be, in the order of the clusters.
 fn flows(written: &[Written<'_>]) -> impl Iterator<Item = Flow> {
     let last = |name: &str| written.iter().rfind(|line| line.key == name).map(|line| java_trim(line.value));
     let clusters: Vec<&str> = last("clusters")
@@ -352,8 +352,8 @@ fn flows(written: &[Written<'_>]) -> impl Iterator<Item = Flow> {
     for source in &clusters {
         for target in clusters.iter().filter(|target| *target != source) {
             let name = format!("{source}->{target}");
-            let is_enabled =
-                last(&format!("{name}.enabled")).is_some_and(|text| text.eq_ignore_ascii_case("true"));
+            let is_enabled = last(&format!("{name}.enabled"))
+                .is_some_and(|text| text.eq_ignore_ascii_case("true") || is_unknown(text, false));
             if is_enabled {
                 let location = "offset-syncs.topic.location";
                 let location = last(&format!("{name}.{location}")).or_else(|| last(location));

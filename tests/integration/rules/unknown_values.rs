@@ -120,3 +120,11 @@ fn an_unknown_value_does_not_count_as_the_default() {
         assert_eq!(unknown.status, 0, "{rule}: {}", unknown.out);
     }
 }
+
+#[test]
+fn a_flow_that_may_be_enabled_is_checked() {
+    let text = "clusters=a,b\na.bootstrap.servers=a:1\nb.bootstrap.servers=b:1\na->b.enabled=${env:MIRROR}\n\
+                b.producer.compression.type=gzp\n";
+    let output = Project::with(&[("mm2.properties", text)]).run_line("check --client 3.9.1").out;
+    assert!(output.contains("value-not-accepted"), "{output}");
+}
