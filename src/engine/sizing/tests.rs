@@ -170,6 +170,8 @@ fn a_connect_task_commits_at_its_boundary() {
     for text in ["transaction.boundary=poll\n", "", "transaction.boundary=connector\n"] {
         assert_eq!(both(text).without_default, [InputName::CommitInterval], "{text}");
     }
+    let alone = asked("3.9.1", &[("worker", "exactly.once.source.support=enabled")], None);
+    assert_eq!(time(&alone, InputName::CommitInterval), None, "the default boundary is poll");
     let old = answered(asked("3.2.3", &[("worker", worker)], None));
     assert!(!old.has_transactions, "they came to sources with 3.3.0");
 }

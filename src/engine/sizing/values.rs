@@ -195,6 +195,12 @@ impl<'a> InputValue<'a> {
 /// Offers the commit interval of a source task, which is known only if its boundary is `interval`.
 fn boundary(request: &mut Request, parts: &[Participant]) {
     let Some(connector) = parts.iter().find(|part| part.role == Role::Connector) else {
+        if parts.iter().all(|part| part.document.last("offset.flush.interval.ms").is_none()) {
+            request.without_default.push(InputName::CommitInterval);
+            let note =
+                "each connector's transaction.boundary decides the commit interval; name the connector too";
+            return request.notes.push(Note::info(note));
+        }
         return take(request, parts, InputName::CommitInterval, OF_BOUNDARY);
     };
     let written = connector.document.last("transaction.boundary");
@@ -203,7 +209,9 @@ fn boundary(request: &mut Request, parts: &[Participant]) {
         return take(request, parts, InputName::CommitInterval, OF_BOUNDARY);
     }
     request.without_default.push(InputName::CommitInterval);
-    let what = if equals_ignoring_case(boundary, "connector") {
+    let what = if is_placeholder(boundary) {
+        "it is only known at run time; set --commit-interval to the longest transaction"
+    } else if equals_ignoring_case(boundary, "connector") {
         "the connector decides when to commit; set --commit-interval to its longest interval"
     } else {
         "each batch is one transaction; set --commit-interval to the longest batch duration"
