@@ -13,8 +13,32 @@ use crate::base::source::Span;
 /// A file with more broken declarations than this is read as it parses.
 const MAX_BROKEN: usize = 64;
 
+/// The text for the parser.
+pub(super) fn mask(text: &[u8]) -> Cow<'_, [u8]> {
+    let mut masked = mask_dollar_prefixes(text);
+    for close in memmem::find_iter(text, ">(") {
+        if let Some(open) = start_of_type_arguments(&text[..close]) {
+            masked.to_mut()[open..=close].fill(b' ');
+        }
+    }
+    masked
+}
+
+/// The `<` of the type arguments that a text ends in. The grammar takes `f(g<A, B>(c))` for two comparisons.
+fn start_of_type_arguments(text: &[u8]) -> Option<usize> {
+    let mut depth = 1;
+    let line = text.iter().enumerate().rev().take(200);
+    let (open, _) = line.take_while(|(_, byte)| is_word_byte(**byte) || b" *,.<>?".contains(byte)).find(
+        |(_, byte)| {
+            depth += i32::from(**byte == b'>') - i32::from(**byte == b'<');
+            depth == 0
+        },
+    )?;
+    (is_word_byte(*text[..open].last()?) && text.get(open + 1)?.is_ascii_uppercase()).then_some(open)
+}
+
 /// Turns each `$$"…"` into a string without interpolation.
-pub(super) fn mask_dollar_prefixes(text: &[u8]) -> Cow<'_, [u8]> {
+fn mask_dollar_prefixes(text: &[u8]) -> Cow<'_, [u8]> {
     let (mut masked, mut done) = (Cow::Borrowed(text), 0);
     for quote in memmem::find_iter(text, "$$\"").map(|at| at + 2) {
         let line = text[done.min(quote)..quote].rsplit(|byte| *byte == b'\n').next().unwrap_or_default();

@@ -10,7 +10,7 @@ use tree_sitter::{Parser, Tree};
 use super::{
     inventory,
     ir::{Anonymous, Class, Dialect, Expr, Import, Kind, Literal, Name, Unit, simple_name},
-    recovery::{isolate_errors, mask_dollar_prefixes},
+    recovery::{isolate_errors, mask},
 };
 use crate::base::source::{Source, Span};
 
@@ -61,11 +61,7 @@ impl FrontEnd {
     }
 
     fn parsed_text<'s>(&self, source: &'s Source) -> Cow<'s, [u8]> {
-        if self.dialect.name == "kotlin" {
-            mask_dollar_prefixes(source.bytes())
-        } else {
-            source.bytes().into()
-        }
+        if self.dialect.name == "kotlin" { mask(source.bytes()) } else { source.bytes().into() }
     }
 
     /// Parses and lowers a file.

@@ -94,3 +94,11 @@ fn a_kotlin_declaration_is_read_directly_below_one_that_the_grammar_rejects() {
         );
     }
 }
+
+#[test]
+fn kotlin_type_arguments_inside_a_call_are_no_comparisons() {
+    let code = r#"import org.apache.kafka.clients.producer.KafkaProducer
+fun start() = use(KafkaProducer<String, List<Int>>(mapOf<String, Any>("acks" to "1"), keys, values))"#;
+    let output = Project::with(&[("A.kt", code)]).run_line("guarantees --client 3.9.1").out;
+    assert!(output.contains("1 producer, 0 idempotent") && !output.contains("unknown"), "{output}");
+}
