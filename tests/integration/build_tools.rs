@@ -89,6 +89,11 @@ fn maven_config_overrides_the_properties_of_every_pom() {
         let because =
             release_because(&[("pom.xml", &pom), (".mvn/maven.config", "-B\n-Dkafka.version=3.0.0\n")]);
         assert_eq!(because, ".mvn/maven.config:2: kafka.version is 3.0.0", "{pom}");
+        let long = release_because(&[
+            ("pom.xml", &pom),
+            (".mvn/maven.config", "-B\n--define=kafka.version=3.0.0\n"),
+        ]);
+        assert_eq!(long, because);
     }
 }
 

@@ -62,16 +62,20 @@ impl Repository<'_> {
         Some(Project { user_properties: self.user_properties(path).map(Arc::new), ..project })
     }
 
-    /// The properties in the nearest `.mvn/maven.config`, as a POM that has nothing else.
+    /// The properties in the `maven.config` of the nearest `.mvn` directory, as a POM that has nothing else.
     fn user_properties(&mut self, pom: &Path) -> Option<Pom> {
-        let directories = pom.ancestors().skip(1).take_while(|directory| directory.starts_with(self.top));
-        let mut paths = directories.map(|directory| directory.join(".mvn/maven.config"));
-        let (text, path) = paths.find_map(|path| Some((self.files.text(&path)?, path)))?;
+        let mut directories = pom.ancestors().skip(1).take_while(|directory| directory.starts_with(self.top));
+        let nearest = |directory| {
+            self.files.ending(directory, &[".mvn"]).into_iter().find(|path| path.ends_with(".mvn"))
+        };
+        let path = directories.find_map(nearest)?.join("maven.config");
+        let text = self.files.text(&path)?;
         let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim_start().starts_with('#'));
         let words = lines.flat_map(|(line, text)| text.split_whitespace().map(move |word| (line, word)));
         let properties = words.filter_map(|(line, word)| {
             // The option may also be a word of its own.
-            let (name, value) = word.trim_start_matches("-D").split_once('=')?;
+            let (name, value) =
+                word.trim_start_matches("-D").trim_start_matches("--define=").split_once('=')?;
             Some((name.to_owned(), Text { text: value.into(), line }))
         });
         Some(Pom { properties: properties.collect(), path, ..Pom::default() })
