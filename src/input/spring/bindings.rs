@@ -90,7 +90,7 @@ fn is_only_binder(environment: &Environment, versions: &Versions) -> bool {
         "spring.kafka.streams",
     ];
     let binders = &versions.stream_binders;
-    let is_kafka = match binders.len() {
+    let is_kafka = match binders.iter().filter(|name| *name != super::STREAMS_LIBRARY).count() {
         0 => has(KAFKA) || has("spring.kafka") && !others.into_iter().any(has),
         count => {
             binders.contains("kafka") && count == 1

@@ -12,11 +12,12 @@ use crate::{
     input::client::{Origin, Problem, Setting, Value},
     input::config_source::{ClientDraft, Definition, defaults, is_for_other_role, relaxed, text_of},
     input::document::{Host, Reader},
+    kafka::prefix::PrefixKind,
 };
 
 pub(super) const PREFIX: &str = "spring.kafka";
 pub(super) const BOOTSTRAP_SERVERS: &str = "bootstrap.servers";
-pub(super) const TRANSACTION_PREFIX: &str = "spring.kafka.producer.transaction-id-prefix";
+pub(crate) const TRANSACTION_PREFIX: &str = "spring.kafka.producer.transaction-id-prefix";
 pub(super) const OVERRULED: &str = "overruled-by-spring";
 const DEFAULT: &str = "Spring Boot's default";
 
@@ -51,6 +52,7 @@ pub(super) fn kafka_properties(binder: &Binder<'_>, role: Reader, format: &str) 
     let mut settings = defaults(&[(BOOTSTRAP_SERVERS, "localhost:9092")], DEFAULT);
     settings.extend(section(binder, Reader::Clients));
     settings.retain(|setting| !is_for_other_role(&setting.key, role));
+    settings.retain(|setting| role == Reader::Streams || !is_for_streams(binder, &setting.key));
     if role == Reader::Clients {
         return settings;
     }
@@ -64,6 +66,12 @@ pub(super) fn kafka_properties(binder: &Binder<'_>, role: Reader, format: &str) 
     }
     settings.extend(own);
     settings
+}
+
+/// Whether a shared key has the prefix of a client, in an application whose Kafka Streams removes it.
+pub(super) fn is_for_streams(binder: &Binder<'_>, key: &str) -> bool {
+    let has = |name| binder.versions.stream_binders.contains(name);
+    PrefixKind::Plain.split(key).is_some() && (has("kafka-streams") || has(super::STREAMS_LIBRARY))
 }
 
 /// The named properties of one client, or of all, and then its `properties` map.

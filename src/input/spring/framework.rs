@@ -102,6 +102,12 @@ fn add_boot_clients(binder: &Binder<'_>, clients: &mut Vec<ClientDraft>) {
     for definition in environment.under(PREFIX) {
         roles.entry(boot::role_of(&relaxed(definition.property.name_after(PREFIX)))).or_insert(definition);
     }
+    let shared = format!("{PREFIX}.properties");
+    for definition in environment.under(&shared) {
+        if boot::is_for_streams(binder, definition.property.name_after(&shared)) {
+            roles.entry(Reader::Streams).or_insert(definition);
+        }
+    }
     for (role, declared) in roles {
         let is_covered = clients.iter().any(|client| client.role == role || role == Reader::Clients);
         let has_own_transactions =
@@ -115,7 +121,6 @@ fn add_boot_clients(binder: &Binder<'_>, clients: &mut Vec<ClientDraft>) {
         }
     }
     // A shared key that no client so far reads, such as `acks` beside a consumer, is for the other role.
-    let shared = format!("{PREFIX}.properties");
     for declared in environment.under(&shared) {
         let is_read_by = |role: &Reader| !is_for_other_role(declared.property.name_after(&shared), *role);
         if !clients.iter().any(|client| is_read_by(&client.role)) {

@@ -17,6 +17,8 @@ mod stream;
 mod values;
 mod variables;
 
+#[cfg(feature = "tree-sitter")]
+pub(crate) use self::boot::TRANSACTION_PREFIX;
 pub(crate) use self::framework::{Spring, add_injected, kafka_properties};
 #[cfg(feature = "lsp")]
 pub(crate) use self::keys::constants;
@@ -30,3 +32,6 @@ pub use self::{
 };
 #[allow(deprecated)]
 pub use crate::compat::applications::{of_environment, spring_parted as parted};
+
+/// The name of Kafka Streams in the list of binders that a module depends on.
+pub(crate) const STREAMS_LIBRARY: &str = "streams-library";

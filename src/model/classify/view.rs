@@ -68,11 +68,14 @@ fn all(document: &Document, tally: &Tally<'_>) -> Vec<Seen> {
 /// alone, where they are strays.
 fn of_client(document: &Document, tally: &Tally<'_>, role: Role, shared: bool) -> View {
     let Some(client) = role.client() else { return View { role, seen: Vec::new() } };
-    let stripped: Vec<_> =
-        Client::ALL.into_iter().filter(|&of| tally.strips(of)).map(|of| (of, of.prefix())).collect();
+    // A framework that reads the file passes each key on with its prefix.
+    let stripped: Vec<_> = Client::ALL
+        .into_iter()
+        .filter(|&of| document.reader().is_none() && tally.strips(of))
+        .map(|of| (of, of.prefix()))
+        .collect();
     let all = all(document, tally);
-    // What has a reader of its own is handed on as it is.
-    if !shared && (stripped.is_empty() || document.reader().is_some()) {
+    if !shared && stripped.is_empty() {
         return View { role, seen: all };
     }
     let (mut seen, mut own) = (Vec::with_capacity(all.len()), Vec::new());

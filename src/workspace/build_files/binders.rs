@@ -7,8 +7,10 @@ use super::{
     maven,
     script::{Comments, Script},
 };
+use crate::input::spring::STREAMS_LIBRARY;
 
-/// The binders in the nearest build file, such as `kafka`, `kafka-streams` and `rabbit`.
+/// The binders in the nearest build file, such as `kafka`, `kafka-streams` and `rabbit`. Kafka Streams itself
+/// is listed as [`STREAMS_LIBRARY`].
 pub(super) fn find(directory: &Path, top: &Path, files: &mut Files) -> BTreeSet<String> {
     let mut directories = directory.ancestors().take_while(|directory| directory.starts_with(top));
     let artifacts = directories
@@ -31,6 +33,9 @@ fn gradle_words(directory: &Path, files: &mut Files) -> Option<Vec<String>> {
 }
 
 fn binder(artifact: &str) -> Option<&str> {
+    if artifact.ends_with("kafka-streams") && !artifact.contains("binder") {
+        return Some(STREAMS_LIBRARY);
+    }
     let name = ["stream-binder-", "starter-stream-"].iter().find_map(|infix| artifact.split_once(infix));
     let name = name.map(|(_, name)| name).or_else(|| artifact.strip_suffix("-stream-binder"))?;
     (!name.contains("test") && name != "kafka-core").then_some(name)

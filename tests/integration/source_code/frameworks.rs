@@ -185,6 +185,7 @@ fn a_template_overrides_the_factory_of_spring_boot() {
     for (property, expected) in [
         ("", &["idempotence-silently-off"][..]),
         ("spring.kafka.producer.properties.enable.idempotence=false", &[]),
+        ("spring.kafka.producer.transaction-id-prefix=a-", &["transactional-without-idempotence"]),
     ] {
         let properties = format!("spring.kafka.bootstrap-servers=kafka:9092\n{property}");
         let project = Project::with(&[("application.properties", &properties), ("Templates.java", code)]);
@@ -219,4 +220,28 @@ fn only_streams_removes_a_client_prefix_from_the_shared_properties() {
     project
         .write("application.properties", format!("{properties}spring.kafka.streams.application-id=shop\n"));
     assert!(!reported_rules(&project, ".").contains(&"key-unknown-to-spring".into()));
+}
+
+#[test]
+fn a_shared_property_with_a_client_prefix_reaches_only_streams() {
+    let properties = "spring.application.name=shop\nspring.kafka.properties.producer.acks=1\n";
+    let project = Project::with(&[("application.properties", properties)]);
+    assert_eq!(reported_rules(&project, "."), ["key-unknown-to-spring"]);
+    project.write("build.gradle", "dependencies { implementation 'org.apache.kafka:kafka-streams:3.9.1' }");
+    assert_eq!(reported_rules(&project, "."), ["idempotence-silently-off"]);
+}
+
+#[test]
+fn a_customizer_may_change_the_factory_under_a_template() {
+    let code = r#"import org.springframework.kafka.core.*;
+@Configuration class Templates {
+    @Bean DefaultKafkaProducerFactoryCustomizer plain() { return factory -> factory.updateConfigs(more()); }
+    @Bean KafkaTemplate<String, String> fast(ProducerFactory<String, String> factory) {
+        return new KafkaTemplate<>(factory, Map.of("acks", "1"));
+    }
+}"#;
+    let files = [("application.properties", "spring.kafka.bootstrap-servers=k:1"), ("Templates.java", code)];
+    let run = Project::with(&files).run_line("check --client 3.9.1 --format concise -v");
+    assert_eq!(run.out, "");
+    assert!(run.err.contains("Templates.java has settings that were not checked"), "{}", run.err);
 }

@@ -10,7 +10,7 @@ use crate::{
     base::version::VersionSet,
     input::document::{Document, Entry, Host, Syntax},
     input::spring,
-    kafka::{Client, KeyId, key, prefix::PrefixKind},
+    kafka::{Client, KeyId, Role, key, prefix::PrefixKind},
 };
 
 /// Checks one client of a Spring application.
@@ -36,7 +36,9 @@ fn check_property(cx: &mut FileContext<'_>, entry: Entry<'_>) {
         cx.report_at(FileRule::TrustedPackagesQuoted, entry).fix(unquoted);
     } else if let Some(meant) = spring::home_of_stray(entry.key) {
         report_misplaced(cx, entry, meant);
-    } else if let Some(meant) = without_streams_prefix(cx.file.document, entry) {
+    } else if let Some(meant) = without_streams_prefix(cx.file.document, entry)
+        && cx.file.role != Role::Streams
+    {
         report_unknown(cx, entry, meant).variant(Variant::Prefix);
     } else if let Some(name) = spring::own_name(entry.key) {
         if name == "listener.ack-mode" {

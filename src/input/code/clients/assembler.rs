@@ -172,6 +172,8 @@ fn assemble_module(
             continue;
         }
         let mut client = client(module, scanned, code, &documents, variations);
+        client.assumes_no_other_settings |= code.open_reason() == Some(OpenReason::InjectedFactory)
+            && !usage.customized.contains(&code.target.role);
         if !client.is_test {
             client.layers.extend(usage.unseen_changes(code, module).map(Layer::open));
         }
@@ -246,7 +248,6 @@ fn client(
     }
     client.assumes_no_other_settings = code.is_inferred()
         || code.target.library == ALPAKKA
-        || code.open_reason() == Some(OpenReason::InjectedFactory)
         || client.settings().any(|setting| setting.variation == Some(Variation::Fallback));
     libraries::complete(&mut client, code);
     if code.target.library == FLINK {

@@ -16,6 +16,7 @@ use crate::{
         site::{CodeClient, Constant, HOLE, KeyForm, OpenReason, RANDOM, RuntimeType, Step, Write},
     },
     input::properties,
+    input::spring::TRANSACTION_PREFIX,
     kafka::Role,
 };
 
@@ -76,6 +77,11 @@ impl Stacker<'_> {
             }
             (Step::Application(..), None) => {
                 Layer::open("settings come from application properties that are not known")
+            }
+            (Step::Open(reason @ OpenReason::InjectedFactory, _), Some(scenario)) => {
+                let prefix = scenario.property(TRANSACTION_PREFIX);
+                let id = prefix.map(|prefix| Setting { key: "transactional.id".into(), ..prefix });
+                return vec![Layer::new(id), Layer::open(reason.describe())];
             }
             (Step::Open(reason, _), _) => Layer::open(reason.describe()),
             (Step::Option(_), _) => return Vec::new(),
