@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::{
     Reason, Refusal, Written,
     classes::{Lookup, lookup},
-    is_placeholder, is_unknown,
+    is_unknown,
     problem::Impact,
     resolution::Resolution,
 };
@@ -132,7 +132,7 @@ impl Resolution<'_> {
             return;
         };
         for path in paths.split(',').filter(|path| !path.is_empty()) {
-            let relative = !path.starts_with('/') && !is_placeholder(path);
+            let relative = !path.starts_with('/') && !is_unknown(path, self.is_complete);
             let key = Some(key::CONFIG_PROVIDERS);
             self.record(Reason::ConfigProviderFile, key, &[], Impact::CONFIG.certain_if(relative)).part =
                 Some(path.to_owned());

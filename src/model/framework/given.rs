@@ -34,7 +34,13 @@ struct Slot<'f> {
 impl<'f> Gathered<'f> {
     /// What a client is given, in the framework's order: defaults, what is written for several clients, what
     /// is written for this one, and what is forced.
-    pub(super) fn of(file: &'f File<'_>, client: &'static Client, version: Version, state: State) -> Self {
+    pub(super) fn of(
+        file: &'f File<'_>,
+        client: &'static Client,
+        version: Version,
+        state: State,
+        complete: bool,
+    ) -> Self {
         let (now, capacity) = (VersionSet::one(version), client.given.len() + file.reaching.len());
         let mut gathered = Self {
             slots: Vec::with_capacity(capacity),
@@ -43,19 +49,21 @@ impl<'f> Gathered<'f> {
         };
         let steps_in =
             |gathered: &mut Self, precedence| gathered.step_in(file, client, now, state, precedence);
+        let in_flight =
+            |gathered: &Self| streams::in_flight(file, gathered.written(IN_FLIGHT), version, state, complete);
         steps_in(&mut gathered, Precedence::Default);
         gathered.read(file, client, version, false);
         // Streams does not look at what stands behind `admin.`.
         let is_looked_at = client.role != Role::Admin;
         if is_looked_at {
-            gathered.refusals.extend(streams::in_flight(file, gathered.written(IN_FLIGHT), version, state));
+            gathered.refusals.extend(in_flight(&gathered));
         }
         steps_in(&mut gathered, Precedence::Refused);
         steps_in(&mut gathered, Precedence::Ignored);
         steps_in(&mut gathered, Precedence::Shared);
         gathered.read(file, client, version, true);
         if is_looked_at && version >= release!("4.2.0") && gathered.refusals.is_empty() {
-            gathered.refusals.extend(streams::in_flight(file, gathered.written(IN_FLIGHT), version, state));
+            gathered.refusals.extend(in_flight(&gathered));
         }
         steps_in(&mut gathered, Precedence::IgnoredEverywhere);
         steps_in(&mut gathered, Precedence::Ensured);

@@ -239,7 +239,7 @@ impl<'a> File<'a> {
         complete: bool,
     ) -> Inner<'f> {
         let of = self.flow().unwrap_or(client.of);
-        let mut inner = Gathered::of(self, client, version, state).finish(client, of);
+        let mut inner = Gathered::of(self, client, version, state, complete).finish(client, of);
         if self.framework == Framework::Streams {
             streams::finish(self, &mut inner, version, complete);
         } else {

@@ -7,7 +7,7 @@ use super::{
 use crate::{
     base::version::{Version, release},
     kafka::{Type, Value, java_trim, key},
-    model::effective::{Reason, Refusal, Written, is_placeholder, is_unknown},
+    model::effective::{Reason, Refusal, Written, is_unknown},
 };
 
 const TRANSACTION_TIMEOUT: &str = "producer.transaction.timeout.ms";
@@ -136,6 +136,7 @@ pub(super) fn in_flight(
     written: Option<Written<'_>>,
     version: Version,
     state: State,
+    complete: bool,
 ) -> Option<Refusal> {
     let exactly_once = Conditions::EXACTLY_ONCE_V1.and(Conditions::EXACTLY_ONCE_V2);
     let setting = written?;
@@ -151,6 +152,6 @@ pub(super) fn in_flight(
     if version < release!("2.1.0") {
         Some(Refusal { exception: "ClassCastException", ..refused })
     } else {
-        number.map_or(!is_placeholder(setting.value), |number| number > 5).then_some(refused)
+        number.map_or(!is_unknown(setting.value, complete), |number| number > 5).then_some(refused)
     }
 }

@@ -128,3 +128,18 @@ fn an_unknown_value_of_a_framework_contradicts_no_known_one() {
     });
     assert_none(found.collect());
 }
+
+/// Streams 4.4.0 throws `ConfigException` for this configuration when nothing replaces the placeholder.
+#[test]
+fn streams_takes_a_placeholder_literally_only_in_a_complete_configuration() {
+    let written = [
+        Written::by_entry("processing.guarantee", "exactly_once_v2", 0),
+        Written::by_entry("restore.consumer.max.in.flight.requests.per.connection", "${env:X}", 1),
+    ];
+    let file = File::read(Role::Streams, &written).remove(0);
+    for complete in [false, true] {
+        let inside = file.on(Version::parse("4.4.0").unwrap(), complete).unwrap();
+        let client = inside.clients.iter().find(|client| client.name == "restore-consumer").unwrap();
+        assert_eq!(client.refusals.len(), usize::from(complete));
+    }
+}
