@@ -3,6 +3,7 @@
 //! Each file is read once for it. Only the texts of modules that mention Kafka stay in memory.
 
 use std::{
+    collections::VecDeque,
     ffi::OsStr,
     hash::BuildHasher,
     path::{Path, PathBuf},
@@ -21,6 +22,8 @@ use crate::{
 const MAX_DIRECTORY_DEPTH: usize = 24;
 /// In a larger repository, code in other modules is taken to do anything.
 const MAX_DIRECTORIES: usize = 100_000;
+/// The same limit without a repository or a build file, where the root may be a home directory.
+const MAX_DIRECTORIES_WITHOUT_BUILD: usize = 100;
 /// Directories with the code of others, or with copies.
 const FOREIGN: &[&str] = &["__pycache__", "build", "node_modules", "site-packages", "target", "vendor"];
 const BUILD_FILES: &[&str] = &[
@@ -97,10 +100,14 @@ pub(super) fn is_source_tree(directory: &Path, files: &Files) -> bool {
     directory.ends_with("src") && files.cached(directory, probe).0
 }
 
+fn has_build_file(directory: &Path, files: &Files) -> bool {
+    BUILD_FILES.iter().any(|name| files.file_system().is_file(&directory.join(name)))
+}
+
 /// The repository around a module. Without one, the outermost of the directories with build files around it.
 pub(super) fn build_root<'p>(module: &'p Path, files: &Files) -> &'p Path {
-    let has_build_file =
-        |directory: &&Path| BUILD_FILES.iter().any(|name| files.file_system().is_file(&directory.join(name)));
+    let has_build_file = |directory: &&Path| has_build_file(directory, files);
+
     let repository = files.ancestors(module).last().filter(|top| files.file_system().is_repository(top));
     repository.unwrap_or_else(|| {
         let nearest = module.ancestors().find(has_build_file);
@@ -178,9 +185,10 @@ impl Build {
     }
 
     fn read(root: &Path, files: &Files) -> Self {
-        let (mut modules, mut pending) = (Vec::new(), vec![root.to_owned()]);
-        for _ in 0..MAX_DIRECTORIES {
-            let Some(directory) = pending.pop() else { break };
+        let is_project = files.file_system().is_repository(root) || has_build_file(root, files);
+        let (mut modules, mut pending) = (Vec::new(), VecDeque::from([root.to_owned()]));
+        for _ in 0..if is_project { MAX_DIRECTORIES } else { MAX_DIRECTORIES_WITHOUT_BUILD } {
+            let Some(directory) = pending.pop_front() else { break };
             if is_source_tree(&directory, files) {
                 modules.push(Listing::at(&directory, files));
                 continue;

@@ -123,7 +123,7 @@ fn findings(file_system: Arc<dyn FileSystem>, mut scope: Scope, here: &Path) -> 
     run.report.findings.iter().map(describe).collect()
 }
 
-fn in_memory(files: &Files, here: &Path) -> Memory {
+fn in_memory(files: &[(&str, String)], here: &Path) -> Memory {
     let mut memory = Memory::default();
     for (name, text) in files {
         memory.insert(here.join(name), text);
@@ -206,4 +206,20 @@ fn a_baseline_is_read_from_the_file_system_of_the_run() {
 
 fn project_with(files: &[(&str, String)]) -> Project {
     Project::repository(&files.iter().map(|(name, text)| (*name, text.as_str())).collect::<Vec<_>>())
+}
+
+#[test]
+fn a_file_outside_any_project_does_not_load_the_whole_directory_tree() {
+    let here = Path::new("/home");
+    let names: Vec<_> = (0..300).map(|index| format!("other{index}/tool.py")).collect();
+    let client = "from kafka import KafkaProducer\nSETTINGS = {'acks': 1}\n\
+                  def main():\n    KafkaProducer(bootstrap_servers='a:1', **SETTINGS)\n";
+    for (build_file, reads_all) in [("notes.txt", false), ("requirements.txt", true)] {
+        let mut files = vec![("send.py", client.to_owned()), (build_file, String::new())];
+        files.extend(names.iter().map(|name| (name.as_str(), "import os\n".to_owned())));
+        let recording = Arc::new(Recording::new(Arc::new(in_memory(&files, here))));
+        findings(recording.clone(), naming("send.py"), here);
+        let paths = recording.paths();
+        assert_eq!(names.iter().all(|name| paths.contains(&here.join(name))), reads_all, "{build_file}");
+    }
 }
