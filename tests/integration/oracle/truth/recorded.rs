@@ -28,6 +28,7 @@ impl Recorded {
     }
 
     /// The whole answers to a configuration.
+    #[allow(dead_code, reason = "the differential driver only uses it with its feature")]
     pub(crate) fn answers<'a>(&'a self, line: &'a Line) -> impl Iterator<Item = (VersionSet, Given)> + 'a {
         let least = &self.lines[line.setup.framework];
         let is_least = line.setup == least.setup;
