@@ -1,6 +1,6 @@
 # Print an optspec for argparse to handle cmd's options that are independent of any subcommand.
 function __fish_ackward_global_optspecs
-    string join \n exclude= client= role= complete profile= stdin-filename= config= isolated format= o/output= fail-on= fail-on-unchecked statistics show-info code-scanning q/quiet v/verbose require= select= ignore= preview broker= broker-set= broker-version= fix unsafe-fixes diff add-suppressions= diff-base= baseline= no-baseline write-baseline= show-settings= color= h/help V/version
+    string join \n exclude= client= role= complete profile= stdin-filename= config= isolated format= o/output= fail-on= fail-on-unchecked statistics show-info code-scanning q/quiet v/verbose require= select= ignore= preview broker= broker-set= broker-version= fix unsafe-fixes diff add-suppressions= diff-base= tracked baseline= no-baseline write-baseline= show-settings= color= h/help V/version
 end
 
 function __fish_ackward_needs_command
@@ -837,6 +837,7 @@ complete -c ackward -n "__fish_ackward_needs_command" -l preview -d 'Also run pr
 complete -c ackward -n "__fish_ackward_needs_command" -l fix -d 'Apply safe fixes'
 complete -c ackward -n "__fish_ackward_needs_command" -l unsafe-fixes -d 'With --fix or --diff, include fixes that may change the client\'s behaviour'
 complete -c ackward -n "__fish_ackward_needs_command" -l diff -d 'Print the fixes as a diff instead of applying them'
+complete -c ackward -n "__fish_ackward_needs_command" -l tracked -d 'Disregard files that git does not track, as a commit does'
 complete -c ackward -n "__fish_ackward_needs_command" -l no-baseline -d 'Also report the findings in the baseline of ackward.toml'
 complete -c ackward -n "__fish_ackward_needs_command" -s h -l help -d 'Print help'
 complete -c ackward -n "__fish_ackward_needs_command" -s V -l version -d 'Print version'
@@ -1667,6 +1668,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand check" -l preview -d 'Al
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l fix -d 'Apply safe fixes'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l unsafe-fixes -d 'With --fix or --diff, include fixes that may change the client\'s behaviour'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l diff -d 'Print the fixes as a diff instead of applying them'
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l tracked -d 'Disregard files that git does not track, as a commit does'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l no-baseline -d 'Also report the findings in the baseline of ackward.toml'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -s h -l help -d 'Print help'
 complete -c ackward -n "__fish_ackward_using_subcommand guarantees" -l color -d 'Colour the output' -r -f -a "auto\t''

@@ -184,3 +184,28 @@ fn a_raised_image_is_judged_by_both_releases() {
     let json = run.json();
     assert_eq!((&json["from"], &json["to"]), (&"3.0.0".into(), &"3.9.0".into()), "{}", run.err);
 }
+
+#[test]
+fn untracked_and_ignored_files_do_not_decide_about_a_commit() {
+    let base = "app/src/main/resources/application";
+    let repository = Repository::with(&[
+        (&format!("{base}.yml"), "spring.kafka.producer.acks: all\n"),
+        (".gitignore", "*-local.yml\n"),
+    ]);
+    let status = |arguments: &str| repository.0.run_line(&format!("--diff-base HEAD {arguments}")).status;
+    for name in [format!("{base}-local.yml"), "scratch/deep/application.yml".into()] {
+        repository.write(&name, "spring.kafka.producer.acks: 0\n");
+        assert_eq!(
+            [status(""), status("--tracked"), status(&format!("--tracked {name}"))],
+            [1, 0, 1],
+            "{name}"
+        );
+        fs::remove_file(repository.0.path().join(name)).unwrap();
+    }
+    // A new file counts once it is staged, also if it hides a mistake.
+    repository.write(&format!("{base}.yml"), "spring.kafka.producer.acks: 0\n");
+    repository.write(&format!("{base}.properties"), "spring.kafka.producer.acks=all\n");
+    assert_eq!([status(""), status("--tracked")], [0, 1]);
+    repository.git(&["add", "."]);
+    assert_eq!(status("--tracked"), 0);
+}

@@ -14,6 +14,10 @@ pub struct BaselineArgs {
     #[arg(long, value_name = "REV")]
     pub diff_base: Option<String>,
 
+    /// Disregard files that git does not track, as a commit does
+    #[arg(long, conflicts_with = "write_baseline")]
+    pub(crate) tracked: bool,
+
     /// Report only findings that are not in this baseline [default: `baseline` in ackward.toml]
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     pub baseline: Option<PathBuf>,

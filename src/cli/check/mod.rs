@@ -81,6 +81,7 @@ fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
     GateOptions {
         required: (!args.require.is_empty()).then(|| required.into()),
         fails_on_unchecked: args.fail_on_unchecked,
+        tracked_only: args.known.tracked,
         ignores_baseline: args.known.no_baseline,
         lists_clients: targets.iter().any(|target| output::has_verdict(args, target)),
         detail: if args.verbose { Detail::Full } else { Detail::Brief },

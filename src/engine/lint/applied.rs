@@ -201,12 +201,16 @@ pub struct Lookup {
 
 /// The flags of a check that its released options have no room for.
 #[derive(Clone, Debug, Default)]
+#[allow(clippy::struct_excessive_bools, reason = "independent flags")]
 pub(crate) struct GateOptions {
     pub(crate) required: Option<Arc<Requirement>>,
     pub(crate) fails_on_unchecked: bool,
     /// Whether to disregard the `baseline` of `ackward.toml`.
     #[cfg(feature = "system")]
     pub(crate) ignores_baseline: bool,
+    /// Whether to disregard the files that git does not track.
+    #[cfg(feature = "system")]
+    pub(crate) tracked_only: bool,
     /// Whether to resolve the guarantees of every client.
     pub(crate) lists_clients: bool,
     pub(crate) detail: Detail,

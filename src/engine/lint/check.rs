@@ -107,7 +107,14 @@ impl Check {
         gate: GateOptions,
         notices: &mut dyn Notices,
     ) -> Result<(Run, GateResult), Error> {
-        let mut request = Request::new(Arc::new(Disk), &self.scope, notices)?;
+        let file_system: Arc<dyn FileSystem> = if gate.tracked_only {
+            let options = [&self.scope.config, &self.brokers.file, &self.baselines.known];
+            let named = self.scope.paths.iter().chain(options.into_iter().flatten());
+            Arc::new(crate::workspace::git::TrackedFiles::new(&self.scope.here, named)?)
+        } else {
+            Arc::new(Disk)
+        };
+        let mut request = Request::new(file_system, &self.scope, notices)?;
         request.lookup.gate = gate;
         self.run_with_result(request, notices)
     }

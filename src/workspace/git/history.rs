@@ -160,8 +160,18 @@ pub(crate) fn tracked_files(directory: &Path) -> Result<Vec<PathBuf>, GitError> 
     if !directory.canonicalize().is_ok_and(|path| path.ancestors().any(is_top)) {
         return Ok(Vec::new());
     }
+    list_files(directory, &[])
+}
+
+/// The files and whole directories below a directory that git does not track, including ignored ones.
+pub(super) fn untracked_paths(directory: &Path) -> Result<Vec<PathBuf>, GitError> {
+    list_files(directory, &["--others", "--directory"])
+}
+
+fn list_files(directory: &Path, options: &[&str]) -> Result<Vec<PathBuf>, GitError> {
     // A file-system monitor is a program that the repository's configuration names.
-    let listing = run(directory, ["-c", "core.fsmonitor=", "ls-files", "-z"])?;
+    let listing = run(directory, [&["-c", "core.fsmonitor=", "ls-files", "-z"], options].concat())?;
+
     Ok(String::from_utf8_lossy(&listing).split_terminator('\0').map(|path| directory.join(path)).collect())
 }
 

@@ -3,6 +3,8 @@
 #[cfg(feature = "system")]
 mod history;
 mod repository;
+#[cfg(feature = "system")]
+mod tracked;
 
 #[cfg(feature = "system")]
 pub(crate) use history::tracked_files;
@@ -10,3 +12,5 @@ pub(crate) use history::tracked_files;
 pub use history::{Blob, Git, GitError};
 pub use repository::{is_top, repository, shown};
 pub(crate) use repository::{repository_in, shown_in};
+#[cfg(feature = "system")]
+pub(crate) use tracked::TrackedFiles;

@@ -1,0 +1,58 @@
+//! The disk without the files that git does not track, as a commit has them.
+
+use std::{
+    collections::HashSet,
+    io,
+    path::{Path, PathBuf},
+};
+
+use super::{GitError, history::untracked_paths, repository};
+use crate::base::{
+    source::plain,
+    vfs::{DirEntry, Disk, FileKind, FileSystem},
+};
+
+/// Hides the untracked and ignored files of one repository.
+#[derive(Debug)]
+pub(crate) struct TrackedFiles {
+    here: PathBuf,
+    /// Absolute paths of files and whole directories.
+    hidden: HashSet<PathBuf>,
+}
+
+impl TrackedFiles {
+    /// For the repository around `here`. An untracked path stays visible if it is or contains a `named` one.
+    pub(crate) fn new<'a>(here: &Path, named: impl Iterator<Item = &'a PathBuf>) -> Result<Self, GitError> {
+        let mut hidden: HashSet<PathBuf> = untracked_paths(&repository(here))?.into_iter().collect();
+        for path in named {
+            for ancestor in plain(here.join(path)).ancestors() {
+                hidden.remove(ancestor);
+            }
+        }
+        Ok(Self { here: here.into(), hidden })
+    }
+
+    fn is_hidden(&self, path: &Path) -> bool {
+        plain(self.here.join(path)).ancestors().any(|ancestor| self.hidden.contains(ancestor))
+    }
+}
+
+impl FileSystem for TrackedFiles {
+    fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
+        if self.is_hidden(path) { Err(io::ErrorKind::NotFound.into()) } else { Disk.read(path) }
+    }
+
+    fn list(&self, directory: &Path) -> io::Result<Vec<DirEntry>> {
+        let mut entries = Disk.list(directory)?;
+        entries.retain(|entry| !self.is_hidden(&entry.path));
+        Ok(entries)
+    }
+
+    fn kind(&self, path: &Path) -> Option<FileKind> {
+        Disk.kind(path).filter(|_| !self.is_hidden(path))
+    }
+
+    fn is_on_disk(&self) -> bool {
+        true
+    }
+}
