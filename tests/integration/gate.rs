@@ -209,3 +209,24 @@ fn untracked_and_ignored_files_do_not_decide_about_a_commit() {
     repository.git(&["add", "."]);
     assert_eq!(status("--tracked"), 0);
 }
+
+#[test]
+fn a_merge_is_not_blamed_for_what_either_parent_has() {
+    let acks = |value: &str| format!("{HEAD}acks={value}\n");
+    let repository = Repository::with(&[
+        ("a/producer.properties", &acks("all")),
+        ("b/producer.properties", &acks("all")),
+        ("ackward.toml", "client = \"3.9.1\"\n"),
+    ]);
+    repository.git(&["branch", "topic"]);
+    repository.write("a/producer.properties", &acks("1"));
+    repository.commit();
+    repository.git(&["checkout", "-q", "topic"]);
+    repository.git(&["merge", "-q", "--no-ff", "--no-commit", "main"]);
+    let run = || repository.0.run_line("--diff-base HEAD --format concise");
+    assert_eq!((run().status, run().out), (0, String::new()));
+    repository.write("b/producer.properties", &acks("1"));
+    let out = run().out;
+    assert!(out.contains("guarantee-lost") && out.contains("idempotence-silently-off"), "{out}");
+    assert!(out.lines().all(|line| line.starts_with("b/")), "{out}");
+}

@@ -22,6 +22,7 @@ use super::{
 };
 use crate::{
     analysis::report::{Base, keep_worse},
+    analysis::rule::ListedClient,
     base::source::slashed,
     base::spoken::counted_were,
     base::vfs::Disk,
@@ -42,40 +43,47 @@ pub(super) fn apply(
     let run = &mut pass.run;
     let here = &scope.here.canonicalize().map_err(|error| Error::Read { path: ".".into(), error })?;
     let git = Git::at(here)?;
-    let commit = git.base(revision)?;
-    let renames = git.renames(&commit)?;
-    let before = Exported::for_judging(&git, &commit, here, run)?;
-    let mut adopted = !before.has_configuration;
-    if adopted {
-        before.adopt(run)?;
-    }
-    let mut judged = before.judge(scope, brokers, gate, &renames, run);
-    if matches!(judged, Err(Error::Project(_))) && !adopted {
-        // What was wrong with the configuration of before is no fault of now.
-        adopted = true;
-        before.adopt(run)?;
-        judged = before.judge(scope, brokers, gate, &renames, run);
-    }
-    let mut changed = Vec::new();
-    let known = match judged? {
-        Some(Pass { run: judged, mut clients, .. }) => {
-            for client in &mut clients {
-                let new_path = renames.get(&format!("{}{}", run.report.here, client.path));
-                if let Some(path) = new_path.and_then(|path| path.strip_prefix(&run.report.here)) {
-                    path.clone_into(&mut client.path);
-                }
-            }
-            changed = compare(&clients, &pass.clients);
+    // Suppresses the findings of a commit, and returns its clients under their current paths.
+    let mut compare_with = |commit: &str| -> Result<Vec<ListedClient>, Error> {
+        let renames = git.renames(commit)?;
+        let before = Exported::for_judging(&git, commit, here, run)?;
+        let mut adopted = !before.has_configuration;
+        if adopted {
+            before.adopt(run)?;
+        }
+        let mut judged = before.judge(scope, brokers, gate, &renames, run);
+        if matches!(judged, Err(Error::Project(_))) && !adopted {
+            // An invalid configuration in the old commit must not fail this run.
+            adopted = true;
+            before.adopt(run)?;
+            judged = before.judge(scope, brokers, gate, &renames, run);
+        }
+        let (known, mut clients) = judged?.map_or_else(Default::default, |old| {
             let base = |top: &Path, here: &Path| Base::of(&top.join(FILE_NAME), here);
             let (then, now) = (base(before.folder.path(), &before.here), base(git.top(), here));
-            keep_worse((&judged.report, &then), &renames, (&mut run.report, &now))
+            (keep_worse((&old.run.report, &then), &renames, (&mut run.report, &now)), old.clients)
+        });
+        for client in &mut clients {
+            let new_path = renames.get(&format!("{}{}", run.report.here, client.path));
+            if let Some(path) = new_path.and_then(|path| path.strip_prefix(&run.report.here)) {
+                path.clone_into(&mut client.path);
+            }
         }
-        None => 0,
+        let with = if adopted { " using the current configuration" } else { "" };
+        let short = commit.get(..9).unwrap_or(commit);
+        notices.note(&format!(
+            "compared with {short}{with}: {} already present",
+            counted_were(known, "finding")
+        ));
+        Ok(clients)
     };
+    let mut changed = compare(&compare_with(&git.base(revision)?)?, &pass.clients);
+    // A merge commit does not introduce what its other parent has.
+    if let Some(parent) = (revision == "HEAD").then(|| git.merge_head()).flatten() {
+        let merged = compare_with(&parent)?;
+        changed.retain(|client| !merged.iter().any(|other| client.has_become(other)));
+    }
     report_lost(&changed, &mut pass.unread, run);
-    let with = if adopted { " using the current configuration" } else { "" };
-    let short = commit.get(..9).unwrap_or(&commit);
-    notices.note(&format!("compared with {short}{with}: {} already present", counted_were(known, "finding")));
     Ok(changed)
 }
 

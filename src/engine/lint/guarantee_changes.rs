@@ -27,6 +27,14 @@ pub(crate) struct ChangedClient {
 }
 
 impl ChangedClient {
+    /// Whether `other` is this client, with the guarantees that it has now.
+    pub(super) fn has_become(&self, other: &ListedClient) -> bool {
+        let now = &self.now;
+        (&now.path, now.role, &now.name, &now.profile)
+            == (&other.path, other.role, &other.name, &other.profile)
+            && agree(now, other)
+    }
+
     /// The guarantees that changed, each with whether it held before and holds now.
     pub(crate) fn changes(&self) -> impl Iterator<Item = (&ListedGuarantee, Option<bool>, Option<bool>)> {
         let all =

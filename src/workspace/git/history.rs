@@ -75,6 +75,11 @@ impl Git {
             .map_err(|_| refused(format!("`{revision}` and HEAD have no commit in common")))
     }
 
+    /// The commit that is being merged into HEAD, if any.
+    pub(crate) fn merge_head(&self) -> Option<String> {
+        run(&self.top, ["rev-parse", "--verify", "--quiet", "MERGE_HEAD"]).ok().map(|commit| text(&commit))
+    }
+
     /// The path and the commit of each submodule of a commit.
     pub(crate) fn submodules(&self, commit: &str) -> Result<Vec<(String, String)>, GitError> {
         let listing = run(&self.top, ["ls-tree", "-r", "-d", "-z", "--full-tree", commit])?;
