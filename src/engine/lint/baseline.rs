@@ -29,19 +29,27 @@ pub struct Baselines {
     pub target: Option<PathBuf>,
 }
 
+/// Which of the findings in its files a report has.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Coverage {
+    All,
+    /// `--select` or `--ignore` left out rules.
+    SomeRules,
+    /// `--diff-base` left out the findings of a commit.
+    NewFindings,
+}
+
 impl Baselines {
     /// Keeps back what is known, says what is known and no longer found, and writes what is to be known.
     pub fn apply(&self, run: &mut Run, here: &Path, notices: &mut dyn Notices) -> Result<(), Error> {
-        self.apply_in(Arc::new(Disk), run, here, notices)
+        self.apply_in(Arc::new(Disk), Coverage::All, run, here, notices)
     }
 
     /// Applies the named baseline, or else those that the `ackward.toml` files of the run name.
-    ///
-    /// If `is_partial`, the report lacks the findings of a base revision, so stale entries cannot be told.
     pub(super) fn apply_with_configured(
         &self,
         lookup: &Lookup,
-        is_partial: bool,
+        coverage: Coverage,
         run: &mut Run,
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
@@ -54,7 +62,7 @@ impl Baselines {
             let only = configured.first().filter(|_| configured.len() == 1 && self.known.is_none());
             let target = self.target.as_ref().or(only).cloned();
             let path = target.clone().or_else(|| self.known.clone()).unwrap_or_else(|| DEFAULT_FILE.into());
-            Self { target, ..self.clone() }.apply_in(Arc::clone(files), run, here, notices)?;
+            Self { target, ..self.clone() }.apply_in(Arc::clone(files), coverage, run, here, notices)?;
             let is_configured = configured.iter().any(|one| plain(here.join(one)) == plain(here.join(&path)));
             let shown = slashed(&path);
             if is_configured {
@@ -70,16 +78,24 @@ impl Baselines {
             None if lookup.gate.ignores_baseline => Vec::new(),
             None => configured,
         };
-        for path in baselines {
-            let notices: &mut dyn Notices = if is_partial { &mut Unheard } else { &mut *notices };
-            Self { known: Some(path), ..Self::default() }.apply_in(Arc::clone(files), run, here, notices)?;
+        let apply = |path: &PathBuf, run: &mut Run, notices: &mut dyn Notices| {
+            let baseline = Self { known: Some(path.clone()), ..Self::default() };
+            baseline.apply_in(Arc::clone(files), coverage, run, here, notices)
+        };
+        // An entry is not stale because another baseline covers its finding, so each is compared with all findings.
+        for path in baselines.iter().filter(|_| coverage != Coverage::NewFindings) {
+            let (findings, suppressed) = (run.report.findings.clone(), run.report.suppressed.len());
+            apply(path, run, notices)?;
+            run.report.findings = findings;
+            run.report.suppressed.truncate(suppressed);
         }
-        Ok(())
+        baselines.iter().try_for_each(|path| apply(path, run, &mut Unheard))
     }
 
     fn apply_in(
         &self,
         file_system: Arc<dyn FileSystem>,
+        coverage: Coverage,
         run: &mut Run,
         here: &Path,
         notices: &mut dyn Notices,
@@ -89,7 +105,8 @@ impl Baselines {
         let rules =
             run.tasks.iter().fold(RuleSet::ALL, |rules, task| rules.and(task.applied.selection.rules));
         let report = &mut run.report;
-        let ran = |id: &str| rule(id).is_some_and(|rule| rules.contains(rule));
+        let ran =
+            |id: &str| coverage != Coverage::NewFindings && rule(id).is_some_and(|rule| rules.contains(rule));
         let known =
             self.known.as_ref().map(|path| files.read(path).map(|known| (path, known))).transpose()?;
         match known {
@@ -115,6 +132,7 @@ impl Baselines {
                 let mut found = Baseline::of(report, &base);
                 if let Some(earlier) = files.read(&path)? {
                     found = found.keeping(&earlier, report, &base);
+                    found.keep_rules(&earlier, |id| coverage != Coverage::All && !ran(id));
                 }
                 files.write(&path, &found)?;
                 notices.note(&format!("{}: {} written", slashed(&path), counted(found.len(), "finding")));

@@ -15,7 +15,13 @@ use super::{
     scope::{Overrides, Scope},
 };
 #[cfg(feature = "system")]
-use super::{applied::GateOptions, baseline::Baselines, before, guarantee_changes::ChangedClient, silence};
+use super::{
+    applied::GateOptions,
+    baseline::{Baselines, Coverage},
+    before,
+    guarantee_changes::ChangedClient,
+    silence,
+};
 use crate::{
     analysis::report::Report,
     analysis::rule::ListedClient,
@@ -207,7 +213,12 @@ impl Check {
         let run = &mut pass.run;
         // The baseline must see every finding of a listed file, or it would take the others for fixed.
         run.report.findings.extend(pass.unaffected.iter().cloned());
-        self.baselines.apply_with_configured(&request.lookup, self.diff_base.is_some(), run, notices)?;
+        let coverage = match self.diff_base {
+            Some(_) => Coverage::NewFindings,
+            None if self.scope.overrides.filters_rules() => Coverage::SomeRules,
+            None => Coverage::All,
+        };
+        self.baselines.apply_with_configured(&request.lookup, coverage, run, notices)?;
         run.report.findings.retain(|finding| !pass.unaffected.contains(finding));
         run.report.suppressed.retain(|known| !pass.unaffected.contains(&known.finding));
         Ok(changed)

@@ -120,6 +120,12 @@ impl Overrides {
         self
     }
 
+    /// Whether `--select` or `--ignore` is given.
+    #[cfg(feature = "system")]
+    pub(super) fn filters_rules(&self) -> bool {
+        self.selectors().chain(&self.ignore).next().is_some()
+    }
+
     fn selectors(&self) -> impl Iterator<Item = &String> {
         self.select.iter().filter(|name| *name != PREVIEW && !name.starts_with(PROFILE))
     }

@@ -191,3 +191,40 @@ fn a_diff_base_does_not_make_baseline_entries_stale() {
     let run = project.run_line("--diff-base HEAD");
     assert!(run.status == 0 && !run.err.contains("stale"), "{}", run.err);
 }
+
+#[test]
+fn writing_after_a_filtered_run_keeps_the_other_entries() {
+    let project = Project::with(&[
+        ("a/producer.properties", "acks=1\nlingr.ms=5\n"),
+        ("ackward.toml", "baseline = \"known.json\"\n"),
+    ]);
+    project.run_line("--write-baseline");
+    project.commit();
+    let complete = project.read("known.json");
+    assert!(complete.contains("misspelt-key") && complete.contains("idempotence-silently-off"), "{complete}");
+    for filter in ["--diff-base HEAD", "--select misspelt-key", "--ignore misspelt-key"] {
+        for shrink in ["", " --baseline known.json"] {
+            assert_eq!(project.run_line(&format!("{filter}{shrink} --write-baseline")).status, 0);
+            assert_eq!(project.read("known.json"), complete, "{filter}{shrink}");
+        }
+    }
+    project.write("a/producer.properties", "acks=1\n");
+    project.run_line("--select misspelt-key --write-baseline");
+    assert!(!project.read("known.json").contains("misspelt-key"));
+}
+
+#[test]
+fn an_entry_is_not_stale_because_another_baseline_has_it_too() {
+    let project = Project::repository(&[
+        ("producer.properties", "acks=1\n"),
+        ("team/producer.properties", "acks=1\n"),
+        ("ackward.toml", "baseline = \"known.json\"\n"),
+    ]);
+    project.run_line("--write-baseline");
+    project.write("team/ackward.toml", "baseline = \"known.json\"\n");
+    project.run_line("team --write-baseline");
+    let run = project.run_line("check");
+    assert!(run.status == 0 && !run.err.contains("stale"), "{}", run.err);
+    project.write("team/producer.properties", "acks=all\n");
+    assert_eq!(project.run_line("check").err.matches("stale baseline entry").count(), 2);
+}

@@ -168,6 +168,15 @@ impl Baseline {
         self
     }
 
+    /// Adds the entries of an earlier baseline for some rules.
+    #[cfg(feature = "system")]
+    pub(crate) fn keep_rules(&mut self, earlier: &Self, is_kept: impl Fn(&str) -> bool) {
+        for (known, count) in earlier.entries.iter().filter(|(known, _)| is_kept(&known.rule)) {
+            let own = self.entries.entry(known.clone()).or_default();
+            *own = (*own).max(*count);
+        }
+    }
+
     /// Writes it as indented JSON, sorted, so that changes are easy to review.
     pub fn write(&self, out: &mut dyn Write) -> io::Result<()> {
         let entry = |(known, count): (&Known, &usize)| {
