@@ -6,22 +6,14 @@ fn rows() -> impl Iterator<Item = (&'static str, &'static str)> {
     include_str!("descriptions.tsv").lines().filter_map(|line| line.split_once('\t'))
 }
 
+/// What the setting of a Java client, a framework or a broker does.
+pub(crate) fn description_of(name: &str) -> Option<&'static str> {
+    rows().find(|(key, _)| *key == name).map(|(_, description)| description)
+}
+
 impl KeyId {
     /// What the setting, or its counterpart in the Java client, does.
     pub(crate) fn description(self) -> Option<&'static str> {
-        let name = self.java_or_self().name();
-        rows().find(|(key, _)| *key == name).map(|(_, description)| description)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_row_describes_a_setting() {
-        for (name, description) in rows() {
-            assert_eq!(KeyId::named(name).and_then(KeyId::description), Some(description), "{name}");
-        }
+        description_of(self.java_or_self().name())
     }
 }

@@ -17,6 +17,7 @@ mod vendors;
 
 pub use classes::{Class, ClassKind, class_named};
 pub use config_def::{Importance, Type, Validator};
+pub(crate) use description::description_of;
 pub use java::{equals_ignoring_case, java_double, java_trim};
 pub use platform::{behind_platform, releases_beginning_with};
 pub use role::Role;

@@ -2,7 +2,7 @@
 
 use crate::{
     base::version::Version,
-    kafka::{Class, Default, Definition, SASL_MECHANISMS, Type, Validator, Value, key},
+    kafka::{Class, Default, Definition, SASL_MECHANISMS, Type, Validator, Value, description_of, key},
     model::effective::{Written, resolve},
     model::framework::{Accepts, OwnKey},
     model::resolve::ClientConfig,
@@ -51,7 +51,8 @@ impl KeyInfo {
     }
 
     pub(super) fn description(&self) -> Option<&'static str> {
-        self.definition?.0.key.description()
+        self.definition
+            .map_or_else(|| description_of(self.name), |(definition, _)| definition.key.description())
     }
 
     pub(super) fn accepts(&self, text: &str) -> bool {

@@ -29,7 +29,7 @@ pub(crate) fn write(name: &str, follows_text: bool, look: Look, out: &mut dyn Wr
         heading.extend(key.has(Trait::Duration).then(|| "a duration, shown in milliseconds".into()));
         writeln!(out, "{}", look.fill(&heading.join(", "), "", "  "))?;
         if is_first {
-            write_description(key, look, out)?;
+            write_description(key.description(), look, out)?;
         }
         let tables = Client::ALL.into_iter().map(|client| (client.name(), rows(key, family, client)));
         let tables = tables.filter(|(_, rows)| !rows.is_empty());

@@ -5,13 +5,13 @@ use std::io::{self, Write};
 use super::{
     Look,
     definitions::{self, write_rules},
-    key::{default, values},
+    key::{default, values, write_description},
     list,
 };
 use crate::{
     analysis::rule::{Foreign, Whose},
     input::spring::Explained,
-    kafka::{BrokerSetting, Role},
+    kafka::{BrokerSetting, Role, description_of},
     model::framework::{Accepts, Framework, OwnKey, Prefixed},
 };
 
@@ -33,6 +33,7 @@ pub fn write(name: &str, rules: &[&str], look: Look, out: &mut dyn Write) -> io:
         owners.push(BROKER);
     }
     writeln!(out, "{}", look.fill(&format!("{name}: a setting of {}", list(&owners)), "", "  "))?;
+    write_description(description_of(name), look, out)?;
     let all = frameworks.into_iter().map(|framework| (framework.title(), rows(name, framework)));
     definitions::write(["releases", "type", "default", "values"], all, look, out)?;
     if is_of_broker {

@@ -17,7 +17,7 @@ pub fn write(key: KeyId, rules: &[&str], look: Look, out: &mut dyn Write) -> io:
     let names: Vec<String> =
         clients.iter().map(|client| format!("{}s", role_name((*client).into()))).collect();
     writeln!(out, "{}", look.fill(&format!("{}: a setting of {}", key.name(), list(&names)), "", "  "))?;
-    write_description(key, look, out)?;
+    write_description(key.description(), look, out)?;
     let all = clients.into_iter().map(|client| (client.name(), rows(key, client)));
     definitions::write(HEADING, all, look, out)?;
     for class in classes(key) {
@@ -26,8 +26,8 @@ pub fn write(key: KeyId, rules: &[&str], look: Look, out: &mut dyn Write) -> io:
     write_rules(rules, out)
 }
 
-pub(super) fn write_description(key: KeyId, look: Look, out: &mut dyn Write) -> io::Result<()> {
-    key.description().map_or(Ok(()), |text| writeln!(out, "\n{}", look.fill(text, "", "")))
+pub(super) fn write_description(text: Option<&str>, look: Look, out: &mut dyn Write) -> io::Result<()> {
+    text.map_or(Ok(()), |text| writeln!(out, "\n{}", look.fill(text, "", "")))
 }
 
 const HEADING: [&str; 5] = ["releases", "type", "default", "values", "importance"];

@@ -131,6 +131,8 @@ fn a_key_of_a_framework_is_explained_as_one_of_clients_is() {
 offset.flush.interval.ms: a setting of distributed Connect workers and
   standalone Connect workers
 
+How often a Connect worker commits the offsets of its tasks.
+
 distributed Connect workers and standalone Connect workers
  releases        type  default  values
  1.0.0 to 4.4.0  LONG  60000    any
@@ -144,6 +146,9 @@ related rules (ackward explain RULE)
         explain("processing.guarantee").out,
         snapbox::str![[r#"
 processing.guarantee: a setting of Kafka Streams
+
+Whether Streams may repeat results after a failure, or commits results and
+offsets together in transactions.
 
 Kafka Streams
  releases           type    default        values
@@ -313,5 +318,14 @@ fn what_is_written_satisfies_its_schema() {
         let validator = jsonschema::validator_for(&schema).unwrap();
         let errors: Vec<String> = validator.iter_errors(&run.json()).map(|error| error.to_string()).collect();
         assert!(errors.is_empty(), "{what}: {errors:?}");
+    }
+}
+
+#[test]
+fn every_description_is_shown_for_its_setting() {
+    for row in include_str!("../../../src/kafka/descriptions.tsv").lines() {
+        let (name, description) = row.split_once('\t').unwrap();
+        let shown = explain(name).out.replace('\n', " ");
+        assert!(shown.contains(description), "{name}: {shown}");
     }
 }

@@ -61,6 +61,8 @@ fn frameworks_show_their_own_keys_and_forced_values() {
         str![[r#"
 `processing.guarantee`: string, default at_least_once; valid values: at_least_once, exactly_once, exactly_once_beta, exactly_once_v2
 
+Whether Streams may repeat results after a failure, or commits results and offsets together in transactions.
+
 Effective value:
 - streams: `exactly_once_v2` (line 3)
 
