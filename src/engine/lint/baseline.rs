@@ -78,6 +78,12 @@ impl Baselines {
             None if lookup.gate.ignores_baseline => Vec::new(),
             None => configured,
         };
+        for path in baselines.iter().filter(|_| lookup.gate.tracked_only) {
+            let file = plain(here.join(path));
+            if Disk.is_file(&file) && !files.is_file(&file) {
+                notices.note(&format!("--tracked hides {}; add it to git", slashed(path)));
+            }
+        }
         let apply = |path: &PathBuf, run: &mut Run, notices: &mut dyn Notices| {
             let baseline = Self { known: Some(path.clone()), ..Self::default() };
             baseline.apply_in(Arc::clone(files), coverage, run, here, notices)

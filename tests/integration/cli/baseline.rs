@@ -228,3 +228,17 @@ fn an_entry_is_not_stale_because_another_baseline_has_it_too() {
     project.write("team/producer.properties", "acks=all\n");
     assert_eq!(project.run_line("check").err.matches("stale baseline entry").count(), 2);
 }
+
+#[test]
+fn an_untracked_baseline_is_named_as_the_cause() {
+    let project = Project::with(&[
+        ("producer.properties", "acks=1\n"),
+        ("ackward.toml", "baseline = \"known.json\"\n"),
+    ]);
+    project.commit();
+    project.run_line("--write-baseline");
+    let run = project.run_line("--tracked");
+    assert!(run.status == 2 && run.err.contains("--tracked hides known.json"), "{}", run.err);
+    project.git(&["add", "."]);
+    assert_eq!(project.run_line("--tracked").status, 0);
+}
