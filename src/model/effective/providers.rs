@@ -15,6 +15,7 @@ use crate::{
 };
 
 const FILE_PROVIDER: &str = "org.apache.kafka.common.config.provider.FileConfigProvider";
+const ENVIRONMENT_PROVIDER: &str = "org.apache.kafka.common.config.provider.EnvVarConfigProvider";
 
 /// Whether a provider that the file declares replaces something in the text.
 pub(super) fn resolves(version: Version, written: &[Written<'_>], text: &str) -> bool {
@@ -84,12 +85,13 @@ impl Resolution<'_> {
             }
         }
         for line in &*written {
-            let from_file = |reference: Reference<'_>| {
+            // The file may be missing, and the provider of environment variables accepts no path.
+            let may_fail = |reference: Reference<'_>| {
                 !reference.path.is_empty()
                     && class_of(&written, reference.provider)
-                        .is_some_and(|class| java_trim(class) == FILE_PROVIDER)
+                        .is_some_and(|class| matches!(java_trim(class), FILE_PROVIDER | ENVIRONMENT_PROVIDER))
             };
-            if references(line.value).any(from_file) {
+            if references(line.value).any(may_fail) {
                 // The key that refers to the file may be the application's own.
                 let key = KeyId::named(line.key).unwrap_or(key::CONFIG_PROVIDERS);
                 self.refuse(

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use ackward::{
-    effective::{Acknowledged, Effective, Reads, Verdict, Written, resolve},
+    effective::{Acknowledged, Effective, Reads, Reason, Verdict, Written, resolve},
     framework::File,
     kafka::{Role, Value},
     version::Version,
@@ -142,4 +142,20 @@ fn streams_takes_a_placeholder_literally_only_in_a_complete_configuration() {
         let client = inside.clients.iter().find(|client| client.name == "restore-consumer").unwrap();
         assert_eq!(client.refusals.len(), usize::from(complete));
     }
+}
+
+/// Releases 3.9.0 to 4.4.0 throw "Path is not supported for `EnvVarConfigProvider`".
+#[test]
+fn a_client_is_not_said_to_start_if_it_passes_a_path_to_the_environment_provider() {
+    let may_fail = |reference| {
+        let class = "org.apache.kafka.common.config.provider.EnvVarConfigProvider";
+        let written = [
+            Written::by_entry("config.providers", "env", 0),
+            Written::by_entry("config.providers.env.class", class, 1),
+            Written::by_entry("ssl.key.password", reference, 2),
+        ];
+        let client = resolve(Role::Producer, Version::parse("3.9.0").unwrap(), &written, false).unwrap();
+        client.refusals.iter().any(|refusal| refusal.reason == Reason::ConfigProviderFile)
+    };
+    assert_eq!(["${env:PASSWORD}", "${env:/secrets:PASSWORD}"].map(may_fail), [false, true]);
 }

@@ -130,7 +130,7 @@ final class Reasons {
         row("NoSuchAlgorithmException", ".* KeyManagerFactory not available", "ssl-algorithm", is("ssl.keymanager.algorithm"));
         row("NoSuchAlgorithmException", ".* TrustManagerFactory not available", "ssl-algorithm", is("ssl.trustmanager.algorithm"));
         row("NoSuchAlgorithmException", ".* SecureRandom not available", "ssl-algorithm", is("ssl.secure.random.implementation"));
-        row("*", "(?:Invalid value .* for configuration )?Could not read properties from file .*|Path .* (?:is not absolute|does not exist)", "config-provider-file", is("config.providers"));
+        row("*", "(?:Invalid value .* for configuration )?Could not read properties from file .*|Path .* (?:is not absolute|does not exist)|Path is not supported for EnvVarConfigProvider.*", "config-provider-file", is("config.providers"));
         row("IllegalArgumentException", "Invalid name->.*", "client-id-not-a-jmx-name", is("client.id"));
         row("ConfigException", "Not able to determine the (serializer|list|inner|deserializer|serde).* class because it was neither passed.*", "not-instantiable",
             (matcher, config) -> Keys.listSerialization(config));
