@@ -15,7 +15,7 @@ use super::{
     vary::{Range, Variation},
     window::{Verdict, Window},
 };
-use crate::{analysis::finding::Severity, base::version::VersionSet};
+use crate::{analysis::finding::Severity, base::sort::Sort, base::version::VersionSet};
 
 /// The answer.
 #[derive(Debug, Clone)]
@@ -140,7 +140,7 @@ impl Answer {
         notes.extend(vary.iter().filter_map(Range::doubt).map(Note::warning));
         notes.extend(sources.conflicts());
         notes.extend(doubts(&inputs, sample.as_ref()));
-        notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
+        notes.order_by_key(|note| std::cmp::Reverse(note.severity));
         let timeout = sources.time(InputName::Timeout);
         Ok(Self {
             pipeline,
@@ -189,7 +189,7 @@ impl Answer {
     /// Takes more that there is to tell.
     pub fn tell(&mut self, notes: impl IntoIterator<Item = Note>) {
         self.notes.extend(notes);
-        self.notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
+        self.notes.order_by_key(|note| std::cmp::Reverse(note.severity));
     }
 
     /// Whether the other says the same, of other releases.

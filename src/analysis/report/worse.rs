@@ -9,6 +9,7 @@ use super::{
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::suppress::{By, Suppressed},
+    base::sort::Sort,
 };
 
 /// Moves the findings that were there before, and were at least as bad, to the suppressed ones; says how
@@ -25,7 +26,7 @@ pub fn keep_worse(
     }
     // The mildest one that is bad enough comes last, so that the worse ones remain for other findings.
     for earlier in left.values_mut() {
-        earlier.sort_by(|a, b| b.cmp(a));
+        earlier.order_by(|a, b| b.cmp(a));
     }
     let (report, base) = now;
     let functions = report.functions();

@@ -9,6 +9,7 @@ use std::{
 };
 
 use super::interface::{DirEntry, FileKind, FileSystem, MAX_FILE_SIZE};
+use crate::base::sort::Sort;
 use crate::base::source::plain;
 
 /// Files held in memory. Directories exist as far as they contain a file.
@@ -59,7 +60,7 @@ impl FileSystem for Memory {
             return below;
         }
         entries.extend(below.unwrap_or_default());
-        entries.sort_by(|a, b| a.path.as_os_str().cmp(b.path.as_os_str()));
+        entries.order_by(|a, b| a.path.as_os_str().cmp(b.path.as_os_str()));
         entries.dedup_by(|a, b| a.path.as_os_str() == b.path.as_os_str());
         Ok(entries)
     }

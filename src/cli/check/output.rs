@@ -11,6 +11,7 @@ use super::{CheckArgs, FormatSpec};
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::report::Report,
+    base::sort::Sort,
     cli::{Error, Terminal},
     engine::lint::{GateResult, Notices, Run},
     render::{
@@ -124,7 +125,7 @@ fn statistics(args: &CheckArgs, report: &Report, look: Look, out: &mut dyn Write
         *counts.entry((finding.rule, finding.severity)).or_default() += 1;
     }
     let mut counts: Vec<_> = counts.into_iter().collect();
-    counts.sort_by_key(|((rule, _), count)| (std::cmp::Reverse(*count), *rule));
+    counts.order_by_key(|((rule, _), count)| (std::cmp::Reverse(*count), *rule));
     if !counts.is_empty() {
         let rows = counts
             .into_iter()

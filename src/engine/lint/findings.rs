@@ -21,6 +21,7 @@ use crate::{
     analysis::report::Reach,
     analysis::rule::{Violation, under_profile},
     analysis::suppress::{self, Suppressed},
+    base::sort::Sort,
     base::source::Span,
     workspace::project::ALWAYS_ISOLATED,
 };
@@ -153,7 +154,7 @@ fn merge_repeats(mut all: Vec<Found>, files: &[LoadedFile]) -> Vec<Found> {
     if all.len() < 2 {
         return all;
     }
-    all.sort_by_key(|found| {
+    all.order_by_key(|found| {
         let (file, severity) =
             (&files[found.client.file], std::cmp::Reverse(found.violation.finding.severity));
         // The help of an application's own client fits its files better than that of its container.

@@ -21,6 +21,7 @@ use crate::{
     analysis::rule::{
         BrokerFacts, File, Options, Violation, check_against_broker, check_application, check_group,
     },
+    base::sort::Sort,
     base::source::plain,
     base::vfs::FileKind,
     input::document::Reader,
@@ -59,7 +60,7 @@ impl<'a> Group<'a> {
             groups.extend(context.pipelines.groups().map(|(paths, facts)| {
                 let mut members: Vec<usize> =
                     paths.iter().filter_map(|path| by_path.get(path).copied()).collect();
-                members.sort_by_key(|index| &files[*index].task.input.shown);
+                members.order_by_key(|index| &files[*index].task.input.shown);
                 members.dedup();
                 Self::Files(members, facts)
             }));
@@ -116,7 +117,7 @@ fn applications(files: &[LoadedFile]) -> impl Iterator<Item = Vec<ClientId>> {
         }
     }
     for clients in applications.values_mut() {
-        clients.sort_by_key(|id| &files[id.file].task.input.shown);
+        clients.order_by_key(|id| &files[id.file].task.input.shown);
     }
     applications.into_values().filter(|clients| clients.iter().any(|id| id.file != clients[0].file))
 }
@@ -128,7 +129,7 @@ fn by_directory(files: &[LoadedFile]) -> BTreeMap<&std::ffi::OsStr, Vec<usize>> 
         directories.entry(file.directory().as_os_str()).or_default().push(index);
     }
     for members in directories.values_mut() {
-        members.sort_by_key(|index| &files[*index].task.input.shown);
+        members.order_by_key(|index| &files[*index].task.input.shown);
     }
     directories
 }

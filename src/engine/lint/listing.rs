@@ -18,6 +18,7 @@ use crate::{
         report::NotChecked,
         rule::{BrokerFacts, ListedClient},
     },
+    base::sort::Sort,
     base::vfs::Disk,
     input::document::Document,
     kafka::Role,
@@ -79,7 +80,7 @@ pub(crate) fn list_deployed(
             deployed.push(DeployedClient { listed, roles, own: with_task(id), worker, brokers });
         }
     }
-    deployed.sort_by(|a, b| a.listed.path.cmp(&b.listed.path));
+    deployed.order_by(|a, b| a.listed.path.cmp(&b.listed.path));
     Ok((deployed, is_complete))
 }
 

@@ -16,6 +16,7 @@ use super::{
     walk::visible_files,
 };
 use crate::{
+    base::sort::Sort,
     base::source::{plain, slashed},
     base::spoken::counted,
     base::vfs::{FileSystem, Listed, Memory},
@@ -203,7 +204,7 @@ fn add_dependents(
     }
     found.errors.append(&mut errors);
     found.inputs.append(&mut inputs);
-    found.inputs.sort_by(|a, b| a.shown.cmp(&b.shown));
+    found.inputs.order_by(|a, b| a.shown.cmp(&b.shown));
     found.inputs.dedup_by(|a, b| a.shown == b.shown);
 }
 

@@ -25,6 +25,7 @@ use crate::{
     analysis::finding::{FileId, Finding},
     analysis::report::{JudgedFile, NotChecked, Report},
     analysis::rule::ListedClient,
+    base::sort::Sort,
     base::source::slashed,
     base::version::VersionSet,
     input::document::{Document, Place},
@@ -146,7 +147,7 @@ impl Pass {
         let (files, dependents) = (&inventory.files, inventory.dependents());
         let mentioned = mentioned_files(findings);
         let mut order: Vec<usize> = (0..files.len()).collect();
-        order.sort_by_key(|index| &files[*index].task.input.shown);
+        order.order_by_key(|index| &files[*index].task.input.shown);
         let mut ids = vec![None; files.len()];
         for index in order {
             let file = &files[index];

@@ -3,6 +3,7 @@
 use super::query::Query;
 use crate::{
     analysis::{finding::Severity, rule::ListedClient},
+    base::sort::Sort,
     txn_window::{
         driver::Driver,
         inputs::{DEFAULT_BROKER_MAX, DEFAULT_SWEEP, InputName},
@@ -69,7 +70,7 @@ impl Overview {
         notes.retain(|note| {
             note.rule.is_none() || !note.about.is_some_and(|input| sources.overrules_a_file(input))
         });
-        notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
+        notes.order_by_key(|note| std::cmp::Reverse(note.severity));
         Self {
             client,
             driver,

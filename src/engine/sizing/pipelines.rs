@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use super::{error::Error, options::Sizing};
 use crate::{
+    base::sort::Sort,
     base::source::slashed,
     engine::lint::Lookup,
     workspace::project::{Layer, Pipeline},
@@ -58,7 +59,7 @@ impl Sizing {
                 known,
             });
         }
-        all.sort_by(|one, other| one.pipeline.name.cmp(&other.pipeline.name));
+        all.order_by(|one, other| one.pipeline.name.cmp(&other.pipeline.name));
         let one_by_one = self.said.producer.is_none();
         Ok(all
             .into_iter()

@@ -9,6 +9,7 @@ use crate::{
         report::{JudgedFile, Report},
         rule::File,
     },
+    base::sort::Sort,
     base::version::{Version, VersionSet},
     engine::lint::{Brokers, ClientFrom, Clients, Context, Error, Notices, Reading, Scope, Task},
     input::document::{Document, Host},
@@ -95,7 +96,7 @@ impl Diff {
                 listed.push((position, file));
             }
         }
-        listed.sort_by_key(|(position, _)| *position);
+        listed.order_by_key(|(position, _)| *position);
         let files = listed.into_iter().enumerate().map(|(index, (_, file))| {
             file.id = FileId(index);
             JudgedFile::new(

@@ -9,6 +9,7 @@ use crate::{
         definition::{Predicate, Rule},
         rule, rules,
     },
+    base::sort::Sort,
     base::version::{Family, Version},
     kafka::{KeyId, key},
     model::effective::{By, Effective},
@@ -96,7 +97,7 @@ pub(super) fn changed<'a>(
     }
     let knew = |change: &KeyChange| written(from).any(|(_, entry)| entry == change.entry);
     changes.extend(unread.into_iter().filter(knew));
-    changes.sort_by_key(|change| (change.fate, change.entry));
+    changes.order_by_key(|change| (change.fate, change.entry));
     changes
 }
 

@@ -7,6 +7,7 @@ use super::run::Upgraded;
 use crate::{
     analysis::finding::{Edit, FileId},
     analysis::fix::{bytes_of, edited, verify},
+    base::sort::Sort,
     base::source::{Source, Span},
     base::version::Family,
     input::document::{Change, Document, NewEntry, Syntax},
@@ -69,7 +70,7 @@ impl Pinned {
         let document = changed(&self.document, changes.clone())
             .filter(|document| pins.iter().all(|pin| pin.is_in(document)))?;
         let source = self.document.source();
-        changes.sort_by_key(|change| change.span);
+        changes.order_by_key(|change| change.span);
         for edit in changes.into_iter().rev().map(|change| Edit::of(FileId(0), change)) {
             stretches.insert(edit.span.start, bytes_of(&edit, source).len().saturating_sub(edit.span.len()));
         }

@@ -4,6 +4,7 @@ use super::{
     languages::front_end,
     syntax::{Node, span},
 };
+use crate::base::sort::Sort;
 use crate::base::source::{Source, Span};
 
 /// The parts of a source file that are not plain code.
@@ -64,7 +65,7 @@ impl Literals {
                 }
             }
         }
-        found.fragments.sort_unstable_by_key(|fragment| fragment.text);
+        found.fragments.order_by_key(|fragment| fragment.text);
         Span::merge_overlapping(&mut found.errors);
         Some(found)
     }

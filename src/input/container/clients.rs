@@ -12,6 +12,7 @@ use super::{
     own_maps::handed_on,
 };
 use crate::{
+    base::sort::Sort,
     base::source::Span,
     input::document::{Host, Limit, Reader},
 };
@@ -47,7 +48,7 @@ pub(crate) fn clients_among<'a>(
     drop_taken(&mut parts);
     drop_repeated(&mut parts);
     // Of an application several clients are made, and others know brokers by their place.
-    parts.sort_by_key(|part| part.place.reader == Some(Reader::Application));
+    parts.order_by_key(|part| part.place.reader == Some(Reader::Application));
     tell_brokers(&mut parts);
     count_brokers(&mut parts);
     tell_workers(&mut parts);

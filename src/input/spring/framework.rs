@@ -11,6 +11,7 @@ use super::{
     profiles, stream,
 };
 use crate::{
+    base::sort::Sort,
     input::client::Setting,
     input::config_source::{
         Bound, ClientDraft, Context, Definition, Environment, Framework, Versions, is_for_other_role, relaxed,
@@ -49,7 +50,7 @@ impl Framework for Spring {
                 }
             }
         }
-        clients.sort_by_key(|client| client.role);
+        clients.order_by_key(|client| client.role);
         Bound { clients, problems: binder.failures.into_inner() }
     }
 }

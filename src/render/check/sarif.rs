@@ -18,6 +18,7 @@ use crate::{
     analysis::report::{NotChecked, Report, SecretsOf},
     analysis::rule,
     analysis::suppress::{By, Suppressed},
+    base::sort::Sort,
     base::source::{Position, Span},
     render::{OneByOne, escaped, write_json},
 };
@@ -58,7 +59,7 @@ pub(crate) fn write_for_code_scanning(report: &Report, out: &mut dyn Write) -> i
     const MAX_RESULTS: usize = 5000;
     let mut all: Vec<_> =
         report.findings.iter().map(|finding| (finding, None)).zip(fingerprints(report)).collect();
-    all.sort_by_key(|((finding, _), _)| std::cmp::Reverse(finding.severity));
+    all.order_by_key(|((finding, _), _)| std::cmp::Reverse(finding.severity));
     all.truncate(MAX_RESULTS);
     write_log(report, all, out)?;
     Ok(report.findings.len().saturating_sub(MAX_RESULTS))

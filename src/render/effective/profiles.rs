@@ -2,6 +2,7 @@
 
 use super::{ClientOfFile, Run, words};
 use crate::{
+    base::sort::Sort,
     base::source::Span,
     input::{document::Document, reader::is_source_code},
     kafka::Role,
@@ -31,7 +32,7 @@ pub(crate) fn sort_by_client<'a, T>(items: Vec<T>, client: impl Fn(&T) -> (&'a D
     };
     let described: Vec<_> = items.iter().map(describe).collect();
     let mut order: Vec<usize> = (0..items.len()).collect();
-    order.sort_by_key(|index| described[*index].1);
+    order.order_by_key(|index| described[*index].1);
     let mut bases = std::collections::HashMap::new();
     let mut keys = vec![(0, false); items.len()];
     for index in order {
@@ -40,7 +41,7 @@ pub(crate) fn sort_by_client<'a, T>(items: Vec<T>, client: impl Fn(&T) -> (&'a D
         keys[index] = (if has_profile { base } else { index }, has_profile);
     }
     let mut keyed: Vec<_> = keys.into_iter().zip(items).collect();
-    keyed.sort_by_key(|(key, _)| *key);
+    keyed.order_by_key(|(key, _)| *key);
     keyed.into_iter().map(|(_, item)| item).collect()
 }
 

@@ -9,6 +9,7 @@ use std::io::{self, Write};
 pub(crate) use self::{json::GuaranteesJson, tables::write_changes};
 use super::{Look, write_json};
 use crate::analysis::rule::ListedClient;
+use crate::base::sort::Sort;
 
 /// The formats of the inventory.
 #[derive(Clone, Copy)]
@@ -58,7 +59,7 @@ pub(super) fn merge_profiles(mut clients: Vec<ListedClient>) -> Vec<ListedClient
             None => rows.push(client),
         }
     }
-    rows.sort_by(|a, b| (&a.path, a.line).cmp(&(&b.path, b.line)));
+    rows.order_by(|a, b| (&a.path, a.line).cmp(&(&b.path, b.line)));
     rows
 }
 

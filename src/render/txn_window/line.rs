@@ -4,6 +4,7 @@
 use anstyle::{AnsiColor, Style};
 
 use super::labels::Label;
+use crate::base::sort::Sort;
 use crate::txn_window::{answer::Answer, millis::Millis};
 
 /// What a point on the line is. In ascending order of what shows where two fall on one column.
@@ -82,7 +83,7 @@ pub fn points(answer: &Answer) -> Vec<Point> {
     marked.retain(|(value, mark)| {
         *value >= Millis::ZERO && !(*mark == Mark::Default && answer.is_timeout_unknown())
     });
-    marked.sort_by_key(|(value, mark)| (*value, std::cmp::Reverse(*mark)));
+    marked.order_by_key(|(value, mark)| (*value, std::cmp::Reverse(*mark)));
     let mut points: Vec<Point> = Vec::new();
     for (value, mark) in marked {
         match points.last_mut().filter(|point| point.value == value) {

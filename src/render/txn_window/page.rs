@@ -10,6 +10,7 @@ use super::{
     text::{Statement, colour, statements},
     words,
 };
+use crate::base::sort::Sort;
 use crate::txn_window::{
     advice::Advice,
     answer::Answer,
@@ -87,7 +88,7 @@ fn remarks(answer: &Answer) -> Vec<(&'static str, String)> {
     );
     notes.extend(words::default_value(answer).map(Note::info));
     notes.push(Note::info(answer.restart_buys()));
-    notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
+    notes.order_by_key(|note| std::cmp::Reverse(note.severity));
     let row = |note: &Note| {
         let help = note.help.as_ref().map(|help| format!("; {help}")).unwrap_or_default();
         (note.severity.name(), note.line() + &help)

@@ -8,6 +8,7 @@ pub use crate::compat::presets::PRESETS;
 use crate::{
     analysis::finding::Severity,
     analysis::rule::{RuleSet, definition::Status, rule, rules},
+    base::sort::Sort,
     input::assembly::{InputKind, Inputs},
 };
 
@@ -98,7 +99,7 @@ impl Preset {
             let mut set = RuleSet::NONE;
             self.rules().filter_map(|(id, _)| rule(id)).for_each(|rule| set.set(rule, true));
             let mut most: Vec<_> = self.rules().collect();
-            most.sort_unstable_by_key(|(id, _)| *id);
+            most.order_by_key(|(id, _)| *id);
             Known { set, most }
         })
     }

@@ -13,6 +13,7 @@ use super::{
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::rule::{Rule, RuleSet, definition::Status, former_ids::FormerId, rule, rules},
+    base::sort::Sort,
 };
 
 /// The rules that are asked about a file, and how bad their findings are.
@@ -70,7 +71,7 @@ impl Selection {
             .filter_map(|(name, level)| Some((RuleSet::named(name)?, level.value)));
         let mut named: Vec<(RuleSet, Severity)> = named.collect();
         // What is said of one rule counts more than what is said of its group.
-        named.sort_by_key(|(rules, _)| rules.iter().count());
+        named.order_by_key(|(rules, _)| rules.iter().count());
         let severities =
             named.iter().flat_map(|(rules, level)| rules.iter().map(|rule| (rule.id, *level))).collect();
         let former_severities = settings

@@ -8,6 +8,7 @@ use super::{
     value::Value,
 };
 use crate::{
+    base::sort::Sort,
     input::code::{
         ir::{Name, Unit},
         keys::{BOOTSTRAP_SERVERS, CONNECTOR_CLASS, is_delivery_key},
@@ -81,7 +82,7 @@ impl Machine<'_> {
                 _ => None,
             }));
         }
-        keys.sort_by(|a, b| (a.span, a.source.name()).cmp(&(b.span, b.source.name())));
+        keys.order_by(|a, b| (a.span, a.source.name()).cmp(&(b.span, b.source.name())));
         keys.dedup();
         keys.into()
     }
