@@ -101,7 +101,8 @@ impl<'a> Statement<'a> {
     }
 
     pub(super) fn has_word(self, words: &[&str]) -> bool {
-        self.words().any(|word| words.contains(&word))
+        // Searching is much faster than splitting, and most statements have none of the words.
+        words.iter().any(|word| self.head().contains(word)) && self.words().any(|word| words.contains(&word))
     }
 
     /// The offset just after a word in its head.
