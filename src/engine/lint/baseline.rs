@@ -7,7 +7,7 @@ use std::{
     sync::Arc,
 };
 
-use super::{Error, Notices, Unheard, applied::Lookup, run::Run};
+use super::{Error, Notices, applied::Lookup, run::Run};
 use crate::{
     analysis::fix::write_new,
     analysis::report::{Base, Baseline, DEFAULT_FILE, Known},
@@ -37,6 +37,15 @@ pub(super) enum Coverage {
     SomeRules,
     /// `--diff-base` left out the findings of a commit.
     NewFindings,
+}
+
+impl Coverage {
+    /// Tells whether a run has all findings of a rule. If a file disables the rule, they are not known to be gone.
+    fn rules_of(self, run: &Run) -> impl Fn(&str) -> bool + Copy + use<> {
+        let rules =
+            run.tasks.iter().fold(RuleSet::ALL, |rules, task| rules.and(task.applied.selection.rules));
+        move |id| self != Self::NewFindings && rule(id).is_some_and(|rule| rules.contains(rule))
+    }
 }
 
 impl Baselines {
@@ -84,18 +93,19 @@ impl Baselines {
                 notices.note(&format!("--tracked hides {}; add it to git", slashed(path)));
             }
         }
-        let apply = |path: &PathBuf, run: &mut Run, notices: &mut dyn Notices| {
-            let baseline = Self { known: Some(path.clone()), ..Self::default() };
-            baseline.apply_in(Arc::clone(files), coverage, run, here, notices)
-        };
+        let (files, ran) = (BaselineFiles { file_system: Arc::clone(files), here }, coverage.rules_of(run));
         // An entry is not stale because another baseline covers its finding, so each is compared with all findings.
-        for path in baselines.iter().filter(|_| coverage != Coverage::NewFindings) {
-            let (findings, suppressed) = (run.report.findings.clone(), run.report.suppressed.len());
-            apply(path, run, notices)?;
-            run.report.findings = findings;
-            run.report.suppressed.truncate(suppressed);
+        let mut covered = vec![false; run.report.findings.len()];
+        for path in &baselines {
+            let comparison =
+                files.read(path)?.ok_or_else(|| missing(path))?.compare(&run.report, &files.base(path), ran);
+            covered.iter_mut().zip(comparison.covered).for_each(|(by_any, by_this)| *by_any |= by_this);
+            if coverage != Coverage::NewFindings {
+                tell_stale(path, &comparison.stale, notices);
+            }
         }
-        baselines.iter().try_for_each(|path| apply(path, run, &mut Unheard))
+        Baseline::suppress(&mut run.report, &covered);
+        Ok(())
     }
 
     fn apply_in(
@@ -107,12 +117,8 @@ impl Baselines {
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
         let files = BaselineFiles { file_system, here };
-        // A finding of a rule that some file is not asked about is not known to be gone.
-        let rules =
-            run.tasks.iter().fold(RuleSet::ALL, |rules, task| rules.and(task.applied.selection.rules));
+        let ran = coverage.rules_of(run);
         let report = &mut run.report;
-        let ran =
-            |id: &str| coverage != Coverage::NewFindings && rule(id).is_some_and(|rule| rules.contains(rule));
         let known =
             self.known.as_ref().map(|path| files.read(path).map(|known| (path, known))).transpose()?;
         match known {
@@ -125,9 +131,7 @@ impl Baselines {
                     Ok(())
                 }
             }
-            Some((path, None)) if !self.write => {
-                Err(Error::NoSuchPath { path: slashed(path), named: path.clone() })
-            }
+            Some((path, None)) if !self.write => Err(missing(path)),
             _ if self.write => {
                 let path = self
                     .target
@@ -166,6 +170,10 @@ impl Baselines {
         ));
         Ok(())
     }
+}
+
+fn missing(path: &Path) -> Error {
+    Error::NoSuchPath { path: slashed(path), named: path.into() }
 }
 
 /// Says what is known and was not found.

@@ -83,6 +83,14 @@ pub enum BaselineError {
 /// The version of the file.
 const VERSION: u32 = 1;
 
+/// How a baseline matches the findings of a report.
+pub(crate) struct Comparison {
+    /// For each finding, whether an entry covers it.
+    pub(crate) covered: Vec<bool>,
+    /// The entries whose findings are gone.
+    pub(crate) stale: Vec<Known>,
+}
+
 impl Baseline {
     /// Reads the text of a baseline.
     ///
@@ -125,25 +133,31 @@ impl Baseline {
     /// found: in the files of the report, of rules that `ran`, and in files that are gone. Of the rest it is
     /// not known.
     pub fn apply(&self, report: &mut Report, base: &Base, ran: impl Fn(&str) -> bool) -> Vec<Known> {
+        let Comparison { covered, stale } = self.compare(report, base, ran);
+        Self::suppress(report, &covered);
+        stale
+    }
+
+    /// Matches the entries with the findings of a report. `ran` says whether a rule was checked.
+    pub(crate) fn compare(&self, report: &Report, base: &Base, ran: impl Fn(&str) -> bool) -> Comparison {
         let mut left = self.entries.clone();
-        let mut kept = Vec::new();
-        let known = known(report, base);
-        let covered = matching::cover(&mut left, report, base, &known);
-        for (finding, is_covered) in std::mem::take(&mut report.findings).into_iter().zip(covered) {
-            if is_covered {
-                report.suppressed.push(Suppressed { finding, by: By::Baseline, reason: None });
-            } else {
-                kept.push(finding);
-            }
-        }
-        report.findings = kept;
+        let covered = matching::cover(&mut left, report, base, &known(report, base));
         let looked_at = base.looked_at(report);
         let is_stale =
             |known: &Known| if looked_at.contains(&known.path) { ran(&known.rule) } else { !base.has(known) };
-        left.into_iter()
-            .flat_map(|(known, count)| std::iter::repeat_n(known, count))
-            .filter(is_stale)
-            .collect()
+        let unused = left.into_iter().flat_map(|(known, count)| std::iter::repeat_n(known, count));
+        Comparison { covered, stale: unused.filter(is_stale).collect() }
+    }
+
+    /// Moves the findings that baselines cover to the report's suppressed ones.
+    pub(crate) fn suppress(report: &mut Report, covered: &[bool]) {
+        for (finding, is_covered) in std::mem::take(&mut report.findings).into_iter().zip(covered) {
+            if *is_covered {
+                report.suppressed.push(Suppressed { finding, by: By::Baseline, reason: None });
+            } else {
+                report.findings.push(finding);
+            }
+        }
     }
 
     /// Without what is stale.
