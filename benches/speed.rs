@@ -1,0 +1,175 @@
+//! Compares the CPU time of whole runs with that of programs that do the unavoidable work.
+//!
+//! `cargo bench --profile dist --bench speed -- [BINARY…] [DIRECTORY…]`
+//!
+//! Each binary gets a column; the default is this build. The directories are checked one by one, and their times
+//! are summed. They need `rg`.
+#![allow(clippy::unwrap_used, clippy::print_stdout, reason = "a benchmark prints, and may panic")]
+
+use std::{
+    env, fs,
+    path::{Path, PathBuf},
+    process::{Command, Stdio},
+};
+
+use nix::sys::{
+    resource::{UsageWho, getrusage},
+    time::TimeValLike,
+};
+use tempfile::TempDir;
+
+const PRODUCER: &str = include_str!("producer.properties");
+
+/// With these, a generated client has about 20 settings.
+const TUNING: &str = "\
+# Connections
+client.dns.lookup=use_all_dns_ips
+connections.max.idle.ms=180000
+metadata.max.age.ms=60000
+receive.buffer.bytes=65536
+reconnect.backoff.max.ms=5000
+reconnect.backoff.ms=100
+request.timeout.ms=20000
+retry.backoff.ms=200
+send.buffer.bytes=131072
+
+# Metrics
+metric.reporters=org.apache.kafka.common.metrics.JmxReporter
+metrics.num.samples=2
+metrics.recording.level=INFO
+metrics.sample.window.ms=30000
+";
+
+const EMPTY_PROGRAM: &str = "fn main() {}";
+
+const READING_PROGRAM: &str = r#"
+fn read(directory: &std::path::Path) {
+    for entry in std::fs::read_dir(directory).unwrap().map(Result::unwrap) {
+        if !entry.file_type().unwrap().is_dir() {
+            drop(std::fs::read(entry.path()));
+        } else if entry.file_name() != ".git" {
+            read(&entry.path());
+        }
+    }
+}
+fn main() { read(".".as_ref()) }
+"#;
+
+const CHECK_DIRECTORY: &[&str] = &["check", ".", "--format", "json", "--fail-on", "never"];
+
+/// A program and its arguments.
+type Program<'a> = (&'a Path, &'a [&'a str]);
+
+fn main() {
+    let paths =
+        env::args().skip(1).filter(|arg| arg != "--bench").map(|arg| fs::canonicalize(&arg).expect(&arg));
+    let (directories, mut binaries): (Vec<_>, Vec<_>) = paths.partition(|path| path.is_dir());
+    if binaries.is_empty() {
+        binaries.push(env!("CARGO_BIN_EXE_ackward").into());
+    }
+    let temporary = TempDir::new().unwrap();
+    let (single, generated) = (temporary.path().join("single"), temporary.path().join("generated"));
+    write(&single.join("producer.properties"), &format!("{PRODUCER}acks=1\n"));
+    generate(&generated);
+
+    let check_file = &["check", "producer.properties", "--client", "3.9.1", "--fail-on", "never"];
+    // This must be the first child, because the system reports only the largest one so far.
+    cpu_time((&binaries[0], check_file), &single);
+    let peak_kib = getrusage(UsageWho::RUSAGE_CHILDREN).unwrap().max_rss();
+    println!("{}: {peak_kib} KiB for one file", binaries[0].display());
+
+    let empty = compile(&temporary.path().join("empty"), EMPTY_PROGRAM);
+    let reading = compile(&temporary.path().join("reading"), READING_PROGRAM);
+    let compare = |title: &str, reference: Program<'_>, args: &[&str], directories: &[PathBuf], runs| {
+        let programs: Vec<_> =
+            [reference].into_iter().chain(binaries.iter().map(|path| (&**path, args))).collect();
+        let times = summed_medians(&programs, directories, runs);
+        print!("{title:<48}{:>9.1} ms", times[0] * 1e3);
+        times[1..].iter().for_each(|time| print!("{:>8.2}x", time / times[0]));
+        println!();
+    };
+    compare("one file, against an empty program", (&empty, &[]), check_file, &[single], 301);
+    compare("generated files, against reading them", (&reading, &[]), CHECK_DIRECTORY, &[generated], 15);
+    if !directories.is_empty() {
+        let search: Program<'_> = ("rg".as_ref(), &["-il", "kafka", "."]);
+        compare("the directories, against rg -il kafka", search, CHECK_DIRECTORY, &directories, 3);
+        compare("the directories, against reading them", (&reading, &[]), CHECK_DIRECTORY, &directories, 3);
+    }
+}
+
+/// Writes 4,000 files: 40 % producers, 30 % consumers, 10 % Connect workers, and texts unrelated to Kafka.
+fn generate(root: &Path) {
+    write(&root.join("ackward.toml"), "client = \"3.9.1\"\n");
+    for n in 0..4_000 {
+        let text = match n % 10 {
+            0 if n % 50 == 0 => format!("{PRODUCER}{TUNING}acks=1\n"),
+            0..4 => format!("{PRODUCER}{TUNING}transactional.id=orders-{n}\n"),
+            4..7 => format!(
+                "bootstrap.servers=broker-1:9092\ngroup.id=group-{n}\nisolation.level=read_committed\n\
+                 enable.auto.commit=false\nmax.poll.records={n}\n{TUNING}"
+            ),
+            7 => format!(
+                "bootstrap.servers=broker-1:9092\ngroup.id=connect-{n}\noffset.storage.topic=offsets-{n}\n\
+                 key.converter=org.apache.kafka.connect.json.JsonConverter\nproducer.linger.ms=20\n{TUNING}"
+            ),
+            _ => format!("message=text number {n} of the application\n").repeat(20),
+        };
+        write(&root.join(format!("service-{}/file-{n}.properties", n / 50)), &text);
+    }
+}
+
+fn write(path: &Path, text: &str) {
+    fs::create_dir_all(path.parent().unwrap()).unwrap();
+    fs::write(path, text).unwrap();
+}
+
+fn compile(program: &Path, source: &str) -> PathBuf {
+    let file = program.with_extension("rs");
+    write(&file, source);
+    assert!(Command::new("rustc").args(["-O", "-o"]).args([program, &file]).status().unwrap().success());
+    program.into()
+}
+
+/// For each program, the sum of its median times in the directories. The programs take turns, so that changes in
+/// the machine's load affect all of them.
+fn summed_medians(programs: &[Program<'_>], directories: &[PathBuf], runs: usize) -> Vec<f64> {
+    let mut sums = vec![0.0; programs.len()];
+    for directory in directories {
+        let mut samples = vec![Vec::new(); programs.len()];
+        for _ in 0..runs {
+            samples
+                .iter_mut()
+                .zip(programs)
+                .for_each(|(times, program)| times.push(cpu_time(*program, directory)));
+        }
+        for (sum, times) in sums.iter_mut().zip(&mut samples) {
+            times.sort_by(f64::total_cmp);
+            *sum += times[runs / 2];
+        }
+    }
+    sums
+}
+
+/// The user and system time of one run, in seconds.
+fn cpu_time((program, args): Program<'_>, directory: &Path) -> f64 {
+    let microseconds = || {
+        let usage = getrusage(UsageWho::RUSAGE_CHILDREN).unwrap();
+        (usage.user_time() + usage.system_time()).num_microseconds()
+    };
+    let before = microseconds();
+    let mut command = Command::new(program);
+    command
+        .args(args)
+        .current_dir(directory)
+        .stdin(Stdio::null())
+        .stdout(Stdio::null())
+        .stderr(Stdio::null());
+    let status = command.status().unwrap_or_else(|error| panic!("{}: {error}", program.display()));
+    assert!(
+        matches!(status.code(), Some(0..=2)),
+        "{} in {}: {status}",
+        program.display(),
+        directory.display()
+    );
+    f64::from(u32::try_from(microseconds() - before).unwrap()) / 1e6
+}
