@@ -1,8 +1,7 @@
 //! A file → what applies to it: flags first, then its project's configuration, then its build files.
 
 use std::{
-    cmp::Reverse,
-    collections::{BTreeMap, BTreeSet},
+    collections::BTreeSet,
     path::{Path, PathBuf},
     sync::{Arc, Mutex, PoisonError},
 };
@@ -16,7 +15,7 @@ use crate::{
     analysis::finding::Severity,
     analysis::rule::Requirement,
     base::source::{Source, escaped, plain},
-    base::spoken::{and_more, counted, counted_were},
+    base::spoken::and_more,
     base::version::{Family, VersionSet},
     base::vfs::{Disk, FileSystem, Memory},
     input::client::{Client, Library, ReleaseSource},
@@ -25,9 +24,6 @@ use crate::{
     workspace::build_files::{Detector, Says},
     workspace::project::{self, ALWAYS_ISOLATED, By, Project, Projects, Said, Selection, Settings},
 };
-
-/// How many groups of files with the same releases are told apart in a note.
-const TOLD_APART: usize = 3;
 
 /// What applies to a file.
 #[derive(Clone, Debug)]
@@ -139,7 +135,7 @@ impl Applied {
     }
 
     /// The releases of a file's clients that are guessed, if any are.
-    fn guessed_releases(&self, document: &Document) -> Option<ReadAs> {
+    pub(super) fn guessed_releases(&self, document: &Document) -> Option<ReadAs> {
         let parts = document.parts().iter().chain(document.parts().is_empty().then_some(document));
         let guessed = parts.filter(|part| self.is_release_guessed(part)).map(|part| self.read_as_in(part));
         guessed.reduce(|union, next| union.union(&next))
@@ -410,81 +406,47 @@ impl Lookup {
         Arc::new(Applied { clients, partial, client_because, client_from, ..Applied::clone(&applied) })
     }
 
+    /// Warns if `ackward.toml` sets a release that the build of a Java client certainly does not use. The defaults
+    /// of the wrong release may give a guarantee that the client lacks.
+    pub(super) fn warn_if_build_differs(
+        &self,
+        input: &Input,
+        applied: &Applied,
+        document: &Document,
+        notices: &mut dyn Notices,
+    ) {
+        let (By::Line(..), ClientFrom::Settings) = (&applied.settings.client.by, applied.client_from) else {
+            return;
+        };
+        let uses_build = |part: &Document| {
+            part.family() == Family::Java && part.reader() != Some(Reader::Broker) && part.release().is_none()
+        };
+        let mut parts = document.parts().iter().chain(document.parts().is_empty().then_some(document));
+        if ALWAYS_ISOLATED || self.isolated || !applied.partial.is_empty() || !parts.any(uses_build) {
+            return;
+        }
+        let path = input.path(&self.here);
+        let mut detector = self.detector.lock().unwrap_or_else(PoisonError::into_inner);
+        let Some(detected) = detector.detect(path.parent().unwrap_or(&self.here), &applied.project.top)
+        else {
+            return;
+        };
+        let built = Clients::of_evidence(&detected, detected.because_in(&*self.file_system, &self.here));
+        if !built.assumed && built.set.difference(applied.clients) == built.set {
+            let text = format!(
+                "{} sets the client to {}, but a build uses {} ({}); remove `client` to use each build's release",
+                applied.client_because,
+                applied.clients.titled(),
+                built.set.titled(),
+                built.because
+            );
+            self.once(&text, |text| notices.warning(text));
+        }
+    }
+
     fn once(&self, text: &str, say: impl FnOnce(&str)) {
         if self.said.lock().unwrap_or_else(PoisonError::into_inner).insert(text.to_owned()) {
             say(text);
         }
     }
-}
-
-/// Prints which releases the files were read as, unless a flag or the project's configuration specifies them.
-pub fn say_releases(files: impl Iterator<Item = ReadAs>, notices: &mut dyn Notices) {
-    let notes = release_notes(files);
-    notes.iter().take(TOLD_APART).for_each(|note| notices.note(note));
-    if notes.len() > TOLD_APART {
-        let more = notes.len() - TOLD_APART;
-        notices.note(&format!("other files use the releases from {}", counted(more, "more build file")));
-    }
-}
-
-/// Prints the notes about the releases of checked files.
-pub(super) fn report_releases<'a>(
-    files: impl Iterator<Item = (&'a Applied, &'a Document)> + Clone,
-    detail: Detail,
-    notices: &mut dyn Notices,
-) {
-    let read_as = |(applied, document): (&Applied, &Document)| applied.read_as_in(document);
-    match detail {
-        Detail::Grouped => say_releases(files.map(read_as), notices),
-        Detail::Full => release_notes(files.map(read_as)).iter().for_each(|note| notices.note(note)),
-        Detail::Brief => {
-            let guessed: Vec<ReadAs> =
-                files.clone().filter_map(|(applied, document)| applied.guessed_releases(document)).collect();
-            let releases = guessed.iter().map(|file| file.clients).fold(VersionSet::NONE, VersionSet::union);
-            let count = guessed.len();
-            match &release_notes(guessed.into_iter())[..] {
-                [] if files.into_iter().any(has_guessed_broker) => {
-                    notices.note("the release of a broker is unknown, so the newest is assumed");
-                }
-                [] => {}
-                [only] => notices.note(only),
-                _ => notices.note(&format!(
-                    "{count} files were read as {}, which is a guess (-v shows why); set the release with \
-                     --client or in ackward.toml",
-                    releases.titled()
-                )),
-            }
-        }
-    }
-}
-
-fn has_guessed_broker((applied, document): (&Applied, &Document)) -> bool {
-    let is_unnamed = |part: &Document| part.reader() == Some(Reader::Broker) && part.release().is_none();
-    matches!(applied.client_from, ClientFrom::Nobody | ClientFrom::Unclear)
-        && document.parts().iter().chain([document]).any(is_unnamed)
-}
-
-/// One sentence for each release and its evidence, starting with the least certain.
-fn release_notes(files: impl Iterator<Item = ReadAs>) -> Vec<String> {
-    let mut groups: BTreeMap<(Reverse<ClientFrom>, String, Arc<str>), usize> = BTreeMap::new();
-    let files: Vec<ReadAs> = files.filter(|one| one.from != ClientFrom::Settings).collect();
-    for alike in files.chunk_by(|a, b| (a.from, a.clients, &a.because) == (b.from, b.clients, &b.because)) {
-        let one = &alike[0];
-        // Both get the same note.
-        let from = if one.from == ClientFrom::File { ClientFrom::BuildFiles } else { one.from };
-        *groups.entry((Reverse(from), one.clients.titled(), Arc::clone(&one.because))).or_default() +=
-            alike.len();
-    }
-    let notes = groups.into_iter().map(|((Reverse(from), clients, because), files)| {
-        let because = match from {
-            ClientFrom::Nobody => {
-                ", the newest known; choose another with --client or in ackward.toml (`ackward init`)".into()
-            }
-            ClientFrom::Unclear => format!(", {because}; specify it with --client or in ackward.toml"),
-            ClientFrom::TooOld => format!(", the newest known, though {because}"),
-            _ => format!(" ({because})"),
-        };
-        format!("{} read as {clients}{because}", counted_were(files, "file"))
-    });
-    notes.collect()
 }

@@ -4,12 +4,12 @@ use std::{io, sync::Arc};
 
 use super::{
     Error, Notices, Unheard,
-    applied::report_releases,
     brokers::Brokers,
     context::Context,
     fixes,
     mend::{Mending, write},
     parallel,
+    release_notices::report_releases,
     request::Request,
     run::{Pass, Run},
     scope::{Overrides, Scope},

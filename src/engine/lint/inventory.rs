@@ -210,7 +210,8 @@ impl Inventory {
             // `--role` describes the requested files only.
             Arc::make_mut(&mut applied).role = None;
         }
-        if runs_outside_application(&document, &classification) {
+        let is_outside_application = runs_outside_application(&document, &classification);
+        if is_outside_application {
             applied = request.lookup.without_application_release(&input, applied);
         }
         if logs::has_started_client(&document) {
@@ -232,6 +233,14 @@ impl Inventory {
         let mut file =
             LoadedFile { interest, is_claimed, ..LoadedFile::requested(task, document, classification) };
         file.affected.fill(interest == Interest::Requested);
+        if file.is_checked() && !is_outside_application && file.plain_role() != Some(Role::Broker) {
+            request.lookup.warn_if_build_differs(
+                &file.task.input,
+                &file.task.applied,
+                &file.document,
+                notices,
+            );
+        }
         self.files.push(file);
         Ok(())
     }

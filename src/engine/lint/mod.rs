@@ -48,6 +48,7 @@ mod patches;
 mod pipelines;
 mod project_info;
 mod reading;
+mod release_notices;
 mod request;
 mod run;
 mod scope;
@@ -60,7 +61,7 @@ mod test_paths;
 mod unclaimed;
 mod walk;
 
-pub use applied::{Applied, ClientFrom, Lookup, ReadAs, say_releases};
+pub use applied::{Applied, ClientFrom, Lookup, ReadAs};
 #[cfg(feature = "system")]
 pub use baseline::Baselines;
 pub use brokers::Brokers;
@@ -82,6 +83,7 @@ pub use patches::{Differences, Differing, Patches};
 pub(crate) use pipelines::Pipelines;
 pub use reading::Reading;
 pub(crate) use reading::load_clients;
+pub use release_notices::say_releases;
 pub use run::Run;
 pub use scope::{Overrides, Scope};
 #[cfg(feature = "lsp")]
