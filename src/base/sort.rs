@@ -1,6 +1,7 @@
-//! Stable sorting that is compiled once.
+//! Stable sorting and grouping that are compiled once.
 //!
-//! The standard library compiles a copy of its sort for each closure. These methods share one, which shortens the build.
+//! The standard library compiles a copy of its sort for each closure, and of its B-tree for each type of entry. These
+//! functions share one sort, which shortens the build.
 
 use std::cmp::Ordering;
 
@@ -19,6 +20,28 @@ impl<T> Sort<T> for [T] {
             self.swap(a, b);
         }
     }
+}
+
+/// The values of each key, sorted by key. The values keep their order.
+pub(crate) fn grouped<K: Ord, V>(pairs: impl IntoIterator<Item = (K, V)>) -> Vec<(K, Vec<V>)> {
+    let mut pairs = Vec::from_iter(pairs);
+    pairs.order_by(|a, b| a.0.cmp(&b.0));
+    let mut groups: Vec<(K, Vec<V>)> = Vec::new();
+    for (key, value) in pairs {
+        match groups.last_mut() {
+            Some((last, values)) if *last == key => values.push(value),
+            _ => groups.push((key, vec![value])),
+        }
+    }
+    groups
+}
+
+/// The items in ascending order, without duplicates.
+pub(crate) fn sorted_unique<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut items = Vec::from_iter(items);
+    items.order_by(T::cmp);
+    items.dedup();
+    items
 }
 
 /// The swaps that sort a slice, given a comparison of its elements by index.
@@ -46,6 +69,12 @@ fn sorting_swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn groups_are_sorted_and_keep_the_order_of_their_values() {
+        assert_eq!(grouped([('b', 2), ('a', 3), ('b', 1)]), [('a', vec![3]), ('b', vec![2, 1])]);
+        assert_eq!(sorted_unique([2, 1, 2]), [1, 2]);
+    }
 
     #[test]
     fn agrees_with_the_standard_stable_sort_on_all_short_inputs() {

@@ -4,6 +4,7 @@
 use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 
 use crate::{
+    base::sort::grouped,
     base::source::Source,
     input::client::{Problem, Setting, Value},
     input::config_source::{
@@ -186,12 +187,12 @@ impl<'a> Binder<'a> {
 }
 
 fn null_values(environment: &Environment) -> Vec<Problem> {
-    let winners: BTreeMap<&str, &Property> =
-        environment.under("kafka").iter().map(|found| (&*found.property.name, found.property)).collect();
+    let by_name =
+        grouped(environment.under("kafka").iter().map(|found| (&*found.property.name, found.property)));
+    let winners = by_name.into_iter().filter_map(|(_, mut properties)| properties.pop());
     let is_setting =
         |name: &str| name.match_indices('.').any(|(dot, _)| KeyId::named(&name[dot + 1..]).is_some());
-    let nulls =
-        winners.into_values().filter(|property| property.shape == Shape::Null && is_setting(&property.name));
+    let nulls = winners.filter(|property| property.shape == Shape::Null && is_setting(&property.name));
     let problem = |property: &Property| {
         property.problem("micronaut-value-null").with("key", &property.name).throwing("NullPointerException")
     };

@@ -1,7 +1,5 @@
 //! Code actions: the edits of `--fix`, `--unsafe-fixes` and `--add-suppressions`, verified in the same way.
 
-use std::collections::BTreeMap;
-
 use gen_lsp_types::{
     CodeAction, CodeActionKind, CodeActionParams, Diagnostic, OptionalVersionedTextDocumentIdentifier,
     TextDocumentEdit, TextDocumentIdentifier, TextEdit, WorkspaceEdit,
@@ -17,6 +15,7 @@ use crate::{
     analysis::fix,
     analysis::report::Report,
     analysis::suppress,
+    base::sort::grouped,
     base::source::{Encoding, Source, Span},
     input::reader,
     render::check::shown::Shown,
@@ -107,10 +106,7 @@ impl Builder<'_> {
 
     /// `None` if the edits change nothing in the editor, or would change an unrelated setting.
     fn workspace_edit(&self, edits: &[Edit], fixed: &[&Finding]) -> Option<WorkspaceEdit> {
-        let mut by_file: BTreeMap<FileId, Vec<Edit>> = BTreeMap::new();
-        for edit in edits {
-            by_file.entry(edit.file).or_default().push(edit.clone());
-        }
+        let by_file = grouped(edits.iter().map(|edit| (edit.file, edit.clone())));
         let files = by_file.iter().map(|(file, edits)| {
             let key = self.document.key_of(self.report.file(*file).source().name());
             Some((self.document.workspace.identify(&key), self.text_edits(*file, edits, fixed)?))

@@ -8,6 +8,7 @@ use super::{
     effective::role_name,
     list,
 };
+use crate::base::sort::Sort;
 use crate::kafka::{Client, Default, KeyId, Validator};
 
 /// Writes what a key is. `rules` are the ids of those about it.
@@ -71,7 +72,7 @@ fn classes(key: KeyId) -> Vec<&'static str> {
         }
     }
     classes.retain(|class| class.starts_with("org."));
-    classes.sort_unstable();
+    classes.order_by(Ord::cmp);
     classes.dedup();
     classes
 }

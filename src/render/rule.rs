@@ -1,9 +1,6 @@
 //! A rule → what it says, when it fires, why, and what is right and wrong; and the list of all rules.
 
-use std::{
-    collections::BTreeMap,
-    io::{self, Write},
-};
+use std::io::{self, Write};
 
 use anstyle::Style;
 use schemars::JsonSchema;
@@ -18,6 +15,7 @@ use crate::{
             Test,
         },
     },
+    base::sort::grouped,
     base::version::{Family, VersionSet},
     kafka::Role,
 };
@@ -116,10 +114,7 @@ pub fn write_list_json(rules: &[&Rule], out: &mut dyn Write) -> io::Result<()> {
 /// Writes every rule with what is wrong: a table where there is room for it, else two lines each. The groups
 /// come last.
 pub fn write_list(rules: &[&Rule], look: Look, out: &mut dyn Write) -> io::Result<()> {
-    let mut categories: BTreeMap<&str, Vec<&Rule>> = BTreeMap::new();
-    for rule in rules {
-        categories.entry(rule.category()).or_default().push(rule);
-    }
+    let categories = grouped(rules.iter().map(|rule| (rule.category(), *rule)));
     let bold = if look.color { Style::new().bold() } else { Style::new() };
     for (index, (category, members)) in categories.iter().enumerate() {
         let gap = if index == 0 { "" } else { "\n" };

@@ -1,7 +1,7 @@
 //! Renders the explanation of an error, and what the user's files have to do with it.
 
 use std::{
-    collections::{BTreeMap, BTreeSet, HashSet},
+    collections::{BTreeMap, HashSet},
     io::{self, Write},
 };
 
@@ -10,7 +10,7 @@ use crate::{
     analysis::report::{Report, Secrets},
     analysis::rule::{self, ListedClient},
     analysis::symptom::{Diagnosis, ErrorCode, Exposure, Symptom},
-    base::sort::Sort,
+    base::sort::{Sort, sorted_unique},
     base::source::escaped,
     base::spoken::counted,
     base::version::{Family, VersionSet},
@@ -96,7 +96,7 @@ pub(crate) fn write_findings(
     }
     section("unknown guarantees", shortened(unknown, MAX_OTHER_CLIENTS), look, out)?;
     section("ruled out", shortened(safe, MAX_OTHER_CLIENTS), look, out)?;
-    let gaps: BTreeSet<_> = report.not_checked.iter().map(|file| &file.path).collect();
+    let gaps = sorted_unique(report.not_checked.iter().map(|file| &file.path));
     section("not checked in full", gaps.iter().filter(|_| report.findings.is_empty()), look, out)
 }
 

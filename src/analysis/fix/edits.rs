@@ -347,7 +347,7 @@ pub(super) mod tests {
                     covered.push((span.start, span.end));
                 }
             }
-            covered.sort_unstable();
+            covered.order_by(Ord::cmp);
             let mut expected = Vec::new();
             let mut from = 0;
             for (start, end) in covered {

@@ -2,7 +2,7 @@
 
 use std::{
     borrow::Cow,
-    collections::{BTreeMap, HashSet},
+    collections::{HashMap, HashSet},
 };
 
 use super::{
@@ -30,13 +30,13 @@ pub struct Secrets {
 /// The secrets of the files of a report, found when first asked for.
 pub struct SecretsOf<'a> {
     report: &'a Report,
-    known: BTreeMap<FileId, Secrets>,
+    known: HashMap<FileId, Secrets>,
 }
 
 impl<'a> SecretsOf<'a> {
     /// Those of the files of this report.
     pub fn new(report: &'a Report) -> Self {
-        Self { report, known: BTreeMap::new() }
+        Self { report, known: HashMap::new() }
     }
 
     /// Whether the text of an edit could contain a secret, or a value that is not on the allow list.

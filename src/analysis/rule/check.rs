@@ -1,6 +1,6 @@
 //! Checks a file: each of its clients on each release, then the clients of each application together.
 
-use std::collections::{BTreeMap, HashMap, hash_map::Entry};
+use std::collections::{HashMap, hash_map::Entry};
 
 use super::{
     client_check::check_client,
@@ -13,6 +13,7 @@ use super::{
 };
 use crate::{
     analysis::finding::{Finding, Related},
+    base::sort::grouped,
     base::version::{Family, VersionSet},
     input::document::{Document, Reader},
 };
@@ -130,14 +131,15 @@ fn applications<'a>(
     target: &Target<'a>,
     options: &Options,
 ) -> impl Iterator<Item = (Vec<usize>, Vec<Target<'a>>)> {
-    let mut applications: BTreeMap<_, (Vec<_>, Vec<_>)> = BTreeMap::new();
-    for (index, part) in target.parts().enumerate() {
+    let members = target.parts().enumerate().filter_map(|(index, part)| {
         let document = part.file.document;
         let name = document.client().and_then(|client| client.application.as_deref());
-        if name.is_some() || document.reader().is_some_and(Reader::is_of_application) {
-            let key = (document.profile(None), name, document.application());
-            applications.entry(key).or_default().extend([(index, part.on_own_releases(options))]);
-        }
-    }
-    applications.into_values().filter(|(_, members)| members.len() > 1)
+        let is_member = name.is_some() || document.reader().is_some_and(Reader::is_of_application);
+        let key = (document.profile(None), name, document.application());
+        is_member.then(|| (key, (index, part.on_own_releases(options))))
+    });
+    grouped(members)
+        .into_iter()
+        .filter(|(_, members)| members.len() > 1)
+        .map(|(_, members)| members.into_iter().unzip())
 }

@@ -1,6 +1,6 @@
 //! Finds the rule for a client's start-up failure, and the arguments of its message.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use super::{
     accepted, class_name,
@@ -25,7 +25,7 @@ use crate::{
 /// The refusals to report. Those about the elements of one list become one finding, which names the first few.
 pub(super) fn reportable(refusals: &[Refusal]) -> impl Iterator<Item = &Refusal> {
     const MAX_ELEMENTS: usize = 20;
-    let mut counts = BTreeMap::new();
+    let mut counts = HashMap::new();
     refusals.iter().filter(move |refusal| {
         let count = counts.entry((refusal.reason, refusal.key, refusal.certain)).or_insert(0);
         *count += 1;

@@ -1,10 +1,9 @@
 //! Builds the comments that suppress findings.
 
-use std::collections::BTreeMap;
-
 use super::comment::is_about_comments;
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
+    base::sort::{grouped, sorted_unique},
     input::document::Document,
 };
 
@@ -13,7 +12,7 @@ use crate::{
 pub fn add(file: FileId, document: &Document, findings: &[Finding], reason: &str) -> Vec<Edit> {
     let reason: String = reason.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
     // By the line that the comment goes above. `None` is the whole file.
-    let mut by_line = BTreeMap::new();
+    let mut by_line = Vec::new();
     for finding in findings.iter().filter(|finding| finding.file == file && !is_about_comments(finding.rule))
     {
         let entry = match finding.span.map(|span| document.entry_on(document.source().line_at(span.start))) {
@@ -21,12 +20,13 @@ pub fn add(file: FileId, document: &Document, findings: &[Finding], reason: &str
             entry => entry.flatten(),
         };
         let line = entry.map(|entry| document.first_joined_line(entry.line));
-        by_line.entry(line).or_insert((entry, Vec::new())).1.push(finding.rule);
+        by_line.push((line, (entry, finding.rule)));
     }
-    let changes = by_line.into_values().filter_map(|(entry, rules)| {
+    let changes = grouped(by_line).into_iter().filter_map(|(_, found)| {
+        let (entry, rules) = (found[0].0, sorted_unique(found.iter().map(|(_, rule)| *rule)));
         document.with_comment(
             entry,
-            &comment(if entry.is_some() { "ignore" } else { "ignore-file" }, rules, &reason),
+            &comment(if entry.is_some() { "ignore" } else { "ignore-file" }, &rules, &reason),
         )
     });
     let mut edits: Vec<Edit> = Vec::new();
@@ -40,8 +40,6 @@ pub fn add(file: FileId, document: &Document, findings: &[Finding], reason: &str
     edits
 }
 
-fn comment(verb: &str, mut rules: Vec<&str>, reason: &str) -> String {
-    rules.sort_unstable();
-    rules.dedup();
+fn comment(verb: &str, rules: &[&str], reason: &str) -> String {
     format!("ackward: {verb}[{}] {reason}", rules.join(", ").trim_end())
 }

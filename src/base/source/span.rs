@@ -1,5 +1,6 @@
 //! Where something stands in a file, for machines and for people.
 
+use crate::base::sort::Sort;
 use std::fmt;
 
 /// A stretch of a file: byte offsets as it is on disk, `end` not included.
@@ -14,7 +15,7 @@ pub struct Span {
 impl Span {
     /// Sorts spans and joins those that overlap.
     pub(crate) fn merge_overlapping(spans: &mut Vec<Self>) {
-        spans.sort_unstable();
+        spans.order_by(Ord::cmp);
         spans.dedup_by(|next, previous| {
             let overlaps = next.start < previous.end;
             if overlaps {

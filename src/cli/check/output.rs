@@ -1,7 +1,6 @@
 //! `--format` and `--output` → where which form of the findings goes.
 
 use std::{
-    collections::BTreeMap,
     fs::{self, File},
     io::{self, BufWriter, Write},
     path::Path,
@@ -11,7 +10,7 @@ use super::{CheckArgs, FormatSpec};
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::report::Report,
-    base::sort::Sort,
+    base::sort::{Sort, grouped},
     cli::{Error, Terminal},
     engine::lint::{GateResult, Notices, Run},
     render::{
@@ -120,11 +119,8 @@ fn one(
 
 /// How often each rule fired, the most frequent first.
 fn statistics(args: &CheckArgs, report: &Report, look: Look, out: &mut dyn Write) -> io::Result<()> {
-    let mut counts: BTreeMap<(&str, Severity), usize> = BTreeMap::new();
-    for finding in &report.findings {
-        *counts.entry((finding.rule, finding.severity)).or_default() += 1;
-    }
-    let mut counts: Vec<_> = counts.into_iter().collect();
+    let by_rule = grouped(report.findings.iter().map(|finding| ((finding.rule, finding.severity), ())));
+    let mut counts: Vec<_> = by_rule.into_iter().map(|(rule, findings)| (rule, findings.len())).collect();
     counts.order_by_key(|((rule, _), count)| (std::cmp::Reverse(*count), *rule));
     if !counts.is_empty() {
         let rows = counts

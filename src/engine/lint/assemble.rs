@@ -10,6 +10,7 @@ use foldhash::HashSet;
 
 use super::parallel;
 use crate::{
+    base::sort::sorted_unique,
     input::assembly::{Assembled, Assembly, Files, Link, merge},
     input::reader::ASSEMBLERS,
 };
@@ -65,8 +66,8 @@ pub(super) fn units_of(path: &Path, files: &Files) -> Vec<Unit> {
 
 fn add_units(mut units: Vec<Unit>, files: &Files, assemblies: &mut BTreeMap<Unit, Assembly>) {
     units.dedup_by(|a, b| a.0 == b.0 && a.1.as_os_str() == b.1.as_os_str());
-    let new: BTreeSet<Unit> = units.into_iter().filter(|unit| !assemblies.contains_key(unit)).collect();
-    assemblies.extend(parallel::map_heavy(new.into_iter().collect(), |(index, root)| {
+    let new = sorted_unique(units.into_iter().filter(|unit| !assemblies.contains_key(unit)));
+    assemblies.extend(parallel::map_heavy(new, |(index, root)| {
         let assembly = ASSEMBLERS[index].assemble(&root, files);
         ((index, root), assembly)
     }));

@@ -1,7 +1,7 @@
 //! Recognises findings that assume a default of a broker or worker whose real configuration is at hand,
 //! or the absence of a key that nearby code sets.
 
-use std::{collections::BTreeSet, path::Path};
+use std::{collections::HashSet, path::Path};
 
 use memchr::memmem::Finder;
 
@@ -20,7 +20,7 @@ use crate::{
 pub(super) struct Assumptions<'a> {
     inventory: &'a Inventory,
     context: &'a Context,
-    with_worker: BTreeSet<ClientId>,
+    with_worker: HashSet<ClientId>,
 }
 
 /// Whether a broker in a directory sets a key. It is cached under the directory joined with the key.

@@ -1,7 +1,6 @@
 //! Findings that are known already are kept back, or become known.
 
 use std::{
-    collections::BTreeSet,
     io,
     path::{Path, PathBuf},
     sync::Arc,
@@ -12,6 +11,7 @@ use crate::{
     analysis::fix::write_new,
     analysis::report::{Base, Baseline, DEFAULT_FILE, Known},
     analysis::rule::{RuleSet, rule},
+    base::sort::sorted_unique,
     base::source::{Source, plain, slashed},
     base::spoken::counted,
     base::vfs::{Disk, FileSystem, read_named},
@@ -63,8 +63,7 @@ impl Baselines {
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
         let (files, here) = (&lookup.file_system, &lookup.here);
-        let paths: BTreeSet<&Path> =
-            run.tasks.iter().filter_map(|task| task.applied.project.baseline()).collect();
+        let paths = sorted_unique(run.tasks.iter().filter_map(|task| task.applied.project.baseline()));
         let configured: Vec<PathBuf> =
             paths.into_iter().map(|path| shown_in(&**files, path, here).into()).collect();
         if self.write {

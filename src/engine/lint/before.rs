@@ -2,7 +2,7 @@
 //! are judged, each with its own configuration and build files.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::{BTreeMap, BTreeSet, HashMap},
     fs,
     path::{Path, PathBuf},
     sync::Arc,
@@ -152,7 +152,7 @@ impl Exported {
             |path: PathBuf| if path.is_absolute() { self.then(&path) } else { Some(self.here.join(path)) };
         let mut paths: Vec<PathBuf> = scope.roots().into_iter().filter_map(then).collect();
         let roots = paths.len();
-        let old: BTreeMap<&String, &String> = renames.iter().map(|(old, new)| (new, old)).collect();
+        let old: HashMap<&String, &String> = renames.iter().map(|(old, new)| (new, old)).collect();
         for task in &run.tasks {
             // A new file can share a client with old ones, whose findings are not new.
             if !paths[..roots].iter().any(|root| self.here.join(&task.input.shown).starts_with(root))

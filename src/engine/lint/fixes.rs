@@ -6,6 +6,7 @@ use super::{Error, Unheard, context::Context, files::Input, mend::Mended, reques
 use crate::{
     analysis::finding::{FileId, Finding},
     analysis::fix::{self, SideEffect, Which},
+    base::sort::{Sort, grouped, sorted_unique},
     base::source::Source,
     input::reader,
 };
@@ -52,7 +53,7 @@ pub(super) fn apply(
         applied = round(&pass, which, &mut changes);
     }
     for (name, mut rules) in applied {
-        rules.sort_unstable();
+        rules.order_by(Ord::cmp);
         rules.dedup();
         if let Some(Change { file: mended, .. }) = changes.get_mut(&name) {
             (mended.after, mended.fixes, mended.circular) = (Arc::clone(&mended.before), 0, rules);
@@ -99,16 +100,14 @@ fn round(pass: &Pass, which: Which, changes: &mut Changes) -> BTreeMap<String, V
 }
 
 /// The findings whose fixes edit requested files only, by those files.
-fn fixable(pass: &Pass, which: Which) -> BTreeMap<Vec<FileId>, Vec<Finding>> {
-    let mut by_files: BTreeMap<Vec<FileId>, Vec<Finding>> = BTreeMap::new();
+fn fixable(pass: &Pass, which: Which) -> Vec<(Vec<FileId>, Vec<Finding>)> {
+    let mut by_files = Vec::new();
     for finding in &pass.run.report.findings {
         let Some(fix) = finding.fix.as_ref().filter(|fix| which.includes(fix)) else { continue };
-        let mut files: Vec<FileId> = fix.edits.iter().map(|edit| edit.file).collect();
-        files.sort_unstable();
-        files.dedup();
+        let files = sorted_unique(fix.edits.iter().map(|edit| edit.file));
         if files.iter().all(|file| pass.requested.contains(file)) {
-            by_files.entry(files).or_default().push(finding.clone());
+            by_files.push((files, finding.clone()));
         }
     }
-    by_files
+    grouped(by_files)
 }

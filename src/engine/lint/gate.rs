@@ -20,7 +20,7 @@ use crate::{
             message::Details,
         },
     },
-    base::sort::Sort,
+    base::sort::{Sort, sorted_unique},
     base::{
         source::{escaped, plain},
         version::VersionSet,
@@ -121,7 +121,7 @@ pub(super) fn unmatched_globs(inventory: &Inventory, lookup: &Lookup) -> Vec<Str
 /// A message for each profile of a requirement that no application has, but that resembles one.
 pub(super) fn misspelt_profiles(inventory: &Inventory) -> BTreeSet<String> {
     let clients = inventory.files.iter().flat_map(|file| file.document.parts()).filter_map(Document::client);
-    let known: BTreeSet<&String> = clients.flat_map(|client| client.profiles.known.iter()).collect();
+    let known = sorted_unique(clients.flat_map(|client| client.profiles.known.iter()));
     let files = inventory.files.iter().filter(|file| !known.is_empty() && file.has_clients());
     let requirements =
         files.flat_map(|file| file.task.applied.project.requirements(Path::new(&file.task.input.shown)));

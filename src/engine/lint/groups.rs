@@ -5,7 +5,7 @@
 //! the only broker that its directory deploys.
 
 use std::{
-    collections::{BTreeMap, HashMap},
+    collections::HashMap,
     path::{Path, PathBuf},
 };
 
@@ -21,7 +21,7 @@ use crate::{
     analysis::rule::{
         BrokerFacts, File, Options, Violation, check_against_broker, check_application, check_group,
     },
-    base::sort::Sort,
+    base::sort::{Sort, grouped},
     base::source::plain,
     base::vfs::FileKind,
     input::document::Reader,
@@ -50,7 +50,7 @@ impl<'a> Group<'a> {
         let mut groups: Vec<Self> = applications(files).map(Self::Application).collect();
         let links = links.iter().filter(|(connector, _)| files[connector.file].is_checked());
         groups.extend(links.map(|link| Self::Link((*link).into())));
-        for members in by_directory(files).values() {
+        for (_, members) in &by_directory(files) {
             groups.extend(in_directory(members, files).map(|members| Self::Files(members, None)));
             groups.extend(with_only_broker(members, files).into_iter().map(Self::Cluster));
         }
@@ -108,30 +108,26 @@ fn checked(files: &[LoadedFile]) -> impl Iterator<Item = (usize, &LoadedFile)> {
 
 /// The applications whose clients are listed under more than one file.
 fn applications(files: &[LoadedFile]) -> impl Iterator<Item = Vec<ClientId>> {
-    let mut applications: BTreeMap<(&str, Option<&str>), Vec<ClientId>> = BTreeMap::new();
+    let mut members = Vec::new();
     for (file, loaded) in checked(files) {
         for (part, document) in loaded.parts().iter().enumerate() {
             if let Some(name) = document.client().and_then(|client| client.application.as_deref()) {
-                applications.entry((name, document.profile(None))).or_default().push(ClientId { file, part });
+                members.push(((name, document.profile(None)), ClientId { file, part }));
             }
         }
     }
-    for clients in applications.values_mut() {
-        clients.order_by_key(|id| &files[id.file].task.input.shown);
-    }
-    applications.into_values().filter(|clients| clients.iter().any(|id| id.file != clients[0].file))
+    members.order_by_key(|(_, id)| &files[id.file].task.input.shown);
+    grouped(members)
+        .into_iter()
+        .map(|(_, clients)| clients)
+        .filter(|clients| clients.iter().any(|id| id.file != clients[0].file))
 }
 
 /// The checked files of each directory, sorted by name.
-fn by_directory(files: &[LoadedFile]) -> BTreeMap<&std::ffi::OsStr, Vec<usize>> {
-    let mut directories: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-    for (index, file) in checked(files) {
-        directories.entry(file.directory().as_os_str()).or_default().push(index);
-    }
-    for members in directories.values_mut() {
-        members.order_by_key(|index| &files[*index].task.input.shown);
-    }
-    directories
+fn by_directory(files: &[LoadedFile]) -> Vec<(&std::ffi::OsStr, Vec<usize>)> {
+    let mut sorted: Vec<usize> = checked(files).map(|(index, _)| index).collect();
+    sorted.order_by_key(|index| &files[*index].task.input.shown);
+    grouped(sorted.into_iter().map(|index| (files[index].directory().as_os_str(), index)))
 }
 
 fn in_directory(members: &[usize], files: &[LoadedFile]) -> [Vec<usize>; 2] {
@@ -180,7 +176,7 @@ fn brokers(file: &LoadedFile) -> Option<Vec<&str>> {
     let value = setting(file, key::BOOTSTRAP_SERVERS.name())?;
     let mut addresses: Vec<&str> =
         value.split(',').map(java_trim).filter(|address| !address.is_empty()).collect();
-    addresses.sort_unstable();
+    addresses.order_by(Ord::cmp);
     Some(addresses).filter(|addresses| !addresses.is_empty())
 }
 

@@ -1,6 +1,6 @@
 //! Compares the guarantees of clients with those at the base revision, and reports the lost ones.
 
-use std::{collections::BTreeMap, path::Path, sync::Arc};
+use std::{collections::HashMap, path::Path, sync::Arc};
 
 use super::{run::Run, task::Task};
 use crate::{
@@ -15,6 +15,7 @@ use crate::{
         },
         suppress,
     },
+    base::sort::grouped,
     base::spoken::list,
     input::client::Evidence,
     kafka::Role,
@@ -45,15 +46,13 @@ impl ChangedClient {
 
 /// Pairs each client with its earlier self. The paths of `before` are the current ones.
 pub(super) fn compare(before: &[ListedClient], now: &[ListedClient]) -> Vec<ChangedClient> {
-    let by_directory = |clients| -> BTreeMap<_, Vec<&ListedClient>> {
-        let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    let by_directory = |clients| -> Vec<(_, Vec<&ListedClient>)> {
         let clients: &[ListedClient] = clients;
-        for client in clients.iter().filter(|client| client.evidence != Evidence::Test) {
-            groups.entry(Path::new(&client.path).parent()).or_default().push(client);
-        }
-        groups
+        let deployed = clients.iter().filter(|client| client.evidence != Evidence::Test);
+        grouped(deployed.map(|client| (Path::new(&client.path).parent(), client)))
     };
-    let (before, mut changed) = (by_directory(before), Vec::new());
+    let before: HashMap<_, _> = by_directory(before).into_iter().collect();
+    let mut changed = Vec::new();
     for (directory, now) in by_directory(now) {
         let before = before.get(&directory).map_or(&[][..], Vec::as_slice);
         for client in &now {
@@ -137,14 +136,14 @@ pub(super) fn report_lost(
             run.tasks.push(task);
             run.report.files.push(file);
         }
-        let mut by_cause: BTreeMap<_, Vec<String>> = BTreeMap::new();
+        let mut losses = Vec::new();
         for (old, ..) in client.changes().filter(|(_, before, _)| *before == Some(true)) {
             let now = client.now.guarantees.iter().find(|now| now.guarantee == old.guarantee);
             let cause =
                 now.map(|now| (now.answer.holds, now.answer.key.name(), &now.answer.because, &now.place));
-            by_cause.entry(cause).or_default().push(format!("`{}`", old.guarantee.name()));
+            losses.push((cause, format!("`{}`", old.guarantee.name())));
         }
-        for (cause, lost) in by_cause {
+        for (cause, lost) in grouped(losses) {
             let file_named =
                 |path: &str| run.report.files.iter().position(|file| file.source().name() == path);
             let at_entry = cause.and_then(|(.., place)| place.as_ref());

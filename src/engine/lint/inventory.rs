@@ -93,7 +93,7 @@ impl Inventory {
         request.lookup.warn_of_unknown_profiles(&profiles, notices);
         let linked = links.iter().flat_map(|link| [&link.connector.source, &link.worker.source]);
         let contributors = assembled.values().flat_map(Assembled::sources).chain(linked);
-        let contributors: BTreeMap<&str, &Source> =
+        let contributors: HashMap<&str, &Source> =
             contributors.map(|source| (source.name(), source)).collect();
         let contributors: Vec<PathBuf> =
             contributors.values().map(|source| inventory.cache.path(source)).collect();

@@ -8,6 +8,7 @@ use super::{
     task::Task,
 };
 use crate::{
+    base::sort::Sort,
     base::source::Span,
     input::assembly::Link,
     input::client::FileSpan,
@@ -32,7 +33,7 @@ pub(super) fn resolve(
         .iter()
         .filter_map(|link| find(&connectors, &link.connector).zip(find(&workers, &link.worker)))
         .collect();
-    pairs.sort_unstable();
+    pairs.order_by(Ord::cmp);
     pairs.dedup();
     for pairs in pairs.chunk_by(|a, b| a.0.file == b.0.file) {
         let releases =
@@ -66,7 +67,7 @@ impl EntryIndex {
                 entries.extend(anchors.filter_map(|at| Some((*by_name.get(at.source.name())?, at.span, id))));
             }
         }
-        entries.sort_unstable();
+        entries.order_by(Ord::cmp);
         Self(entries)
     }
 

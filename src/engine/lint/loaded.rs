@@ -33,7 +33,7 @@ pub(super) enum Interest {
 }
 
 /// A client among the loaded files.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct ClientId {
     pub(super) file: usize,
     /// 0 for a file without parts.

@@ -39,7 +39,7 @@ fn own_gaps(document: &Document, releases: VersionSet) -> Vec<Gap> {
     let mut gaps = document.gaps();
     gaps.retain(|gap| gap.releases.is_none_or(|own| own.iter().any(|release| releases.contains(*release))));
     gaps.extend(unknown_values(document));
-    gaps.sort();
+    gaps.order_by(Ord::cmp);
     gaps.dedup();
     gaps
 }

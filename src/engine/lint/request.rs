@@ -137,7 +137,7 @@ fn with_governed_directories(scope: &Scope, named: &[PathBuf]) -> Vec<PathBuf> {
     let mut roots = scope.roots();
     let governed = named.iter().filter_map(|path| governed_directory(path));
     let mut directories: Vec<PathBuf> = governed.map(|directory| Path::new(".").join(directory)).collect();
-    directories.sort();
+    directories.order_by(Ord::cmp);
     directories
         .dedup_by(|inner, outer| plain(scope.here.join(inner)).starts_with(plain(scope.here.join(outer))));
     roots.append(&mut directories);
@@ -176,7 +176,7 @@ fn add_dependents(
         named.iter().filter(|path| !path.ends_with(FILE_NAME)).map(|path| absolute(path)).collect();
     let mut searched: Vec<PathBuf> =
         build_files.iter().filter_map(|path| project_root(path, lookup)).collect();
-    searched.sort();
+    searched.order_by(Ord::cmp);
     searched.dedup();
     let requested =
         std::cell::LazyCell::new(|| roots.iter().map(|root| absolute(root)).collect::<HashSet<_>>());

@@ -1,10 +1,6 @@
 //! Suppresses the findings of a run by adding comments to the files.
 
-use std::{
-    collections::{BTreeMap, HashSet},
-    io,
-    path::Path,
-};
+use std::{collections::HashSet, io, path::Path};
 
 use super::{
     Error, Notices, Unheard, context::Context, files::Whereabouts, mend::write, request::Request, run::Pass,
@@ -14,7 +10,7 @@ use crate::{
     analysis::fix::{bytes_of, edited, verify},
     analysis::report::Report,
     analysis::suppress,
-    base::sort::Sort,
+    base::sort::{Sort, grouped},
     base::source::Source,
     base::spoken::counted,
     input::document::Document,
@@ -41,10 +37,8 @@ pub(super) fn add_suppressions(
         let error = io::Error::other("cannot add suppression comments to standard input");
         return Err(Error::Write { path: "-".into(), error });
     }
-    let mut by_file: BTreeMap<FileId, Vec<Finding>> = BTreeMap::new();
-    for finding in run.report.findings.drain(..).filter(|finding| requested.contains(&finding.file)) {
-        by_file.entry(finding.file).or_default().push(finding);
-    }
+    let findings = run.report.findings.drain(..).filter(|finding| requested.contains(&finding.file));
+    let by_file = grouped(findings.map(|finding| (finding.file, finding)));
     let plan = |(id, findings): (FileId, Vec<Finding>)| {
         let document = &run.report.file(id).document;
         Plan { id, document, edits: suppress::add(id, document, &findings, reason), findings }

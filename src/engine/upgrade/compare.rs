@@ -8,6 +8,7 @@ use super::{
 };
 use crate::{
     analysis::rule::File,
+    base::sort::Sort,
     base::version::{Version, VersionSet},
     model::effective::{Effective, Verdict},
     model::resolve::ClientRef,
@@ -85,7 +86,7 @@ impl<'a> Comparison<'a> {
     pub(crate) fn open_reasons(&self) -> Vec<&'a str> {
         let ends = self.before.iter().chain(&self.after);
         let mut reasons: Vec<&str> = ends.flat_map(|end| end.open_reasons.iter().copied()).collect();
-        reasons.sort_unstable();
+        reasons.order_by(Ord::cmp);
         reasons.dedup();
         reasons
     }

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use crate::base::sort::Sort;
 use crate::model::resolve::ClientRef;
 
 /// The properties that identify a client within one side.
@@ -52,7 +53,7 @@ pub(super) fn pairs(sides: [&[ClientRef<'_>]; 2], are_different: bool) -> Vec<[u
         .enumerate()
         .filter_map(|(index, other)| Some([other.filter(|other| left[*other].profile.is_none())?, index]));
     let mut pairs: Vec<[usize; 2]> = from_left.chain(from_right).collect();
-    pairs.sort_unstable();
+    pairs.order_by(Ord::cmp);
     pairs.dedup();
     pairs
 }

@@ -164,7 +164,7 @@ impl Stretches {
         }
         if known.is_none() {
             self.0.push(Span::new(at, at + length));
-            self.0.sort_unstable();
+            self.0.order_by(Ord::cmp);
         }
     }
 

@@ -2,6 +2,7 @@
 
 use super::matters::{matters, rank};
 use crate::{
+    base::sort::Sort,
     kafka::{KeyId, Value, key},
     model::effective::Effective,
 };
@@ -44,7 +45,7 @@ pub(super) fn differences(
             differing.push((rank(key), after.definition.key, because));
         }
     }
-    differing.sort_unstable();
+    differing.order_by(Ord::cmp);
     differing.into_iter().map(|(_, key, because)| (key, because))
 }
 

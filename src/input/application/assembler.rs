@@ -11,6 +11,7 @@ use super::{
     module::{Application, MAIN_RESOURCES, application_files},
 };
 use crate::{
+    base::sort::Sort,
     input::assembly::{Assembler, Assembly, Files, InputKind, SOURCE_CODE},
     input::client::{Client, Location, Setting},
     input::config_source::{ConfigFile, ConfigFiles, EXTENSIONS, Layout, is_application_file, is_yaml},
@@ -36,7 +37,7 @@ impl Assembler for Applications {
         };
         if is_named {
             roots.extend(with_tests(root_of(directory, files)));
-            roots.sort();
+            roots.order_by(Ord::cmp);
             roots.dedup();
         }
         roots.retain(|root| may_use_kafka(root, files) && loads(&Application::at(root, files), path, files));
@@ -129,7 +130,7 @@ impl Nearby {
         let nearest =
             || directory.ancestors().take(3).find_map(|above| files.cached(above, || probe(above)).0.clone());
         let mut roots: Vec<PathBuf> = resources.into_iter().chain(nearest()).flat_map(with_tests).collect();
-        roots.sort();
+        roots.order_by(Ord::cmp);
         roots.dedup();
         Self(roots)
     }

@@ -1,12 +1,9 @@
 //! Applications that are configured inside one file: the keys of a ConfigMap, or a list of variables.
 
-use std::{
-    collections::{BTreeMap, HashSet},
-    path::Path,
-    sync::Arc,
-};
+use std::{collections::HashSet, path::Path, sync::Arc};
 
 use super::{container::environment_clients, detect, module::Application};
+use crate::base::sort::grouped;
 use crate::input::{
     client::{Client, Layer, Prefixed, Setting, attach},
     config_source::{ConfigFile, Layout, LoadedFiles, Versions, is_application_file},
@@ -18,18 +15,18 @@ use crate::input::{
 /// Containers that run a module are left out, because they are assembled with that module.
 pub(crate) fn bind_applications(deployment: &Deployment) -> (Document, Vec<Client>) {
     let (mut clients, mut gaps) = (Vec::new(), Vec::new());
-    let mut directories: BTreeMap<usize, Vec<&Client>> = BTreeMap::new();
+    let mut embedded = Vec::new();
     for (index, client) in deployment.clients.iter().enumerate() {
         let is_application = client.place.reader == Some(Reader::Application);
         if client.embedded_file().is_some() && (is_application || is_application_file(&client.place.name)) {
-            directories.entry(client.place.application).or_default().push(client);
+            embedded.push((client.place.application, client));
         } else if !is_application {
             clients.push(client.clone());
         } else if !deployment.modules.contains_key(&index) {
             clients.extend(environment_clients(&as_application(client, index)));
         }
     }
-    for (offset, files) in directories {
+    for (offset, files) in grouped(embedded) {
         let created = directory_clients(offset, &files, &mut gaps);
         let used: HashSet<usize> = created.iter().flat_map(key_offsets).collect();
         // An `application.properties` that no framework reads is checked as a plain file.

@@ -11,6 +11,7 @@ use super::{
     languages::FRONT_ENDS,
     syntax::FrontEnd,
 };
+use crate::base::sort::Sort;
 use crate::kafka::KeyId;
 
 /// A file in any language may build a client's settings if it has one of these.
@@ -89,7 +90,7 @@ fn names_client_or_setting(front_end: &FrontEnd, text: &[u8]) -> bool {
             names.extend(keys.map(simple_name).chain(library.unread.iter().copied()));
         }
         names.extend(SETTING_NAMES);
-        names.sort_unstable();
+        names.order_by(Ord::cmp);
         names.dedup();
         names
     };

@@ -18,6 +18,7 @@ use super::{
     source_file::{SourceFile, has_in_last},
 };
 use crate::{
+    base::sort::Sort,
     base::source::{Source, file_name},
     input::assembly::Files,
 };
@@ -117,7 +118,7 @@ impl<'a> Module<'a> {
         found.retain(|id| {
             build.module(*id).root != self.root && namesakes.iter().all(|other| other.0 != id.0)
         });
-        found.sort_unstable();
+        found.order_by(Ord::cmp);
         found.dedup();
         found
     }

@@ -4,6 +4,7 @@ use std::{collections::HashMap, sync::Arc};
 
 use super::{file::join_path, names::variable_name, property::PropertySource};
 use crate::{
+    base::sort::Sort,
     base::source::Source,
     input::client::Insertion,
     input::document::{Change, Entry, NewEntry},
@@ -59,7 +60,7 @@ impl Insertion for PropertyInsertion {
         let file = self.target.file.as_ref().filter(|_| !self.shadows(new.key))?;
         let mut neighbours: Vec<usize> =
             self.target.properties().map(|property| property.location.entry().index).collect();
-        neighbours.sort_unstable();
+        neighbours.order_by(Ord::cmp);
         let is_neighbour = |entry: &Entry<'_>| {
             std::ptr::eq(entry.document(), Arc::as_ptr(&file.document.shared()))
                 && neighbours.contains(&entry.index)

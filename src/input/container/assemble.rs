@@ -1,7 +1,7 @@
 //! Turns the parts of a deployment file into layered clients.
 
 use std::{
-    collections::{BTreeMap, BTreeSet, HashMap},
+    collections::{BTreeMap, HashMap},
     sync::Arc,
 };
 
@@ -11,7 +11,7 @@ use super::{
     env_var::EnvVar,
 };
 use crate::{
-    base::sort::Sort,
+    base::sort::{Sort, sorted_unique},
     base::source::Source,
     input::client::{Client, Editable, Layer, Location, Origin, Prefixed, Setting, Value, attach},
     input::document::{Document, Gap, Grammar, Reader, Syntax, UNKNOWN, unread},
@@ -70,8 +70,7 @@ impl Deployment {
         // Only the whole host name counts: in an application's files, `kafka.example.com` is another cluster.
         let hosts =
             addresses.split(',').filter_map(|address| address.rsplit("://").next()?.trim().split(':').next());
-        let brokers: BTreeSet<usize> =
-            hosts.filter_map(|host| self.broker_hosts.get(host)).flatten().copied().collect();
+        let brokers = sorted_unique(hosts.filter_map(|host| self.broker_hosts.get(host)).flatten().copied());
         client.place.brokers = brokers.into_iter().take(MOST_BROKERS).collect();
         let nodes = client.place.brokers.iter().map(|index| self.clients[*index].place.container.nodes);
         client.place.container.nodes = nodes.max().unwrap_or_default();
@@ -109,7 +108,7 @@ impl Contents<'_> {
             modules.extend(part.module.take().map(|module| (clients.len(), module)));
             clients.push(client(part, source, grammars));
         }
-        gaps.sort();
+        gaps.order_by(Ord::cmp);
         gaps.dedup();
         let document = whole.with_gaps(gaps);
         Deployment { document, clients, modules, broker_hosts, env_files, clusters }

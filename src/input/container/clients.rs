@@ -140,7 +140,7 @@ fn tell_brokers(parts: &mut [Part<'_>]) {
             .flatten()
             .copied()
             .collect();
-        meant.sort_unstable();
+        meant.order_by(Ord::cmp);
         meant.dedup();
         meant.truncate(MOST_BROKERS);
         part.place.brokers = meant;

@@ -7,6 +7,7 @@ use super::{
     gap::Gap,
     seam::{Document, Grammar, Syntax},
 };
+use crate::base::sort::Sort;
 use crate::base::source::{Source, Span};
 
 /// The document of such a file, which has no entries. `syntax` says what it is.
@@ -26,7 +27,7 @@ impl Document {
     pub(crate) fn gaps(&self) -> Vec<Gap> {
         let mut gaps = self.gaps.clone();
         gaps.extend(self.parts.iter().flat_map(Self::gaps));
-        gaps.sort();
+        gaps.order_by(Ord::cmp);
         gaps.dedup();
         gaps
     }

@@ -5,8 +5,6 @@ mod include;
 mod parse;
 mod resolve;
 
-use std::collections::BTreeMap;
-
 use memchr::memmem;
 
 pub(crate) use self::include::{has_extension, includers};
@@ -15,6 +13,7 @@ use self::{
     resolve::Config,
 };
 use crate::{
+    base::sort::grouped,
     base::source::Source,
     base::version::VersionSet,
     input::assembly::Files,
@@ -85,17 +84,17 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
 
 /// The paths of the objects that configure a client, each with its trailing dot.
 fn client_prefixes<'c>(config: &'c Config<'_>) -> impl Iterator<Item = &'c str> {
-    let mut objects: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    let mut keys = Vec::new();
     for (path, _) in config.children("") {
         let mut starts = [0].into_iter().chain(path.match_indices('.').map(|(dot, _)| dot + 1));
         let start = path.find(CLIENTS).map(|at| at + CLIENTS.len());
         if let Some(start) =
             start.or_else(|| starts.find(|start| key_in(&path[..*start], &path[*start..]).is_some()))
         {
-            objects.entry(&path[..start]).or_default().push(&path[start..]);
+            keys.push(path.split_at(start));
         }
     }
-    objects.into_iter().filter(|(prefix, keys)| is_client(prefix, keys)).map(|(prefix, _)| prefix)
+    grouped(keys).into_iter().filter(|(prefix, keys)| is_client(prefix, keys)).map(|(prefix, _)| prefix)
 }
 
 /// The client key that a name in an object stands for. An application's own Kafka block may use hyphens for dots.

@@ -1,6 +1,6 @@
 //! Finds properties that look like Kafka settings and that Quarkus ignores or rejects.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{HashMap, HashSet};
 
 use super::{
     attributes::{channel_misspelt, split_channel},
@@ -94,7 +94,7 @@ fn between_channels<'a>(channels: &[Channel<'a>]) -> Vec<(Definition<'a>, Proble
     let incoming: HashSet<&str> =
         connected().filter(|channel| channel.role == Reader::Consumer).map(|channel| channel.name).collect();
     // A connector without settings next to settings without a connector suggests a typo in one name.
-    let bare: BTreeMap<Reader, &str> = connected()
+    let bare: HashMap<Reader, &str> = connected()
         .filter(|channel| channel.definitions.len() == 1)
         .map(|channel| (channel.role, channel.name))
         .collect();

@@ -3,6 +3,7 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use crate::{
+    base::sort::grouped,
     input::config_source::{Definition, Environment, Level, Property, PropertySource, Versions, relaxed},
     input::document::Reader,
 };
@@ -24,21 +25,21 @@ pub(super) fn by_binder<'a>(
     environment: &'a Environment,
     versions: &Versions,
 ) -> BTreeMap<Option<String>, Vec<Binding<'a>>> {
-    let mut found: BTreeMap<(Reader, &str), Definition<'_>> = BTreeMap::new();
+    let mut found = Vec::new();
     for prefix in [STREAM, KAFKA].map(|prefix| format!("{prefix}.bindings")) {
         for definition in environment.under(&prefix) {
             let Some((name, attribute)) = definition.property.name_after(&prefix).split_once('.') else {
                 continue;
             };
             if let Some(role) = direction(name, attribute) {
-                found.entry((role, name)).or_insert(definition);
+                found.push(((role, name), definition));
             }
         }
     }
     let (default_binder, is_only_binder) =
         (default_binder(environment), is_only_binder(environment, versions));
     let mut binders: BTreeMap<Option<String>, Vec<Binding<'_>>> = BTreeMap::new();
-    for ((role, name), declared) in found {
+    for ((role, name), definitions) in grouped(found) {
         let binder =
             environment.text(&format!("{STREAM}.bindings.{name}.binder")).or_else(|| default_binder.clone());
         let is_kafka = match &binder {
@@ -50,7 +51,11 @@ pub(super) fn by_binder<'a>(
         if is_kafka {
             let binder = binder
                 .filter(|binder| !environment.under(&format!("{BINDERS}.{binder}.environment")).is_empty());
-            binders.entry(binder).or_default().push(Binding { name: Some(name), role, declared });
+            binders.entry(binder).or_default().push(Binding {
+                name: Some(name),
+                role,
+                declared: definitions[0],
+            });
         }
     }
     let unnamed =

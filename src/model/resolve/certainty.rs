@@ -1,6 +1,7 @@
 //! Withdraws the values, guarantees and start-up failures that an open layer could change.
 
 use crate::{
+    base::sort::Sort,
     input::{client::Client, document::Document},
     kafka::{KeyId, Role, Value, key},
     model::effective::{Acknowledged, By, Certainty, Effective, Guarantees, Reason, Refusal, Setting},
@@ -19,7 +20,7 @@ pub(super) fn apply_open_layers<'a>(
     prefixes: &[String],
 ) {
     effective.open_reasons = client.open_reasons().collect();
-    effective.open_reasons.sort_unstable();
+    effective.open_reasons.order_by(Ord::cmp);
     effective.open_reasons.dedup();
     for setting in &mut effective.settings {
         let name = setting.definition.key.name();

@@ -18,7 +18,7 @@ use crate::{
     analysis::report::{NotChecked, Report, SecretsOf},
     analysis::rule,
     analysis::suppress::{By, Suppressed},
-    base::sort::Sort,
+    base::sort::{Sort, grouped},
     base::source::{Position, Span},
     render::{OneByOne, escaped, write_json},
 };
@@ -163,15 +163,14 @@ fn region_value(start: Position, end: Position) -> Value {
 }
 
 fn fix_value(report: &Report, shown: &ShownFix<'_>) -> Value {
-    let mut files: BTreeMap<_, Vec<Value>> = BTreeMap::new();
-    for edit in &shown.fix.edits {
+    let replacements = shown.fix.edits.iter().map(|edit| {
         let source = report.file(edit.file).source();
         let place = |Span { start, end }| region_value(source.position(start), source.position(end));
         let replacement =
             json!({ "deletedRegion": place(edit.span), "insertedContent": { "text": edit.text } });
-        files.entry(edit.file).or_default().push(replacement);
-    }
-    let changes: Vec<Value> = files
+        (edit.file, replacement)
+    });
+    let changes: Vec<Value> = grouped(replacements)
         .into_iter()
         .map(|(file, replacements)| {
             let place = location(&path(report, report.file(file).source()), None);

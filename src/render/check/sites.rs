@@ -1,11 +1,9 @@
 //! The places where a source file creates clients, for the JSON of `check`.
 
-use std::collections::BTreeMap;
-
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::{input::document::Document, input::reader::is_source_code};
+use crate::{base::sort::grouped, input::document::Document, input::reader::is_source_code};
 
 #[derive(Serialize, JsonSchema, Debug)]
 pub(super) struct ConstructionSite {
@@ -17,16 +15,11 @@ pub(super) struct ConstructionSite {
 
 pub(super) fn construction_sites(document: &Document) -> Option<Vec<ConstructionSite>> {
     let source = Some(document.source()).filter(|source| is_source_code(source.file_name()))?;
-    let mut sites = BTreeMap::new();
-    for client in document.parts().iter().filter_map(Document::client) {
-        if let Some(site) = client.site {
-            *sites.entry(site.start).or_insert(true) &= !client.is_open();
-        }
-    }
-    Some(
-        sites
-            .into_iter()
-            .map(|(start, resolved)| ConstructionSite { line: source.line_at(start), resolved })
-            .collect(),
-    )
+    let clients = document.parts().iter().filter_map(Document::client);
+    let by_site = grouped(clients.filter_map(|client| Some((client.site?.start, client.is_open()))));
+    let site = |(start, open): (usize, Vec<bool>)| ConstructionSite {
+        line: source.line_at(start),
+        resolved: !open.contains(&true),
+    };
+    Some(by_site.into_iter().map(site).collect())
 }

@@ -176,7 +176,7 @@ pub fn draw(answer: &Answer, width: usize) -> Vec<Vec<Cell>> {
     // What matters most is drawn last.
     let mut glyphs: Vec<(Mark, usize)> =
         points.iter().map(|point| (point.marks[0], column(point.value))).collect();
-    glyphs.sort_unstable();
+    glyphs.order_by(Ord::cmp);
     for (mark, at) in glyphs {
         axis[at] = (mark.glyph(), style(mark));
     }

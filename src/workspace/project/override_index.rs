@@ -1,10 +1,11 @@
 //! Finds the `[[override]]` blocks that may apply to a file, without trying each of their patterns.
 
-use std::{cmp::Reverse, collections::BTreeMap, path::Path};
+use std::{cmp::Reverse, collections::HashMap, path::Path};
 
 use aho_corasick::AhoCorasick;
 
 use super::config::Config;
+use crate::base::sort::{grouped, sorted_unique};
 use crate::base::source::slashed;
 
 /// With fewer blocks, trying each one is faster than building the index.
@@ -27,33 +28,27 @@ impl OverrideIndex {
             let blocks = config.overrides.iter().enumerate();
             blocks.flat_map(|(index, block)| block.value.paths.iter().map(move |path| (index, &*path.value)))
         };
-        let mut counts = BTreeMap::<&str, usize>::new();
+        let mut counts = HashMap::<&str, usize>::new();
         for literal in patterns().flat_map(|(_, pattern)| required_literals(pattern)) {
             *counts.entry(literal).or_default() += 1;
         }
-        let mut blocks = BTreeMap::<&str, Vec<usize>>::new();
+        let mut blocks = Vec::new();
         for (index, pattern) in patterns() {
             let rarest =
                 required_literals(pattern).min_by_key(|literal| (counts[literal], Reverse(literal.len())));
             // The empty literal occurs in every path.
-            blocks.entry(rarest.unwrap_or_default()).or_default().push(index);
+            blocks.push((rarest.unwrap_or_default(), index));
         }
-        Some(Self { literals: AhoCorasick::new(blocks.keys()).ok()?, blocks: blocks.into_values().collect() })
+        let (literals, blocks): (Vec<_>, _) = grouped(blocks).into_iter().unzip();
+        Some(Self { literals: AhoCorasick::new(literals).ok()?, blocks })
     }
 
     /// The indexes of the candidate blocks, in ascending order.
     pub(super) fn candidates(&self, file: &Path) -> Vec<usize> {
         let path = slashed(file);
         let found = self.literals.find_overlapping_iter(&path).map(|found| found.pattern().as_usize());
-        sorted_set(sorted_set(found).into_iter().flat_map(|literal| &self.blocks[literal]).copied())
+        sorted_unique(sorted_unique(found).into_iter().flat_map(|literal| &self.blocks[literal]).copied())
     }
-}
-
-fn sorted_set(numbers: impl Iterator<Item = usize>) -> Vec<usize> {
-    let mut numbers: Vec<usize> = numbers.collect();
-    numbers.sort_unstable();
-    numbers.dedup();
-    numbers
 }
 
 /// Texts that occur in every path that a pattern matches. Classes, alternatives and escapes are left out.

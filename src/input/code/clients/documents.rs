@@ -7,6 +7,7 @@ use std::{
 };
 
 use crate::{
+    base::sort::Sort,
     base::source::{Source, Span},
     input::code::{
         languages::front_end,
@@ -75,7 +76,7 @@ impl Documents {
             }
         }
         let documents = files.into_iter().filter_map(|(name, (source, mut rows))| {
-            rows.sort();
+            rows.order_by(Ord::cmp);
             rows.dedup();
             Some((name.to_owned(), (Arc::new(document(module, source, &rows)?), rows)))
         });

@@ -1,6 +1,9 @@
 //! Maps that look like a client's settings, and that no construction takes.
 
-use std::{collections::BTreeSet, sync::Arc};
+use std::{
+    collections::{BTreeSet, HashSet},
+    sync::Arc,
+};
 
 use super::{
     guard::Guard,
@@ -66,7 +69,7 @@ impl Machine<'_> {
 
     /// The keys of the writes to a map and to all that were copied into it.
     pub(super) fn inputs(&mut self, map: usize) -> Arc<[Location]> {
-        let (mut seen, mut pending, mut keys) = (BTreeSet::new(), vec![map], Vec::new());
+        let (mut seen, mut pending, mut keys) = (HashSet::new(), vec![map], Vec::new());
         while let Some(next) = pending.pop() {
             if !seen.insert(next) {
                 continue;

@@ -2,7 +2,7 @@
 
 use std::{
     cell::LazyCell,
-    collections::{BTreeSet, HashMap, HashSet},
+    collections::{HashMap, HashSet},
 };
 
 use super::{
@@ -12,6 +12,7 @@ use super::{
     project::Project,
 };
 use crate::{
+    base::sort::sorted_unique,
     input::container::{
         Node, Part,
         environment::ContainerSpec,
@@ -98,7 +99,7 @@ fn host_names(service: &Service) -> impl Iterator<Item = &str> {
 
 /// Records the ports on which other services address each broker: 9092 for `kafka:9092`.
 fn find_ports(parts: &mut [Part<'_>], services: &[Service], containers: &[ContainerSpec]) {
-    let mut ports_by_host: HashMap<&str, BTreeSet<u16>> = HashMap::new();
+    let mut ports_by_host: HashMap<&str, Vec<u16>> = HashMap::new();
     for (service, container) in services.iter().zip(containers) {
         let addresses =
             container.environment.in_effect().into_iter().flat_map(|variable| variable.text().split(','));
@@ -109,8 +110,7 @@ fn find_ports(parts: &mut [Part<'_>], services: &[Service], containers: &[Contai
         }
     }
     for broker in parts.iter_mut().filter(|part| part.place.reader == Some(Reader::Broker)) {
-        let used: BTreeSet<&u16> =
-            broker.names.iter().filter_map(|name| ports_by_host.get(name.as_str())).flatten().collect();
-        broker.place.container.ports = used.into_iter().copied().collect();
+        let used = broker.names.iter().filter_map(|name| ports_by_host.get(name.as_str())).flatten();
+        broker.place.container.ports = sorted_unique(used.copied()).into_iter().collect();
     }
 }

@@ -1,7 +1,7 @@
 //! Assembles the clients of one deployment file, and finds the deployment files that a file contributes to.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::BTreeSet,
     path::{Path, PathBuf},
     sync::Arc,
 };
@@ -15,6 +15,7 @@ use super::{
     neighbours::FilesAround,
 };
 use crate::{
+    base::sort::{Sort, grouped},
     base::source::Source,
     input::application::{self, as_application, bind_applications},
     input::assembly::{Assembler, Assembly, Files, InputKind},
@@ -193,16 +194,16 @@ fn with_companions(roots: Vec<PathBuf>, files: &Files) -> Vec<PathBuf> {
         let paths = directory.compose_files.iter().map(|(path, _)| path);
         roots.extend(paths.filter(|path| file_name(path).contains("compose")).cloned());
     }
-    roots.sort();
+    roots.order_by(Ord::cmp);
     roots.dedup();
     roots
 }
 
 /// One document for each environment file, however many containers load it.
 fn loaded_files(loads: &[(Source, Vec<EnvVar>)]) -> impl Iterator<Item = Document> {
-    let mut files: BTreeMap<&str, (&Source, Vec<EnvVar>)> = BTreeMap::new();
-    for (source, variables) in loads {
-        files.entry(source.name()).or_insert((source, Vec::new())).1.extend_from_slice(variables);
-    }
-    files.into_values().map(|(source, variables)| env::as_received(source, &variables))
+    let by_name = grouped(loads.iter().map(|load| (load.0.name(), load)));
+    by_name.into_iter().map(|(_, loads)| {
+        let variables: Vec<EnvVar> = loads.iter().flat_map(|(_, variables)| variables).cloned().collect();
+        env::as_received(&loads[0].0, &variables)
+    })
 }

@@ -7,6 +7,7 @@ use std::{
 
 use super::directory::{file_name, is_yaml, mentions, nearby, scan};
 use crate::{
+    base::sort::Sort,
     input::application::{MAIN_RESOURCES, stacked_clients, unstacked_clients},
     input::assembly::Files,
     input::client::Client,
@@ -42,7 +43,7 @@ pub(super) fn builders(module: &Path, files: &Files) -> Arc<Builders> {
         let mut paths: Vec<PathBuf> = directories
             .flat_map(|directory| files.cached(directory, || search(directory)).0.clone())
             .collect();
-        paths.sort();
+        paths.order_by(Ord::cmp);
         paths.dedup();
         Builders(paths)
     })

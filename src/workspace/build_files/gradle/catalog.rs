@@ -6,6 +6,7 @@ use serde::Deserialize;
 use toml::{Spanned, Value};
 
 use crate::{
+    base::sort::Sort,
     base::source::file_name,
     workspace::build_files::{coordinates::Coordinates, evidence::Evidence},
 };
@@ -67,7 +68,7 @@ pub(super) fn versions(text: &str) -> Vec<(usize, String, String)> {
         Some((line_of(text, version.span().start), name, plain(version.get_ref())?))
     });
     let mut versions: Vec<_> = versions.collect();
-    versions.sort();
+    versions.order_by(Ord::cmp);
     versions
 }
 

@@ -1,7 +1,5 @@
 //! Checks the clusters and flows of a MirrorMaker 2 file.
 
-use std::collections::BTreeMap;
-
 use super::key_parts::{KeyParts, Scope, known_clusters};
 use crate::{
     analysis::rule::{
@@ -10,7 +8,7 @@ use crate::{
         nearest,
         text::literal,
     },
-    input::document::Entry,
+    base::sort::grouped,
     kafka::{KeyId, prefix::PrefixKind},
     model::framework::File,
 };
@@ -18,15 +16,13 @@ use crate::{
 /// Reports aliases that `clusters` does not list. Their settings are ignored.
 pub(in crate::analysis::rule) fn check_cluster_aliases(cx: &mut FileContext<'_>) {
     let Some(clusters) = known_clusters(cx.file) else { return };
-    let mut unknown: BTreeMap<&str, Vec<Entry<'_>>> = BTreeMap::new();
+
     // Quotes have their own rule.
     let is_name = |alias: &&str| literal(alias).is_some() && !alias.starts_with(['"', '\'']);
-    for entry in cx.file.document.entries() {
-        if let Some(alias) = unlisted_alias(entry.key, &clusters).filter(is_name) {
-            unknown.entry(alias).or_default().push(entry);
-        }
-    }
-    for (alias, entries) in unknown {
+    let entries = cx.file.document.entries();
+    let unknown =
+        entries.filter_map(|entry| Some((unlisted_alias(entry.key, &clusters).filter(is_name)?, entry)));
+    for (alias, entries) in grouped(unknown) {
         cx.report_all(FileRule::ClusterUnknown, &entries)
             .with(Argument::Part, alias)
             .with(Argument::Meant, nearest::among(clusters.iter().copied(), alias).unwrap_or_default());
@@ -57,18 +53,20 @@ pub(in crate::analysis::rule) fn check_flows_enabled(cx: &mut FileContext<'_>) {
     let file = cx.file;
     // Without a prefix, the key applies to every flow.
     let Some(clusters) = known_clusters(file).filter(|_| !file.has("enabled")) else { return };
-    let mut first_entries: BTreeMap<String, Entry<'_>> = BTreeMap::new();
+    let mut of_flows = Vec::new();
     for entry in file.document.entries() {
         let parts = KeyParts::of(entry.key, &clusters);
         // Disabled flows still send heartbeats by default.
         if let Scope::Flow(source, target) = parts.scope
             && !parts.name.starts_with("emit.heartbeats")
         {
-            first_entries.entry(format!("{source}->{target}")).or_insert(entry);
+            of_flows.push((format!("{source}->{target}"), entry));
         }
     }
-    for (flow, entry) in first_entries.into_iter().filter(|(flow, _)| !file.has(&format!("{flow}.enabled"))) {
-        cx.report_at(FileRule::FlowNotEnabled, entry)
+    for (flow, entries) in
+        grouped(of_flows).into_iter().filter(|(flow, _)| !file.has(&format!("{flow}.enabled")))
+    {
+        cx.report_at(FileRule::FlowNotEnabled, entries[0])
             .variant(Variant::Written)
             .with(Argument::Meant, format!("{flow}.enabled=true"))
             .with(Argument::Part, flow);

@@ -1,7 +1,7 @@
 //! Settings that do not affect mirrored records, because the producer and the consumer of a flow receive only
 //! those with the right prefix.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{HashMap, HashSet};
 
 use super::key_parts::{KeyParts, Scope, known_clusters};
 use crate::{
@@ -9,6 +9,7 @@ use crate::{
         definition::{Argument, FileRule},
         file_context::FileContext,
     },
+    base::sort::sorted_unique,
     base::{
         spoken::list,
         version::{Version, VersionSet, release},
@@ -48,9 +49,9 @@ pub(in crate::analysis::rule) fn check_record_settings(cx: &mut FileContext<'_>)
     let Some(clusters) = known_clusters(cx.file) else { return };
     let flows = &cx.file.frameworks;
     for version in cx.clients.iter().rev() {
-        let received: BTreeMap<usize, KeyId> =
+        let received: HashMap<usize, KeyId> =
             flows.iter().flat_map(|flow| flow.handed_to(&RECORD_CLIENTS, version)).collect();
-        let received_keys: BTreeSet<&str> = received.values().map(|key| key.name()).collect();
+        let received_keys: HashSet<&str> = received.values().map(|key| key.name()).collect();
         for entry in cx.file.document.entries().filter(|entry| !received.contains_key(&entry.index)) {
             let parts = KeyParts::of(entry.key, &clusters);
             // A key that is also set with the right prefix is just a copy.
@@ -58,12 +59,11 @@ pub(in crate::analysis::rule) fn check_record_settings(cx: &mut FileContext<'_>)
                 continue;
             }
             let ends = flows.iter().filter_map(File::ends);
-            let meant: BTreeSet<String> =
-                ends.flat_map(|flow| intended_keys(&parts, flow, version)).collect();
+            let meant = sorted_unique(ends.flat_map(|flow| intended_keys(&parts, flow, version)));
             if !meant.is_empty() {
                 cx.report_at(FileRule::KeyMissesMirroredRecords, entry)
                     .on(VersionSet::one(version))
-                    .with(Argument::Meant, list(&Vec::from_iter(meant)));
+                    .with(Argument::Meant, list(&meant));
             }
         }
     }
