@@ -13,12 +13,14 @@ use super::{
     json::releases,
     shown::{HOME, Shown, ShownFix, path, uri, url},
 };
+#[cfg(feature = "system")]
+use crate::base::sort::Sort;
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::report::{NotChecked, Report, SecretsOf},
     analysis::rule,
     analysis::suppress::{By, Suppressed},
-    base::sort::{Sort, grouped},
+    base::sort::grouped,
     base::source::{Position, Span},
     render::{OneByOne, escaped, write_json},
 };

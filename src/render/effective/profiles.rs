@@ -1,8 +1,9 @@
 //! Finds the profiles and code branches of one client, and the settings in which they differ.
 
 use super::{ClientOfFile, Run, words};
+#[cfg(feature = "system")]
+use crate::base::sort::Sort;
 use crate::{
-    base::sort::Sort,
     base::source::Span,
     input::{document::Document, reader::is_source_code},
     kafka::Role,
