@@ -6,7 +6,7 @@ use std::{
     sync::Arc,
 };
 
-use super::{Error, Notices, applied::Lookup, run::Run};
+use super::{Error, Notices, lookup::Lookup, run::Run};
 use crate::{
     analysis::fix::write_new,
     analysis::report::{Base, Baseline, DEFAULT_FILE, Known},

@@ -10,11 +10,11 @@ use std::{
 
 use super::{
     Error, Notices, Unheard,
-    applied::GateOptions,
     brokers::Brokers,
     context::Context,
     exported::Exported,
     guarantee_changes::{ChangedClient, compare, report_lost},
+    lookup::GateOptions,
     pipelines::place,
     request::Request,
     run::{Pass, Run},

@@ -5,7 +5,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use super::{Error, applied::Lookup, clients, documents::Documents, files};
+use super::{Error, clients, documents::Documents, files, lookup::Lookup};
 use crate::{
     analysis::rule::{BrokerFacts, Fact},
     base::source::Source,

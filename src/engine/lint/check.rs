@@ -16,10 +16,10 @@ use super::{
 };
 #[cfg(feature = "system")]
 use super::{
-    applied::GateOptions,
     baseline::{Baselines, Coverage},
     before,
     guarantee_changes::ChangedClient,
+    lookup::GateOptions,
     silence,
 };
 use crate::{

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use super::{
-    ClientFrom, Error, applied::Lookup, brokers::Brokers, files::Input, guessed, patches::Differing,
+    ClientFrom, Error, brokers::Brokers, files::Input, guessed, lookup::Lookup, patches::Differing,
     pipelines::Pipelines, reading::Reading, task::Task, test_paths::is_test_path,
 };
 use crate::{

@@ -2,10 +2,7 @@
 //!
 //! The releases that apply to a file as a whole are always the Java client's. These clients carry their own.
 
-use super::{
-    applied::{ClientFrom, Lookup},
-    task::Task,
-};
+use super::{applied::ClientFrom, lookup::Lookup, task::Task};
 use crate::{
     base::version::{Family, VersionSet},
     input::assembly::{Files, InputKind},

@@ -6,13 +6,13 @@ use std::{
 };
 
 use super::{
-    applied::Lookup,
     assumptions::Assumptions,
     context::Context,
     gate::check_gate,
     groups::Group,
     inventory::Inventory,
     loaded::{ClientId, Interest, LoadedFile},
+    lookup::Lookup,
     parallel,
 };
 use crate::{

@@ -3,10 +3,10 @@
 use std::{collections::BTreeSet, path::Path, sync::Arc};
 
 use super::{
-    applied::Lookup,
     context::Context,
     inventory::Inventory,
     loaded::{Interest, LoadedFile},
+    lookup::Lookup,
     parallel,
     passed_over::file_gaps,
 };

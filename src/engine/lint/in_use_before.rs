@@ -8,9 +8,10 @@ use std::{
 
 use super::{
     Error, Unheard,
-    applied::{ClientFrom, Lookup, ReadAs},
+    applied::{ClientFrom, ReadAs},
     exported::Exported,
     files::{self, Input, Whereabouts},
+    lookup::Lookup,
     pipelines::place,
     scope::{Overrides, Scope},
     task::Task,

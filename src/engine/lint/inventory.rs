@@ -24,8 +24,9 @@ use super::{
 };
 use crate::{
     base::source::Source,
+    base::version::Family,
     input::assembly::{Assembled, Files, InputKind},
-    input::document::{Document, Gap, SourceMap, unread},
+    input::document::{Document, Gap, Reader, SourceMap, unread},
     input::reader,
     kafka::Role,
     model::classify::{Classification, Kind, classify},
@@ -124,6 +125,11 @@ impl Inventory {
             }
             inventory.add(parsed, request, notices)?;
         }
+        let mut built: Vec<&LoadedFile> = inventory.files.iter().filter(|file| uses_build(file)).collect();
+        built.dedup_by_key(|file| (file.directory(), &file.task.applied.client_because));
+        for LoadedFile { task, .. } in built {
+            request.lookup.warn_if_build_differs(&task.input, &task.applied, notices);
+        }
         unclaimed::add_gaps(&mut inventory.files, inventory.cache.project().profiles().is_some());
         inventory.mark_affected();
         inventory.links = links::resolve(&links, &mut inventory.files, &inventory.by_name);
@@ -210,8 +216,7 @@ impl Inventory {
             // `--role` describes the requested files only.
             Arc::make_mut(&mut applied).role = None;
         }
-        let is_outside_application = runs_outside_application(&document, &classification);
-        if is_outside_application {
+        if runs_outside_application(&document, &classification) {
             applied = request.lookup.without_application_release(&input, applied);
         }
         if logs::has_started_client(&document) {
@@ -233,14 +238,6 @@ impl Inventory {
         let mut file =
             LoadedFile { interest, is_claimed, ..LoadedFile::requested(task, document, classification) };
         file.affected.fill(interest == Interest::Requested);
-        if file.is_checked() && !is_outside_application && file.plain_role() != Some(Role::Broker) {
-            request.lookup.warn_if_build_differs(
-                &file.task.input,
-                &file.task.applied,
-                &file.document,
-                notices,
-            );
-        }
         self.files.push(file);
         Ok(())
     }
@@ -326,6 +323,17 @@ fn runs_outside_application(document: &Document, classification: &Classification
             Role::Broker => !document.parts().is_empty(),
             _ => false,
         })
+}
+
+/// Whether a file has a client that runs on the kafka-clients release of the build around it.
+fn uses_build(file: &LoadedFile) -> bool {
+    let has_no_own_release = |part: &Document| {
+        part.family() == Family::Java && part.reader() != Some(Reader::Broker) && part.release().is_none()
+    };
+    file.is_checked()
+        && file.plain_role() != Some(Role::Broker)
+        && !runs_outside_application(&file.document, &file.classification)
+        && file.parts().iter().any(has_no_own_release)
 }
 
 fn file_cache(request: &Request) -> Files {

@@ -1,6 +1,6 @@
 //! A file with its assembled clients.
 
-use std::{path::Path, slice, sync::Arc};
+use std::{path::Path, sync::Arc};
 
 use super::{applied::ClientFrom, task::Task};
 use crate::{
@@ -65,10 +65,7 @@ impl LoadedFile {
 
     /// The documents of its clients.
     pub(super) fn parts(&self) -> &[Document] {
-        match self.document.parts() {
-            [] => slice::from_ref(&*self.document),
-            parts => parts,
-        }
+        self.document.parts_or_self()
     }
 
     /// The whole file as rules read it. `index` is its position among the loaded files.

@@ -39,6 +39,7 @@ mod links;
 mod listing;
 mod loaded;
 pub(crate) mod logs;
+mod lookup;
 mod mend;
 mod notices;
 mod oversized;
@@ -61,7 +62,7 @@ mod test_paths;
 mod unclaimed;
 mod walk;
 
-pub use applied::{Applied, ClientFrom, Lookup, ReadAs};
+pub use applied::{Applied, ClientFrom, ReadAs};
 #[cfg(feature = "system")]
 pub use baseline::Baselines;
 pub use brokers::Brokers;
@@ -75,6 +76,7 @@ pub(crate) use groups::Group;
 #[cfg(feature = "system")]
 pub use in_use_before::InUseBefore;
 pub(crate) use loaded::LoadedFile;
+pub use lookup::Lookup;
 pub use mend::{Mended, Mending, write as replace};
 #[cfg(feature = "system")]
 pub(crate) use notices::Detail;
@@ -91,8 +93,8 @@ pub(crate) use single_file::SingleFile;
 pub use task::Task;
 #[cfg(feature = "system")]
 pub(crate) use {
-    applied::GateOptions,
     check::GateResult,
     guarantee_changes::ChangedClient,
     listing::{DeployedClient, list_deployed, list_scope},
+    lookup::GateOptions,
 };

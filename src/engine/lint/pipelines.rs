@@ -6,7 +6,7 @@ use std::{
     sync::Arc,
 };
 
-use super::{Error, applied::Lookup, brokers::Brokers, files::Input};
+use super::{Error, brokers::Brokers, files::Input, lookup::Lookup};
 use crate::{
     analysis::rule::BrokerFacts,
     base::source::plain,

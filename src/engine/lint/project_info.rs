@@ -2,11 +2,7 @@
 
 use std::{collections::BTreeSet, path::Path, sync::PoisonError};
 
-use super::{
-    applied::{ClientFrom, Lookup},
-    files,
-    notices::Unheard,
-};
+use super::{applied::ClientFrom, files, lookup::Lookup, notices::Unheard};
 use crate::{
     input::assembly::{FrameworkVersion, Inputs, ProjectInfo},
     input::document::Named,

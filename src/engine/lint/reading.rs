@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use super::{
     Error, Notices,
-    applied::Lookup,
     documents::Documents,
     files::Input,
     inventory::Inventory,
     loaded::Interest,
+    lookup::Lookup,
     oversized::{FILE_SIZE, may_have_settings},
     parallel,
     passed_over::{gaps_of, report_limits},

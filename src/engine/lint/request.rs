@@ -10,8 +10,8 @@ use ignore::gitignore::Gitignore;
 
 use super::{
     Error, Notices,
-    applied::Lookup,
     files::{self, Found, Input},
+    lookup::Lookup,
     scope::Scope,
     walk::visible_files,
 };

@@ -4,7 +4,7 @@ use std::{collections::HashSet, sync::Arc};
 
 use super::{
     Error, Notices,
-    applied::{ClientFrom, Lookup},
+    applied::ClientFrom,
     context::Context,
     files::{Input, Whereabouts},
     findings::{self, FileFindings},
@@ -12,6 +12,7 @@ use super::{
     groups::load_siblings,
     inventory::Inventory,
     loaded::{Interest, LoadedFile},
+    lookup::Lookup,
     mend::Mended,
     parallel,
     passed_over::{PassedOver, file_gaps, gaps_of, report_limits},

@@ -7,10 +7,11 @@ use std::{
 
 use super::{
     Error, Notices, Unheard,
-    applied::{Applied, Lookup},
+    applied::Applied,
     baseline::Baselines,
     check::Check,
     files,
+    lookup::Lookup,
     reading::load_requested,
     request::Request,
     scope::{Overrides, Scope},

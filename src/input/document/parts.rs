@@ -15,6 +15,11 @@ impl Document {
         &self.parts
     }
 
+    /// The documents of its clients: its parts, or itself if it has none.
+    pub(crate) fn parts_or_self(&self) -> &[Self] {
+        if self.parts.is_empty() { std::slice::from_ref(self) } else { &self.parts }
+    }
+
     /// What the file is called, or else its place in another file: `consumer.properties`.
     #[must_use]
     pub fn file_name(&self) -> &str {

@@ -4,7 +4,6 @@
 
 use std::{
     path::{Path, PathBuf},
-    slice,
     sync::Arc,
 };
 
@@ -151,8 +150,7 @@ fn members(path: &Path, files: &Files) -> Arc<Vec<Member>> {
             return parts.filter_map(|(part, cluster)| Member::of(part, cluster.clone())).collect();
         }
         let Ok(document) = files.document(path) else { return Vec::new() };
-        let parts = if document.parts().is_empty() { slice::from_ref(&*document) } else { document.parts() };
-        parts.iter().filter_map(|part| Member::of(part, None)).collect()
+        document.parts_or_self().iter().filter_map(|part| Member::of(part, None)).collect()
     })
 }
 

@@ -1,0 +1,293 @@
+//! Finds the settings that apply to a file: flags first, then its project's configuration, then its build files.
+
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+    sync::{Arc, Mutex, PoisonError},
+};
+
+use ignore::gitignore::Gitignore;
+
+use super::{
+    Error, Notices,
+    applied::{Applied, ClientFrom},
+    clients::Clients,
+    files::Input,
+    notices::Detail,
+    scope::Overrides,
+};
+use crate::{
+    analysis::rule::Requirement,
+    base::source::{Source, escaped, plain},
+    base::version::Family,
+    base::vfs::{Disk, FileSystem, Memory},
+    workspace::build_files::{Detected, Detector, Says},
+    workspace::project::{self, ALWAYS_ISOLATED, By, Project, Projects, Said, Selection},
+};
+
+/// Tells what applies to a file.
+#[derive(Clone, Debug)]
+pub struct Lookup {
+    /// Where the run takes place.
+    pub here: PathBuf,
+    pub(super) isolated: bool,
+    overrides: Overrides,
+    pub(super) file_system: Arc<dyn FileSystem>,
+    /// The profiles of `--profile`.
+    pub(super) profiles: Option<Vec<String>>,
+    /// The requested paths, absolute. Files below them count as requested if a client reads them.
+    pub(super) roots: Arc<[PathBuf]>,
+    /// The patterns of `--exclude`.
+    pub(super) exclusions: Arc<Gitignore>,
+    pub(super) gate: GateOptions,
+    projects: Arc<Projects>,
+    pub(super) detector: Arc<Mutex<Detector>>,
+    /// The last folder, where the same applies to all files in it.
+    last: LastDirectory<Applied>,
+    last_project: LastDirectory<Project>,
+    said: Arc<Mutex<BTreeSet<String>>>,
+}
+
+/// The flags of a check that its released options have no room for.
+#[derive(Clone, Debug, Default)]
+#[allow(clippy::struct_excessive_bools, reason = "independent flags")]
+pub(crate) struct GateOptions {
+    pub(crate) required: Option<Arc<Requirement>>,
+    pub(crate) fails_on_unchecked: bool,
+    /// Whether to disregard the `baseline` of `ackward.toml`.
+    #[cfg(feature = "system")]
+    pub(crate) ignores_baseline: bool,
+    /// Whether to disregard the files that git does not track.
+    #[cfg(feature = "system")]
+    pub(crate) tracked_only: bool,
+    /// Whether to resolve the guarantees of every client.
+    pub(crate) lists_clients: bool,
+    pub(crate) detail: Detail,
+}
+
+/// The answer for the directory that was asked about last. Files come sorted by directory.
+type LastDirectory<T> = Arc<Mutex<Option<(PathBuf, Arc<T>)>>>;
+
+impl Lookup {
+    /// Reads the configuration that was named, if one was.
+    pub fn new(
+        here: &Path,
+        config: Option<&Path>,
+        isolated: bool,
+        overrides: Overrides,
+    ) -> Result<Self, Error> {
+        Self::new_in(Arc::new(Disk), here, config, isolated, overrides)
+    }
+
+    pub(super) fn new_in(
+        file_system: Arc<dyn FileSystem>,
+        here: &Path,
+        config: Option<&Path>,
+        isolated: bool,
+        overrides: Overrides,
+    ) -> Result<Self, Error> {
+        Ok(Self {
+            here: here.into(),
+            isolated,
+            profiles: overrides.profiles(),
+            overrides,
+            gate: GateOptions::default(),
+            roots: Arc::default(),
+            exclusions: Arc::new(Gitignore::empty()),
+            projects: Arc::new(Projects::new_in(Arc::clone(&file_system), here, config, isolated)?),
+            detector: Arc::new(Mutex::new(Detector::in_file_system(Arc::clone(&file_system)))),
+            file_system,
+            last: Arc::default(),
+            last_project: Arc::default(),
+            said: Arc::default(),
+        })
+    }
+
+    /// The same lookup, with these texts in place of the files of the same names.
+    pub(crate) fn with_texts<'a>(&self, texts: impl Iterator<Item = &'a Source>) -> Self {
+        let mut overlay = Memory::over(Arc::clone(&self.file_system));
+        texts.for_each(|source| overlay.insert(self.here.join(source.name()), source.bytes()));
+        Self { file_system: Arc::new(overlay), ..self.clone() }
+    }
+
+    /// A copy whose use does not count as having shown a notice.
+    pub(super) fn silent(&self) -> Self {
+        Self { last: Arc::default(), said: Arc::default(), ..self.clone() }
+    }
+
+    /// Warns of each `--profile` that none of the applications of a run describes.
+    pub(super) fn warn_of_unknown_profiles(&self, known: &BTreeSet<String>, notices: &mut dyn Notices) {
+        for name in self.profiles.iter().flatten().filter(|name| *name != "default" && !known.contains(*name))
+        {
+            let Some(nearest) = known.iter().min_by_key(|known| strsim::osa_distance(name, known)) else {
+                return;
+            };
+            let hint = if strsim::osa_distance(name, nearest) * 3 <= name.len() {
+                format!("; did you mean {}?", escaped(nearest))
+            } else {
+                String::new()
+            };
+            let text = format!("--profile {}: no checked application has this profile{hint}", escaped(name));
+            self.once(&text, |text| notices.warning(text));
+        }
+    }
+
+    pub(super) fn has_role_flag(&self) -> bool {
+        self.overrides.role.is_some()
+    }
+
+    pub(super) fn project_of(&self, input: &Input) -> Result<Arc<Project>, Error> {
+        let directory = input.shown.rfind('/').map_or("", |end| &input.shown[..=end]);
+        let mut last = self.last_project.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((_, project)) = last.as_ref().filter(|(known, _)| known.as_os_str() == directory) {
+            return Ok(Arc::clone(project));
+        }
+        let project = self.projects.of(Path::new(&input.shown))?;
+        *last = Some((directory.into(), Arc::clone(&project)));
+        Ok(project)
+    }
+
+    /// What applies to a file. Mostly it is the same for all in a folder, which come one after the other.
+    pub fn of(&self, input: &Input, notices: &mut dyn Notices) -> Result<Arc<Applied>, Error> {
+        let path = Path::new(&input.shown);
+        let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
+        let folder = path.parent().unwrap_or(path);
+        if let Some((known, applied)) = &*last
+            && known.as_os_str() == folder.as_os_str()
+        {
+            return Ok(Arc::clone(applied));
+        }
+        let applied = Arc::new(self.applied(path, notices)?);
+        *last = (!applied.project.tells_files_apart()).then(|| (folder.into(), Arc::clone(&applied)));
+        Ok(applied)
+    }
+
+    /// The project of the files in a folder.
+    pub fn project(&self, folder: &Path) -> Result<Arc<Project>, Error> {
+        Ok(self.projects.of_folder(folder)?)
+    }
+
+    fn applied(&self, path: &Path, notices: &mut dyn Notices) -> Result<Applied, Error> {
+        let project = self.projects.of(path)?;
+        for notice in &project.notices {
+            self.once(notice, |notice| notices.warning(notice));
+        }
+        let settings = self.overrides.over(project.settings(path));
+        let (clients, client_from) = self.clients(&settings.client, &project, path, notices)?;
+        let role = settings.role.value.map(|role| {
+            let because = match &settings.role.by {
+                By::Flag(flag) => format!("{flag} {role}"),
+                by => by.to_string(),
+            };
+            (role, because)
+        });
+        Ok(Applied {
+            clients: clients.set,
+            partial: clients.partial,
+            client_because: clients.because.into(),
+            client_from,
+            role,
+            complete: settings.complete.value,
+            fail_on: settings.fail_on.value.least(),
+            selection: Selection::of(&settings),
+            settings,
+            project,
+        })
+    }
+
+    fn clients(
+        &self,
+        said: &Said<String>,
+        project: &Project,
+        path: &Path,
+        notices: &mut dyn Notices,
+    ) -> Result<(Clients, ClientFrom), Error> {
+        if said.value.trim() != "auto" {
+            let clients = Clients::parse(&said.value).map_err(|error| match &said.by {
+                By::Line(path, line) => {
+                    project::Error { place: format!("{path}:{line}"), message: error.to_string() }.into()
+                }
+                _ => error,
+            })?;
+            for note in &clients.notes {
+                self.once(note, |note| notices.note(note));
+            }
+            let because = match &said.by {
+                By::Flag(flag) => format!("{flag} {}", said.value.trim()),
+                by => by.to_string(),
+            };
+            let set = clients.set.of_family(Family::Java);
+            if !set.is_empty() {
+                return Ok((Clients { set, because, ..clients }, ClientFrom::Settings));
+            }
+        }
+        let file = self.here.join(path);
+        let folder = plain(file.parent().unwrap_or(&self.here));
+        let mut detector = self.detector.lock().unwrap_or_else(PoisonError::into_inner);
+        let detected =
+            if ALWAYS_ISOLATED || self.isolated { None } else { detector.detect(&folder, &project.top) };
+        if let Some(detected) = detected {
+            let from = match detected.says {
+                Says::Releases(_) => ClientFrom::BuildFiles,
+                Says::TooOld => ClientFrom::TooOld,
+                Says::Unclear => ClientFrom::Unclear,
+            };
+            let lines = detected.because_in(&*self.file_system, &self.here);
+            return Ok((Clients::of_evidence(&detected, lines), from));
+        }
+        Ok((Clients::newest_known(), ClientFrom::Nobody))
+    }
+
+    /// What applies to a file of Connect workers or connectors. They do not run in the application that a
+    /// Maven or Gradle file describes, so of all build files only a Dockerfile counts.
+    pub(super) fn without_application_release(&self, input: &Input, applied: Arc<Applied>) -> Arc<Applied> {
+        if matches!(applied.client_from, ClientFrom::Settings | ClientFrom::File | ClientFrom::Nobody) {
+            return applied;
+        }
+        if self.build_of(input, &applied).is_some_and(|detected| detected.is_from_image()) {
+            return applied;
+        }
+        let Clients { set: clients, because, partial, .. } = Clients::newest_known();
+        let (client_because, client_from) = (because.into(), ClientFrom::Nobody);
+        Arc::new(Applied { clients, partial, client_because, client_from, ..Applied::clone(&applied) })
+    }
+
+    /// Warns if `ackward.toml` sets a release that the build of a Java client certainly does not use. The defaults
+    /// of the wrong release may give a guarantee that the client lacks.
+    pub(super) fn warn_if_build_differs(&self, input: &Input, applied: &Applied, notices: &mut dyn Notices) {
+        let (By::Line(..), ClientFrom::Settings) = (&applied.settings.client.by, applied.client_from) else {
+            return;
+        };
+        if self.isolated || !applied.partial.is_empty() {
+            return;
+        }
+        let Some(detected) = self.build_of(input, applied) else { return };
+        let built = Clients::of_evidence(&detected, detected.because_in(&*self.file_system, &self.here));
+        if !built.assumed && !built.set.overlaps(applied.clients) {
+            let text = format!(
+                "{} sets the client to {}, but a build uses {} ({}); remove `client` to use each build's release",
+                applied.client_because,
+                applied.clients.titled(),
+                built.set.titled(),
+                built.because
+            );
+            self.once(&text, |text| notices.warning(text));
+        }
+    }
+
+    /// What the build files around a file say about its release.
+    fn build_of(&self, input: &Input, applied: &Applied) -> Option<Arc<Detected>> {
+        if ALWAYS_ISOLATED {
+            return None;
+        }
+        let path = input.path(&self.here);
+        let mut detector = self.detector.lock().unwrap_or_else(PoisonError::into_inner);
+        detector.detect(path.parent().unwrap_or(&self.here), &applied.project.top)
+    }
+
+    fn once(&self, text: &str, say: impl FnOnce(&str)) {
+        if self.said.lock().unwrap_or_else(PoisonError::into_inner).insert(text.to_owned()) {
+            say(text);
+        }
+    }
+}
