@@ -2,7 +2,8 @@
 
 use std::process::ExitCode;
 
-#[cfg(all(feature = "mimalloc", target_os = "linux", target_env = "gnu"))]
+// Without optimisation, it would be slower than the system's allocator.
+#[cfg(all(feature = "mimalloc", not(debug_assertions), target_os = "linux", target_env = "gnu"))]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
