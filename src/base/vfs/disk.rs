@@ -14,21 +14,14 @@ pub struct Disk;
 
 impl FileSystem for Disk {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        let metadata = fs::metadata(path)?;
-        if !metadata.is_file() {
-            return Err(io::Error::other("not a regular file"));
-        }
-        let size = within_limit(metadata.len())?;
-        let mut file = fs::File::open(path)?;
-        // Asking for one byte more finds the end of the file in a single call.
-        let mut bytes = vec![0; size + 1];
-        let read = file.read(&mut bytes)?;
-        bytes.truncate(read);
-        if read != size {
-            file.take(MAX_FILE_SIZE + 1).read_to_end(&mut bytes)?;
-            within_limit(bytes.len() as u64)?;
-        }
-        Ok(bytes)
+        let size = size_of_regular_file(&fs::metadata(path)?)?;
+        read_all(fs::File::open(path)?, size)
+    }
+
+    fn read_listed(&self, path: &Path) -> io::Result<Vec<u8>> {
+        let file = fs::File::open(path)?;
+        let size = size_of_regular_file(&file.metadata()?)?;
+        read_all(file, size)
     }
 
     fn list(&self, directory: &Path) -> io::Result<Vec<DirEntry>> {
@@ -63,6 +56,26 @@ pub(crate) fn read_named(file_system: &dyn FileSystem, path: &Path) -> io::Resul
             error.kind() == io::ErrorKind::FileTooLarge || file_system.kind(path) == Some(FileKind::Other);
         if is_unusual && file_system.is_on_disk() { fs::read(path) } else { Err(error) }
     })
+}
+
+fn size_of_regular_file(metadata: &fs::Metadata) -> io::Result<usize> {
+    if metadata.is_file() {
+        within_limit(metadata.len())
+    } else {
+        Err(io::Error::other("not a regular file"))
+    }
+}
+
+fn read_all(mut file: fs::File, size: usize) -> io::Result<Vec<u8>> {
+    // Asking for one byte more finds the end of the file in a single call.
+    let mut bytes = vec![0; size + 1];
+    let read = file.read(&mut bytes)?;
+    bytes.truncate(read);
+    if read != size {
+        file.take(MAX_FILE_SIZE + 1).read_to_end(&mut bytes)?;
+        within_limit(bytes.len() as u64)?;
+    }
+    Ok(bytes)
 }
 
 fn within_limit(size: u64) -> io::Result<usize> {

@@ -18,6 +18,11 @@ pub trait FileSystem: Debug + Send + Sync + RefUnwindSafe {
     /// [`io::ErrorKind::FileTooLarge`] above [`MAX_FILE_SIZE`].
     fn read(&self, path: &Path) -> io::Result<Vec<u8>>;
 
+    /// Like [`Self::read`], for a path that [`Self::list`] gave as a [`FileKind::File`], which needs no second check.
+    fn read_listed(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.read(path)
+    }
+
     /// The entries of a directory, sorted by path. A link to a directory is [`FileKind::Other`], so that
     /// recursion ends.
     fn list(&self, directory: &Path) -> io::Result<Vec<DirEntry>>;

@@ -64,6 +64,7 @@ impl FileSystem for Listed {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         match self.presence(path) {
             Presence::Absent => Err(io::ErrorKind::NotFound.into()),
+            Presence::Present(FileKind::File) => self.below.read_listed(path),
             _ => self.below.read(path),
         }
     }

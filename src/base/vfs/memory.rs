@@ -47,6 +47,13 @@ impl FileSystem for Memory {
         }
     }
 
+    fn read_listed(&self, path: &Path) -> io::Result<Vec<u8>> {
+        match &self.below {
+            Some(below) if !self.files.contains_key(path) => below.read_listed(path),
+            _ => self.read(path),
+        }
+    }
+
     fn list(&self, directory: &Path) -> io::Result<Vec<DirEntry>> {
         let below =
             self.below.as_ref().map_or(Err(io::ErrorKind::NotFound.into()), |below| below.list(directory));

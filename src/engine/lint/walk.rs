@@ -231,7 +231,8 @@ fn met(file: DirEntry, file_system: &dyn FileSystem) -> Option<Met> {
     }
     if !is_candidate(&lossy_name(&file)) {
         // A file without a reader is listed as not checked if it has client settings.
-        let bytes = file_system.read(&file.path).ok().filter(|bytes| bytes.len() <= MAX_SEARCHED_BYTES)?;
+        let bytes = (file.kind == FileKind::File).then(|| file_system.read_listed(&file.path))?;
+        let bytes = bytes.ok().filter(|bytes| bytes.len() <= MAX_SEARCHED_BYTES)?;
         return find_client_marker(&bytes).map(|_| Met::File(file.path));
     }
     if file.kind == FileKind::File || file_system.is_file(&file.path) {
