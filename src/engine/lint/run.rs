@@ -127,6 +127,9 @@ impl Pass {
         };
         let ids = pass.list_files(&inventory, &findings);
         pass.add_findings(findings, &ids);
+        if request.lookup.gate.is_only_pass {
+            std::mem::forget(inventory);
+        }
         Ok(pass)
     }
 
