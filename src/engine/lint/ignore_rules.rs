@@ -31,7 +31,10 @@ impl IgnoreRules {
     /// The rules that a directory inherits from its parents and from the user's git configuration. A file
     /// that ignores the directory's contents as a whole is left out, because the user named the directory.
     pub(super) fn above(directory: &Path, file_system: &dyn FileSystem) -> Self {
-        let user = file_system.is_on_disk().then(|| GitignoreBuilder::new(directory).build_global().0);
+        // As in git, the home directory comes from the environment only. A static binary cannot look it up safely.
+        let has_home = cfg!(not(unix)) || std::env::var_os("HOME").is_some_and(|home| !home.is_empty());
+        let user =
+            (has_home && file_system.is_on_disk()).then(|| GitignoreBuilder::new(directory).build_global().0);
         let parents: Vec<&Path> = directory.ancestors().skip(1).collect();
         let rules =
             parents.into_iter().rev().fold(Self::default().with(IgnoreFile::User, user), |rules, parent| {
