@@ -68,12 +68,8 @@ impl SourceFile {
         for at in self.occurrences("import") {
             let near = &text[at.saturating_sub(128)..at];
             let start = at - near.iter().rev().take_while(|byte| **byte != b'\n').count();
-            let mut is_open = false;
-            let length = text[at..].iter().take(4 * MAX_HEADER).take_while(|byte| {
-                is_open = matches!(byte, b'(' | b'{') || is_open && !matches!(byte, b')' | b'}');
-                is_open || **byte != b'\n'
-            });
-            let statement = &text[start..at + length.count()];
+            let statement =
+                &text[start..at + statement_length(&text[at..text.len().min(at + 4 * MAX_HEADER)])];
             for path in statement.split(|byte| !is_word_byte(*byte) && !b".*".contains(byte)) {
                 let mut parts = path.rsplit(|byte| *byte == b'.');
                 let last = parts.next().unwrap_or_default();
@@ -184,6 +180,18 @@ impl SourceFile {
             .flat_map(|header| header.split(|byte| !is_word_byte(*byte)))
             .filter(|word| !word.is_empty())
     }
+}
+
+/// The length of the first line of a text. Brackets continue it.
+fn statement_length(text: &[u8]) -> usize {
+    let mut from = 0;
+    while let Some(at) = memchr::memchr3(b'\n', b'(', b'{', &text[from..]).map(|at| from + at) {
+        if text[at] == b'\n' {
+            return at;
+        }
+        from = memchr::memchr2(b')', b'}', &text[at..]).map_or(text.len(), |end| at + end);
+    }
+    text.len()
 }
 
 /// The start of a text, if that is `new A(…) {` or `new A with B`.

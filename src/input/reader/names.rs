@@ -25,6 +25,9 @@ const SUPPORTED: &[&str] = &[
     "go",
 ];
 
+/// It is generated and large, and the names of its packages look like signs of Kafka settings.
+const PNPM_LOCK_FILE: &str = "pnpm-lock.yaml";
+
 /// Suffixes of templates and samples, as in `producer.properties.j2`.
 const TEMPLATES: &[&str] =
     &["template", "tmpl", "tpl", "j2", "erb", "mustache", "in", "dist", "sample", "example", "default"];
@@ -70,7 +73,7 @@ pub(crate) fn is_candidate(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     let (extension, _) = extension(&name);
     PROPERTIES.contains(&extension)
-        || SUPPORTED.contains(&extension)
+        || SUPPORTED.contains(&extension) && name != PNPM_LOCK_FILE
         || name.starts_with(".env.")
         || extension.is_empty() && name.split('.').nth(1) == Some("template")
 }
@@ -120,7 +123,7 @@ mod tests {
         {
             assert!(is_candidate(name), "{name}");
         }
-        for name in ["properties", "main.rs", "README.md", ""] {
+        for name in ["properties", "main.rs", "README.md", "pnpm-lock.yaml", ""] {
             assert!(!is_candidate(name), "{name}");
         }
     }

@@ -100,7 +100,9 @@ impl Library {
     pub fn of(group: &str, artifact: &str) -> Option<&'static Self> {
         let artifact = without_scala(artifact);
         LIBRARIES.iter().find(|library| {
-            library.artifacts.iter().any(|known| known.split_once(':') == Some((group, artifact)))
+            library.artifacts.iter().any(|known| {
+                known.strip_prefix(group).and_then(|rest| rest.strip_prefix(':')) == Some(artifact)
+            })
         })
     }
 

@@ -96,11 +96,9 @@ impl Preset {
     fn known(&self) -> &'static Known {
         static KNOWN: [OnceLock<Known>; Preset::ALL.len()] = [const { OnceLock::new() }; Preset::ALL.len()];
         KNOWN[self.edition as usize].get_or_init(|| {
-            let mut set = RuleSet::NONE;
-            self.rules().filter_map(|(id, _)| rule(id)).for_each(|rule| set.set(rule, true));
             let mut most: Vec<_> = self.rules().collect();
             most.order_by_key(|(id, _)| *id);
-            Known { set, most }
+            Known { set: most.iter().filter_map(|(id, _)| rule(id)).collect(), most }
         })
     }
 

@@ -42,7 +42,7 @@ impl Machine<'_> {
         {
             return None;
         }
-        let key = format!("bean {:p}", Arc::as_ptr(function));
+        let key = (format!("bean {:p}", Arc::as_ptr(function)), Vec::new());
         let map = self.symbols.results.get(&key).cloned().unwrap_or_else(|| {
             self.in_advance(self.frame.clone(), |machine| machine.invoke(method, this, None, Some(&[]), at))
         });

@@ -334,7 +334,9 @@ impl Machine<'_> {
         let lineage = self.resolver.lineage(&class);
         let is_getter = |field: &str| {
             call.operands.is_empty()
-                && ["get", "is"].iter().any(|prefix| accessor(prefix, field) == *call.name)
+                && ["get", "is"]
+                    .iter()
+                    .any(|prefix| call.name.starts_with(prefix) && accessor(prefix, field) == *call.name)
         };
         let field = lineage
             .iter()

@@ -117,7 +117,7 @@ impl Machine<'_> {
         let fresh = Value::Unknown(Symbol { is_hidden, ..self.symbol() }.into());
         match inputs.iter().map(identity).collect::<Option<Vec<_>>>() {
             Some(inputs) if !STATEFUL.iter().any(|prefix| operation.starts_with(prefix)) => {
-                self.symbols.results.entry(format!("{operation}{inputs:?}")).or_insert(fresh).clone()
+                self.symbols.results.entry((operation.into(), inputs)).or_insert(fresh).clone()
             }
             _ => fresh,
         }

@@ -229,8 +229,8 @@ pub(super) struct Symbols {
     pub count: usize,
     /// The condition that nothing replaces a written default, once there is one.
     pub unset: Option<Guard>,
-    /// The results of calls that are taken to return the same every time, by a description of the call.
-    pub results: HashMap<String, Value>,
+    /// The results of calls that are taken to return the same every time, by the operation and its inputs.
+    pub results: HashMap<(String, Vec<String>), Value>,
     /// For each unknown value, the constants that it was compared with and the outcomes.
     pub comparisons: HashMap<String, Vec<(String, Guard)>>,
 }
