@@ -8,7 +8,7 @@ use super::{
     effective::role_name,
     list,
 };
-use crate::base::sort::Sort;
+use crate::base::sort::sorted_unique;
 use crate::kafka::{Client, Default, KeyId, Validator};
 
 /// Writes what a key is. `rules` are the ids of those about it.
@@ -72,9 +72,7 @@ fn classes(key: KeyId) -> Vec<&'static str> {
         }
     }
     classes.retain(|class| class.starts_with("org."));
-    classes.order_by(Ord::cmp);
-    classes.dedup();
-    classes
+    sorted_unique(classes)
 }
 
 /// `RangeAssignor` of a class name; other text as it is.

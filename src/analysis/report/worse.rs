@@ -9,7 +9,7 @@ use super::{
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::suppress::{By, Suppressed},
-    base::sort::Sort,
+    base::sort::{Sort, grouped},
 };
 
 /// Moves the findings that were there before, and were at least as bad, to the suppressed ones; says how
@@ -19,20 +19,22 @@ pub fn keep_worse(
     renames: &BTreeMap<String, String>,
     now: (&mut Report, &Base),
 ) -> usize {
-    let mut left: BTreeMap<Known, Vec<(Severity, Reach)>> = BTreeMap::new();
+    let mut left = Vec::new();
     for (mut known, finding) in known(before.0, before.1).into_iter().zip(&before.0.findings) {
         let (new_path, reach) = (renames.get(known.path()).cloned(), take(&mut known.reach));
-        left.entry(known.moved_to(new_path)).or_default().push((finding.severity, reach));
+        left.push((known.moved_to(new_path), (finding.severity, reach)));
     }
+    let mut left = grouped(left);
     // The mildest one that is bad enough comes last, so that the worse ones remain for other findings.
-    for earlier in left.values_mut() {
+    for (_, earlier) in &mut left {
         earlier.order_by(|a, b| b.cmp(a));
     }
     let (report, base) = now;
     let functions = report.functions();
     let mut is_known = |(mut known, finding): (Known, &Finding)| {
         let reach = take(&mut known.reach);
-        let earlier = left.get_mut(&known)?;
+        let at = left.binary_search_by(|(earlier, _)| earlier.cmp(&known)).ok()?;
+        let earlier = &mut left[at].1;
         let covers = |(severity, old): &(Severity, Reach)| {
             *severity >= finding.severity && old.covers(&reach, &functions)
         };

@@ -1,6 +1,6 @@
 //! Collects findings release by release, and merges each into one finding with a set of releases.
 
-use std::{borrow::Cow, collections::BTreeMap, num::NonZeroU32};
+use std::{borrow::Cow, num::NonZeroU32};
 
 use foldhash::{HashMap, HashSet};
 
@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     analysis::finding::{FileId, Finding, InnerClient, Outcome, Severity},
-    base::sort::Sort,
+    base::sort::{Sort, grouped},
     base::source::Span,
     base::version::{Family, VersionSet},
     kafka::Role,
@@ -253,24 +253,22 @@ impl Collector {
             return;
         }
         // Indexed by the first key and the start of the entry.
-        let mut refusals: BTreeMap<(FileId, Option<String>, usize), Vec<usize>> = BTreeMap::new();
+        let mut refusals = Vec::new();
         for (index, finding) in self.found.iter().enumerate() {
             let fails = finding.outcome == Outcome::RefusesToStart
                 || finding.outcome == Outcome::FailsLater && finding.severity > Severity::Info;
             if let Some(span) = finding.span.filter(|_| fails) {
-                refusals
-                    .entry((finding.file, finding.keys.first().cloned(), span.start))
-                    .or_default()
-                    .push(index);
+                refusals.push(((finding.file, finding.keys.first().cloned(), span.start), index));
             }
         }
+        let refusals = grouped(refusals);
         for mut cause in causes {
             let mut lent = VersionSet::NONE;
             let place = cause.span.unwrap_or_default();
-            let from_entry = |start| (cause.file, cause.keys.first().cloned(), start);
-            let around = refusals
-                .range(from_entry(0)..=from_entry(place.start))
-                .next_back()
+            let at = (cause.file, cause.keys.first().cloned(), place.start);
+            let before = refusals[..refusals.partition_point(|(entry, _)| *entry <= at)].last();
+            let around = before
+                .filter(|(entry, _)| (entry.0, &entry.1) == (at.0, &at.1))
                 .map_or(&[][..], |(_, found)| found);
             for index in around {
                 let refusal = &mut self.found[*index];

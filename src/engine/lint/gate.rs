@@ -127,7 +127,7 @@ pub(super) fn misspelt_profiles(inventory: &Inventory) -> BTreeSet<String> {
         files.flat_map(|file| file.task.applied.project.requirements(Path::new(&file.task.input.shown)));
     let mut messages = BTreeSet::new();
     for requirement in requirements {
-        for name in requirement.profiles.iter().filter(|name| !known.contains(name)) {
+        for name in requirement.profiles.iter().filter(|name| known.binary_search(name).is_err()) {
             let similar = known.iter().find(|known| strsim::osa_distance(name, known) * 4 <= name.len());
             messages.extend(similar.map(|similar| {
                 let (origin, name, similar) = (escaped(&requirement.origin), escaped(name), escaped(similar));

@@ -1,7 +1,7 @@
 //! Loads the requested files and those that share a client with them. Every command starts from this.
 
 use std::{
-    collections::{BTreeMap, HashMap},
+    collections::HashMap,
     mem::take,
     path::{Path, PathBuf},
     sync::Arc,
@@ -23,6 +23,7 @@ use super::{
     unclaimed,
 };
 use crate::{
+    base::sort::Sort,
     base::source::Source,
     base::version::Family,
     input::assembly::{Assembled, Files, InputKind},
@@ -101,7 +102,7 @@ impl Inventory {
         for path in contributors.into_iter().chain(partners.iter().cloned()) {
             assembled.entry(path).or_default();
         }
-        let mut assembled: BTreeMap<_, _> =
+        let mut assembled: HashMap<_, _> =
             assembled.into_iter().map(|(path, found)| (path.into_os_string(), found)).collect();
         let requested = opened.into_iter().map(|Opened { input, path, alone, .. }| {
             let assembled = assembled.remove(path.as_os_str());
@@ -111,6 +112,8 @@ impl Inventory {
             )
         });
         let mut pending: Vec<(Option<ParseResult>, Pending)> = requested.collect();
+        let mut assembled = Vec::from_iter(assembled);
+        assembled.order_by(|a, b| a.0.cmp(&b.0));
         let neighbours =
             assembled.into_iter().map(|(path, found)| inventory.neighbour(path.into(), Some(found), request));
         pending.extend(neighbours.map(|neighbour| (None, neighbour)));

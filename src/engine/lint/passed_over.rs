@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     analysis::report::NotChecked,
-    base::sort::Sort,
+    base::sort::{Sort, sorted_unique},
     base::spoken::counted,
     base::version::VersionSet,
     input::document::{Document, Gap},
@@ -39,9 +39,7 @@ fn own_gaps(document: &Document, releases: VersionSet) -> Vec<Gap> {
     let mut gaps = document.gaps();
     gaps.retain(|gap| gap.releases.is_none_or(|own| own.iter().any(|release| releases.contains(*release))));
     gaps.extend(unknown_values(document));
-    gaps.order_by(Ord::cmp);
-    gaps.dedup();
-    gaps
+    sorted_unique(gaps)
 }
 
 /// Everything in a loaded file that is not checked.

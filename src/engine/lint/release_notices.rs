@@ -1,6 +1,6 @@
 //! The notes that say which release each file was read as, and why.
 
-use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
+use std::{cmp::Reverse, sync::Arc};
 
 use super::{
     Notices,
@@ -8,6 +8,7 @@ use super::{
     notices::Detail,
 };
 use crate::{
+    base::sort::grouped,
     base::spoken::{counted, counted_were},
     base::version::VersionSet,
     input::document::{Document, Reader},
@@ -65,16 +66,15 @@ fn has_guessed_broker((applied, document): (&Applied, &Document)) -> bool {
 
 /// One sentence for each release and its evidence, starting with the least certain.
 fn release_notes(files: impl Iterator<Item = ReadAs>) -> Vec<String> {
-    let mut groups: BTreeMap<(Reverse<ClientFrom>, String, Arc<str>), usize> = BTreeMap::new();
+    let mut counts = Vec::new();
     let files: Vec<ReadAs> = files.filter(|one| one.from != ClientFrom::Settings).collect();
     for alike in files.chunk_by(|a, b| (a.from, a.clients, &a.because) == (b.from, b.clients, &b.because)) {
         let one = &alike[0];
         // Both get the same note.
         let from = if one.from == ClientFrom::File { ClientFrom::BuildFiles } else { one.from };
-        *groups.entry((Reverse(from), one.clients.titled(), Arc::clone(&one.because))).or_default() +=
-            alike.len();
+        counts.push(((Reverse(from), one.clients.titled(), Arc::clone(&one.because)), alike.len()));
     }
-    let notes = groups.into_iter().map(|((Reverse(from), clients, because), files)| {
+    let notes = grouped(counts).into_iter().map(|((Reverse(from), clients, because), counts)| {
         let because = match from {
             ClientFrom::Nobody => {
                 ", the newest known; choose another with --client or in ackward.toml (`ackward init`)".into()
@@ -83,7 +83,7 @@ fn release_notes(files: impl Iterator<Item = ReadAs>) -> Vec<String> {
             ClientFrom::TooOld => format!(", the newest known, though {because}"),
             _ => format!(" ({because})"),
         };
-        format!("{} read as {clients}{because}", counted_were(files, "file"))
+        format!("{} read as {clients}{because}", counted_were(counts.iter().sum(), "file"))
     });
     notes.collect()
 }

@@ -16,7 +16,7 @@ use super::{
     walk::visible_files,
 };
 use crate::{
-    base::sort::Sort,
+    base::sort::{Sort, sorted_unique},
     base::source::{plain, slashed},
     base::spoken::counted,
     base::vfs::{FileSystem, Listed, Memory},
@@ -174,10 +174,7 @@ fn add_dependents(
     let absolute = |path: &Path| plain(scope.here.join(path));
     let build_files: Vec<PathBuf> =
         named.iter().filter(|path| !path.ends_with(FILE_NAME)).map(|path| absolute(path)).collect();
-    let mut searched: Vec<PathBuf> =
-        build_files.iter().filter_map(|path| project_root(path, lookup)).collect();
-    searched.order_by(Ord::cmp);
-    searched.dedup();
+    let mut searched = sorted_unique(build_files.iter().filter_map(|path| project_root(path, lookup)));
     let requested =
         std::cell::LazyCell::new(|| roots.iter().map(|root| absolute(root)).collect::<HashSet<_>>());
     let is_requested = |path: &Path| path.ancestors().any(|ancestor| requested.contains(ancestor));

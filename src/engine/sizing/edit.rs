@@ -2,7 +2,10 @@
 //!
 //! Each possible edit is tried in memory. It is kept only if the client, read again, runs with the new value.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{
+    collections::{BTreeMap, HashMap},
+    sync::Arc,
+};
 
 use super::{error::Error, options::Sizing, participant::Participant, query::Query};
 use crate::{
@@ -114,7 +117,7 @@ impl Writer<'_> {
 
     /// The clients of the owner's file, after the earlier edits and a new one.
     fn load(&self, edits: &TimeoutEdits, changed: Option<&Source>) -> Result<Vec<Participant>, Error> {
-        let mut texts: BTreeMap<&str, &Source> =
+        let mut texts: HashMap<&str, &Source> =
             edits.files.iter().map(|(name, [_, new])| (&**name, new)).collect();
         texts.extend(changed.map(|source| (source.name(), source)));
         let input = &self.owner.input;

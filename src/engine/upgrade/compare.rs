@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     analysis::rule::File,
-    base::sort::Sort,
+    base::sort::sorted_unique,
     base::version::{Version, VersionSet},
     model::effective::{Effective, Verdict},
     model::resolve::ClientRef,
@@ -85,10 +85,7 @@ impl<'a> Comparison<'a> {
     /// Why the client was only partly read, on either side. Its other differences are then unknown.
     pub(crate) fn open_reasons(&self) -> Vec<&'a str> {
         let ends = self.before.iter().chain(&self.after);
-        let mut reasons: Vec<&str> = ends.flat_map(|end| end.open_reasons.iter().copied()).collect();
-        reasons.order_by(Ord::cmp);
-        reasons.dedup();
-        reasons
+        sorted_unique(ends.flat_map(|end| end.open_reasons.iter().copied()))
     }
 
     /// Whether the client starts on neither release.

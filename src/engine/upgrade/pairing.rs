@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use crate::base::sort::Sort;
+use crate::base::sort::sorted_unique;
 use crate::model::resolve::ClientRef;
 
 /// The properties that identify a client within one side.
@@ -52,10 +52,7 @@ pub(super) fn pairs(sides: [&[ClientRef<'_>]; 2], are_different: bool) -> Vec<[u
         .iter()
         .enumerate()
         .filter_map(|(index, other)| Some([other.filter(|other| left[*other].profile.is_none())?, index]));
-    let mut pairs: Vec<[usize; 2]> = from_left.chain(from_right).collect();
-    pairs.order_by(Ord::cmp);
-    pairs.dedup();
-    pairs
+    sorted_unique(from_left.chain(from_right))
 }
 
 fn counterpart(

@@ -11,7 +11,7 @@ use super::{
     module::{Application, MAIN_RESOURCES, application_files},
 };
 use crate::{
-    base::sort::Sort,
+    base::sort::{Sort, sorted_unique},
     input::assembly::{Assembler, Assembly, Files, InputKind, SOURCE_CODE},
     input::client::{Client, Location, Setting},
     input::config_source::{ConfigFile, ConfigFiles, EXTENSIONS, Layout, is_application_file, is_yaml},
@@ -129,10 +129,7 @@ impl Nearby {
         let resources = directory.ancestors().find(|above| above.ends_with("resources")).map(Path::to_owned);
         let nearest =
             || directory.ancestors().take(3).find_map(|above| files.cached(above, || probe(above)).0.clone());
-        let mut roots: Vec<PathBuf> = resources.into_iter().chain(nearest()).flat_map(with_tests).collect();
-        roots.order_by(Ord::cmp);
-        roots.dedup();
-        Self(roots)
+        Self(sorted_unique(resources.into_iter().chain(nearest()).flat_map(with_tests)))
     }
 }
 

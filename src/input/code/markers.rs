@@ -11,7 +11,7 @@ use super::{
     languages::FRONT_ENDS,
     syntax::FrontEnd,
 };
-use crate::base::sort::Sort;
+use crate::base::sort::sorted_unique;
 use crate::kafka::KeyId;
 
 /// A file in any language may build a client's settings if it has one of these.
@@ -90,9 +90,7 @@ fn names_client_or_setting(front_end: &FrontEnd, text: &[u8]) -> bool {
             names.extend(keys.map(simple_name).chain(library.unread.iter().copied()));
         }
         names.extend(SETTING_NAMES);
-        names.order_by(Ord::cmp);
-        names.dedup();
-        names
+        sorted_unique(names)
     };
     let splits_word = |at: usize| {
         at > 0 && text.get(at - 1..=at).is_some_and(|pair| pair.iter().copied().all(is_word_byte))

@@ -18,7 +18,7 @@ use super::{
     source_file::{SourceFile, has_in_last},
 };
 use crate::{
-    base::sort::Sort,
+    base::sort::sorted_unique,
     base::source::{Source, file_name},
     input::assembly::Files,
 };
@@ -118,9 +118,7 @@ impl<'a> Module<'a> {
         found.retain(|id| {
             build.module(*id).root != self.root && namesakes.iter().all(|other| other.0 != id.0)
         });
-        found.order_by(Ord::cmp);
-        found.dedup();
-        found
+        sorted_unique(found)
     }
 
     pub(super) fn file(&self, source: &Source) -> Option<&SourceFile> {
@@ -185,7 +183,11 @@ impl<'a> Module<'a> {
 
     pub(super) fn mentioning(&self, word: &str) -> Rc<[usize]> {
         let search = || {
-            (0..self.sources.len()).filter(|index| self.sources[*index].mentions(word, |_| true)).collect()
+            let finder = memmem::Finder::new(word);
+            let has_word = |file: &SourceFile| {
+                finder.find(file.source.bytes()).is_some() && file.mentions(word, |_| true)
+            };
+            (0..self.sources.len()).filter(|index| has_word(&self.sources[*index])).collect()
         };
         self.mentions.borrow_mut().entry(word.to_owned()).or_insert_with(search).clone()
     }

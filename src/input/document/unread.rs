@@ -7,7 +7,7 @@ use super::{
     gap::Gap,
     seam::{Document, Grammar, Syntax},
 };
-use crate::base::sort::Sort;
+use crate::base::sort::sorted_unique;
 use crate::base::source::{Source, Span};
 
 /// The document of such a file, which has no entries. `syntax` says what it is.
@@ -25,11 +25,7 @@ impl Document {
 
     /// The gaps of the document and its parts, in file order and without duplicates.
     pub(crate) fn gaps(&self) -> Vec<Gap> {
-        let mut gaps = self.gaps.clone();
-        gaps.extend(self.parts.iter().flat_map(Self::gaps));
-        gaps.order_by(Ord::cmp);
-        gaps.dedup();
-        gaps
+        sorted_unique(self.gaps.iter().cloned().chain(self.parts.iter().flat_map(Self::gaps)))
     }
 
     /// Whether the reader returned nothing but gaps.

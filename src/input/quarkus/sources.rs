@@ -23,7 +23,8 @@ pub(super) struct Section {
 
 /// The sections of a file. A prefix with fewer profiles has priority, so it comes later.
 pub(super) fn of_file(file: &Arc<ConfigFile>, quotes_dotted_keys: bool) -> Vec<Section> {
-    let mut sections: BTreeMap<Option<String>, Vec<Property>> = BTreeMap::from([(None, Vec::new())]);
+    let mut sections: BTreeMap<Option<String>, Vec<Property>> = BTreeMap::new();
+    sections.insert(None, Vec::new());
     for (entry, leaf) in file.entries().filter(|(_, leaf)| leaf.shape != Shape::Null) {
         let name = if quotes_dotted_keys { quoted_name(entry, leaf) } else { entry.key.into() };
         let prefixed = name.split_once('.').filter(|(prefix, _)| prefix.starts_with('%'));

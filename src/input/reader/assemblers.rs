@@ -1,9 +1,10 @@
 //! The table of assemblers, and how they run on a file that has no neighbours.
 
-use std::{collections::BTreeSet, path::Path, sync::Arc};
+use std::{path::Path, sync::Arc};
 
 use super::deployment::{Deployments, Workers};
 use crate::{
+    base::sort::sorted_unique,
     base::source::Source,
     base::vfs::Memory,
     input::assembly::{Assembler, Files, NoProject, merge},
@@ -39,8 +40,7 @@ pub(crate) fn assemble_among(
     let path = files.path(&source);
     let assemblies = ASSEMBLERS.iter().flat_map(|assembler| {
         let roots = assembler.roots(&path, &files);
-        let nested: BTreeSet<_> =
-            roots.iter().flat_map(|root| assembler.nested_roots(root, &files)).collect();
+        let nested = sorted_unique(roots.iter().flat_map(|root| assembler.nested_roots(root, &files)));
         roots.into_iter().chain(nested).map(|root| assembler.assemble(&root, &files))
     });
     let assembled = merge(assemblies.collect(), &files).remove(&path).unwrap_or_default();

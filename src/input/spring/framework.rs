@@ -98,8 +98,8 @@ fn binder_clients(binder: &Binder<'_>) -> Vec<ClientDraft> {
 fn add_boot_clients(binder: &Binder<'_>, clients: &mut Vec<ClientDraft>) {
     let environment = binder.environment;
     let streams_binder = environment.under(&format!("{KAFKA}.streams")).first().copied();
-    let mut roles: BTreeMap<Reader, Definition<'_>> =
-        streams_binder.map(|first| (Reader::Streams, first)).into_iter().collect();
+    let mut roles = BTreeMap::new();
+    roles.extend(streams_binder.map(|first| (Reader::Streams, first)));
     for definition in environment.under(PREFIX) {
         roles.entry(boot::role_of(&relaxed(definition.property.name_after(PREFIX)))).or_insert(definition);
     }

@@ -1,8 +1,7 @@
 //! What an application puts before the names of its client's keys: `atlas.kafka.` before `group.id`.
 
-use std::collections::BTreeMap;
-
 use crate::{
+    base::sort::grouped,
     input::document::Document,
     kafka::{Client, KeyId},
 };
@@ -10,16 +9,13 @@ use crate::{
 /// The one prefix, its last dot included, that stands before nearly all keys of clients. Two settings are the
 /// least that tell it.
 pub(super) fn common(document: &Document) -> Option<&str> {
-    let mut found: BTreeMap<&str, usize> = BTreeMap::new();
-    for prefix in document.entries().filter_map(|entry| before_key(entry.key)) {
-        *found.entry(prefix).or_default() += 1;
-    }
-    let all: usize = found.values().sum();
-    let (prefix, count) = found.iter().max_by_key(|(_, count)| **count)?;
+    let found = grouped(document.entries().filter_map(|entry| Some((before_key(entry.key)?, ()))));
+    let count_within = |outer: &str| -> usize {
+        found.iter().filter(|(prefix, _)| prefix.starts_with(outer)).map(|(_, keys)| keys.len()).sum()
+    };
+    let (prefix, keys) = found.iter().max_by_key(|(_, keys)| keys.len())?;
     // `atlas.kafka.hook.` is of `atlas.kafka.`.
-    let within: usize =
-        found.iter().filter(|(other, _)| other.starts_with(prefix)).map(|(_, count)| count).sum();
-    (*count > 1 && within * 4 >= all * 3).then_some(*prefix)
+    (keys.len() > 1 && count_within(prefix) * 4 >= count_within("") * 3).then_some(*prefix)
 }
 
 /// What stands before the key of a client in a name, and before the prefix of that client, where it has one:

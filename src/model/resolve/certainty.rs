@@ -1,7 +1,7 @@
 //! Withdraws the values, guarantees and start-up failures that an open layer could change.
 
 use crate::{
-    base::sort::Sort,
+    base::sort::sorted_unique,
     input::{client::Client, document::Document},
     kafka::{KeyId, Role, Value, key},
     model::effective::{Acknowledged, By, Certainty, Effective, Guarantees, Reason, Refusal, Setting},
@@ -19,9 +19,7 @@ pub(super) fn apply_open_layers<'a>(
     client: &'a Client,
     prefixes: &[String],
 ) {
-    effective.open_reasons = client.open_reasons().collect();
-    effective.open_reasons.order_by(Ord::cmp);
-    effective.open_reasons.dedup();
+    effective.open_reasons = sorted_unique(client.open_reasons());
     for setting in &mut effective.settings {
         let name = setting.definition.key.name();
         let own = setting.entry().and_then(|entry| document.entries_from(entry).next());

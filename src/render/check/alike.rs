@@ -1,15 +1,13 @@
 //! What is merely worth knowing, and the same of many files → one line for all of them.
 
-use std::{
-    collections::BTreeMap,
-    io::{self, Write},
-};
+use std::io::{self, Write};
 
 use super::{Look, style::severity_style};
 use crate::{
-    analysis::finding::{FileId, Finding, Outcome, Severity},
+    analysis::finding::{Finding, Outcome, Severity},
     analysis::report::Report,
     analysis::rule::rule,
+    base::sort::{Sort, grouped},
     render::{escaped, list},
 };
 
@@ -20,29 +18,31 @@ const NAMED: usize = 3;
 /// as all else is.
 pub(super) struct Alike<'a> {
     report: &'a Report,
-    by_rule: BTreeMap<&'static str, BTreeMap<FileId, &'a Finding>>,
+    /// The first finding in each file, sorted by rule and file.
+    by_rule: Vec<(&'static str, Vec<&'a Finding>)>,
 }
 
 impl<'a> Alike<'a> {
     pub(super) fn of(report: &'a Report, findings: &[&'a Finding]) -> Self {
-        let mut by_rule: BTreeMap<&'static str, BTreeMap<FileId, &Finding>> = BTreeMap::new();
-        for finding in findings.iter().copied().filter(|finding| is_by_the_way(finding)) {
-            by_rule.entry(finding.rule).or_default().entry(finding.file).or_insert(finding);
-        }
-        by_rule.retain(|_, files| files.len() > 1);
+        let mut alike: Vec<&Finding> =
+            findings.iter().copied().filter(|finding| is_by_the_way(finding)).collect();
+        alike.order_by_key(|finding| (finding.rule, finding.file));
+        alike.dedup_by_key(|finding| (finding.rule, finding.file));
+        let mut by_rule = grouped(alike.into_iter().map(|finding| (finding.rule, finding)));
+        by_rule.retain(|(_, files)| files.len() > 1);
         Self { report, by_rule }
     }
 
     /// Whether the finding is told with others.
     pub(super) fn tell(&self, finding: &Finding) -> bool {
-        is_by_the_way(finding) && self.by_rule.contains_key(finding.rule)
+        is_by_the_way(finding) && self.by_rule.iter().any(|(rule, _)| *rule == finding.rule)
     }
 
     pub(super) fn write(&self, look: Look, out: &mut dyn Write) -> io::Result<()> {
         let style = severity_style(Severity::Info, look);
         for (id, files) in &self.by_rule {
             let mut places: Vec<String> =
-                files.values().take(NAMED).map(|finding| self.place(finding)).collect();
+                files.iter().take(NAMED).map(|finding| self.place(finding)).collect();
             if files.len() > NAMED {
                 places.push(format!("{} more", files.len() - NAMED));
             }

@@ -8,7 +8,10 @@ use std::{
 };
 
 use anstyle::{AnsiColor, Style};
-use similar::{Algorithm, ChangeTag, capture_diff_slices};
+use similar::{
+    ChangeTag,
+    algorithms::{Capture, Compact, Replace, myers},
+};
 
 use crate::{
     analysis::report::Redaction,
@@ -92,7 +95,10 @@ impl Patch {
         let [before, after]: [Vec<&[u8]>; 2] =
             [0, 1].map(|side| spans[side].iter().map(|line| &bytes[side][line.start..line.end]).collect());
         let mut rows: Vec<Row> = Vec::new();
-        for op in capture_diff_slices(Algorithm::Myers, &before, &after) {
+        // `capture_diff_slices` would compile all of the library's algorithms.
+        let mut ops = Compact::new(Replace::new(Capture::new()), &before, &after);
+        let Ok(()) = myers::diff(&mut ops, &before, 0..before.len(), &after, 0..after.len());
+        for op in ops.into_inner().into_inner().into_ops() {
             for tag in op.iter_changes(&before, &after).map(|change| change.tag()) {
                 let position = rows.last().map_or([0, 0], Row::next_position);
                 let side = usize::from(tag == ChangeTag::Insert);

@@ -1,9 +1,6 @@
 //! Findings → a SARIF 2.1.0 log, as code scanning and editors read it.
 
-use std::{
-    collections::BTreeMap,
-    io::{self, Write},
-};
+use std::io::{self, Write};
 
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -20,7 +17,7 @@ use crate::{
     analysis::report::{NotChecked, Report, SecretsOf},
     analysis::rule,
     analysis::suppress::{By, Suppressed},
-    base::sort::grouped,
+    base::sort::{grouped, sorted_unique},
     base::source::{Position, Span},
     render::{OneByOne, escaped, write_json},
 };
@@ -71,14 +68,13 @@ pub(crate) fn write_for_code_scanning(report: &Report, out: &mut dyn Write) -> i
 type Fingerprinted<'a> = ((&'a Finding, Option<&'a Suppressed>), String);
 
 fn write_log(report: &Report, all: Vec<Fingerprinted<'_>>, out: &mut dyn Write) -> io::Result<()> {
-    let mut rules: BTreeMap<&str, usize> = all.iter().map(|((finding, _), _)| (finding.rule, 0)).collect();
-    rules.values_mut().enumerate().for_each(|(place, index)| *index = place);
+    let rules = sorted_unique(all.iter().map(|((finding, _), _)| finding.rule));
     let has_suppressed = all.iter().any(|((_, suppressed), _)| suppressed.is_some());
     let mut secrets = SecretsOf::new(report);
     let results = all.into_iter().map(|((finding, suppressed), fingerprint)| {
         let shown = Shown::of(report, finding, &mut secrets);
         let mut result = result(report, &shown);
-        result["ruleIndex"] = rules[finding.rule].into();
+        result["ruleIndex"] = rules.partition_point(|rule| *rule < finding.rule).into();
         result["partialFingerprints"] = json!({ "ackward/v1": fingerprint });
         // In a run, either every result says whether it is suppressed, or none does.
         if has_suppressed {
@@ -91,7 +87,7 @@ fn write_log(report: &Report, all: Vec<Fingerprinted<'_>>, out: &mut dyn Write) 
         version: "2.1.0",
         runs: [Run {
             results: OneByOne::new(results),
-            tool: json!({ "driver": driver(&rules.keys().map(|id| descriptor(id)).collect::<Vec<_>>()) }),
+            tool: json!({ "driver": driver(&rules.iter().map(|id| descriptor(id)).collect::<Vec<_>>()) }),
             invocations: json!([invocation(report)]),
             column_kind: "unicodeCodePoints",
             original_uri_base_ids: json!({

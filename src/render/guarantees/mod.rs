@@ -42,7 +42,7 @@ impl GuaranteesFormat {
 /// Merges the profiles and code branches of one client that have equal guarantees.
 pub(super) fn merge_profiles(mut clients: Vec<ListedClient>) -> Vec<ListedClient> {
     // The file without a profile stands for the merged row.
-    clients.sort_by_cached_key(|client| (directory(&client.path).to_owned(), !client.profile.is_empty()));
+    clients.order_by_key(|client| (directory(&client.path).to_owned(), !client.profile.is_empty()));
     let mut rows: Vec<ListedClient> = Vec::new();
     for mut client in clients {
         if client.profiles.is_empty() && !client.profile.is_empty() {

@@ -1,9 +1,7 @@
 //! Sets of rules, and those that a written key can make fire.
 
-use std::collections::BTreeSet;
-
 use super::rule::{ALWAYS, RULES, Rule, TRIGGERED, WORDS, rule, rules};
-use crate::{analysis::rule::former_ids::FormerId, kafka::KeyId};
+use crate::{analysis::rule::former_ids::FormerId, base::sort::sorted_unique, kafka::KeyId};
 
 /// The name that stands for every rule.
 const ALL: &str = "all";
@@ -52,7 +50,7 @@ impl RuleSet {
 
     /// The names of several rules: `all`, and the groups.
     pub fn names() -> impl Iterator<Item = String> {
-        let groups: BTreeSet<&str> = rules().iter().flat_map(Rule::group_names).collect();
+        let groups = sorted_unique(rules().iter().flat_map(Rule::group_names));
         std::iter::once(ALL.to_owned()).chain(groups.into_iter().map(|group| format!("{GROUP}{group}")))
     }
 

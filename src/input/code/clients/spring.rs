@@ -12,6 +12,7 @@ use super::{
     libraries::reader_of,
 };
 use crate::{
+    base::sort::sorted_unique,
     base::source::{file_name, plain},
     base::version::Version,
     input::application::Applications,
@@ -91,7 +92,7 @@ impl ApplicationRoots {
             .iter()
             .flat_map(|entries| entries.iter())
             .filter(|entry| is_application_file(entry.name()));
-        let roots: BTreeSet<_> = named.flat_map(|entry| Applications.roots(&entry.path, files)).collect();
+        let roots = sorted_unique(named.flat_map(|entry| Applications.roots(&entry.path, files)));
         Self(roots.into_iter().collect())
     }
 }

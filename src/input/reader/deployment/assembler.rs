@@ -15,7 +15,7 @@ use super::{
     neighbours::FilesAround,
 };
 use crate::{
-    base::sort::{Sort, grouped},
+    base::sort::{grouped, sorted_unique},
     base::source::Source,
     input::application::{self, as_application, bind_applications},
     input::assembly::{Assembler, Assembly, Files, InputKind},
@@ -194,9 +194,7 @@ fn with_companions(roots: Vec<PathBuf>, files: &Files) -> Vec<PathBuf> {
         let paths = directory.compose_files.iter().map(|(path, _)| path);
         roots.extend(paths.filter(|path| file_name(path).contains("compose")).cloned());
     }
-    roots.order_by(Ord::cmp);
-    roots.dedup();
-    roots
+    sorted_unique(roots)
 }
 
 /// One document for each environment file, however many containers load it.

@@ -7,7 +7,7 @@ use std::{
 
 use super::directory::{file_name, is_yaml, mentions, nearby, scan};
 use crate::{
-    base::sort::Sort,
+    base::sort::sorted_unique,
     input::application::{MAIN_RESOURCES, stacked_clients, unstacked_clients},
     input::assembly::Files,
     input::client::Client,
@@ -40,12 +40,9 @@ pub(super) fn builders(module: &Path, files: &Files) -> Arc<Builders> {
     files.cached(module, || {
         let nearby = nearby(module, files);
         let directories = nearby.0.iter().take(2 * LEVELS).flatten();
-        let mut paths: Vec<PathBuf> = directories
-            .flat_map(|directory| files.cached(directory, || search(directory)).0.clone())
-            .collect();
-        paths.order_by(Ord::cmp);
-        paths.dedup();
-        Builders(paths)
+        Builders(sorted_unique(
+            directories.flat_map(|directory| files.cached(directory, || search(directory)).0.clone()),
+        ))
     })
 }
 
