@@ -2,8 +2,8 @@
 //!
 //! `cargo bench --profile dist --bench speed -- [BINARY…] [DIRECTORY…]`
 //!
-//! Each binary gets a column; the default is this build. The directories are checked one by one, and their times
-//! are summed. They need `rg`.
+//! Each binary gets a column; the default is this build, and `.ci/optimize_binary.py` builds the released one. The
+//! directories are checked one by one, and their times are summed. They need `rg`.
 #![allow(clippy::unwrap_used, clippy::print_stdout, reason = "a benchmark prints, and may panic")]
 
 use std::{
@@ -68,6 +68,11 @@ fn main() {
         binaries.push(env!("CARGO_BIN_EXE_ackward").into());
     }
     let temporary = TempDir::new().unwrap();
+    // Start-up is faster for a file that was just written than for one that was read from the disk.
+    for (index, binary) in binaries.iter_mut().enumerate() {
+        let copy = temporary.path().join(format!("binary-{}", index + 1));
+        fs::copy(std::mem::replace(binary, copy.clone()), copy).unwrap();
+    }
     let (single, generated) = (temporary.path().join("single"), temporary.path().join("generated"));
     write(&single.join("producer.properties"), &format!("{PRODUCER}acks=1\n"));
     generate(&generated);
@@ -76,7 +81,7 @@ fn main() {
     // This must be the first child, because the system reports only the largest one so far.
     cpu_time((&binaries[0], check_file), &single);
     let peak_kib = getrusage(UsageWho::RUSAGE_CHILDREN).unwrap().max_rss();
-    println!("{}: {peak_kib} KiB for one file", binaries[0].display());
+    println!("the first binary needs {peak_kib} KiB for one file");
 
     let empty = compile(&temporary.path().join("empty"), EMPTY_PROGRAM);
     let reading = compile(&temporary.path().join("reading"), READING_PROGRAM);

@@ -50,8 +50,8 @@ jobs:
     strategy:
       matrix:
         include:
-          - { target: x86_64-unknown-linux-gnu, runner: ubuntu-24.04, wheel: --zig --compatibility manylinux2014 }
-          - { target: aarch64-unknown-linux-gnu, runner: ubuntu-24.04-arm, wheel: --zig --compatibility manylinux2014 }
+          - { target: x86_64-unknown-linux-gnu, runner: ubuntu-24.04, wheel: --compatibility manylinux2014 }
+          - { target: aarch64-unknown-linux-gnu, runner: ubuntu-24.04-arm, wheel: --compatibility manylinux2014 }
           - { target: x86_64-unknown-linux-musl, runner: ubuntu-24.04, wheel: --zig --compatibility musllinux_1_2 }
           - { target: aarch64-unknown-linux-musl, runner: ubuntu-24.04-arm, wheel: --zig --compatibility musllinux_1_2 }
           - { target: x86_64-apple-darwin, runner: macos-15, wheel: '' }
@@ -68,11 +68,23 @@ jobs:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           persist-credentials: false
+      - name: Add the licence and source of glibc, which is linked statically
+        if: endsWith(matrix.target, '-linux-gnu')
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes --no-install-recommends libc6-dev glibc-source
+          cat /usr/share/doc/libc6/copyright /usr/share/common-licenses/LGPL-2.1 > LICENSE-glibc
+          mkdir packages
+          tar -C /usr/src -cf "packages/glibc-source-$TARGET.tar" glibc
       - name: Build the wheel
         run: |
           rustup target add "$TARGET"
           read -ra wheel <<< "$WHEEL"
-          pipx run --spec "$MATURIN" maturin build --profile dist --locked --target "$TARGET" --out wheels "${wheel[@]}"
+          build=(pipx run --spec "$MATURIN" maturin build --profile dist --locked --target "$TARGET" --out wheels "${wheel[@]}")
+          case $TARGET in
+            *-linux-gnu) .ci/optimize_binary.py "${build[@]}" ;;
+            *) "${build[@]}" ;;
+          esac
       - name: Take the binary out of the wheel, so that both are the same
         run: |
           name=ackward-$TARGET
