@@ -96,27 +96,54 @@ fn predecessors<'a>(
         });
     }
     let is_alike = |other: &ListedClient| (other.role, &other.name) == (client.role, &client.name);
+    let current = |test: &dyn Fn(&ListedClient) -> bool| -> Vec<&ListedClient> {
+        now.iter().copied().filter(|other| test(other)).collect()
+    };
     if !client.profiles.is_empty() {
-        let mut found = those(&|other| {
-            is_alike(other) && other.profiles.iter().any(|name| client.profiles.contains(name))
-        });
-        // A new profile used to run with the settings that need none.
-        if client.profiles.iter().any(|name| before.iter().all(|other| !other.profiles.contains(name))) {
-            found.extend(those(&|other| {
-                is_alike(other) && !other.profiles.is_empty() && other.profile.is_empty()
-            }));
-        }
-        return found;
+        // A directory can hold several applications, and an application several files.
+        let is_related = |other: &ListedClient| {
+            other.path == client.path
+                || client.application.is_some() && other.application == client.application
+        };
+        let under_profile = |name: &String| {
+            let has_profile = |other: &ListedClient| is_related(other) && other.profiles.contains(name);
+            let is_peer = |other: &ListedClient| is_alike(other) && has_profile(other);
+            let earlier = if before.iter().any(|other| has_profile(other)) {
+                those(&is_peer)
+            } else {
+                // A new profile used to run with the settings that need none.
+                those(&|other| {
+                    is_alike(other)
+                        && is_related(other)
+                        && !other.profiles.is_empty()
+                        && other.profile.is_empty()
+                })
+            };
+            by_position(client, earlier, &current(&is_peer))
+        };
+        return client.profiles.iter().flat_map(under_profile).collect();
     }
-    // Code can create several clients under one name, and a name can change. Their order then decides.
+    // A name can change.
     let by_name = |other: &ListedClient| in_file(other) && is_alike(other);
     let by_role = |other: &ListedClient| in_file(other) && other.role == client.role;
     let test: &dyn Fn(&ListedClient) -> bool = if those(&by_name).is_empty() { &by_role } else { &by_name };
-    let (earlier, current): (_, Vec<_>) = (those(test), now.iter().filter(|other| test(other)).collect());
-    match current.iter().position(|other| std::ptr::eq(**other, client)) {
+    by_position(client, those(test), &current(test))
+}
+
+/// Chooses among clients that nothing but their order tells apart. `client` is one of `current`.
+fn by_position<'a>(
+    client: &ListedClient,
+    earlier: Vec<&'a ListedClient>,
+    current: &[&ListedClient],
+) -> Vec<&'a ListedClient> {
+    let is_in_other_application = |other: &&ListedClient| {
+        other.application.as_ref().zip(client.application.as_ref()).is_some_and(|(a, b)| a != b)
+    };
+    match current.iter().position(|other| std::ptr::eq(*other, client)) {
         Some(index) if earlier.len() == current.len() => vec![earlier[index]],
+        _ if current.iter().any(is_in_other_application) => Vec::new(),
         // A new branch of one client takes over from it.
-        _ if earlier.iter().all(|other| by_name(other) && agree(other, earlier[0])) => earlier,
+        _ if earlier.iter().all(|other| other.name == client.name && agree(other, earlier[0])) => earlier,
         _ => Vec::new(),
     }
 }

@@ -149,3 +149,42 @@ fn a_client_that_is_no_longer_listed_may_have_lost_its_guarantees() {
         );
     }
 }
+
+#[test]
+fn applications_in_one_directory_or_file_are_each_compared_with_themselves() {
+    let settings =
+        |acks: &str| format!("spring.kafka.bootstrap-servers: k:1\nspring.kafka.producer.acks: {acks}\n");
+    let config_map = |acks: &str| {
+        let text = settings(acks).replace("spring", "    spring");
+        format!("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  application.yml: |\n{text}")
+    };
+    // The text of one application, and the file that each one is in.
+    let layouts = [
+        (&settings as &dyn Fn(&str) -> String, ["application.yml", "billing.yml", "orders.yml"]),
+        (&config_map, ["a.yml", "b.yml", "c.yml"]),
+        (&config_map, ["all.yml"; 3]),
+    ];
+    for (text, names) in layouts {
+        let write = |project: &Project, all: &[&str]| {
+            for name in &names[..all.len()] {
+                let own = names.iter().zip(all).filter(|(other, _)| *other == name);
+                project.write(name, own.map(|(_, acks)| text(acks)).collect::<Vec<_>>().join("---\n"));
+            }
+        };
+        for (before, after, losses) in [
+            (&["all", "1"][..], &["all", "1"][..], 0),
+            (&["1", "all"], &["1", "all"], 0),
+            (&["all", "1"], &["all", "0"], 0),
+            (&["all", "all"], &["all", "all", "1"], 0),
+            (&["all", "1"], &["1", "1"], 1),
+            (&["1", "all"], &["all", "1"], 1),
+        ] {
+            let project = Project::with(&[]);
+            write(&project, before);
+            project.commit();
+            write(&project, after);
+            let lost = messages(&project, "--client 2.8.2");
+            assert_eq!(lost.len(), losses, "{before:?} to {after:?} in {names:?}: {lost:?}");
+        }
+    }
+}
