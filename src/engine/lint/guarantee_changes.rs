@@ -88,17 +88,17 @@ fn predecessors<'a>(
     let those = |test: &dyn Fn(&ListedClient) -> bool| -> Vec<&'a ListedClient> {
         before.iter().copied().filter(|other| test(other)).collect()
     };
-    let count = |role: Option<Role>| now.iter().filter(|other| in_file(other) && other.role == role).count();
-    if client.role.is_none() {
-        // It can no longer be read.
-        return those(&|other| {
-            in_file(other) && count(other.role) < those(&|o| in_file(o) && o.role == other.role).len()
-        });
-    }
-    let is_alike = |other: &ListedClient| (other.role, &other.name) == (client.role, &client.name);
     let current = |test: &dyn Fn(&ListedClient) -> bool| -> Vec<&ListedClient> {
         now.iter().copied().filter(|other| test(other)).collect()
     };
+    if client.role.is_none() {
+        // It can no longer be read.
+        return those(&|other| {
+            let has_its_role = |one: &ListedClient| in_file(one) && one.role == other.role;
+            in_file(other) && current(&has_its_role).len() < those(&has_its_role).len()
+        });
+    }
+    let is_alike = |other: &ListedClient| (other.role, &other.name) == (client.role, &client.name);
     if !client.profiles.is_empty() {
         // A directory can hold several applications, and an application several files.
         let is_related = |other: &ListedClient| {

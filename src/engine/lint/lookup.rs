@@ -149,7 +149,7 @@ impl Lookup {
         Ok(project)
     }
 
-    /// What applies to a file. Mostly it is the same for all in a folder, which come one after the other.
+    /// The settings that apply to a file. They are reused for the next file if its directory has the same ones.
     pub fn of(&self, input: &Input, notices: &mut dyn Notices) -> Result<Arc<Applied>, Error> {
         let path = Path::new(&input.shown);
         let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
@@ -223,11 +223,7 @@ impl Lookup {
                 return Ok((Clients { set, because, ..clients }, ClientFrom::Settings));
             }
         }
-        let file = self.here.join(path);
-        let folder = plain(file.parent().unwrap_or(&self.here));
-        let mut detector = self.detector.lock().unwrap_or_else(PoisonError::into_inner);
-        let detected =
-            if ALWAYS_ISOLATED || self.isolated { None } else { detector.detect(&folder, &project.top) };
+        let detected = if self.isolated { None } else { self.detect_build(&self.here.join(path), project) };
         if let Some(detected) = detected {
             let from = match detected.says {
                 Says::Releases(_) => ClientFrom::BuildFiles,
@@ -240,13 +236,14 @@ impl Lookup {
         Ok((Clients::newest_known(), ClientFrom::Nobody))
     }
 
-    /// What applies to a file of Connect workers or connectors. They do not run in the application that a
+    /// The settings for a file of Connect workers or connectors. These do not run in the application that a
     /// Maven or Gradle file describes, so of all build files only a Dockerfile counts.
     pub(super) fn without_application_release(&self, input: &Input, applied: Arc<Applied>) -> Arc<Applied> {
         if matches!(applied.client_from, ClientFrom::Settings | ClientFrom::File | ClientFrom::Nobody) {
             return applied;
         }
-        if self.build_of(input, &applied).is_some_and(|detected| detected.is_from_image()) {
+        let detected = self.detect_build(&input.path(&self.here), &applied.project);
+        if detected.is_some_and(|detected| detected.is_from_image()) {
             return applied;
         }
         let Clients { set: clients, because, partial, .. } = Clients::newest_known();
@@ -263,7 +260,7 @@ impl Lookup {
         if self.isolated || !applied.partial.is_empty() {
             return;
         }
-        let Some(detected) = self.build_of(input, applied) else { return };
+        let Some(detected) = self.detect_build(&input.path(&self.here), &applied.project) else { return };
         let built = Clients::of_evidence(&detected, detected.because_in(&*self.file_system, &self.here));
         if !built.assumed && !built.set.overlaps(applied.clients) {
             let text = format!(
@@ -277,14 +274,13 @@ impl Lookup {
         }
     }
 
-    /// What the build files around a file say about its release.
-    fn build_of(&self, input: &Input, applied: &Applied) -> Option<Arc<Detected>> {
+    /// The client release that the build files around a file specify.
+    fn detect_build(&self, file: &Path, project: &Project) -> Option<Arc<Detected>> {
         if ALWAYS_ISOLATED {
             return None;
         }
-        let path = input.path(&self.here);
         let mut detector = self.detector.lock().unwrap_or_else(PoisonError::into_inner);
-        detector.detect(path.parent().unwrap_or(&self.here), &applied.project.top)
+        detector.detect(&plain(file.parent().unwrap_or(&self.here)), &project.top)
     }
 
     fn once(&self, text: &str, say: impl FnOnce(&str)) {

@@ -42,7 +42,9 @@ impl GuaranteesFormat {
 /// Merges the profiles and code branches of one client that have equal guarantees.
 pub(super) fn merge_profiles(mut clients: Vec<ListedClient>) -> Vec<ListedClient> {
     // The file without a profile stands for the merged row.
-    clients.order_by_key(|client| (directory(&client.path).to_owned(), !client.profile.is_empty()));
+    clients.order_by(|a, b| {
+        directory(&a.path).cmp(directory(&b.path)).then(b.profile.is_empty().cmp(&a.profile.is_empty()))
+    });
     let mut rows: Vec<ListedClient> = Vec::new();
     for mut client in clients {
         if client.profiles.is_empty() && !client.profile.is_empty() {

@@ -92,8 +92,7 @@ impl ApplicationRoots {
             .iter()
             .flat_map(|entries| entries.iter())
             .filter(|entry| is_application_file(entry.name()));
-        let roots = sorted_unique(named.flat_map(|entry| Applications.roots(&entry.path, files)));
-        Self(roots.into_iter().collect())
+        Self(sorted_unique(named.flat_map(|entry| Applications.roots(&entry.path, files))))
     }
 }
 
