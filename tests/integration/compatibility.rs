@@ -16,7 +16,7 @@ use crate::project::Project;
 const BASELINE: &str = "ackward-baseline.json";
 
 /// Each released commit, with the mistakes in its project that it did not report.
-const RELEASES: [(&str, &[&str]); 3] = [
+const RELEASES: [(&str, &[&str]); 4] = [
     (
         "f210034",
         &[
@@ -26,6 +26,7 @@ const RELEASES: [(&str, &[&str]); 3] = [
     ),
     ("cc7fb8a", &[]),
     ("a4be2af", &[]),
+    ("c000bdc", &[]),
 ];
 
 fn unpack(commit: &str, name: &str) -> Project {
@@ -81,9 +82,10 @@ fn every_command_finds_the_released_clients_under_every_preset() {
             let overrides = &config[config.find("[[").unwrap()..];
             project.write("ackward.toml", format!("preset = '{}'\n{overrides}", preset.name));
             let context = format!("{commit} under {}", preset.name);
-            // The first preset reads only the Java client, and does not check Spring's conversion of values.
-            let is_newer =
-                |row: &str| row.contains("\tlibrdkafka-") || row.contains("/spring-value-invalid-");
+            // The first preset reads only the Java client, does not check Spring's conversion of values, and does not
+            // link a Compose service to its module.
+            let newer = ["\tlibrdkafka-", "/spring-value-invalid-", "/required/compose.yaml"];
+            let is_newer = |row: &str| newer.iter().any(|part| row.contains(part));
             let is_compared = |row: &&str| preset.name != "2026.1" || !is_newer(row);
             let (found, expected) =
                 (effective_clients(&project), recorded.lines().filter(is_compared).collect::<Vec<_>>());
@@ -151,6 +153,42 @@ fn released_baselines_cover_unchanged_files() {
 fn released_suppressions_cover_unchanged_files() {
     for (commit, missed) in RELEASES {
         assert_eq!(failures(&unpack(commit, "suppressed.json"), &[]), missed, "{commit}");
+    }
+}
+
+/// Asserts that `now` has every field of `released`, with the same value. Reasons may be reworded.
+fn assert_extends(now: &Value, released: &Value, path: &str) {
+    match released {
+        Value::Object(fields) => {
+            for (name, value) in fields {
+                let path = format!("{path}.{name}");
+                assert_extends(now.get(name).expect(&path), value, &path);
+            }
+        }
+        Value::Array(items) => {
+            assert_eq!(now.as_array().map(Vec::len), Some(items.len()), "{path}");
+            for (index, item) in items.iter().enumerate() {
+                assert_extends(&now[index], item, &format!("{path}[{index}]"));
+            }
+        }
+        Value::String(_) if path.ends_with("because") => assert!(now.is_string(), "{path}"),
+        _ => assert_eq!(now, released, "{path}"),
+    }
+}
+
+#[test]
+fn guarantees_only_gain_json_fields_and_final_csv_columns() {
+    let (project, command) = (unpack("c000bdc", "project.json"), "guarantees 3.9.1/required 3.1.0");
+    let (config, csv) = (project.read("ackward.toml"), fixture("c000bdc", "guarantees.csv"));
+    let json = serde_json::from_str(&fixture("c000bdc", "guarantees.json")).unwrap();
+    for preset in ["2026.3", Preset::DEFAULT.name] {
+        project.write("ackward.toml", config.replace("2026.3", preset));
+        assert_extends(&project.json(command), &json, preset);
+        let now = project.run_line(&format!("{command} --format csv")).completed().out;
+        assert_eq!(now.lines().count(), csv.lines().count(), "{preset}");
+        for (now, released) in now.lines().zip(csv.lines()) {
+            assert!(format!("{now},").starts_with(&format!("{released},")), "{preset}:\n{now}\n{released}");
+        }
     }
 }
 

@@ -31,7 +31,7 @@ fn the_same_mistakes_have_the_severity_that_their_evidence_supports() {
         ["error observed idempotence-without-acks-all fix", "error observed value-not-accepted fix"];
     let inferred = ["warning inferred idempotence-without-acks-all", "info inferred value-not-accepted"];
     let test = ["info test idempotence-without-acks-all", "info test value-not-accepted"];
-    for preset in ["2026.1", "2026.2", "2026.3"] {
+    for preset in ["2026.1", "2026.2", "2026.3", "2026.4"] {
         let config = format!("preset = \"{preset}\"\nclient = \"3.9.1\"\n");
         for (path, prefix, flags, expected) in [
             ("producer.properties", "", "", observed),

@@ -35,6 +35,7 @@ pub(crate) enum Edition {
     V2026_1,
     V2026_2,
     V2026_3,
+    V2026_4,
 }
 
 impl Preset {
@@ -44,13 +45,14 @@ impl Preset {
         Self { name: "2026.2", edition: Edition::V2026_2, frozen: Some(include_str!("presets/2026.2.txt")) };
     const V2026_3: Self =
         Self { name: "2026.3", edition: Edition::V2026_3, frozen: Some(include_str!("presets/2026.3.txt")) };
+    const V2026_4: Self = Self { name: "2026.4", edition: Edition::V2026_4, frozen: None };
 
     /// Every preset, oldest first.
-    pub const ALL: &'static [Self] = &[Self::V2026_1, Self::V2026_2, Self::V2026_3];
+    pub const ALL: &'static [Self] = &[Self::V2026_1, Self::V2026_2, Self::V2026_3, Self::V2026_4];
 
     /// The preset of a project that names none. It changes with a major version only (before 1.0, with
     /// the second number).
-    pub const DEFAULT: &'static Self = &Self::V2026_3;
+    pub const DEFAULT: &'static Self = &Self::V2026_4;
 
     /// Whether the preset is unreleased and still gains every stable rule.
     pub const fn is_open(&self) -> bool {
@@ -67,7 +69,7 @@ impl Preset {
         match self.edition {
             Edition::V2026_1 => Inputs::NONE,
             Edition::V2026_2 => Inputs::without(&[InputKind::UnclaimedSettings, InputKind::GoClients]),
-            Edition::V2026_3 => Inputs::default(),
+            Edition::V2026_3 | Edition::V2026_4 => Inputs::default(),
         }
     }
 
