@@ -39,7 +39,7 @@ impl ClientValues {
             key: setting.definition.key.name(),
             value: words::value(setting).split(",\n").map(escaped).collect::<Vec<_>>().join(",\n"),
             origin: words::origin(client, &run.effective, setting),
-            notable: is_notable(client, setting),
+            notable: is_notable(client, run, setting),
         });
         Some(Self {
             title: title(client),

@@ -74,7 +74,7 @@ fn write_client<'a>(
             let caption = base.caption(client, !lines.is_empty() || !shown.is_empty());
             writeln!(out, "{}", look.fill(&caption, "  ", "  "))?;
         } else if !all && keys.is_none() {
-            (shown, rest) = shown.into_iter().partition(|setting| is_notable(client, setting));
+            (shown, rest) = shown.into_iter().partition(|setting| is_notable(client, run, setting));
         }
         if base.is_none() || !lines.is_empty() || !shown.is_empty() {
             writeln!(out)?;
@@ -176,9 +176,13 @@ fn producer(effective: &Effective<'_>) -> Vec<Line> {
     });
     add("acknowledged by", by, String::new());
     let because = match transactional {
-        Some(true) if effective.version.family().is_go() => "with transactions and read_committed consumers",
+        Some(true) if effective.version.family().is_go() => {
+            "with transactions, read_committed consumers, and no auto-commit on the input"
+        }
         _ if effective.version.family().is_go() => "no transactional id",
-        Some(true) => "with initTransactions() and read_committed consumers",
+        Some(true) => {
+            "with initTransactions(), read_committed consumers, and enable.auto.commit=false on the input"
+        }
         _ => "no transactional.id",
     };
     add("exactly once", transactional.map(yes_no), because.into());
@@ -241,10 +245,12 @@ const TELLING: [KeyId; 8] = [
 ];
 
 /// Whether a setting is shown without `--all`.
-pub(super) fn is_notable(client: &ClientOfFile<'_>, setting: &Setting<'_>) -> bool {
+pub(super) fn is_notable(client: &ClientOfFile<'_>, run: &Run<'_>, setting: &Setting<'_>) -> bool {
     setting.origin != Origin::Default
         || setting.by.is_some()
         || setting.because.is_some() && !setting.is_unread()
+        || setting.definition.key.java_or_self() == key::TRANSACTION_TIMEOUT_MS
+            && run.effective.guarantees.transactional == Some(true)
         || TELLING.contains(&setting.definition.key.java_or_self())
             && client.role.client().is_none_or(|client| setting.definition.is_used_by(client))
 }

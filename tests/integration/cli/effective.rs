@@ -703,3 +703,16 @@ fn code_branches_are_printed_as_differences() {
     assert!(first.contains("nobody") != second.contains("nobody"), "{text}");
     assert!(second.contains("acks") && !second.contains("b:9092"), "{text}");
 }
+
+#[test]
+fn a_transactional_producer_shows_its_timeout_and_what_exactly_once_needs() {
+    for client in ["3.9.1", "librdkafka-2.6.1"] {
+        for (setting, is_shown) in [("transactional.id=a", true), ("acks=all", false)] {
+            let project =
+                Project::with(&[("producer.properties", &format!("bootstrap.servers=b:9092\n{setting}\n"))]);
+            let out = project.run(&["effective", "--client", client]).out;
+            assert_eq!(out.contains(" transaction.timeout.ms  "), is_shown, "{out}");
+            assert_eq!(out.contains("enable.auto.commit=false"), is_shown, "{out}");
+        }
+    }
+}
