@@ -25,7 +25,7 @@ function __fish_ackward_using_subcommand
 end
 
 complete -c ackward -n "__fish_ackward_needs_command" -l exclude -d 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated' -r
-complete -c ackward -n "__fish_ackward_needs_command" -l client -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
+complete -c ackward -n "__fish_ackward_needs_command" -l client -l kafka-version -l client-version -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
 0.9.0.1\t''
 0.10.0.0\t''
 0.10.0.1\t''
@@ -859,7 +859,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand check" -l color -d 'Colo
 always\t''
 never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l exclude -d 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated' -r
-complete -c ackward -n "__fish_ackward_using_subcommand check" -l client -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l client -l kafka-version -l client-version -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
 0.9.0.1\t''
 0.10.0.0\t''
 0.10.0.1\t''
@@ -1675,7 +1675,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand guarantees" -l color -d 
 always\t''
 never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand guarantees" -l exclude -d 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated' -r
-complete -c ackward -n "__fish_ackward_using_subcommand guarantees" -l client -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
+complete -c ackward -n "__fish_ackward_using_subcommand guarantees" -l client -l kafka-version -l client-version -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
 0.9.0.1\t''
 0.10.0.0\t''
 0.10.0.1\t''
@@ -1852,7 +1852,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand effective" -l color -d '
 always\t''
 never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand effective" -l exclude -d 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated' -r
-complete -c ackward -n "__fish_ackward_using_subcommand effective" -l client -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
+complete -c ackward -n "__fish_ackward_using_subcommand effective" -l client -l kafka-version -l client-version -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
 0.9.0.1\t''
 0.10.0.0\t''
 0.10.0.1\t''
@@ -2364,7 +2364,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand diff" -l color -d 'Colou
 always\t''
 never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand diff" -l exclude -d 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated' -r
-complete -c ackward -n "__fish_ackward_using_subcommand diff" -l client -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
+complete -c ackward -n "__fish_ackward_using_subcommand diff" -l client -l kafka-version -l client-version -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
 0.9.0.1\t''
 0.10.0.0\t''
 0.10.0.1\t''
@@ -2842,7 +2842,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand explain" -l color -d 'Co
 always\t''
 never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l exclude -d 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated' -r
-complete -c ackward -n "__fish_ackward_using_subcommand explain" -l client -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
+complete -c ackward -n "__fish_ackward_using_subcommand explain" -l client -l kafka-version -l client-version -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
 0.9.0.1\t''
 0.10.0.0\t''
 0.10.0.1\t''
@@ -3031,7 +3031,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand simulate" -l color -d 'C
 always\t''
 never\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand simulate" -l exclude -d 'Skip files and directories that match this pattern (.gitignore syntax); can be repeated' -r
-complete -c ackward -n "__fish_ackward_using_subcommand simulate" -l client -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
+complete -c ackward -n "__fish_ackward_using_subcommand simulate" -l client -l kafka-version -l client-version -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
 0.9.0.1\t''
 0.10.0.0\t''
 0.10.0.1\t''
@@ -3256,7 +3256,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l consumer 
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l streams -d 'Take commit.interval.ms and the timeout from this Kafka Streams file' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l worker -d 'Take offset.flush.interval.ms and the timeout from this Connect worker file' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l connector -d 'Take the transaction boundary and the timeout from this source connector file' -r -F
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l client -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l client -l kafka-version -l client-version -d 'The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto' -r -f -a "0.9.0.0\t''
 0.9.0.1\t''
 0.10.0.0\t''
 0.10.0.1\t''

@@ -8,9 +8,9 @@ use clap::{
 
 use super::{
     check::CheckArgs, completions::Target, diff::DiffArgs, effective::EffectiveArgs, explain::ExplainArgs,
-    rules::RulesArgs, schema::SchemaOf, simulate::SimulateArgs, txn_window, upgrade::UpgradeArgs,
+    rules::RulesArgs, schema::SchemaOf, simulate::SimulateArgs, suggestions, txn_window,
+    upgrade::UpgradeArgs,
 };
-use crate::workspace::project::nearest;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -56,9 +56,17 @@ impl Cli {
     pub fn read(args: impl IntoIterator<Item = OsString>) -> Result<Self, clap::Error> {
         let mut command = Self::command();
         let args = Vec::from_iter(args);
+        if args.iter().any(|arg| arg == "txn-window" || arg == "explain")
+            && let Some(message) = suggestions::split_duration(&args)
+        {
+            return Err(clap::Error::raw(ErrorKind::InvalidValue, message + "\n").with_cmd(&command));
+        }
         let matches = match command.try_get_matches_from_mut(&args) {
             Err(error) if error.kind() == ErrorKind::DisplayHelp => {
                 Self::overview().try_get_matches_from(&args)?
+            }
+            Err(error) if error.kind() == ErrorKind::UnknownArgument => {
+                return Err(suggestions::with_flag_tip(error, Self::command(), &args));
             }
             result => result?,
         };
@@ -127,5 +135,5 @@ pub enum Command {
 
 /// The command that a path which leads nowhere was perhaps meant to be.
 pub(super) fn command_like(typed: &str) -> Option<String> {
-    nearest::few(typed, Cli::command().get_subcommands().map(clap::Command::get_name)).into_iter().next()
+    suggestions::command(&Cli::command(), typed)
 }

@@ -18,6 +18,7 @@ mod schema;
 mod settings;
 mod simulate;
 mod status;
+mod suggestions;
 mod terminal;
 mod txn_window;
 mod upgrade;

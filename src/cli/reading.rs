@@ -56,7 +56,7 @@ pub struct ReadingArgs {
 #[derive(Args, Clone, Debug, Default)]
 pub struct ReleaseArgs {
     /// The client release: 3.9.1, librdkafka-2.6.1, a list, a range 3.0.0..4.4.0, latest, all, or auto
-    #[arg(long, value_name = "SPEC")]
+    #[arg(long, value_name = "SPEC", visible_aliases = ["kafka-version", "client-version"])]
     pub client: Option<String>,
 }
 

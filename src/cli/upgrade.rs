@@ -23,6 +23,8 @@ use crate::{
 #[command(mut_arg("client", |client| {
     client
         .long("from")
+        // --kafka-version could mean either end of an upgrade.
+        .alias(None)
         .value_name("RELEASE")
         .help("The current release [default: from ackward.toml or the build files]")
 }))]

@@ -29,6 +29,9 @@ use crate::{
 /// Judges the files and writes what was found.
 pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, Error> {
     terminal.quiet = args.quiet;
+    if args.mend.unsafe_fixes && !args.mend.fix && !args.mend.diff {
+        terminal.warning("--unsafe-fixes is ignored: it needs --fix or --diff");
+    }
     let overrides = overrides(args);
     overrides.check_names(terminal)?;
     if let Some(file) = &args.show_settings {

@@ -25,6 +25,7 @@ mod pins;
 mod prefixed;
 mod readme;
 mod secrets;
+mod suggestions;
 mod tree;
 mod upgrade;
 mod verdict;

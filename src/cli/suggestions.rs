@@ -1,0 +1,90 @@
+//! Suggests what a mistyped flag, command or duration was meant to be.
+
+use std::{ffi::OsString, path::Path};
+
+use clap::{
+    Arg, Command,
+    error::{ContextKind, ContextValue},
+};
+
+use crate::{kafka::Role, txn_window::millis::parse_duration, workspace::project::nearest};
+
+/// Flags, each with the other names that people try for it.
+const FLAG_SYNONYMS: [(&str, &[&str]); 9] = [
+    ("commit-interval", &["tc", "interval"]),
+    ("commit-latency", &["l", "latency"]),
+    ("restart", &["r", "pause", "downtime", "outage", "recovery"]),
+    ("visibility", &["v", "tolerance"]),
+    ("headroom", &["h", "factor", "safety-factor", "margin"]),
+    ("timeout", &["t", "transaction-timeout", "txn-timeout"]),
+    ("broker-max", &["max", "maximum", "max-timeout", "transaction-max-timeout"]),
+    ("sweep", &["cleanup-interval"]),
+    ("for", &["driver", "preset", "framework"]),
+];
+
+/// Commands, each with the other names that people try for it.
+const COMMAND_SYNONYMS: [(&str, &[&str]); 5] = [
+    ("check", &["lint", "validate", "verify", "scan", "audit", "analyze", "analyse", "run"]),
+    ("check --fix", &["fix"]),
+    ("txn-window", &["window", "txn", "timeout", "solve"]),
+    ("rules", &["list"]),
+    ("ackward --version", &["version"]),
+];
+
+fn synonym(table: &[(&'static str, &[&str])], typed: &str) -> Option<&'static str> {
+    table.iter().find(|(_, others)| others.contains(&typed)).map(|(name, _)| *name)
+}
+
+/// The command that a word may mean.
+pub(super) fn command(root: &Command, typed: &str) -> Option<String> {
+    let similar = || nearest::few(typed, root.get_subcommands().map(Command::get_name)).into_iter().next();
+    synonym(&COMMAND_SYNONYMS, typed).map(str::to_owned).or_else(similar)
+}
+
+/// Replaces clap's tip for an unknown flag, which goes by spelling alone, if the flag's meaning is known.
+pub(super) fn with_flag_tip(mut error: clap::Error, mut root: Command, args: &[OsString]) -> clap::Error {
+    root.build();
+    let command = args.iter().skip(1).find_map(|arg| root.find_subcommand(arg)).unwrap_or(&root);
+    let typed = error.get(ContextKind::InvalidArg).map(ToString::to_string).unwrap_or_default();
+    if let Some(meant) = typed.strip_prefix("--").and_then(|name| flag(command, name)) {
+        // The usage line repeats clap's suggestion.
+        error.remove(ContextKind::Usage);
+        error.remove(ContextKind::SuggestedArg);
+        let tip = format!("did you mean '{meant}'?");
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+    }
+    error
+}
+
+fn flag(command: &Command, typed: &str) -> Option<String> {
+    let name = typed.to_lowercase().replace(['.', '_'], "-");
+    let name = name.trim_end_matches("-ms");
+    let has = |long: &&str| command.get_arguments().any(|arg| arg.get_long() == Some(long));
+    if let Some(long) = synonym(&FLAG_SYNONYMS, name).into_iter().chain([name]).find(has) {
+        return Some(format!("--{long}"));
+    }
+    let role = name.trim_end_matches("-config").trim_end_matches("-file");
+    let role = if role == "worker" { "connect-worker" } else { role };
+    if has(&"role") && role.parse::<Role>().is_ok_and(|role| !matches!(role, Role::Shared | Role::Broker)) {
+        return Some(format!("FILE --role {role}"));
+    }
+    let is_release =
+        |word| matches!(word, "kafka" | "client" | "clients" | "library" | "version" | "release");
+    let client = command.get_arguments().find(|arg| arg.get_id() == "client").and_then(Arg::get_long)?;
+    name.split('-').all(is_release).then(|| format!("--{client}"))
+}
+
+/// The error message for a duration that a space split in two, so that its second half became a path.
+pub(super) fn split_duration(args: &[OsString]) -> Option<String> {
+    let words: Vec<&str> =
+        args.iter().flat_map(|arg| arg.to_str().unwrap_or_default().splitn(2, '=')).collect();
+    words.windows(3).find_map(|words| {
+        let [flag, first, second] = words else { return None };
+        let joined = format!("{first}{second}");
+        let is_split = flag.starts_with("--")
+            && second.ends_with(char::is_alphabetic)
+            && parse_duration(&joined).is_ok()
+            && !Path::new(second).exists();
+        is_split.then(|| format!("a space splits the duration in `{flag} {first} {second}`: write {joined}"))
+    })
+}

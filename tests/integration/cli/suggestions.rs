@@ -1,0 +1,71 @@
+//! A guessed flag or command works, or the error names the right one.
+
+use crate::project::Project;
+
+fn project() -> Project {
+    Project::with(&[("producer.properties", "bootstrap.servers=b:9092\nacks=all\n")])
+}
+
+#[test]
+fn the_aliases_of_client_work_on_every_command() {
+    let project = project();
+    for command in [
+        "",
+        "check",
+        "effective",
+        "guarantees",
+        "diff --to 3.9.1",
+        "simulate",
+        "explain duplicates",
+        "txn-window --commit-interval 1s --commit-latency 1s --restart 1s -v",
+    ] {
+        let run =
+            |flag: &str| project.run_line(&format!("{command} producer.properties {flag} 3.0.0")).completed();
+        let expected = run("--client");
+        for alias in ["--kafka-version", "--client-version"].map(run) {
+            assert_eq!((alias.status, &alias.out), (expected.status, &expected.out), "{command}");
+        }
+    }
+}
+
+#[test]
+fn an_error_names_what_was_meant() {
+    let project = project();
+    for (line, meant) in [
+        ("txn-window --commit-interval 30 s", "write 30s"),
+        ("txn-window --restart=7m 30s", "write 7m30s"),
+        ("explain exactly-once --visibility 1.5 min", "write 1.5min"),
+        ("txn-window --tc 30s", "'--commit-interval'?"),
+        ("txn-window --R=30s", "'--restart'?"),
+        ("txn-window --max 900s", "'--broker-max'?"),
+        ("txn-window --transaction.timeout.ms 60000", "'--timeout'?"),
+        ("txn-window --visibilty 1s", "'--visibility'"),
+        ("check --producer producer.properties", "'FILE --role producer'?"),
+        ("--consumer.config producer.properties", "'FILE --role consumer'?"),
+        ("effective --streams producer.properties", "'FILE --role streams'?"),
+        ("check --kafka-clients-version 3.0.0", "'--client'?"),
+        ("upgrade --kafka-version 3.0.0", "'--from'?"),
+        ("lint .", "`check`?"),
+        ("version", "`ackward --version`?"),
+    ] {
+        let run = project.run_line(line);
+        assert_eq!(run.status, 2, "{line}");
+        assert!(run.err.contains(meant) && !run.err.contains("--broker-version"), "{line}: {}", run.err);
+    }
+}
+
+#[test]
+fn an_existing_path_is_not_a_mistake() {
+    let project = Project::with(&[("s/notes.txt", ""), ("lint/notes.txt", "")]);
+    for line in ["txn-window --commit-interval 30000 s", "lint"] {
+        assert_eq!(project.run_line(line).status, 0, "{line}");
+    }
+}
+
+#[test]
+fn unsafe_fixes_alone_warns_and_keeps_the_exit_status() {
+    let run = project().run_line("--unsafe-fixes");
+    assert_eq!(run.status, 0);
+    assert!(run.err.contains("it needs --fix or --diff"), "{}", run.err);
+    assert!(!project().run_line("--unsafe-fixes --diff").err.contains("it needs"));
+}
