@@ -2,6 +2,9 @@
 
 use super::{answer::Answer, driver::Driver, millis::Millis, note::Note};
 
+/// The start of the warning that says why advice is withheld.
+const NO_ADVICE: &str = "no advice: ";
+
 /// What to do about the timeout.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Advice {
@@ -56,8 +59,16 @@ impl Solution {
     pub(crate) fn withhold_advice(&mut self, reason: &str) {
         self.advice = Advice::None;
         for answer in self.raised.iter_mut().chain([&mut self.asked]) {
-            answer.tell([Note::warning(format!("no advice: {reason}"))]);
+            answer.tell([Note::warning(format!("{NO_ADVICE}{reason}"))]);
         }
+    }
+
+    /// The answer alone, without any warning about the advice.
+    #[cfg(feature = "system")]
+    pub(crate) fn without_advice(self) -> Answer {
+        let mut answer = self.raised.unwrap_or(self.asked);
+        answer.notes.retain(|note| !note.message.starts_with(NO_ADVICE));
+        answer
     }
 
     /// The answer that the advice and `--check` rest on.

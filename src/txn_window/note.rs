@@ -58,6 +58,12 @@ impl Note {
         Self { about: Some(input), ..self }
     }
 
+    /// Whether it warns that a unit was assumed, so that the whole answer may be wrong by a factor of 1,000.
+    pub(crate) fn is_about_unit(&self) -> bool {
+        self.rule.is_none()
+            && ["without a unit", "--latency-unit"].iter().any(|text| self.message.contains(text))
+    }
+
     /// The place and the message, in a line.
     #[must_use]
     pub fn line(&self) -> String {

@@ -157,6 +157,16 @@ impl Sources {
         }
     }
 
+    /// Offers the shortest commit interval. The ceiling and the critical interval are the same for any other.
+    #[cfg(feature = "system")]
+    pub(crate) fn offer_shortest_interval(&mut self) {
+        self.offer_time(
+            InputName::CommitInterval,
+            Millis::new(1),
+            Origin::Default("the shortest possible".into()),
+        );
+    }
+
     /// The inputs, or the names of those without which there is no floor. Missing bounds take their defaults.
     pub fn inputs(&self) -> Result<Inputs, Vec<InputName>> {
         let floor = InputName::FLOOR;

@@ -14,8 +14,11 @@ for (const query of [
     const args = ["txn-window", ...query.split("&").map((pair) => `--${pair}`)];
     expect(await app.copy("Command", "JSON")).toBe(ackward([...args, "--format=json"]));
     expect(await app.copy("Derivation", "Markdown")).toBe(ackward([...args, "--format=markdown"]));
-    const [headline = ""] = ackward(args).split("\n");
-    await expect(app.card("Window").getByRole("status")).toContainText(headline);
+    const text = ackward(args);
+    const setting = text.match(/^(set |keep )?\S*transaction\.timeout\.ms\S*/m)?.[0] ?? "no setting";
+    const critical = text.match(/^critical commit interval: (.+?) {3}/m)?.[1] ?? "no interval";
+    await expect(app.card("Window").getByRole("status")).toContainText(setting);
+    await expect(app.card("Window")).toContainText(critical);
     const copied = (await app.copy("Command", "command")).split(" ").slice(1);
     const [given, reproduced] = [args, copied].map((flags) =>
       JSON.parse(ackward([...flags, "--format=json"])),

@@ -25,14 +25,18 @@ use crate::{
 };
 
 #[derive(clap::Args, Debug, Default)]
-#[command(
-    after_help = "A DURATION is 30s, 7m30s, 450000ms, or a number of milliseconds. Flags override ackward.toml, which \
+#[command(after_help = "Answers:\n  \
+     window                    Tc + L + R ≤ timeout ≤ min(V − sweep, broker max)\n  \
+     value                     headroom × (Tc + L + R), rounded up\n  \
+     critical commit interval  min(V − sweep, broker max) ÷ headroom − L − R\n\n\
+     The critical commit interval is the longest that keeps the headroom. Text and Markdown give it without \
+     --commit-interval.\n\n\
+     A DURATION is 30s, 7m30s, 450000ms, or a number of milliseconds. Flags override ackward.toml, which \
      overrides configuration files, which override the release's defaults.\n\nExit status: 0 for any \
      answer, 2 for a missing or invalid input or an unreadable file. With --check, 1 if the timeout is \
      invalid or lacks the requested headroom, or if no timeout fits; while inputs are missing, only if the files prove it.\n\n  ackward txn-window .\n  ackward txn-window \
      --commit-interval 30s --commit-latency 12s --restart 180s --visibility 480s\n  ackward txn-window \
-     --for streams --streams app.properties --commit-latency 2s --restart 5s --check"
-)]
+     --for streams --streams app.properties --commit-latency 2s --restart 5s --check")]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of its own")]
 pub struct Args {
     #[command(flatten)]

@@ -21,7 +21,7 @@ use crate::{
     },
     txn_window::{
         advice::{Advice, Solution},
-        answer::Unanswered,
+        answer::{Answer, Unanswered},
         inputs::InputName,
         sources::Origin,
     },
@@ -123,17 +123,26 @@ fn solve_all(
     terminal: &mut Terminal,
 ) -> Result<Status, Error> {
     let (mut solutions, mut advice, mut is_printed) = (Vec::new(), Vec::new(), args.diff);
+    let mut partial = Vec::new();
     for mut queries in pipelines {
         for query in &mut queries {
             query.request.vary.clone_from(&args.vary);
         }
         let Some(newest) = queries.last() else { continue };
         let is_incomplete = || matches!(newest.solve(), Err(Unanswered::Missing(..) | Unanswered::Unread(_)));
+        let without_interval = solve_without_interval(args, &queries)?;
         let solved = if is_interactive(args) && newest.request.pipeline.is_none() && is_incomplete() {
             is_printed |= prints_text(args);
+            if prints_text(args) {
+                output::print_solutions(args, &[], &without_interval, terminal)?;
+                terminal.flush()?;
+            }
             vec![prompt::converse(newest.clone(), sizing.is_empty(), args.verbose, terminal)?]
-        } else {
+        } else if without_interval.is_empty() {
             by_release(&queries)?
+        } else {
+            partial.extend(without_interval);
+            continue;
         };
         let has_typed_timeout =
             |one: &Solution| one.asked.origin(InputName::Timeout).is_some_and(Origin::is_typed);
@@ -152,7 +161,7 @@ fn solve_all(
         solutions.extend(solved);
     }
     if !is_printed {
-        output::print_solutions(args, &solutions, terminal)?;
+        output::print_solutions(args, &solutions, &partial, terminal)?;
     }
     if args.fix || args.diff {
         for note in solutions.iter().flat_map(|solution| &solution.asked.notes).filter(|_| args.diff) {
@@ -168,6 +177,27 @@ fn solve_all(
     answers()
         .find_map(|answer| answer.unread.first())
         .map_or(Ok(Status::Clean), |(_, place)| Err(Error::Unread(place.line())))
+}
+
+/// The answers for the shortest commit interval. Empty unless only that input is missing and no flag needs it.
+fn solve_without_interval(args: &Args, queries: &[Query]) -> Result<Vec<Answer>, sizing::Error> {
+    let needs_interval = args.check
+        || args.fix
+        || args.diff
+        || !args.vary.is_empty()
+        || matches!(args.format, Format::Json | Format::Svg);
+    let lacks_only_interval = |query: &Query| {
+        let answer = Answer::of(query.request.clone());
+        matches!(answer, Err(Unanswered::Missing(inputs, _)) if inputs == [InputName::CommitInterval])
+    };
+    if needs_interval || !queries.iter().all(lacks_only_interval) {
+        return Ok(Vec::new());
+    }
+    let mut queries = queries.to_vec();
+    for query in &mut queries {
+        query.request.sources.offer_shortest_interval();
+    }
+    Ok(by_release(&queries)?.into_iter().map(Solution::without_advice).collect())
 }
 
 /// The solutions, one for all releases on which it is the same.

@@ -22,6 +22,7 @@ use crate::{
     },
     txn_window::{
         advice::{Advice, Solution},
+        answer::Answer,
         millis::Millis,
     },
 };
@@ -42,20 +43,27 @@ fn print(
 pub(super) fn print_solutions(
     args: &Args,
     solutions: &[Solution],
+    without_interval: &[Answer],
     terminal: &mut Terminal,
 ) -> Result<(), Error> {
     print(args, terminal, |look, out| match args.format {
         Format::Json => json::write(solutions, out),
         Format::Svg => svg::svg(&solutions.iter().map(|one| one.answer().clone()).collect::<Vec<_>>(), out),
-        Format::Text | Format::Markdown => solutions.iter().enumerate().try_for_each(|(index, solution)| {
-            if index > 0 {
-                writeln!(out)?;
-            }
-            match args.format {
-                Format::Markdown => markdown::write(solution.answer(), solution.advice, out),
-                _ => text::write(solution.answer(), solution.advice, args.verbose, look, out),
-            }
-        }),
+        Format::Text | Format::Markdown => {
+            let complete = solutions.iter().map(|solution| (solution.answer(), Some(solution.advice)));
+            let partial = without_interval.iter().map(|answer| (answer, None));
+            complete.chain(partial).enumerate().try_for_each(|(index, (answer, advice))| {
+                if index > 0 {
+                    writeln!(out)?;
+                }
+                match (args.format, advice) {
+                    (Format::Markdown, Some(advice)) => markdown::write(answer, advice, out),
+                    (Format::Markdown, None) => markdown::write_without_interval(answer, out),
+                    (_, Some(advice)) => text::write(answer, advice, args.verbose, look, out),
+                    (_, None) => text::write_without_interval(answer, look, out),
+                }
+            })
+        }
     })
 }
 

@@ -3,14 +3,18 @@
 
 use std::io::{self, Write};
 
-use super::{table, words};
+use super::{
+    summary::{self, Row},
+    table, words,
+};
 use crate::{
-    render::{check::prose, escaped},
+    render::check::prose,
     txn_window::{
         advice::Advice,
         answer::Answer,
         inputs::InputName,
         millis::{Millis, grouped},
+        note::Note,
         window::{Bound, Verdict},
     },
 };
@@ -21,12 +25,7 @@ pub fn markdown(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
 }
 
 pub(crate) fn write(answer: &Answer, advice: Advice, out: &mut dyn Write) -> io::Result<()> {
-    let title = answer.pipeline.as_ref().map_or_else(String::new, |name| format!(" of {}", prose(name)));
-    writeln!(out, "## transaction.timeout.ms{title}\n")?;
-    verdict(answer, out)?;
-    if let Some(advice) = words::advice(answer, advice) {
-        writeln!(out, "{}.\n", capital(&prose(&advice)))?;
-    }
+    opening(answer, &summary::rows(answer, advice), out)?;
     inputs(answer, out)?;
     derivation(answer, out)?;
     judged(answer, out)?;
@@ -43,21 +42,28 @@ pub(crate) fn write(answer: &Answer, advice: Advice, out: &mut dyn Write) -> io:
     caveats(answer, out)
 }
 
-fn verdict(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
-    if let Some([setting, verdict, instead]) = words::drops_out(answer) {
-        writeln!(out, "`{setting}`: **{verdict}**; write `{instead}`\n")?;
+/// Writes the answers that need no commit interval.
+#[cfg(feature = "system")]
+pub(crate) fn write_without_interval(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
+    opening(answer, &summary::rows_without_interval(answer), out)?;
+    writeln!(out, "### Assumptions\n\n- {}", answer.restart_buys())?;
+    write_notes(&answer.notes, out)
+}
+
+fn opening(answer: &Answer, rows: &[Row], out: &mut dyn Write) -> io::Result<()> {
+    let title = answer.pipeline.as_ref().map_or_else(String::new, |name| format!(" of {}", prose(name)));
+    writeln!(out, "## transaction.timeout.ms{title}\n")?;
+    write_summary(&answer.notes, rows, out)
+}
+
+/// Writes the warnings about units, then the rows.
+pub(super) fn write_summary(notes: &[Note], rows: &[Row], out: &mut dyn Write) -> io::Result<()> {
+    for note in notes.iter().filter(|note| note.is_about_unit()) {
+        writeln!(out, "**Warning:** {}\n", prose(&note.line()))?;
     }
-    write!(out, "`{}`: **{}**", escaped(&words::setting(answer)).replace('`', "'"), words::headline(answer))?;
-    let recommended =
-        answer.window.recommended.filter(|_| answer.judgement.is_none() && !answer.is_timeout_unknown());
-    if let Some((value, larger)) = recommended.and_then(|value| Some((value, value.in_larger_unit()?))) {
-        write!(out, " ({value} = {larger})")?;
-    }
-    writeln!(out, "\n")?;
-    if let Some(lost) = words::lost(answer) {
-        writeln!(out, "{}.\n", capital(&lost))?;
-    }
-    Ok(())
+    let cells =
+        |row: &Row| vec![prose(&row.statement), row.explanation(|verdict, _| format!("**{verdict}**"))];
+    write_table(&["answer", "why"].map(str::to_owned), &rows.iter().map(cells).collect::<Vec<_>>(), out)
 }
 
 fn inputs(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
@@ -195,12 +201,6 @@ fn critical(answer: &Answer) -> String {
 fn judged(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
     let Some(judged) = &answer.judgement else { return Ok(()) };
     writeln!(out, "### The value {} ms\n", grouped(judged.timeout.get()))?;
-    for flaw in &judged.flaws {
-        writeln!(out, "- {}: {}", flaw.name(), words::flaw(flaw, answer))?;
-    }
-    if let Some(words) = words::headroom(judged, answer) {
-        writeln!(out, "- headroom: {words}")?;
-    }
     writeln!(out, "- survives {}", words::survives(judged, answer))?;
     if let Some(words) = words::fails(judged, answer) {
         writeln!(out, "- {words}")?;
@@ -225,13 +225,18 @@ fn mends(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
 fn caveats(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "### Assumptions\n")?;
     writeln!(out, "- {}", answer.restart_buys())?;
-    for demand in words::demands(answer) {
+    for demand in words::demands(answer).iter().filter(|demand| demand.holds || !answer.has_transactions) {
         writeln!(out, "- {}", demand.words)?;
     }
     if let Some(words) = words::default_value(answer) {
         writeln!(out, "- {words}")?;
     }
-    for note in &answer.notes {
+    write_notes(&answer.notes, out)
+}
+
+/// Writes all notes but the warnings about units, which precede the answer.
+pub(super) fn write_notes(notes: &[Note], out: &mut dyn Write) -> io::Result<()> {
+    for note in notes.iter().filter(|note| !note.is_about_unit()) {
         let help = note.help.iter().map(|help| format!("; {help}"));
         writeln!(out, "- {}{}", prose(&note.line()), prose(&help.collect::<String>()))?;
     }
@@ -267,7 +272,7 @@ mod tests {
     fn the_derivation_goes_as_by_hand() {
         let page = page(&[]);
         for step in [
-            "`transaction.timeout.ms=450000`: **fits** (450 s = 7.5 min)",
+            "| transaction.timeout.ms=450000 | **fits**: 2 × 222 s, rounded up |",
             "Tc + L + R = 30 s + 12 s + 180 s = **222 s**",
             "V − sweep = 480 s − 10 s = 470 s. The broker accepts at most 900 s. The smaller of the two, \
              **470 s**",
@@ -282,7 +287,7 @@ mod tests {
     #[test]
     fn says_what_would_mend_it() {
         let page = page(&[(InputName::Restart, 720)]);
-        assert!(page.contains("No value fits"));
+        assert!(page.contains("**no value fits**"));
         assert!(page.contains(
             "1. shorten the restart from 720 s to 193 s\n2. raise the visibility limit to 1,534 s"
         ));

@@ -13,6 +13,7 @@ pub mod markdown;
 pub(crate) mod overview;
 #[cfg(feature = "web")]
 pub(crate) mod page;
+mod summary;
 pub mod svg;
 mod table;
 pub mod text;

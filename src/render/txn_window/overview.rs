@@ -5,14 +5,15 @@ use std::io::{self, Write};
 use anstyle::{AnsiColor, Style};
 
 use super::{
-    markdown::write_table,
+    markdown::{write_notes, write_summary, write_table},
+    summary::{self, Row},
     text::{Page, Statement},
 };
 use crate::{
     analysis::rule::ListedClient,
     engine::sizing::{Acceptance, Overview},
     render::{Look, check::prose, escaped, list},
-    txn_window::{driver::Driver, inputs::InputName, millis::Millis},
+    txn_window::{driver::Driver, inputs::InputName, millis::Millis, sources::Sources},
 };
 
 /// The path and line of a client.
@@ -34,8 +35,8 @@ pub(crate) fn write_text(overviews: &[Overview], look: Look, out: &mut dyn Write
     for (index, overview) in overviews.iter().enumerate() {
         writeln!(out, "{}{}", if index > 0 { "\n" } else { "" }, escaped(&title(&overview.client)))?;
         let mut page = Page::new(look, out);
-        let color = if overview.proved_problem().is_some() { AnsiColor::Red } else { AnsiColor::Yellow };
-        page.headline(&escaped(&setting(overview)), verdict(overview), color)?;
+        page.unit_warnings(&overview.notes)?;
+        page.summary(&summary_rows(overview))?;
         let escape = |Statement(name, figure, text)| Statement(name, figure, escaped(&text).into_owned());
         page.statements(&statements(overview).into_iter().map(escape).collect::<Vec<_>>())?;
         if let Some(missing) = missing(overview) {
@@ -51,18 +52,33 @@ pub(crate) fn write_markdown(overviews: &[Overview], out: &mut dyn Write) -> io:
         return writeln!(out, "No transactional client found.");
     }
     for overview in overviews {
-        let (title, setting) = (prose(&title(&overview.client)), prose(&setting(overview)));
-        writeln!(out, "## {title}\n\n{setting}: **{}**\n", verdict(overview))?;
+        writeln!(out, "## {}\n", prose(&title(&overview.client)))?;
+        write_summary(&overview.notes, &summary_rows(overview), out)?;
         let row = |Statement(name, figure, text)| vec![name.to_owned(), figure, prose(&text)];
         let rows: Vec<_> = statements(overview).into_iter().map(row).collect();
         write_table(&["", "value", "meaning"].map(str::to_owned), &rows, out)?;
-        for line in missing(overview).into_iter().chain(overview.notes.iter().map(|note| prose(&note.line())))
-        {
-            writeln!(out, "- {line}")?;
+        if let Some(missing) = missing(overview) {
+            writeln!(out, "- {missing}")?;
         }
+        write_notes(&overview.notes, out)?;
         writeln!(out)?;
     }
     Ok(())
+}
+
+/// The present value, and the window and the critical commit interval if the inputs suffice.
+fn summary_rows(overview: &Overview) -> Vec<Row> {
+    let colour = if overview.proved_problem().is_some() { AnsiColor::Red } else { AnsiColor::Yellow };
+    let mut rows = vec![Row::new(setting(overview), "").with_verdict(verdict(overview), colour)];
+    let mut sources = Sources::default();
+    for (input, known) in &overview.inputs {
+        sources.offer(*input, known.value, known.origin.clone());
+    }
+    sources.offer_shortest_interval();
+    if let Some(inputs) = sources.inputs().ok().filter(|inputs| inputs.validate().is_ok()) {
+        rows.extend(summary::limits(&inputs, !overview.missing.contains(&InputName::CommitInterval)));
+    }
+    rows
 }
 
 fn setting(overview: &Overview) -> String {

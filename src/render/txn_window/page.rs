@@ -7,7 +7,8 @@ use super::{
     command::command,
     line::{Scale, points},
     markdown::derivation_steps,
-    text::{Statement, colour, statements},
+    summary::{self, Row},
+    text::{Statement, statements},
     words,
 };
 use crate::base::sort::Sort;
@@ -40,13 +41,14 @@ pub(crate) struct WindowView {
 impl WindowView {
     pub(crate) fn of(answer: &Answer) -> Self {
         let row = |Statement(name, figure, text)| [name.to_owned(), figure, text];
-        let advice =
-            words::advice(answer, Advice::of(answer)).map(|text| Statement("advice", String::new(), text));
+        let advice = Advice::of(answer);
+        let summary = summary::rows(answer, advice);
+        let details = statements(answer, advice, false).into_iter().map(row);
         let poll_fix = words::drops_out(answer).map(|[_, _, setting]| format!("set {setting}"));
         Self {
-            headlines: headlines(answer),
+            headlines: headlines(&summary),
             line: number_line(answer),
-            statements: advice.into_iter().chain(statements(answer)).map(row).collect(),
+            statements: tiles(&summary, advice).chain(details).collect(),
             remarks: remarks(answer),
             fixes: poll_fix
                 .into_iter()
@@ -66,21 +68,35 @@ struct Headline {
     tone: &'static str,
 }
 
-fn headlines(answer: &Answer) -> Vec<Headline> {
-    let poll =
-        words::drops_out(answer).map(|[setting, verdict, _]| Headline { setting, verdict, tone: "error" });
-    let tone = match colour(answer) {
-        AnsiColor::Green => "good",
-        AnsiColor::Yellow => "warning",
-        _ => "error",
+/// The advised value, and each other row with a verdict.
+fn headlines(summary: &[Row]) -> Vec<Headline> {
+    let headline = |(index, row): (usize, &Row)| {
+        let advised = (index == 0).then(|| ("advised".into(), AnsiColor::Yellow));
+        let (verdict, colour) = row.verdict.clone().or(advised)?;
+        let tone = match colour {
+            AnsiColor::Green => "good",
+            AnsiColor::Yellow => "warning",
+            _ => "error",
+        };
+        Some(Headline { setting: row.statement.clone(), verdict, tone })
     };
-    let timeout = Headline { setting: words::setting(answer), verdict: words::headline(answer), tone };
-    poll.into_iter().chain([timeout]).collect()
+    summary.iter().enumerate().filter_map(headline).collect()
+}
+
+/// The name, figure and reason of the advised value and of each row with a figure.
+fn tiles(summary: &[Row], advice: Advice) -> impl Iterator<Item = [String; 3]> {
+    let value = advice
+        .timeout()
+        .zip(summary.first())
+        .map(|(value, row)| ["value".into(), value.to_string(), row.reason.clone()]);
+    value.into_iter().chain(summary.iter().filter_map(|row| {
+        let (name, figure) = row.statement.split_once(": ")?;
+        Some([name, figure, &row.reason].map(str::to_owned))
+    }))
 }
 
 fn remarks(answer: &Answer) -> Vec<(&'static str, String)> {
     let mut notes = answer.notes.clone();
-    notes.extend(words::lost(answer).map(Note::warning));
     notes.extend(
         words::demands(answer)
             .into_iter()

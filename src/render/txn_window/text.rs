@@ -1,16 +1,20 @@
-//! The answer for a terminal: verdict, number line, and the statements behind them.
+//! The answer for a terminal: summary, number line, and the statements behind them.
 
 use std::io::{self, Write};
 
 use anstyle::{AnsiColor, Style};
 
-use super::{line, table, words};
+use super::{
+    line,
+    summary::{self, Row},
+    table, words,
+};
 use crate::analysis::finding::Severity;
 use crate::render::{Look, check::severity_style, escaped};
 use crate::txn_window::advice::Advice;
 use crate::txn_window::answer::Answer;
 use crate::txn_window::inputs::InputName;
-use crate::txn_window::judge::{Flaw, Judgement};
+use crate::txn_window::judge::Judgement;
 use crate::txn_window::latencies::Percentile;
 use crate::txn_window::millis::grouped;
 use crate::txn_window::note::Note;
@@ -22,15 +26,12 @@ const WIDEST: usize = 100;
 
 const MARGIN: &str = "  ";
 
-/// The rows that only derive the result.
-const DERIVATION: [&str; 5] = ["headroom", "floor", "target", "ceiling", "latency"];
-
 /// Writes the answer with its derivation.
 pub fn text(answer: &Answer, look: Look, out: &mut dyn Write) -> io::Result<()> {
     write(answer, Advice::of(answer), true, look, out)
 }
 
-/// Writes the verdict, the advice and the number line, and with `verbose` the derivation.
+/// Writes the summary and the number line, and with `verbose` the derivation.
 pub(crate) fn write(
     answer: &Answer,
     advice: Advice,
@@ -39,25 +40,9 @@ pub(crate) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let mut page = Page::new(look, out);
-    if let Some(pipeline) = &answer.pipeline {
-        page.fill("", "", &escaped(pipeline), Style::new().bold())?;
-    }
-    if let Some([setting, verdict, instead]) = words::drops_out(answer) {
-        page.headline(&setting, &verdict, AnsiColor::Red)?;
-        for demand in words::demands(answer).iter().filter(|demand| !demand.holds) {
-            page.fill(MARGIN, MARGIN, &demand.words, Style::new())?;
-        }
-        page.fill(MARGIN, MARGIN, &format!("set {instead}"), Style::new().bold())?;
-        writeln!(page.out)?;
-    }
-    page.headline(&escaped(&words::setting(answer)), &words::headline(answer), colour(answer))?;
-    if let Some(advice) = words::advice(answer, advice) {
-        page.fill("", MARGIN, &escaped(&advice), Style::new().bold())?;
-    }
+    page.opening(answer, &summary::rows(answer, advice))?;
     page.number_line(answer)?;
-    let mut rows = statements(answer);
-    rows.retain(|Statement(name, ..)| verbose || !DERIVATION.contains(name));
-    page.statements(&rows)?;
+    page.statements(&statements(answer, advice, verbose))?;
     page.paragraphs(answer, verbose)?;
     if verbose {
         page.origins(answer)?;
@@ -75,34 +60,53 @@ pub(crate) fn write(
     if verbose {
         writeln!(page.out)?;
         page.fill(MARGIN, MARGIN, answer.restart_buys(), Style::new().dimmed())?;
-    } else if !answer.notes.is_empty() {
+    } else if !answer.notes.iter().all(Note::is_about_unit) {
         writeln!(page.out)?;
     }
     page.notes(&answer.notes)
 }
 
-pub(super) fn colour(answer: &Answer) -> AnsiColor {
-    let inside =
-        answer.judgement.as_ref().map_or(answer.window.verdict == Verdict::HeadroomLost, Judgement::inside);
-    match inside {
-        _ if answer.works() && answer.is_timeout_unknown() => AnsiColor::Yellow,
-        _ if answer.works() && answer.fits() => AnsiColor::Green,
-        true if answer.works() => AnsiColor::Yellow,
-        _ => AnsiColor::Red,
-    }
+/// Writes the answers that need no commit interval.
+#[cfg(feature = "system")]
+pub(crate) fn write_without_interval(answer: &Answer, look: Look, out: &mut dyn Write) -> io::Result<()> {
+    let mut page = Page::new(look, out);
+    page.opening(answer, &summary::rows_without_interval(answer))?;
+    page.notes(&answer.notes)
 }
 
 /// A name, a figure, and what there is to say about it.
 pub(super) struct Statement(pub &'static str, pub String, pub String);
 
-pub(super) fn statements(answer: &Answer) -> Vec<Statement> {
-    let window = &answer.window;
-    let mut rows = answer.judgement.as_ref().map(|judged| judgement(judged, answer)).unwrap_or_default();
+/// The consequences of the advised timeout, or else of the present one, and with `verbose` the derivation.
+pub(super) fn statements(answer: &Answer, advice: Advice, verbose: bool) -> Vec<Statement> {
+    let (window, present) = (&answer.window, answer.judgement.as_ref());
+    let timeout = advice.timeout().or(present.map(|present| present.timeout));
+    let mut rows = Vec::new();
+    if let Some(judged) = timeout.map(|timeout| Judgement::of(timeout, &answer.inputs)) {
+        let is_new = present.is_some_and(|present| present.timeout != judged.timeout);
+        let which = if is_new { format!("with {}, ", judged.timeout) } else { String::new() };
+        if present.is_some() {
+            let pause = judged.survives.map_or_else(|| "none".to_owned(), |pause| pause.to_string());
+            let text = match judged.survives {
+                Some(_) => "the longest pause or restart".into(),
+                None => words::survives(&judged, answer),
+            };
+            rows.push(Statement("survives", pause, format!("{which}{text}")));
+        }
+        let (stall, text) = words::stall_of(&judged);
+        rows.push(Statement("stall", stall.to_string(), format!("{which}{text}")));
+    }
+    if !verbose {
+        return rows;
+    }
     rows.push(Statement("floor", window.floor.to_string(), words::floor(answer)));
     rows.push(Statement("target", window.required.to_string(), words::asked(answer)));
     rows.push(Statement("ceiling", window.ceiling.to_string(), words::ceiling(answer)));
-    let stall = words::stall(answer).filter(|_| !answer.is_timeout_unknown());
-    rows.extend(stall.map(|(stall, words)| Statement("stall", stall.to_string(), words)));
+    if let Some(present) = present.filter(|_| !matches!(advice, Advice::Keep(_))) {
+        let fails = words::fails(present, answer).map(|text| format!("; {text}")).unwrap_or_default();
+        let text = format!("survives {}{fails}", words::survives(present, answer));
+        rows.push(Statement("present", present.timeout.to_string(), text));
+    }
     if let Some(sample) = &answer.sample {
         let at =
             |percentile: Percentile| format!("{} {}", percentile.name(), sample.latencies.at(percentile));
@@ -113,19 +117,6 @@ pub(super) fn statements(answer: &Answer) -> Vec<Statement> {
             format!("{} of {samples} in {}: {figures}", sample.percentile.name(), escaped(&sample.path));
         rows.push(Statement("latency", sample.latencies.at(sample.percentile).to_string(), words));
     }
-    rows
-}
-
-fn judgement(judged: &Judgement, answer: &Answer) -> Vec<Statement> {
-    let flaw = |flaw: &Flaw| Statement(flaw.name(), String::new(), words::flaw(flaw, answer));
-    let mut rows: Vec<Statement> = judged.flaws.iter().map(flaw).collect();
-    if let Some(words) = words::headroom(judged, answer) {
-        let (figure, words) = words.split_once(' ').unwrap_or((&words, ""));
-        rows.push(Statement("headroom", figure.to_owned(), words.to_owned()));
-    }
-    let survives = judged.survives.map_or_else(|| "none".to_owned(), |pause| pause.to_string());
-    rows.push(Statement("survives", survives, words::survives(judged, answer)));
-    rows.extend(words::fails(judged, answer).map(|words| Statement("fails", String::new(), words)));
     rows
 }
 
@@ -154,15 +145,32 @@ impl<'a> Page<'a> {
         writeln!(self.out, "{}", self.look.prose(&painted, first, rest))
     }
 
-    pub(super) fn headline(&mut self, setting: &str, verdict: &str, colour: AnsiColor) -> io::Result<()> {
-        let apart = if setting.chars().count() + 5 + verdict.chars().count() > self.look.width {
-            "\n"
-        } else {
-            "     "
-        };
-        let (setting, verdict) =
-            (self.paint(setting, Style::new().bold()), self.paint(verdict, colour.on_default().bold()));
-        writeln!(self.out, "{setting}{apart}{verdict}")
+    fn opening(&mut self, answer: &Answer, rows: &[Row]) -> io::Result<()> {
+        if let Some(pipeline) = &answer.pipeline {
+            self.fill("", "", &escaped(pipeline), Style::new().bold())?;
+        }
+        self.unit_warnings(&answer.notes)?;
+        self.summary(rows)
+    }
+
+    pub(super) fn summary(&mut self, rows: &[Row]) -> io::Result<()> {
+        // The reason for a longer statement starts on the next line.
+        const LONGEST: usize = 46;
+        let length = |row: &Row| row.statement.chars().count();
+        let column = rows.iter().map(length).filter(|length| *length <= LONGEST).max().unwrap_or(0) + 3;
+        let indent = " ".repeat(if self.look.width < column + 30 { 4 } else { column });
+        for row in rows {
+            let text = row.explanation(|verdict, colour| self.paint(verdict, colour.on_default().bold()));
+            let statement = escaped(&row.statement);
+            if length(row) + 3 <= indent.len() {
+                let start = self.paint(&statement, Style::new().bold()) + &indent[length(row)..];
+                self.fill(&start, &indent, &text, Style::new())?;
+            } else {
+                writeln!(self.out, "{}", self.paint(&statement, Style::new().bold()))?;
+                self.fill(&indent, &indent, &text, Style::new())?;
+            }
+        }
+        Ok(())
     }
 
     fn number_line(&mut self, answer: &Answer) -> io::Result<()> {
@@ -203,20 +211,25 @@ impl<'a> Page<'a> {
     fn paragraphs(&mut self, answer: &Answer, verbose: bool) -> io::Result<()> {
         let plain = Style::new();
         let default = words::default_value(answer).filter(|_| verbose || answer.judgement.is_none());
-        for words in [words::critical_interval(answer), default].into_iter().flatten() {
+        if let Some(words) = default {
             self.fill(MARGIN, MARGIN, &words, plain)?;
         }
-        // What is wrong between two polls stands above all.
-        for demand in words::demands(answer)
-            .iter()
-            .filter(|demand| if demand.holds { verbose } else { words::drops_out(answer).is_none() })
-        {
+        // A poll interval that is too short is in the summary.
+        for demand in words::demands(answer).iter().filter(|demand| {
+            if demand.holds {
+                verbose
+            } else {
+                answer.poll.is_none_or(|poll| **demand != words::polled(&poll))
+            }
+        }) {
             let style = if demand.holds { plain } else { AnsiColor::Red.on_default() };
             self.fill(MARGIN, "    ", &demand.words, style)?;
         }
-        let Some(lost) = words::lost(answer) else { return Ok(()) };
+        if answer.window.verdict == Verdict::Fits {
+            return Ok(());
+        }
         writeln!(self.out)?;
-        self.fill(MARGIN, MARGIN, &lost, Style::new().bold())?;
+        self.fill(MARGIN, MARGIN, "changes that make it fit, cheapest first:", Style::new().bold())?;
         if let Some(words) = words::nothing_cheap(answer) {
             self.fill(MARGIN, MARGIN, words, plain)?;
         }
@@ -252,7 +265,16 @@ impl<'a> Page<'a> {
         Ok(())
     }
 
+    pub(super) fn unit_warnings(&mut self, notes: &[Note]) -> io::Result<()> {
+        self.write_notes(notes.iter().filter(|note| note.is_about_unit()))
+    }
+
+    /// Writes all notes but the warnings about units, which precede the answer.
     pub(super) fn notes(&mut self, notes: &[Note]) -> io::Result<()> {
+        self.write_notes(notes.iter().filter(|note| !note.is_about_unit()))
+    }
+
+    fn write_notes<'n>(&mut self, notes: impl Iterator<Item = &'n Note>) -> io::Result<()> {
         for note in notes {
             let style = severity_style(note.severity, self.look);
             let word = if note.severity == Severity::Info { "note" } else { note.severity.name() };

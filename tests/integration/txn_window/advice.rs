@@ -165,7 +165,9 @@ fn a_timeout_that_was_not_read_is_unknown() {
         let flags = format!("{role} App.java {LEDGER} --client 3.9.1");
         let text = run_in(&project, &flags).out;
         assert!(
-            text.contains("transaction.timeout.ms=?     unknown") && !text.contains("at_least_once"),
+            text.contains("transaction.timeout.ms=?  ")
+                && text.contains("  unknown")
+                && !text.contains("at_least_once"),
             "{text}"
         );
         assert_eq!(project.json(&format!("txn-window {flags}"))["advice"], advice("none", Value::Null));
@@ -179,7 +181,7 @@ fn the_verdict_and_the_advice_come_first() {
     let lines =
         |flags: &str| run_in(&project, &format!("job.sql {TOO_OPTIMISTIC} --visibility 20m {flags}")).out;
     let (brief, verbose) = (lines(""), lines("-v"));
-    assert!(brief.starts_with("properties.transaction.timeout.ms=900000     fits\nkeep 900 s\n"), "{brief}");
+    assert!(brief.starts_with("keep properties.transaction.timeout.ms=900000   fits: "), "{brief}");
     assert!(
         brief.lines().count() <= 12 && !brief.contains("target") && verbose.contains("target"),
         "{brief}"

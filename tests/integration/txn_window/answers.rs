@@ -123,17 +123,18 @@ fn a_sweep_crosses_exactly() {
 #[test]
 fn the_terminal_shows_it_on_80_columns() {
     let run = run(&format!("{LEDGER} -v"));
-    let shown = "transaction.timeout.ms=450000     fits
+    let shown = "transaction.timeout.ms=450000    fits: 2 × 222 s, rounded up
+window: 222 s to 470 s           30 + 12 + 180 s; visibility 480 s − sweep 10 s
+critical commit interval: 43 s   the longest that keeps the 2× headroom
 
      60 s          222 s           450 s  470 s                          900 s
   ├────┼─────────────┣━━━━━━━━━━━━━━━━━━◆┫───────────────────────────────────┤
     default        floor     recommended  ceiling               broker maximum
 
+  stall    460 s   at worst; 455 s typically; 20 s to spare
   floor    222 s   30 s commit interval + 12 s commit + 180 s restart (81 %)
   target   444 s   floor × 2, rounded up to 450 s
   ceiling  470 s   480 s visibility − 10 s sweep (the broker allows 900 s)
-  stall    460 s   at worst; 455 s typically; 20 s to spare
-  critical commit interval: 43 s (a longer one no longer fits)
   the default of 60 s is below the floor
 ";
     assert!(run.out.starts_with(shown), "{}", run.out);
@@ -149,7 +150,7 @@ fn a_value_that_is_too_short_says_how_often_it_fails() {
         (&given["judged"]["overrun_ms"], &given["judged"]["aborted_share"]),
         (&json!(1_500), &json!(0.15))
     );
-    let text = run(&format!("{LEDGER} --timeout 220500")).out;
+    let text = run(&format!("{LEDGER} --timeout 220500 -v")).out;
     assert!(
         text.split_whitespace()
             .collect::<Vec<_>>()

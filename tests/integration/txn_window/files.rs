@@ -94,7 +94,11 @@ fn a_gate_does_not_pass_over_what_it_cannot_read() {
     let flags = format!("{FLOOR} --visibility 480s --producer p.properties --client 4.1.2");
     let open = run_in(&folder, &flags);
     assert_eq!(open.status, 0);
-    assert!(open.out.starts_with("transaction.timeout.ms=?     unknown\n"), "{}", open.out);
+    assert!(
+        open.out.starts_with("transaction.timeout.ms=?  ") && open.out.contains("  unknown: keep it"),
+        "{}",
+        open.out
+    );
     assert!(!open.out.contains("refuses"), "{}", open.out);
     let gate = run_in(&folder, &format!("{flags} --check"));
     assert_eq!(gate.status, 2);
@@ -248,7 +252,8 @@ fn every_producer_of_a_pipeline_is_judged() {
     folder.write("ackward.toml", one.replace("[\"a.properties\"]", "[\"a.properties\", \"b.properties\"]"));
     let run = run_in(&folder, "--check");
     assert_eq!(run.status, 1, "{}", run.out);
-    for said in ["ledger (a.properties)", "ledger (b.properties)", "990 s is 90 s above the broker's maximum"]
+    for said in
+        ["ledger (a.properties)", "ledger (b.properties)", "invalid, too long: 90 s above the broker's"]
     {
         assert!(run.out.contains(said), "{said}: {}", run.out);
     }

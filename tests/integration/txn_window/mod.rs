@@ -9,6 +9,7 @@ mod measurements;
 mod overview;
 #[cfg(unix)]
 mod prompt;
+mod summary;
 mod trials;
 
 use crate::project::{Project, Run};

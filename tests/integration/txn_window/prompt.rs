@@ -153,7 +153,7 @@ fn goes_on_with_one_client_and_proposes_no_measured_input() {
     say(&mut session, "2s");
     session.exp_string("restart?").unwrap();
     say(&mut session, "1m");
-    session.exp_string("keep 900 s").unwrap();
+    session.exp_string("keep properties.transaction.timeout.ms=900000").unwrap();
     session.exp_string("what next?").unwrap();
     say(&mut session, "");
     session.exp_string("--commit-latency 2s --restart 60s").unwrap();

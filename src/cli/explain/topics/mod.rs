@@ -12,19 +12,34 @@ pub(super) struct Topic {
 }
 
 /// All of them.
-pub(super) const TOPICS: [Topic; 6] = [
+pub(super) const TOPICS: [Topic; 7] = [
     Topic { name: "acks", text: include_str!("acks.txt") },
     Topic { name: "flink", text: include_str!("flink.txt") },
     Topic { name: "idempotence", text: include_str!("idempotence.txt") },
     Topic { name: "metrics", text: include_str!("metrics.txt") },
     Topic { name: "ordering", text: include_str!("ordering.txt") },
     Topic { name: "transactions", text: include_str!("transactions.txt") },
+    Topic { name: "window", text: include_str!("window.txt") },
+];
+
+/// Other names of the topic `window`, and the terms that it defines.
+const WINDOW_TERMS: [&str; 8] = [
+    "txn window",
+    "transaction window",
+    "timeout window",
+    "critical commit interval",
+    "critical interval",
+    "floor",
+    "ceiling",
+    "headroom",
 ];
 
 impl Topic {
     /// The topic of that name.
     pub(super) fn named(name: &str) -> Option<&'static Self> {
-        TOPICS.iter().find(|topic| topic.name.eq_ignore_ascii_case(name))
+        let name = name.to_ascii_lowercase().replace(['-', '_'], " ");
+        let name = if WINDOW_TERMS.contains(&&*name) { "window" } else { &name };
+        TOPICS.iter().find(|topic| topic.name == name)
     }
 
     /// Writes it.

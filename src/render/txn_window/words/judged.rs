@@ -1,7 +1,6 @@
 //! What is said of a value, and of what keeps it from working.
 
 use crate::txn_window::{
-    advice::Advice,
     answer::Answer,
     driver::Driver,
     inputs::KEY_LIMIT,
@@ -28,33 +27,7 @@ pub fn headline(answer: &Answer) -> String {
     }
 }
 
-/// The setting that the verdict is about: the current timeout, or else the recommended one.
-pub(crate) fn setting(answer: &Answer) -> String {
-    match answer.timeout() {
-        _ if answer.is_timeout_unknown() => format!("{}=?", answer.timeout_key),
-        Some(timeout) => timeout.assigned_to(answer.timeout_key),
-        None => answer.timeout_key.into(),
-    }
-}
-
-/// The advice as an instruction. `None` if the verdict says it all.
-pub(crate) fn advice(answer: &Answer, advice: Advice) -> Option<String> {
-    let key = answer.timeout_key;
-    match advice {
-        Advice::Keep(timeout) => Some(format!("keep {timeout}")),
-        Advice::Set(timeout) if answer.judgement.is_none() && answer.timeout() == Some(timeout) => None,
-        Advice::Set(timeout) => Some(format!("set {} ({timeout})", timeout.assigned_to(key))),
-        Advice::None if answer.window.recommended.is_none() || !answer.has_transactions => None,
-        Advice::None if answer.is_timeout_unknown() => Some(format!(
-            "the timeout in force is unknown; keep it if it is from {} to {}",
-            answer.window.required.min(answer.window.ceiling),
-            answer.window.ceiling
-        )),
-        Advice::None => None,
-    }
-}
-
-/// The headline above all others where the consumer of the loop drops out of its group: the setting, what is
+/// The verdict where the consumer of the loop drops out of its group: the setting, what is
 /// wrong with it, and what to write.
 #[must_use]
 pub fn drops_out(answer: &Answer) -> Option<[String; 3]> {
@@ -83,7 +56,7 @@ pub fn demands(answer: &Answer) -> Vec<Demand> {
     too_old.into_iter().chain(answer.poll.as_ref().map(polled)).collect()
 }
 
-fn polled(poll: &PollGap) -> Demand {
+pub(crate) fn polled(poll: &PollGap) -> Demand {
     let PollGap { allowed, taken, .. } = poll;
     let words = if poll.holds() {
         format!("the longest commit cycle, {taken}, is within max.poll.interval.ms of {allowed}")

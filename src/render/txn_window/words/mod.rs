@@ -2,7 +2,7 @@
 
 mod judged;
 
-pub(crate) use judged::{advice, setting};
+pub(crate) use judged::polled;
 pub use judged::{demands, drops_out, fails, flaw, headline, headroom, survives};
 
 use crate::txn_window::{
@@ -96,14 +96,16 @@ pub fn ceiling(answer: &Answer) -> String {
 /// The worst and the typical stall of the value, and what is left of the tolerance.
 #[must_use]
 pub fn stall(answer: &Answer) -> Option<(Millis, String)> {
-    let value = answer.timeout()?;
-    let judged = Judgement::of(value, &answer.inputs);
+    answer.timeout().map(|value| stall_of(&Judgement::of(value, &answer.inputs)))
+}
+
+pub(super) fn stall_of(judged: &Judgement) -> (Millis, String) {
     let left = match judged.spare {
         Some(spare) if spare < Millis::ZERO => format!("; {} above the visibility limit", spare.abs()),
         Some(spare) => format!("; {spare} to spare"),
         None => String::new(),
     };
-    Some((judged.stall_worst, format!("at worst; {} typically{left}", judged.stall_typical)))
+    (judged.stall_worst, format!("at worst; {} typically{left}", judged.stall_typical))
 }
 
 /// What the default means here; nothing where it is the value that was judged.

@@ -1,0 +1,195 @@
+//! The answers that come first for a reader: the value, the window and the critical commit interval.
+
+use anstyle::AnsiColor;
+
+use super::words;
+use crate::txn_window::{
+    advice::Advice,
+    answer::Answer,
+    headroom::Headroom,
+    inputs::Inputs,
+    inverse::Extremes,
+    judge::Judgement,
+    millis::Millis,
+    window::{Bound, Verdict, Window},
+};
+
+/// One answer with its reason.
+pub(super) struct Row {
+    pub(super) statement: String,
+    pub(super) verdict: Option<(String, AnsiColor)>,
+    pub(super) reason: String,
+}
+
+impl Row {
+    pub(super) fn new(statement: String, reason: impl Into<String>) -> Self {
+        Self { statement, verdict: None, reason: reason.into() }
+    }
+
+    pub(super) fn with_verdict(self, verdict: impl Into<String>, colour: AnsiColor) -> Self {
+        Self { verdict: Some((verdict.into(), colour)), ..self }
+    }
+
+    /// The verdict, formatted by `emphasise`, and the reason.
+    pub(super) fn explanation(&self, emphasise: impl Fn(&str, AnsiColor) -> String) -> String {
+        match &self.verdict {
+            Some((verdict, colour)) if self.reason.is_empty() => emphasise(verdict, *colour),
+            Some((verdict, colour)) => format!("{}: {}", emphasise(verdict, *colour), self.reason),
+            None => self.reason.clone(),
+        }
+    }
+}
+
+/// The three answers, then each present value that cannot stay.
+pub(super) fn rows(answer: &Answer, advice: Advice) -> Vec<Row> {
+    let mut rows = vec![advised_value(answer, advice)];
+    rows.extend(limits(&answer.inputs, true));
+    if let Some(present) = answer.judgement.as_ref().filter(|_| !matches!(advice, Advice::Keep(_))) {
+        let flaws: Vec<String> = present.flaws.iter().map(|flaw| words::flaw(flaw, answer)).collect();
+        let reason = if flaws.is_empty() { headroom(present.timeout, answer) } else { flaws.join("; ") };
+        // The statement has the value already.
+        let reason = reason.replace(&format!("{} is ", present.timeout), "");
+        rows.push(present_value(present, reason).with_verdict(words::headline(answer), colour(answer)));
+    }
+    if let Some(([setting, verdict, instead], poll)) = words::drops_out(answer).zip(answer.poll) {
+        let reason = format!("{}; set {instead}", words::polled(&poll).words);
+        rows.push(Row::new(setting, reason).with_verdict(verdict, AnsiColor::Red));
+    }
+    rows
+}
+
+/// The answers that need no commit interval. `answer` was solved with the shortest one.
+#[cfg(feature = "system")]
+pub(super) fn rows_without_interval(answer: &Answer) -> Vec<Row> {
+    let value = Row::new(answer.timeout_key.into(), "");
+    let mut rows = vec![match answer.window.verdict {
+        _ if !answer.has_transactions => Row { reason: words::demands(answer).remove(0).words, ..value },
+        Verdict::NoLegalValue => value.with_verdict(Verdict::NoLegalValue.words(), AnsiColor::Red),
+        _ => Row { reason: "give --commit-interval to get a value".into(), ..value },
+    }];
+    rows.extend(limits(&answer.inputs, false));
+    rows.extend(answer.judgement.as_ref().map(|present| {
+        let inputs = Inputs { broker_max: present.timeout, ..answer.inputs };
+        let wanted = format!("the {}× headroom", inputs.headroom);
+        if !present.inside() {
+            return present_value(present, "no commit interval changes that".into())
+                .with_verdict(words::headline(answer), AnsiColor::Red);
+        }
+        let reason = match Extremes::of(&inputs).commit_interval {
+            Some(longest) => format!("keeps {wanted} up to a commit interval of {longest}"),
+            None => format!("lacks {wanted} with any commit interval"),
+        };
+        present_value(present, reason)
+    }));
+    rows
+}
+
+fn present_value(present: &Judgement, reason: String) -> Row {
+    Row::new(format!("present timeout: {}", present.timeout), reason)
+}
+
+/// The one value to use, and why.
+fn advised_value(answer: &Answer, advice: Advice) -> Row {
+    let key = answer.timeout_key;
+    let row = |verb: &str, value: Millis| {
+        Row::new(format!("{verb}{}", value.assigned_to(key)), headroom(value, answer))
+    };
+    let row = match (advice, &answer.judgement) {
+        (Advice::Keep(value), _) => row("keep ", value),
+        (Advice::Set(value), None) => row("", value),
+        // The verdict is about the present value, which has its own row.
+        (Advice::Set(value), Some(_)) => return row("set ", value),
+        (Advice::None, _) if answer.is_timeout_unknown() => {
+            let Window { required, ceiling, recommended, .. } = answer.window;
+            let range = recommended
+                .filter(|_| answer.has_transactions)
+                .map(|_| format!("keep it if it is from {} to {ceiling}", required.min(ceiling)));
+            Row::new(format!("{key}=?"), range.unwrap_or_default())
+        }
+        (Advice::None, _) => {
+            let verdict = match answer.window.verdict {
+                Verdict::NoLegalValue => Verdict::NoLegalValue.words(),
+                _ if !answer.has_transactions => "will not work",
+                _ => "no advice",
+            };
+            return Row::new(key.into(), "").with_verdict(verdict, AnsiColor::Red);
+        }
+    };
+    row.with_verdict(words::headline(answer), colour(answer))
+}
+
+/// A timeout as a multiple of the floor.
+fn headroom(timeout: Millis, answer: &Answer) -> String {
+    let (Window { floor, ceiling, required, recommended, .. }, wanted) =
+        (answer.window, answer.inputs.headroom);
+    if timeout == required {
+        return format!("{wanted} × {floor}");
+    }
+    if timeout > required && Some(timeout) == recommended {
+        return format!("{wanted} × {floor}, rounded up");
+    }
+    let factor =
+        Headroom::at_most(timeout.wide(), floor.wide()).map(|factor| factor.cut(3)).unwrap_or_default();
+    let at_ceiling = if timeout == ceiling { "the ceiling, " } else { "" };
+    let shortfall =
+        if timeout < required { format!(" instead of {wanted} × {floor}") } else { String::new() };
+    format!("{at_ceiling}{factor} × {floor}{shortfall}")
+}
+
+/// The window and the critical commit interval. Without `has_interval`, `inputs` has the shortest one.
+pub(super) fn limits(inputs: &Inputs, has_interval: bool) -> [Row; 2] {
+    [window(inputs, has_interval), critical_interval(inputs, has_interval)]
+}
+
+fn window(inputs: &Inputs, has_interval: bool) -> Row {
+    let Window { floor, ceiling, ceiling_from, .. } = Window::of(inputs);
+    let (interval, lowest) = if has_interval {
+        (inputs.commit_interval.to_string(), floor.to_string())
+    } else {
+        ("interval".into(), format!("interval + {}", latency_and_restart(inputs)))
+    };
+    let sum = format!("{interval} + {} + {}", inputs.commit_latency, inputs.restart);
+    let sum = if sum.contains("ms") { sum } else { sum.replace(" s +", " +") };
+    let bound = match (ceiling_from, inputs.visibility) {
+        (Bound::Visibility, Some(limit)) => format!("visibility {limit} − sweep {}", inputs.sweep),
+        _ => "the broker's maximum".into(),
+    };
+    if floor <= ceiling {
+        return Row::new(format!("window: {lowest} to {ceiling}"), format!("{sum}; {bound}"));
+    }
+    let reason = format!("the floor of {lowest} ({sum}) is above the ceiling of {ceiling} ({bound})");
+    Row::new("window: none".into(), reason)
+}
+
+fn critical_interval(inputs: &Inputs, has_interval: bool) -> Row {
+    let headroom = inputs.headroom;
+    let Some(critical) = Extremes::of(inputs).commit_interval else {
+        let fixed = latency_and_restart(inputs);
+        let needed = Millis::from_wide(headroom.times(fixed.wide()));
+        let reason = format!(
+            "commit latency and restart alone need {headroom} × {fixed} = {needed}, which leaves no time below the ceiling"
+        );
+        return Row::new("critical commit interval: none".into(), reason);
+    };
+    let over = Millis::from_wide(inputs.commit_interval.wide() - critical.wide());
+    let excess =
+        if has_interval && over > Millis::ZERO { format!("yours is {over} over ") } else { String::new() };
+    let reason = format!("{excess}the longest that keeps the {headroom}× headroom");
+    Row::new(format!("critical commit interval: {critical}"), reason)
+}
+
+fn latency_and_restart(inputs: &Inputs) -> Millis {
+    Millis::from_wide(inputs.commit_latency.wide() + inputs.restart.wide())
+}
+
+/// The colour of the verdict.
+fn colour(answer: &Answer) -> AnsiColor {
+    let inside =
+        answer.judgement.as_ref().map_or(answer.window.verdict == Verdict::HeadroomLost, Judgement::inside);
+    match inside {
+        _ if answer.works() && answer.is_timeout_unknown() => AnsiColor::Yellow,
+        _ if answer.works() && answer.fits() => AnsiColor::Green,
+        true if answer.works() => AnsiColor::Yellow,
+        _ => AnsiColor::Red,
+    }
+}
