@@ -37,6 +37,21 @@ mod tables {
 
 pub use tables::{KEY_COUNT, key};
 
+/// The settings that decide whether records are lost, duplicated or reordered.
+pub(crate) const DELIVERY_KEYS: [&str; 11] = [
+    "acks",
+    "enable.auto.commit",
+    "enable.idempotence",
+    "isolation.level",
+    "max.in.flight.requests.per.connection",
+    "processing.guarantee",
+    "retries",
+    "retry.backoff.ms",
+    "transaction.timeout.ms",
+    "transaction.two.phase.commit.enable",
+    "transactional.id",
+];
+
 /// The SASL mechanisms that Kafka ships.
 pub(crate) const SASL_MECHANISMS: &[&str] =
     &["GSSAPI", "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"];

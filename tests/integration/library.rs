@@ -26,7 +26,7 @@ fn a_text_is_judged_as_the_named_release_reads_it() {
         found(&lint("a.properties", "bootstrap.servers=b:9092\nacks=1\nlinger.ms=5\n", client).unwrap())
     };
     assert_eq!(on("3.9.1"), ["a.properties:2 idempotence-silently-off"]);
-    assert_eq!(on("2.8.2"), [""; 0]);
+    assert_eq!(on("2.8.2"), ["a.properties:2 retries-without-idempotence"]);
 }
 
 #[test]

@@ -34,7 +34,7 @@ fn the_four_checks_fire_in_a_file_of_one_setting() {
         ("acks=all", "3.0.0", "warning idempotence-default-not-applied"),
         ("linger.ms=5", "3.1.0,3.9.1", "warning idempotence-default-not-applied"),
         (in_flight, "2.8.2", "warning reordering-possible"),
-        (in_flight, "3.0.0", "warning reordering-possible"),
+        (in_flight, "3.0.0", "warning idempotence-silently-off-by-in-flight"),
         (in_flight, "3.9.1", "warning idempotence-silently-off-by-in-flight"),
         (in_flight, "4.0.0", "error idempotence-above-five-in-flight"),
         ("isolation.level=read_committed", "3.9.1", "warning read-committed-with-auto-commit"),
@@ -63,13 +63,14 @@ fn the_four_checks_fire_in_a_file_of_one_setting() {
 }
 
 #[test]
-fn the_default_bug_is_an_info_within_a_range() {
-    for client in ["3.0.0..3.9.1", "all"] {
-        assert!(
-            findings("a.properties", "acks=all", client)
-                .contains(&"1 info idempotence-default-not-applied".into())
-        );
-    }
+fn the_default_bug_is_an_info_within_an_inferred_range() {
+    let pom = "<project><properties><kafka>3.0.0</kafka></properties><dependencies><dependency>\
+               <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka}</version>\
+               </dependency></dependencies><profiles><profile><id>next</id>\
+               <properties><kafka>3.0.1</kafka></properties></profile></profiles></project>";
+    let report = Project::repository(&[("pom.xml", pom), ("a.properties", "acks=all")]).json("");
+    assert_eq!(report["findings"][0]["rule"], "idempotence-default-not-applied");
+    assert_eq!(report["findings"][0]["severity"], "info");
 }
 
 #[test]

@@ -94,6 +94,12 @@ pub(crate) fn check_against_broker(
 ) -> Vec<Violation> {
     let (alone, mut all) = (check_client(client, options), check_with_brokers(client, &[broker], options));
     all.retain(|violation| alone.iter().all(|known| known.finding.rule != violation.finding.rule));
+    let path = broker.source().name();
+    for Violation { finding, .. } in &mut all {
+        finding.message = format!("{} (assuming the broker in {path})", finding.message);
+        let help = finding.help.iter().map(AsRef::as_ref).chain(["name the producer's broker with --broker"]);
+        finding.help = Some(help.collect::<Vec<_>>().join("; ").into());
+    }
     all
 }
 

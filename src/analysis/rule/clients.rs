@@ -51,6 +51,8 @@ pub(crate) struct ListedClient {
 pub(crate) struct ListedGuarantee {
     pub(crate) guarantee: Guarantee,
     pub(crate) answer: Answer,
+    /// The releases on which it certainly does not hold.
+    pub(crate) lacking_on: VersionSet,
     /// The file, the span and the line of the entry that decides it.
     pub(crate) place: Option<(String, Span, usize)>,
 }
@@ -95,14 +97,27 @@ impl ListedClient {
         self.guarantees.iter().find(|listed| listed.guarantee == guarantee)?.answer.holds
     }
 
+    /// The releases on which a guarantee certainly does not hold.
+    #[cfg(feature = "system")]
+    pub(crate) fn lacks_on(&self, guarantee: Guarantee) -> VersionSet {
+        self.guarantees
+            .iter()
+            .find(|listed| listed.guarantee == guarantee)
+            .map_or(VersionSet::NONE, |listed| listed.lacking_on)
+    }
+
     /// Adds another release. A guarantee that differs between releases is unknown.
     fn add(&mut self, client: &ResolvedClient<'_>) {
         let version = client.effective.version;
         self.releases = self.releases.union(VersionSet::one(version));
         self.duplicates_on_retry
             .take_if(|known| Some(*known) != client.effective.guarantees.duplicates_on_retry);
-        for ListedGuarantee { guarantee, answer, .. } in &mut self.guarantees {
-            if answer.holds.is_some() && client.answer(*guarantee).holds != answer.holds {
+        for ListedGuarantee { guarantee, answer, lacking_on, .. } in &mut self.guarantees {
+            let holds = client.answer(*guarantee).holds;
+            if holds == Some(false) {
+                *lacking_on = lacking_on.union(VersionSet::one(version));
+            }
+            if answer.holds.is_some() && holds != answer.holds {
                 (answer.holds, answer.because) = (None, format!("it differs on {}", titled(version)));
             }
         }
@@ -208,7 +223,8 @@ fn listed_guarantee(client: &ResolvedClient<'_>, guarantee: Guarantee) -> Listed
         let (source, span) = client.document.locate(client.document.entry(entry).span());
         (source.name().to_owned(), span, source.line_at(span.start))
     });
-    ListedGuarantee { guarantee, answer, place }
+    let lacking_on = (answer.holds == Some(false)).then_some(client.effective.version).into_iter().collect();
+    ListedGuarantee { guarantee, answer, lacking_on, place }
 }
 
 /// The indexes of a file's parts that the policy allows to be edited.

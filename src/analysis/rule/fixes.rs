@@ -53,13 +53,18 @@ pub(super) fn fix(rule: &Rule, cx: &ClientContext<'_>, at: Option<KeyRef>, detai
     Some(Fix { safe: recipe.safe, title, edits })
 }
 
-fn entry(party: ClientState<'_>, key: KeyId) -> Option<Entry<'_>> {
+pub(super) fn entry(party: ClientState<'_>, key: KeyId) -> Option<Entry<'_>> {
     let Some(By::Entry(entry)) = party.effective.setting(key)?.by else { return None };
     Some(party.file.document.entry(entry))
 }
 
 /// Replaces a key's value, or adds the key.
-fn assignment(party: ClientState<'_>, key: KeyId, value: &str, at: Option<KeyRef>) -> Option<Change> {
+pub(super) fn assignment(
+    party: ClientState<'_>,
+    key: KeyId,
+    value: &str,
+    at: Option<KeyRef>,
+) -> Option<Change> {
     if let Some(entry) = entry(party, key) {
         return entry.with_value(value);
     }

@@ -1,7 +1,7 @@
 //! Rule ids that earlier versions gave to findings, so that flags, `ackward.toml`, suppression comments and
 //! baselines that name them keep working.
 
-use crate::{analysis::finding::Finding, kafka::Role};
+use crate::{analysis::finding::Finding, kafka::Role, model::effective::Era};
 
 /// An id whose findings other rules now report.
 #[derive(Debug)]
@@ -94,5 +94,11 @@ impl FormerId {
 pub(crate) fn ids_of(finding: &Finding) -> impl Iterator<Item = &'static str> {
     let removed = REMOVED.iter().filter(|former| former.covers(finding)).map(|former| former.id);
     let moved = MOVED.iter().filter(|(to, _)| *to == finding.rule).flat_map(|(_, from)| from.iter().copied());
-    std::iter::once(finding.rule).chain(removed).chain(moved)
+    // On 3.0.0 and 3.1.0, earlier versions reported too many requests in flight only as a risk to the order.
+    let was_reordering = finding.rule == "idempotence-silently-off-by-in-flight"
+        && finding.clients.iter().all(|release| Era::of(release) == Era::DefaultNotApplied);
+    std::iter::once(finding.rule)
+        .chain(removed)
+        .chain(moved)
+        .chain(was_reordering.then_some("reordering-possible"))
 }

@@ -4,6 +4,7 @@ use std::cell::OnceCell;
 
 use super::{
     completeness::{Completeness, key_behind_prefix},
+    edition::Edition,
     options::Options,
     shown::shown,
     target::Target,
@@ -26,9 +27,12 @@ pub(super) struct RuleInput<'a> {
     pub(super) document: &'a Document,
     /// The releases to check.
     pub(super) releases: VersionSet,
+    /// Whether the user chose the releases, rather than a build file or an image.
+    pub(super) is_release_given: bool,
     /// See [`Target`].
     pub(super) is_role_given: bool,
     pub(super) is_test: bool,
+    pub(super) edition: Edition,
     /// `Shared` if it configures several clients.
     pub(super) role: Role,
     /// The settings of each role.
@@ -91,8 +95,10 @@ impl<'a> RuleInput<'a> {
             id: file.id,
             document,
             releases: target.releases,
+            is_release_given: !options.as_named,
             is_role_given: target.is_role_given,
             is_test: target.is_test,
+            edition: target.edition,
             role,
             is_undecided: file.classification.kind == Kind::Client,
             is_doubtful: file.classification.is_doubtful,

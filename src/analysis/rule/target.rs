@@ -1,6 +1,6 @@
 //! The file or client to check, with what the caller knows about it.
 
-use super::options::Options;
+use super::{edition::Edition, options::Options};
 use crate::{
     analysis::finding::FileId,
     base::version::{Family, VersionSet},
@@ -46,12 +46,20 @@ pub(crate) struct Target<'a> {
     pub(crate) is_role_given: bool,
     /// Whether the file is in a directory of tests.
     pub(crate) is_test: bool,
+    /// The file's preset. The functions of the library that take none behave as in `2026.3`.
+    pub(crate) edition: Edition,
 }
 
 impl<'a> Target<'a> {
     /// A target whose classification the caller vouches for.
     pub(crate) const fn new(file: &File<'a>, releases: VersionSet) -> Self {
-        Self { file: File { ..*file }, releases, is_role_given: true, is_test: false }
+        Self {
+            file: File { ..*file },
+            releases,
+            is_role_given: true,
+            is_test: false,
+            edition: Edition::V2026_3,
+        }
     }
 
     /// The same target on other releases.

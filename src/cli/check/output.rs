@@ -17,7 +17,7 @@ use crate::{
         Look,
         check::{
             Format,
-            verdict::{Verdict, gap_note},
+            verdict::{Verdict, gap_note, unknown_roles},
             write_findings, write_for_code_scanning,
         },
         counted,
@@ -47,6 +47,9 @@ pub(super) fn write(
         && let Some(note) = gap_note(&run.report)
     {
         terminal.note(&note);
+    }
+    if let Some(text) = unknown_roles(&run.report).filter(|_| !targets.iter().any(shows_gaps)) {
+        terminal.note(&format!("the {text}"));
     }
     for target in targets {
         let omitted = match &target.file {
@@ -105,6 +108,7 @@ fn one(
             report,
             clients: &result.clients,
             shown,
+            fails: run.fails(),
             is_incomplete: run.incomplete,
             is_verbose: args.verbose,
         };

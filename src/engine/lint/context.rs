@@ -149,6 +149,7 @@ impl Context {
         Target {
             is_role_given: task.applied.role.is_some(),
             is_test: path.strip_prefix(self.top(task)).is_ok_and(is_test_path),
+            edition: task.applied.settings.preset.value.edition,
             ..Target::new(file, releases)
         }
     }

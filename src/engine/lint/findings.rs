@@ -8,7 +8,7 @@ use std::{
 use super::{
     assumptions::Assumptions,
     context::Context,
-    gate::check_gate,
+    gate::{check_gate, place_at_client},
     groups::Group,
     inventory::Inventory,
     loaded::{ClientId, Interest, LoadedFile},
@@ -79,6 +79,11 @@ pub(super) fn collect(inventory: &Inventory, context: &Context, lookup: &Lookup)
         let mut found = merge_repeats(found, files);
         for found in &mut found {
             found.mark_shared_fix(files, &dependents);
+            // This follows the merge, because baselines have one entry for all such clients of a file.
+            place_at_client(
+                &mut found.violation.finding,
+                &files[found.client.file].parts()[found.client.part],
+            );
         }
         finish(found, index, files, context, has_all_profiles)
     })

@@ -138,6 +138,17 @@ pub(super) fn misspelt_profiles(inventory: &Inventory) -> BTreeSet<String> {
     messages
 }
 
+/// Points a requirement that a default decides at its client's first line, so that a pull request can show it.
+pub(super) fn place_at_client(finding: &mut Finding, client: &Document) {
+    if finding.span.is_none() && finding.rule.starts_with("requirement-") && !finding.keys.is_empty() {
+        let spans = client.entries().map(|entry| entry.span()).filter(|span| !span.is_empty());
+        finding.span = spans
+            .filter(|span| client.locate(*span).0.name() == client.source().name())
+            .min_by_key(|span| span.start);
+        finding.label = Some(format!("{} is not set", finding.keys[0]).into());
+    }
+}
+
 /// The clients that the requested files affect, sorted by path, with those that could not be read.
 pub(super) fn list_all(inventory: &Inventory, context: &Context) -> Vec<ListedClient> {
     let files = inventory.files.iter().filter(|file| file.interest != Interest::Excluded);

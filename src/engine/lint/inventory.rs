@@ -139,20 +139,24 @@ impl Inventory {
         Ok(inventory)
     }
 
-    /// Loads one more file, on its own. `None` if it is already loaded or is unrelated to Kafka.
+    /// Loads a [new](Self::is_new) file, on its own. `None` if it is unrelated to Kafka.
     pub(super) fn load_sibling(
         &mut self,
         path: &Path,
         request: &Request,
         notices: &mut dyn Notices,
     ) -> Result<Option<&LoadedFile>, Error> {
-        let (name, next) = (self.cache.name(path), self.files.len());
-        let was_requested = request.inputs.binary_search_by(|input| input.shown.cmp(&name)).is_ok();
-        if !was_requested && !self.by_name.contains_key(&name) {
-            let parsed = self.neighbour(path.into(), None, request).parse(&self.cache, &request.lookup.here);
-            self.add(parsed, request, notices)?;
-        }
+        let next = self.files.len();
+        let parsed = self.neighbour(path.into(), None, request).parse(&self.cache, &request.lookup.here);
+        self.add(parsed, request, notices)?;
         Ok(self.files.get(next))
+    }
+
+    /// Whether a file was neither requested nor loaded.
+    pub(super) fn is_new(&self, path: &Path, request: &Request) -> bool {
+        let name = self.cache.name(path);
+        request.inputs.binary_search_by(|input| input.shown.cmp(&name)).is_err()
+            && !self.by_name.contains_key(&name)
     }
 
     pub(super) fn index_of(&self, source: &Source) -> Option<usize> {

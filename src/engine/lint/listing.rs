@@ -63,12 +63,12 @@ pub(crate) fn list_deployed(
         clients.dedup_by(|a, b| a.part == b.part && a.role.is_some() && b.role.is_some());
         for listed in clients {
             let id = ClientId { file: index, part: listed.part };
-            let only_broker = groups.iter().find_map(|group| match group {
+            let nearby = groups.iter().filter_map(|group| match group {
                 Group::Cluster([producer, broker]) if *producer == id => Some(document(*broker)),
                 _ => None,
             });
             let linked: Vec<&Document> =
-                document(id).brokers().iter().map(|part| &file.parts()[*part]).chain(only_broker).collect();
+                document(id).brokers().iter().map(|part| &file.parts()[*part]).chain(nearby).collect();
             let brokers = match (context.options(&file.task).facts, named_broker) {
                 (given, _) if given != *BrokerFacts::NONE => given,
                 (_, Some(broker)) => BrokerFacts::of(&broker.document),

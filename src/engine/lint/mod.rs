@@ -53,6 +53,7 @@ mod release_notices;
 mod request;
 mod run;
 mod scope;
+mod siblings;
 #[cfg(feature = "system")]
 mod silence;
 #[cfg(feature = "lsp")]

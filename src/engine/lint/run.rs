@@ -9,7 +9,6 @@ use super::{
     files::{Input, Whereabouts},
     findings::{self, FileFindings},
     gate,
-    groups::load_siblings,
     inventory::Inventory,
     loaded::{Interest, LoadedFile},
     lookup::Lookup,
@@ -20,6 +19,7 @@ use super::{
     pipelines::place,
     reading::unreadable,
     request::Request,
+    siblings::{load_siblings, unrelated_producers},
     task::Task,
 };
 use crate::{
@@ -75,6 +75,8 @@ pub(super) struct Pass {
     pub(super) unread: Vec<(Arc<Task>, JudgedFile)>,
     /// Warnings about the globs and profiles of requirements.
     requirement_warnings: Vec<String>,
+    /// Notes on the files that could not be paired.
+    pairing_notes: Vec<String>,
     skipped: PassedOver,
     errors: Vec<(Input, Error)>,
 }
@@ -122,6 +124,7 @@ impl Pass {
                     .chain(gate::misspelt_profiles(&inventory))
                     .collect()
             },
+            pairing_notes: unrelated_producers(&inventory.files, context),
             skipped,
             errors,
         };
@@ -136,6 +139,7 @@ impl Pass {
     /// Reports unreadable files and what was not checked. Only the last pass of a run does this.
     pub(super) fn conclude(&mut self, request: &Request, notices: &mut dyn Notices) {
         self.requirement_warnings.iter().for_each(|message| notices.warning(message));
+        self.pairing_notes.iter().for_each(|message| notices.note(message));
         let Self { run, skipped, errors, .. } = self;
         for (input, error) in errors {
             skipped.not_checked.extend(unreadable(input, error, &mut run.incomplete, notices));

@@ -321,7 +321,10 @@ fn server_or_framework(tally: &Tally<'_>, name: &FileName) -> Option<Verdict> {
         (name.has("cruisecontrol") || name.has("cruise"), Dialect::CruiseControl),
         (name.has_any(&["librdkafka", "rdkafka"]) && !tally.has(Mark::Java), Dialect::Librdkafka),
     ];
-    let (_, dialect) = named.into_iter().find(|&(named, _)| named)?;
+    // An application can have any name, so that of a product must not hide a plain client.
+    let is_plain = name.client().is_some() || tally.has_role_key();
+    let (_, dialect) =
+        named.into_iter().find(|&(named, dialect)| named && (!is_plain || dialect == Dialect::Librdkafka))?;
     Some((Kind::Dialect(dialect), format!("the file name suggests {}", dialect.title())))
 }
 

@@ -3,12 +3,13 @@
 use memchr::memmem;
 
 use super::{
+    file_name::FileName,
     mark::{MARKS, Mark},
     marks,
 };
 use crate::{
     input::document::{Document, Entry},
-    kafka::Client,
+    kafka::{Client, key},
 };
 
 pub(super) struct Tally<'a> {
@@ -28,11 +29,18 @@ impl<'a> Tally<'a> {
         let mut tally = Self { document, count: [0; MARKS], first: [u32::MAX; MARKS], prefix };
         for (index, entry) in (0..).zip(document.entries()) {
             let Some(name) = meant(entry).strip_prefix(prefix) else { continue };
-            marks::of(name, entry.value, |mark| {
+            let mut add = |mark: Mark| {
                 let at = mark as usize;
                 tally.count[at] += 1;
                 tally.first[at] = tally.first[at].min(index);
-            });
+            };
+            marks::of(name, entry.value, &mut add);
+            // Admin clients have this key too, so it identifies a producer only together with the file name.
+            if name == key::RETRIES.name()
+                && FileName::of(document.file_name()).client() == Some(Client::Producer)
+            {
+                add(Mark::Producer);
+            }
         }
         tally
     }
@@ -82,6 +90,12 @@ impl<'a> Tally<'a> {
     /// Whether the file says anywhere what it is about.
     pub(super) fn speaks_of_kafka(&self) -> bool {
         memmem::find(self.document.source().bytes(), b"kafka").is_some()
+    }
+
+    /// Whether the file has a key that only a producer or a consumer reads, or one that can disable idempotence.
+    pub(super) fn has_role_key(&self) -> bool {
+        self.votes(Client::Producer) + self.votes(Client::Consumer) > 0
+            || self.document.last(key::RETRIES.name()).is_some()
     }
 
     /// Whether no name is the key of a client.

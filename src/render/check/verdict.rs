@@ -10,10 +10,13 @@ use crate::{
         rule::ListedClient,
         suppress::By,
     },
-    base::{spoken::counted_were, version::VersionSet},
+    base::{
+        spoken::{self, and_more, counted_were},
+        version::VersionSet,
+    },
     input::client::Evidence,
     kafka::Role,
-    model::resolve::Guarantee,
+    model::{classify::Kind, effective::Era, resolve::Guarantee},
     render::{counted, effective::role_name, escaped, guarantees::merge_profiles, list},
     workspace::{build_files::is_build_file, project::FILE_NAME},
 };
@@ -27,6 +30,8 @@ pub(crate) struct Verdict<'a> {
     pub(crate) clients: &'a [ListedClient],
     /// The findings that the output shows. The others are hidden infos.
     pub(crate) shown: Vec<&'a Finding>,
+    /// Whether a finding fails the run.
+    pub(crate) fails: bool,
     /// Whether an error kept the run from checking something.
     pub(crate) is_incomplete: bool,
     /// Whether the notes have listed the gaps.
@@ -45,8 +50,13 @@ impl Verdict<'_> {
         let hidden = self.report.findings.len() - self.shown.len();
         omissions.extend((hidden > 0).then(|| format!("{} hidden", counted_were(hidden, "info"))));
         let hint = if self.is_verbose { "" } else { " Use -v for details." };
+        let mut clients = self.clients.to_vec();
+        clients.retain(|client| client.role.is_some() && client.evidence != Evidence::Test);
+        let clients = merge_profiles(clients);
         let sentences = [
-            Some(self.result(known > 0)),
+            Some(self.result(&clients, known > 0)),
+            accepted_risk(&clients).filter(|_| !self.fails),
+            unknown_roles(self.report).map(|text| format!("The {text}.")),
             (known > 0).then(|| format!("{} not shown.", counted_were(known, "existing finding"))),
             (!omissions.is_empty()).then(|| format!("{}.{hint}", list(&omissions))),
             self.is_incomplete.then(|| "The check is incomplete because of errors.".into()),
@@ -54,14 +64,11 @@ impl Verdict<'_> {
         sentences.into_iter().flatten().collect()
     }
 
-    fn result(&self, has_known: bool) -> String {
-        let mut clients = self.clients.to_vec();
-        clients.retain(|client| client.role.is_some() && client.evidence != Evidence::Test);
-        let clients = merge_profiles(clients);
+    fn result(&self, clients: &[ListedClient], has_known: bool) -> String {
         let checked = if clients.is_empty() {
             counted(self.report.files.len(), "file") + &release(self.report)
         } else {
-            format!("{} ({}): {}", counted(clients.len(), "client"), releases(&clients), roles(&clients))
+            format!("{} ({}): {}", counted(clients.len(), "client"), releases(clients), roles(clients))
         };
         let files = self.shown.iter().map(|finding| finding.file).collect::<HashSet<_>>().len();
         let counts = counts(self.shown.iter().copied());
@@ -93,6 +100,38 @@ impl Verdict<'_> {
             }
         }
     }
+}
+
+/// The risk that a passing run accepts in producers without idempotence, and the flag that rejects it.
+fn accepted_risk(clients: &[ListedClient]) -> Option<String> {
+    let risk = match clients.iter().filter(|client| client.duplicates_on_retry == Some(true)).count() {
+        0 => String::new(),
+        count => format!("Retries can write duplicates in {}. ", counted(count, "producer")),
+    };
+    let is_lacking = clients.iter().any(|client| !client.lacks_on(Guarantee::Idempotent).is_empty());
+    is_lacking.then(|| format!("{risk}--require idempotent would fail."))
+}
+
+/// Names the plain files whose settings suit every kind of client, because rules about defaults skip them. The caller
+/// adds the article.
+pub(crate) fn unknown_roles(report: &Report) -> Option<String> {
+    let files = report
+        .files
+        .iter()
+        .filter(|file| file.role == Kind::Client.name() && file.document.holder(None).is_none());
+    let name = escaped(files.clone().next()?.source().name());
+    let releases = files.clone().flat_map(|file| file.clients.iter());
+    let with_bug: VersionSet =
+        releases.filter(|release| Era::of(*release) == Era::DefaultNotApplied).collect();
+    let risk = if with_bug.is_empty() {
+        String::new()
+    } else {
+        format!(
+            "; a producer would not be idempotent on {} (KAFKA-13598)",
+            spoken::releases(with_bug, VersionSet::ALL)
+        )
+    };
+    Some(format!("role of {name}{} is unknown (use --role){risk}", and_more(files.count() - 1)))
 }
 
 /// `2 files were not checked (scripts and templates)`, and the same for files that were partly checked.
@@ -150,14 +189,32 @@ fn roles(clients: &[ListedClient]) -> String {
 
 /// `, idempotent`, or `, 2 idempotent and 1 not idempotent`.
 fn idempotence(producers: &[&ListedClient]) -> String {
-    const STATES: [&str; 4] =
-        ["idempotent", "idempotent on the assumed release", "not idempotent", "with unknown idempotence"];
-    let state = |client: &ListedClient| match client.holds(Guarantee::Idempotent) {
-        Some(true) => STATES[usize::from(client.is_release_assumed)],
-        Some(false) => STATES[2],
-        None => STATES[3],
+    let undecided = producers.iter().filter(|client| client.holds(Guarantee::Idempotent).is_none());
+    let mut lacking: Vec<VersionSet> = undecided
+        .map(|client| client.lacks_on(Guarantee::Idempotent))
+        .filter(|set| !set.is_empty())
+        .collect();
+    lacking.dedup();
+    let partly = match lacking[..] {
+        [releases] if releases.overlaps(VersionSet::ALL) => {
+            format!("not idempotent on {}", spoken::releases(releases, VersionSet::ALL))
+        }
+        _ => "not idempotent on some releases".into(),
     };
-    let counts = STATES.into_iter().filter_map(|name| {
+    let states = [
+        "idempotent",
+        "idempotent on the assumed release",
+        "not idempotent",
+        &partly,
+        "with unknown idempotence",
+    ];
+    let state = |client: &ListedClient| match client.holds(Guarantee::Idempotent) {
+        Some(true) => states[usize::from(client.is_release_assumed)],
+        Some(false) => states[2],
+        None if !client.lacks_on(Guarantee::Idempotent).is_empty() => states[3],
+        None => states[4],
+    };
+    let counts = states.into_iter().filter_map(|name| {
         match producers.iter().filter(|one| state(one) == name).count() {
             0 => None,
             all if all == producers.len() => Some(name.to_owned()),

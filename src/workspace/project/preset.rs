@@ -3,6 +3,7 @@
 
 use std::sync::OnceLock;
 
+pub(crate) use crate::analysis::rule::Edition;
 #[allow(deprecated)]
 pub use crate::compat::presets::PRESETS;
 use crate::{
@@ -17,7 +18,7 @@ use crate::{
 pub struct Preset {
     /// Its name: the year, and a number in it.
     pub name: &'static str,
-    edition: Edition,
+    pub(crate) edition: Edition,
     /// One line per rule: its id, a tab and its highest severity. `None` while the preset is open.
     frozen: Option<&'static str>,
 }
@@ -27,15 +28,6 @@ struct Known {
     set: RuleSet,
     /// By the names of the rules.
     most: Vec<(&'static str, Severity)>,
-}
-
-/// Identifies a preset, so that code can enable a feature from that preset on.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) enum Edition {
-    V2026_1,
-    V2026_2,
-    V2026_3,
-    V2026_4,
 }
 
 impl Preset {

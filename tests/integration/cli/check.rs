@@ -65,9 +65,9 @@ fn what_clients_inside_a_framework_share_is_said_once() {
 #[test]
 fn a_finding_says_on_which_releases_it_holds() {
     let folder = Project::with(&[("producer.properties", ACKS_1)]);
-    let run = folder.run(&["producer.properties", "--client", "3.0.0..", "--format", "concise"]);
+    let run = folder.run(&["producer.properties", "--client", "2.8.2..", "--format", "concise"]);
     assert_eq!(run.status, 1);
-    assert!(run.out.contains(&format!("(on 3.0.1, 3.0.2 and 3.1.1 to {})", Version::NEWEST)), "{}", run.out);
+    assert!(run.out.contains(&format!("(on 3.0.0 to {})", Version::NEWEST)), "{}", run.out);
 }
 
 #[test]
@@ -114,21 +114,28 @@ fn json_is_as_the_contract_has_it() {
       ],
       "family": "java",
       "clients": [
+        "3.0.0",
         "3.0.1"
       ],
-      "message": "acks=1 silently disables idempotence",
-      "help": "set acks=all, or set enable.idempotence=false if this is intended",
+      "message": "acks=1 silently disables idempotence, as does a bug in 3.0.0 (KAFKA-13598)",
+      "help": "set acks=all and set enable.idempotence=true, or set enable.idempotence=false if this is intended",
       "url": null,
       "related": [],
       "fix": {
         "safe": false,
-        "title": "set acks=all",
+        "title": "set acks=all and set enable.idempotence=true",
         "edits": [
           {
             "path": "producer.properties",
             "start": 179,
             "end": 180,
             "text": "all"
+          },
+          {
+            "path": "producer.properties",
+            "start": 181,
+            "end": 181,
+            "text": "enable.idempotence=true/n"
           }
         ]
       }
@@ -210,17 +217,17 @@ fn broker_facts_come_from_a_file_a_flag_or_a_release() {
     );
     let folder = Project::with(&[
         ("p.properties", &text),
-        ("server.properties", "process.roles=broker\ntransaction.max.timeout.ms=60000\n"),
+        ("ops/server.properties", "process.roles=broker\ntransaction.max.timeout.ms=60000\n"),
     ]);
     let find = |args: &[&str]| {
         folder.run(&[&["p.properties", "--client", "3.9.1", "--format", "json"], args].concat()).findings()
     };
     let wanted = "transaction-timeout-above-broker-maximum:6".to_owned();
     assert!(!find(&[]).contains(&wanted));
-    assert!(find(&["--broker", "server.properties"]).contains(&wanted));
+    assert!(find(&["--broker", "ops/server.properties"]).contains(&wanted));
     assert!(find(&["--broker-set", "transaction.max.timeout.ms=60000"]).contains(&wanted));
     assert!(
-        !find(&["--broker", "server.properties", "--broker-set", "transaction.max.timeout.ms=900000"])
+        !find(&["--broker", "ops/server.properties", "--broker-set", "transaction.max.timeout.ms=900000"])
             .contains(&wanted)
     );
     assert!(!find(&["--broker-version", "3.9.1"]).contains(&wanted));

@@ -37,7 +37,11 @@ fn what_any_client_may_read_is_no_consumers_beside_a_producer() {
         ("producer.properties", "bootstrap.servers=broker-1:9093\ntransactional.id=till\n"),
     ]);
     let run = folder.run(&["client.properties", "producer.properties", "--client", "3.9.1"]);
-    assert_eq!((run.status, run.out.lines().count()), (0, 1), "{}", run.out);
+    let after_result: Vec<_> = run.out.lines().skip(1).collect();
+    assert_eq!(
+        (run.status, after_result),
+        (0, vec!["The role of client.properties is unknown (use --role)."])
+    );
 }
 
 #[test]

@@ -22,6 +22,7 @@ mod mend;
 mod neighbours;
 mod not_checked;
 mod pins;
+mod plain_files;
 mod prefixed;
 mod readme;
 mod secrets;

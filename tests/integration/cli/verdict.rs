@@ -67,7 +67,7 @@ fn a_producer_is_idempotent_only_if_that_is_known() {
         ("new", "from build.gradle): 1 producer, idempotent."),
         ("old", ": 1 producer, not idempotent."),
         ("new old", ": 2 producers, 1 idempotent and 1 not idempotent."),
-        ("new --client 3.0.0..3.0.2", ": 1 producer, with unknown idempotence."),
+        ("new --client 3.0.0..3.0.2", ": 1 producer, not idempotent on 3.0.0."),
         ("open", ": 1 producer, with unknown idempotence."),
         ("guessed", "assumed): 1 producer, idempotent on the assumed release."),
         ("unpinned", "assumed): 1 producer, idempotent on the assumed release."),

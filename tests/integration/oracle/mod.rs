@@ -6,6 +6,7 @@ mod pins;
 mod truth;
 mod unknown_values;
 mod upgrade;
+mod verdict;
 
 use std::{
     collections::BTreeMap,

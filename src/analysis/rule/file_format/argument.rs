@@ -57,5 +57,7 @@ arguments! {
     Rule = "rule", "the id of a rule, or several";
     Worker = "worker", "what the worker's file says, or its default";
     Exception = "exception", "the exception of a start-up failure, which is appended to the message";
+    OtherCauses = "other-causes", "a clause with the further causes of the problem, or nothing";
+    Remedy = "remedy", "the changes that remove every cause";
     Word = "word", "the word that a comment says to ackward";
 }

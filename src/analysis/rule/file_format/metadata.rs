@@ -65,7 +65,7 @@ pub(crate) enum PolicyFlag {
     RemovedSetting,
     /// It treats a framework's settings like the user's, as with Flink's transactional id and timeout.
     FrameworkDefaults,
-    /// It is an info if its releases are only part of a selected range.
+    /// It is an info if its releases are only part of a range that ackward inferred.
     InfoInRange,
     /// It is about text that did not become a setting.
     UnparsedSetting,

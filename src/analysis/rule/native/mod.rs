@@ -12,6 +12,7 @@ mod flink;
 mod foreign;
 mod framework_config;
 mod framework_keys;
+mod idempotence;
 mod key_names;
 mod mirror_maker;
 mod names;

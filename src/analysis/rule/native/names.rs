@@ -21,7 +21,10 @@ use crate::{
         version::{Version, VersionSet, releases},
     },
     input::document::{Change, Entry, Separator},
-    kafka::{Client, HIDDEN, KeyId, Type, Validator, Value, key, prefix::PrefixKind, runs_on, secret_in_key},
+    kafka::{
+        Client, DELIVERY_KEYS, HIDDEN, KeyId, Type, Validator, Value, key, prefix::PrefixKind, runs_on,
+        secret_in_key,
+    },
     model::framework::OwnKey,
 };
 
@@ -164,7 +167,20 @@ fn check_unknown_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, cli
         }
     } else if let Some(key) = nearest::key(name, is_read) {
         report_name(cx, FileRule::MisspeltKey, entry, releases_with(key, clients), Some(key));
+    } else if let Some(key) = after_client_prefix(name).filter(|key| is_read(*key))
+        && !file.document.is_part()
+        && !file.is_prefixed()
+    {
+        let severity = if DELIVERY_KEYS.contains(&key.name()) { Severity::Warning } else { Severity::Info };
+        report_name(cx, FileRule::PrefixedKeyIgnored, entry, releases_with(key, clients), None)
+            .grade(severity, Outcome::Ignored)
+            .with(Argument::Meant, key.name());
     }
+}
+
+/// The key in a name such as `kafka.acks` or `app.producer.acks`.
+fn after_client_prefix(name: &str) -> Option<KeyId> {
+    ["kafka.", "producer.", "consumer."].iter().find_map(|prefix| KeyId::named(name.rsplit_once(prefix)?.1))
 }
 
 /// librdkafka has one compression level, and the Java client has one for each codec.

@@ -33,8 +33,9 @@ pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
     // If the application stores offsets itself, librdkafka only commits processed records.
     let stores =
         client.value(property::ENABLE_AUTO_OFFSET_STORE).is_none_or(|stores| *stores == Value::Boolean(true));
+    let variant = if commits { Variant::Default } else { Variant::NoGroup };
     ((commits || awaits_group) && stores)
-        .then(|| ClientProblem::at([key::ENABLE_AUTO_COMMIT, key::ISOLATION_LEVEL]))
+        .then(|| ClientProblem::at([key::ENABLE_AUTO_COMMIT, key::ISOLATION_LEVEL]).variant(variant))
 }
 
 /// A constant `transactional.id` in a workload that runs several times.

@@ -1,13 +1,44 @@
-//! Reports one mistake once: a wrong name for a key also explains why that key is missing.
+//! Reports one mistake once, by dropping the findings that another one explains.
 
 use std::collections::HashMap;
 
-use super::keys::{absent_keys, entry, tested_keys};
+use super::{
+    keys::{absent_keys, entry, tested_keys},
+    violation::Violation,
+};
 use crate::{
     analysis::finding::{Finding, Outcome, Severity},
-    analysis::rule::{definition::PolicyFlag, native::intended_key},
+    analysis::rule::{definition::PolicyFlag, native::intended_key, options::Options},
     input::document::Document,
 };
+
+/// The rules about a producer that silently runs without idempotence. Each also names the causes of the later ones.
+const LOST_IDEMPOTENCE: [&str; 5] = [
+    "idempotence-silently-off",
+    "idempotence-silently-off-by-retries",
+    "idempotence-silently-off-by-in-flight",
+    "idempotence-default-not-applied",
+    "reordering-possible",
+];
+
+/// Leaves one finding for a producer's loss of idempotence. A rule whose severity the user set keeps its own.
+pub(super) fn merge_lost_idempotence(violations: &mut Vec<Violation>, options: &Options) {
+    let rank = |finding: &Finding| {
+        LOST_IDEMPOTENCE.iter().position(|id| *id == finding.rule).filter(|_| !options.insists(finding))
+    };
+    let ranked: Vec<(usize, Finding)> =
+        violations.iter().filter_map(|one| Some((rank(&one.finding)?, one.finding.clone()))).collect();
+    violations.retain_mut(|Violation { finding, .. }| {
+        let Some(own_rank) = rank(finding) else { return true };
+        for (_, main) in ranked.iter().filter(|(rank, _)| *rank < own_rank) {
+            let mut places = main.related.iter().map(|related| related.span).chain(main.span);
+            if main.severity >= finding.severity && places.any(|span| Some(span) == finding.span) {
+                finding.clients = finding.clients.difference(main.clients);
+            }
+        }
+        !finding.clients.is_empty()
+    });
+}
 
 /// Drops the findings that go away when a misnamed key is renamed, unless they are worse than their cause.
 pub(super) fn drop_explained(findings: &mut Vec<Finding>, document: &Document) {

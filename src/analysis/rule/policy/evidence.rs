@@ -10,23 +10,8 @@ use crate::{
         client::{Evidence, Inference, Library},
         document::Entry,
     },
-    kafka::{KeyId, Role},
+    kafka::{DELIVERY_KEYS, KeyId, Role},
 };
-
-/// The settings that decide whether records are lost, duplicated or reordered.
-const DELIVERY_KEYS: [&str; 11] = [
-    "acks",
-    "enable.auto.commit",
-    "enable.idempotence",
-    "isolation.level",
-    "max.in.flight.requests.per.connection",
-    "processing.guarantee",
-    "retries",
-    "retry.backoff.ms",
-    "transaction.timeout.ms",
-    "transaction.two.phase.commit.enable",
-    "transactional.id",
-];
 
 /// The evidence that the settings of a finding reach the client.
 pub(super) fn evidence_for(input: &RuleInput<'_>, finding: &Finding) -> Evidence {

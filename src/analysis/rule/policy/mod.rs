@@ -22,7 +22,7 @@ pub(crate) use self::{
     keys::keys_assumed_absent,
     violation::{Doubt, Violation},
 };
-use super::{definition::PolicyFlag, input::RuleInput, options::Options};
+use super::{definition::PolicyFlag, edition::Edition, input::RuleInput, options::Options};
 use crate::{
     analysis::finding::{Finding, Outcome, Severity},
     input::{
@@ -90,7 +90,12 @@ pub(super) fn apply(mut findings: Vec<Finding>, input: &RuleInput<'_>, options: 
         findings.retain(|finding| survives_syntax_error(finding, input.document));
     }
     consequences::drop_explained(&mut findings, input.document);
-    findings.into_iter().map(|finding| conclude(finding, input, None, options)).collect()
+    let mut violations =
+        findings.into_iter().map(|finding| conclude(finding, input, None, options)).collect();
+    if input.edition >= Edition::V2026_4 {
+        consequences::merge_lost_idempotence(&mut violations, options);
+    }
+    violations
 }
 
 /// Applies the policy to the findings that `own` has because of `other`.

@@ -9,6 +9,7 @@ use crate::{
     analysis::rule::{
         completeness::{Completeness, key_behind_prefix},
         definition::{KeyRef, PolicyFlag, Predicate, rule},
+        edition::Edition,
         input::RuleInput,
         native::intended_key,
     },
@@ -210,8 +211,10 @@ pub(super) fn no_serializer_reads_the_setting(input: &RuleInput<'_>, finding: &F
         && classes().all(is_plain)
 }
 
+/// An inferred range says only that one of its releases is in use. The user who gives one asks about each.
 pub(super) fn release_is_part_of_a_range(input: &RuleInput<'_>, finding: &Finding) -> bool {
     PolicyFlag::InfoInRange.applies_to(finding)
+        && !(input.is_release_given && input.edition >= Edition::V2026_4)
         && !input
             .releases
             .runs()

@@ -1,0 +1,10 @@
+//! The presets in their order, for behaviour that starts with one of them.
+
+/// Identifies a preset, so that code can enable a feature from that preset on.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Edition {
+    V2026_1,
+    V2026_2,
+    V2026_3,
+    V2026_4,
+}

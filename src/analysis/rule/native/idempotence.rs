@@ -1,0 +1,159 @@
+//! Explains why a producer runs without idempotence, and which changes enable it.
+//!
+//! A producer can have several causes at once, and removing one changes nothing. Each finding therefore names all of
+//! them, and its help and fix remove all of them.
+
+use crate::{
+    analysis::{
+        finding::Edit,
+        rule::{
+            client_context::ClientContext,
+            definition::{Argument, KeyRef, Variant},
+            fixes,
+            report::ClientProblem,
+        },
+    },
+    base::{
+        spoken::{list, releases},
+        version::{Family, VersionSet, release},
+    },
+    input::client::Explicit,
+    kafka::{
+        KeyId,
+        key::{ACKS, ENABLE_IDEMPOTENCE, MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION as IN_FLIGHT, RETRIES},
+    },
+    model::effective::Era,
+};
+
+/// The settings that can disable idempotence.
+const CONDITIONS: [KeyId; 3] = [ACKS, RETRIES, IN_FLIGHT];
+
+pub(super) fn check_acks(cx: &ClientContext<'_>) -> Option<ClientProblem> {
+    let variant = if cx.string(ACKS)? == "0" { Variant::Zero } else { Variant::Default };
+    Some(disabled_by(ACKS, cx).variant(variant))
+}
+
+/// With `acks=0` there is almost nothing to retry, so only that is reported.
+pub(super) fn check_retries(cx: &ClientContext<'_>) -> Option<ClientProblem> {
+    (cx.string(ACKS) != Some("0")).then(|| disabled_by(RETRIES, cx))
+}
+
+pub(super) fn check_in_flight(cx: &ClientContext<'_>) -> Option<ClientProblem> {
+    (disables(ACKS, cx) != Some(true)).then(|| disabled_by(IN_FLIGHT, cx))
+}
+
+/// The bug of 3.0.0 and 3.1.0, if no setting is known to disable idempotence too.
+pub(super) fn check_default(cx: &ClientContext<'_>) -> Option<ClientProblem> {
+    CONDITIONS.iter().all(|key| disables(*key, cx) != Some(true)).then(|| {
+        let set = [ACKS, IN_FLIGHT, RETRIES].into_iter().filter(|key| is_set(*key, cx));
+        with_remedy(ClientProblem::at([ENABLE_IDEMPOTENCE].into_iter().chain(set)), &[], true, cx)
+    })
+}
+
+/// A producer that retries, and whose own settings opt out of idempotence.
+pub(super) fn check_deliberate_choice(cx: &ClientContext<'_>) -> Option<ClientProblem> {
+    let client = cx.own.effective;
+    let is_opt_in = client.version.family() == Family::Java && client.version < release!("3.0.0");
+    let key = if is_opt_in && cx.string(ACKS) == Some("1") && !is_set(ENABLE_IDEMPOTENCE, cx) {
+        ACKS
+    } else {
+        ENABLE_IDEMPOTENCE
+    };
+    let variant = match client.guarantees.ordered {
+        Some(true) => Variant::Ordered,
+        Some(false) => Variant::Default,
+        None => Variant::Unknown,
+    };
+    is_set(key, cx).then(|| {
+        let problem = ClientProblem::at([key]).variant(variant).with(Argument::Settings, setting(key, cx));
+        with_remedy(problem, &causes(key, cx), true, cx)
+    })
+}
+
+/// The problem at one cause, with the others. Its texts are the same on all checked releases, so that a range of
+/// releases gets one message and one fix.
+fn disabled_by(key: KeyId, cx: &ClientContext<'_>) -> ClientProblem {
+    let causes = causes(key, cx);
+    let checked = cx.own.file.releases.of_family(Family::Java);
+    let with_bug: VersionSet =
+        checked.iter().filter(|release| Era::of(*release) == Era::DefaultNotApplied).collect();
+    let mut others: Vec<String> =
+        causes.iter().filter(|other| **other != key).map(|other| setting(*other, cx)).collect();
+    if !with_bug.is_empty() {
+        others.push(format!("a bug in {} (KAFKA-13598)", releases(with_bug, VersionSet::ALL)));
+    }
+    let clause = match others.len() {
+        0 => String::new(),
+        count => format!(", as {} {}", if count == 1 { "does" } else { "do" }, list(&others)),
+    };
+    // Baselines and fingerprints list acks even if it is `all`.
+    let related = CONDITIONS
+        .into_iter()
+        .filter(|other| *other != key && (causes.contains(other) || *other == ACKS && is_set(ACKS, cx)));
+    let problem = ClientProblem::at([key].into_iter().chain(related).chain([ENABLE_IDEMPOTENCE]));
+    with_remedy(problem.with(Argument::OtherCauses, clause), &causes, !with_bug.is_empty(), cx)
+}
+
+/// The settings that disable idempotence, without those that code may not set together with `main`.
+fn causes(main: KeyId, cx: &ClientContext<'_>) -> Vec<KeyId> {
+    let is_unconditional = |key| {
+        cx.entry(KeyRef::Own(key)).is_some_and(|(_, entry)| {
+            entry.setting().is_none_or(|setting| {
+                setting.variation.is_none() && setting.explicit != Explicit::Conditional
+            })
+        })
+    };
+    CONDITIONS
+        .into_iter()
+        .filter(|key| disables(*key, cx) == Some(true) && (*key == main || is_unconditional(*key)))
+        .collect()
+}
+
+/// Adds the help and the edits that remove the causes and, if `must_enable`, set `enable.idempotence=true`.
+fn with_remedy(
+    mut problem: ClientProblem,
+    causes: &[KeyId],
+    must_enable: bool,
+    cx: &ClientContext<'_>,
+) -> ClientProblem {
+    let beside = problem.keys.iter().copied().find(|key| cx.entry(*key).is_some());
+    let set = |key: KeyId, value| {
+        (format!("set {}={value}", key.name()), fixes::assignment(cx.own, key, value, beside))
+    };
+    let steps = causes.iter().map(|key| match *key {
+        ACKS => set(ACKS, "all"),
+        // Removing the line could uncover another retries=0, with which an idempotent producer fails to start.
+        RETRIES if must_enable => set(RETRIES, "2147483647"),
+        RETRIES => {
+            ("remove retries=0".into(), fixes::entry(cx.own, RETRIES).and_then(|entry| entry.without()))
+        }
+        key => set(key, "5"),
+    });
+    let (steps, changes): (Vec<_>, Vec<_>) =
+        steps.chain(must_enable.then(|| set(ENABLE_IDEMPOTENCE, "true"))).unzip();
+    // With enable.idempotence=true, a cause that is left would stop the producer.
+    if !must_enable || CONDITIONS.iter().all(|key| causes.contains(key) || disables(*key, cx) == Some(false))
+    {
+        let edits = changes.into_iter().map(|change| Some(Edit::of(cx.own.file.id, change?)));
+        problem.details.edits = edits.collect::<Option<_>>().unwrap_or_default();
+    }
+    problem.with(Argument::Remedy, list(&steps))
+}
+
+/// Whether the value of one of the [`CONDITIONS`] rules out idempotence. `None` if it is unknown.
+fn disables(key: KeyId, cx: &ClientContext<'_>) -> Option<bool> {
+    Some(match key {
+        ACKS => cx.string(key)? != "-1",
+        RETRIES => cx.number(key)? == 0,
+        _ => cx.number(key)? > 5,
+    })
+}
+
+fn is_set(key: KeyId, cx: &ClientContext<'_>) -> bool {
+    cx.entry(KeyRef::Own(key)).is_some()
+}
+
+/// `acks=1`.
+fn setting(key: KeyId, cx: &ClientContext<'_>) -> String {
+    format!("{}={}", key.name(), cx.own.effective.value(key).map(ToString::to_string).unwrap_or_default())
+}

@@ -1,0 +1,305 @@
+//! Relates the plain files of one directory: producers with their consumers and brokers, and Streams applications.
+
+use std::{path::Path, sync::LazyLock};
+
+use aho_corasick::AhoCorasick;
+use foldhash::HashSet;
+
+use super::{
+    Error, Notices,
+    context::Context,
+    inventory::Inventory,
+    loaded::{ClientId, Interest, LoadedFile},
+    pipelines::place,
+    request::Request,
+};
+use crate::{
+    analysis::rule::Edition,
+    base::sort::{Sort, grouped},
+    base::source::{Source, plain},
+    base::spoken::and_more,
+    base::vfs::FileKind,
+    input::document::{Document, Reader},
+    input::reader,
+    kafka::{BrokerSetting, Role, java_trim, key},
+};
+
+/// The checked files of one directory.
+pub(super) struct Siblings<'a> {
+    files: &'a [LoadedFile],
+    /// Indices into `files`, sorted by name.
+    members: Vec<usize>,
+}
+
+impl<'a> Siblings<'a> {
+    pub(super) fn all(files: &'a [LoadedFile]) -> impl Iterator<Item = Self> {
+        let mut sorted: Vec<usize> = (0..files.len()).filter(|index| files[*index].is_checked()).collect();
+        sorted.order_by_key(|index| &files[*index].task.input.shown);
+        let directories =
+            grouped(sorted.into_iter().map(|index| (files[index].directory().as_os_str(), index)));
+        directories.into_iter().map(move |(_, members)| Self { files, members })
+    }
+
+    fn first(&self) -> &'a LoadedFile {
+        &self.files[self.members[0]]
+    }
+
+    /// Whether the preset also relates files by their names, and reads plain broker files.
+    fn relates_more(&self) -> bool {
+        self.first().task.applied.settings.preset.value.includes(Edition::V2026_4)
+    }
+
+    fn matching(&self, test: impl Fn(&LoadedFile) -> bool) -> Vec<usize> {
+        self.members.iter().copied().filter(|index| test(&self.files[*index])).collect()
+    }
+
+    pub(super) fn with_role(&self, role: Role) -> Vec<usize> {
+        self.matching(|file| file.plain_role() == Some(role))
+    }
+
+    /// The producers and consumers with equal brokers whose names differ only in the role, or that are the only ones.
+    pub(super) fn pairs(&self) -> Vec<Vec<usize>> {
+        if self.first().pairs_named_files() {
+            return vec![self.matching(|file| file.task.input.named)];
+        }
+        let named = self
+            .matching(|file| self.relates_more() && is_producer_or_consumer(file))
+            .into_iter()
+            .filter_map(|index| {
+                let file = &self.files[index];
+                Some(((without_role(file.document.source().file_name())?, addresses(file)?), index))
+            });
+        let mut pairs: Vec<_> =
+            grouped(named).into_iter().map(|(_, pair)| pair).filter(|pair| pair.len() > 1).collect();
+        if let (&[producer], &[consumer]) =
+            (&self.with_role(Role::Producer)[..], &self.with_role(Role::Consumer)[..])
+            && addresses(&self.files[producer])
+                .is_some_and(|own| Some(own) == addresses(&self.files[consumer]))
+        {
+            pairs.retain(|pair| !(pair.contains(&producer) && pair.contains(&consumer)));
+            pairs.push(vec![producer, consumer]);
+        }
+        pairs
+    }
+
+    fn brokers(&self) -> Vec<(ClientId, &'a Document)> {
+        let parts = self.members.iter().flat_map(|&file| {
+            let parts = self.files[file].parts().iter().enumerate();
+            parts.map(move |(part, document)| (ClientId { file, part }, document))
+        });
+        let is_broker = |(id, document): &(ClientId, &Document)| {
+            let is_controller =
+                || document.last("process.roles").is_some_and(|roles| java_trim(roles.value) == "controller");
+            document.reader() == Some(Reader::Broker)
+                || self.relates_more()
+                    && self.files[id.file].plain_role() == Some(Role::Broker)
+                    && !is_controller()
+        };
+        parts.filter(is_broker).collect()
+    }
+
+    /// Each producer with a broker that it probably uses: one that advertises its address, or the only broker file if
+    /// that names no host.
+    pub(super) fn producers_with_brokers(&self) -> Vec<[ClientId; 2]> {
+        let brokers = self.brokers();
+        let mut found = Vec::new();
+        for (broker, document) in &brokers {
+            let advertised = advertised_addresses(document);
+            let is_advertised = |address: &&str| advertised.contains(address);
+            let uses = |file: &LoadedFile| {
+                if self.relates_more() {
+                    addresses(file).is_some_and(|own| own.iter().any(is_advertised))
+                        || brokers.len() == 1 && advertised.is_empty() && !document.is_part()
+                } else {
+                    brokers.len() == 1
+                        && is_transactional(file)
+                        && addresses(file).is_some_and(|own| own.iter().all(is_advertised))
+                }
+            };
+            let producers = self.matching(|file| self.has_producer(file) && uses(file));
+            found.extend(producers.into_iter().map(|file| [ClientId { file, part: 0 }, *broker]));
+        }
+        found
+    }
+
+    fn has_producer(&self, file: &LoadedFile) -> bool {
+        file.plain_role() == Some(Role::Producer)
+            || self.relates_more()
+                && is_producer_or_consumer(file)
+                && file.classification.roles().contains(&Role::Producer)
+    }
+}
+
+/// Notes on the requested producers that were not compared with the consumers or brokers of their directory.
+pub(super) fn unrelated_producers(files: &[LoadedFile], context: &Context) -> Vec<String> {
+    let (mut without_consumer, mut without_broker) = (Vec::new(), Vec::new());
+    let in_pipeline: HashSet<_> = context.pipelines.groups().flat_map(|(paths, _)| paths).collect();
+    for siblings in
+        Siblings::all(files).filter(|siblings| siblings.members.len() > 1 && siblings.relates_more())
+    {
+        let (consumers, brokers) = (siblings.with_role(Role::Consumer), siblings.brokers());
+        let paired: HashSet<usize> = siblings.pairs().into_iter().flatten().collect();
+        let with_broker: HashSet<usize> =
+            siblings.producers_with_brokers().iter().map(|[producer, _]| producer.file).collect();
+        for index in
+            siblings.matching(|file| file.interest == Interest::Requested && siblings.has_producer(file))
+        {
+            let (file, input) = (&files[index], &files[index].task.input);
+            if !consumers.is_empty()
+                && !paired.contains(&index)
+                && is_transactional(file)
+                && !in_pipeline.contains(&place(input, &context.here))
+            {
+                without_consumer.push(&input.shown);
+            }
+            // Facts from the user replace the broker file, but a release alone says nothing about its settings.
+            let given = context.facts.as_ref().or_else(|| context.pipelines.facts(input, &context.here));
+            if given.map_or(!with_broker.contains(&index), |facts| facts.settings.is_empty()) {
+                without_broker
+                    .extend(brokers.first().map(|(_, broker)| (&input.shown, broker.source().name())));
+            }
+        }
+    }
+    let consumer_note = without_consumer.split_first().map(|(first, rest)| {
+        format!(
+            "no consumer is paired with the transactional producer {first}{}; to check one, name both in a [[pipeline]] in ackward.toml",
+            and_more(rest.len())
+        )
+    });
+    let broker_note = without_broker.split_first().map(|((first, broker), rest)| {
+        format!(
+            "no broker is known for {first}{}; if it is {broker}, pass that with --broker",
+            and_more(rest.len())
+        )
+    });
+    consumer_note.into_iter().chain(broker_note).collect()
+}
+
+/// Loads the files that were not requested, but may be related to one that was.
+pub(super) fn load_siblings(
+    inventory: &mut Inventory,
+    request: &Request,
+    notices: &mut dyn Notices,
+) -> Result<(), Error> {
+    let searches: Vec<Search> =
+        Siblings::all(&inventory.files).filter_map(|siblings| Search::new(&siblings)).collect();
+    for mut search in searches {
+        let entries = inventory.cache.list(&plain(request.lookup.here.join(&search.directory)));
+        for entry in
+            entries.iter().filter(|entry| entry.kind == FileKind::File && reader::is_candidate(entry.name()))
+        {
+            if inventory.is_new(&entry.path, request)
+                && search.wants(entry.name(), || inventory.cache.scan(&entry.path).ok())
+            {
+                search.roles.extend(
+                    inventory.load_sibling(&entry.path, request, notices)?.and_then(LoadedFile::plain_role),
+                );
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Selects the files to load from a directory. A hook may name one file among thousands, so most are skipped.
+struct Search {
+    directory: Box<Path>,
+    /// The roles of the loaded files.
+    roles: Vec<Role>,
+    /// The names of the requested files that may have a partner, without their role.
+    partners: HashSet<Option<String>>,
+    wants_brokers: bool,
+    /// Whether a broker was requested, which any file may use.
+    wants_all: bool,
+}
+
+impl Search {
+    fn new(siblings: &Siblings<'_>) -> Option<Self> {
+        let members = siblings.members.iter().map(|index| &siblings.files[*index]);
+        // Standard input without a file name is not in any directory.
+        let requested = members.clone().filter(|file| {
+            file.interest == Interest::Requested && reader::is_candidate(file.document.source().file_name())
+        });
+        let with_partner = requested.clone().filter(|file| may_have_partner(file));
+        let search = Self {
+            directory: siblings.first().directory().into(),
+            roles: members.filter_map(LoadedFile::plain_role).collect(),
+            partners: with_partner.map(|file| without_role(file.document.source().file_name())).collect(),
+            wants_brokers: siblings.relates_more()
+                && requested.clone().any(|file| siblings.has_producer(file)),
+            wants_all: siblings.relates_more()
+                && requested.clone().any(|file| file.plain_role() == Some(Role::Broker)),
+        };
+        (search.wants_all || search.wants_brokers || !search.partners.is_empty()).then_some(search)
+    }
+
+    fn wants(&self, name: &str, read: impl FnOnce() -> Option<Source>) -> bool {
+        let is_unique = |role| self.roles.iter().filter(|other| **other == role).nth(1).is_none();
+        let may_form_group =
+            || is_unique(Role::Producer) && is_unique(Role::Consumer) || self.roles.contains(&Role::Streams);
+        self.wants_all
+            || !self.partners.is_empty() && may_form_group()
+            || without_role(name).is_some_and(|name| self.partners.contains(&Some(name)))
+            || self.wants_brokers && read().is_some_and(|source| BROKER_WORDS.is_match(source.bytes()))
+    }
+}
+
+/// Words of which the configuration of a broker has at least one.
+static BROKER_WORDS: LazyLock<AhoCorasick> = LazyLock::new(|| {
+    let settings = BrokerSetting::all().iter().map(|setting| setting.name);
+    let words = ["listeners", "LISTENERS", "log.dir", "broker.id", "node.id"].into_iter().chain(settings);
+    AhoCorasick::builder()
+        .kind(Some(aho_corasick::AhoCorasickKind::NoncontiguousNFA))
+        .build(words)
+        .expect("a few short words fit")
+});
+
+fn may_have_partner(file: &LoadedFile) -> bool {
+    let could_pair = match file.plain_role() {
+        Some(Role::Streams) => true,
+        Some(Role::Consumer | Role::Shared) => !file.pairs_named_files(),
+        // Rules compare only transactional producers with their consumers.
+        Some(Role::Producer) => !file.pairs_named_files() && is_transactional(file),
+        _ => false,
+    };
+    could_pair && addresses(file).is_some()
+}
+
+/// Whether a plain file configures either role. One stray key of the other role makes it a shared file.
+fn is_producer_or_consumer(file: &LoadedFile) -> bool {
+    matches!(file.plain_role(), Some(Role::Producer | Role::Consumer | Role::Shared))
+}
+
+fn is_transactional(file: &LoadedFile) -> bool {
+    setting(file, key::TRANSACTIONAL_ID.name()).is_some()
+}
+
+/// The text that `orders-producer` and `orders-consumer` have in common. `None` if a file name has neither role.
+fn without_role(name: &str) -> Option<String> {
+    Some(name.to_ascii_lowercase().replace("producer", "/").replace("consumer", "/"))
+        .filter(|name| name.contains('/'))
+}
+
+/// The addresses that a broker gives to clients, as far as they name a host.
+fn advertised_addresses(broker: &Document) -> Vec<&str> {
+    // A container's own listeners are inside its network.
+    let listeners = broker
+        .last("advertised.listeners")
+        .or_else(|| broker.last("listeners").filter(|_| !broker.is_part()));
+    let listeners = listeners.into_iter().flat_map(|entry| entry.value.split(','));
+    let addresses = listeners.filter_map(|listener| Some(java_trim(listener).split_once("://")?.1));
+    addresses.filter(|address| !address.starts_with(':') && !address.starts_with("0.0.0.0:")).collect()
+}
+
+/// The bootstrap servers of a plain file, sorted.
+fn addresses(file: &LoadedFile) -> Option<Vec<&str>> {
+    let value = setting(file, key::BOOTSTRAP_SERVERS.name())?;
+    let mut addresses: Vec<&str> =
+        value.split(',').map(java_trim).filter(|address| !address.is_empty()).collect();
+    addresses.order_by(Ord::cmp);
+    Some(addresses).filter(|addresses| !addresses.is_empty())
+}
+
+fn setting<'a>(file: &'a LoadedFile, name: &str) -> Option<&'a str> {
+    let settings = file.classification.views.first()?.settings(&file.document);
+    settings.filter(|(key, _)| *key == name).last().map(|(_, entry)| entry.value)
+}

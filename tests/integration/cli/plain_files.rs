@@ -1,0 +1,151 @@
+//! Plain client files: their verdict, and how those of one directory are related.
+
+use crate::project::Project;
+
+const TRANSACTIONAL: &str = "transactional.id=t\ntransaction.timeout.ms=450000";
+const BROKER: &str = "node.id=1\nlog.dirs=/data\ntransaction.max.timeout.ms=300000\n";
+
+/// Properties files that start with the same address.
+fn clients(files: &[(&str, &str)]) -> Project {
+    let project = Project::repository(&[]);
+    for (name, text) in files {
+        project.write(&format!("{name}.properties"), format!("bootstrap.servers=b:9092\n{text}\n"));
+    }
+    project
+}
+
+/// Asserts the exit status, and that the output has each text, however it is wrapped.
+#[track_caller]
+fn assert_prints(project: &Project, args: &str, status: i32, texts: &[&str]) {
+    let run = project.run_line(args);
+    let output = (run.err + &run.out).split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(
+        run.status == status && texts.iter().all(|text| output.contains(text)),
+        "{}: {output}",
+        run.status
+    );
+}
+
+fn findings(project: &Project, args: &str) -> Vec<String> {
+    project.run_line(&format!("{args} --format json")).findings()
+}
+
+#[test]
+fn a_given_range_warns_as_a_list_does() {
+    let project = clients(&[("producer", "acks=all")]);
+    for client in ["3.0.0..3.0.2", "3.0.0,3.9.1"] {
+        assert_prints(&project, &format!("--client {client}"), 1, &["not idempotent on 3.0.0."]);
+    }
+    assert_prints(&project, "--client all", 1, &["warning[idempotence-default-not-applied]"]);
+    project.write("ackward.toml", "preset = '2026.3'");
+    assert_prints(&project, "--client 3.0.0..3.0.2", 0, &["1 info was hidden"]);
+}
+
+#[test]
+fn one_fix_makes_a_producer_idempotent_on_a_whole_range() {
+    for text in ["acks=1", "retries=0", "retries=0\nacks=0\nmax.in.flight.requests.per.connection=9"] {
+        let project = clients(&[("orders", text)]);
+        assert_prints(&project, "--client 3.0.0..4.4.0 --fix --unsafe-fixes", 0, &[]);
+        assert_prints(&project, "--client 3.0.0..4.4.0 --require idempotent", 0, &["1 producer, idempotent"]);
+    }
+}
+
+#[test]
+fn an_unknown_value_hides_no_known_cause_and_gets_no_risky_fix() {
+    let project = clients(&[("producer", "acks=${ACKS}\nretries=0")]);
+    assert_eq!(
+        findings(&project, "--client 3.9.1"),
+        ["placeholder-not-checked:2", "idempotence-silently-off-by-retries:3"]
+    );
+    let report = clients(&[("producer", "acks=${ACKS}")]).json("--client 3.0.0");
+    assert_eq!(report["findings"][0]["rule"], "idempotence-default-not-applied");
+    assert!(report["findings"][0]["fix"].is_null());
+}
+
+#[test]
+fn merged_causes_keep_their_ids_where_a_project_relies_on_them() {
+    let project = clients(&[("producer", "acks=1\nretries=0")]);
+    let both = ["idempotence-silently-off:2", "idempotence-silently-off-by-retries:3"];
+    assert_eq!(findings(&project, ""), both[..1]);
+    assert_eq!(findings(&project, "--ignore idempotence-silently-off"), both[1..]);
+    for config in ["preset = '2026.3'", "severity.idempotence-silently-off-by-retries = 'error'"] {
+        project.write("ackward.toml", config);
+        assert_eq!(findings(&project, ""), both, "{config}");
+    }
+}
+
+#[test]
+fn a_deliberate_choice_passes_visibly_and_can_be_forbidden() {
+    for (text, args) in [("enable.idempotence=false", "--client 3.9.1"), ("acks=1", "--client 2.8.2")] {
+        let project = clients(&[("producer", text)]);
+        assert_prints(&project, args, 0, &["Retries can write duplicates", "--require idempotent"]);
+        project.write("ackward.toml", "severity.retries-without-idempotence = 'warning'");
+        assert_prints(&project, args, 1, &["duplicates and reorder records"]);
+    }
+}
+
+#[test]
+fn a_requirement_that_a_default_breaks_is_reported_at_the_first_line() {
+    let project = clients(&[("producer", "linger.ms=5")]);
+    assert_eq!(findings(&project, "--client 2.7.2 --require idempotent"), ["requirement-not-met:1"]);
+}
+
+#[test]
+fn an_unknown_role_is_stated_with_its_risk() {
+    let project = clients(&[("kafka", "")]);
+    let texts = ["role of kafka.properties is unknown", "a producer would not be idempotent on 3.0.0"];
+    for format in ["text", "concise"] {
+        assert_prints(&project, &format!("--client 3.0.0 --format {format}"), 0, &texts);
+    }
+}
+
+#[test]
+fn files_pair_by_name_whichever_of_them_is_requested() {
+    for (producer, consumer) in [
+        ("orders-producer", "orders-consumer"),
+        ("producer-prod", "consumer-prod"),
+        ("PayProducer", "PayConsumer"),
+    ] {
+        let others = [("0-producer", "acks=all"), ("0-consumer", "group.id=a"), ("1-consumer", "group.id=b")];
+        let project =
+            clients(&[&others[..], &[(producer, TRANSACTIONAL), (consumer, "group.id=g")]].concat());
+        let expected = project.json("")["findings"].take();
+        let paths: Vec<_> =
+            expected.as_array().unwrap().iter().map(|one| one["path"].as_str().unwrap()).collect();
+        assert_eq!(paths, [&format!("{consumer}.properties"); 2]);
+        for name in [producer, consumer] {
+            assert_eq!(project.json(&format!("{name}.properties"))["findings"], expected);
+        }
+        project.write("ackward.toml", "preset = '2026.3'");
+        assert_eq!(findings(&project, ""), [""; 0]);
+    }
+}
+
+#[test]
+fn a_transactional_producer_without_a_partner_gets_a_note() {
+    let project = clients(&[("orders-producer", TRANSACTIONAL), ("audit", "group.id=a")]);
+    project.write("orders-consumer.properties", "bootstrap.servers=other:9092\ngroup.id=g\n");
+    assert_prints(&project, "", 0, &["orders-producer.properties", "[[pipeline]]"]);
+    project.write(
+        "ackward.toml",
+        "[[pipeline]]\nname = 'a'\nproducer = 'orders-producer.properties'\nconsumer = 'audit.properties'",
+    );
+    let run = project.run_line("--client 3.9.1");
+    assert_eq!((run.status, &*run.err), (1, ""));
+}
+
+#[test]
+fn a_broker_file_beside_a_producer_is_used_or_mentioned() {
+    let project = clients(&[("producer", TRANSACTIONAL), ("a", "acks=all"), ("b", "acks=all")]);
+    let used = ["warning[transaction-timeout-above-broker-maximum]", "server.properties", "--broker"];
+    for listeners in ["", "listeners=PLAINTEXT://:9092", "advertised.listeners=PLAINTEXT://b:9092"] {
+        project.write("server.properties", format!("{BROKER}{listeners}"));
+        for path in [".", "producer.properties", "server.properties"] {
+            assert_prints(&project, path, 1, &used);
+        }
+    }
+    assert_prints(&project, "--broker-set transaction.max.timeout.ms=900000", 0, &[]);
+    assert_prints(&project, "--broker-version 3.9.1", 0, &used[1..]);
+    project.write("server.properties", format!("{BROKER}advertised.listeners=PLAINTEXT://other:9092"));
+    assert_prints(&project, "producer.properties", 0, &used[1..]);
+}

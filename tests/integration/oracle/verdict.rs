@@ -1,0 +1,214 @@
+//! The law of the verdict. From 3.0.0 on, a producer that really runs without idempotence, and does not set
+//! `enable.idempotence=false`, gets one warning with every cause. Its help and its fix make it idempotent.
+
+use std::{collections::HashMap, fmt::Write as _};
+
+use ackward::{
+    finding::{Finding, Severity},
+    fix::{Which, apply},
+    kafka::Role,
+    lint::lint,
+    source::Source,
+    version::Version,
+};
+use rayon::prelude::*;
+
+use super::{
+    Bases, recorded_lines, releases, sample,
+    truth::{Measured, Values, fixture::Recorded, scenario::Scenario},
+};
+
+const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
+const KEYS: [&str; 4] = ["enable.idempotence", "acks", "retries", IN_FLIGHT];
+
+/// A real producer that started with the same values on adjacent releases.
+struct Started {
+    scenario: Scenario,
+    releases: Vec<Version>,
+    /// The values of [`KEYS`] that it ran with.
+    values: Values,
+}
+
+impl Started {
+    fn all() -> Vec<Self> {
+        let (bases, first) = (Bases::read(), Version::parse("3.0.0").unwrap());
+        let mut all = Vec::new();
+        for (_, line) in
+            recorded_lines().iter().filter(|(_, line)| line.starts_with(r#"{"scenario":"producer"#))
+        {
+            let recorded: Recorded = serde_json::from_str(line).unwrap();
+            for run in recorded.runs {
+                let Measured::Starts { shows, runs } = run.measured else { continue };
+                let mut releases = releases(&run.from, &run.to).unwrap().to_vec();
+                releases.retain(|release| *release >= first);
+                let Some(base) = releases.first().map(|release| bases.of(Role::Producer, *release)) else {
+                    continue;
+                };
+                let value = |key: &str| runs.get(key).or(shows.get(key)).unwrap_or(&base[key]).clone();
+                let values = KEYS.map(|key| (key.to_owned(), value(key))).into();
+                all.push(Self { scenario: Scenario::parse(&recorded.scenario).unwrap(), releases, values });
+            }
+        }
+        all
+    }
+
+    fn is_idempotent(&self) -> bool {
+        self.values["enable.idempotence"] == "true"
+    }
+
+    fn is_silently_off(&self) -> bool {
+        !self.is_idempotent() && self.scenario.get("enable.idempotence").is_none()
+    }
+
+    /// The texts by which a message names each possible cause, and whether this producer has it.
+    fn causes(&self, release: Version) -> [(&str, bool); 4] {
+        [
+            ("acks=", self.values["acks"] != "-1"),
+            ("retries=", self.values["retries"] == "0"),
+            (IN_FLIGHT, self.values[IN_FLIGHT].parse::<u32>().unwrap() > 5),
+            ("KAFKA-13598", ["3.0.0", "3.1.0"].contains(&&*release.to_string())),
+        ]
+    }
+
+    /// The findings about idempotence. An explicit `false` does not accept reordering, which has its own warning.
+    fn findings(&self, name: &str, text: &str, client: &str) -> Vec<Finding> {
+        let is_deliberate = !self.is_idempotent() && !self.is_silently_off();
+        let mut findings = lint(name, text, client).unwrap().findings;
+        findings.retain(|one| {
+            one.rule.starts_with("idempotence-") || one.rule == "reordering-possible" && !is_deliberate
+        });
+        findings
+    }
+
+    /// Whether a config provider supplies a deciding value, which the file therefore does not show.
+    fn uses_provider(&self) -> bool {
+        KEYS.iter().any(|key| self.scenario.get(key).is_some_and(|value| value.contains("${")))
+    }
+}
+
+fn properties(scenario: &Scenario) -> String {
+    let mut text = String::new();
+    for (key, value) in &scenario.entries {
+        write!(text, "{key}=").unwrap();
+        for unit in value.encode_utf16() {
+            match u8::try_from(unit) {
+                Ok(byte) if byte.is_ascii_graphic() && byte != b'\\' => text.push(byte.into()),
+                _ => write!(text, "\\u{unit:04x}").unwrap(),
+            }
+        }
+        text.push('\n');
+    }
+    text
+}
+
+/// Makes the changes that a help lists before its first alternative.
+fn follow(help: &str, mut scenario: Scenario) -> Scenario {
+    let steps = help.split(';').next().unwrap().split(", or ").next().unwrap().replace(" and ", ", ");
+    for step in steps.split(", ") {
+        match step.split([' ', '=']).collect::<Vec<_>>()[..] {
+            ["set", key, value] => scenario.set(key, value),
+            ["remove", key, _] => scenario.unset(key),
+            _ => panic!("cannot follow `{step}`"),
+        }
+    }
+    scenario
+}
+
+#[test]
+fn a_producer_gets_one_warning_exactly_if_it_silently_runs_without_idempotence() {
+    let all = Started::all();
+    all.par_iter().for_each(|real| {
+        let range = format!("{}..{}", real.releases[0], real.releases.last().unwrap());
+        let findings = real.findings("producer.properties", &properties(&real.scenario), &range);
+        for release in &real.releases {
+            let own: Vec<_> = findings.iter().filter(|one| one.clients.contains(*release)).collect();
+            assert_eq!(
+                own.len(),
+                usize::from(real.is_silently_off()),
+                "{release}: {}: {own:?}",
+                real.scenario
+            );
+            assert!(own.iter().all(|one| one.severity == Severity::Warning && one.span.is_some()), "{own:?}");
+        }
+    });
+    let count = |test: fn(&Started) -> bool| {
+        all.iter().filter(|real| test(real)).map(|real| real.releases.len()).sum::<usize>()
+    };
+    let counts = [count(|_| true), count(Started::is_idempotent), count(Started::is_silently_off)];
+    assert!(counts[1] >= 73_035 && counts[2] >= 6_982, "recordings are missing: {counts:?}");
+}
+
+#[test]
+fn the_warning_names_every_cause_and_its_help_and_fix_remove_them() {
+    let all = Started::all();
+    // Scenarios are equivalent if they set enable.idempotence alike and have the same causes.
+    let class = |scenario: &Scenario| {
+        let value = |key| scenario.get(key).map(|value: &str| value.trim().to_lowercase());
+        let number = |key| value(key).and_then(|value| value.parse::<i64>().ok());
+        (value(KEYS[0]), number("acks") >= Some(0), number("retries") == Some(0), number(IN_FLIGHT) > Some(5))
+    };
+    let mut is_idempotent = HashMap::new();
+    for real in
+        all.iter().filter(|real| real.scenario.get("transactional.id").is_none() && !real.uses_provider())
+    {
+        for release in &real.releases {
+            *is_idempotent.entry((class(&real.scenario), *release)).or_insert(true) &= real.is_idempotent();
+        }
+    }
+    all.par_iter().filter(|real| real.is_silently_off()).for_each(|real| {
+        let text = properties(&real.scenario);
+        for release in sample(&real.releases, text.len()) {
+            let context = format!("{release}: {}", real.scenario);
+            let findings = real.findings("orders.properties", &text, &release.to_string());
+            let [finding] = &findings[..] else { panic!("{context}: {findings:?}") };
+            for (cause, is_present) in real.causes(release) {
+                assert_eq!(finding.message.contains(cause), is_present, "{context}: {}", finding.message);
+            }
+            let helped = follow(finding.help.as_ref().unwrap(), real.scenario.clone());
+            assert_eq!(is_idempotent.get(&(class(&helped), release)), Some(&true), "{context}: {helped}");
+
+            let source = Source::new("orders.properties", text.clone().into_bytes());
+            let (_, fixed) = apply(&findings, Which::All, |_| &source).changed.pop().expect(&context);
+            let lines =
+                |text: &str| text.lines().map(str::to_owned).collect::<std::collections::BTreeSet<_>>();
+            assert_eq!(lines(&String::from_utf8(fixed).unwrap()), lines(&properties(&helped)), "{context}");
+        }
+    });
+}
+
+#[test]
+fn file_names_and_unrelated_keys_do_not_change_the_verdict() {
+    const NAMES: [&str; 7] =
+        ["producer", "orders", "kafka", "server", "application", "cruise", "registry-producer"];
+    const UNRELATED: [&str; 7] = [
+        "linger.ms=5",
+        "topic=t",
+        "client.id=c",
+        "group.id=g",
+        "zookeeper.connect=z:2181",
+        "debug=true",
+        "app.retries=3",
+    ];
+    Started::all().into_par_iter().for_each(|mut real| {
+        // Serializers would give the role away.
+        real.scenario.unset("key.serializer");
+        real.scenario.unset("value.serializer");
+        let settings = &real.scenario.entries[1..];
+        if settings.is_empty() || !settings.iter().all(|(key, _)| KEYS[1..].contains(&&**key)) {
+            return;
+        }
+        // An admin client has retries too, so only a name can say that such a file is a producer's.
+        let needs_name = settings.iter().all(|(key, _)| key == "retries") && real.values["retries"] != "0";
+        let names = NAMES.into_iter().filter(|name| !needs_name || name.contains("producer"));
+        for (name, line) in names.map(|name| (name, "")).chain(UNRELATED.map(|line| ("producer", line))) {
+            let (text, release) = (properties(&real.scenario) + line, real.releases[0].to_string());
+            let findings = real.findings(&format!("{name}.properties"), &text, &release);
+            let severities: Vec<_> = findings.iter().map(|finding| finding.severity).collect();
+            assert_eq!(
+                severities,
+                Vec::from_iter(real.is_silently_off().then_some(Severity::Warning)),
+                "{name} on {release}:\n{text}"
+            );
+        }
+    });
+}
