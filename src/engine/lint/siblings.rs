@@ -162,13 +162,13 @@ pub(super) fn unrelated_producers(files: &[LoadedFile], context: &Context) -> Ve
     }
     let consumer_note = without_consumer.split_first().map(|(first, rest)| {
         format!(
-            "no consumer is paired with the transactional producer {first}{}; to check one, name both in a [[pipeline]] in ackward.toml",
+            "no consumer has the name and the brokers of the transactional producer {first}{}; to pair one, name both in a [[pipeline]] in ackward.toml",
             and_more(rest.len())
         )
     });
     let broker_note = without_broker.split_first().map(|((first, broker), rest)| {
         format!(
-            "no broker is known for {first}{}; if it is {broker}, pass that with --broker",
+            "no broker is known for {first}{}, so broker limits were not checked; pass its file, such as {broker}, with --broker",
             and_more(rest.len())
         )
     });

@@ -27,6 +27,7 @@ impl<'a> Tally<'a> {
     /// That of the names behind a prefix, which is no part of them.
     pub(super) fn behind(prefix: &'a str, document: &'a Document) -> Self {
         let mut tally = Self { document, count: [0; MARKS], first: [u32::MAX; MARKS], prefix };
+        let named_for = FileName::of(document.file_name()).client();
         for (index, entry) in (0..).zip(document.entries()) {
             let Some(name) = meant(entry).strip_prefix(prefix) else { continue };
             let mut add = |mark: Mark| {
@@ -34,12 +35,20 @@ impl<'a> Tally<'a> {
                 tally.count[at] += 1;
                 tally.first[at] = tally.first[at].min(index);
             };
-            marks::of(name, entry.value, &mut add);
-            // Admin clients have this key too, so it identifies a producer only together with the file name.
-            if name == key::RETRIES.name()
-                && FileName::of(document.file_name()).client() == Some(Client::Producer)
-            {
-                add(Mark::Producer);
+            // Confluent's template for every client has acks=all and session.timeout.ms.
+            let is_from_template = named_for == Some(Client::Consumer)
+                && (name, entry.value) == ("acks", "all")
+                && document.last("session.timeout.ms").is_some();
+            marks::of(name, entry.value, |mark| {
+                if !(is_from_template && matches!(mark, Mark::Producer)) {
+                    add(mark);
+                }
+            });
+            // Files of other roles have these keys too, so they count only together with the file name.
+            match (named_for, name) {
+                (Some(Client::Producer), "retries") => add(Mark::Producer),
+                (Some(Client::Consumer), "session.timeout.ms") => add(Mark::Consumer),
+                _ => {}
             }
         }
         tally

@@ -149,3 +149,11 @@ fn a_broker_file_beside_a_producer_is_used_or_mentioned() {
     project.write("server.properties", format!("{BROKER}advertised.listeners=PLAINTEXT://other:9092"));
     assert_prints(&project, "producer.properties", 0, &used[1..]);
 }
+
+#[test]
+fn a_consumer_from_a_template_for_every_client_is_not_a_producer() {
+    let project = clients(&[("consumer", "session.timeout.ms=45000\nacks=all")]);
+    assert_prints(&project, "--client 3.0.0", 0, &["3.0.0): 1 consumer."]);
+    project.write("producer.properties", format!("bootstrap.servers=b:9092\n{TRANSACTIONAL}"));
+    assert_prints(&project, "--client 3.0.0", 1, &["read-uncommitted-behind-transactions"]);
+}
