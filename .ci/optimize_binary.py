@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Builds the Linux binary of a release: statically linked, and optimised with a profile of its own runs.
+"""Builds the Linux binary of a release, optimised with a profile of its own runs.
 
 The profile is recorded anew for each build, from the examples in this repository. Needs Python 3.11 and rustup.
 """
@@ -57,16 +57,7 @@ def run_workload(binary: Path, work: Path) -> None:
         run_binary(binary, arguments, work, "runs/%m.profraw")
 
 
-def functions_at_startup(binary: Path, profdata: Path, work: Path) -> list[str]:
-    """The symbols that checking one file calls. If they are next to each other, fewer pages are loaded."""
-    run_binary(binary, CHECK_ONE_FILE, work, "startup.profraw")
-    covered = subprocess.check_output([profdata, "show", "--covered", "startup.profraw"], cwd=work, text=True)
-    return [line.rpartition(";")[2] for line in covered.splitlines()]
-
-
 def run_build(command: list[str], flags: list[str]) -> None:
-    # A static binary starts faster, and is still position-independent.
-    flags = ["-Ctarget-feature=+crt-static", *flags]
     variables = {"CARGO_ENCODED_RUSTFLAGS": "\x1f".join(flags), "MIMALLOC_DEFINES": "MI_SKIP_COLLECT_ON_EXIT=1"}
     subprocess.run(command, cwd=ROOT, env=os.environ | variables, check=True)
 
@@ -81,9 +72,7 @@ def build(command: list[str], work: Path) -> None:
     run_build([*cargo, "--target-dir", f"{work}/target"], ["-Cprofile-generate"])
     run_workload(binary, work)
     subprocess.run([profdata, "merge", "--output", "workload.profdata", "runs"], cwd=work, check=True)
-    (work / "order").write_text("\n".join(functions_at_startup(binary, profdata, work)), encoding="utf-8")
-    linker = f"-B{host}/bin/gcc-ld -fuse-ld=lld -Wl,--symbol-ordering-file={work}/order,--no-warn-symbol-ordering"
-    run_build(command or cargo, [f"-Cprofile-use={work}/workload.profdata", f"-Clink-args={linker}"])
+    run_build(command or cargo, [f"-Cprofile-use={work}/workload.profdata"])
 
 
 def main() -> None:

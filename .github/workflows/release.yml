@@ -1,7 +1,8 @@
 name: Release
 
-# A tag v1.2.3 builds binaries and wheels for every platform, and publishes them with checksums, a bill of
-# materials and a signed statement of where they were built. Without a tag everything is built, nothing published.
+# A tag v1.2.3 builds binaries and wheels for every platform, and publishes them on GitHub with checksums and a bill
+# of materials. Without a tag everything is built, nothing published. Attestations and PyPI need set-up, so each runs
+# only if its repository variable is `true`: see docs/installation.md.
 on:
   push:
     tags: ['v*']
@@ -50,8 +51,8 @@ jobs:
     strategy:
       matrix:
         include:
-          - { target: x86_64-unknown-linux-gnu, runner: ubuntu-24.04, wheel: --compatibility manylinux2014 }
-          - { target: aarch64-unknown-linux-gnu, runner: ubuntu-24.04-arm, wheel: --compatibility manylinux2014 }
+          - { target: x86_64-unknown-linux-gnu, runner: ubuntu-24.04, wheel: --zig --compatibility manylinux2014 }
+          - { target: aarch64-unknown-linux-gnu, runner: ubuntu-24.04-arm, wheel: --zig --compatibility manylinux2014 }
           - { target: x86_64-unknown-linux-musl, runner: ubuntu-24.04, wheel: --zig --compatibility musllinux_1_2 }
           - { target: aarch64-unknown-linux-musl, runner: ubuntu-24.04-arm, wheel: --zig --compatibility musllinux_1_2 }
           - { target: x86_64-apple-darwin, runner: macos-15, wheel: '' }
@@ -68,14 +69,6 @@ jobs:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           persist-credentials: false
-      - name: Add the licence and source of glibc, which is linked statically
-        if: endsWith(matrix.target, '-linux-gnu')
-        run: |
-          sudo apt-get update
-          sudo apt-get install --yes --no-install-recommends libc6-dev glibc-source
-          cat /usr/share/doc/libc6/copyright /usr/share/common-licenses/LGPL-2.1 > LICENSE-glibc
-          mkdir packages
-          tar -C /usr/src -cf "packages/glibc-source-$TARGET.tar" glibc
       - name: Build the wheel
         run: |
           rustup target add "$TARGET"
@@ -156,6 +149,7 @@ jobs:
       - name: Checksums
         run: cd files && sha256sum -- * > SHA256SUMS && cat SHA256SUMS
       - uses: actions/attest@59d89421af93a897026c735860bf21b6eb4f7b26 # v4.1.0
+        if: vars.RELEASE_ATTESTATIONS == 'true'
         with:
           subject-path: files/*
       - name: Release
@@ -167,7 +161,7 @@ jobs:
 
   pypi:
     name: Publish on PyPI
-    if: github.ref_type == 'tag'
+    if: github.ref_type == 'tag' && vars.RELEASE_PYPI == 'true'
     needs: [build, source]
     runs-on: ubuntu-24.04
     environment: pypi
