@@ -14,6 +14,7 @@ use super::Error;
 use crate::{
     base::source::Source,
     engine::lint::{self, Overrides, Scope, files::LARGEST, logs::read_stream},
+    input::reader,
     kafka::Role,
 };
 
@@ -126,7 +127,7 @@ pub(super) fn is_stdin(path: &Path) -> bool {
 
 /// Standard input, under the name that it is taken for.
 pub(super) fn stdin(name: Option<&Path>) -> Result<Source, Error> {
-    let name = name.map_or_else(|| "<stdin>".into(), |name| name.to_string_lossy().into_owned());
+    let name = name.map_or_else(|| reader::STDIN.into(), |name| name.to_string_lossy().into_owned());
     let bytes = read_stream(&name, io::stdin().lock())
         .map_err(|error| lint::Error::Read { path: name.clone(), error })?
         .ok_or_else(|| lint::Error::TooLarge { path: name.clone(), limit: LARGEST })?;

@@ -123,6 +123,12 @@ pub(super) fn run(args: &UpgradeArgs, terminal: &mut Terminal) -> Result<Status,
     let subjects = moved.subjects();
     let clients = moved.clients(&subjects);
     let report = UpgradeReport { ends: moved.ends(), clients: moved.compare(&clients), files: &moved.report };
+    if args.pin {
+        let conflicts = report.clients.iter().flat_map(|client| moved.pin_conflicts(client));
+        for conflict in conflicts.collect::<std::collections::BTreeSet<_>>() {
+            terminal.warning(&conflict);
+        }
+    }
     let mut piped =
         if args.fix || args.diff { rewrite(args, &moved, &report.clients, terminal)? } else { false };
     if let Some(input) = upgrade.scope.given.first().filter(|_| args.fix && !args.diff && !piped) {

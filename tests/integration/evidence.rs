@@ -69,7 +69,7 @@ fn a_value_that_an_open_layer_may_replace_is_inferred() {
 
 #[test]
 fn a_fallback_proves_nothing_together_with_another_branch() {
-    let fallback = r#"String url = System.getenv("BROKERS"); if (url == null) url = "http://localhost:9092";
+    let fallback = r#"String url = System.getenv("BROKERS"); if (url == null) url = "http://broker:9092";
                       p.put("bootstrap.servers", url);"#;
     let tls = r#"p.put("security.protocol", "SSL");"#;
     let severities =

@@ -1,5 +1,6 @@
 //! Fixes of findings → changed sources; changed sources → files on disk, whole or not at all.
 
+mod commits;
 mod edits;
 #[cfg(feature = "system")]
 mod interrupt;
@@ -9,6 +10,7 @@ mod write;
 
 use std::{borrow::Cow, sync::Arc};
 
+pub(crate) use self::commits::{commits_offsets, disables_auto_commit};
 pub(crate) use self::edits::bytes_of;
 pub use self::edits::{Round, Which, apply, edited};
 #[cfg(feature = "system")]

@@ -8,6 +8,7 @@ use crate::{
     base::source::Span,
     input::document::{Document, Entry, SyntaxKind},
     input::reader,
+    input::yaml::UsedAnchors,
 };
 
 /// Why edits were not applied.
@@ -19,6 +20,10 @@ pub(crate) enum SideEffect {
     Changed(usize),
     #[error("not changed: the edit would add unintended settings")]
     Added,
+    #[error("not changed: other keys use the YAML anchor on line {0}")]
+    Anchor(usize),
+    #[error("not changed: the fixes would cause the error `{0}`")]
+    NewError(&'static str),
 }
 
 /// Verifies one file after the fixes of these findings were applied to it.
@@ -46,6 +51,10 @@ pub(crate) fn verify(
     edits: &[&Edit],
     reported: &[Span],
 ) -> Result<(), SideEffect> {
+    let anchors = UsedAnchors::of(before);
+    if let Some(line) = edits.iter().find_map(|edit| anchors.changed_by(edit.span, &edit.text)) {
+        return Err(SideEffect::Anchor(line));
+    }
     compare(before, after, edits, reported).or_else(|_| {
         // The two may have been read with different neighbouring files.
         let [before, after] = [before, after].map(|document| reader::read(document.source().clone()));

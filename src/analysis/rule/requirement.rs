@@ -15,6 +15,7 @@ use crate::{
     base::{source::Span, spoken::either, version::VersionSet},
     input::{
         client::Evidence,
+        config_source::is_application_file,
         document::{Document, NewEntry},
     },
     kafka::{KeyId, Role, Value, key},
@@ -149,6 +150,39 @@ impl Requirement {
         self.profiles.is_empty() || self.profiles.iter().any(is_in_force)
     }
 
+    /// Whether a client may also run under profiles that the requirement does not name.
+    fn excludes_profiles_of(&self, document: &Document) -> bool {
+        !self.profiles.is_empty()
+            && document.client().is_some_and(|client| {
+                !client.profiles.known.is_empty()
+                    || client.sources().any(|source| is_application_file(source.file_name()))
+            })
+    }
+
+    /// Whether an edit changes a client under the required profiles only.
+    fn allows(&self, edit: &Edit, document: &Document) -> bool {
+        if !self.excludes_profiles_of(document) {
+            return true;
+        }
+        let edited = policy::edited_profiles(edit, document);
+        !edited.is_empty() && edited.iter().all(|profile| self.profiles.contains(profile))
+    }
+
+    /// The demands that a client fails with the values `before`, and meets with those `after`.
+    #[cfg(feature = "system")]
+    pub(crate) fn newly_met(
+        &self,
+        document: &Document,
+        before: &Effective<'_>,
+        after: &Effective<'_>,
+    ) -> Vec<String> {
+        self.demands()
+            .filter(|demand| self.covers(document) && demand.applies_to(after.role))
+            .filter(|demand| demand.holds(before) == Some(false) && demand.holds(after) == Some(true))
+            .map(|demand| demand.to_string())
+            .collect()
+    }
+
     /// The finding for a client whose settings or role are unknown.
     pub(crate) fn not_read(&self, file: FileId, span: Option<Span>, reason: &str) -> Finding {
         let demands: Vec<String> = self.demands().map(|demand| demand.to_string()).collect();
@@ -237,9 +271,10 @@ fn check_part(part: &Part<'_>, requirement: &Requirement, findings: &mut Vec<Fin
             let subject = if matches!(demand, Demand::Guarantee(_)) { role.name() } else { "client" };
             let mut details = requirement.details(demand.to_string(), subject, &because);
             details.variant = Some(Variant::Unknown);
-            if let Some((line, edit)) = holds.and_then(|_| remedy(demand, config, client, file)) {
+            if let Some((line, edit)) = holds.and_then(|_| remedy(requirement, demand, config, client, file))
+            {
                 details.arguments.push((Argument::Meant, line));
-                details.edits.push(edit);
+                details.edits.extend(edit);
             }
             let entry = entry.map(|entry| document.entry(entry));
             let finding = Finding {
@@ -271,13 +306,15 @@ fn merge(findings: &mut Vec<Finding>, new: Finding) {
     known.inner.extend(new.inner.into_iter().next().filter(|inner| !known.inner.contains(inner)));
 }
 
-/// The one line that meets a demand without stopping the client, and the edit that writes it.
+/// The one line that meets a demand without stopping the client, and the edit that writes it for the required
+/// profiles.
 fn remedy(
+    requirement: &Requirement,
     demand: Demand<'_>,
     config: &ClientConfig<'_>,
     client: &ResolvedClient<'_>,
     file: FileId,
-) -> Option<(String, Edit)> {
+) -> Option<(String, Option<Edit>)> {
     let (effective, document) = (&client.effective, client.document);
     let prefix = config.prefix(client.inner, &[effective.version]);
     let failures = |client: &Effective<'_>| client.refusals.iter().filter(|refusal| refusal.certain).count();
@@ -297,10 +334,14 @@ fn remedy(
         if demand.holds(&after) != Some(true) || failures(&after) > failures(effective) {
             return None;
         }
-        let change = match entry {
-            Some(entry) => entry.with_value(&value),
-            None => document.with_entry(None, NewEntry::new(&name, &value)),
-        };
-        Some((format!("{name}={value}"), Edit::of(file, change?)))
+        let added = || document.with_entry(None, NewEntry::new(&name, &value));
+        let edit = Edit::of(file, entry.map_or_else(added, |entry| entry.with_value(&value))?);
+        if requirement.allows(&edit, document) {
+            return Some((format!("{name}={value}"), Some(edit)));
+        }
+        let edit =
+            added().map(|change| Edit::of(file, change)).filter(|edit| requirement.allows(edit, document));
+        let profiles = either(&requirement.profiles);
+        Some((format!("{name}={value} under profile {}", profiles.escape_debug()), edit))
     })
 }

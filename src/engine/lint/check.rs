@@ -122,6 +122,7 @@ impl Check {
         };
         let mut request = Request::new(file_system, &self.scope, notices)?;
         request.lookup.gate = gate;
+        request.reject_empty_input()?;
         self.run_with_result(request, notices)
     }
 
@@ -172,7 +173,7 @@ impl Check {
     ) -> Result<Pass, Error> {
         let Some(which) = self.mending.which else { return Ok(pass) };
         let writes = self.mending.writes() && request.lookup.file_system.is_on_disk();
-        let results = parallel::map(fixes::apply(&pass, which, request, context)?, |change| {
+        let results = parallel::map(fixes::apply(&pass, which, request, context, notices)?, |change| {
             let fixes::Change { input, file, rejected } = change;
             if let Some(side_effect) = rejected {
                 return Err(Error::Write { path: input.shown.into(), error: io::Error::other(side_effect) });

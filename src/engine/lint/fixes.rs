@@ -1,13 +1,20 @@
 //! Applies fixes in memory, and checks the changed files with their neighbours until no fix is left.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{
+    collections::{BTreeMap, BTreeSet, HashMap},
+    sync::Arc,
+};
 
-use super::{Error, Unheard, context::Context, files::Input, mend::Mended, request::Request, run::Pass};
+use super::{
+    Error, Notices, Unheard, context::Context, files::Input, mend::Mended, request::Request, run::Pass,
+};
 use crate::{
-    analysis::finding::{FileId, Finding},
+    analysis::finding::{FileId, Finding, Severity},
     analysis::fix::{self, SideEffect, Which},
+    analysis::report::Report,
     base::sort::{Sort, grouped, sorted_unique},
     base::source::Source,
+    input::document::SourceMap,
     input::reader,
 };
 
@@ -25,15 +32,62 @@ pub(super) struct Change {
 /// The changed files by name.
 type Changes = BTreeMap<String, Change>;
 
-/// Each requested file that fixes change. Nothing is written.
+/// File names, each with a rule whose fixes are not applied to it.
+type Skipped<'a> = BTreeSet<(&'a str, &'a str)>;
+
+/// Each requested file that fixes change, without the fixes that would cause an error. Nothing is written.
 pub(super) fn apply(
     first: &Pass,
     which: Which,
     request: &Request,
     context: &Context,
+    notices: &mut dyn Notices,
 ) -> Result<Vec<Change>, Error> {
+    let new_error = |changes: &Changes, name: &str| match changes.get(name)?.rejected? {
+        SideEffect::NewError(rule) => Some(rule),
+        _ => None,
+    };
+    let mut changes = apply_except(first, which, &Skipped::new(), request, context)?;
+    let report = &first.run.report;
+    let fixes = report.findings.iter().flat_map(|finding| targets(finding, report));
+    let suspects: Skipped<'_> = fixes.filter(|(name, _)| new_error(&changes, name).is_some()).collect();
+    let mut skipped = suspects.clone();
+    // The files with a new error get their fixes back one rule at a time.
+    for rule in suspects.iter().map(|(_, rule)| *rule).collect::<BTreeSet<_>>() {
+        skipped.retain(|(_, other)| *other != rule);
+        let trial = apply_except(first, which, &skipped, request, context)?;
+        for &(name, _) in suspects.iter().filter(|(_, other)| *other == rule) {
+            if let Some(error) = new_error(&trial, name) {
+                notices.warning(&format!(
+                    "{name}: `{rule}` is not fixed, because that would cause the error `{error}`"
+                ));
+                skipped.insert((name, rule));
+            }
+        }
+    }
+    if !skipped.is_empty() {
+        changes = apply_except(first, which, &skipped, request, context)?;
+    }
+    Ok(changes.into_values().collect())
+}
+
+/// The name of each file that a finding's fix edits, with its rule.
+fn targets<'a>(finding: &'a Finding, report: &'a Report) -> impl Iterator<Item = (&'a str, &'a str)> {
+    let edits = finding.fix.iter().flat_map(|fix| &fix.edits);
+    edits.map(move |edit| (report.file(edit.file).source().name(), finding.rule))
+}
+
+fn apply_except(
+    first: &Pass,
+    which: Which,
+    skipped: &Skipped<'_>,
+    request: &Request,
+    context: &Context,
+) -> Result<Changes, Error> {
     let mut changes = Changes::new();
-    let mut applied = round(first, which, &mut changes);
+    let mut applied = round(first, which, skipped, &mut changes);
+    // A later round may fix an error that an earlier one caused, so only a file's last check counts.
+    let mut caused = HashMap::new();
     for _ in 0..MAX_ROUNDS {
         if applied.is_empty() {
             break;
@@ -50,7 +104,14 @@ pub(super) fn apply(
                 pass.requested.insert(FileId(index));
             }
         }
-        applied = round(&pass, which, &mut changes);
+        let errors = new_errors(&first.run.report, &pass.run.report);
+        for name in pass.run.report.files.iter().map(|file| file.source().name()) {
+            caused.insert(name.to_owned(), errors.get(name).copied());
+        }
+        applied = round(&pass, which, skipped, &mut changes);
+    }
+    for (name, change) in &mut changes {
+        change.rejected = change.rejected.or(caused.remove(name).flatten().map(SideEffect::NewError));
     }
     for (name, mut rules) in applied {
         rules.order_by(Ord::cmp);
@@ -59,14 +120,52 @@ pub(super) fn apply(
             (mended.after, mended.fixes, mended.circular) = (Arc::clone(&mended.before), 0, rules);
         }
     }
-    Ok(changes.into_values().collect())
+    Ok(changes)
+}
+
+/// The rule of a new error for each file that has one, or that shares a client with such a file.
+fn new_errors<'a>(before: &Report, after: &'a Report) -> HashMap<&'a str, &'static str> {
+    let is_error = |finding: &&Finding| finding.severity == Severity::Error;
+    let mut known: HashMap<_, usize> = HashMap::new();
+    for error in before.findings.iter().filter(is_error) {
+        let name = before.file(error.file).source().name();
+        // Fixing an error may uncover the next one in its setting or, if it has none, in its file.
+        for subject in [Some(error.rule), error.keys.first().map(String::as_str)] {
+            *known.entry((name, subject)).or_default() +=
+                if subject.is_some() { 1 } else { after.findings.len() };
+        }
+    }
+    let mut own = HashMap::new();
+    for error in after.findings.iter().filter(is_error) {
+        let name = after.file(error.file).source().name();
+        let is_known =
+            [Some(error.rule), error.keys.first().map(String::as_str), None].into_iter().any(|subject| {
+                known.get_mut(&(name, subject)).filter(|count| **count > 0).map(|count| *count -= 1).is_some()
+            });
+        if !is_known {
+            own.insert(name, error.rule);
+        }
+    }
+    let mut all = own.clone();
+    for file in &after.files {
+        let names = || file.document.source_map().into_iter().flat_map(SourceMap::sources).map(Source::name);
+        if let Some(rule) = names().find_map(|name| own.get(name)) {
+            all.extend(names().map(|name| (name, *rule)));
+        }
+    }
+    all
 }
 
 /// Applies the fixes of one pass. Returns the rules that changed each file.
-fn round(pass: &Pass, which: Which, changes: &mut Changes) -> BTreeMap<String, Vec<&'static str>> {
+fn round(
+    pass: &Pass,
+    which: Which,
+    skipped: &Skipped<'_>,
+    changes: &mut Changes,
+) -> BTreeMap<String, Vec<&'static str>> {
     let report = &pass.run.report;
     let mut applied: BTreeMap<String, Vec<&'static str>> = BTreeMap::new();
-    for (files, findings) in fixable(pass, which) {
+    for (files, findings) in fixable(pass, which, skipped) {
         // The offsets of these edits are out of date, so they wait for the next round.
         if files.iter().any(|file| applied.contains_key(report.file(*file).source().name())) {
             continue;
@@ -100,12 +199,13 @@ fn round(pass: &Pass, which: Which, changes: &mut Changes) -> BTreeMap<String, V
 }
 
 /// The findings whose fixes edit requested files only, by those files.
-fn fixable(pass: &Pass, which: Which) -> Vec<(Vec<FileId>, Vec<Finding>)> {
+fn fixable(pass: &Pass, which: Which, skipped: &Skipped<'_>) -> Vec<(Vec<FileId>, Vec<Finding>)> {
     let mut by_files = Vec::new();
     for finding in &pass.run.report.findings {
         let Some(fix) = finding.fix.as_ref().filter(|fix| which.includes(fix)) else { continue };
         let files = sorted_unique(fix.edits.iter().map(|edit| edit.file));
-        if files.iter().all(|file| pass.requested.contains(file)) {
+        let is_skipped = targets(finding, &pass.run.report).any(|target| skipped.contains(&target));
+        if !is_skipped && files.iter().all(|file| pass.requested.contains(file)) {
             by_files.push((files, finding.clone()));
         }
     }

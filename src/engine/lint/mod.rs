@@ -30,6 +30,7 @@ mod groups;
 #[cfg(feature = "system")]
 mod guarantee_changes;
 mod guessed;
+mod harmful_fixes;
 mod ignore_rules;
 #[cfg(feature = "system")]
 mod in_use_before;

@@ -107,6 +107,28 @@ impl Request {
         hidden.map(|input| input.shown.as_str()).collect()
     }
 
+    /// Fails if standard input is empty under a gate, because a command that fails leaves its pipe empty.
+    #[cfg(feature = "system")]
+    pub(super) fn reject_empty_input(&self) -> Result<(), Error> {
+        for input in &self.inputs {
+            let files::Whereabouts::Given(bytes) = &input.place else { continue };
+            let (gate, project) = (&self.lookup.gate, self.lookup.project_of(input)?);
+            let has_gate = gate.required.is_some()
+                || gate.fails_on_unchecked
+                || project.fails_on_unchecked()
+                || !project.requirements(Path::new(&input.shown)).is_empty();
+            let bytes = crate::base::source::to_utf8(bytes);
+            let text = String::from_utf8_lossy(&bytes);
+            let mut lines = text.trim_start_matches('\u{feff}').split(['\n', '\r']).map(str::trim);
+            if has_gate && lines.all(|line| matches!(line, "" | "---") || line.starts_with('#')) {
+                let cause =
+                    "standard input is empty, so nothing was checked; check the command that writes it";
+                return Err(Error::Read { path: input.shown.clone(), error: std::io::Error::other(cause) });
+            }
+        }
+        Ok(())
+    }
+
     /// Whether a file lies below a requested directory.
     pub(super) fn covers(&self, path: &Path) -> bool {
         self.lookup.roots.iter().any(|root| path.starts_with(root))

@@ -8,7 +8,7 @@ use super::{
     context::Context,
     files::{Input, Whereabouts},
     findings::{self, FileFindings},
-    gate,
+    gate, harmful_fixes,
     inventory::Inventory,
     loaded::{Interest, LoadedFile},
     lookup::Lookup,
@@ -94,7 +94,8 @@ impl Pass {
                 file.affected.fill(true);
             }
         }
-        let findings = findings::collect(&inventory, context, &request.lookup);
+        let mut findings = findings::collect(&inventory, context, &request.lookup);
+        harmful_fixes::withdraw(&mut findings, &inventory);
         let is_piped = |file: &&LoadedFile| matches!(file.task.input.place, Whereabouts::Given(_));
         let run = Run {
             report: Report { here: path_from_root(&request.lookup), ..Report::default() },

@@ -349,6 +349,25 @@ impl Moved {
         task.input.named || edited.all(|client| editable.contains(&client.given.subject.part))
     }
 
+    /// A warning for each requirement that a client would meet on the new release if it were not pinned.
+    #[cfg(feature = "system")]
+    pub(crate) fn pin_conflicts(&self, client: &Upgraded<'_>) -> Vec<String> {
+        let task = &self.files[client.file.0].task;
+        let ends = client.changes.before.as_ref().zip(client.changes.after.as_ref());
+        let Some((before, after)) = ends.filter(|_| !client.pins.lines.is_empty()) else { return Vec::new() };
+        let (path, mut warnings) = (&task.input.shown, Vec::new());
+        for requirement in task.applied.project.requirements(path.as_ref()) {
+            warnings
+                .extend(requirement.newly_met(client.given.document, before, after).iter().map(|demand| {
+                format!(
+                    "{path}: {} requires {demand}, which holds on {} but not with the pinned behaviour of {}",
+                    requirement.origin, client.to, client.from
+                )
+            }));
+        }
+        warnings
+    }
+
     /// Replaces a file.
     pub fn write(&self, file: FileId, new: &Document) -> Result<(), Error> {
         let old = self.report.file(file).source();

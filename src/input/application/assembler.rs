@@ -17,6 +17,7 @@ use crate::{
     input::config_source::{ConfigFile, ConfigFiles, EXTENSIONS, Layout, is_application_file, is_yaml},
     input::document::{Document, Host, Reader, Syntax},
     input::micronaut::AnnotatedClient,
+    input::yaml::is_unnamed_yaml,
 };
 
 /// Assembles Spring Boot, Quarkus, Micronaut and Camel applications. A root is a resources directory, or a file
@@ -41,7 +42,10 @@ impl Assembler for Applications {
             roots.dedup();
         }
         roots.retain(|root| may_use_kafka(root, files) && loads(&Application::at(root, files), path, files));
-        if roots.is_empty() && stands_alone(path, is_named, files) {
+        // Tests read the main resources too, but leave their clients to the main application.
+        let only_inherits =
+            |root: &PathBuf| Layout::of_resources(root).inherited.is_some() && !path.starts_with(root);
+        if roots.iter().all(only_inherits) && stands_alone(path, is_named, files) {
             roots.push(path.into());
         }
         roots
@@ -168,6 +172,7 @@ fn stands_alone(path: &Path, is_named: bool, files: &Files) -> bool {
     !is_code
         && files.scan(path).is_ok_and(|source| detect::may_have_framework_properties(&source))
         && (is_yaml(path)
+            || files.scan(path).is_ok_and(|source| is_unnamed_yaml(&source))
             || files.document(path).is_ok_and(|document| document.syntax() == Syntax::Properties))
         && files.load(path, is_yaml(path)).is_ok_and(|file| {
             detect::by_properties(&[&file]).is_some_and(|framework| {

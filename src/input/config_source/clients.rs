@@ -111,8 +111,12 @@ fn assignments(bound: &[(&Environment, Bound)]) -> HashMap<ClientId, Arc<Assignm
                 let Some((location, rank)) = setting.location().zip(setting.rank()) else {
                     continue;
                 };
-                let assignment =
-                    Assignment { written: location.written.clone(), rank, sources: Arc::clone(&sources) };
+                let assignment = Assignment {
+                    written: location.written.clone(),
+                    rank,
+                    is_profile_specific: environment.levels[rank].is_profile_specific,
+                    sources: Arc::clone(&sources),
+                };
                 keys.entry(setting.key.clone()).or_default().push(assignment);
             }
         }
@@ -149,7 +153,8 @@ fn fingerprint(draft: &ClientDraft, environment: &Environment) -> u64 {
 }
 
 fn in_file(draft: &ClientDraft, environment: &Environment, assignments: Arc<Assignments>) -> Client {
-    let target = Arc::clone(&environment.levels[home(draft, environment)].source);
+    let level = &environment.levels[home(draft, environment)];
+    let target = Arc::clone(&level.source);
     let declared = &draft.declared.0;
     let file = target.file.as_ref().map_or(&declared.source, |file| file.document.source()).clone();
     let nests_keys = environment.dialect == Dialect::SmallRye;
@@ -160,6 +165,7 @@ fn in_file(draft: &ClientDraft, environment: &Environment, assignments: Arc<Assi
         site: (declared.source.name() == file.name()).then_some(declared.span),
         insertion: Some(Arc::new(PropertyInsertion {
             target,
+            is_profile_specific: level.is_profile_specific,
             map: draft.map.clone(),
             nests_keys,
             needs_brackets,

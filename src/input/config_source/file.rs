@@ -30,8 +30,11 @@ pub(crate) struct ConfigFile {
 
 impl ConfigFile {
     pub(crate) fn parse(source: &Source, is_yaml: bool) -> Self {
-        let (document, leaves) =
-            if is_yaml { yaml::read_properties(source) } else { read_properties(source) };
+        let (document, leaves) = if is_yaml || yaml::is_unnamed_yaml(source) {
+            yaml::read_properties(source)
+        } else {
+            read_properties(source)
+        };
         Self { document: Arc::new(document), leaves, embedded: None }
     }
 

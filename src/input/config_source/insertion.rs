@@ -14,6 +14,7 @@ use crate::{
 pub(super) struct Assignment {
     pub(super) written: String,
     pub(super) rank: usize,
+    pub(super) is_profile_specific: bool,
     pub(super) sources: Arc<[Arc<PropertySource>]>,
 }
 
@@ -23,6 +24,8 @@ pub(super) type Assignments = HashMap<String, Vec<Assignment>>;
 /// Adds keys to a map in one property source.
 pub(super) struct PropertyInsertion {
     pub(super) target: Arc<PropertySource>,
+    /// Whether only some profiles read the target, which may then override what all of them share.
+    pub(super) is_profile_specific: bool,
     pub(super) map: Vec<String>,
     /// Whether each part of a key must be a YAML map of its own.
     pub(super) nests_keys: bool,
@@ -32,13 +35,27 @@ pub(super) struct PropertyInsertion {
 }
 
 impl PropertyInsertion {
-    fn path(&self, key: &str) -> Vec<String> {
+    fn path(&self, map: &[String], key: &str) -> Vec<String> {
         let key: Vec<String> = if self.needs_brackets && key.contains('.') {
             vec![format!("[{key}]")]
         } else {
             key.split(|char| char == '.' && self.nests_keys).map(str::to_owned).collect()
         };
-        self.target.name_prefix.iter().chain(&self.map).cloned().chain(key).collect()
+        self.target.name_prefix.iter().chain(map).cloned().chain(key).collect()
+    }
+
+    /// The name under which a profile inherits a key. Only the same name is certain to override it.
+    fn overriding_path(&self, key: &str) -> Option<Vec<String>> {
+        let is_loaded =
+            |other: &&Assignment| other.sources.iter().any(|source| Arc::ptr_eq(source, &self.target));
+        let inherited = self.assignments.get(key)?.iter().rfind(is_loaded)?;
+        if !self.is_profile_specific || inherited.is_profile_specific || inherited.written.contains('[') {
+            return None;
+        }
+        let name = &inherited.written;
+        let in_map = name.strip_suffix(key).and_then(|map| Some((map.strip_suffix('.')?, key)));
+        let (map, key) = in_map.or_else(|| name.rsplit_once('.'))?;
+        Some(self.path(&map.split('.').map(str::to_owned).collect::<Vec<_>>(), key))
     }
 
     /// Whether the new property could override one that another profile sets.
@@ -46,14 +63,17 @@ impl PropertyInsertion {
         let name = format!("{}.{key}", self.map.join("."));
         self.assignments.get(key).into_iter().flatten().any(|other| {
             let rank = other.sources.iter().position(|source| Arc::ptr_eq(source, &self.target));
-            rank.is_some_and(|rank| rank > other.rank || !other.written.ends_with(&name))
+            let may_override = self.is_profile_specific && !other.is_profile_specific;
+            rank.is_some_and(
+                |rank| if rank > other.rank { !may_override } else { !other.written.ends_with(&name) },
+            )
         })
     }
 }
 
 impl Insertion for PropertyInsertion {
     fn name(&self, key: &str) -> String {
-        join_path(&self.path(key))
+        join_path(&self.path(&self.map, key))
     }
 
     fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<(Source, Change)> {
@@ -66,7 +86,8 @@ impl Insertion for PropertyInsertion {
                 && neighbours.contains(&entry.index)
         };
         let after = after.filter(is_neighbour).map(|entry| entry.index);
-        Some((file.document.source().clone(), file.insert(&neighbours, after, &self.path(new.key), new)?))
+        let path = self.overriding_path(new.key).unwrap_or_else(|| self.path(&self.map, new.key));
+        Some((file.document.source().clone(), file.insert(&neighbours, after, &path, new)?))
     }
 }
 

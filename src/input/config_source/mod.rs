@@ -1,6 +1,7 @@
 //! What application frameworks share: files become property sources, the sources of one profile set form an
 //! [`Environment`] that resolves placeholders, and a [`Framework`] binds that to clients.
 
+mod activation;
 mod clients;
 mod draft;
 mod environment;
@@ -13,6 +14,7 @@ mod placeholder;
 mod property;
 mod siblings;
 
+pub(crate) use activation::profiles_at;
 pub(crate) use clients::{build_clients, layers_of};
 pub(crate) use draft::{Bound, ClientDraft, defaults, is_for_other_role, text_of};
 pub(crate) use environment::{Definition, Dialect, Environment, Level};

@@ -189,7 +189,7 @@ impl Expanded {
         for assignment in assignments {
             let (position, first_gap) = (self.assignments.len(), self.gaps.len());
             let Some(target) = assignment.included() else {
-                self.assignments.push(Assignment { position, ..assignment });
+                self.assignments.push(assignment);
                 continue;
             };
             match self.include(locate(target, path, files), files) {

@@ -5,6 +5,8 @@ mod include;
 mod parse;
 mod resolve;
 
+use std::collections::HashSet;
+
 use memchr::memmem;
 
 pub(crate) use self::include::{has_extension, includers};
@@ -17,7 +19,7 @@ use crate::{
     base::source::Source,
     base::version::VersionSet,
     input::assembly::Files,
-    input::client::Inference,
+    input::client::{Client, Inference, Layer, Setting},
     input::container::{Contents, Deployment, EnvVar, Part, has_unit, reader_of_keys},
     input::document::{Gap, Given, Reader, Syntax},
     kafka::KeyId,
@@ -25,6 +27,8 @@ use crate::{
 
 /// Alpakka and Pekko pass everything in an object of this name to the client.
 const CLIENTS: &str = "kafka-clients.";
+
+const INHERITS: &str = "it inherits from another HOCON file";
 
 /// Reads the clients in a HOCON file. Returns `None` if the file has another syntax, or contains none.
 pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
@@ -79,7 +83,27 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
     } else if parts.is_empty() {
         return None;
     }
-    Some(Contents { parts, whole, comments: file.comments }.read_only(source, Syntax::Json).with_gaps(gaps))
+    let mut deployment = Contents { parts, whole, comments: file.comments }.read_only(source, Syntax::Json);
+    add_unread_include(&mut deployment.clients, &expanded, source);
+    Some(deployment.with_gaps(gaps))
+}
+
+/// Puts an open layer above the settings that precede the last include that was not followed.
+fn add_unread_include(clients: &mut [Client], expanded: &Expanded, source: &Source) {
+    if expanded.uncertain == 0 {
+        return;
+    }
+    let earlier = expanded.assignments[..expanded.uncertain].iter();
+    let earlier: HashSet<_> =
+        earlier.map(|own| (own.file.as_ref().unwrap_or(source).name(), own.key_span)).collect();
+    let is_later = |setting: &mut Setting| {
+        setting.location().is_some_and(|at| !earlier.contains(&(at.source().name(), at.entry().key_span)))
+    };
+    for client in clients {
+        let settings =
+            client.layers.iter_mut().flat_map(|layer| layer.settings.extract_if(.., is_later)).collect();
+        client.layers.push(Layer { settings, ..Layer::open(INHERITS) });
+    }
 }
 
 /// The paths of the objects that configure a client, each with its trailing dot.
@@ -129,8 +153,7 @@ fn client<'a>(config: &Config<'_>, prefix: &str, expanded: &Expanded) -> Part<'a
     for (key, all) in config.children(prefix).filter(|(key, _)| reader == Reader::Streams || is_setting(key))
     {
         let Some((assignment, value)) = config.value(all) else { continue };
-        let may_be_overridden = assignment.position < expanded.uncertain;
-        let value = value.filter(|value| !may_be_overridden && (is_passed_whole || !has_unit(value)));
+        let value = value.filter(|value| is_passed_whole || !has_unit(value));
         let written = if assignment.key.ends_with(key) { &assignment.key } else { key };
         settings.push(EnvVar {
             key: client_key(key).to_owned(),
@@ -156,11 +179,7 @@ fn client<'a>(config: &Config<'_>, prefix: &str, expanded: &Expanded) -> Part<'a
             && !path.starts_with("pekko.kafka.")
             && config.children(path).next().is_none()
     };
-    if !expanded.gaps.is_empty() || ancestors.iter().any(is_external) {
-        part.open("it inherits from another HOCON file")
-    } else {
-        part
-    }
+    if !expanded.gaps.is_empty() || ancestors.iter().any(is_external) { part.open(INHERITS) } else { part }
 }
 
 /// The role that the innermost name in a path gives: `akka.kafka.producer`, `orders-consumer`.

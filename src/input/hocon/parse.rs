@@ -21,13 +21,11 @@ pub(super) struct Assignment {
     pub(super) value_span: Span,
     /// The included file that it is in.
     pub(super) file: Option<Source>,
-    /// How many assignments come before it, in all files.
-    pub(super) position: usize,
 }
 
 impl Assignment {
     const fn new(path: String, key: String, key_span: Span, value: Vec<Piece>, value_span: Span) -> Self {
-        Self { path, key, key_span, value, value_span, file: None, position: 0 }
+        Self { path, key, key_span, value, value_span, file: None }
     }
 
     /// What it includes, if it is an `include` statement.

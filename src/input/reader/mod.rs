@@ -13,7 +13,7 @@ use self::encoding::read_properties;
 #[cfg(feature = "lsp")]
 pub(crate) use self::names::is_properties;
 pub(crate) use self::names::is_source_code;
-pub(crate) use self::names::{can_configure_client, is_candidate};
+pub(crate) use self::names::{STDIN, can_configure_client, is_candidate};
 pub(crate) use self::unsupported::find_client_marker;
 #[allow(deprecated)]
 pub use crate::compat::takers::{Taker, read_for, takers_in};
@@ -61,7 +61,7 @@ pub(crate) fn parse_among(source: Source, neighbours: &dyn Neighbours, image: Op
     if is("json") || !is("ipynb") && json::looks_like_it(source.bytes()) {
         return json::read(&source);
     }
-    if is("yaml") || is("yml") || yaml::looks_like_it(source.bytes()) {
+    if is("yaml") || is("yml") || yaml::looks_like_it(source.bytes()) || yaml::is_unnamed_yaml(&source) {
         let deployment = if is_named_so(source.file_name()) {
             yaml::read_own_maps(&source)
         } else {
@@ -70,13 +70,22 @@ pub(crate) fn parse_among(source: Source, neighbours: &dyn Neighbours, image: Op
         let (document, clients) = bind_applications(&deployment);
         return attach(document, clients);
     }
-    if env::is_named_so(source.file_name()) {
+    if env::is_named_so(source.file_name()) || source.name() == STDIN && has_only_variables(&source) {
         return bind_env_file(env::read(&source, image));
     }
     if let Some(document) = unsupported::read(&source) {
         return document;
     }
     read_properties(&source)
+}
+
+/// Whether a text consists of `NAME=value` lines, as an environment file does.
+fn has_only_variables(source: &Source) -> bool {
+    let is_name = |name: &str| name.bytes().all(|byte| matches!(byte, b'A'..=b'Z' | b'0'..=b'9' | b'_'));
+    let text = String::from_utf8_lossy(source.bytes());
+    let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
+    lines.clone().any(|line| line.contains('_'))
+        && lines.all(|line| line.split_once('=').is_some_and(|(name, _)| is_name(name)))
 }
 
 #[cfg(test)]

@@ -2,6 +2,9 @@
 
 use crate::input::assembly::SOURCE_CODE;
 
+/// The name of standard input, unless the user gives one.
+pub(crate) const STDIN: &str = "<stdin>";
+
 /// Extensions of files that are read as properties unless another reader claims them.
 const PROPERTIES: &[&str] = &["properties", "props", "config", "conf", "cfg", "delta", "ini"];
 

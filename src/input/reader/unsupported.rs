@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use aho_corasick::{AhoCorasick, MatchKind};
 use memchr::memmem;
 
-use super::names::{FileType, has_own_syntax};
+use super::names::{FileType, STDIN, has_own_syntax};
 use crate::{
     base::source::{Source, Span, Utf16, to_utf8},
     input::camel::find_endpoint_uri,
@@ -109,6 +109,11 @@ fn only_mentions_spring(lowercase: &[u8], at: usize) -> bool {
 /// Returns an empty document, with a gap if the file configures a client; `None` for a properties file.
 pub(super) fn read(source: &Source) -> Option<Document> {
     let name = source.file_name();
+    if name == STDIN && source.contains_any(&["afka", "sarama", "franz-go"]) && starts_like_code(source) {
+        let reason = "source code and HOCON need a file name; pass --stdin-filename";
+        let gap = Gap::new("other-syntax", "unsupported formats", reason);
+        return Some(unread(source, Syntax::Properties).with_gaps([gap]));
+    }
     let (kind, title, what) = match FileType::of(name) {
         FileType::Properties => return None,
         FileType::Template | FileType::Unknown if !has_own_syntax(name) && looks_like_properties(source) => {
@@ -140,6 +145,16 @@ fn is_evaluated(name: &str) -> bool {
     return crate::input::code::SourceCode::reads(name);
     #[cfg(not(feature = "tree-sitter"))]
     false
+}
+
+fn starts_like_code(source: &Source) -> bool {
+    let starts = ["package ", "import ", "from ", "using ", "include \"", "/*", "\"\"\""];
+    let text = String::from_utf8_lossy(source.bytes());
+    let first = text
+        .lines()
+        .map(str::trim)
+        .find(|line| !line.is_empty() && !line.starts_with('#') && !line.starts_with("//"));
+    first.is_some_and(|line| line.ends_with('{') || starts.iter().any(|start| line.starts_with(start)))
 }
 
 /// Reports of linters and test runners, our own included, quote settings.

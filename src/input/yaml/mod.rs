@@ -2,7 +2,9 @@
 //! every other text, so that it is known what is secret.
 
 mod above;
+mod anchors;
 mod deployment;
+mod detect;
 mod fault;
 mod grammar;
 mod neighbour;
@@ -17,7 +19,9 @@ mod tree;
 use std::sync::Arc;
 
 pub(crate) use self::above::below;
+pub(crate) use self::anchors::UsedAnchors;
 pub(crate) use self::deployment::{read_alone, read_deployment, read_own_maps};
+pub(crate) use self::detect::is_unnamed_yaml;
 use self::grammar::Yaml;
 pub(crate) use self::properties::{Leaf, Shape, read_properties};
 pub(crate) use self::tree::inspect;

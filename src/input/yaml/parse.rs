@@ -41,6 +41,8 @@ pub(super) struct Parsed<'a> {
     pub(super) texts: Vec<Arc<Embedded>>,
     /// What is written once and used elsewhere, each with where an alias names it.
     pub(super) uses: Vec<(Span, Span)>,
+    /// The node that each alias names. Unlike `uses`, this is complete.
+    pub(super) aliased: Vec<Span>,
     pub(super) tags: MergeTags,
 }
 
@@ -55,6 +57,7 @@ pub(super) fn parse<'a>(text: &'a str, readable: &'a str, opening: &'a [usize]) 
         comments: Vec::new(),
         texts: Vec::new(),
         uses: Vec::new(),
+        aliased: Vec::new(),
         tags: MergeTags::new(),
     };
     let mut builder = Builder {
@@ -223,6 +226,7 @@ impl<'a> Builder<'a> {
             Event::Alias { anchor_id, .. } => {
                 match self.anchors.get(&anchor_id).cloned() {
                     Some((node, depth)) if depth < DEPTH.max => {
+                        self.parsed.aliased.push(node.span);
                         if self.parsed.uses.len() < MOST_USES {
                             self.parsed.uses.push((node.span, span));
                         }

@@ -74,7 +74,8 @@ fn hocon_includes_a_file_that_one_other_module_has() {
         assert_eq!(reported(&project, named), [format!("idempotence-silently-off {own}")], "{named}");
     }
     project.write(&shared.replace("/a/", "/b/"), "out.kafka-clients.acks = all");
-    assert_eq!(reported(&project, own), [""; 0]);
+    let finding = &project.run(&[own, "--format", "json"]).json()["findings"][0];
+    assert_eq!([&finding["rule"], &finding["evidence"]], ["idempotence-silently-off", "inferred"]);
 }
 
 #[test]

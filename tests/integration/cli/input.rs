@@ -192,7 +192,7 @@ fn a_file_in_utf16_is_never_edited() {
         }
     }
     let folder = Project::new();
-    folder.write("Sender.java", utf16(JAVA));
+    folder.write("Sender.java", utf16(&JAVA.replace("ssl.keystore.pasword", "client.idd")));
     let run = check(&folder, &["--fix", "--unsafe-fixes"]);
     assert_eq!(run.status, 2);
     assert!(run.err.contains("Sender.java: not changed: the file is UTF-16"), "{}", run.err);

@@ -52,11 +52,18 @@ fn a_literal_key_that_the_operator_drops_is_reported_in_a_template() {
 }
 
 #[test]
+fn a_mistake_that_a_template_may_override_is_reported() {
+    let lines = "acks=1\n{{- range $key, $value := .Values.extra }}\n{{ $key }}={{ $value }}\n{{- end }}";
+    let project = Project::repository(&[("a.yaml", &template(lines))]);
+    assert_eq!(problems(&project, &[]), ["a.yaml:7 idempotence-silently-off"]);
+}
+
+#[test]
 fn what_a_template_decides_is_unknown() {
     for lines in [
         "enable.idempotence=true\nacks={{ if .Values.fast }}1{{ else }}all{{ end }}",
         "linger.ms=5\n{{- if .Values.fast }}\nacks=1\n{{- else }}\nenable.idempotence=true\n{{- end }}",
-        "acks=1\n{{- range $key, $value := .Values.extra }}\n{{ $key }}={{ $value }}\n{{- end }}",
+        "acks=all\n{{- range $key, $value := .Values.extra }}\n{{ $key }}={{ $value }}\n{{- end }}",
         "security.protocol=SASL_SSL\nsasl.jaas.config=a.Login required \\\n{{ .Values.options }};",
         "acks=all\nlinger.m{{ .Values.unit }}=5 {{/* }} é */}}",
     ] {
@@ -102,9 +109,7 @@ fn hocon_is_merged_and_resolved() {
 
 #[test]
 fn hocon_values_from_elsewhere_are_unknown() {
-    for settings in
-        ["acks = ${ACKS}", "acks = \"\"\nacks = ${?ACKS}", "acks = 7\ninclude \"more\"", "acks = ${a}"]
-    {
+    for settings in ["acks = ${ACKS}", "acks = \"\"\nacks = ${?ACKS}", "acks = ${a}"] {
         let text = format!("a = ${{b}}\nb = ${{a}}\nakka.kafka.producer.kafka-clients {{\n{settings}\n}}");
         let project = Project::repository(&[("application.conf", &text)]);
         assert_eq!(problems(&project, &[]), NONE, "{settings}");

@@ -204,8 +204,8 @@ fn upgrade_gives_each_client_its_own_failure() {
 
 #[test]
 fn a_fix_removes_the_quotes_of_a_boolean_keyword() {
-    let code = "import kafka\nkafka.KafkaConsumer(group_id='g', isolation_level='read_committed', \
-                enable_auto_commit=False)\n";
+    let code = "import kafka\nconsumer = kafka.KafkaConsumer(group_id='g', isolation_level='read_committed', \
+                enable_auto_commit=False)\nconsumer.commit()\n";
     for string in ["'false'", "'True'"] {
         let project = Project::repository(&[("app.py", &code.replace("False", string))]);
         project.run_line("check --fix --unsafe-fixes");

@@ -46,7 +46,11 @@ fn another_profiles_mistake_is_not_reported_for_a_profile_file() {
 #[test]
 fn a_fix_edits_the_file_that_holds_the_value_if_it_was_requested() {
     let project = conflicting();
-    let before = project.read(BASE);
+    let valid = project.read(BASE);
+    output(&project, "--fix --unsafe-fixes");
+    assert_eq!(project.read(BASE), valid, "only one profile has the mistake");
+    let before = valid + &project.read(PROD);
+    project.write(BASE, &before);
     output(&project, &format!("--fix --unsafe-fixes {PROD}"));
     output(&project, "--fix");
     assert_eq!(project.read(BASE), before);

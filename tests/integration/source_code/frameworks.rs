@@ -241,7 +241,8 @@ fn a_customizer_may_change_the_factory_under_a_template() {
     }
 }"#;
     let files = [("application.properties", "spring.kafka.bootstrap-servers=k:1"), ("Templates.java", code)];
-    let run = Project::with(&files).run_line("check --client 3.9.1 --format concise -v");
-    assert_eq!(run.out, "");
+    let run = Project::with(&files).run_line("check --client 3.9.1 --format json -v");
+    assert_eq!(run.findings(), ["idempotence-silently-off:5"]);
+    assert_eq!(run.json()["findings"][0]["evidence"], "inferred");
     assert!(run.err.contains("Templates.java has settings that were not checked"), "{}", run.err);
 }

@@ -56,7 +56,7 @@ pub(crate) enum PolicyFlag {
     ExpectedWithAddresses,
     /// It assumes that the application calls `poll()` itself.
     OwnPollLoop,
-    /// One setting rules out the guarantee, so it is reported for a container's variables without the files.
+    /// One setting rules out the guarantee, so it is reported even if other settings were not read.
     SingleCause,
     /// Older releases may accept the setting although `clients` includes them, so they are checked too if the
     /// release is a guess.

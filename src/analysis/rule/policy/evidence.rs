@@ -1,6 +1,6 @@
 //! Determines the evidence for a violation, and the highest severity that this evidence supports.
 
-use super::keys::entries;
+use super::keys::{absent_keys, entries, tested_keys};
 use crate::{
     analysis::{
         finding::{Finding, Severity},
@@ -25,10 +25,30 @@ pub(super) fn evidence_for(input: &RuleInput<'_>, finding: &Finding) -> Evidence
             && client.is_some_and(|client| {
                 entries(finding, input.document).any(|entry| client.may_override(entry.key))
             })
+            || PolicyFlag::SingleCause.applies_to(finding) && assumes_unread_key_is_absent(input, finding)
     };
     inference_from_shape(input, finding)
         .or_else(|| is_overridable().then_some(Inference::OpenLayer))
         .map_or(Evidence::Observed, Evidence::Inferred)
+}
+
+/// Whether a finding needs a key to be absent that an open layer may set.
+pub(super) fn assumes_unread_key_is_absent(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    let Some(client) = input.document.client() else { return false };
+    if PolicyFlag::UnparsedSetting.applies_to(finding) {
+        return false;
+    }
+    if (client.lacks_application_files || client.assumes_no_other_settings)
+        && PolicyFlag::SingleCause.applies_to(finding)
+    {
+        return false;
+    }
+    // A finding about a pair also names the other client's keys.
+    let is_own = |name: &&str| {
+        KeyId::named(name).zip(input.role.client()).is_none_or(|(key, role)| key.is_known_to(role))
+    };
+    absent_keys(finding, input.document).filter(is_own).any(|key| client.may_override(key))
+        || tested_keys(finding).any(|key| !input.writes(key) && client.may_override(key.name()))
 }
 
 /// The evidence that a file's settings, taken together, reach a client.

@@ -14,10 +14,11 @@ mod anchor;
 mod consequences;
 mod evidence;
 mod keys;
+mod profiles;
 mod reasons;
 mod violation;
 
-pub(super) use self::evidence::evidence_of_client;
+pub(super) use self::{evidence::evidence_of_client, profiles::edited_profiles};
 pub(crate) use self::{
     keys::keys_assumed_absent,
     violation::{Doubt, Violation},
@@ -52,6 +53,8 @@ const FILE_POLICY: &[(Reason, Action)] = &[
     (reasons::code_may_set_the_sasl_mechanism, Action::Cap(Severity::Warning)),
     (reasons::another_release_has_the_key, Action::Cap(Severity::Warning)),
     (reasons::application_has_its_own_name_for_the_key, Action::Cap(Severity::Info)),
+    (reasons::application_has_its_own_word_for_the_value, Action::Cap(Severity::Info)),
+    (reasons::scheme_is_in_a_local_fallback, Action::Cap(Severity::Info)),
     (reasons::value_is_left_blank_for_code, Action::Drop),
     (reasons::framework_runs_the_poll_loop, Action::Drop),
     (reasons::absent_key_may_be_set_in_code, Action::DropByDefault),
@@ -168,12 +171,25 @@ fn conclude(
     let is_limited =
         evidence != Evidence::Observed && (finding.fix.take().is_some() || finding.severity > highest);
     finding.severity = finding.severity.min(highest);
-    if is_limited && matches!(own, Evidence::Inferred(inference) if inference != Inference::OpenLayer) {
-        let role = finding.roles.first().unwrap_or(&input.role);
-        let advice =
-            format!("this client is inferred; confirm it with --role {} or in ackward.toml", role.name());
+    let advice = match own {
+        Evidence::Inferred(Inference::OpenLayer) => PolicyFlag::SingleCause
+            .applies_to(&finding)
+            .then(|| "settings that were not read may override this".to_owned()),
+        Evidence::Inferred(_) if is_limited => {
+            let role = finding.roles.first().unwrap_or(&input.role);
+            Some(format!(
+                "this client is inferred; confirm it with --role {} or in ackward.toml",
+                role.name()
+            ))
+        }
+        _ => None,
+    };
+    if let Some(advice) = advice {
         finding.help =
             Some(finding.help.map_or_else(|| advice.clone(), |help| format!("{help}; {advice}")).into());
+    }
+    if finding.file == input.id && profiles::fix_leaves_profile(&finding, input.document) {
+        finding.fix = None;
     }
     anchor::place(&mut finding, input);
     if let Some((_, severity)) = options.severities.iter().rfind(|(rule, _)| rule.id == finding.rule) {

@@ -1,8 +1,8 @@
 //! The reasons to drop or downgrade a finding, one function each.
 
 use super::{
-    evidence::inference_from_shape,
-    keys::{absent_keys, entries, is_about_client, rests_on_absent_key, tested_keys},
+    evidence::{assumes_unread_key_is_absent, inference_from_shape},
+    keys::{absent_keys, entries, entry, is_about_client, rests_on_absent_key, tested_keys},
 };
 use crate::{
     analysis::finding::{Finding, Outcome},
@@ -13,7 +13,7 @@ use crate::{
         input::RuleInput,
         native::intended_key,
     },
-    input::client::{Explicit, OtherReader, Variation},
+    input::client::{Explicit, Inference, OtherReader, Variation},
     input::document::{Document, Entry, Host, Reader, UNKNOWN},
     kafka::{Client, KeyId, Role, family::lookup, is_secret_key, java_trim, key},
     model::effective::is_placeholder_of,
@@ -70,6 +70,38 @@ pub(super) fn application_has_its_own_name_for_the_key(input: &RuleInput<'_>, fi
     is_about_client(finding)
         && inference_from_shape(input, finding).is_some()
         && absent_keys(finding, input.document).any(has_own_name)
+}
+
+/// Code probably translates a word such as `EVERY_REPLICA` in the application's own property, unless it is a typo.
+pub(super) fn application_has_its_own_word_for_the_value(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    let is_own_word = |entry: Entry<'_>| {
+        let accepted: &[&str] = match entry.key {
+            name if name.ends_with(key::ACKS.name()) => &["all"],
+            name if name.ends_with(key::ISOLATION_LEVEL.name()) => &["read_committed", "read_uncommitted"],
+            _ => return false,
+        };
+        let word = java_trim(entry.value).to_lowercase();
+        word.split(['_', '-']).all(|part| !part.is_empty() && part.chars().all(char::is_alphabetic))
+            && accepted.iter().all(|known| strsim::osa_distance(known, &word) > 1 + known.len() / 8)
+    };
+    finding.rule == "value-not-accepted"
+        && Host::of(input.document) != Some(Host::Code)
+        && matches!(inference_from_shape(input, finding), Some(Inference::OwnPrefix | Inference::OwnMap))
+        && entries(finding, input.document).next().is_some_and(is_own_word)
+}
+
+/// The address is only a default for a developer's machine, and the protocol is set on purpose.
+pub(super) fn scheme_is_in_a_local_fallback(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    let is_local =
+        |address: &str| ["localhost:", "127.0.0.1:", "[::1]:"].iter().any(|host| address.starts_with(host));
+    finding.rule == "address-scheme-ignored"
+        && input.writes(key::SECURITY_PROTOCOL)
+        && entries(finding, input.document).next().is_some_and(|entry| {
+            let is_fallback =
+                entry.setting().is_some_and(|setting| setting.variation == Some(Variation::Fallback));
+            (is_fallback || uses_default(entry, input.document))
+                && entry.value.split("://").skip(1).all(is_local)
+        })
 }
 
 pub(super) fn value_is_left_blank_for_code(input: &RuleInput<'_>, finding: &Finding) -> bool {
@@ -275,22 +307,17 @@ pub(super) fn setting_may_be_absent(input: &RuleInput<'_>, finding: &Finding) ->
             .any(|setting| setting.explicit == Explicit::Conditional)
 }
 
+/// A setting that is a mistake by itself is still reported, as inferred.
 pub(super) fn open_layer_may_set_absent_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let Some(client) = input.document.client() else { return false };
-    if PolicyFlag::UnparsedSetting.applies_to(finding) {
-        return false;
-    }
-    if (client.lacks_application_files || client.assumes_no_other_settings)
-        && PolicyFlag::SingleCause.applies_to(finding)
-    {
-        return false;
-    }
-    // A finding about a pair also names the other client's keys.
-    let is_own = |name: &&str| {
-        KeyId::named(name).zip(input.role.client()).is_none_or(|(key, role)| key.is_known_to(role))
-    };
-    absent_keys(finding, input.document).filter(is_own).any(|key| client.may_override(key))
-        || tested_keys(finding).any(|key| !input.writes(key) && client.may_override(key.name()))
+    let is_written = || finding.keys.first().is_some_and(|key| entry(input.document, key).is_some());
+    assumes_unread_key_is_absent(input, finding)
+        && !(PolicyFlag::SingleCause.applies_to(finding) && is_written() && !is_replaced_factory(input))
+}
+
+/// Whether it is Spring Boot's client in an application whose own factory is checked in its place.
+fn is_replaced_factory(input: &RuleInput<'_>) -> bool {
+    Host::of(input.document) == Some(Host::Spring)
+        && input.document.client().is_some_and(|client| client.role.is_none() && client.application.is_none())
 }
 
 pub(super) fn open_layer_may_set_the_intended_key(input: &RuleInput<'_>, finding: &Finding) -> bool {

@@ -113,7 +113,7 @@ pub(super) fn deployment(path: &Path, files: &Files) -> Arc<Option<Deployment>> 
             hocon::read(&source, files)
         } else if is_script(path) && inputs.contains(InputKind::Scripts) {
             script::read(&source)
-        } else if is_yaml(path) || yaml::looks_like_it(source.bytes()) {
+        } else if is_yaml(path) || yaml::looks_like_it(source.bytes()) || yaml::is_unnamed_yaml(&source) {
             yaml::read_deployment(&source, &FilesAround::new(path, files), inputs)
         } else {
             None
@@ -131,7 +131,7 @@ fn file_roots(path: &Path, files: &Files) -> Vec<PathBuf> {
         return Vec::new();
     }
     let Some(source) = scan(path, files) else { return Vec::new() };
-    if is_yaml(path) || yaml::looks_like_it(source.bytes()) {
+    if is_yaml(path) || yaml::looks_like_it(source.bytes()) || yaml::is_unnamed_yaml(&source) {
         return yaml_roots(path, &source, files);
     }
     let projects_with = |words| with_companions(compose_files_with(words, parent(path), files), files);

@@ -1,0 +1,88 @@
+//! Decides whether a consumer still commits its offsets after a fix disables auto-commit.
+
+use crate::{
+    analysis::finding::{Edit, Finding},
+    base::source::{Source, Span},
+    input::{
+        document::{Document, Host, Reader},
+        reader::is_source_code,
+    },
+    kafka::Role,
+};
+
+/// Calls that commit offsets whatever their receiver is called, in lower case and without underscores.
+const COMMIT_CALLS: [&str; 3] = ["commitsync", "commitasync", "sendoffsetstotransaction"];
+
+/// Whether an edit of a finding's fix sets `enable.auto.commit` to false, under any spelling.
+pub(crate) fn disables_auto_commit(finding: &Finding, edit: &Edit, source: &Source) -> bool {
+    let names_key = |text: &String| {
+        let letters = text.replace(|c: char| !c.is_alphabetic(), "").to_lowercase();
+        letters.contains("enableautocommit") || letters.contains("autocommitenable")
+    };
+    let is_false = |text: &str| text.to_lowercase().contains("false");
+    if names_key(&edit.text) && !edit.span.is_empty() {
+        // A renamed key takes effect with the value that follows it.
+        let end = source.whole_line(edit.span.end).end.max(edit.span.end);
+        return is_false(&edit.text) || is_false(&source.text(Span::new(edit.span.end, end)));
+    }
+    is_false(&edit.text) && finding.keys.iter().chain([&edit.text]).any(names_key)
+}
+
+/// Whether a client of a file is seen to commit without auto-commit. `None` if it is no consumer, or if only its
+/// settings are in view.
+pub(crate) fn commits_offsets(part: &Document, file: &Document) -> Option<bool> {
+    let client = part.client().filter(|_| may_consume(part))?;
+    let code = || client.sources().filter(|source| is_source_code(source.file_name()));
+    match Host::of(part)? {
+        Host::Spring if !code().any(|source| source.contains_any(&["createConsumer("])) => Some(true),
+        Host::Quarkus | Host::Flink => Some(true),
+        // These commit only with a further option, which already disables auto-commit.
+        Host::Micronaut | Host::Camel => Some(false),
+        Host::Spring | Host::Code => {
+            // A call cannot be assigned to one of several consumers.
+            let mut consumers =
+                file.parts().iter().filter(|part| may_consume(part)).filter_map(Document::client);
+            Some(consumers.all(|other| other.site == client.site) && has_commit_call(&client.file))
+        }
+        _ => None,
+    }
+}
+
+fn may_consume(part: &Document) -> bool {
+    match part.client().and_then(|client| client.role) {
+        Some(role) => role == Role::Consumer,
+        None => matches!(part.reader(), Some(Reader::Consumer | Reader::Clients)),
+    }
+}
+
+fn has_commit_call(source: &Source) -> bool {
+    let text = String::from_utf8_lossy(source.bytes()).to_lowercase().replace('_', "");
+    let code = without_comments_and_strings(&text);
+    // Databases have a `commit` too.
+    let is_consumer = |name: &str| {
+        let uses = [format!(" {name}.poll("), format!("{name}.subscribe"), format!(" in {name}:")];
+        name.contains("consumer") || !name.is_empty() && uses.iter().any(|call| code.contains(call))
+    };
+    let calls = [".commit(", ".commitmessage(", ".commitoffsets("]
+        .into_iter()
+        .flat_map(|call| code.match_indices(call));
+    let mut receivers = calls.filter_map(|(at, _)| code[..at].rsplit(|c: char| !c.is_alphanumeric()).next());
+    COMMIT_CALLS.iter().any(|call| code.contains(call)) || receivers.any(is_consumer)
+}
+
+/// Accepts the delimiters of every language, so it may remove too much.
+fn without_comments_and_strings(mut text: &str) -> String {
+    const DELIMITERS: [(&str, &str); 6] =
+        [("//", "\n"), ("#", "\n"), ("/*", "*/"), ("\"\"\"", "\"\"\""), ("\"", "\""), ("'", "'")];
+    let mut code = String::new();
+    while let Some(first) = text.chars().next() {
+        if let Some((open, close)) = DELIMITERS.iter().find(|(open, _)| text.starts_with(open)) {
+            text = text[open.len()..].split_once(close).map_or("", |(_, rest)| rest);
+            code.push(' ');
+        } else {
+            text = &text[first.len_utf8()..];
+            code.push(first);
+        }
+    }
+    code
+}

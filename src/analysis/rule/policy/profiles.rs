@@ -1,0 +1,31 @@
+//! Keeps a fix for one profile out of the settings that other profiles read.
+
+use super::keys::entries;
+use crate::{
+    analysis::finding::{Edit, Finding},
+    base::source::Source,
+    input::{client::Setting, config_source::profiles_at, document::Document},
+};
+
+/// The profiles that an edit of a client is limited to. Empty if it may affect all.
+pub(in crate::analysis::rule) fn edited_profiles(edit: &Edit, client: &Document) -> Vec<String> {
+    let (source, span) = client.locate(edit.span);
+    if !span.is_empty() {
+        return profiles_at(source, span.end);
+    }
+    let (before, after) = source.bytes().split_at(span.start);
+    let edited = Source::new(source.name(), [before, edit.text.as_bytes(), after].concat());
+    profiles_at(&edited, span.start + edit.text.len())
+}
+
+/// Whether a profile's own setting takes part in a finding, and the fix edits a setting of all profiles.
+pub(super) fn fix_leaves_profile(finding: &Finding, client: &Document) -> bool {
+    let Some(fix) = finding.fix.as_ref().filter(|_| client.profile(None).is_some()) else { return false };
+    let ranks = || entries(finding, client).map(|entry| entry.setting().and_then(Setting::rank));
+    ranks().min() != ranks().max()
+        && entries(finding, client).any(|entry| {
+            let (source, span) = client.locate(entry.key_span);
+            !profiles_at(source, span.end).is_empty()
+        })
+        && fix.edits.iter().any(|edit| edit.file == finding.file && edited_profiles(edit, client).is_empty())
+}

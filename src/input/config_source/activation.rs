@@ -1,0 +1,29 @@
+//! Finds the profiles that a place in a configuration file is limited to.
+
+use super::{
+    file::ConfigFile,
+    layout::{is_yaml, profile_of},
+    names::{relaxed, split_list},
+};
+use crate::base::source::Source;
+
+/// The profiles or profile expressions of the last property that starts before an offset. They come from its
+/// `%profile` prefix, its section or the file's name. Empty if every profile may read it.
+pub(crate) fn profiles_at(source: &Source, offset: usize) -> Vec<String> {
+    if let Some(profile) = profile_of(source.file_name()) {
+        return vec![profile.into()];
+    }
+    let file = ConfigFile::parse(source, is_yaml(source.name().as_ref()));
+    let Some((entry, leaf)) = file.entries().take_while(|(entry, _)| entry.key_span.start < offset).last()
+    else {
+        return Vec::new();
+    };
+    if let Some((profiles, _)) = entry.key.strip_prefix('%').and_then(|key| key.split_once('.')) {
+        return split_list(profiles);
+    }
+    let conditions = ["spring.config.activate.on-profile", "spring.profiles"].map(relaxed);
+    file.entries()
+        .filter(|(other, at)| at.section == leaf.section && conditions.contains(&relaxed(other.key)))
+        .flat_map(|(condition, _)| split_list(&condition.value.replace('|', ",")))
+        .collect()
+}

@@ -1,0 +1,73 @@
+//! Finds the YAML that aliases repeat, where one edit would change several keys.
+
+use super::{parse::Parsed, tree::with_tree};
+use crate::{
+    base::source::{Source, Span},
+    input::document::{Document, Syntax},
+};
+
+/// The anchored nodes of a file that an alias uses, including those of embedded YAML files.
+pub(crate) struct UsedAnchors<'a> {
+    source: &'a Source,
+    /// Sorted and disjoint.
+    nodes: Vec<Span>,
+}
+
+impl<'a> UsedAnchors<'a> {
+    pub(crate) fn of(document: &'a Document) -> Self {
+        let with_embedded = |parsed: &Parsed<'_>| {
+            let embedded = parsed.texts.iter().flat_map(|text| {
+                let nodes = find(&Source::new("", text.text().into()), |inner| inner.aliased.clone());
+                nodes.into_iter().map(|node| text.outside(node))
+            });
+            embedded.chain(parsed.aliased.iter().copied()).collect()
+        };
+        let source = document.source();
+        let mut nodes =
+            if document.syntax() == Syntax::Yaml { find(source, with_embedded) } else { Vec::new() };
+        Span::merge_overlapping(&mut nodes);
+        Self { source, nodes }
+    }
+
+    /// The line of the node that changes if `text` replaces a span.
+    pub(crate) fn changed_by(&self, span: Span, text: &str) -> Option<usize> {
+        let next = self.nodes.partition_point(|node| node.end <= span.start);
+        let node = self.nodes[next.saturating_sub(1)..].iter().take(2).find(|node| {
+            **node == span
+                || node.start < span.end && span.start < node.end
+                || span.is_empty() && self.extends(**node, span.start, text)
+        })?;
+        (!self.edits_only_comments(span, text)).then(|| self.source.line_at(node.start))
+    }
+
+    /// Whether new lines directly above or below a block become part of it.
+    fn extends(&self, node: Span, offset: usize, text: &str) -> bool {
+        let indent = |line: &str| line.len() - line.trim_start().len();
+        let (first, last) =
+            (self.source.whole_line(node.start), self.source.whole_line(node.end.saturating_sub(1)));
+        let lead = self.source.text(Span::new(first.start, node.start));
+        lead.trim_matches([' ', '-']).is_empty()
+            && (first.start..=last.end).contains(&offset)
+            && text
+                .lines()
+                .find(|line| !is_comment_or_blank(line))
+                .is_some_and(|line| indent(line) >= indent(&lead))
+    }
+
+    fn edits_only_comments(&self, span: Span, text: &str) -> bool {
+        let lead = self.source.text(Span::new(self.source.whole_line(span.start).start, span.start));
+        let is_comment = |text: &str| text.lines().all(is_comment_or_blank);
+        [&*self.source.text(span), text].iter().all(|text| is_comment(&format!("{lead}{text}")))
+    }
+}
+
+fn is_comment_or_blank(line: &str) -> bool {
+    line.trim_start().chars().next().is_none_or(|first| first == '#')
+}
+
+fn find(source: &Source, read: impl FnOnce(&Parsed<'_>) -> Vec<Span>) -> Vec<Span> {
+    if !source.bytes().contains(&b'&') || !source.bytes().contains(&b'*') {
+        return Vec::new();
+    }
+    with_tree(source, |_, parsed| read(parsed)).unwrap_or_default()
+}

@@ -1,0 +1,29 @@
+//! Recognises YAML by its content.
+
+use crate::base::source::{Source, to_utf8};
+
+/// Whether a text without a file extension, such as standard input, is YAML. Flat `key: value` lines alone are
+/// also valid properties, so it needs a document marker, a Kubernetes resource or a nested block.
+pub(crate) fn is_unnamed_yaml(source: &Source) -> bool {
+    if source.file_name().contains('.') {
+        return false;
+    }
+    let bytes = to_utf8(source.bytes());
+    let text = String::from_utf8_lossy(&bytes);
+    let lines = text.trim_start_matches('\u{feff}').lines();
+    let lines = lines.map(|line| line.split('#').next().unwrap_or_default().trim_end());
+    let (mut has_structure, mut opens_block) = (false, false);
+    for line in lines.filter(|line| !line.is_empty()) {
+        if line.starts_with("apiVersion:") {
+            return true;
+        }
+        let is_nested = line.starts_with([' ', '-']);
+        let (key, value) = line.split_once(':').unwrap_or((line, line));
+        if !is_nested && key.contains('=') {
+            return false;
+        }
+        has_structure |= line == "---" || opens_block && is_nested;
+        opens_block = !key.contains(' ') && (value.is_empty() || value.starts_with(" &"));
+    }
+    has_structure
+}

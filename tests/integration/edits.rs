@@ -1,0 +1,169 @@
+//! An edit changes only its setting.
+
+use crate::project::{PRODUCER, Project, Run};
+
+const FIX: &str = "--client 3.9.1 --fix --unsafe-fixes";
+const SSL_IN_PROD: (&str, &str) =
+    ("ackward.toml", "[[require]]\nprofiles = ['prod']\nsettings = { 'security.protocol' = 'SSL' }\n");
+const PLAINTEXT: &str =
+    "spring:\n  kafka:\n    security.protocol: PLAINTEXT\n    producer:\n      acks: all\n";
+
+#[track_caller]
+fn assert_unchanged(files: &[(&str, &str)], command: &str) -> Run {
+    let project = Project::with(files);
+    let run = project.run_line(command);
+    for (name, text) in files {
+        assert_eq!(project.read(name), *text);
+    }
+    run
+}
+
+#[test]
+fn an_anchor_that_another_key_uses_is_not_edited() {
+    for text in [
+        "app.workers: &one 1\napp.shards: *one\nspring.kafka.producer.acks: *one\n",
+        "spring.kafka.producer.acks: &one '1'\napp.shards: [*one]\n",
+        "app: &shared\n  acks: 1\nspring.kafka.producer:\n  <<: *shared\n",
+    ] {
+        let indented = text.trim_end().replace('\n', "\n    ");
+        let map = format!("apiVersion: v1\nkind: ConfigMap\ndata:\n  application.yml: |\n    {indented}\n");
+        for file in [("application.yml", text), ("map.yml", &map)] {
+            assert_eq!(assert_unchanged(&[file], &format!("{FIX} --require acks-all")).status, 1, "{file:?}");
+        }
+    }
+}
+
+#[test]
+fn a_key_is_not_added_to_a_shared_block() {
+    for variable in ["CONNECT_BOOTSTRAP_SERVERS: b:9092", "- CONNECT_BOOTSTRAP_SERVERS=b:9092"] {
+        let own = format!(
+            "services:\n  a:\n    image: confluentinc/cp-kafka-connect:7.9.1\n    environment: &env\n      {variable}\n"
+        );
+        let command = format!("{FIX} --require read-committed");
+        let project = Project::with(&[("compose.yml", &own)]);
+        project.run_line(&command);
+        assert!(project.read("compose.yml").contains("read_committed"));
+        assert_unchanged(
+            &[("compose.yml", &format!("{own}  b:\n    image: other\n    environment: *env\n"))],
+            &command,
+        );
+    }
+}
+
+#[test]
+fn other_fixes_and_comments_are_written_beside_an_anchor() {
+    let text = "spring.kafka.producer: &shared\n  retries: 5\n  acks: 1\napp: *shared\n\
+                spring.kafka.consumer.isolation-level: read_uncommitted\n";
+    let project = Project::with(&[("application.yml", text)]);
+    assert_eq!(project.run_line(&format!("{FIX} --require read-committed")).status, 1);
+    assert_eq!(project.read("application.yml"), text.replace("uncommitted", "committed"));
+    assert_eq!(project.run_line("--client 3.9.1 --add-suppressions=metrics").status, 0);
+}
+
+#[test]
+fn the_window_does_not_edit_an_anchor_that_another_key_uses() {
+    let own = "spring.kafka.producer:\n  transaction-id-prefix: tx-\n  properties:\n    \
+               transaction.timeout.ms: &limit 60000\n";
+    let command = "txn-window . --commit-interval 30s --commit-latency 12s --restart 180s --fix";
+    let project = Project::with(&[("application.yml", own)]);
+    project.run_line(command);
+    assert_eq!(project.read("application.yml"), own.replace("60000", "450000"));
+    let shared = format!("{own}    request.timeout.ms: *limit\n");
+    assert_ne!(assert_unchanged(&[("application.yml", &shared)], command).status, 0);
+}
+
+#[test]
+fn a_requirement_for_a_profile_is_written_to_that_profile() {
+    let prod = "spring:\n  kafka:\n    bootstrap-servers: prod:9093\n";
+    let section = format!("{PLAINTEXT}---\n{prod}  config.activate.on-profile: prod\n");
+    let quarkus = "mp.messaging.outgoing.a.connector=smallrye-kafka\nkafka.security.protocol=PLAINTEXT\n\
+                   %prod.kafka.bootstrap.servers=prod:9093\n";
+    for files in [
+        &[SSL_IN_PROD, ("application.yml", PLAINTEXT), ("application-prod.yml", prod)][..],
+        &[SSL_IN_PROD, ("application.yml", &section)],
+        &[SSL_IN_PROD, ("application.properties", quarkus)],
+    ] {
+        let project = Project::with(files);
+        let run = project.run_line(&format!("{FIX} --fail-on error"));
+        assert_eq!(run.status, 0, "{}{}", run.out, run.err);
+        let dev = project.run_line("effective . --profile dev").out;
+        assert!(dev.contains("PLAINTEXT") && !dev.contains("SSL"), "{dev}");
+    }
+}
+
+#[test]
+fn the_settings_of_all_profiles_are_not_edited_for_one() {
+    for base in [PLAINTEXT, "spring:\n  kafka:\n    producer:\n      acks: all\n"] {
+        let run = assert_unchanged(&[SSL_IN_PROD, ("application.yml", base)], FIX);
+        assert!(
+            run.status == 1 && run.out.contains("set security.protocol=SSL under profile prod"),
+            "{}",
+            run.out
+        );
+    }
+    let idempotence = "spring.kafka.producer.properties.enable.idempotence";
+    let (base, prod) =
+        (format!("spring.kafka.producer.acks=1\n{idempotence}=false\n"), format!("{idempotence}=true\n"));
+    let files = [("application.properties", &*base), ("application-prod.properties", &prod)];
+    assert_eq!(assert_unchanged(&files, &format!("{FIX} --select idempotence-without-acks-all")).status, 1);
+}
+
+#[test]
+fn auto_commit_is_disabled_only_in_a_program_that_commits() {
+    let java = r#"import org.apache.kafka.clients.consumer.KafkaConsumer;
+class A { void run() {
+  var p = new java.util.Properties();
+  p.put("group.id", "g");
+  p.put("isolation.level", "read_committed");
+  p.put("enable.auto.commit", "true");
+  var c = new KafkaConsumer<String, String>(p);
+  c.poll(100);
+  CALL;
+} }
+"#;
+    let python = "from confluent_kafka import Consumer\n\
+                  c = Consumer({'group.id': 'g', 'isolation.level': 'read_committed', 'enable.auto.commit': 'true'})\n\
+                  m = c.poll(1)\nCALL\n";
+    for (name, text, call, commits) in [
+        ("A.java", java, "c.commitSync()", true),
+        ("A.java", java, "db.commit()", false),
+        ("A.java", java, "/* c.commitSync() */ log(\"commitSync\")", false),
+        ("a.py", python, "c.commit(m)", true),
+        ("a.py", python, "db.commit()  # c.commit()", false),
+    ] {
+        for flags in ["--fix --unsafe-fixes", "--fix --unsafe-fixes --require manual-commit"] {
+            let project = Project::with(&[(name, &text.replace("CALL", call))]);
+            project.run_line(flags);
+            assert_eq!(project.read(name).contains("false"), commits, "{call} {flags}");
+        }
+    }
+}
+
+#[test]
+fn a_framework_commits_but_a_lone_file_does_not_prove_it() {
+    let command = format!("{FIX} --require manual-commit");
+    let spring = "spring.kafka.consumer.group-id=g\nspring.kafka.consumer.enable-auto-commit=true\n";
+    assert_eq!(Project::with(&[("application.properties", spring)]).run_line(&command).status, 0);
+    assert_eq!(assert_unchanged(&[("consumer.properties", "group.id=g\n")], &command).status, 1);
+}
+
+#[test]
+fn fixes_that_cause_an_error_are_not_written() {
+    let files = [
+        ("ackward.toml", "[[require]]\nsettings = { 'acks' = ['0', '1'] }\n"),
+        ("producer.properties", &format!("{PRODUCER}acks=1\nlinger.mss=5\n")),
+    ];
+    let project = Project::with(&files);
+    let run = project.run_line(FIX);
+    assert_eq!(project.read("producer.properties"), files[1].1.replace("mss", "ms"));
+    assert!(run.status == 1 && run.err.contains("`requirement-not-met`"), "{}", run.err);
+}
+
+#[test]
+fn pins_that_break_a_requirement_get_a_warning() {
+    let project = Project::with(&[("producer.properties", PRODUCER)]);
+    let command = "upgrade --from 2.8.2 --to 3.9.1 --pin --diff";
+    assert!(!project.run_line(command).err.contains("requires"));
+    project.write("ackward.toml", "[[require]]\nguarantees = ['idempotent']\n");
+    assert!(project.run_line(command).err.contains("requires `idempotent`"));
+}
