@@ -46,7 +46,7 @@ pub struct UpgradeArgs {
     #[arg(long)]
     path: bool,
 
-    /// List the releases that provide a guarantee, e.g. idempotent, ordered or acknowledged_by=leader
+    /// List the releases that provide a guarantee, e.g. idempotent, acks-all or acknowledged_by=leader
     #[arg(long, value_name = "GUARANTEE", value_delimiter = ',')]
     want: Vec<Wish>,
 

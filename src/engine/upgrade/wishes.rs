@@ -10,7 +10,7 @@ use super::{
 use crate::{
     base::version::{Version, VersionSet},
     model::effective::Effective,
-    model::resolve::ClientRef,
+    model::resolve::{ClientRef, Guarantee as Required},
 };
 
 /// A guarantee that is wanted, and the answer to it.
@@ -31,16 +31,20 @@ pub struct Granted {
     pub on: VersionSet,
 }
 
-/// `idempotent`, or with an answer `acknowledged_by=leader`; without one the strongest is meant.
+/// A name that `--require` accepts, or one of the JSON output with an optional answer: `acknowledged_by=leader`.
 impl FromStr for Wish {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
+        if let Some(required) = Required::named(text) {
+            return Ok(Self::required(required));
+        }
         let (name, answer) = text.split_once('=').map_or((text, None), |(name, answer)| (name, Some(answer)));
         let name = name.replace('-', "_");
         let Some(guarantee) = Guarantee::ALL.into_iter().find(|guarantee| guarantee.name() == name) else {
             let known = Guarantee::ALL.map(Guarantee::name).join(", ");
-            return Err(format!("unknown guarantee `{name}`; use one of {known}"));
+            let required = Required::ALL.map(Required::name).join(", ");
+            return Err(format!("unknown guarantee `{name}`; use one of {known}, or of {required}"));
         };
         let answers = guarantee.answers();
         let shown = |answer: &Answer| match answer {
@@ -57,17 +61,38 @@ impl FromStr for Wish {
 }
 
 impl Wish {
+    /// This differs from `auto_commit=false`: a timer may commit only the offsets that the application stores.
+    pub(crate) const MANUAL_COMMIT: Self =
+        Self { guarantee: Guarantee::AutoCommit, answer: Answer::Word("manual-commit") };
+
+    const fn required(required: Required) -> Self {
+        let guarantee = match required {
+            Required::AcksAll => Guarantee::AcknowledgedBy,
+            Required::Idempotent => Guarantee::Idempotent,
+            Required::Ordered => Guarantee::Ordered,
+            Required::Transactional => Guarantee::Transactional,
+            Required::ReadCommitted => Guarantee::Reads,
+            Required::ManualCommit => return Self::MANUAL_COMMIT,
+        };
+        Self { guarantee, answer: guarantee.answers()[0] }
+    }
+
+    /// Whether a client provides it. `None` if that is unknown, or does not apply to its role.
+    fn holds(self, client: &Effective<'_>) -> Option<bool> {
+        if self == Self::MANUAL_COMMIT {
+            return Required::ManualCommit.holds(client);
+        }
+        Some(self.guarantee.answer(&client.guarantees)? == self.answer)
+    }
+
     /// The releases from one to another on which it comes true; `None` where the client is none of which that
     /// is asked.
     pub(super) fn granted(self, given: &ClientRef<'_>, from: Version, to: Version) -> Option<Granted> {
         let way = Way::of(given, from, to);
-        let answers = |effective: &Effective<'_>| self.guarantee.answer(&effective.guarantees).is_some();
+        let answers = |effective: &Effective<'_>| self.holds(effective).is_some();
         way.stops().any(|(_, effective)| effective.is_some_and(answers)).then_some(())?;
         let holds = way.stops().filter(|(_, effective)| {
-            may_start(*effective)
-                && effective.is_some_and(|effective| {
-                    self.guarantee.answer(&effective.guarantees) == Some(self.answer)
-                })
+            may_start(*effective) && effective.is_some_and(|effective| self.holds(effective) == Some(true))
         });
         Some(Granted { wish: self, on: holds.map(|(version, _)| version).collect() })
     }

@@ -19,6 +19,8 @@ pub(crate) struct Setting {
     /// The releases on which it reaches the client. `None` means all.
     pub(crate) releases: Option<VersionSet>,
     pub(crate) explicit: Explicit,
+    /// Whether code may leave the key out or set it to null.
+    pub(crate) may_be_absent: bool,
     /// How it differs between the branches of the code that creates the client.
     pub(crate) variation: Option<Variation>,
     /// Who else may read it, in which case its name need not mean anything to this client.
@@ -138,6 +140,7 @@ impl Setting {
             origin,
             releases: None,
             explicit: Explicit::Yes,
+            may_be_absent: false,
             variation: None,
             other_reader: None,
             provenance: None,

@@ -56,6 +56,8 @@ pub(crate) struct Client {
     pub(crate) is_test: bool,
     /// Whether it is known to have started, because it was read from a log.
     pub(crate) has_started: bool,
+    /// The classes in its settings that implement the opposite of their name, as a `…Serializer` that deserializes.
+    pub(crate) misnamed_classes: Vec<String>,
     /// How fixes add a key. `None` if they cannot.
     pub(crate) insertion: Option<Arc<dyn Insertion>>,
     /// Files that affect it without holding one of its settings, such as the one that activates a profile.
@@ -100,6 +102,7 @@ impl Client {
             inference: None,
             is_test: false,
             has_started: false,
+            misnamed_classes: Vec::new(),
             insertion: None,
             depends_on: Vec::new(),
             problems: Vec::new(),

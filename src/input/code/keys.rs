@@ -25,6 +25,11 @@ pub(super) fn is_delivery_key(key: &str) -> bool {
     prefixes.into_iter().any(|prefix| prefix.is_empty() || is_kafka_prefix(prefix))
 }
 
+/// Whether a map's key or a Python keyword is the transactional id.
+pub(super) fn is_transactional_id(key: &str) -> bool {
+    key.ends_with(TRANSACTIONAL_ID) || key == "transactional_id"
+}
+
 /// Whether what precedes a key shows that it is one of Kafka's.
 pub(super) fn is_kafka_prefix(prefix: &str) -> bool {
     const ENDS: [&str; 4] = ["producer.", "consumer.", "properties.", "request.required."];

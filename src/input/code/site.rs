@@ -127,6 +127,8 @@ pub(crate) struct Constant {
 pub(crate) enum RuntimeType {
     Null,
     String,
+    /// An unknown string that may be null, or empty in Go. Only tracked for the transactional id.
+    OptionalString,
     Boolean,
     Short,
     Integer,

@@ -344,7 +344,9 @@ impl<'a> Part<'a> {
 pub(super) fn assignment<'a>(node: &'a Node<'_>) -> Option<(&'a str, Span, &'a str, Span)> {
     let text = node.text().filter(|text| text.len() == node.span.len())?;
     let (key, value) = text.split_once('=')?;
-    let Span { start, end } = node.span;
+    // As in a properties file, the spaces around the key and before the value belong to neither.
+    let (start, end) = (node.span.start + key.len() - key.trim_ascii_start().len(), node.span.end);
+    let (key, value) = (key.trim_ascii(), value.trim_ascii_start());
     Some((key, Span::new(start, start + key.len()), value, Span::new(end - value.len(), end)))
 }
 

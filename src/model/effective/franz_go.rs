@@ -11,7 +11,7 @@ use crate::kafka::{
         AUTO_COMMIT_INTERVAL, AUTO_COMMIT_MARKS, CONSTRUCTOR, CONSUME_PARTITIONS, CONSUMER_GROUP,
         DISABLE_AUTO_COMMIT, DISABLE_IDEMPOTENT_WRITE, ENABLE_AUTO_COMMIT, ENABLE_AUTO_OFFSET_STORE,
         ENABLE_IDEMPOTENCE, FETCH_ISOLATION_LEVEL, GREEDY_AUTO_COMMIT, HEARTBEAT_INTERVAL,
-        MAX_PRODUCE_REQUESTS_INFLIGHT_PER_BROKER as IN_FLIGHT, RECORD_RETRIES, REQUIRED_ACKS,
+        MAX_PRODUCE_REQUESTS_INFLIGHT_PER_BROKER as IN_FLIGHT, MAX_VERSIONS, RECORD_RETRIES, REQUIRED_ACKS,
         SESSION_TIMEOUT, SHARE_GROUP, TRANSACTION_TIMEOUT, TRANSACTIONAL_ID,
     },
 };
@@ -117,17 +117,30 @@ fn require_group(config: &mut Resolution<'_>, key: KeyId) {
     }
 }
 
+/// Whether `MaxVersions` allows the requests of Kafka 0.11, which added producer ids and isolation levels.
+fn allows_0_11(config: &Resolution<'_>) -> Option<bool> {
+    let versions = config.text(MAX_VERSIONS)?;
+    Some(!versions.starts_with("V0_") || versions.starts_with("V0_11"))
+}
+
 fn producer_guarantees(config: &mut Resolution<'_>) -> Guarantees {
-    let idempotent = config.flag(DISABLE_IDEMPOTENT_WRITE).map(|is_disabled| !is_disabled);
+    let mut idempotent = config.flag(DISABLE_IDEMPOTENT_WRITE).map(|is_disabled| !is_disabled);
     if idempotent != Some(true) {
         let value = idempotent.map_or(Value::Unknown, Value::Boolean);
         config.follow(ENABLE_IDEMPOTENCE, value, DISABLE_IDEMPOTENT_WRITE, "DisableIdempotentWrite is set");
+    }
+    let has_producer_id = allows_0_11(config);
+    if idempotent != Some(false) && has_producer_id != Some(true) {
+        idempotent = has_producer_id;
+        let value = idempotent.map_or(Value::Unknown, Value::Boolean);
+        config.follow(ENABLE_IDEMPOTENCE, value, MAX_VERSIONS, "MaxVersions below 0.11 disables idempotence");
     }
     // Whether the first attempt counts as a retry differs between releases.
     let never_retries = config.integer(RECORD_RETRIES).filter(|retries| *retries > 1).map(|_| false);
     let one_at_a_time = config.integer(IN_FLIGHT).map(|count| count == 1);
     let transactional =
         Some(config.is_set(TRANSACTIONAL_ID)).filter(|_| config.text(TRANSACTIONAL_ID) != Some(""));
+    let transactional = if transactional == Some(true) { has_producer_id } else { transactional };
     let guarantees = go::producer_guarantees(config, REQUIRED_ACKS, idempotent, never_retries, one_at_a_time);
     Guarantees { transactional, ..guarantees }
 }
@@ -156,6 +169,10 @@ fn consumer_guarantees(config: &mut Resolution<'_>) -> Guarantees {
     };
     if auto_commit != Some(false) {
         config.follow(ENABLE_AUTO_OFFSET_STORE, stores, cause, because);
+    }
+    if config.text(FETCH_ISOLATION_LEVEL) != Some("read_uncommitted") && allows_0_11(config) != Some(true) {
+        let level = allows_0_11(config).map_or(Value::Unknown, |_| Value::Text("read_uncommitted".into()));
+        config.replace(FETCH_ISOLATION_LEVEL, level, "MaxVersions below 0.11 sends no isolation level");
     }
     Guarantees { auto_commit, reads: go::reads(config, FETCH_ISOLATION_LEVEL), ..Guarantees::default() }
 }

@@ -89,6 +89,9 @@ impl Setting<'_> {
     /// The `because` of a value that no entry sets, and that an open layer may set.
     pub(crate) const NOT_READ: &'static str = "may be set in configuration that was not read";
 
+    /// The `because` of a transactional id that code may not supply, and of the values that follow from it.
+    pub(crate) const OPTIONAL_ID: &'static str = "the transactional id may be missing at run time";
+
     /// Whether the value is unknown because the client was only partly read.
     pub(crate) fn is_unread(&self) -> bool {
         self.because == Some(Self::NOT_READ)

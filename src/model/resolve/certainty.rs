@@ -1,8 +1,12 @@
-//! Withdraws the values, guarantees and start-up failures that an open layer could change.
+//! Withdraws the values, guarantees and start-up failures that unread settings or a missing id could change.
 
+use super::template::Template;
 use crate::{
     base::sort::sorted_unique,
-    input::{client::Client, document::Document},
+    input::{
+        client::{self, Client, Explicit},
+        document::Document,
+    },
     kafka::{KeyId, Role, Value, key},
     model::effective::{Acknowledged, By, Certainty, Effective, Guarantees, Reason, Refusal, Setting},
 };
@@ -10,16 +14,53 @@ use crate::{
 /// The keys that can turn idempotence on.
 const ENABLE_IDEMPOTENCE: [KeyId; 2] = [key::ENABLE_IDEMPOTENCE, key::TRANSACTIONAL_ID];
 
-/// Reduces `effective` to what holds whatever the client's open layers set.
+const TEMPLATE: &str = "a template decides which lines apply";
+
+/// Reduces `effective` to what also holds `without` its transactional id.
+pub(super) fn allow_for_missing_id(
+    effective: &mut Effective<'_>,
+    without: &Effective<'_>,
+    id: &client::Setting,
+) {
+    for setting in &mut effective.settings {
+        if without.value(setting.definition.key).map(Value::to_string) != Some(setting.value.to_string()) {
+            (setting.value, setting.declared) = (Value::Unknown, None);
+            setting.because = Some(Setting::OPTIONAL_ID);
+        }
+    }
+    // The Java client rejects a conflicting setting whenever its map has the key, even with a null value.
+    if id.explicit == Explicit::Conditional {
+        for refusal in &mut effective.refusals {
+            refusal.certain &= without
+                .refusals
+                .iter()
+                .any(|other| (other.reason, other.key) == (refusal.reason, refusal.key));
+        }
+    }
+    let (own, other) = (&mut effective.guarantees, without.guarantees);
+    own.idempotent.take_if(|own| other.idempotent != Some(*own));
+    own.transactional.take_if(|own| other.transactional != Some(*own));
+    own.ordered.take_if(|own| other.ordered != Some(*own));
+    own.acknowledged_by.take_if(|own| other.acknowledged_by != Some(*own));
+    own.duplicates_on_retry.take_if(|own| other.duplicates_on_retry != Some(*own));
+}
+
+/// Reduces `effective` to what holds whatever the client's open layers and its template set.
 ///
 /// `prefixes` are those under which the client takes a key, from the lowest priority to the highest.
 pub(super) fn apply_open_layers<'a>(
     effective: &mut Effective<'a>,
     document: &Document,
-    client: &'a Client,
+    client: Option<&'a Client>,
+    template: Option<&Template<'_>>,
     prefixes: &[String],
 ) {
-    effective.open_reasons = sorted_unique(client.open_reasons());
+    let reasons = client.into_iter().flat_map(Client::open_reasons);
+    effective.open_reasons = sorted_unique(reasons.chain(template.map(|_| TEMPLATE)));
+    let may_override = |key: &str| {
+        template.is_some_and(|template| template.may_decide(key))
+            || client.is_some_and(|client| client.may_override(key))
+    };
     for setting in &mut effective.settings {
         let name = setting.definition.key.name();
         let own = setting.entry().and_then(|entry| document.entries_from(entry).next());
@@ -27,7 +68,7 @@ pub(super) fn apply_open_layers<'a>(
         let names = prefixes.iter().rev().map(|prefix| format!("{prefix}{name}"));
         // In a plain client, the entry already is the winner among its prefixes and aliases.
         let mut stronger = names.take_while(|name| prefixes.len() > 1 && Some(name.as_str()) != own);
-        if !client.may_override(own.unwrap_or(name)) && !stronger.any(|name| client.may_override(&name)) {
+        if !may_override(own.unwrap_or(name)) && !stronger.any(|name| may_override(&name)) {
             continue;
         }
         effective.overridable.push(setting.clone());
@@ -48,7 +89,7 @@ pub(super) fn apply_open_layers<'a>(
         }
     }
     effective.guarantees = certain_guarantees(effective);
-    if !client.has_started {
+    if client.is_none_or(|client| !client.has_started) {
         effective.refusals.push(Refusal { certain: false, ..Refusal::without_key(Reason::Placeholder, "") });
     }
 }

@@ -1,10 +1,10 @@
 //! The configuration of a client or a framework, which can be resolved on any release.
 
-use super::{certainty, client::ResolvedClient, settings::ClientSettings, startup};
+use super::{certainty, client::ResolvedClient, settings::ClientSettings, startup, template::Template};
 use crate::{
     base::version::Version,
     input::{client::Client, document::Document},
-    kafka::Role,
+    kafka::{Role, Value, key},
     model::{
         classify::{Classification, classify_as},
         effective::{By, Effective, Reason, Written},
@@ -30,6 +30,7 @@ pub struct ClientConfig<'a> {
     /// The connector's name, if the file has several.
     connector: Option<&'a str>,
     complete: bool,
+    template: Option<Template<'a>>,
     parse_failure: Option<(Reason, &'static str)>,
 }
 
@@ -43,6 +44,7 @@ impl<'a> ClientConfig<'a> {
                 continue;
             }
             let connector = document.last("name").filter(|_| has_several).map(|entry| entry.value);
+            let template = Template::of(document);
             let parse_failure = startup::parse_failure(document);
             let complete = complete || document.client().is_some_and(|client| client.is_complete);
             // No key of a UTF-16 file reaches a client.
@@ -60,6 +62,7 @@ impl<'a> ClientConfig<'a> {
                     flow,
                     connector,
                     complete,
+                    template: template.clone(),
                     parse_failure,
                 }));
             }
@@ -76,7 +79,7 @@ impl<'a> ClientConfig<'a> {
     pub(crate) fn resolve(&self, version: Version) -> Vec<ResolvedClient<'_>> {
         let mut clients = self.resolve_visible(None, version);
         for client in &mut clients {
-            self.apply_open_layers(client);
+            self.withdraw_uncertain(client);
         }
         clients
     }
@@ -84,7 +87,7 @@ impl<'a> ClientConfig<'a> {
     /// The effective values of one of its clients. `None` if the release has no such client.
     pub fn one(&self, inner: Option<InnerName<'_>>, version: Version) -> Option<Effective<'_>> {
         let mut client = self.resolve_visible(inner, version).pop()?;
-        self.apply_open_layers(&mut client);
+        self.withdraw_uncertain(&mut client);
         Some(client.effective)
     }
 
@@ -131,12 +134,28 @@ impl<'a> ClientConfig<'a> {
         effective
     }
 
-    fn apply_open_layers(&self, resolved: &mut ResolvedClient<'_>) {
+    fn withdraw_uncertain(&self, resolved: &mut ResolvedClient<'_>) {
         let document = resolved.document;
+        if resolved.effective.value(key::TRANSACTIONAL_ID) == Some(&Value::Unknown)
+            && let Some(entry) = resolved.entry(key::TRANSACTIONAL_ID)
+            && let Some(id) = entry.setting().filter(|id| id.may_be_absent)
+        {
+            let without = self.with(&[], &[entry.index], "");
+            for other in without.resolve_visible(resolved.inner, resolved.effective.version) {
+                certainty::allow_for_missing_id(&mut resolved.effective, &other.effective, id);
+            }
+        }
         let clients = [document.client(), document.worker().and_then(Document::client)];
-        if let Some(client) = clients.into_iter().flatten().find(|client| client.is_open()) {
+        let client = clients.into_iter().flatten().find(|client| client.is_open());
+        if client.is_some() || self.template.is_some() {
             let prefixes = self.prefixes(resolved.inner, resolved.effective.version);
-            certainty::apply_open_layers(&mut resolved.effective, document, client, &prefixes);
+            certainty::apply_open_layers(
+                &mut resolved.effective,
+                document,
+                client,
+                self.template.as_ref(),
+                &prefixes,
+            );
         }
     }
 
@@ -185,6 +204,7 @@ impl<'a> ClientConfig<'a> {
             flow,
             connector,
             complete,
+            template: self.template.clone(),
             parse_failure,
         }
     }

@@ -1,8 +1,7 @@
 //! The guarantees that users can list and require, and the settings that decide them.
 
-use super::client::ResolvedClient;
+use super::{client::ResolvedClient, startup::parse_failure};
 use crate::{
-    input::document::Entry,
     kafka::{KeyId, Role, Value, family::property, key},
     model::effective::{Acknowledged, By, Certainty, Effective, Origin, Reads, Setting, Verdict},
 };
@@ -142,23 +141,13 @@ impl ResolvedClient<'_> {
         self.inner.is_none_or(|inner| !INTERNAL.iter().any(|purpose| inner.name.contains(purpose)))
     }
 
-    /// Why the lines that were read may not be those that the client gets.
-    fn doubt_about_file(&self) -> Option<&'static str> {
-        let is_conditional =
-            |entry: Entry<'_>| ["{%", "{{", "<%", "%{"].iter().any(|tag| entry.key.starts_with(tag));
-        if self.document.is_broken_off() || self.document.malformed().is_some() {
-            Some("the file has a syntax error")
-        } else {
-            self.document.entries().any(is_conditional).then_some("a template decides which lines apply")
-        }
-    }
-
     /// An answer that one setting decides.
     pub(crate) fn answer_about(&self, key: KeyId, holds: Option<bool>) -> Answer {
         let setting = self.effective.setting(key);
         let entry = setting.and_then(Setting::entry);
         let fails = holds == Some(true) && self.effective.construction().verdict == Verdict::Refuses;
-        if let Some(because) = self.doubt_about_file().or(fails.then_some("the client fails to start")) {
+        let syntax_error = parse_failure(self.document).map(|_| "the file has a syntax error");
+        if let Some(because) = syntax_error.or(fails.then_some("the client fails to start")) {
             return Answer { holds: None, key, entry: None, because: because.into() };
         }
         let because = setting.map_or_else(
@@ -196,7 +185,11 @@ fn describe(setting: &Setting<'_>, client: &Effective<'_>, is_decided: bool) -> 
             format!("{name} may be set elsewhere ({})", client.open_reasons.join("; "))
         }
         (Certainty::Unknown, _, Some(Setting::SET_AT_RUN_TIME)) => format!("{name} is set at run time"),
-        (Certainty::Unknown, _, Some(because)) if client.version.family().is_go() => because.into(),
+        (Certainty::Unknown, _, Some(because))
+            if because == Setting::OPTIONAL_ID || client.version.family().is_go() =>
+        {
+            because.into()
+        }
         (Certainty::Unknown, ..) => format!("the value of {name} is invalid or unknown"),
         (_, Some(By::Framework { because, .. }), _) => format!("{name}={value} ({because})"),
         (_, _, Some(because)) if client.version.family().is_go() => format!("{name}={value} ({because})"),

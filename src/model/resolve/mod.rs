@@ -16,6 +16,7 @@ mod guarantee;
 mod pairing;
 mod settings;
 mod startup;
+mod template;
 
 pub(crate) use client::{OverriddenValue, ResolvedClient, overridden_values};
 pub use client_ref::ClientRef;
@@ -25,3 +26,4 @@ pub(crate) use pairing::Closeness;
 pub(crate) use settings::ClientSettings;
 pub use settings::settings_on_release;
 pub(crate) use startup::fatal_problem;
+pub(crate) use template::has_template_directive;

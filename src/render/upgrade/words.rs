@@ -7,7 +7,7 @@ use crate::{
     analysis::rule::rule_about,
     engine::upgrade::{
         Answer, Comparison, Fate, Granted, Guarantee, GuaranteeChange, KeyChange, Need, Turn, Upgraded,
-        ValueChange, acts_by, tells,
+        ValueChange, Wish, acts_by, tells,
     },
     kafka::key,
     model::effective::{Effective, Refusal, Verdict},
@@ -95,6 +95,7 @@ fn answers<'a>(client: &'a Upgraded<'_>) -> impl Iterator<Item = Line> + 'a {
     let granted = client.granted.iter().map(|Granted { wish, on }| {
         let wish = match wish.answer {
             Answer::Is(yes) => format!("{}={yes}", wish.guarantee.name()),
+            Answer::Word(word) if *wish == Wish::MANUAL_COMMIT => word.to_owned(),
             Answer::Word(word) => format!("{}={word}", wish.guarantee.name()),
         };
         let what = match on.iter().next() {

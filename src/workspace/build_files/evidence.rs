@@ -19,6 +19,8 @@ pub enum Kind {
     Clients,
     /// Another artifact of Kafka, which brings the clients of its own release along.
     Kafka,
+    /// An artifact of Kafka under another group. It may also be an unrelated library of the same name.
+    Fork,
     /// A framework that brings kafka-clients along, or manages its version.
     Library(&'static Library),
 }
@@ -30,6 +32,8 @@ impl Kind {
             Some(Self::Clients)
         } else if libraries::is_of_kafka(group, artifact) {
             Some(Self::Kafka)
+        } else if libraries::may_be_fork(group, artifact) {
+            Some(Self::Fork)
         } else {
             Library::of(group, artifact).map(Self::Library)
         }
@@ -91,6 +95,7 @@ impl Evidence {
         let version = version.trim_end_matches("!!").rsplit("!!").next().unwrap_or_default();
         let (reading, note, how) = match kind {
             Kind::Clients | Kind::Kafka => (reading::read(version), None, format!("{name} is {version}")),
+            Kind::Fork => (reading::read_fork(version), None, format!("{name} is {version}")),
             Kind::Library(library) => match library.brings(version) {
                 Ok(Brought { release, note }) => (
                     reading::read(release),
@@ -129,7 +134,7 @@ impl Evidence {
             note: note.or(own),
             how,
             version: written,
-            is_guess: false,
+            is_guess: matches!(kind, Kind::Fork) && says != Says::Unclear,
             framework,
             upper_bound,
         }

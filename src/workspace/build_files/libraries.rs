@@ -170,6 +170,12 @@ pub(super) fn is_of_kafka(group: &str, artifact: &str) -> bool {
             || artifact.starts_with("kafka-server"))
 }
 
+/// Whether an artifact outside Kafka's group is named like a fork of it.
+pub(super) fn may_be_fork(group: &str, artifact: &str) -> bool {
+    matches!(artifact, CLIENTS | "org.apache.servicemix.bundles.kafka-clients")
+        || group == "com.linkedin.kafka" && is_of_kafka(KAFKA_GROUP, artifact)
+}
+
 /// Whether kafka-clients is a direct dependency of a known artifact. For the others, the path may be longer.
 pub(super) fn depends_directly(group: &str, artifact: &str) -> bool {
     match Library::of(group, artifact) {

@@ -40,6 +40,22 @@ pub(super) fn read(text: &str) -> Reading {
     exact(text)
 }
 
+/// Reads the version of a fork, which adds its own suffix to a release: `2.0.0.37`, `2.8.1-acme`.
+pub(super) fn read_fork(text: &str) -> Reading {
+    const QUALIFIERS: [&str; 7] = ["alpha", "beta", "final", "m", "rc", "release", "snapshot"];
+    let is_base = |release: &&Version| {
+        let suffix =
+            text.strip_prefix(&release.to_string()).and_then(|rest| rest.strip_prefix(['.', '-', '_']));
+        suffix.is_some_and(|suffix| {
+            !QUALIFIERS.contains(&suffix.to_lowercase().trim_matches(|c: char| !c.is_alphabetic()))
+        })
+    };
+    match RELEASES.iter().find(is_base) {
+        Some(base) => Reading::Releases(VersionSet::one(*base), Some(format!("read as a fork of {base}"))),
+        None => Reading::Unclear("not Apache Kafka's artifact".into()),
+    }
+}
+
 /// `3.9.1`, `3.7.0.redhat-00007`, `3.4.1.7.1.9.0-387`: as many numbers as a release has.
 fn exact(text: &str) -> Reading {
     let numbers: Vec<&str> = text.split(['.', '-', '_']).take_while(|part| is_number(part)).collect();

@@ -69,6 +69,7 @@ def keys(release: str) -> dict[str, Row]:
             row["name"]: row
             for row in csv.DictReader(table, delimiter="\t")
             if "derived" not in row["flags"]
+            and row["name"] != "MaxVersions"  # Its value is an object, which cannot be read back as text.
             and version(row["from"]) <= version(release)
             and (row["to"] == "newest" or version(release) <= version(row["to"]))
         }

@@ -1,6 +1,9 @@
 //! The inventory of guarantees, requirements, and guarantees that a change loses.
 
+mod build_releases;
 mod changes;
+mod code_values;
+mod file_values;
 mod inventory;
 mod requirements;
 
@@ -15,6 +18,20 @@ const JAVA: &str = "import java.util.*;\nimport org.apache.kafka.clients.produce
 
 const TEMPLATE: &str = "kind: ConfigMap\ndata:\n{{- if .Values.x }}\n{{ include \"a\" . }}: {{ x }}\n  \
                         bootstrap.servers: {{ .Values.b }}\n  acks: [\n{{- end }}\n";
+
+/// The cells of some guarantees in each row: `yes/no, unknown/no`.
+fn cells(project: &Project, flags: &str, names: &[&str]) -> String {
+    let report = project.json(format!("guarantees {flags}").trim_end());
+    let rows = report["clients"].as_array().unwrap().iter().map(|client| {
+        let cells = names.iter().filter_map(|name| client["guarantees"].get(name));
+        let words =
+            cells.map(|cell| cell.as_bool().map_or("unknown", |holds| if holds { "yes" } else { "no" }));
+        words.collect::<Vec<_>>().join("/")
+    });
+    let mut rows: Vec<_> = rows.filter(|row| !row.is_empty()).collect();
+    rows.sort();
+    rows.join(", ")
+}
 
 fn pom(release: &str) -> String {
     format!(

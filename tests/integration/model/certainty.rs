@@ -134,6 +134,33 @@ proptest! {
 }
 
 #[test]
+fn commands_agree_on_templates() {
+    for (lines, is_conditional) in [
+        ("{% if fast %}\nacks=1\n{% else %}\nacks=all\n{% endif %}", true),
+        ("{{- if .Values.safe }}\nacks=all\n{{- end }}", true),
+        ("<% if @safe %>\nenable.idempotence=true\n<% end %>", true),
+        ("%{ if safe }\nacks=all\n%{ endif }", true),
+        ("client.id={{ name }}\nacks=all", false),
+    ] {
+        let project =
+            Project::repository(&[("producer.properties", &format!("bootstrap.servers=k:1\n{lines}\n"))]);
+        let expected = if is_conditional { Value::Null } else { Value::Bool(true) };
+        for report in [
+            &project.json("guarantees --client 3.9.1"),
+            &project.json("effective --client 3.9.1")["files"][0],
+        ] {
+            assert_eq!(report["clients"][0]["guarantees"]["idempotent"], expected, "{lines}");
+        }
+        for command in ["upgrade", "diff"] {
+            let report = project.json(&format!("{command} . --from 2.8.2 --to 3.9.1"));
+            assert_eq!(report["files"][0]["guarantees"][0].is_null(), is_conditional, "{command} {lines}");
+        }
+        let simulation = project.json("simulate --client 3.9.1 --fault lost-ack");
+        assert_eq!(simulation["runs"][0]["copies"].is_null(), is_conditional, "{lines}");
+    }
+}
+
+#[test]
 fn no_command_shows_a_default_for_a_partly_read_client() {
     let producer =
         Producer { below: vec![("transactional.id", "a")], above: Vec::new(), arguments: Vec::new() };

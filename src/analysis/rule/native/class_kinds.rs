@@ -27,6 +27,7 @@ pub(super) fn check_class_kinds(cx: &ClientContext<'_>) -> impl Iterator<Item = 
     // Code may pass the interceptors of a shared file to only one of its clients.
     let is_shared = cx.own.file.role == Role::Shared;
     let slots = slots.into_iter().filter(move |(key, _)| !is_shared || *key != key::INTERCEPTOR_CLASSES);
+    let misnamed = cx.own.file.document.client().map_or(&[][..], |client| &client.misnamed_classes);
     slots.filter_map(move |(key, (wanted, description))| {
         let classes = match client.value(key)? {
             Value::Text(class) => vec![java_trim(class)],
@@ -34,7 +35,9 @@ pub(super) fn check_class_kinds(cx: &ClientContext<'_>) -> impl Iterator<Item = 
             _ => return None,
         };
         let is_third_party = |class: &&str| {
-            class_named(class, client.version).is_none() && missing_class(class, client.version).is_none()
+            class_named(class, client.version).is_none()
+                && missing_class(class, client.version).is_none()
+                && misnamed.iter().all(|own| own != class)
         };
         classes.into_iter().filter(is_third_party).find_map(|class| {
             let stem = KINDS

@@ -13,14 +13,14 @@ use crate::{
     },
     input::document::{Document, Entry, Syntax},
     kafka::Role,
+    model::resolve::has_template_directive,
 };
 
 /// Reports each entry that overwrites an earlier one, if Kafka reads its key.
 pub(super) fn check_duplicate_keys(cx: &mut FileContext<'_>) {
     let file = cx.file;
     // A template contains every branch of a condition, but only one remains.
-    let is_directive = |entry: Entry<'_>| ["{%", "<%", "{{"].iter().any(|open| entry.key.starts_with(open));
-    if file.document.entries().any(is_directive) {
+    if has_template_directive(file.document) {
         return;
     }
     let is_read = |entry: &Entry<'_>| {

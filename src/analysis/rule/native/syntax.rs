@@ -122,7 +122,8 @@ const fn rule_of(kind: &SyntaxKind) -> Option<(FileRule, Variant)> {
 
 /// Whether a comment takes the place of a value: `topic.prefix: # TODO`.
 fn is_to_be_filled_in(document: &Document, problem: &SyntaxProblem) -> bool {
-    let rest = document.source().bytes().get(problem.span.end..).unwrap_or_default();
+    let (source, span) = document.locate(problem.span);
+    let rest = source.bytes().get(span.end..).unwrap_or_default();
     let next = rest.iter().find(|byte| !matches!(byte, b':' | b' ' | b'\t'));
     matches!(problem.kind, SyntaxKind::Null { .. }) && next == Some(&b'#')
 }
@@ -188,7 +189,7 @@ fn describe(document: &Document, problem: &SyntaxProblem, entry: Option<Entry<'_
         SyntaxKind::InvisibleCharacter { character } => *character,
         _ => {
             let key = entry.map_or("", |entry| entry.key);
-            return (Argument::Part, shown(key, &document.source().text(problem.span)));
+            return (Argument::Part, shown(key, &document.text(problem.span)));
         }
     };
     let name = match character {

@@ -13,7 +13,7 @@ use super::{
     flink::{self, EmbeddedSql},
     imports::imports_client_library,
     layers::Stacker,
-    libraries, problems, references,
+    libraries, plugins, problems, references,
     scan::{Scanned, scan},
     typed, unattached,
     variation::Variations,
@@ -117,6 +117,7 @@ pub(super) fn module_clients(root: &Path, files: &Files) -> Arc<ModuleClients> {
         usage.doubt_kafka_properties(&mut scanned);
         let mut assembly = assemble_module(&module, &scanned, &usage, &dependents);
         usage.own_properties.mark(&mut assembly.clients);
+        plugins::note_misnamed_classes(&mut assembly.clients, root, files);
         ModuleClients { assembly, usage }
     })
 }
@@ -177,6 +178,9 @@ fn assemble_module(
             && !usage.customized.contains(&code.target.role);
         if !client.is_test {
             client.layers.extend(usage.unseen_changes(code, module).map(Layer::open));
+        }
+        if client.uses_application {
+            usage.add_plugin_keys(&mut client);
         }
         references::mark_shared_settings(&mut client, code, &outside_tests, module);
         assembly.gaps.extend(

@@ -8,13 +8,14 @@ use super::{
 use crate::{
     input::application::{Application, Scenario},
     input::camel::has_endpoint_with_delivery_option,
+    input::client::{Client, Layer, Setting, Value},
     input::code::{
         ir::{Class, Expr, Kind, Modifiers, Name, simple_name},
         jvm::{ALPAKKA, CHANGE_FACTORY, DERIVE_SETTINGS, FS2, SPRING},
         module::Module,
-        site::{CodeClient, OpenReason, Step, Write},
+        site::{CodeClient, OpenReason, Step, Write, is_known},
     },
-    kafka::Role,
+    kafka::{KeyId, Role},
 };
 
 #[derive(Default)]
@@ -29,8 +30,8 @@ pub(super) struct FrameworkUsage {
     pub updated: Vec<Role>,
     /// The roles for which code derives fs2-kafka, Alpakka or Pekko settings from ones that were not followed.
     pub derived: Vec<Role>,
-    /// Why the values of Spring Boot's `KafkaProperties` may differ from the application's files.
-    pub properties_doubt: Option<OpenReason>,
+    /// The writes to Spring Boot's `KafkaProperties`, each with its key if that is known to be none of Kafka's.
+    property_writes: Vec<Option<String>>,
     pub micronaut: Annotations,
     pub uses_kafka_properties: bool,
     /// The roles that code uses through `KafkaTemplate` or `@KafkaListener`.
@@ -70,8 +71,9 @@ impl FrameworkUsage {
             usage.derived.extend(derived.flat_map(|(_, roles)| roles));
         }
         usage.customized.extend(&usage.updated);
-        let is_changed = usage.uses_kafka_properties && changes_kafka_properties(module);
-        usage.properties_doubt = is_changed.then_some(OpenReason::ChangedProperties);
+        if usage.uses_kafka_properties {
+            usage.property_writes = kafka_properties_writes(module);
+        }
         let units =
             scanned.iter().filter(|scanned| !scanned.file.is_test).filter_map(|scanned| scanned.file.unit());
         usage.replaced =
@@ -80,10 +82,26 @@ impl FrameworkUsage {
         usage
     }
 
+    /// Why the values of `KafkaProperties` may differ from the application's files. Any key may matter to Streams.
+    pub(super) fn properties_doubt(&self, is_streams: bool) -> Option<OpenReason> {
+        self.property_writes
+            .iter()
+            .any(|key| is_streams || key.is_none())
+            .then_some(OpenReason::ChangedProperties)
+    }
+
+    /// Adds the keys for serializers and other plugins that code puts into `KafkaProperties`.
+    pub(super) fn add_plugin_keys(&self, client: &mut Client) {
+        for key in self.property_writes.iter().flatten() {
+            let setting = Setting::framework(key, Value::Unknown, OpenReason::ChangedProperties.describe());
+            client.layers.insert(0, Layer::new([setting]));
+        }
+    }
+
     /// Makes what clients get from `KafkaProperties` uncertain, if code changes that bean.
     pub(super) fn doubt_kafka_properties(&self, scanned: &mut [Scanned<'_>]) {
-        let Some(reason) = self.properties_doubt else { return };
         for client in scanned.iter_mut().flat_map(|one| &mut one.evaluation.clients) {
+            let Some(reason) = self.properties_doubt(client.target.role == Role::Streams) else { continue };
             if let Some(last) = client.steps.iter().rposition(|step| matches!(step, Step::Application(..))) {
                 client.steps.insert(last + 1, Step::Open(reason, client.site.clone()));
             }
@@ -208,8 +226,8 @@ fn constructed_class(value: &Expr) -> Option<&Name> {
     }
 }
 
-/// Whether a file that uses Spring Boot's `KafkaProperties` writes to something like one of its parts.
-fn changes_kafka_properties(module: &Module<'_>) -> bool {
+/// The writes to something like a part of Spring Boot's `KafkaProperties`, in the files that use that class.
+fn kafka_properties_writes(module: &Module<'_>) -> Vec<Option<String>> {
     const PARTS: [&str; 6] =
         ["consumer", "getConsumer", "getProducer", "getProperties", "producer", "properties"];
     const SETTERS: [&str; 3] = ["setAcks", "setEnableAutoCommit", "setIsolationLevel"];
@@ -227,6 +245,17 @@ fn changes_kafka_properties(module: &Module<'_>) -> bool {
     };
     let mut files = annotations::files_with(module, "KafkaProperties");
     files.retain(|file| file.source.contains_any(&["autoconfigure.kafka", "kafka.autoconfigure"]));
-    let classes = files.iter().filter_map(|file| file.unit()).flat_map(|unit| unit.all_classes());
-    classes.flat_map(|class| class.code()).flat_map(Expr::descendants).any(is_write)
+    let mut writes = Vec::new();
+    for file in files {
+        let plugin_key = |write: &Expr| {
+            let Kind::Call(_, arguments) = &write.kind else { return None };
+            let [key, _] = &arguments[..] else { return None };
+            Some(annotations::text(file, &key.value))
+                .filter(|key| is_known(key) && KeyId::named(key).is_none())
+        };
+        let classes = file.unit().into_iter().flat_map(|unit| unit.all_classes());
+        let code = classes.flat_map(|class| class.code()).flat_map(Expr::descendants);
+        writes.extend(code.filter(|part| is_write(part)).map(plugin_key));
+    }
+    writes
 }

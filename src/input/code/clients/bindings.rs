@@ -40,7 +40,9 @@ pub(super) fn convert(setting: &mut Setting, conversion: Conversion, write: &Wri
         (Some(RuntimeType::List), Some(items)) if setting.key == "api_version" => format!("({items})"),
         (Some(RuntimeType::List), _) if !is_python_literal => return setting.value = Value::Unknown,
         // These are commonly `None` or empty, which is the same as not setting them.
-        (None, None) if ["transactional", "username"].iter().any(|word| setting.key.contains(word)) => {
+        (None | Some(RuntimeType::OptionalString), None)
+            if ["transactional", "username"].iter().any(|word| setting.key.contains(word)) =>
+        {
             return setting.explicit = Explicit::Conditional;
         }
         _ => return,

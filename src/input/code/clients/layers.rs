@@ -113,6 +113,8 @@ impl Stacker<'_> {
         if !write.is_certain || is_initial || write.value.runtime_type == Some(RuntimeType::Null) {
             setting.explicit = Explicit::Conditional;
         }
+        setting.may_be_absent = !write.is_certain
+            || matches!(write.value.runtime_type, Some(RuntimeType::Null | RuntimeType::OptionalString));
         bindings::convert(&mut setting, target.conversion, write);
         // A value of the wrong type is never parsed, so no other rule applies to it.
         if rejecting_releases(self.code.target, write)

@@ -15,6 +15,7 @@ mod libraries;
 mod listeners;
 mod micronaut;
 mod own_properties;
+mod plugins;
 mod problems;
 mod references;
 mod scan;

@@ -124,7 +124,7 @@ fn accepts(kind: Type, actual: &RuntimeType) -> bool {
     use RuntimeType as R;
     matches!(
         (kind, actual),
-        (_, R::String | R::Null)
+        (_, R::String | R::OptionalString | R::Null)
             | (Type::Boolean, R::Boolean)
             | (Type::Short | Type::Double, R::Short)
             | (Type::Int | Type::Long | Type::Double, R::Integer)

@@ -10,6 +10,7 @@ use super::{
     assembler::{ModuleClients, module_clients, module_root},
     beans::FrameworkUsage,
     libraries::reader_of,
+    plugins::note_misnamed_classes,
 };
 use crate::{
     base::sort::sorted_unique,
@@ -70,6 +71,7 @@ impl Assembler for ApplicationsWithCode {
             assembly.gaps.extend(unchecked);
         }
         correct_all(&mut assembly.clients, &code, &usage.micronaut.unread);
+        note_misnamed_classes(&mut assembly.clients, &module, files);
         assembly
     }
 }
@@ -107,6 +109,7 @@ pub(crate) fn corrected_for_code(
     };
     let code = module_clients(&module, files);
     correct_all(&mut clients, &code, &code.usage.micronaut.with_settings);
+    note_misnamed_classes(&mut clients, &module, files);
     code.usage.replaced.is_empty().then_some(clients)
 }
 
@@ -158,7 +161,9 @@ fn correct(client: &mut Client, code: &ModuleClients, has_bindings: bool) -> boo
     retain_settings(client, |setting| !is_unbound(setting) || !usage.reads(&setting.key));
     let is_role = |role: &Role| client.name.is_none() && client.place.reader == Some(reader_of(*role));
     let role = [Role::Producer, Role::Consumer].into_iter().find(is_role);
-    client.layers.extend(usage.properties_doubt.map(|reason| Layer::open(reason.describe())));
+    usage.add_plugin_keys(client);
+    let doubt = usage.properties_doubt(client.place.reader == Some(Reader::Streams));
+    client.layers.extend(doubt.map(|reason| Layer::open(reason.describe())));
     let Some(role) = role else {
         let is_replaced = client.place.reader == Some(Reader::Clients) && !usage.replaced.is_empty();
         client.layers.extend(is_replaced.then(|| Layer::open(OWN_FACTORY)));

@@ -15,7 +15,7 @@ use crate::{
             target::{Configuration, TypedLibrary},
         },
     },
-    kafka::{self, KeyId, Role},
+    kafka::{self, KeyId, Role, family::Trait},
 };
 
 /// Texts that show that code produces with a client that can do both.
@@ -61,7 +61,7 @@ pub(super) fn complete(
 }
 
 fn is_only_for(key: KeyId, client: kafka::Client) -> bool {
-    key.definitions(client).iter().all(|definition| definition.client == client)
+    !key.has(Trait::AnyRole) && key.definitions(client).iter().all(|definition| definition.client == client)
 }
 
 /// Whether the library's producer is a struct with exported fields.
@@ -107,6 +107,7 @@ fn may_be_assigned_elsewhere(field: &str, code: &CodeClient, module: &Module<'_>
         file.occurrences(field).any(|at| {
             let line = text[..at].rsplit(|byte| b"\n(, \t".contains(byte)).next().unwrap_or_default();
             let is_write = line.starts_with(b"&")
+                || text[at + field.len()..].starts_with(b".Unmarshal")
                 || matches!(text[at + field.len()..].trim_ascii_start(), [b'=', next, ..] if *next != b'=');
             if !is_write || !line.ends_with(b".") {
                 return false;

@@ -10,8 +10,8 @@ use super::{
 };
 use crate::input::code::{
     ir::{Name, simple_name},
-    keys::is_delivery_key,
-    site::{Constant, HOLE, KeyForm, MethodCall, OpenReason, Step, Write, WritePlace},
+    keys::{is_delivery_key, is_transactional_id},
+    site::{Constant, HOLE, KeyForm, MethodCall, OpenReason, RuntimeType, Step, Write, WritePlace},
 };
 
 /// With more branches than this, a construction is one client whose conditional settings are uncertain.
@@ -74,7 +74,30 @@ impl Machine<'_> {
                 Operation::Clear => continue,
             });
         }
+        self.mark_optional_id(&mut steps, branch, &possible);
         steps
+    }
+
+    /// Marks an unknown transactional id that may be missing on a branch.
+    fn mark_optional_id(&mut self, steps: &mut [Step], branch: Guard, operations: &[&(Guard, Operation)]) {
+        let is_optional = operations.iter().any(|(guard, operation)| match operation {
+            Operation::Write(key, Some(value), place)
+                if is_transactional_id(key) && place.key_form != KeyForm::Library =>
+            {
+                let paths = self.guards.and(branch, *guard);
+                self.may_be_missing(value, paths)
+            }
+            _ => false,
+        });
+        for step in steps.iter_mut().filter(|_| is_optional) {
+            if let Step::Set(Write { key, value, .. }) = step
+                && is_transactional_id(key)
+                && value.known().is_none()
+                && matches!(value.runtime_type, None | Some(RuntimeType::String))
+            {
+                value.runtime_type = Some(RuntimeType::OptionalString);
+            }
+        }
     }
 
     /// A key that other conditions decide. It is certainly set if every path sets it.

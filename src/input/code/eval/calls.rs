@@ -18,7 +18,7 @@ use crate::{
 impl Machine<'_> {
     pub(super) fn eval_call(&mut self, callee: &Expr, arguments: &[Argument], span: Span) -> Value {
         let receiver = match &callee.kind {
-            Kind::Member(owner, _) => self.eval(owner),
+            Kind::Member(owner, name) => self.eval_receiver(owner, name),
             Kind::Name(_) => Value::Null,
             _ => self.eval(callee),
         };

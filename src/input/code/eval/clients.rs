@@ -142,7 +142,10 @@ impl Machine<'_> {
             }
             (Some(Effect::Set(key)), [value]) => {
                 let method = Location { span: call.location.callee(), ..call.location.clone() };
-                self.put(map, &Operand::computed(Value::text(key), &method), Some(value));
+                // The libraries' setters reject null.
+                let checked = self.split(&value.value, |_, value| value.non_null());
+                let value = Operand { value: checked, ..value.clone() };
+                self.put(map, &Operand::computed(Value::text(key), &method), Some(&value));
             }
             (Some(Effect::Supply(key)), [object]) => {
                 self.add_step(map, Step::Supplied(key, object.location.clone()));

@@ -3,6 +3,7 @@
 use super::{
     guard::Guard,
     machine::Machine,
+    methods::never_returns_null,
     value::{Symbol, Value},
 };
 use crate::input::code::{ir::simple_name, site::is_known};
@@ -23,6 +24,22 @@ impl Machine<'_> {
     /// The paths on which a value is null.
     pub(super) fn nullness(&mut self, value: &Value) -> Guard {
         self.paths_where(value, |machine, value| machine.equality(value, &Value::Null))
+    }
+
+    /// Whether a value that is not a choice may be null on some paths, or empty in Go.
+    pub(super) fn may_be_missing(&mut self, value: &Value, paths: Guard) -> bool {
+        match value {
+            Value::Unknown(symbol) if symbol.is_non_null => false,
+            // On the JVM, it is a library's constant.
+            Value::External(_) if self.dialect().is_jvm => false,
+            Value::Unknown(_) | Value::External(_) => {
+                let missing = if self.dialect().name == "go" { Value::text("") } else { Value::Null };
+                let is_missing = self.equality(value, &missing);
+                self.guards.overlap(is_missing, paths)
+            }
+            Value::Text(text) => text.is_empty(),
+            _ => *value == Value::Null,
+        }
     }
 
     fn paths_where(&mut self, value: &Value, test: impl Fn(&mut Self, &Value) -> Guard) -> Guard {
@@ -114,7 +131,9 @@ impl Machine<'_> {
             Some(Value::Text(_) | Value::Enum(_) | Value::List(_) | Value::Map(_) | Value::Choice(_)) => true,
             _ => inputs.iter().any(|input| matches!(input, Value::Unknown(symbol) if symbol.is_hidden)),
         };
-        let fresh = Value::Unknown(Symbol { is_hidden, ..self.symbol() }.into());
+        let fresh = Value::Unknown(
+            Symbol { is_hidden, is_non_null: never_returns_null(operation), ..self.symbol() }.into(),
+        );
         match inputs.iter().map(identity).collect::<Option<Vec<_>>>() {
             Some(inputs) if !STATEFUL.iter().any(|prefix| operation.starts_with(prefix)) => {
                 self.symbols.results.entry((operation.into(), inputs)).or_insert(fresh).clone()

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use foldhash::HashSet;
 
 use super::{
+    guard::Guard,
     machine::{Machine, Mutation, Operation},
     value::{Operand, Value, Width},
 };
@@ -30,14 +31,22 @@ impl Machine<'_> {
     /// Evaluates a statement without merging the values of its branches, which nothing uses.
     fn execute(&mut self, statement: &Expr) {
         let Kind::If(condition, then, otherwise) = &statement.kind else { return drop(self.eval(statement)) };
-        let condition = self.eval(condition);
-        let holds = self.truth(&condition);
+        let holds = self.eval_condition(condition, then, otherwise);
         self.fork([(holds, then), (!holds, otherwise)], |machine, arm| {
             machine.descend(|machine| {
                 machine.execute(arm);
                 Value::Null
             })
         });
+    }
+
+    /// The paths on which an `if` takes its first branch.
+    pub(super) fn eval_condition(&mut self, condition: &Expr, then: &Expr, otherwise: &Expr) -> Guard {
+        self.context.found_key = None;
+        let condition = self.eval(condition);
+        let holds = self.truth(&condition);
+        self.note_unused_default(if holds == Guard::NEVER { then } else { otherwise }, holds);
+        holds
     }
 
     fn scoped(&mut self, run: impl FnOnce(&mut Self) -> Value) -> Value {

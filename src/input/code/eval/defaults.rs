@@ -31,6 +31,9 @@ impl Machine<'_> {
                 || value.known_text().is_some_and(|text| !text.is_empty())
         };
         let mut defaults = self.alternatives(default);
+        let has_text =
+            defaults.iter().all(|(_, value)| matches!(value, Value::Text(text) if !text.is_empty()));
+        let unknown = if has_text { unknown.non_null() } else { unknown };
         defaults.retain(|(_, value)| is_plain(value));
         if defaults.is_empty() {
             return unknown;
@@ -247,7 +250,7 @@ impl Machine<'_> {
                         && self.guards.ignoring_hidden(otherwise) != otherwise
                         && !self.guards.implies(configured, *guard);
             } else if otherwise == Guard::NEVER {
-                *value = self.unknown();
+                *value = if *value == Value::Null { self.unknown() } else { self.unknown().non_null() };
             }
         }
         let mut branches = Vec::new();

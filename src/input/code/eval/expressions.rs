@@ -68,7 +68,7 @@ impl Machine<'_> {
                 }
             }
             Kind::Member(owner, name) => {
-                let owner = self.eval(owner);
+                let owner = self.eval_receiver(owner, name);
                 self.split(&owner, |machine, owner| machine.read_member(owner, name, at))
             }
             Kind::ClassOf(name) => self.class_object(&self.frame.class.clone(), name),
@@ -102,8 +102,7 @@ impl Machine<'_> {
             Kind::Import(import) => self.eval_import(import, at),
             Kind::Block(statements) => self.eval_block(statements),
             Kind::If(condition, then, otherwise) => {
-                let condition = self.eval(condition);
-                let holds = self.truth(&condition);
+                let holds = self.eval_condition(condition, then, otherwise);
                 self.fork([(holds, &**then), (!holds, &**otherwise)], Self::eval)
             }
             Kind::Loop(variables, collection, body) => self.eval_loop(variables, collection, body),

@@ -268,6 +268,8 @@ impl Machine<'_> {
             return self.property(&found, &kind);
         }
         let at = self.locate(annotation.arguments.last()?.value.span);
-        Some(self.or_property(unknown.clone(), &template, Some(&kind), &at))
+        // Injection fails without the property, unless it has a default or is an expression.
+        let unknown = if template.contains([':', '#']) { unknown.clone() } else { unknown.non_null() };
+        Some(self.or_property(unknown, &template, Some(&kind), &at))
     }
 }

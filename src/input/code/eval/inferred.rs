@@ -77,6 +77,7 @@ impl Machine<'_> {
             let object = &self.heap.maps[next];
             self.fuel = self.fuel.saturating_sub(object.log.len() / 16);
             pending.extend(&object.sources);
+            keys.extend(object.unused_defaults.iter().cloned());
             if let Some((_, Value::Map(defaults))) = object.defaults {
                 pending.push(defaults);
             }

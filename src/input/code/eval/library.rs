@@ -2,6 +2,7 @@
 
 use super::{
     machine::Machine,
+    methods::never_returns_null,
     names::{ClassRef, Global, KAFKA_PROPERTIES, target_named},
     value::{Call, Symbol, Value, Width},
 };
@@ -226,6 +227,7 @@ impl Machine<'_> {
             return self.property(&found, &RuntimeType::String);
         }
         let unknown = self.derived(&template, &[]);
+        let unknown = if never_returns_null(call.name) { unknown.non_null() } else { unknown };
         Some(self.or_property(unknown, &template, Some(&RuntimeType::String), call.location))
     }
 

@@ -126,10 +126,14 @@ pub(super) struct MapObject {
     pub defaults: Option<(Location, Value)>,
     /// The maps that were copied into it.
     pub sources: Vec<usize>,
+    /// The keys of the defaults that were not written, because the map already had them.
+    pub unused_defaults: Vec<Location>,
     pub builder: Option<Builder>,
     /// Whether it is among the `sources` of another map.
     pub is_copied: bool,
     pub is_immutable: bool,
+    /// Whether a null value makes `put` throw.
+    pub rejects_null: bool,
     /// Whether the evaluator made it for its own use.
     pub is_internal: bool,
     /// Whether Kotlin code holds it as a `Map`, on which `+=` makes a copy.
@@ -243,6 +247,8 @@ pub(super) struct Context {
     pub entered: HashSet<*const Function>,
     /// Keys that are being passed to a helper or copied from a map, and where they are written.
     pub key_origins: Vec<(Name, WritePlace)>,
+    /// The map and the key of the last `containsKey` that was certainly true.
+    pub found_key: Option<(usize, Location)>,
     /// Whether this code runs only to initialize fields. Its clients belong to another entry point.
     pub is_muted: bool,
     pub is_in_loop: bool,
@@ -331,6 +337,7 @@ impl<'a> Machine<'a> {
             id: self.symbols.count,
             declared_type: None,
             is_new: false,
+            is_non_null: false,
             is_bean: false,
             is_hidden: false,
         }

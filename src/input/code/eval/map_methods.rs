@@ -9,7 +9,7 @@ use super::{
 use crate::{
     base::source::Span,
     input::code::{
-        ir::Passing,
+        ir::{Expr, Kind, Passing},
         keys::is_delivery_key,
         site::{Location, OpenReason, RuntimeType, Step},
     },
@@ -47,6 +47,9 @@ impl Machine<'_> {
             ("putAll" | "update" | "addAll" | "addOne" | "plusAssign", parts) => self.merge_all(map, parts),
             ("putIfAbsent" | "setdefault", [key, value]) => {
                 let is_absent = self.absence(map, &key.value);
+                if is_absent == Guard::NEVER {
+                    self.heap.maps[map].unused_defaults.push(key.location.clone());
+                }
                 self.when(is_absent, |machine| machine.put(map, key, Some(value)));
             }
             ("remove" | "minusAssign", [key]) => self.put(map, key, None),
@@ -78,6 +81,24 @@ impl Machine<'_> {
             }
         }
         absent
+    }
+
+    /// Accounts for the write in `if (!map.containsKey(key)) map.put(key, …)`, if the condition is decided.
+    pub(super) fn note_unused_default(&mut self, skipped: &Expr, condition: Guard) {
+        let Some((map, key)) = &self.context.found_key else { return };
+        if condition != Guard::NEVER && !self.guards.implies(self.path, condition) {
+            return;
+        }
+        for part in skipped.descendants() {
+            if let Kind::Call(_, arguments) = &part.kind
+                && let [first, _] = &arguments[..]
+            {
+                let at = self.locate(first.value.span);
+                if at.source.text(at.span) == key.source.text(key.span) {
+                    self.heap.maps[*map].unused_defaults.push(at);
+                }
+            }
+        }
     }
 
     fn load_file(&mut self, map: usize, stream: &Operand) {
@@ -128,6 +149,7 @@ impl Machine<'_> {
         match call.operands {
             [key] if name == "containsKey" => {
                 let is_absent = self.absence(map, &key.value);
+                self.context.found_key = (is_absent == Guard::NEVER).then(|| (map, key.location.clone()));
                 Some(self.boolean(!is_absent))
             }
             [key, fallback @ ..] if is_lookup => {

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::input::code::{
     ir::{Name, Passing},
-    keys::is_delivery_key,
+    keys::{is_delivery_key, is_transactional_id},
     site::{HOLE, KeyForm, Location, OpenReason, Step, WritePlace, is_known},
 };
 
@@ -24,6 +24,14 @@ impl Machine<'_> {
         let map = self.new_map();
         self.merge_all(map, parts);
         map
+    }
+
+    /// Notes that a map cannot hold a null value.
+    pub(super) fn reject_null(&mut self, map: usize) {
+        self.heap.maps[map].rejects_null = true;
+        for (_, operation) in &mut self.heap.maps[map].log {
+            exclude_null(operation);
+        }
     }
 
     /// Starts to follow the writes to a map that came from unknown code, which may still hold it.
@@ -59,7 +67,10 @@ impl Machine<'_> {
     }
 
     /// Appends an operation that takes place on the part of the current path where `guard` holds.
-    pub(super) fn append(&mut self, map: usize, guard: Guard, operation: Operation) {
+    pub(super) fn append(&mut self, map: usize, guard: Guard, mut operation: Operation) {
+        if self.heap.maps[map].rejects_null {
+            exclude_null(&mut operation);
+        }
         let guard = self.guards.and(self.path, guard);
         self.fuel = self.fuel.saturating_sub(1);
         if guard != Guard::NEVER && !self.is_exhausted() {
@@ -233,6 +244,14 @@ impl Machine<'_> {
             }
         }
         self.choice(cases)
+    }
+}
+
+fn exclude_null(operation: &mut Operation) {
+    if let Operation::Write(key, Some(value), _) = operation
+        && is_transactional_id(key)
+    {
+        *value = value.non_null();
     }
 }
 

@@ -97,6 +97,37 @@ pub(super) const CALL_IN_PLACE: &[&str] = &[
 pub(super) const MAP_CLASSES: &[&str] =
     &["HashMap", "LinkedHashMap", "TreeMap", "ConcurrentHashMap", "Hashtable"];
 
+/// The constructors and factories of maps that throw on a null value.
+pub(super) const NULL_REJECTING_MAPS: &[&str] =
+    &["ConcurrentHashMap", "Hashtable", "Map.copyOf", "Map.of", "Map.ofEntries", "Properties"];
+
+/// Whether a function, or an operator under its name, never returns null.
+pub(super) fn never_returns_null(name: &str) -> bool {
+    matches!(
+        name,
+        "Add"
+            | "Remainder"
+            | "Sprintf"
+            | "hex"
+            | "format"
+            | "getHostName"
+            | "gethostname"
+            | "join"
+            | "orElseThrow"
+    ) || name.starts_with("getRequired")
+}
+
+/// Whether a method of a Go number, string or version may have a pointer receiver.
+pub(super) fn may_change_receiver(name: &str) -> bool {
+    const READERS: &[&str] = &["Hours", "IsAtLeast", "Minutes", "Round", "Seconds", "String", "Truncate"];
+    // The front end uses these for indexing, conversion and compound assignment.
+    const OPERATORS: &[&str] = &["get", "minusAssign", "plusAssign", "put", "remove", "toLong"];
+    !(READERS.contains(&name)
+        || OPERATORS.contains(&name)
+        || name.starts_with("Marshal")
+        || name.ends_with("seconds"))
+}
+
 pub(super) fn is_observer(name: &str) -> bool {
     OBSERVERS.contains(&name) || name.starts_with("assert")
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::{
     guard::Guard,
     machine::Machine,
-    methods::MAP_CLASSES,
+    methods::{MAP_CLASSES, NULL_REJECTING_MAPS},
     scalars::format,
     value::{Call, Operand, Value, Width},
 };
@@ -56,6 +56,9 @@ impl Machine<'_> {
             _ if MAP_CLASSES.contains(&name) => (self.map_from(parts), false),
             _ => return None,
         };
+        if NULL_REJECTING_MAPS.contains(&name) || name.starts_with("ImmutableMap.") {
+            self.reject_null(map);
+        }
         self.heap.maps[map].is_immutable = is_immutable;
         self.heap.maps[map].is_fluent = name.ends_with("uilder");
         Some(Value::Map(map))

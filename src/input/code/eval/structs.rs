@@ -5,6 +5,7 @@
 
 use super::{
     machine::{Machine, Struct},
+    methods::may_change_receiver,
     names::{ClassRef, Global},
     overloads::Method,
     value::{Call, Operand, Value, Width, runtime_type_named},
@@ -174,6 +175,39 @@ impl Machine<'_> {
             Value::Map(_) | Value::Unknown(_) => value.clone(),
             _ => machine.give_up(std::slice::from_ref(value), at),
         })
+    }
+
+    /// Evaluates the `place` of `place.member`. Go passes its address to a method with a pointer receiver, so a
+    /// variable that holds a number or a string is unknown afterwards.
+    pub(super) fn eval_receiver(&mut self, place: &Expr, member: &str) -> Value {
+        let value = self.eval(place);
+        if self.dialect().name != "go" || !may_change_receiver(member) {
+            return value;
+        }
+        let is_scalar =
+            |(_, one): &(_, Value)| matches!(one, Value::Number(..) | Value::Text(_) | Value::Boolean(_));
+        if self.alternatives(&value).iter().any(is_scalar) && self.is_variable(place)
+            || self.is_key_field(place)
+        {
+            let unknown = Operand::computed(self.unknown(), &self.locate(place.span));
+            self.assign(place, &unknown);
+        }
+        value
+    }
+
+    /// Whether an expression is a variable or a part of one, rather than a constant or a result.
+    fn is_variable(&self, place: &Expr) -> bool {
+        let declares =
+            |file: &ClassRef, name: &str| file.field(name).is_some_and(|field| !field.modifiers.is_final);
+        match &place.kind {
+            Kind::Member(owner, _) | Kind::Dereference(owner) => self.is_variable(owner),
+            Kind::Name(name) => {
+                self.frame.variable(name).is_some()
+                    || declares(&self.frame.class, name)
+                    || matches!(self.resolver.resolve(&self.frame.class, name), Global::Member(file, name) if declares(&file, &name))
+            }
+            _ => false,
+        }
     }
 
     /// The cell of a local variable, or of a field that is reached from one.

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     input::code::{
-        ir::{Name, Passing},
+        ir::{Expr, Kind, Name, Passing},
         site::{Constant, KeyForm, Location, OpenReason, Step, Write, WritePlace},
         target::{Configuration, Lifecycle, Target, TypedLibrary},
     },
@@ -105,6 +105,13 @@ impl Machine<'_> {
 
     fn own_cell(&self, object: usize, name: &str) -> Option<usize> {
         self.heap.structs[object].fields.iter().find(|(known, _)| **known == *name).map(|(_, cell)| *cell)
+    }
+
+    /// Whether an expression is a field of a library's configuration that is a key, set or not.
+    pub(super) fn is_key_field(&mut self, place: &Expr) -> bool {
+        let Kind::Member(owner, name) = &place.kind else { return false };
+        let Some(owner) = self.place_cell(owner).map(|cell| self.load(cell)) else { return false };
+        self.promoted(&owner).into_iter().any(|object| self.own_cell(object, &place_field(name)).is_some())
     }
 
     /// Remembers where a field got its value, if it is a key.

@@ -5,7 +5,7 @@ use std::{cell::RefCell, rc::Rc, sync::Arc};
 use foldhash::{HashMap, HashSet};
 
 use super::{
-    methods::{COPIES, MAP_CLASSES, QUERIES, VIEWS, is_observer},
+    methods::{COPIES, MAP_CLASSES, QUERIES, VIEWS, is_observer, may_change_receiver},
     names::{ClassRef, Resolver},
 };
 use crate::base::sort::Sort;
@@ -91,6 +91,7 @@ fn writers_in(class: &ClassRef, owner: &ClassRef, field: &Field, has_namesake: b
         dialect: class.unit.dialect,
         has_namesake,
         has_local: false,
+        is_go_scalar: is_go_scalar(owner, &field.name),
         place: match owner.field(&field.name) {
             None => Place::Bean,
             Some(_) if owner.name.is_empty() => Place::Global,
@@ -108,6 +109,15 @@ fn writers_in(class: &ClassRef, owner: &ClassRef, field: &Field, has_namesake: b
     writers
 }
 
+/// Whether a Go package variable may start as a number or a string, which its methods can replace.
+fn is_go_scalar(file: &ClassRef, name: &Name) -> bool {
+    let is_object = |value: &Expr| matches!(value.kind, Kind::Map(_) | Kind::Struct(..) | Kind::Address(_));
+    file.unit.dialect.name == "go"
+        && file.static_initializer.iter().any(|statement| {
+            matches!(&statement.kind, Kind::Assign(place, value) if place.last_name() == Some(name) && !is_object(value))
+        })
+}
+
 #[derive(Clone, Copy, PartialEq)]
 enum Place {
     Global,
@@ -122,6 +132,7 @@ struct Scan<'a> {
     /// Whether the scanned class has its own field of this name.
     has_namesake: bool,
     has_local: bool,
+    is_go_scalar: bool,
     place: Place,
     writer: Writer,
 }
@@ -202,7 +213,11 @@ impl Scan<'_> {
                 self.writer.assigns |= self.is_field(place);
                 false
             }
-            Kind::Member(_, method) => QUERIES.contains(&&**method) || COPIES.contains(&&**method),
+            Kind::Member(owner, method) => {
+                self.writer.assigns |=
+                    self.is_go_scalar && may_change_receiver(method) && self.is_field(owner);
+                QUERIES.contains(&&**method) || COPIES.contains(&&**method)
+            }
             Kind::Call(callee, _) => {
                 callee.last_name().is_some_and(|name| name == self.name || self.copies_arguments(name))
             }

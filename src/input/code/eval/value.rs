@@ -58,12 +58,15 @@ pub(super) enum Width {
 
 /// An unknown value. Conditions on the same symbol have the same outcome.
 #[derive(Clone, PartialEq)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(super) struct Symbol {
     pub id: usize,
     /// The declared type as written, and where.
     pub declared_type: Option<(Name, ClassRef)>,
     /// Whether it was just constructed, so it is not null and has exactly that type.
     pub is_new: bool,
+    /// Whether it comes from something that never yields null.
+    pub is_non_null: bool,
     /// Whether dependency injection supplies it by its type alone.
     pub is_bean: bool,
     /// Whether the project fixes the value in a way that the evaluator does not follow.
@@ -102,6 +105,16 @@ impl Value {
             Width::Long => number,
         };
         Self::Number(number, width)
+    }
+
+    /// The same value, known not to be null.
+    pub(super) fn non_null(&self) -> Self {
+        match self {
+            Self::Unknown(symbol) => {
+                Self::Unknown(Symbol { is_non_null: true, ..Symbol::clone(symbol) }.into())
+            }
+            _ => self.clone(),
+        }
     }
 
     /// The string, if this is one and all of it is known.

@@ -121,6 +121,13 @@ fn call(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
         ("Split", [_, _]) if callee.dotted_name().as_deref() == Some("strings.Split") => {
             Kind::Opaque(values).at(at).cast(Some("Array".into()))
         }
+        // A set of versions can be changed, so only one that is passed directly is known.
+        ("MaxVersions", [Expr { kind: Kind::Call(versions, arguments), span }])
+            if arguments.is_empty()
+                && versions.dotted_name().is_some_and(|path| path.starts_with("kversion.")) =>
+        {
+            Kind::Call(callee.into(), vec![Expr::text(versions.last_name()?, *span).into()]).at(at)
+        }
         ("Itoa", [_]) => Kind::Template(values).at(at),
         ("NewString", []) => Kind::Template(vec![Expr::text(&RANDOM.to_string(), at)]).at(at),
         ("Set", [Expr { kind: Kind::Literal(Literal::Text(text)), span }]) if text.contains('=') => {

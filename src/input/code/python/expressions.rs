@@ -29,7 +29,14 @@ pub(super) fn expression(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<
             }
         }
         "subscript" => {
-            lowering.field(node, "value")?.method("get", vec![lowering.field(node, "subscript")?], at)
+            let owner = lowering.field(node, "value")?;
+            // Unlike `os.environ.get`, it raises if the variable is not set.
+            let is_environment = owner.dotted_name().as_deref() == Some("os.environ");
+            owner.method(
+                if is_environment { "getRequired" } else { "get" },
+                vec![lowering.field(node, "subscript")?],
+                at,
+            )
         }
         "dictionary" => Kind::Map(lowering.lower_all(&children(node))).at(at),
         "pair" => map_entry(lowering.field(node, "key")?, lowering.field(node, "value")?),

@@ -74,6 +74,8 @@ pub(super) struct Declarations {
     pub(super) all: Vec<Declaration>,
     /// The directories of the projects that it depends on.
     pub(super) projects: Vec<(PathBuf, Scope)>,
+    /// The other artifacts that it depends on. An included build may provide them.
+    pub(super) artifacts: Vec<(String, Scope)>,
     /// Whether it uses Spring's dependency management.
     pub(super) is_managed: bool,
 }
@@ -240,7 +242,15 @@ impl Collector<'_> {
             return self.add_plugin(group, declaration);
         }
         let is_bom = statement.has_word(&["platform", "enforcedPlatform", "mavenBom"]);
-        declaration.version = match (Kind::of(group, artifact), evidence) {
+        let has_release = evidence.as_ref().is_some_and(|one| one.newest().is_some());
+        let kind = Kind::of(group, artifact).filter(|kind| has_release || !matches!(kind, Kind::Fork));
+        if kind.is_none()
+            && !self.excludes_clients(script, statement)
+            && (is_bom || declaration.usage == Usage::Dependency)
+        {
+            self.found.artifacts.push((artifact.clone(), declaration.scope));
+        }
+        declaration.version = match (kind, evidence) {
             (Some(kind), _) if kind.is_bom() != is_bom => return,
             (Some(kind), _) => {
                 let rich = ["strictly", "require", "prefer"].into_iter().find_map(|word| {

@@ -24,6 +24,7 @@ use super::{
     locks,
     script::{Comments, Script},
 };
+use crate::base::source::{file_name, plain};
 
 /// The most subprojects, and the most project dependencies, that are looked at.
 const MAX_PROJECTS: usize = 200;
@@ -33,6 +34,8 @@ const MAX_PROJECTS: usize = 200;
 pub(super) struct Projects {
     declarations: HashMap<PathBuf, Arc<Declarations>>,
     directories: Directories,
+    /// The result of [`included_projects`] for each root project.
+    included: HashMap<PathBuf, HashMap<String, PathBuf>>,
 }
 
 impl Projects {
@@ -88,8 +91,20 @@ impl Projects {
     }
 
     fn declarations(&mut self, directory: &Path, top: &Path, files: &mut Files) -> Arc<Declarations> {
-        let read =
-            || Arc::new(Declarations::of(&Sources::read(directory, top, files, &mut self.directories)));
+        let read = || {
+            let sources = Sources::read(directory, top, files, &mut self.directories);
+            let mut found = Declarations::of(&sources);
+            let included = self
+                .included
+                .entry(sources.root.clone())
+                .or_insert_with(|| included_projects(&sources.root, top, files));
+            let substituted = found
+                .artifacts
+                .iter()
+                .filter_map(|(name, scope)| Some((included.get(name)?.clone(), *scope)));
+            found.projects.extend(substituted);
+            Arc::new(found)
+        };
         Arc::clone(self.declarations.entry(directory.to_owned()).or_insert_with(read))
     }
 
@@ -131,4 +146,29 @@ fn subprojects(directory: &Path, files: &mut Files) -> Vec<PathBuf> {
     let paths =
         names.filter(|name| !name.is_empty() && !name.contains(['$', '\\'])).map(|name| directory.join(name));
     paths.filter(|path| !files.entries(path).is_empty()).take(MAX_PROJECTS).collect()
+}
+
+/// The directories of the projects of the builds that `includeBuild` adds, by their names.
+fn included_projects(root: &Path, top: &Path, files: &mut Files) -> HashMap<String, PathBuf> {
+    let mut found = HashMap::default();
+    let builds = settings_values(root, "includeBuild", files).into_iter().map(|path| plain(root.join(path)));
+    for build in builds.filter(|build| build.starts_with(top)) {
+        found.extend(subprojects(&build, files).into_iter().map(|path| (file_name(&path).to_owned(), path)));
+        let name = settings_values(&build, "rootProject.name", files).pop();
+        found.insert(name.unwrap_or_else(|| file_name(&build).to_owned()), build);
+    }
+    found
+}
+
+/// The strings that a settings file passes or assigns to a name.
+fn settings_values(directory: &Path, name: &str, files: &mut Files) -> Vec<String> {
+    let text = SETTINGS.iter().find_map(|file| files.text(&directory.join(file))).unwrap_or_default();
+    let script = Script::new(&text, Comments::Slashes);
+    let follows_name = |at| script.text()[..at].trim_end_matches([' ', '(', '=']).ends_with(name);
+    script
+        .literals()
+        .iter()
+        .filter(|literal| follows_name(literal.start))
+        .map(|literal| literal.text.to_owned())
+        .collect()
 }

@@ -30,9 +30,17 @@ pub(super) struct Project {
     user_properties: Option<Arc<Pom>>,
 }
 
-/// The POMs of each multi-module build by group and artifact, under the directory of its top POM.
+/// POMs by group and artifact.
+type Index = HashMap<(String, String), Arc<Pom>>;
+
+/// The builds that have been searched for a module.
 #[derive(Debug, Default)]
-pub(in crate::workspace::build_files) struct Reactors(HashMap<PathBuf, HashMap<(String, String), Arc<Pom>>>);
+pub(in crate::workspace::build_files) struct Reactors {
+    /// The modules of each build, under the directory of its top POM.
+    own: HashMap<PathBuf, Index>,
+    /// The modules of all builds below a directory.
+    below: HashMap<PathBuf, Index>,
+}
 
 /// The POMs below a directory.
 pub(super) struct Repository<'a> {
@@ -56,7 +64,10 @@ impl Repository<'_> {
         let project = Project::with_parents(pom, |pom| {
             relative_parent(pom, self.files).or_else(|| {
                 let parent = pom.parent.as_ref()?;
-                self.find(&pom.path, &parent.group, &parent.artifact)
+                self.find(&pom.path, &parent.group, &parent.artifact).or_else(|| {
+                    let found = self.find_in_other_build(pom, &parent.group, &parent.artifact)?;
+                    (found.version.as_ref()?.text == parent.version.text).then_some(found)
+                })
             })
         });
         Some(Project { user_properties: self.user_properties(path).map(Arc::new), ..project })
@@ -81,13 +92,34 @@ impl Repository<'_> {
         Some(Pom { properties: properties.collect(), path, ..Pom::default() })
     }
 
-    /// The module of the same build that a dependency names. Another version of it comes from a registry.
+    /// The module of the repository that a dependency names. Another version of it comes from a registry.
     pub(super) fn module(&mut self, user: &Project, dependency: &Dependency) -> Option<Project> {
-        let pom = self.find(&user.chain[0].path, &dependency.group, &dependency.artifact)?;
+        let (from, Dependency { group, artifact, .. }) = (&user.chain[0], dependency);
+        let pom = self
+            .find(&from.path, group, artifact)
+            .or_else(|| self.find_in_other_build(from, group, artifact))?;
         let module = self.project(&pom.path)?.with_default_profiles();
-        let wanted = dependency.version.as_ref().and_then(|version| user.text(&version.text));
+        let managed = || user.managed().find(|(_, one)| one.is(group, artifact))?.1.version.as_ref();
+        let wanted =
+            dependency.version.as_ref().or_else(managed).and_then(|version| user.text(&version.text));
         let is_other = wanted.zip(module.text("${project.version}")).is_some_and(|(a, b)| a != b);
         (!is_other).then_some(module)
+    }
+
+    /// A module of the nearest other build. The search is slow, so it is limited to the same organisation's groups.
+    fn find_in_other_build(&mut self, from: &Pom, group: &str, artifact: &str) -> Option<Arc<Pom>> {
+        let is_related = group_of(from)?.split('.').take(2).eq(group.split('.').take(2));
+        if !is_related || Library::of(group, artifact).is_some() {
+            return None;
+        }
+        let name = (group.to_owned(), artifact.to_owned());
+        // Without a repository, the top is that of the file system, and only the adjacent directories are searched.
+        let (height, depth) = if self.top.parent().is_some() { (usize::MAX, 2) } else { (2, 1) };
+        let directories = from.path.ancestors().skip(1).take(height);
+        directories.take_while(|directory| directory.starts_with(self.top)).find_map(|directory| {
+            let index = || builds_below(directory, depth, self.files);
+            self.reactors.below.entry(directory.to_owned()).or_insert_with(index).get(&name).cloned()
+        })
     }
 
     fn find(&mut self, from: &Path, group: &str, artifact: &str) -> Option<Arc<Pom>> {
@@ -98,13 +130,31 @@ impl Repository<'_> {
         let directories = from.ancestors().skip(1).take_while(|directory| directory.starts_with(self.top));
         directories.into_iter().find_map(|directory| {
             let index = || modules(directory, self.files);
-            self.reactors.0.entry(directory.to_owned()).or_insert_with(index).get(&name).cloned()
+            self.reactors.own.entry(directory.to_owned()).or_insert_with(index).get(&name).cloned()
         })
     }
 }
 
+/// The modules of the builds that are up to `depth` levels below a directory. An ambiguous name is left out.
+fn builds_below(directory: &Path, depth: usize, files: &mut Files) -> Index {
+    let mut levels = vec![files.folders(directory)];
+    for level in 1..depth {
+        levels.push(levels[level - 1].iter().flat_map(|parent| files.folders(parent)).collect());
+    }
+    let (mut found, mut ambiguous) = (Index::default(), HashSet::default());
+    for build in levels.iter().flatten().take(MAX_REACTOR_SIZE) {
+        for (name, pom) in modules(build, files) {
+            if found.insert(name.clone(), Arc::clone(&pom)).is_some_and(|other| other.path != pom.path) {
+                ambiguous.insert(name);
+            }
+        }
+    }
+    found.retain(|name, _| !ambiguous.contains(name));
+    found
+}
+
 /// The POM in a directory and its modules at any depth, by group and artifact.
-fn modules(directory: &Path, files: &mut Files) -> HashMap<(String, String), Arc<Pom>> {
+fn modules(directory: &Path, files: &mut Files) -> Index {
     let (mut found, mut seen) = (HashMap::default(), HashSet::default());
     let mut pending = vec![directory.join("pom.xml")];
     while let Some(path) = pending.pop().filter(|_| seen.len() < MAX_REACTOR_SIZE) {

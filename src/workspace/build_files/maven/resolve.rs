@@ -18,12 +18,26 @@ pub(super) fn release(project: &Project, repository: &mut Repository<'_>) -> Opt
     if let Some(own) = direct.and_then(|(pom, one)| own_version(project, pom, one, Kind::Clients)) {
         return Some(own);
     }
+    // A version that is managed for Apache's artifact does not apply to a fork.
+    let mut forks =
+        project.dependencies().filter(|(_, one)| direct.is_none() && is_fork(project, one, repository));
+    if let Some(fork) = forks.find_map(|(pom, one)| {
+        own_version(project, pom, one, Kind::Fork).filter(|own| own.says != Says::Unclear)
+    }) {
+        return Some(fork);
+    }
     let Management { version, unread, spring_boot_1, .. } =
         Management::of(project, KAFKA_GROUP, CLIENTS, repository);
     let found = version.or_else(|| nearest(project, repository));
     let is_unclear = found.as_ref().is_none_or(|one| one.says == Says::Unclear);
     let found = spring_boot_1.filter(|_| is_unclear).or(found)?;
     Some(found.doubted(unread.map(|name| format!("{name} may manage another version"))))
+}
+
+/// Whether a dependency is named like a fork of Kafka, and is no module of the repository.
+fn is_fork(project: &Project, dependency: &Dependency, repository: &mut Repository<'_>) -> bool {
+    matches!(Kind::of(&dependency.group, &dependency.artifact), Some(Kind::Fork))
+        && repository.module(project, dependency).is_none()
 }
 
 /// The version in a `<dependency>`, unless it is the one that an external parent manages anyway.
@@ -178,7 +192,11 @@ fn candidates(root: &Project, repository: &mut Repository<'_>) -> Vec<Candidate>
                 continue;
             }
             let is_excluded = artifact != CLIENTS && dependency.excludes(KAFKA_GROUP, CLIENTS);
-            let Some(kind) = Kind::of(group, artifact).filter(|kind| !kind.is_bom()) else {
+            let is_library = |kind: &Kind| match kind {
+                Kind::Fork => is_fork(&project, dependency, repository),
+                _ => !kind.is_bom(),
+            };
+            let Some(kind) = Kind::of(group, artifact).filter(is_library) else {
                 match repository.module(&project, dependency) {
                     _ if is_excluded => {}
                     Some(module) => pending.push_back((module, position)),

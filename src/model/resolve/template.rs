@@ -1,0 +1,89 @@
+//! Finds the keys that the conditions, loops and includes of a template may decide.
+
+use crate::input::{
+    client::{self, Client},
+    document::{Document, Entry, Syntax},
+};
+
+/// The starts of the tags of Jinja, Go, ERB and Terraform templates.
+const TAGS: [&str; 4] = ["{%", "{{", "<%", "%{"];
+
+/// A configuration whose lines a template engine selects.
+#[derive(Clone)]
+pub(super) struct Template<'a> {
+    document: &'a Document,
+    /// The offsets at which a run of conditional lines starts or ends, in order. `None` if they are not known.
+    boundaries: Option<Vec<usize>>,
+}
+
+impl<'a> Template<'a> {
+    /// `None` unless the document or its worker is a template.
+    pub(super) fn of(document: &'a Document) -> Option<Self> {
+        document.worker().into_iter().chain([document]).any(is_templated).then(|| {
+            let is_one_file =
+                !document.is_part() && document.client().is_none() && document.worker().is_none();
+            // In `{% if a %}acks=1{% endif %}`, the setting is part of another entry's value.
+            let has_inline_setting = document.entries().filter(is_directive).any(|entry| {
+                let line = document.text(entry.span());
+                ["}", "%>"].iter().any(|end| {
+                    line.split_once(end).is_some_and(|(_, rest)| rest.contains(char::is_alphabetic))
+                })
+            });
+            Self {
+                document,
+                boundaries: (is_one_file && !has_inline_setting)
+                    .then(|| boundaries(document.source().bytes()))
+                    .flatten(),
+            }
+        })
+    }
+
+    /// Only a key whose last line is outside all blocks is certain.
+    pub(super) fn may_decide(&self, key: &str) -> bool {
+        let Some((boundaries, entry)) = self.boundaries.as_ref().zip(self.document.last(key)) else {
+            return true;
+        };
+        boundaries.partition_point(|offset| *offset <= entry.key_span.start) % 2 == 1
+    }
+}
+
+/// Whether a document, or a properties file that its client reads, has lines that a template engine decides.
+fn is_templated(document: &Document) -> bool {
+    let locations =
+        document.client().into_iter().flat_map(Client::settings).filter_map(client::Setting::location);
+    let mut files: Vec<&Document> = locations.map(|at| at.entry().document()).collect();
+    files.dedup_by(|a, b| std::ptr::eq(*a, *b));
+    files.retain(|file| file.syntax() == Syntax::Properties);
+    files.into_iter().chain([document]).any(has_template_directive)
+}
+
+/// Whether a line starts with a template's tag.
+pub(crate) fn has_template_directive(document: &Document) -> bool {
+    document.entries().any(|entry| is_directive(&entry))
+}
+
+fn is_directive(entry: &Entry<'_>) -> bool {
+    TAGS.iter().any(|tag| entry.key.starts_with(tag))
+}
+
+/// The starts and ends of the outermost blocks. `None` if they are unbalanced, or if a tag may produce any key.
+fn boundaries(text: &[u8]) -> Option<Vec<usize>> {
+    let (mut found, mut depth, mut is_in_key) = (Vec::new(), 0_usize, true);
+    for (offset, byte) in text.iter().enumerate() {
+        is_in_key = *byte == b'\n' || is_in_key && !b"=#".contains(byte);
+        let Some(tag) = TAGS.iter().find_map(|tag| text[offset..].strip_prefix(tag.as_bytes())) else {
+            continue;
+        };
+        let start = tag.iter().position(|byte| !b"-~+ ".contains(byte))?;
+        let was_outside = depth == 0;
+        match tag[start..].split(|byte| !byte.is_ascii_alphanumeric() && *byte != b'_').next()? {
+            b"if" | b"unless" | b"for" | b"range" | b"with" => depth += 1,
+            b"end" | b"endif" | b"endfor" | b"endwith" => depth = depth.checked_sub(1)?,
+            b"else" | b"elif" | b"elsif" => {}
+            _ if !is_in_key && (text[offset..].starts_with(b"{{") || tag.starts_with(b"=")) => {}
+            _ => return None,
+        }
+        found.extend((was_outside != (depth == 0)).then_some(offset));
+    }
+    (depth == 0).then_some(found)
+}

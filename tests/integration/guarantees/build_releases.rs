@@ -1,0 +1,65 @@
+//! Releases that come through another build of the repository, or through a fork.
+
+use super::{PRODUCER, cells};
+use crate::project::Project;
+
+fn pom(name: &str, dependency: &str) -> String {
+    let [group, artifact, version] = dependency.split(':').collect::<Vec<_>>().try_into().unwrap();
+    format!(
+        "<project><groupId>com.acme</groupId><artifactId>{name}</artifactId><version>1.0</version>\
+         <dependencies><dependency><groupId>{group}</groupId><artifactId>{artifact}</artifactId>\
+         <version>{version}</version></dependency></dependencies></project>"
+    )
+}
+
+fn gradle(dependency: &str) -> String {
+    format!("dependencies {{\n    implementation '{dependency}'\n}}\n")
+}
+
+/// Whether the producer in `shop` gets a release that has no idempotence by default.
+fn is_old(files: &[(&str, &str)]) -> bool {
+    let project = Project::repository(files);
+    project.write("shop/producer.properties", PRODUCER);
+    cells(&project, "", &["idempotent"]) == "no"
+}
+
+#[test]
+fn a_sibling_build_supplies_the_release() {
+    let clients = "org.apache.kafka:kafka-clients:2.6.0";
+    for (name, version, expected) in
+        [("bus", "1.0", true), ("kafka-clients", "1.0", true), ("bus", "0.9", false)]
+    {
+        let shop = pom("shop", &format!("com.acme:{name}:{version}"));
+        assert_eq!(
+            is_old(&[("libs/bus/pom.xml", &pom(name, clients)), ("shop/pom.xml", &shop)]),
+            expected,
+            "{shop}"
+        );
+    }
+    let without_git = Project::with(&[
+        ("bus/pom.xml", &pom("bus", clients)),
+        ("shop/pom.xml", &pom("shop", "com.acme:bus:1.0")),
+        ("shop/producer.properties", PRODUCER),
+    ]);
+    assert_eq!(cells(&without_git, "", &["idempotent"]), "no");
+    assert!(is_old(&[
+        ("lib/settings.gradle", "rootProject.name = 'bus'\n"),
+        ("lib/build.gradle", &gradle(clients)),
+        ("shop/settings.gradle", "includeBuild('../lib')\n"),
+        ("shop/build.gradle", &gradle("com.acme:bus:1.0")),
+    ]));
+}
+
+#[test]
+fn a_fork_has_the_release_that_its_version_extends() {
+    for (dependency, expected) in [
+        ("com.linkedin.kafka:kafka-clients:2.0.0.37", true),
+        ("com.linkedin.kafka:kafka_2.12:2.4.1.57", true),
+        ("com.acme:kafka-clients:2.8.1-acme3", true),
+        ("com.acme:kafka-clients:1.0.0", false),
+        ("com.acme:kafka-clients:1.0.0-SNAPSHOT", false),
+    ] {
+        assert_eq!(is_old(&[("shop/pom.xml", &pom("shop", dependency))]), expected, "{dependency}");
+        assert_eq!(is_old(&[("shop/build.gradle", &gradle(dependency))]), expected, "{dependency}");
+    }
+}
