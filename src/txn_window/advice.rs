@@ -1,9 +1,6 @@
 //! Decides whether to keep a timeout or to set another.
 
-use super::{answer::Answer, driver::Driver, millis::Millis, note::Note};
-
-/// The start of the warning that says why advice is withheld.
-const NO_ADVICE: &str = "no advice: ";
+use super::{answer::Answer, millis::Millis, note::Note};
 
 /// What to do about the timeout.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -22,10 +19,8 @@ impl Advice {
             Some(current) if current.passes() || current.timeout == recommended => {
                 Self::Keep(current.timeout)
             }
-            // A timeout that is too short loses Flink's records, so it is lowered no further than necessary.
-            Some(current)
-                if answer.driver == Some(Driver::Flink) && current.timeout > answer.window.ceiling =>
-            {
+            // The ceiling is the smallest change from above, and the safest value if an abort loses records.
+            Some(current) if current.timeout > answer.window.ceiling || answer.abort_loses_records() => {
                 Self::Set(answer.window.ceiling)
             }
             _ => Self::Set(recommended),
@@ -48,27 +43,53 @@ pub(crate) struct Solution {
     /// The answer with inputs raised to the bounds that files prove, if any was below one.
     pub(crate) raised: Option<Answer>,
     pub(crate) advice: Advice,
+    /// Whether a requirement of the project rules out the present timeout.
+    pub(crate) breaks_requirement: bool,
 }
 
 impl Solution {
     pub(crate) fn new(asked: Answer, raised: Option<Answer>) -> Self {
-        Self { advice: Advice::of(raised.as_ref().unwrap_or(&asked)), asked, raised }
+        Self {
+            advice: Advice::of(raised.as_ref().unwrap_or(&asked)),
+            asked,
+            raised,
+            breaks_requirement: false,
+        }
     }
 
     /// Replaces the advice with a warning that says why there is none.
     pub(crate) fn withhold_advice(&mut self, reason: &str) {
         self.advice = Advice::None;
-        for answer in self.raised.iter_mut().chain([&mut self.asked]) {
-            answer.tell([Note::warning(format!("{NO_ADVICE}{reason}"))]);
-        }
+        self.add_note(&Note::warning(format!("no advice: {reason}")));
     }
 
-    /// The answer alone, without any warning about the advice.
-    #[cfg(feature = "system")]
-    pub(crate) fn without_advice(self) -> Answer {
-        let mut answer = self.raised.unwrap_or(self.asked);
-        answer.notes.retain(|note| !note.message.starts_with(NO_ADVICE));
-        answer
+    pub(crate) fn add_note(&mut self, note: &Note) {
+        self.answers_mut().for_each(|answer| answer.tell([note.clone()]));
+    }
+
+    pub(crate) fn answers_mut(&mut self) -> impl Iterator<Item = &mut Answer> {
+        self.raised.iter_mut().chain([&mut self.asked])
+    }
+
+    pub(crate) fn present_timeout(&self) -> Option<Millis> {
+        self.asked.judgement.as_ref().map(|present| present.timeout)
+    }
+
+    pub(crate) fn advise(&mut self, timeout: Millis) {
+        self.advice = if self.present_timeout() == Some(timeout) {
+            Advice::Keep(timeout)
+        } else {
+            Advice::Set(timeout)
+        };
+    }
+
+    pub(crate) fn lowers_timeout(&self) -> bool {
+        matches!(self.advice, Advice::Set(new) if Some(new) < self.present_timeout())
+    }
+
+    /// Whether `--check` passes.
+    pub(crate) fn passes(&self) -> bool {
+        self.answer().passes() && !self.breaks_requirement
     }
 
     /// The answer that the advice and `--check` rest on.

@@ -17,6 +17,9 @@ use super::{
 };
 use crate::{analysis::finding::Severity, base::sort::Sort, base::version::VersionSet};
 
+/// The rule that reports a `transactional.id` that changes on every start.
+pub(crate) const RANDOM_ID_RULE: &str = "transactional-id-random";
+
 /// The answer.
 #[derive(Debug, Clone)]
 pub struct Answer {
@@ -121,7 +124,11 @@ impl Answer {
             }
         }
         sources.fill_defaults();
-        unread.retain(|(input, _)| sources.get(*input).is_none_or(|winner| !winner.origin.is_written()));
+        unread.retain(|(input, _)| {
+            // A timeout from a file stays in doubt if unread settings may replace it.
+            let settles = if *input == InputName::Timeout { Origin::is_typed } else { Origin::is_written };
+            sources.get(*input).is_none_or(|winner| !settles(&winner.origin))
+        });
         let inputs = sources.inputs().map_err(|names| {
             match unread.iter().find(|(unread, _)| names.contains(unread)) {
                 Some((_, place)) => Unanswered::Unread(place.line()),
@@ -213,7 +220,17 @@ impl Answer {
 
     /// Whether the files may set a timeout that could not be read, so that the default may not apply.
     pub(crate) fn is_timeout_unknown(&self) -> bool {
-        self.unread.iter().any(|(input, _)| *input == InputName::Timeout)
+        self.judgement.is_none() && self.unread.iter().any(|(input, _)| *input == InputName::Timeout)
+    }
+
+    /// Whether the broker's maximum is only Kafka's default.
+    pub(crate) fn is_maximum_assumed(&self) -> bool {
+        matches!(self.origin(InputName::BrokerMax), None | Some(Origin::Default(_)))
+    }
+
+    /// Whether a transaction that times out loses its records. Other applications write them again.
+    pub(crate) fn abort_loses_records(&self) -> bool {
+        self.driver == Some(Driver::Flink)
     }
 
     /// The value that stall and spare are about: the judged one, else the recommended.
@@ -225,6 +242,10 @@ impl Answer {
     /// What R is worth, in a sentence or two.
     #[must_use]
     pub fn restart_buys(&self) -> &'static str {
+        if self.notes.iter().any(|note| note.rule == Some(RANDOM_ID_RULE)) {
+            return "--restart covers only pauses of a running producer; a replacement has another transactional.id, \
+                    so after a crash consumers are blocked for the whole stall";
+        }
         self.driver.map_or(WHAT_RESTART_BUYS, Driver::what_restart_buys)
     }
 

@@ -151,7 +151,10 @@ impl Driver {
         match self {
             Self::Streams if client >= STREAMS_SETS_TIMEOUT => Millis::seconds(10),
             Self::Flink => Millis::seconds(3_600),
-            _ => DEFAULT_TIMEOUT,
+            _ => key::TRANSACTION_TIMEOUT_MS
+                .counterpart(client.family())
+                .and_then(|key| key.definition(Client::Producer, client)?.default.value().as_number())
+                .map_or(DEFAULT_TIMEOUT, Millis::new),
         }
     }
 

@@ -8,10 +8,11 @@ use strum::VariantArray as _;
 use super::output::capture;
 use crate::{
     base::version::Version,
-    engine::sizing,
-    render::txn_window::{json::json, markdown::markdown, page::WindowView},
+    engine::sizing::Query,
+    render::txn_window::{json, markdown::markdown, page::WindowView},
     txn_window::{
-        answer::{Answer, Unanswered},
+        advice,
+        answer::Unanswered,
         driver::Driver,
         inputs::InputName,
         note::Note,
@@ -53,8 +54,8 @@ struct Solution {
 pub(super) fn solve(form: &Form) -> io::Result<SolvedForm> {
     let (request, mut errors) = parse(form);
     let fields = InputName::VARIANTS.iter().map(|input| field(*input, &request)).collect();
-    let solution = match sizing::answer(request) {
-        Ok(answer) => errors.is_empty().then(|| solution(&answer)).transpose()?,
+    let solution = match Query::from(request).solve() {
+        Ok(solved) => errors.is_empty().then(|| solution(&solved)).transpose()?,
         Err(error) => {
             let (inputs, message) = match error {
                 Unanswered::Missing(inputs, _) => (inputs, "enter a duration, such as 30s".to_owned()),
@@ -120,10 +121,11 @@ fn field(input: InputName, request: &Request) -> Field {
     }
 }
 
-fn solution(answer: &Answer) -> io::Result<Solution> {
+fn solution(solved: &advice::Solution) -> io::Result<Solution> {
+    let answer = solved.answer();
     Ok(Solution {
         view: WindowView::of(answer),
         markdown: capture(|out| markdown(answer, out))?,
-        json: capture(|out| json(slice::from_ref(answer), out))?,
+        json: capture(|out| json::write(slice::from_ref(solved), out))?,
     })
 }

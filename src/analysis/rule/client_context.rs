@@ -167,6 +167,11 @@ impl<'a> ClientContext<'a> {
             effective.setting(key).is_some_and(|setting| setting.by.is_some())
         };
         match key {
+            KeyRef::Own(key::TRANSACTIONAL_ID)
+                if !is_given(self.own.effective, key::TRANSACTIONAL_ID) && self.worker_may_set_id() =>
+            {
+                None
+            }
             KeyRef::Own(key) | KeyRef::Written(key) => Some(is_given(self.own.effective, key)),
             KeyRef::Of(role, key) => Some(is_given(self.party(role)?.effective, key)),
             KeyRef::Broker(name) | KeyRef::DefaultBroker(name) => {
@@ -174,6 +179,17 @@ impl<'a> ClientContext<'a> {
             }
             KeyRef::Guarantee(_) => None,
         }
+    }
+
+    /// Whether this is a connector whose worker may give its tasks a `transactional.id`.
+    fn worker_may_set_id(&self) -> bool {
+        self.own.file.role == Role::Connector
+            && self.own.file.document.worker().is_none_or(|worker| {
+                let support = worker.last("exactly.once.source.support");
+                support.is_some_and(|entry| {
+                    entry.literal().is_none_or(|text| equals_ignoring_case(java_trim(text), "enabled"))
+                })
+            })
     }
 
     /// Whether the framework that makes the client sets the key, so that its value is not the user's.

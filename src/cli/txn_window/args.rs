@@ -26,15 +26,16 @@ use crate::{
 
 #[derive(clap::Args, Debug, Default)]
 #[command(after_help = "Answers:\n  \
-     window                    Tc + L + R ≤ timeout ≤ min(V − sweep, broker max)\n  \
-     value                     headroom × (Tc + L + R), rounded up\n  \
-     critical commit interval  min(V − sweep, broker max) ÷ headroom − L − R\n\n\
+     floor                     commit interval + latency + restart\n  \
+     ceiling                   min(visibility − sweep, broker max)\n  \
+     value                     headroom × floor, rounded up\n  \
+     critical commit interval  ceiling ÷ headroom − latency − restart\n\n\
      The critical commit interval is the longest that keeps the headroom. Text and Markdown give it without \
      --commit-interval.\n\n\
      A DURATION is 30s, 7m30s, 450000ms, or a number of milliseconds. Flags override ackward.toml, which \
      overrides configuration files, which override the release's defaults.\n\nExit status: 0 for any \
      answer, 2 for a missing or invalid input or an unreadable file. With --check, 1 if the timeout is \
-     invalid or lacks the requested headroom, or if no timeout fits; while inputs are missing, only if the files prove it.\n\n  ackward txn-window .\n  ackward txn-window \
+     invalid or lacks the requested headroom, if no timeout fits, or if a directory has no transactional client; while inputs are missing, only if the files prove it.\n\n  ackward txn-window .\n  ackward txn-window \
      --commit-interval 30s --commit-latency 12s --restart 180s --visibility 480s\n  ackward txn-window \
      --for streams --streams app.properties --commit-latency 2s --restart 5s --check")]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of its own")]
@@ -56,9 +57,17 @@ pub struct Args {
     #[arg(long, help_heading = "Answer")]
     pub check: bool,
 
+    /// With --check, exit with 2 if the window of a client could not be checked
+    #[arg(long, requires = "check", help_heading = "Answer")]
+    pub fail_on_unchecked: bool,
+
     /// Write the advised timeout to the client's configuration
     #[arg(long, conflicts_with_all = ["check", "timeout"], help_heading = "Answer")]
     pub fix: bool,
+
+    /// Let --fix and --diff lower a Flink timeout, which can lose records
+    #[arg(long, help_heading = "Answer")]
+    pub unsafe_fixes: bool,
 
     /// Print the changes of --fix as a diff without writing them
     #[arg(long, conflicts_with_all = ["check", "timeout", "format", "output"], help_heading = "Answer")]
@@ -85,21 +94,21 @@ pub struct InputArgs {
     #[arg(long = "for", value_name = "PRESET", value_parser = one_of::<Driver>())]
     pub driver: Option<Driver>,
 
-    /// Tc: time between commits (loop: processing time; Flink: checkpoint interval)
+    /// Time between commits (loop: processing time; Flink: checkpoint interval)
     #[arg(long, value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true)]
     #[arg(visible_aliases = ["processing-time", "checkpoint-interval"])]
     pub commit_interval: Option<Written>,
 
-    /// L: slowest commit, p99.9 (Flink: longest checkpoint)
+    /// Slowest commit, p99.9 (Flink: longest checkpoint)
     #[arg(long, value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true)]
     #[arg(visible_alias = "longest-checkpoint")]
     pub commit_latency: Option<Written>,
 
-    /// R: longest pause or restart that an open transaction must survive
+    /// Longest pause or restart that an open transaction must survive
     #[arg(long, value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true)]
     pub restart: Option<Written>,
 
-    /// V: longest acceptable delay before consumers see a committed record
+    /// Longest acceptable delay before consumers see a committed record
     #[arg(long, value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true)]
     pub visibility: Option<Written>,
 

@@ -1,6 +1,8 @@
 //! `ackward txn-window`: sizes `transaction.timeout.ms`, or checks the value that a client has.
 
 mod args;
+mod gate;
+mod hints;
 mod output;
 mod prompt;
 
@@ -11,6 +13,7 @@ pub(super) use args::{Args, InputArgs};
 
 use super::{Error, Status, Terminal, reading};
 use crate::{
+    analysis::rule::ListedClient,
     engine::{
         lint::Notices,
         sizing::{self, Overview, Query, Sizing, Survey},
@@ -40,7 +43,21 @@ pub(super) fn run(args: &Args, terminal: &mut Terminal) -> Result<Status, Error>
         }
     }
     let pipelines = sizing.queries(profiles, terminal)?;
+    let has_pipeline = pipelines.iter().flatten().any(|query| query.request.pipeline.is_some());
+    if sizing.is_empty() && !has_pipeline && offers_prompt(args) && may_be_project(&sizing) {
+        let project = Sizing { paths: vec![".".into()], ..self::sizing(args)? };
+        let survey = project.survey(profiles, terminal)?;
+        if !survey.clients.is_empty() {
+            return run_survey(args, &project, survey, terminal);
+        }
+    }
     solve_all(args, &sizing, pipelines, terminal)
+}
+
+/// Whether to search the current directory although no path is given.
+fn may_be_project(sizing: &Sizing) -> bool {
+    let holds_home = std::env::home_dir().is_some_and(|home| home.starts_with(&sizing.here));
+    !sizing.isolated && (!holds_home || sizing.here.join(".git").exists())
 }
 
 fn sizing(args: &Args) -> Result<Sizing, Error> {
@@ -72,7 +89,7 @@ fn lacks_measured_inputs(args: &Args, sizing: &Sizing) -> bool {
     !(has_inputs || has_pipeline || sizing.paths.is_empty() || sizing.given.is_some()) && args.vary.is_empty()
 }
 
-/// Solves every client's window if the inputs suffice. Otherwise prints what the files say.
+/// Solves the window of each client whose inputs suffice. For the others, prints what the files say.
 fn run_survey(
     args: &Args,
     sizing: &Sizing,
@@ -88,31 +105,53 @@ fn run_survey(
         terminal
             .note(&format!("{count} not fully read, and may be transactional: {}", escaped(&list(&places))));
     }
-    let has_inputs =
-        |query: &Query| InputName::FLOOR.iter().all(|input| query.request.sources.get(*input).is_some());
-    let needs_window = args.fix || args.diff || args.format == Format::Svg || !args.vary.is_empty();
-    let status =
-        if !clients.is_empty() && (needs_window || clients.iter().all(|(_, query)| has_inputs(query))) {
-            for (client, query) in &mut clients {
-                query.request.pipeline = Some(overview::title(client));
-            }
-            solve_all(args, sizing, clients.into_iter().map(|(_, query)| vec![query]).collect(), terminal)?
-        } else {
-            let overviews: Vec<_> =
-                clients.iter().map(|(client, query)| Overview::of(client.clone(), query)).collect();
-            output::print_overviews(args, &overviews, &undecided, terminal)?;
-            if is_interactive(args) && prints_text(args) && !clients.is_empty() {
-                terminal.flush()?;
-                if let Some(index) =
-                    prompt::choose_client(overviews.iter().map(|one| overview::title(&one.client)))?
-                {
-                    prompt::converse(clients.swap_remove(index).1, false, args.verbose, terminal)?;
-                }
-            }
-            let fails = args.check && overviews.iter().any(|overview| overview.proved_problem().is_some());
-            if fails { Status::Findings } else { Status::Clean }
-        };
+    for (client, query) in &mut clients {
+        query.request.pipeline = Some(overview::title(client));
+    }
+    let has_inputs = |query: &Query| query.missing().is_empty() || !args.vary.is_empty();
+    let (complete, incomplete): (Vec<_>, Vec<_>) = clients.iter().partition(|(_, query)| has_inputs(query));
+    let needs_window = args.fix || args.diff || args.format == Format::Svg;
+    let status = if !clients.is_empty() && (needs_window || incomplete.is_empty()) {
+        let queries = if complete.is_empty() { &incomplete } else { &complete };
+        let status = solve_all(
+            args,
+            sizing,
+            queries.iter().map(|(_, query)| vec![query.clone()]).collect(),
+            terminal,
+        )?;
+        // The other clients have their result before one with missing inputs ends the run.
+        incomplete.iter().try_for_each(|(_, query)| solve(query).map(drop))?;
+        status
+    } else {
+        list_clients(args, &clients, &undecided, terminal)?
+    };
+    let unchecked =
+        gate::Unchecked { incomplete: &incomplete, undecided: &undecided, has_clients: !clients.is_empty() };
+    let status = if args.check { unchecked.report(status, args, sizing, terminal)? } else { status };
     Ok(if is_complete { status } else { Status::Failed })
+}
+
+/// Prints each client's window or overview, and offers to complete one.
+fn list_clients(
+    args: &Args,
+    clients: &[(ListedClient, Query)],
+    undecided: &[ListedClient],
+    terminal: &mut Terminal,
+) -> Result<Status, Error> {
+    let mut overviews = Vec::new();
+    for (client, query) in clients {
+        let solution = query.missing().is_empty().then(|| solve(query)).transpose()?;
+        overviews.push(Overview::of(client.clone(), query, solution));
+    }
+    output::print_overviews(args, &overviews, undecided, terminal)?;
+    if offers_prompt(args) && !clients.is_empty() {
+        terminal.flush()?;
+        if let Some(index) = prompt::choose_client(clients.iter().map(|(client, _)| overview::title(client)))?
+        {
+            prompt::converse(clients[index].1.clone(), false, args.verbose, terminal)?;
+        }
+    }
+    Ok(if args.check && !overviews.iter().all(Overview::passes) { Status::Findings } else { Status::Clean })
 }
 
 /// Solves the queries of each pipeline, one for each of its releases.
@@ -137,9 +176,12 @@ fn solve_all(
                 output::print_solutions(args, &[], &without_interval, terminal)?;
                 terminal.flush()?;
             }
-            vec![prompt::converse(newest.clone(), sizing.is_empty(), args.verbose, terminal)?]
+            match prompt::converse(newest.clone(), sizing.is_empty(), args.verbose, terminal)? {
+                Some(solution) => vec![solution],
+                None => return Ok(if offers_prompt(args) { Status::Clean } else { Status::Failed }),
+            }
         } else if without_interval.is_empty() {
-            by_release(&queries)?
+            by_release(&queries, Query::solve)?
         } else {
             partial.extend(without_interval);
             continue;
@@ -152,12 +194,12 @@ fn solve_all(
             ));
         }
         // One value has to suit every release.
-        let longest = solved.iter().map(|one| one.advice).max_by_key(|advice| match advice {
+        let longest = solved.iter().max_by_key(|one| match one.advice {
             Advice::Keep(_) => 0,
             Advice::Set(timeout) => timeout.get(),
             Advice::None => i64::MAX,
         });
-        advice.extend(longest.map(|longest| (newest.clone(), longest)));
+        advice.extend(longest.map(|longest| (newest.clone(), longest.clone())));
         solutions.extend(solved);
     }
     if !is_printed {
@@ -170,11 +212,13 @@ fn solve_all(
         terminal.flush()?;
         return output::apply_advice(args, sizing, &advice, terminal);
     }
-    let answers = || solutions.iter().map(Solution::answer).filter(|_| args.check);
-    if answers().any(|answer| !answer.passes()) {
+    if args.check && !solutions.iter().all(Solution::passes) {
         return Ok(Status::Findings);
     }
-    answers()
+    solutions
+        .iter()
+        .map(Solution::answer)
+        .filter(|_| args.check)
         .find_map(|answer| answer.unread.first())
         .map_or(Ok(Status::Clean), |(_, place)| Err(Error::Unread(place.line())))
 }
@@ -197,14 +241,17 @@ fn solve_without_interval(args: &Args, queries: &[Query]) -> Result<Vec<Answer>,
     for query in &mut queries {
         query.request.sources.offer_shortest_interval();
     }
-    Ok(by_release(&queries)?.into_iter().map(Solution::without_advice).collect())
+    Ok(by_release(&queries, Query::solve_window)?.iter().map(|solution| solution.answer().clone()).collect())
 }
 
 /// The solutions, one for all releases on which it is the same.
-fn by_release(queries: &[Query]) -> Result<Vec<Solution>, sizing::Error> {
+fn by_release(
+    queries: &[Query],
+    solve: fn(&Query) -> Result<Solution, Unanswered>,
+) -> Result<Vec<Solution>, sizing::Error> {
     let mut solutions: Vec<Solution> = Vec::new();
     for query in queries {
-        let mut solution = solve(query)?;
+        let mut solution = solve(query).map_err(|error| unanswered(query, error))?;
         let is_same = |known: &&mut Solution| {
             known.asked.is_same_as(&solution.asked) && known.advice == solution.advice
         };
@@ -212,7 +259,7 @@ fn by_release(queries: &[Query]) -> Result<Vec<Solution>, sizing::Error> {
             solutions.push(solution);
             continue;
         };
-        for answer in solution.raised.iter_mut().chain([&mut solution.asked]) {
+        for answer in solution.answers_mut() {
             answer.clients = answer.clients.union(known.asked.clients);
         }
         *known = solution;
@@ -221,12 +268,21 @@ fn by_release(queries: &[Query]) -> Result<Vec<Solution>, sizing::Error> {
 }
 
 fn solve(query: &Query) -> Result<Solution, sizing::Error> {
-    query.solve().map_err(|error| sizing::Error::Answer { pipeline: query.request.pipeline.clone(), error })
+    query.solve().map_err(|error| unanswered(query, error))
+}
+
+fn unanswered(query: &Query, error: Unanswered) -> sizing::Error {
+    sizing::Error::Answer { pipeline: query.request.pipeline.clone(), error }
 }
 
 /// Whether somebody can answer a prompt. A gate never asks.
 fn is_interactive(args: &Args) -> bool {
     !args.check && io::stdin().is_terminal() && io::stderr().is_terminal()
+}
+
+/// Whether the conversation is the only result that the user asked for.
+fn offers_prompt(args: &Args) -> bool {
+    is_interactive(args) && prints_text(args) && !args.fix && !args.diff && args.vary.is_empty()
 }
 
 fn prints_text(args: &Args) -> bool {

@@ -48,7 +48,7 @@ pub(super) fn print_solutions(
 ) -> Result<(), Error> {
     print(args, terminal, |look, out| match args.format {
         Format::Json => json::write(solutions, out),
-        Format::Svg => svg::svg(&solutions.iter().map(|one| one.answer().clone()).collect::<Vec<_>>(), out),
+        Format::Svg => svg::write(solutions, out),
         Format::Text | Format::Markdown => {
             let complete = solutions.iter().map(|solution| (solution.answer(), Some(solution.advice)));
             let partial = without_interval.iter().map(|answer| (answer, None));
@@ -78,7 +78,7 @@ pub(super) fn print_overviews(
             json::write_overviews(overviews, undecided.iter().map(overview::place).collect(), out)
         }
         Format::Markdown => overview::write_markdown(overviews, out),
-        Format::Text | Format::Svg => overview::write_text(overviews, look, out),
+        Format::Text | Format::Svg => overview::write_text(overviews, args.verbose, look, out),
     })
 }
 
@@ -86,18 +86,23 @@ pub(super) fn print_overviews(
 pub(super) fn apply_advice(
     args: &Args,
     sizing: &Sizing,
-    advice: &[(Query, Advice)],
+    solved: &[(Query, Solution)],
     terminal: &mut Terminal,
 ) -> Result<Status, Error> {
     let mut status = Status::Clean;
     let mut timeouts: Vec<(&Query, Millis)> = Vec::new();
-    for (query, advice) in advice {
-        match advice {
+    for (query, solution) in solved {
+        let name =
+            query.request.pipeline.as_ref().map(|name| format!(" for {}", escaped(name))).unwrap_or_default();
+        match solution.advice {
             Advice::Keep(_) => {}
-            Advice::Set(timeout) => timeouts.push((query, *timeout)),
+            Advice::Set(_) if query.needs_unsafe_fix(solution) && !args.unsafe_fixes => {
+                terminal.warning(&format!("the timeout{name} was not lowered, because Flink could then lose records; --unsafe-fixes lowers it"));
+                status = Status::Findings;
+            }
+            Advice::Set(timeout) => timeouts.push((query, timeout)),
             Advice::None => {
-                let name = query.request.pipeline.as_ref().map(|name| format!(" for {}", escaped(name)));
-                terminal.warning(&format!("no timeout can be advised{}", name.unwrap_or_default()));
+                terminal.warning(&format!("no timeout can be advised{name}"));
                 status = Status::Findings;
             }
         }

@@ -8,6 +8,7 @@ use inquire::validator::Validation;
 use inquire::{InquireError, Select, Text};
 use strum::VariantArray as _;
 
+use super::hints::where_to_find;
 use crate::{
     cli::{Error, Terminal},
     engine::sizing::{self, Query},
@@ -28,18 +29,18 @@ use crate::{
     },
 };
 
-/// Asked for as well where nothing at all was given.
+/// The inputs beyond the floor that the menu can change.
 const REST: [InputName; 5] =
     [InputName::Visibility, InputName::Sweep, InputName::BrokerMax, InputName::Headroom, InputName::Timeout];
 
 /// Asks for what is missing, shows the answer, and lets it be changed until it is right. With `all` also
-/// asks for what has a default.
+/// asks for the headroom and the timeout. `None` if the user does not know an input of the floor.
 pub(super) fn converse(
     mut query: Query,
     all: bool,
     verbose: bool,
     terminal: &mut Terminal,
-) -> Result<Solution, Error> {
+) -> Result<Option<Solution>, Error> {
     inquire::set_global_render_config(if terminal.look.color {
         RenderConfig::default_colored()
     } else {
@@ -50,16 +51,20 @@ pub(super) fn converse(
     if which {
         request.driver = Some(driver()?);
     }
-    let wanted = InputName::FLOOR.into_iter().chain(REST.into_iter().filter(|_| all));
+    let optional = [InputName::Headroom, InputName::Timeout].into_iter().filter(|_| all);
+    let wanted = InputName::FLOOR.into_iter().chain([InputName::Visibility]).chain(optional);
     let wanted: Vec<InputName> = wanted.filter(|input| request.sources.get(*input).is_none()).collect();
     let mut at = 0;
     while let Some(input) = wanted.get(at) {
         match ask(request, *input)? {
-            Reply::Given => at += 1,
+            Reply::Given | Reply::Unknown => at += 1,
             Reply::Back if at > 0 => at -= 1,
             Reply::Back if which => request.driver = Some(driver()?),
             Reply::Back => return Err(Error::Cancelled),
         }
+    }
+    if !query.missing().is_empty() {
+        return show_unknown(query, terminal).map(|()| None);
     }
     let mut solution = settle(&mut query, terminal)?.ok_or(Error::Cancelled)?;
     show(&solution, verbose, terminal)?;
@@ -67,30 +72,47 @@ pub(super) fn converse(
         let before = query.clone();
         let changed = match ask(&mut query.request, input)? {
             Reply::Given => settle(&mut query, terminal)?,
-            Reply::Back => None,
+            Reply::Back | Reply::Unknown => None,
         };
         let Some(changed) = changed else {
             query = before;
             continue;
         };
         show(&changed, verbose, terminal)?;
-        writeln!(terminal.out(), "\n{}", moved(solution.answer(), changed.answer()))?;
+        writeln!(terminal.out(), "\n{}", moved(&solution, &changed))?;
         terminal.flush()?;
         solution = changed;
     }
     writeln!(terminal.out(), "\n{}", command(solution.answer()))?;
-    Ok(solution)
+    Ok(Some(solution))
+}
+
+/// Prints what can be answered without the unknown inputs, and where to find them.
+fn show_unknown(mut query: Query, terminal: &mut Terminal) -> Result<(), Error> {
+    let (missing, look) = (query.missing(), terminal.look);
+    writeln!(terminal.out())?;
+    query.request.sources.offer_shortest_interval();
+    if let Ok(solution) = query.solve_window() {
+        text::write_without_interval(solution.answer(), look, terminal.out())?;
+    }
+    writeln!(terminal.out(), "No timeout can be advised until these inputs are known:")?;
+    for input in missing {
+        let hint = format!("--{input}: {}", where_to_find(input, query.request.driver));
+        writeln!(terminal.out(), "{}", look.prose(&hint, "  ", "    "))?;
+    }
+    Ok(())
 }
 
 /// Offers to complete the window of one client, and returns its index.
 pub(super) fn choose_client(titles: impl Iterator<Item = String>) -> Result<Option<usize>, Error> {
-    let choices =
-        std::iter::once("no".to_owned()).chain(titles.map(|title| escaped(&title).into_owned())).collect();
-    match Select::new("go on with one client?", choices)
+    let titles: Vec<String> = titles.map(|title| escaped(&title).into_owned()).collect();
+    let count = titles.len();
+    let yes = titles.iter().map(|title| if count == 1 { "yes".into() } else { format!("yes, {title}") });
+    match Select::new("go on with one client?", yes.chain(["no".to_owned()]).collect())
         .with_render_config(RenderConfig::empty())
         .raw_prompt()
     {
-        Ok(choice) => Ok(choice.index.checked_sub(1)),
+        Ok(choice) => Ok(Some(choice.index).filter(|index| *index < count)),
         Err(InquireError::OperationCanceled) => Ok(None),
         Err(error) => Err(problem(&error)),
     }
@@ -108,7 +130,9 @@ fn settle(query: &mut Query, terminal: &mut Terminal) -> Result<Option<Solution>
         };
         writeln!(terminal.out(), "{error}")?;
         terminal.flush()?;
-        if let Reply::Back = ask(&mut query.request, input.input().unwrap_or(InputName::CommitInterval))? {
+        if let Reply::Back | Reply::Unknown =
+            ask(&mut query.request, input.input().unwrap_or(InputName::CommitInterval))?
+        {
             return Ok(None);
         }
     }
@@ -135,6 +159,8 @@ impl fmt::Display for Choice {
 enum Reply {
     /// It was answered.
     Given,
+    /// The user does not know an input of the floor.
+    Unknown,
     /// Escape: back to what was before it.
     Back,
 }
@@ -153,7 +179,8 @@ fn ask(request: &mut Request, input: InputName) -> Result<Reply, Error> {
     let there = request.driver.and_then(|driver| driver.meaning_of(input));
     let help = there.unwrap_or(input.explained());
     let optional = matches!(input, InputName::Visibility | InputName::Timeout);
-    let help = if optional { format!("{help}; empty for none") } else { help.to_owned() };
+    let otherwise = if optional { "empty for none" } else { "or type \"unknown\"" };
+    let help = format!("{help}; {}; {otherwise}", where_to_find(input, request.driver));
     let proposed = proposed(request, input);
     let question = match input {
         InputName::Timeout => "current timeout?".to_owned(),
@@ -181,7 +208,7 @@ fn ask(request: &mut Request, input: InputName) -> Result<Reply, Error> {
         Some(value) => request.sources.replace(input, value, Origin::Prompt),
         None => request.sources.withdraw(input),
     }
-    Ok(Reply::Given)
+    Ok(if read.is_none() && InputName::FLOOR.contains(&input) { Reply::Unknown } else { Reply::Given })
 }
 
 /// The current value, or else a documented default. An input that has to be measured has none.
@@ -205,14 +232,16 @@ fn proposed(request: &Request, input: InputName) -> Option<String> {
     }
 }
 
-/// Parses an answer; `None` if an optional input is left empty. Unlike flags, durations require a unit.
+/// Parses an answer; `None` if it is unknown, or optional and empty. Unlike flags, durations require a unit.
 fn read(input: InputName, typed: &str) -> Result<Option<Quantity>, String> {
     let lacks_unit = parse_duration(typed).is_ok_and(|duration| duration.bare && duration.millis.get() > 0);
     if lacks_unit && input != InputName::Headroom {
         return Err(format!("add a unit: {0}s or {0}ms", typed.trim()));
     }
     let left_out = typed.trim().is_empty() && matches!(input, InputName::Visibility | InputName::Timeout);
-    if left_out { Ok(None) } else { Quantity::read(input, typed).map(|(value, _)| Some(value)) }
+    let is_unknown =
+        ["unknown", "?", "don't know"].iter().any(|word| typed.trim().eq_ignore_ascii_case(word));
+    if left_out || is_unknown { Ok(None) } else { Quantity::read(input, typed).map(|(value, _)| Some(value)) }
 }
 
 /// What to do next, as it stands in the list.
@@ -249,16 +278,16 @@ fn next(answer: &Answer) -> Result<Option<InputName>, Error> {
 }
 
 /// What a change did, in a line.
-fn moved(before: &Answer, after: &Answer) -> String {
+fn moved(before: &Solution, after: &Solution) -> String {
     let show = |value: Option<Millis>| value.map_or_else(|| "none".to_owned(), |value| value.to_string());
-    let figures = |answer: &Answer| {
-        let window = &answer.window;
-        let value = answer.timeout();
+    let figures = |solution: &Solution| {
+        let (answer, advised) = (solution.answer(), solution.advice.timeout());
+        let (window, value) = (&answer.window, advised.or(solution.present_timeout()));
         let stall = value.map(|value| Millis::from_wide(value.wide() + answer.inputs.sweep.wide()));
         [
             ("floor", window.floor.to_string()),
             ("ceiling", window.ceiling.to_string()),
-            ("recommended", show(window.recommended)),
+            ("recommended", show(advised)),
             ("stall", show(stall)),
             ("verdict", words::headline(answer)),
         ]
@@ -303,10 +332,10 @@ mod tests {
 
     #[test]
     fn a_change_is_seen_to_move() {
-        let before = Answer::of(ferrystone_request()).unwrap();
+        let before = Query::from(ferrystone_request()).solve().unwrap();
         let mut request = ferrystone_request();
         request.sources.replace(InputName::Restart, Quantity::Time(Millis::seconds(360)), Origin::Prompt);
-        let after = Answer::of(request).unwrap();
+        let after = Query::from(request).solve().unwrap();
         assert_eq!(
             moved(&before, &after),
             "changed: floor 222 s → 402 s, recommended 450 s → 470 s, stall 460 s → 480 s, verdict fits → \

@@ -56,10 +56,12 @@ pub(crate) fn list_deployed(
     let with_task = |id: ClientId| (Arc::clone(&files[id.file].task), document(id).shared());
     let named_broker =
         files.iter().find(|file| file.task.input.named && file.plain_role() == Some(Role::Broker));
-    let mut deployed = Vec::new();
+    let (mut deployed, mut workers) = (Vec::new(), Vec::new());
     for (index, file) in files.iter().enumerate().filter(|(_, file)| file.interest != Interest::Excluded) {
         let mut clients = list_file(file, &context);
         clients.retain(|client| client.role.is_none_or(|role| role == Role::Producer));
+        // A worker's leader only writes the config topic.
+        clients.retain(|client| !client.name.as_ref().is_some_and(|name| name.contains("leader-producer")));
         clients.dedup_by(|a, b| a.part == b.part && a.role.is_some() && b.role.is_some());
         for listed in clients {
             let id = ClientId { file: index, part: listed.part };
@@ -74,12 +76,16 @@ pub(crate) fn list_deployed(
                 (_, Some(broker)) => BrokerFacts::of(&broker.document),
                 (_, None) => BrokerFacts::among(linked.into_iter()),
             };
-            let worker =
-                links.iter().find(|(connector, _)| *connector == id).map(|(_, worker)| with_task(*worker));
+            let worker = links.iter().find(|(connector, _)| *connector == id).map(|(_, worker)| *worker);
+            workers.extend(worker);
+            let worker = worker.map(with_task);
             let roles = file.client(id).classification.roles();
-            deployed.push(DeployedClient { listed, roles, own: with_task(id), worker, brokers });
+            deployed.push((id, DeployedClient { listed, roles, own: with_task(id), worker, brokers }));
         }
     }
+    // A worker's tasks are listed under its connectors, if it has any.
+    let mut deployed: Vec<_> =
+        deployed.into_iter().filter(|(id, _)| !workers.contains(id)).map(|(_, client)| client).collect();
     deployed.order_by(|a, b| a.listed.path.cmp(&b.listed.path));
     Ok((deployed, is_complete))
 }

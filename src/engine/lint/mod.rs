@@ -43,6 +43,7 @@ pub(crate) mod logs;
 mod lookup;
 mod mend;
 mod notices;
+mod only_broker;
 mod oversized;
 mod parallel;
 mod passed_over;
@@ -83,6 +84,7 @@ pub use mend::{Mended, Mending, write as replace};
 #[cfg(feature = "system")]
 pub(crate) use notices::Detail;
 pub use notices::{Notices, Progress, Unheard};
+pub(crate) use only_broker::only_broker;
 pub use patches::{Differences, Differing, Patches};
 pub(crate) use pipelines::Pipelines;
 pub use reading::Reading;

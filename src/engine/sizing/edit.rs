@@ -1,6 +1,7 @@
 //! Writes a timeout in the form and place that wins for its client.
 //!
-//! Each possible edit is tried in memory. It is kept only if the client, read again, runs with the new value.
+//! Each possible edit is tried in memory. It is kept only if the client, read again, runs with the new value, and
+//! `check` reports no new error.
 
 use std::{
     collections::{BTreeMap, HashMap},
@@ -10,20 +11,21 @@ use std::{
 use super::{error::Error, options::Sizing, participant::Participant, query::Query};
 use crate::{
     analysis::{
-        finding::{Edit, FileId},
+        finding::{Edit, FileId, Severity},
         fix::{edited, verify},
     },
     base::{
         source::{Source, Span},
         version::Version,
+        vfs::{Disk, Memory},
     },
-    engine::lint::{Lookup, Unheard, files},
+    engine::lint::{Check, Lookup, Scope, Unheard, files},
     input::{
         client::{ExactlyOnceSink, FileSpan},
         document::{Change, Document, Entry, NewEntry},
         reader,
     },
-    kafka::{Value, key},
+    kafka::{Role, Value, key},
     txn_window::millis::Millis,
 };
 
@@ -43,13 +45,19 @@ pub(crate) fn write_timeouts(
     timeouts: &[(&Query, Millis)],
 ) -> Result<TimeoutEdits, Error> {
     let (lookup, mut edits) = (sizing.lookup(profiles)?, TimeoutEdits::default());
-    let owners: Vec<&Participant> = timeouts.iter().filter_map(|(query, _)| query.owner.as_ref()).collect();
-    for (query, timeout) in timeouts {
-        let Some(owner) = &query.owner else {
+    // If clients share a setting, the longest timeout is written last.
+    let mut timeouts = timeouts.to_vec();
+    timeouts.sort_by_key(|(_, timeout)| *timeout);
+    let owners: Vec<_> =
+        timeouts.iter().filter_map(|(query, timeout)| Some((query.owner()?, *timeout))).collect();
+    for (query, timeout) in &timeouts {
+        let Some(owner) = query.owner() else {
             edits.failures.push("there is no client file to write the timeout to".into());
             continue;
         };
         let writer = Writer {
+            sizing,
+            participants: &query.participants,
             lookup: &lookup,
             owner,
             owners: &owners,
@@ -63,42 +71,51 @@ pub(crate) fn write_timeouts(
             let place = entry
                 .map_or(document.source().name().into(), |at| format!("{}:{}", at.source().name(), at.line));
             let name = document.name_of(&key);
-            edits.failures.push(format!("{place}: {reason}; set {} yourself", timeout.assigned_to(&name)));
+            edits.failures.push(format!("{place}: {} was not written: {reason}", timeout.assigned_to(&name)));
         }
     }
     Ok(edits)
 }
 
 struct Writer<'a> {
+    sizing: &'a Sizing,
+    participants: &'a [Participant],
     lookup: &'a Lookup,
     owner: &'a Participant,
     /// The clients that get a timeout of their own in this run.
-    owners: &'a [&'a Participant],
+    owners: &'a [(&'a Participant, Millis)],
     release: Version,
     timeout: Millis,
 }
 
 impl Writer<'_> {
     /// The inner error says why no edit is possible.
-    fn write(&self, edits: &mut TimeoutEdits) -> Result<Result<(), &'static str>, Error> {
+    fn write(&self, edits: &mut TimeoutEdits) -> Result<Result<(), String>, Error> {
         let before = self.load(edits, None)?;
         let mut same = before.iter().filter(|one| is_same_client(one, self.owner));
         let (Some(owner), None) = (same.next(), same.next()) else {
-            return Ok(Err("several clients share this configuration"));
+            return Ok(Err("several clients share this configuration".into()));
         };
         if self.timeout_of(owner) == Some(self.timeout.get()) {
             return Ok(Ok(()));
         }
-        let mut reason = "no edit is known to take effect";
+        let is_for_connector = owner.role == Role::ConnectWorker
+            && self.participants.iter().any(|one| one.role == Role::Connector);
+        if is_for_connector && self.timeout_of(owner) > Some(self.timeout.get()) {
+            return Ok(Err("the edit would shorten the timeout of all connectors of this worker".into()));
+        }
+        let mut reason =
+            "no edit is known to take effect and to change nothing else; set it yourself".to_owned();
         for (source, change) in self.possible_edits(owner) {
             let Some(changed) = apply(&source, change) else { continue };
             let after = self.load(edits, Some(&changed))?;
             let timeout_after = |one| self.timeout_of(after.iter().find(|other| is_same_client(one, other))?);
             let is_shortened = |one| {
-                self.owners.iter().all(|owner| !is_same_client(one, owner))
-                    && timeout_after(one) < self.timeout_of(one)
+                let advised = self.owners.iter().rfind(|(owner, _)| is_same_client(one, owner));
+                timeout_after(one) < self.timeout_of(one)
+                    && advised.is_none_or(|(_, advised)| timeout_after(one) < Some(advised.get()))
             };
-            if timeout_after(owner) != Some(self.timeout.get()) {
+            if !after.iter().any(|one| is_same_client(one, owner) && self.is_in_force(one)) {
                 continue;
             }
             if before
@@ -106,7 +123,12 @@ impl Writer<'_> {
                 .filter(|one| one.role == owner.role && uses_transactions(one, self.release))
                 .any(is_shortened)
             {
-                reason = "the edit would also shorten the timeout of another client or profile";
+                reason = "the edit would also shorten the timeout of another client or profile".into();
+                continue;
+            }
+            let (known, errors) = (self.errors(edits, &source)?, self.errors(edits, &changed)?);
+            if let Some((rule, _)) = errors.iter().find(|(rule, count)| known.get(*rule) < Some(count)) {
+                reason = format!("the edit would cause the error {rule}");
                 continue;
             }
             edits.files.entry(source.name().into()).or_insert_with(|| [source.clone(), source])[1] = changed;
@@ -132,10 +154,42 @@ impl Writer<'_> {
         Ok(clients)
     }
 
+    /// The number of errors that each rule reports for the pipeline, after the earlier edits and with this file.
+    fn errors(&self, edits: &TimeoutEdits, file: &Source) -> Result<BTreeMap<&'static str, usize>, Error> {
+        let Sizing { here, config, isolated, given, .. } = self.sizing;
+        let mut texts = Memory::over(Arc::new(Disk));
+        for source in given.iter().chain(edits.files.values().map(|[_, new]| new)).chain([file]) {
+            texts.insert(here.join(source.name()), source.bytes());
+        }
+        let names = self.participants.iter().map(|one| &*one.input.shown).chain([file.name()]);
+        let scope = Scope {
+            here: here.clone(),
+            paths: names.map(Into::into).collect(),
+            given: Vec::new(),
+            config: config.clone(),
+            isolated: *isolated,
+            overrides: self.sizing.overrides(&[]),
+        };
+        let run = Check { scope, ..Check::default() }.run_in(Arc::new(texts), &mut Unheard)?;
+        let mut counts = BTreeMap::new();
+        for finding in run.report.findings.iter().filter(|finding| finding.severity == Severity::Error) {
+            *counts.entry(finding.rule).or_default() += 1;
+        }
+        Ok(counts)
+    }
+
     fn timeout_of(&self, client: &Participant) -> Option<i64> {
         client.resolve(self.release, |_, client| {
-            client.effective.certain_value(key::TRANSACTION_TIMEOUT_MS).and_then(Value::as_number)
+            client.effective.value(key::TRANSACTION_TIMEOUT_MS)?.as_number()
         })?
+    }
+
+    /// Whether a client certainly runs with the new timeout.
+    fn is_in_force(&self, client: &Participant) -> bool {
+        let timeout = client.resolve(self.release, |_, client| {
+            client.effective.certain_value(key::TRANSACTION_TIMEOUT_MS).and_then(Value::as_number)
+        });
+        timeout.flatten() == Some(self.timeout.get())
     }
 
     /// The least intrusive first.

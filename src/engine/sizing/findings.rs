@@ -18,7 +18,7 @@ use crate::{
     kafka::{Client, KeyId, Role, key, prefix::PrefixKind},
     model::classify::classify_as,
     txn_window::{
-        answer::Answer,
+        answer::{Answer, RANDOM_ID_RULE},
         driver::Driver,
         inputs::{BROKER_MAX_KEY, InputName, SWEEP_KEY},
         millis::Millis,
@@ -70,7 +70,7 @@ pub(super) fn in_files(
             }
             let known = concerned(&finding);
             let unreadable = finding.severity == Severity::Error && finding.keys.is_empty();
-            if known.is_none() && !unreadable {
+            if known.is_none() && !unreadable && finding.rule != RANDOM_ID_RULE {
                 continue;
             }
             let about = known.and_then(|(_, input)| *input);
@@ -98,16 +98,18 @@ pub(super) fn in_values(answer: &Answer) -> Vec<Note> {
         let interval = answer.inputs.commit_interval.get();
         let written = match answer.origin(InputName::Timeout) {
             Some(Origin::Release(_)) => String::new(),
-            Some(Origin::File { key, .. }) => timeout.assigned_to(key),
-            _ => timeout.assigned_to(answer.timeout_key),
+            // The written key may have a framework's prefix or spelling.
+            _ if answer.timeout_key.to_lowercase().contains("producer") => {
+                timeout.assigned_to(Driver::Streams.timeout_key())
+            }
+            _ => timeout.assigned_to(Driver::Plain.timeout_key()),
         };
         texts.push((
             Role::Streams,
             format!("processing.guarantee={guarantee}\ncommit.interval.ms={interval}\n{written}\n"),
         ));
     }
-    let is_known =
-        answer.origin(InputName::BrokerMax).is_some_and(|origin| !matches!(origin, Origin::Default(_)));
+    let is_known = !answer.is_maximum_assumed();
     let facts = with_maximum(BrokerFacts::default(), Some(answer.inputs.broker_max).filter(|_| is_known));
     let options = Options { facts, ..Options::default() };
     let found = texts.into_iter().flat_map(|(role, text)| {
@@ -127,6 +129,19 @@ pub(super) fn in_values(answer: &Answer) -> Vec<Note> {
         })
         .map(|finding| note(&finding, str::to_owned))
         .collect()
+}
+
+/// Removes the timeouts that rules suggest without knowing the window.
+pub(super) fn drop_suggested_values(answer: &mut Answer) {
+    for note in &mut answer.notes {
+        match note.rule {
+            Some("transaction-timeout-above-default-maximum") => {
+                note.help = Some("specify the broker's maximum with --broker or --broker-max".into());
+            }
+            Some("transaction-timeout-above-broker-maximum") => note.help = None,
+            _ => {}
+        }
+    }
 }
 
 /// The facts with this maximum in place of theirs.

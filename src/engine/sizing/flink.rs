@@ -1,10 +1,10 @@
 //! The inputs and bounds of the window that a Flink job supplies.
 
-use super::{participant::Participant, query::Query};
+use super::{job_limits::known, participant::Participant, query::Query};
 use crate::{
     input::client::{ExactlyOnceSink, JobLimits, Period},
     kafka::Role,
-    txn_window::{driver::Driver, inputs::InputName, millis::Millis, note::Note, sources::Origin},
+    txn_window::{driver::Driver, inputs::InputName, millis::Millis, note::Note},
 };
 
 /// Flink's default for `execution.checkpointing.timeout`.
@@ -26,24 +26,20 @@ pub(super) fn offer(query: &mut Query, participants: &[Participant]) {
         [(InputName::CommitInterval, &limits.commit_interval), (InputName::Restart, &limits.restart_delay)]
     {
         let Some(period) = period else { continue };
-        let Some(value) = period.millis.map(Millis::new) else {
+        let Some((value, origin)) = known(period) else {
             let message = format!("{} has an unknown or invalid value; include it in --{input}", period.name);
             let note = note_at(period, message).about(input);
             request.notes.extend((input == InputName::Restart).then(|| Note { about: None, ..note.clone() }));
             request.unread.push((input, note));
             continue;
         };
-        let place = format!("{}:{}", period.at.source.name(), period.at.line());
-        let origin = Origin::File { place, key: period.name.clone() };
         if input == InputName::CommitInterval {
             request.sources.offer_time(input, value, origin.clone());
         }
         query.lower_bounds.push((input, value, origin));
     }
-    let delays = limits.restart_delay.iter().chain(&limits.longest_restart_delay);
-    query.longest_delay =
-        Millis::new(delays.map(|delay| delay.millis.unwrap_or(i64::MAX)).max().unwrap_or(0));
-    request.notes.extend(longest_restart(limits).into_iter().chain(slowest_checkpoints(limits)));
+    let notes = [longest_restart(limits), slowest_checkpoints(limits), unbounded_backlog(limits)];
+    request.notes.extend(notes.into_iter().flatten());
 }
 
 fn note_at(period: &Period, message: String) -> Note {
@@ -52,11 +48,18 @@ fn note_at(period: &Period, message: String) -> Note {
 
 fn longest_restart(limits: &JobLimits) -> Option<Note> {
     let period = limits.longest_restart_delay.as_ref()?;
-    let delay = Millis::new(period.millis?);
-    Some(note_at(
-        period,
-        format!("after repeated failures the restart delay grows to {delay}; include it in --restart"),
-    ))
+    let message = match period.millis.map(Millis::new) {
+        Some(delay) => format!("after repeated failures the restart delay grows to {delay}"),
+        None => format!("{} has an unknown or invalid value; include it in --restart", period.name),
+    };
+    Some(note_at(period, message))
+}
+
+fn unbounded_backlog(limits: &JobLimits) -> Option<Note> {
+    let period = limits.backlog_interval.as_ref().filter(|period| period.millis == Some(0))?;
+    let message = "checkpoints are disabled during a backlog, so a transaction stays open until it ends; set \
+                   --commit-interval to the longest backlog";
+    Some(Note::warning(message).at(period.at.source.name(), period.at.line()))
 }
 
 /// How long slow or failing checkpoints keep a transaction open before Flink gives up, if the job configures that.

@@ -7,14 +7,14 @@ use crate::{
     input::document::{Document, Entry},
     kafka::{KeyId, Role, Value, family::property, key},
     model::effective::{Cause, Origin, Written, resolve},
-    txn_window::{answer::Answer, millis::Millis, note::Note, request::Request},
+    txn_window::{advice::Advice, answer::Answer, millis::Millis, note::Note, request::Request},
 };
 
 fn written(entry: Entry<'_>) -> Written<'_> {
     Written::by_entry(entry.key, entry.value, entry.index)
 }
 
-/// Adds the family's key, and the consequences of the current and the recommended timeout.
+/// Adds the family's key, and the consequences of the current and the advised timeout.
 pub(super) fn complete(request: &mut Request, parts: &[Participant]) {
     let (release, family) = (request.client, request.client.family());
     if family != Family::Java {
@@ -25,16 +25,14 @@ pub(super) fn complete(request: &mut Request, parts: &[Participant]) {
     let Some(answer) = answer.filter(|answer| answer.has_transactions) else { return };
     let producer = parts.iter().find(|part| part.role == Role::Producer).map(|part| &*part.document);
     let current = answer.judgement.as_ref().map(|judgement| judgement.timeout);
-    let recommended = answer.window.recommended.filter(|_| current.is_none() || !answer.fits());
+    let advised = Advice::of(&answer).timeout().filter(|_| current.is_none() || !answer.fits());
     let is_reported = !answer.works();
     request.notes.extend(
         current
             .filter(|_| !is_reported)
             .and_then(|timeout| consequence(timeout, release, producer, Note::error)),
     );
-    request
-        .notes
-        .extend(recommended.and_then(|timeout| consequence(timeout, release, producer, Note::warning)));
+    request.notes.extend(advised.and_then(|timeout| consequence(timeout, release, producer, Note::warning)));
 }
 
 /// The setting that conflicts with a timeout, or else the timeouts that follow from it.

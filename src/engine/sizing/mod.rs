@@ -10,15 +10,18 @@ mod error;
 mod files;
 mod findings;
 mod flink;
+mod job_limits;
 mod librdkafka;
 mod options;
 #[cfg(feature = "system")]
 mod overview;
 mod participant;
 mod pipelines;
+mod project_brokers;
 #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the command gives advice about files"))]
 mod query;
 mod requests;
+mod requirements;
 #[cfg(feature = "system")]
 mod survey;
 mod values;
@@ -28,11 +31,12 @@ mod tests;
 
 pub use error::Error;
 pub use options::Sizing;
+#[cfg(any(feature = "system", feature = "web"))]
+pub(crate) use query::Query;
 pub use query::answer;
 #[cfg(feature = "system")]
 pub(crate) use {
     edit::write_timeouts,
     overview::{Acceptance, Overview},
-    query::Query,
     survey::Survey,
 };

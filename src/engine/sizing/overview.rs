@@ -5,6 +5,7 @@ use crate::{
     analysis::{finding::Severity, rule::ListedClient},
     base::sort::Sort,
     txn_window::{
+        advice::Solution,
         driver::Driver,
         inputs::{DEFAULT_BROKER_MAX, DEFAULT_SWEEP, InputName},
         millis::Millis,
@@ -33,6 +34,8 @@ pub(crate) struct Overview {
     /// The inputs that would complete the window.
     pub(crate) missing: Vec<InputName>,
     pub(crate) notes: Vec<Note>,
+    /// The window, if only other clients lack inputs.
+    pub(crate) solution: Option<Solution>,
 }
 
 /// Whether the broker accepts a timeout.
@@ -47,7 +50,7 @@ pub(crate) enum Acceptance {
 }
 
 impl Overview {
-    pub(crate) fn of(client: ListedClient, query: &Query) -> Self {
+    pub(crate) fn of(client: ListedClient, query: &Query, solution: Option<Solution>) -> Self {
         let mut request = query.with_bounds().unwrap_or_else(|| query.request.clone());
         let has_maximum = request.sources.get(InputName::BrokerMax).is_some();
         let is_unread = |input| request.unread.iter().any(|(name, _)| *name == input);
@@ -93,11 +96,17 @@ impl Overview {
             visibility: known(InputName::Visibility),
             missing: wanted.filter(|input| known(*input).is_none()).collect(),
             notes,
+            solution,
         }
     }
 
     pub(crate) fn origin(&self, input: InputName) -> Option<&Origin> {
         self.inputs.iter().find(|(name, _)| *name == input).map(|(_, candidate)| &candidate.origin)
+    }
+
+    /// Whether `--check` finds no problem.
+    pub(crate) fn passes(&self) -> bool {
+        self.solution.as_ref().map_or_else(|| self.proved_problem().is_none(), Solution::passes)
     }
 
     /// The problem that the known values prove, in two words.

@@ -107,6 +107,23 @@ impl Participant {
         Some(read(config, clients.iter().find(is_main).or_else(|| clients.iter().find(writes_records))?))
     }
 
+    /// The `max.poll.interval.ms` of the consumer that a framework reads records with.
+    pub(super) fn poll_interval(&self, release: Version) -> Option<Millis> {
+        let configs = ClientConfig::all(&self.document, &classify_as(&self.document, self.role, ""), false);
+        let clients = configs.first()?.resolve(release);
+        let consumer = clients
+            .iter()
+            .find(|client| client.effective.role == Role::Consumer && client.carries_records())?;
+        consumer.effective.value(key::MAX_POLL_INTERVAL_MS)?.as_number().map(Millis::new)
+    }
+
+    /// Whether this is a worker that rejects a connector with a timeout of its own.
+    fn forbids_override(&self) -> bool {
+        let policy = self.document.last("connector.client.config.override.policy");
+        let name = policy.and_then(|policy| policy.value.trim().rsplit('.').next()).unwrap_or_default();
+        matches!(name.trim_end_matches("ConnectorClientConfigOverridePolicy"), "None" | "Principal")
+    }
+
     /// The entry that sets the timeout.
     pub(super) fn timeout_entry(&self, release: Version) -> Option<Entry<'_>> {
         let index =
@@ -149,7 +166,8 @@ impl Participant {
 /// The participant whose timeout wins.
 pub(super) fn timeout_owner(all: &[Participant]) -> Option<&Participant> {
     let roles = [Role::Streams, Role::Connector, Role::ConnectWorker, Role::MirrorMaker, Role::Producer];
-    roles.into_iter().find_map(|role| all.iter().find(|one| one.role == role))
+    let may_set = |role: &Role| *role != Role::Connector || !all.iter().any(Participant::forbids_override);
+    roles.into_iter().filter(may_set).find_map(|role| all.iter().find(|one| one.role == role))
 }
 
 fn transactional_producer(all: &[Participant]) -> Option<&Participant> {

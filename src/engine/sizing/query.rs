@@ -1,12 +1,18 @@
 //! Solves a request, and gives advice that respects what its files prove.
 
-use super::{findings, participant::Participant};
+use super::{
+    findings, job_limits,
+    participant::{Participant, timeout_owner},
+    requirements,
+};
 use crate::txn_window::{
-    advice::{Advice, Solution},
+    advice::Solution,
     answer::{Answer, Unanswered},
+    driver::Driver,
     inputs::InputName,
     millis::Millis,
     note::Note,
+    poll::PollGap,
     quantity::Quantity,
     request::Request,
     sources::Origin,
@@ -16,12 +22,15 @@ use crate::txn_window::{
 #[derive(Clone)]
 pub(crate) struct Query {
     pub(crate) request: Request,
-    /// The client or framework whose configuration sets the timeout.
-    pub(super) owner: Option<Participant>,
+    pub(super) participants: Vec<Participant>,
     /// Values below which an input cannot be, whatever a flag says.
     pub(super) lower_bounds: Vec<(InputName, Millis, Origin)>,
-    /// The longest restart delay that the job may have. The largest value if it is unknown.
-    pub(super) longest_delay: Millis,
+}
+
+impl From<Request> for Query {
+    fn from(request: Request) -> Self {
+        Self { request, participants: Vec::new(), lower_bounds: Vec::new() }
+    }
 }
 
 /// The answer to a request, with the findings that a file with its values would get.
@@ -33,39 +42,72 @@ pub fn answer(request: Request) -> Result<Answer, Unanswered> {
 }
 
 impl Query {
-    pub(crate) fn solve(&self) -> Result<Solution, Unanswered> {
+    /// The client or framework whose configuration sets the timeout.
+    pub(super) fn owner(&self) -> Option<&Participant> {
+        timeout_owner(&self.participants)
+    }
+
+    /// Whether the advice lowers the timeout of a Flink sink, even if `--for` names another application.
+    pub(crate) fn needs_unsafe_fix(&self, solution: &Solution) -> bool {
+        solution.lowers_timeout()
+            && (solution.asked.abort_loses_records() || self.owner().is_some_and(Participant::is_flink))
+    }
+
+    /// The inputs of the floor that have no value.
+    pub(crate) fn missing(&self) -> Vec<InputName> {
+        self.request.sources.inputs().err().unwrap_or_default()
+    }
+
+    /// Solves the window, without adapting the advice to the files or commenting on it.
+    pub(crate) fn solve_window(&self) -> Result<Solution, Unanswered> {
         let raised = self.with_bounds();
         let mut asked = self.request.clone();
         asked.notes.clone_from(&raised.as_ref().unwrap_or(&self.request).notes);
-        let asked = answer(asked)?;
-        let mut solution = Solution::new(asked, raised.map(answer).transpose()?);
-        if let (Some(owner), Some(timeout)) = (&self.owner, solution.advice.timeout()) {
-            match owner.lowest_accepted(self.request.client, timeout, solution.answer().window.ceiling) {
-                Some(accepted) if accepted == timeout => {}
-                Some(accepted) => solution.advice = Advice::Set(accepted),
-                None => {
-                    solution.withhold_advice("the client's other settings reject every timeout that fits");
+        Ok(Solution::new(answer(asked)?, raised.map(answer).transpose()?))
+    }
+
+    pub(crate) fn solve(&self) -> Result<Solution, Unanswered> {
+        let mut solution = self.solve_window()?;
+        if let Some(owner) = self.owner() {
+            let highest = requirements::narrow(&mut solution, owner);
+            match solution
+                .advice
+                .timeout()
+                .map(|timeout| owner.lowest_accepted(self.request.client, timeout, highest))
+            {
+                Some(Some(accepted)) => solution.advise(accepted),
+                Some(None) => {
+                    solution.withhold_advice("the client's other settings reject every timeout that fits")
                 }
+                None => {}
             }
         }
-        if self.may_lose_records(&solution) {
-            solution.withhold_advice(
-                "a shorter timeout may not outlast the job's restart delay and would then lose records",
-            );
-        }
+        let notes = [
+            job_limits::cost_of_lowering(&solution).filter(|_| self.needs_unsafe_fix(&solution)),
+            job_limits::uncovered_backoff(&solution, self.owner()),
+            self.eviction(solution.answer()),
+        ];
+        notes.iter().flatten().for_each(|note| solution.add_note(note));
+        solution.answers_mut().for_each(findings::drop_suggested_values);
         Ok(solution)
     }
 
-    /// Whether the advice shortens a timeout that the broker accepts, below a restart that may occur.
-    fn may_lose_records(&self, solution: &Solution) -> bool {
-        let (Advice::Set(new), Answer { inputs, judgement: Some(current), .. }) =
-            (solution.advice, solution.answer())
-        else {
-            return false;
+    /// A warning if the consumer group gives up on the application before its longest pause ends.
+    fn eviction(&self, answer: &Answer) -> Option<Note> {
+        let (input, release) = (InputName::MaxPollInterval, self.request.client);
+        let allowed = match answer.driver {
+            Some(Driver::Streams) => {
+                self.request.sources.time(input).or_else(|| self.owner()?.poll_interval(release))?
+            }
+            _ => answer.poll.filter(PollGap::holds)?.allowed,
         };
-        let longest =
-            inputs.commit_interval.wide() + inputs.commit_latency.wide() + self.longest_delay.wide();
-        new < current.timeout.min(inputs.broker_max) && new.wide() < longest
+        let pause = answer.inputs.restart;
+        (pause > allowed).then(|| {
+            Note::warning(format!(
+                "a pause of {pause} exceeds max.poll.interval.ms ({allowed}): the group evicts the consumer and the \
+                 transaction fails, whatever its timeout is; raise max.poll.interval.ms too, or lower --restart"
+            ))
+        })
     }
 
     /// The highest lower bound of an input.
@@ -79,7 +121,10 @@ impl Query {
         let mut raised = None;
         for input in InputName::FLOOR {
             let given = self.request.sources.get(input).zip(self.request.sources.time(input));
-            let Some(((given, value), (bound, origin))) = given.zip(self.lower_bound(input)) else {
+            let of_job = job_limits::lower_bound(input, &self.request, self.owner());
+            let bounds = of_job.iter().map(|(value, origin)| (*value, origin)).chain(self.lower_bound(input));
+            let Some(((given, value), (bound, origin))) = given.zip(bounds.max_by_key(|(value, _)| *value))
+            else {
                 continue;
             };
             if value < bound {

@@ -3,14 +3,8 @@
 use std::sync::Arc;
 
 use super::{
-    brokers,
-    error::Error,
-    findings, flink, librdkafka,
-    options::Sizing,
-    participant::{Participant, timeout_owner},
-    pipelines::LocatedPipeline,
-    query::Query,
-    values,
+    brokers, error::Error, findings, flink, librdkafka, options::Sizing, participant::Participant,
+    pipelines::LocatedPipeline, project_brokers::ProjectBrokers, query::Query, values,
 };
 use crate::{
     analysis::rule::BrokerFacts,
@@ -24,7 +18,7 @@ use crate::{
     txn_window::{
         inputs::InputName,
         measurements::Measurements,
-        millis::{Millis, grouped},
+        millis::grouped,
         note::Note,
         request::{Request, Sample},
         sources::Origin,
@@ -66,6 +60,7 @@ impl Sizing {
             pipelines.push(LocatedPipeline::empty(&self.here));
         }
         let (mut applied, mut queries) = (Vec::<Arc<Applied>>::new(), Vec::new());
+        let mut project_brokers = ProjectBrokers::new(self);
         for located in &pipelines {
             let mut documents = Documents::default();
             let participants = self.participants(located, &lookup, &mut documents, notices)?;
@@ -75,7 +70,8 @@ impl Sizing {
                 Some(client) => client.applied.clients,
                 None => self.releases_without_files(located, notices)?,
             };
-            let facts = self.facts(located, &participants, &mut documents)?;
+            let mut facts = self.facts(located, &participants, &mut documents)?;
+            project_brokers.complete(&mut facts, &participants);
             let measured = self.measured_file(located)?;
             queries.push(self.queries_for(located, participants, releases, &facts, measured.as_ref()));
         }
@@ -134,8 +130,7 @@ impl Sizing {
                 let origin = Origin::Project { path: path.clone(), pipeline: located.pipeline.name.clone() };
                 configured.offer(&mut request, |_| origin.clone());
             }
-            let owner = timeout_owner(&participants).cloned();
-            let mut query = Query { request, owner, lower_bounds: Vec::new(), longest_delay: Millis::ZERO };
+            let mut query = Query { participants: participants.clone(), ..request.into() };
             flink::offer(&mut query, &participants);
             values::offer(&mut query.request, &participants);
             measured.inspect(|measured| measured.offer(&mut query));

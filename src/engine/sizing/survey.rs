@@ -1,16 +1,21 @@
 //! Finds every transactional client under some paths.
 
-use std::sync::Arc;
+use std::{path::Path, sync::Arc};
 
 use super::{
-    error::Error, options::Sizing, participant::Participant, pipelines::LocatedPipeline, query::Query,
+    error::Error, options::Sizing, participant::Participant, pipelines::LocatedPipeline,
+    project_brokers::ProjectBrokers, query::Query,
 };
 use crate::{
-    analysis::rule::ListedClient,
+    analysis::rule::{BrokerFacts, ListedClient},
+    base::source::plain,
+    base::version::{Version, VersionSet},
     engine::lint::{Brokers, DeployedClient, Notices, Scope, list_deployed, say_releases},
     input::client::Evidence,
     kafka::{Role, Value, key},
     model::resolve::Guarantee,
+    txn_window::inputs::InputName,
+    workspace::project::preset::Edition,
 };
 
 /// The transactional clients under some paths.
@@ -24,6 +29,22 @@ pub(crate) struct Survey {
 }
 
 impl Sizing {
+    /// Whether the project of a file or directory makes `--check` fail if its window was not checked.
+    pub(crate) fn fails_on_unchecked(&self, path: &Path) -> Result<bool, Error> {
+        let path = plain(self.here.join(path));
+        let directory = path.parent().filter(|_| !path.is_dir()).unwrap_or(&path);
+        let project = self.lookup(&[])?.project(directory)?;
+        Ok(project.fails_on_unchecked() && project.settings(&path).preset.value.includes(Edition::V2026_4))
+    }
+
+    /// Whether the inputs that no client's files can supply are given.
+    pub(crate) fn has_measured_inputs(&self) -> Result<bool, Error> {
+        let pipeline = LocatedPipeline::empty(&self.here);
+        let (measured, releases) = (self.measured_file(&pipeline)?, VersionSet::one(Version::NEWEST));
+        let queries = self.queries_for(&pipeline, Vec::new(), releases, BrokerFacts::NONE, measured.as_ref());
+        Ok(queries.iter().flat_map(Query::missing).all(|input| input == InputName::CommitInterval))
+    }
+
     pub(crate) fn survey(&self, profiles: &[String], notices: &mut dyn Notices) -> Result<Survey, Error> {
         let Self { here, paths, said: flags, config, isolated, .. } = self;
         let scope = Scope {
@@ -44,12 +65,13 @@ impl Sizing {
         let pipeline = LocatedPipeline::empty(here);
         let measured = self.measured_file(&pipeline)?;
         let mut survey = Survey { clients: Vec::new(), undecided: Vec::new(), is_complete };
-        let mut applied = Vec::new();
-        for client in deployed.into_iter().filter(|client| client.listed.evidence != Evidence::Test) {
+        let (mut applied, mut project_brokers) = (Vec::new(), ProjectBrokers::new(self));
+        for mut client in deployed.into_iter().filter(|client| client.listed.evidence != Evidence::Test) {
             let participants = participants(&client);
             match is_transactional(&client.listed, &participants) {
                 Some(true) => {
                     applied.push(Arc::clone(&participants[0].applied));
+                    project_brokers.complete(&mut client.brokers, &participants);
                     let releases = client.listed.releases.newest().into_iter().collect();
                     let mut queries = self.queries_for(
                         &pipeline,

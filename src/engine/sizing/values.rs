@@ -133,6 +133,8 @@ fn take(request: &mut Request, parts: &[Participant], input: InputName, places: 
     }
     let driver = if input == InputName::MaxPollInterval {
         Driver::Loop
+    } else if timeout_owner(parts).is_some_and(Participant::is_flink) {
+        Driver::Flink
     } else {
         request.driver.unwrap_or(Driver::Plain)
     };
@@ -166,11 +168,22 @@ impl<'a> InputValue<'a> {
 
     fn offer(&self, request: &mut Request, input: InputName, key: &str) {
         if self.is_overridable {
-            let message =
-                format!("{key} may be set in configuration that cannot be read; specify it with --{input}");
-            let note = Note::info(message).about(input);
+            let is_written = input == InputName::Timeout && self.entry.is_some() && self.millis.is_some();
+            let note = if is_written {
+                Note::warning(format!(
+                    "{key} may differ at run time, as some configuration cannot be read; confirm it with --{input}"
+                ))
+            } else {
+                Note::info(format!(
+                    "{key} may be set in configuration that cannot be read; specify it with --{input}"
+                ))
+            };
+            let note = note.about(input);
             request.unread.push((input, note.clone()));
-            return request.notes.push(note);
+            request.notes.push(note);
+            if !is_written {
+                return;
+            }
         }
         let Some(entry) = self.entry else { return };
         let (path, line) = (entry.source().name(), entry.line);

@@ -26,6 +26,8 @@ pub(crate) enum InputKind {
     UnclaimedSettings,
     /// The clients that are written in Go.
     GoClients,
+    /// The sources and sinks of `PyFlink` jobs, which are listed as unread.
+    PyFlink,
 }
 
 /// A set of kinds of input. The default has all of them.

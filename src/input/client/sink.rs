@@ -23,8 +23,14 @@ pub(crate) struct JobLimits {
     pub(crate) commit_interval: Option<Period>,
     /// The wait before the first restart. It is unknown if the strategy is.
     pub(crate) restart_delay: Option<Period>,
-    /// The wait before later restarts, if it grows.
+    /// The wait before later restarts, if it grows and the job limits it.
     pub(crate) longest_restart_delay: Option<Period>,
+    /// The lowest and the highest default for that wait among the releases that the job may run on. 0 if none applies.
+    pub(crate) default_backoff: [i64; 2],
+    pub(crate) min_pause: Option<Period>,
+    pub(crate) backlog_interval: Option<Period>,
+    /// The option or call that selects at-least-once checkpoints.
+    pub(crate) at_least_once: Option<FileSpan>,
     pub(crate) checkpoint_timeout: Option<Period>,
     /// A count, not a duration.
     pub(crate) tolerable_failures: Option<Period>,
@@ -32,16 +38,17 @@ pub(crate) struct JobLimits {
 
 impl JobLimits {
     pub(crate) fn periods(&self) -> impl Iterator<Item = &Period> {
-        let Self {
-            commit_interval,
-            restart_delay,
-            longest_restart_delay,
-            checkpoint_timeout,
-            tolerable_failures,
-        } = self;
-        [commit_interval, restart_delay, longest_restart_delay, checkpoint_timeout, tolerable_failures]
-            .into_iter()
-            .flatten()
+        [
+            &self.commit_interval,
+            &self.restart_delay,
+            &self.longest_restart_delay,
+            &self.min_pause,
+            &self.backlog_interval,
+            &self.checkpoint_timeout,
+            &self.tolerable_failures,
+        ]
+        .into_iter()
+        .flatten()
     }
 }
 

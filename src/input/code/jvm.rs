@@ -87,6 +87,8 @@ const JOB_METHODS: &[&str] = &[
     "setCheckpointInterval",
     "setMinPauseBetweenCheckpoints",
     "setCheckpointTimeout",
+    "setCheckpointingMode",
+    "setCheckpointingConsistencyMode",
     "setTolerableCheckpointFailureNumber",
     "setRestartStrategy",
     "noRestart",

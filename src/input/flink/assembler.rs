@@ -7,7 +7,7 @@ use std::{
 
 use super::{
     cluster::{cluster_options, job_directories},
-    connector::requires_prefix,
+    connector::{RestartDefaults, requires_prefix},
     document::document_of,
     prefixes::{SinksByPrefix, report_shared_prefixes},
     script::Script,
@@ -99,6 +99,7 @@ fn assemble_script(path: &Path, files: &Files) -> Option<Assembly> {
         entries: &document.entries().collect::<Vec<_>>(),
         options: &cluster_options(path, path.parent()?, files),
         requires_prefix: requires_prefix(path, files),
+        restart_defaults: RestartDefaults::of_build(path, files),
         is_embedded: false,
     };
     let clients = Some(job.clients()).filter(|clients| !clients.is_empty())?;

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use memchr::memmem;
 
-use super::options::JobOptions;
+use super::options::{JobOption, JobOptions};
 use crate::input::{assembly::Files, document::Entry, yaml};
 
 /// In the order in which Flink 1.x looks for them.
@@ -94,9 +94,11 @@ fn read_deployments(path: &Path, files: &Files) -> Vec<Deployment> {
     let entries: Vec<Entry<'_>> = document.entries().collect();
     let resources = entries.chunk_by(|a, b| leaves[a.index].section == leaves[b.index].section);
     let is_deployment = |entry: &Entry<'_>| entry.key == "kind" && entry.value == "FlinkDeployment";
-    let deployment = |resource: &[Entry<'_>]| Deployment {
-        jobs: resource.iter().filter_map(job_name).map(str::to_owned).collect(),
-        options: JobOptions::among(resource.iter().copied(), "spec.flinkConfiguration."),
+    let deployment = |resource: &[Entry<'_>]| {
+        let mut options = JobOptions::among(resource.iter().copied(), "spec.flinkConfiguration.");
+        let version = resource.iter().find(|entry| entry.key == "spec.flinkVersion");
+        options.0[JobOption::FlinkVersion as usize] = version.copied().map(Into::into);
+        Deployment { jobs: resource.iter().filter_map(job_name).map(str::to_owned).collect(), options }
     };
     resources.filter(|resource| resource.iter().any(is_deployment)).map(deployment).collect()
 }

@@ -23,9 +23,37 @@ pub(crate) fn is_connector_key(key: &str) -> bool {
 
 /// Whether the build files select a connector that has no default transactional id prefix: 4.0.0 or later.
 pub(crate) fn requires_prefix(file: &Path, files: &Files) -> bool {
+    connector_version(file, files).is_some_and(|[major, ..]| major >= 4)
+}
+
+fn connector_version(file: &Path, files: &Files) -> Option<[u32; 3]> {
     let frameworks = files.project().frameworks(file);
-    let connector = frameworks.iter().find(|framework| framework.library == "flink-connector-kafka");
-    connector.is_some_and(|connector| connector.numbers[0] >= 4)
+    Some(frameworks.iter().find(|framework| framework.library == "flink-connector-kafka")?.numbers)
+}
+
+/// Flink 1.19 made `exponential-delay` the default strategy, and lowered its `max-backoff` from 5 min to 1 min.
+#[derive(Clone, Copy)]
+pub(crate) enum RestartDefaults {
+    Before1_19,
+    Since1_19,
+}
+
+impl RestartDefaults {
+    /// The defaults of the releases that the build's connector is published for. 3.2 exists for 1.18 and 1.19.
+    pub(crate) fn of_build(file: &Path, files: &Files) -> Option<Self> {
+        match connector_version(file, files)? {
+            [3, 2, _] => None,
+            version if version < [3, 2, 0] => Some(Self::Before1_19),
+            _ => Some(Self::Since1_19),
+        }
+    }
+
+    /// The defaults for a `flinkVersion` such as `v1_20`.
+    pub(super) fn of_deployment(version: &str) -> Option<Self> {
+        let (major, minor) = version.strip_prefix('v')?.split_once('_')?;
+        let version: [u32; 2] = [major.parse().ok()?, minor.parse().ok()?];
+        Some(if version < [1, 19] { Self::Before1_19 } else { Self::Since1_19 })
+    }
 }
 
 /// Puts the connector's defaults below a client's layers.

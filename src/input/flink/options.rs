@@ -1,5 +1,6 @@
 //! The options of a Flink job that decide how long a sink's transaction stays open.
 
+use super::connector::RestartDefaults;
 use crate::input::{
     client::{FileSpan, JobLimits, Period},
     document::Entry,
@@ -18,6 +19,9 @@ pub(crate) enum JobOption {
     FailureRateDelay,
     InitialBackoff,
     MaxBackoff,
+    Mode,
+    /// The `flinkVersion` of a `FlinkDeployment`.
+    FlinkVersion,
 }
 
 impl JobOption {
@@ -45,6 +49,9 @@ impl JobOption {
             | "RESTART_STRATEGY_EXPONENTIAL_DELAY_INITIAL_BACKOFF" => Self::InitialBackoff,
             "restart-strategy.exponential-delay.max-backoff"
             | "RESTART_STRATEGY_EXPONENTIAL_DELAY_MAX_BACKOFF" => Self::MaxBackoff,
+            "execution.checkpointing.mode" | "CHECKPOINTING_MODE" | "CHECKPOINTING_CONSISTENCY_MODE" => {
+                Self::Mode
+            }
             _ => return None,
         })
     }
@@ -95,7 +102,8 @@ impl JobOptions {
         self
     }
 
-    pub(crate) fn limits(&self) -> JobLimits {
+    /// `defaults` are those that the build files imply.
+    pub(crate) fn limits(&self, defaults: Option<RestartDefaults>) -> JobLimits {
         let strategy = self.0[JobOption::RestartStrategy as usize].as_ref();
         let name =
             strategy.map(|value| value.text.as_deref().unwrap_or("?").trim().replace('-', "").to_lowercase());
@@ -112,13 +120,34 @@ impl JobOptions {
                 None,
             ),
         };
+        let deployed = self.text(JobOption::FlinkVersion).and_then(RestartDefaults::of_deployment);
+        let backoff = |assumed| match (name.as_deref(), deployed.or(defaults).unwrap_or(assumed)) {
+            _ if longest.is_some() => 0,
+            (Some("exponentialdelay"), RestartDefaults::Before1_19) => 300_000,
+            (Some("exponentialdelay") | None, RestartDefaults::Since1_19) => 60_000,
+            _ => 0,
+        };
+        let [old, new] = [RestartDefaults::Before1_19, RestartDefaults::Since1_19].map(backoff);
+        let is_at_least_once =
+            self.text(JobOption::Mode).is_some_and(|mode| mode.eq_ignore_ascii_case("AT_LEAST_ONCE"));
         JobLimits {
+            default_backoff: [old.min(new), old.max(new)],
+            min_pause: self.period(JobOption::MinPause),
+            backlog_interval: self.period(JobOption::BacklogInterval),
+            at_least_once: self.0[JobOption::Mode as usize]
+                .as_ref()
+                .filter(|_| is_at_least_once)
+                .map(|mode| mode.at.clone()),
             commit_interval: self.commit_interval(),
             restart_delay: first,
             longest_restart_delay: longest,
             checkpoint_timeout: self.period(JobOption::CheckpointTimeout),
             tolerable_failures: self.period(JobOption::TolerableFailures),
         }
+    }
+
+    fn text(&self, option: JobOption) -> Option<&str> {
+        self.0[option as usize].as_ref()?.text.as_deref().map(str::trim)
     }
 
     fn period(&self, option: JobOption) -> Option<Period> {

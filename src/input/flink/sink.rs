@@ -36,6 +36,9 @@ impl ExactlyOnceSink {
             let problem = Problem::new("flink-prefix-missing", self.prefix_name);
             client.problems.push(problem.at(self.guarantee.clone()).throwing(exception));
         }
+        if let Some(mode) = &self.limits.at_least_once {
+            client.problems.push(Problem::of_setting("flink-checkpoints-at-least-once").at(mode.clone()));
+        }
         client.depends_on.push(self.guarantee.source.clone());
         client.depends_on.extend(self.limits.periods().map(|period| period.at.source.clone()));
         client.sink = Some(Arc::new(self));

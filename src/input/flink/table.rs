@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::{
-    connector::{add_defaults, is_connector_key},
+    connector::{RestartDefaults, add_defaults, is_connector_key},
     document::OptionInsertion,
     options::{JobOptions, OptionValue},
     script::{Script, Table},
@@ -29,6 +29,7 @@ pub(crate) struct SqlJob<'a> {
     /// What applies unless the script sets it.
     pub(crate) options: &'a JobOptions,
     pub(crate) requires_prefix: bool,
+    pub(crate) restart_defaults: Option<RestartDefaults>,
     /// Whether the script comes from strings in source code, so that its spans are not those of the file.
     pub(crate) is_embedded: bool,
 }
@@ -140,7 +141,7 @@ impl<'a> TableReader<'a> {
             guarantee: guarantee.into(),
             prefix,
             prefix_name: PREFIX,
-            limits: JobOptions(options).over(self.job.options).limits(),
+            limits: JobOptions(options).over(self.job.options).limits(self.job.restart_defaults),
             is_whole_job: !self.job.is_embedded,
             topic: self.option("topic").and_then(known).map(str::to_owned),
             job: self.table.written_in.map(|_| client.file.name().to_owned()),

@@ -5,7 +5,7 @@ use anstyle::{AnsiColor, Style};
 
 use super::labels::Label;
 use crate::base::sort::Sort;
-use crate::txn_window::{answer::Answer, millis::Millis};
+use crate::txn_window::{advice::Advice, answer::Answer, millis::Millis};
 
 /// What a point on the line is. In ascending order of what shows where two fall on one column.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -71,6 +71,10 @@ impl Point {
 /// The points of an answer, ascending, equal ones merged; what lies below zero is left out.
 #[must_use]
 pub fn points(answer: &Answer) -> Vec<Point> {
+    points_with(answer, Advice::of(answer))
+}
+
+pub(super) fn points_with(answer: &Answer, advice: Advice) -> Vec<Point> {
     let window = &answer.window;
     let mut marked = vec![
         (window.floor, Mark::Floor),
@@ -78,7 +82,9 @@ pub fn points(answer: &Answer) -> Vec<Point> {
         (answer.default_timeout, Mark::Default),
         (answer.inputs.broker_max, Mark::BrokerMax),
     ];
-    marked.extend(window.recommended.map(|value| (value, Mark::Recommended)));
+    if let Advice::Set(value) = advice {
+        marked.push((value, Mark::Recommended));
+    }
     marked.extend(answer.judgement.as_ref().map(|judged| (judged.timeout, Mark::Present)));
     marked.retain(|(value, mark)| {
         *value >= Millis::ZERO && !(*mark == Mark::Default && answer.is_timeout_unknown())
@@ -141,7 +147,11 @@ type Cell = (char, Style);
 /// the width does not hold the longest name.
 #[must_use]
 pub fn draw(answer: &Answer, width: usize) -> Vec<Vec<Cell>> {
-    let points = points(answer);
+    draw_with(answer, Advice::of(answer), width)
+}
+
+pub(super) fn draw_with(answer: &Answer, advice: Advice, width: usize) -> Vec<Vec<Cell>> {
+    let points = points_with(answer, advice);
     let longest = points.iter().map(|point| point.name().chars().count()).max().unwrap_or(0);
     if width <= longest.max(24) {
         return Vec::new();

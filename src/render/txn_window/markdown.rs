@@ -27,7 +27,7 @@ pub fn markdown(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
 pub(crate) fn write(answer: &Answer, advice: Advice, out: &mut dyn Write) -> io::Result<()> {
     opening(answer, &summary::rows(answer, advice), out)?;
     inputs(answer, out)?;
-    derivation(answer, out)?;
+    derivation(answer, advice, out)?;
     judged(answer, out)?;
     mends(answer, out)?;
     for variation in &answer.variations {
@@ -102,16 +102,16 @@ const fn symbol(input: InputName) -> &'static str {
     }
 }
 
-fn derivation(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
+fn derivation(answer: &Answer, advice: Advice, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "### Derivation\n")?;
-    for (index, step) in derivation_steps(answer).iter().enumerate() {
+    for (index, step) in derivation_steps(answer, advice).iter().enumerate() {
         writeln!(out, "{}. {step}", index + 1)?;
     }
     writeln!(out)
 }
 
 /// The steps of the derivation. Their only markup is `**`.
-pub(super) fn derivation_steps(answer: &Answer) -> Vec<String> {
+pub(super) fn derivation_steps(answer: &Answer, advice: Advice) -> Vec<String> {
     let (inputs, window) = (&answer.inputs, &answer.window);
     let (interval, latency, restart, headroom) =
         (inputs.commit_interval, inputs.commit_latency, inputs.restart, inputs.headroom);
@@ -144,7 +144,8 @@ pub(super) fn derivation_steps(answer: &Answer) -> Vec<String> {
             window.ceiling
         ),
     });
-    let rounding = match (window.verdict, window.recommended) {
+    let rounding = match (window.verdict, window.recommended.filter(|value| advice.timeout() == Some(*value)))
+    {
         (Verdict::Fits, Some(value)) if value > window.required && value == window.ceiling => {
             format!(" Rounding up would exceed the ceiling, so the ceiling is used: **{}**.", in_full(value))
         }
@@ -158,7 +159,8 @@ pub(super) fn derivation_steps(answer: &Answer) -> Vec<String> {
         "**Headroom.** h × floor = {headroom} × {} = **{}**.{rounding}",
         window.floor, window.required
     ));
-    if let (Some(value), Some((stall, words))) = (answer.timeout(), words::stall(answer)) {
+    if let Some(judged) = words::advised(answer, advice) {
+        let (value, (stall, words)) = (judged.timeout, words::stall_of(&judged));
         steps.push(format!(
             "**Stall.** Consumers wait T + sweep = {value} + {} = **{stall}** {words}.",
             inputs.sweep

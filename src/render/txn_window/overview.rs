@@ -5,9 +5,9 @@ use std::io::{self, Write};
 use anstyle::{AnsiColor, Style};
 
 use super::{
-    markdown::{write_notes, write_summary, write_table},
+    markdown::{self, write_notes, write_summary, write_table},
     summary::{self, Row},
-    text::{Page, Statement},
+    text::{self, Page, Statement},
 };
 use crate::{
     analysis::rule::ListedClient,
@@ -28,12 +28,24 @@ pub(crate) fn title(client: &ListedClient) -> String {
     if names.is_empty() { place(client) } else { format!("{} ({})", place(client), names.join(", ")) }
 }
 
-pub(crate) fn write_text(overviews: &[Overview], look: Look, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write_text(
+    overviews: &[Overview],
+    verbose: bool,
+    look: Look,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     if overviews.is_empty() {
         return writeln!(out, "No transactional client found.");
     }
     for (index, overview) in overviews.iter().enumerate() {
-        writeln!(out, "{}{}", if index > 0 { "\n" } else { "" }, escaped(&title(&overview.client)))?;
+        if index > 0 {
+            writeln!(out)?;
+        }
+        if let Some(solution) = &overview.solution {
+            text::write(solution.answer(), solution.advice, verbose, look, out)?;
+            continue;
+        }
+        writeln!(out, "{}", escaped(&title(&overview.client)))?;
         let mut page = Page::new(look, out);
         page.unit_warnings(&overview.notes)?;
         page.summary(&summary_rows(overview))?;
@@ -52,6 +64,11 @@ pub(crate) fn write_markdown(overviews: &[Overview], out: &mut dyn Write) -> io:
         return writeln!(out, "No transactional client found.");
     }
     for overview in overviews {
+        if let Some(solution) = &overview.solution {
+            markdown::write(solution.answer(), solution.advice, out)?;
+            writeln!(out)?;
+            continue;
+        }
         writeln!(out, "## {}\n", prose(&title(&overview.client)))?;
         write_summary(&overview.notes, &summary_rows(overview), out)?;
         let row = |Statement(name, figure, text)| vec![name.to_owned(), figure, prose(&text)];
@@ -125,16 +142,22 @@ fn statements(overview: &Overview) -> Vec<Statement> {
 }
 
 fn survives(overview: &Overview) -> Statement {
-    let what = if overview.driver == Driver::Flink { "an outage" } else { "a pause" };
+    let (what, loss) = if overview.driver == Driver::Flink {
+        ("an outage", "; a longer one loses records")
+    } else {
+        ("a pause", "")
+    };
     let part = |input: InputName| match overview.inputs.iter().find(|(name, _)| *name == input) {
         Some((_, known)) => format!("the {} ({})", input.words(), known.value),
         None => format!("the {} (unknown)", input.words()),
     };
     let work = list(&[InputName::CommitInterval, InputName::CommitLatency].map(part));
     match overview.survives_at_most.filter(|pause| *pause > Millis::ZERO) {
-        Some(pause) => {
-            Statement("survives", pause.to_string(), format!("at most, as {what}: the timeout minus {work}"))
-        }
+        Some(pause) => Statement(
+            "survives",
+            pause.to_string(),
+            format!("at most, as {what}: the timeout minus {work}{loss}"),
+        ),
         None => Statement("survives", "none".into(), format!("the timeout does not cover {work}")),
     }
 }

@@ -55,7 +55,7 @@ impl WindowView {
                 .chain(answer.mends.iter().map(|fix| words::mend(fix, answer)))
                 .collect(),
             chart: stall_chart(answer),
-            derivation: derivation_steps(answer),
+            derivation: derivation_steps(answer, advice),
             command: command(answer),
         }
     }

@@ -7,10 +7,11 @@ use crate::txn_window::{
     advice::Advice,
     answer::Answer,
     headroom::Headroom,
-    inputs::Inputs,
+    inputs::{InputName, Inputs},
     inverse::Extremes,
     judge::Judgement,
     millis::Millis,
+    sources::Origin,
     window::{Bound, Verdict, Window},
 };
 
@@ -44,6 +45,7 @@ impl Row {
 pub(super) fn rows(answer: &Answer, advice: Advice) -> Vec<Row> {
     let mut rows = vec![advised_value(answer, advice)];
     rows.extend(limits(&answer.inputs, true));
+    rows.extend(broker_file(answer));
     if let Some(present) = answer.judgement.as_ref().filter(|_| !matches!(advice, Advice::Keep(_))) {
         let flaws: Vec<String> = present.flaws.iter().map(|flaw| words::flaw(flaw, answer)).collect();
         let reason = if flaws.is_empty() { headroom(present.timeout, answer) } else { flaws.join("; ") };
@@ -84,6 +86,12 @@ pub(super) fn rows_without_interval(answer: &Answer) -> Vec<Row> {
     rows
 }
 
+/// The file that supplies the broker's maximum.
+fn broker_file(answer: &Answer) -> Option<Row> {
+    let Origin::File { place, .. } = answer.origin(InputName::BrokerMax)? else { return None };
+    Some(Row::new(format!("broker: {place}"), format!("allows up to {}", answer.inputs.broker_max)))
+}
+
 fn present_value(present: &Judgement, reason: String) -> Row {
     Row::new(format!("present timeout: {}", present.timeout), reason)
 }
@@ -98,7 +106,15 @@ fn advised_value(answer: &Answer, advice: Advice) -> Row {
         (Advice::Keep(value), _) => row("keep ", value),
         (Advice::Set(value), None) => row("", value),
         // The verdict is about the present value, which has its own row.
-        (Advice::Set(value), Some(_)) => return row("set ", value),
+        (Advice::Set(value), Some(present)) => {
+            let mut row = row("set ", value);
+            if value < present.timeout {
+                row.reason += ": the smallest change that fits";
+            } else if answer.abort_loses_records() {
+                row.reason += ": as long as possible, because Flink loses records if it is too short";
+            }
+            return row;
+        }
         (Advice::None, _) if answer.is_timeout_unknown() => {
             let Window { required, ceiling, recommended, .. } = answer.window;
             let range = recommended
@@ -156,6 +172,9 @@ fn window(inputs: &Inputs, has_interval: bool) -> Row {
     };
     if floor <= ceiling {
         return Row::new(format!("window: {lowest} to {ceiling}"), format!("{sum}; {bound}"));
+    }
+    if ceiling <= Millis::ZERO {
+        return Row::new("window: none".into(), format!("{bound} leaves no time for a transaction"));
     }
     let reason = format!("the floor of {lowest} ({sum}) is above the ceiling of {ceiling} ({bound})");
     Row::new("window: none".into(), reason)

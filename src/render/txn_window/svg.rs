@@ -12,13 +12,18 @@ use super::{
     chart,
     draw::{Anchor, MARGIN, WIDTH, line, text},
     labels::{Label, arrange},
-    line::{Mark, Scale, points},
+    line::{Mark, Scale, points_with},
     words,
 };
 use crate::{
     analysis::finding::Severity,
     render::xml,
-    txn_window::{answer::Answer, millis::Millis, window::Verdict},
+    txn_window::{
+        advice::{Advice, Solution},
+        answer::Answer,
+        millis::Millis,
+        window::Verdict,
+    },
 };
 
 /// How many characters fit beside the name of a statement.
@@ -58,14 +63,18 @@ text { font: 13px system-ui, 'Segoe UI', 'Helvetica Neue', Arial, sans-serif; fi
 
 /// Writes the figure of one or more pipelines, one below the other.
 pub fn svg(answers: &[Answer], out: &mut dyn Write) -> io::Result<()> {
+    write(&answers.iter().map(|answer| Solution::new(answer.clone(), None)).collect::<Vec<_>>(), out)
+}
+
+pub(crate) fn write(solutions: &[Solution], out: &mut dyn Write) -> io::Result<()> {
     let mut body = String::new();
     let mut top = 0;
-    for answer in answers {
-        let (figure, height) = figure(answer);
+    for solution in solutions {
+        let (figure, height) = figure(solution.answer(), solution.advice);
         let _ = writeln!(body, "<g transform=\"translate(0 {top})\">\n{figure}</g>");
         top += height;
     }
-    let title: Vec<String> = answers.iter().map(summary).collect();
+    let title: Vec<String> = solutions.iter().map(|one| summary(one.answer(), one.advice)).collect();
     writeln!(
         out,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {top}\" width=\"{WIDTH}\" \
@@ -77,9 +86,9 @@ pub fn svg(answers: &[Answer], out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// What it says, for those who cannot see it.
-fn summary(answer: &Answer) -> String {
+fn summary(answer: &Answer, advice: Advice) -> String {
     let mut parts = vec![format!("{}: {}", heading(answer), words::headline(answer))];
-    parts.extend(points(answer).iter().map(|point| format!("{} {}", point.name(), point.value)));
+    parts.extend(points_with(answer, advice).iter().map(|point| format!("{} {}", point.name(), point.value)));
     parts.join(", ")
 }
 
@@ -91,7 +100,7 @@ fn heading(answer: &Answer) -> String {
 }
 
 /// One pipeline's part, and its height.
-fn figure(answer: &Answer) -> (String, i64) {
+fn figure(answer: &Answer, advice: Advice) -> (String, i64) {
     let mut out = String::new();
     let class = if answer.passes() {
         "good"
@@ -109,8 +118,8 @@ fn figure(answer: &Answer) -> (String, i64) {
         i64::try_from(characters).unwrap_or(i64::MAX).saturating_mul(TITLE_CHARACTER) <= WIDTH - 2 * MARGIN;
     let (x, y, anchor) = if beside { (WIDTH - MARGIN, 36, Anchor::End) } else { (MARGIN, 60, Anchor::Start) };
     text(&mut out, x, y, &format!("title {class}"), anchor, &headline);
-    let mut bottom = number_line(answer, y + 20, &mut out);
-    for (name, words) in statements(answer) {
+    let mut bottom = number_line(answer, advice, y + 20, &mut out);
+    for (name, words) in statements(answer, advice) {
         for (index, words) in textwrap::wrap(&words, LINE).into_iter().enumerate() {
             bottom += 20;
             if index == 0 {
@@ -125,7 +134,7 @@ fn figure(answer: &Answer) -> (String, i64) {
     (out, bottom + 24)
 }
 
-fn statements(answer: &Answer) -> Vec<(&'static str, String)> {
+fn statements(answer: &Answer, advice: Advice) -> Vec<(&'static str, String)> {
     let window = &answer.window;
     let mut rows: Vec<(&'static str, String)> = Vec::new();
     if let Some(judged) = &answer.judgement {
@@ -133,9 +142,23 @@ fn statements(answer: &Answer) -> Vec<(&'static str, String)> {
         rows.extend(words::headroom(judged, answer).map(|words| ("has", words)));
     }
     rows.push(("floor", format!("{}: {}", window.floor, words::floor(answer))));
-    rows.push(("target", format!("{}: {}", window.required, words::asked(answer))));
+    rows.push(("target", format!("{}: {}", window.required, words::target(answer, advice))));
     rows.push(("ceiling", format!("{}: {}", window.ceiling, words::ceiling(answer))));
-    rows.extend(words::stall(answer).map(|(stall, words)| ("stall", format!("{stall} {words}"))));
+    if let Some(judged) = words::advised(answer, advice) {
+        let (stall, text) = words::stall_of(&judged);
+        let which = if Some(judged.timeout) == answer.timeout() {
+            String::new()
+        } else {
+            format!("with {}, ", judged.timeout)
+        };
+        rows.push(("stall", format!("{which}{stall} {text}")));
+        let outage = judged.survives.filter(|_| answer.abort_loses_records());
+        rows.extend(
+            outage.map(|outage| {
+                ("survives", format!("{which}an outage of {outage}; a longer one loses records"))
+            }),
+        );
+    }
     rows.extend(words::critical_interval(answer).map(|words| ("", words)));
     rows.extend(
         words::demands(answer)
@@ -152,8 +175,8 @@ fn statements(answer: &Answer) -> Vec<(&'static str, String)> {
 }
 
 /// Draws the line below `top`; gives where it ends.
-fn number_line(answer: &Answer, top: i64, out: &mut String) -> i64 {
-    let points = points(answer);
+fn number_line(answer: &Answer, advice: Advice, top: i64, out: &mut String) -> i64 {
+    let points = points_with(answer, advice);
     let values: Vec<Millis> = points.iter().map(|point| point.value).collect();
     let scale = Scale::of(&values, WIDTH - 2 * MARGIN);
     let x = |value: Millis| MARGIN + scale.at(value);

@@ -14,7 +14,6 @@ use crate::render::{Look, check::severity_style, escaped};
 use crate::txn_window::advice::Advice;
 use crate::txn_window::answer::Answer;
 use crate::txn_window::inputs::InputName;
-use crate::txn_window::judge::Judgement;
 use crate::txn_window::latencies::Percentile;
 use crate::txn_window::millis::grouped;
 use crate::txn_window::note::Note;
@@ -41,7 +40,7 @@ pub(crate) fn write(
 ) -> io::Result<()> {
     let mut page = Page::new(look, out);
     page.opening(answer, &summary::rows(answer, advice))?;
-    page.number_line(answer)?;
+    page.number_line(answer, advice)?;
     page.statements(&statements(answer, advice, verbose))?;
     page.paragraphs(answer, verbose)?;
     if verbose {
@@ -80,14 +79,16 @@ pub(super) struct Statement(pub &'static str, pub String, pub String);
 /// The consequences of the advised timeout, or else of the present one, and with `verbose` the derivation.
 pub(super) fn statements(answer: &Answer, advice: Advice, verbose: bool) -> Vec<Statement> {
     let (window, present) = (&answer.window, answer.judgement.as_ref());
-    let timeout = advice.timeout().or(present.map(|present| present.timeout));
     let mut rows = Vec::new();
-    if let Some(judged) = timeout.map(|timeout| Judgement::of(timeout, &answer.inputs)) {
+    if let Some(judged) = words::advised(answer, advice) {
         let is_new = present.is_some_and(|present| present.timeout != judged.timeout);
         let which = if is_new { format!("with {}, ", judged.timeout) } else { String::new() };
-        if present.is_some() {
+        if present.is_some() || answer.abort_loses_records() {
             let pause = judged.survives.map_or_else(|| "none".to_owned(), |pause| pause.to_string());
             let text = match judged.survives {
+                Some(_) if answer.abort_loses_records() => {
+                    "the longest outage; a longer one loses records".into()
+                }
                 Some(_) => "the longest pause or restart".into(),
                 None => words::survives(&judged, answer),
             };
@@ -100,7 +101,7 @@ pub(super) fn statements(answer: &Answer, advice: Advice, verbose: bool) -> Vec<
         return rows;
     }
     rows.push(Statement("floor", window.floor.to_string(), words::floor(answer)));
-    rows.push(Statement("target", window.required.to_string(), words::asked(answer)));
+    rows.push(Statement("target", window.required.to_string(), words::target(answer, advice)));
     rows.push(Statement("ceiling", window.ceiling.to_string(), words::ceiling(answer)));
     if let Some(present) = present.filter(|_| !matches!(advice, Advice::Keep(_))) {
         let fails = words::fails(present, answer).map(|text| format!("; {text}")).unwrap_or_default();
@@ -173,8 +174,8 @@ impl<'a> Page<'a> {
         Ok(())
     }
 
-    fn number_line(&mut self, answer: &Answer) -> io::Result<()> {
-        let cells = line::draw(answer, self.look.width.saturating_sub(2 * MARGIN.len()));
+    fn number_line(&mut self, answer: &Answer, advice: Advice) -> io::Result<()> {
+        let cells = line::draw_with(answer, advice, self.look.width.saturating_sub(2 * MARGIN.len()));
         writeln!(self.out)?;
         for row in &cells {
             let end = row.iter().rposition(|(character, _)| *character != ' ').map_or(0, |last| last + 1);

@@ -1,5 +1,7 @@
 //! Measured commit latencies, one a line or in a CSV column → percentiles, and how far to trust them.
 
+mod totals;
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -220,7 +222,7 @@ impl Series {
         let mut index = None;
         let mut width = 1;
         let mut unit = unit;
-        let mut series = Self::default();
+        let (mut series, mut rows) = (Self::default(), Vec::new());
         for record in reader.records() {
             let record = record.map_err(|error| LatencyError {
                 line: error.position().map(csv::Position::line),
@@ -250,6 +252,7 @@ impl Series {
                     series.lacks_unit |=
                         unit.is_none() && field.ends_with(|last: char| !last.is_alphabetic());
                     series.values.push(value);
+                    rows.push(totals::Row::new(&record, field));
                 }
                 Err(_) if first && is_heading(field) => {
                     (unit, series.name) = (unit.or(unit_of_heading(field)), field.to_owned());
@@ -257,7 +260,13 @@ impl Series {
                 Err(problem) => return Err(refuse(problem)),
             }
         }
-        Ok(series)
+        match totals::find(&rows) {
+            Some(row) => Err(LatencyError {
+                line: row.line,
+                problem: "is a total, not the latency of one commit; remove the row".into(),
+            }),
+            None => Ok(series),
+        }
     }
 
     /// Whether there are enough values to see a trend, and they rise and never fall.
@@ -265,20 +274,17 @@ impl Series {
         self.values.len() >= 5 && self.values.is_sorted() && self.values.first() < self.values.last()
     }
 
-    /// Refuses a running total. Sorted latencies also rise, but they repeat values or are evenly spaced.
+    /// Refuses a running total. Only its name tells it from sorted latencies.
     pub(crate) fn check(&self) -> Result<(), LatencyError> {
         let name = self.name.to_lowercase();
         let last_word = name.rsplit(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty());
         let steps: Vec<i128> = self.values.windows(2).map(|pair| pair[1].wide() - pair[0].wide()).collect();
         // A counter falls only when its process restarts.
         let rarely_falls = steps.iter().filter(|step| **step < 0).count() * 10 <= steps.len();
-        let is_named_total = matches!(last_word, Some("total" | "sum" | "count" | "bucket")) && rarely_falls;
-        let rises = steps.iter().filter(|step| **step > 0).count();
-        let is_even = steps.iter().all(|step| *step == steps[0]);
-        if is_named_total || self.only_rises() && rises >= 9 && rises * 10 >= steps.len() * 9 && !is_even {
+        if matches!(last_word, Some("total" | "sum" | "count" | "bucket")) && rarely_falls {
             return Err(LatencyError::new(
-                "only rises, so it looks like a running total; give the latency of each commit in the order of \
-                 time, or the slowest with --commit-latency",
+                "is named like a running total and rarely falls; give the latency of each commit, or the slowest \
+                 with --commit-latency",
             ));
         }
         Ok(())

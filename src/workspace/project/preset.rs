@@ -60,8 +60,11 @@ impl Preset {
     pub(crate) fn inputs(&self) -> Inputs {
         match self.edition {
             Edition::V2026_1 => Inputs::NONE,
-            Edition::V2026_2 => Inputs::without(&[InputKind::UnclaimedSettings, InputKind::GoClients]),
-            Edition::V2026_3 | Edition::V2026_4 => Inputs::default(),
+            Edition::V2026_2 => {
+                Inputs::without(&[InputKind::UnclaimedSettings, InputKind::GoClients, InputKind::PyFlink])
+            }
+            Edition::V2026_3 => Inputs::without(&[InputKind::PyFlink]),
+            Edition::V2026_4 => Inputs::default(),
         }
     }
 

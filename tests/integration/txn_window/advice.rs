@@ -18,7 +18,9 @@ fn a_timeout_that_fits_is_kept() {
         ("--timeout 444s", advice("keep", 444_000)),
         ("--timeout 470s", advice("keep", 470_000)),
         ("--timeout 443s", advice("set", 450_000)),
-        ("--timeout 471s", advice("set", 450_000)),
+        ("--timeout 471s", advice("set", 470_000)),
+        ("--for flink", advice("set", 450_000)),
+        ("--timeout 443s --for flink", advice("set", 470_000)),
         ("--timeout 471s --for flink", advice("set", 470_000)),
         ("--broker-max 200s", advice("none", Value::Null)),
     ] {
@@ -35,7 +37,7 @@ fn a_restart_delay_bounds_the_advice_and_the_gate() {
     assert!(safe["notes"].to_string().contains("below the 180 s from job.sql:3"), "{safe}");
     project.write("job.sql", flink_job(RESTART_AFTER_3_MIN, 90_000));
     let short = run_in(&project, &format!("job.sql {TOO_OPTIMISTIC} --check --format json"));
-    assert_eq!((short.status, &short.json()["advice"]), (1, &advice("set", 390_000)));
+    assert_eq!((short.status, &short.json()["advice"]), (1, &advice("set", 900_000)));
 }
 
 #[test]
@@ -112,21 +114,19 @@ fn a_timeout_is_not_shortened_below_a_restart_that_may_occur() {
     let job = "class Job { void run(Env env) { env.setRestartStrategy(Restarts.slow()); Sinks.sink(); } }";
     let growing = "SET 'restart-strategy.type' = 'exponential-delay';\n\
                    SET 'restart-strategy.exponential-delay.max-backoff' = '10 min';\n";
-    for files in [
+    for (files, reason) in [
         &[("Sinks.java", sink), ("Job.java", job)][..],
         &[("job.sql", &flink_job(growing, 900_000))],
         &[("job.sql", &flink_job(&RESTART_AFTER_3_MIN.replace("3 min", "${delay}"), 900_000))],
-    ] {
+    ]
+    .into_iter()
+    .zip(["--unsafe-fixes lowers it", "no timeout can be advised", "--unsafe-fixes lowers it"])
+    {
         let run = run_in(
             &Project::with(files),
             &format!(". --commit-interval 10s {TOO_OPTIMISTIC} --visibility 100s --diff"),
         );
-        assert!(
-            run.status == 1 && run.out.is_empty() && run.err.contains("would then lose records"),
-            "{}{}",
-            run.out,
-            run.err
-        );
+        assert!(run.status == 1 && run.out.is_empty() && run.err.contains(reason), "{}{}", run.out, run.err);
     }
     let project = Project::with(&[("job.sql", &flink_job("", 900_000))]);
     assert_eq!(run_in(&project, &format!("job.sql {TOO_OPTIMISTIC} --timeout 20s --diff")).status, 2);
@@ -156,7 +156,7 @@ fn a_timeout_that_was_not_read_is_unknown() {
     let streams = "import org.apache.kafka.streams.*;\nclass App { void run(Topology topology, Properties settings) {\n\
                    new KafkaStreams(topology, settings); } }";
     let replaced = "import org.apache.kafka.clients.producer.*;\nclass App { void run(Map extra) {\n\
-                    var p = new java.util.Properties(); p.put(\"transaction.timeout.ms\", 450000); p.putAll(extra);\n\
+                    var p = new java.util.Properties(); p.putAll(extra);\n\
                     p.put(\"transactional.id\", \"a\"); new KafkaProducer<>(p); } }";
     for (source, role) in
         [(streams, "--streams"), (replaced, "--producer"), ("class App { KafkaStreams s; {", "--streams")]
@@ -172,6 +172,25 @@ fn a_timeout_that_was_not_read_is_unknown() {
         );
         assert_eq!(project.json(&format!("txn-window {flags}"))["advice"], advice("none", Value::Null));
         assert_eq!(run_in(&project, &format!("{flags} --check")).status, 2);
+    }
+}
+
+#[test]
+fn a_written_timeout_that_may_be_replaced_is_used_but_proves_nothing() {
+    for statements in
+        ["var p = Library.load(); PUT", "var p = new java.util.Properties(); PUT p.putAll(extra);"]
+    {
+        let source = format!(
+            "import org.apache.kafka.clients.producer.*;\nclass App {{ void run(Map extra) {{ {}\n\
+             p.put(\"transactional.id\", \"a\"); new KafkaProducer<>(p); }} }}",
+            statements.replace("PUT", "p.put(\"transaction.timeout.ms\", 450000);")
+        );
+        let run = run_in(
+            &Project::with(&[("App.java", &source)]),
+            &format!("--producer App.java {LEDGER} --check --format json"),
+        );
+        assert_eq!((run.status, &run.json()["inputs"]["timeout_ms"]), (2, &json!(450_000)));
+        assert!(run.out.contains("may differ at run time"), "{}", run.out);
     }
 }
 

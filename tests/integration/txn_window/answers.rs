@@ -132,7 +132,7 @@ critical commit interval: 43 s   the longest that keeps the 2× headroom
     default        floor     recommended  ceiling               broker maximum
 
   stall    460 s   at worst; 455 s typically; 20 s to spare
-  floor    222 s   30 s commit interval + 12 s commit + 180 s restart (81 %)
+  floor    222 s   30 s commit interval + 12 s commit + 180 s restart
   target   444 s   floor × 2, rounded up to 450 s
   ceiling  470 s   480 s visibility − 10 s sweep (the broker allows 900 s)
   the default of 60 s is below the floor

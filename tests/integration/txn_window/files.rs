@@ -253,7 +253,7 @@ fn every_producer_of_a_pipeline_is_judged() {
     let run = run_in(&folder, "--check");
     assert_eq!(run.status, 1, "{}", run.out);
     for said in
-        ["ledger (a.properties)", "ledger (b.properties)", "invalid, too long: 90 s above the broker's"]
+        ["ledger (a.properties)", "ledger (b.properties)", "above the default maximum, too long: 90 s"]
     {
         assert!(run.out.contains(said), "{said}: {}", run.out);
     }

@@ -5,7 +5,7 @@ use serde_json::json;
 use super::{flink_job, run_in};
 use crate::project::Project;
 
-/// The window is from 240 s to 900 s, so the advice is 240 s, or 900 s for Flink's default.
+/// The window is from 240 s to 900 s, so the advice is 240 s, or 900 s for Flink.
 const INPUTS: &str = "--commit-interval 10s --commit-latency 10s --restart 100s";
 
 fn java(imports: &str, body: &str) -> String {
@@ -63,7 +63,7 @@ fn the_advised_timeout_is_in_force_after_a_fix() {
 
 fn fix(name: &str, text: &str) -> Result<(), String> {
     let project = Project::repository(&[(name, text)]);
-    let fixed = run_in(&project, &format!(". {INPUTS} --fix --format json"));
+    let fixed = run_in(&project, &format!(". {INPUTS} --fix --unsafe-fixes --format json"));
     let failure =
         || format!("{}\n{}{}", project.read(name), fixed.err, &fixed.out[..fixed.out.len().min(300)]);
     if fixed.status != 0 || fixed.json()["advice"]["action"] != "set" {
@@ -87,7 +87,7 @@ fn a_diff_writes_nothing_and_a_fitting_timeout_is_left_alone() {
     let diff = run_in(&project, &format!("job.sql {INPUTS} --diff")).completed().out;
     assert!(
         diff.starts_with("--- ./job.sql")
-            && diff.contains("+  'properties.transaction.timeout.ms' = '240000'"),
+            && diff.contains("+  'properties.transaction.timeout.ms' = '900000'"),
         "{diff}"
     );
     assert_eq!(project.read("job.sql"), flink_job("", 20_000));
@@ -104,13 +104,13 @@ fn a_fix_never_shortens_the_timeout_of_another_client() {
     let project = Project::repository(&[("application.properties", &shared)]);
     let one = run_in(&project, &format!("application.properties {INPUTS} --visibility 5m --fix"));
     assert!(
-        one.status == 1 && one.err.contains("outgoing.orders.transaction.timeout.ms=240000"),
+        one.status == 1 && one.err.contains("outgoing.orders.transaction.timeout.ms=290000"),
         "{}",
         one.err
     );
     assert_eq!(project.read("application.properties"), shared);
     assert_eq!(run_in(&project, &format!(". {INPUTS} --visibility 5m --fix")).status, 0);
-    assert_eq!(project.read("application.properties"), shared.replace("900000", "240000"));
+    assert_eq!(project.read("application.properties"), shared.replace("900000", "290000"));
 }
 
 #[test]

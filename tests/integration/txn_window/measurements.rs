@@ -73,7 +73,6 @@ fn a_prometheus_result_takes_its_unit_from_the_metric() {
 fn a_running_total_is_refused_and_a_missing_unit_is_reported() {
     let totals: Vec<String> = (1..40).map(|commit| (commit * 40 + commit % 7).to_string()).collect();
     for text in [
-        totals.join("\n"),
         format!("txn-commit-time-ns-total\n{0}\n{0}", totals.join("\n")),
         prometheus("commit_seconds_sum", &["1", "2"]),
     ] {
@@ -86,4 +85,23 @@ fn a_running_total_is_refused_and_a_missing_unit_is_reported() {
     };
     assert!(warns("11.9\n3\n", "") && warns(&prometheus("", &["11.9"]), ""));
     assert!(!warns("11.9\n3\n", "--latency-unit s") && !warns("11.9s\n", "") && !warns("commit_ms\n3\n", ""));
+}
+
+#[test]
+fn a_sorted_file_is_read_with_a_warning() {
+    let sorted = (1..40).map(|commit| (commit * 40 + commit % 7).to_string()).collect::<Vec<_>>().join("\n");
+    assert_eq!(inputs(&sorted, OTHER_INPUTS)[1], 1_564);
+    assert!(read(&sorted, OTHER_INPUTS).out.contains("not a running total"));
+}
+
+#[test]
+fn a_total_row_is_refused_with_its_line() {
+    let flags = format!("{OTHER_INPUTS} --latency-column ms");
+    for (text, line) in [("commit,ms\n1,40\n2,35\nTotal,75\n", 4), ("ms\n4.1\n3.2\n9\n2\n7\n25.3\n", 7)] {
+        let run = read(text, &flags);
+        assert!(run.status == 2 && run.err.contains(&format!("line {line}: is a total")), "{}", run.err);
+    }
+    for text in ["phase,ms\ntotal,40\ntotal,75\n", "ms\n40\n35\n75\n"] {
+        assert_eq!(inputs(text, &flags)[1], 75);
+    }
 }

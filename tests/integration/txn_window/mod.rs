@@ -3,8 +3,11 @@
 mod advice;
 mod answers;
 mod bad_input;
+mod clients;
 mod files;
 mod fix;
+mod flink;
+mod gate;
 mod measurements;
 mod overview;
 #[cfg(unix)]

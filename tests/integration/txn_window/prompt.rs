@@ -48,7 +48,7 @@ fn asks_answers_lets_change_and_prints_the_command() {
     say(&mut session, "480000");
     session.exp_string("add a unit").unwrap();
     say(&mut session, "ms");
-    for question in ["sweep?", "broker's maximum?", "headroom?", "current timeout?"] {
+    for question in ["headroom?", "current timeout?"] {
         session.exp_string(question).unwrap();
         say(&mut session, "");
     }
@@ -147,15 +147,35 @@ fn goes_on_with_one_client_and_proposes_no_measured_input() {
     let project = Project::repository(&[("job.sql", &super::flink_job("", 900_000))]);
     let mut session = start(&project, &["."]);
     session.exp_string("go on with one client?").unwrap();
-    say(&mut session, DOWN);
+    say(&mut session, "");
     session.exp_string("commit latency?").unwrap();
     say(&mut session, "");
     say(&mut session, "2s");
     session.exp_string("restart?").unwrap();
     say(&mut session, "1m");
+    session.exp_string("visibility limit?").unwrap();
+    say(&mut session, "");
     session.exp_string("keep properties.transaction.timeout.ms=900000").unwrap();
     session.exp_string("what next?").unwrap();
     say(&mut session, "");
     session.exp_string("--commit-latency 2s --restart 60s").unwrap();
+    session.exp_eof().unwrap();
+}
+
+#[test]
+fn finds_the_job_without_a_path_and_accepts_an_unknown_input() {
+    let project = Project::repository(&[("job.sql", &super::flink_job("", 900_000))]);
+    let mut session = start(&project, &[]);
+    for (question, reply) in [
+        ("go on with one client?", ""),
+        ("commit latency?", "2s"),
+        ("restart?", "unknown"),
+        ("visibility limit?", "unknown"),
+    ] {
+        session.exp_string(question).unwrap();
+        say(&mut session, reply);
+    }
+    session.exp_string("No timeout can be advised").unwrap();
+    session.exp_string("--restart: pass a JobManager log").unwrap();
     session.exp_eof().unwrap();
 }

@@ -207,7 +207,7 @@ fn assemble_module(
 
 /// The files that were skipped or exceeded a limit, and the Camel endpoints beside clients.
 fn gaps_of_files(module: &Module<'_>, scanned: &[Scanned<'_>]) -> Vec<(Source, Gap)> {
-    let mut gaps = Vec::new();
+    let mut gaps = flink::python_gaps(module);
     for file in &*module.sources {
         gaps.extend(file.reason_to_skip(module.files).map(|gap| (file.source.clone(), gap)));
     }

@@ -6,7 +6,8 @@ use memchr::memmem;
 
 use super::{documents::Documents, scan::Scanned};
 use crate::{
-    base::source::Span,
+    base::source::{Source, Span},
+    input::assembly::InputKind,
     input::client::{Client, Editable, ExactlyOnceSink, FileSpan, Origin, Prefix},
     input::code::{
         module::{Module, root_of},
@@ -16,8 +17,9 @@ use crate::{
     input::document::Gap,
     input::flink::{
         cluster_options,
-        connector::{add_defaults, requires_prefix},
+        connector::{RestartDefaults, add_defaults, requires_prefix},
         options::{JobOption, JobOptions, OptionValue},
+        python::unread_clients,
         script::Script,
         sink::{DEFAULT_PREFIX, SET_GUARANTEE, SET_PREFIX},
         table::SqlJob,
@@ -52,12 +54,26 @@ pub(super) fn complete(client: &mut Client, code: &CodeClient, scanned: &Scanned
         guarantee: file_span(guarantee),
         prefix,
         prefix_name: SET_PREFIX,
-        limits: job_options(scanned, module).limits(),
+        limits: job_options(scanned, module)
+            .limits(RestartDefaults::of_build(&scanned.file.path, module.files)),
         is_whole_job: code.entry_point.rsplit('.').next() == Some("main"),
         topic: None,
         job: client.application.clone().filter(|_| !code.is_alternative),
     };
     sink.apply_to(client);
+}
+
+/// The `PyFlink` clients of a module.
+pub(super) fn python_gaps(module: &Module<'_>) -> Vec<(Source, Gap)> {
+    let mut gaps = Vec::new();
+    for file in module.sources.iter().filter(|file| file.front_end.dialect.name == "python" && !file.is_test)
+    {
+        let is_listed = |_: &Gap| module.files.project().inputs(&file.path).contains(InputKind::PyFlink);
+        gaps.extend(
+            unread_clients(&file.source).into_iter().filter(is_listed).map(|gap| (file.source.clone(), gap)),
+        );
+    }
+    gaps
 }
 
 /// The builder call that sets the guarantee, or the constructor of the old sink if it selects exactly-once.
@@ -107,6 +123,8 @@ fn job_options(scanned: &Scanned<'_>, module: &Module<'_>) -> JobOptions {
         // Other code may set it.
         of_cluster.0[JobOption::Interval as usize] = None;
     }
+    of_cluster.0[JobOption::Mode as usize]
+        .take_if(|_| mention(&["CheckpointingMode", "checkpointing.mode"], module).is_some());
     let strategy = &mut in_code.0[JobOption::RestartStrategy as usize];
     let count =
         |test: fn(&str) -> bool| scanned.evaluation.job_calls.iter().filter(|call| test(&call.name)).count();
@@ -135,6 +153,10 @@ fn options_set_by(call: &MethodCall) -> Vec<(JobOption, Option<&str>)> {
     let argument = |option, index: usize| (option, call.arguments.get(index).and_then(Constant::known));
     let strategy = |name| (JobOption::RestartStrategy, Some(name));
     match &*call.name {
+        "enableCheckpointing" if call.arguments.len() > 1 => {
+            vec![argument(JobOption::Interval, 0), argument(JobOption::Mode, 1)]
+        }
+        "setCheckpointingMode" | "setCheckpointingConsistencyMode" => vec![argument(JobOption::Mode, 0)],
         "enableCheckpointing" | "setCheckpointInterval" => vec![argument(JobOption::Interval, 0)],
         "setMinPauseBetweenCheckpoints" => vec![argument(JobOption::MinPause, 0)],
         "setCheckpointTimeout" => vec![argument(JobOption::CheckpointTimeout, 0)],
@@ -204,6 +226,7 @@ impl<'a> EmbeddedSql<'a> {
             entries: &entries,
             options: &job_options(self.scanned, module),
             requires_prefix: requires_prefix(&file.path, module.files),
+            restart_defaults: RestartDefaults::of_build(&file.path, module.files),
             is_embedded: true,
         };
         let mut clients = job.clients();

@@ -75,9 +75,15 @@ pub(crate) fn write_overviews(
         stall_ms: overview.stall,
         origins: origins(|input| overview.origin(input)),
         missing: overview.missing.clone(),
-        advice: Advice::None.into(),
-        notes: overview.notes.iter().map(noted).collect(),
-        passes: overview.proved_problem().is_none(),
+        advice: overview.solution.as_ref().map_or(Advice::None, |solution| solution.advice).into(),
+        notes: overview
+            .solution
+            .as_ref()
+            .map_or(&overview.notes, |solution| &solution.asked.notes)
+            .iter()
+            .map(noted)
+            .collect(),
+        passes: overview.passes(),
     };
     let clients = overviews.iter().map(client).collect();
     write_json(&Output::Clients(shape::ClientsJson { version: 1, clients, undecided }), out)
@@ -170,7 +176,7 @@ impl Document {
             missing: if inputs.visibility.is_none() { vec![InputName::Visibility] } else { Vec::new() },
             restart_buys: answer.restart_buys(),
             notes: answer.notes.iter().map(noted).collect(),
-            passes: solution.answer().passes(),
+            passes: solution.passes(),
         }
     }
 }

@@ -12,10 +12,14 @@ use crate::txn_window::{
 /// The verdict in a few words, of the judged value where there is one.
 #[must_use]
 pub fn headline(answer: &Answer) -> String {
+    let name = |flaw: &Flaw| match flaw {
+        Flaw::AboveBrokerMax(_) if answer.is_maximum_assumed() => "above the default maximum",
+        _ => flaw.name(),
+    };
     let verdict = match &answer.judgement {
         Some(judged) if judged.passes() => "fits".to_owned(),
         Some(judged) if judged.inside() => "fits, with less headroom than wanted".to_owned(),
-        Some(judged) => judged.flaws.iter().map(Flaw::name).collect::<Vec<_>>().join(", "),
+        Some(judged) => judged.flaws.iter().map(name).collect::<Vec<_>>().join(", "),
         None if answer.is_timeout_unknown() => "unknown".to_owned(),
         None => answer.window.verdict.words().to_owned(),
     };
@@ -78,11 +82,13 @@ pub fn flaw(flaw: &Flaw, answer: &Answer) -> String {
         Flaw::NotPositive => format!("{} ms is not positive", value.get()),
         Flaw::BeyondKey => format!("{} ms exceeds the setting's maximum ({})", value.get(), KEY_LIMIT.get()),
         Flaw::AboveBrokerMax(over) => {
-            format!("{value} is {over} above the broker's maximum of {}", inputs.broker_max)
+            let which = if answer.is_maximum_assumed() { "default" } else { "maximum" };
+            format!("{value} is {over} above the broker's {which} of {}", inputs.broker_max)
         }
         Flaw::BelowFloor(under) => {
+            let loss = if answer.abort_loses_records() { ", and Flink then loses its records" } else { "" };
             format!(
-                "{value} is {under} below the floor of {}: the broker may abort a healthy transaction",
+                "{value} is {under} below the floor of {}: the broker may abort a healthy transaction{loss}",
                 answer.window.floor
             )
         }
@@ -171,7 +177,7 @@ mod tests {
         };
         assert_eq!(refused(&[]), "fits, but the configuration will not work");
         assert_eq!(refused(&[(InputName::Timeout, 450)]), "will not work");
-        assert_eq!(refused(&[(InputName::Timeout, 1_524)]), "invalid, too long");
+        assert_eq!(refused(&[(InputName::Timeout, 1_524)]), "above the default maximum, too long");
     }
 
     #[test]

@@ -6,6 +6,7 @@ pub(crate) use judged::polled;
 pub use judged::{demands, drops_out, fails, flaw, headline, headroom, survives};
 
 use crate::txn_window::{
+    advice::Advice,
     answer::Answer,
     headroom::Headroom,
     inputs::{InputName, KEY_LIMIT},
@@ -20,33 +21,23 @@ use crate::txn_window::{
 #[must_use]
 pub fn floor(answer: &Answer) -> String {
     let inputs = &answer.inputs;
-    let shares = answer.window.shares;
-    let parts = [
-        (inputs.commit_interval, "commit interval", shares.commit_interval),
-        (inputs.commit_latency, "commit", shares.commit_latency),
-        (inputs.restart, "restart", shares.restart),
-    ];
-    let largest = parts.iter().map(|(_, _, share)| *share).max().unwrap_or_default();
-    let written: Vec<String> = parts
-        .iter()
-        .map(|(length, what, share)| {
-            let of_it = if *share == largest && largest < 1_000 {
-                format!(" ({} %)", percent(*share))
-            } else {
-                String::new()
-            };
-            format!("{length} {what}{of_it}")
-        })
-        .collect();
-    written.join(" + ")
+    format!(
+        "{} commit interval + {} commit + {} restart",
+        inputs.commit_interval, inputs.commit_latency, inputs.restart
+    )
 }
 
 /// How the required timeout comes about, and what becomes of it.
 #[must_use]
 pub fn asked(answer: &Answer) -> String {
+    target(answer, Advice::of(answer))
+}
+
+/// The rounded value appears only if it is the advised one.
+pub(super) fn target(answer: &Answer, advice: Advice) -> String {
     let window = &answer.window;
     let product = format!("floor × {}", answer.inputs.headroom);
-    match (window.verdict, window.recommended) {
+    match (window.verdict, window.recommended.filter(|value| advice.timeout() == Some(*value))) {
         (Verdict::Fits, Some(value)) if value > window.required => {
             format!("{product}, rounded up to {value}")
         }
@@ -97,6 +88,14 @@ pub fn ceiling(answer: &Answer) -> String {
 #[must_use]
 pub fn stall(answer: &Answer) -> Option<(Millis, String)> {
     answer.timeout().map(|value| stall_of(&Judgement::of(value, &answer.inputs)))
+}
+
+/// The advised timeout, or else the present one, compared with the window.
+pub(super) fn advised(answer: &Answer, advice: Advice) -> Option<Judgement> {
+    advice
+        .timeout()
+        .map(|timeout| Judgement::of(timeout, &answer.inputs))
+        .or_else(|| answer.judgement.clone())
 }
 
 pub(super) fn stall_of(judged: &Judgement) -> (Millis, String) {
@@ -222,7 +221,7 @@ mod tests {
     fn the_ledger_in_words() {
         let answer = answer(&[]);
         assert_eq!(headline(&answer), "fits");
-        assert_eq!(floor(&answer), "30 s commit interval + 12 s commit + 180 s restart (81 %)");
+        assert_eq!(floor(&answer), "30 s commit interval + 12 s commit + 180 s restart");
         assert_eq!(asked(&answer), "floor × 2, rounded up to 450 s");
         assert_eq!(ceiling(&answer), "480 s visibility − 10 s sweep (the broker allows 900 s)");
         assert_eq!(

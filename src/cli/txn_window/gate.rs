@@ -1,0 +1,60 @@
+//! Reports what `--check` could not check, and decides whether that fails the run.
+
+use std::path::Path;
+
+use super::args::Args;
+use crate::{
+    analysis::rule::ListedClient,
+    cli::{Error, Status, Terminal},
+    engine::{
+        lint::Notices,
+        sizing::{Query, Sizing},
+    },
+    render::{escaped, list, txn_window::overview},
+};
+
+/// The parts of a survey that have no window.
+pub(super) struct Unchecked<'a> {
+    /// The transactional clients that lack inputs.
+    pub(super) incomplete: &'a [&'a (ListedClient, Query)],
+    /// The clients that may be transactional.
+    pub(super) undecided: &'a [ListedClient],
+    pub(super) has_clients: bool,
+}
+
+impl Unchecked<'_> {
+    /// Prints the warnings, and returns the status of the run. `status` is that of what was checked.
+    pub(super) fn report(
+        &self,
+        status: Status,
+        args: &Args,
+        sizing: &Sizing,
+        terminal: &mut Terminal,
+    ) -> Result<Status, Error> {
+        terminal.flush()?;
+        let mut paths: Vec<&Path> = self.undecided.iter().map(|client| client.path.as_ref()).collect();
+        for (client, query) in self.incomplete {
+            let flags: Vec<String> = query.missing().iter().map(|input| format!("--{input}")).collect();
+            let title = overview::title(client);
+            terminal.warning(&format!(
+                "{}: the window was not checked; give {}",
+                escaped(&title),
+                list(&flags)
+            ));
+            paths.push(client.path.as_ref());
+        }
+        if !self.has_clients {
+            terminal.warning("the window was not checked: no transactional client was found");
+            if sizing.has_measured_inputs()? {
+                return Ok(Status::Findings);
+            }
+            paths.extend(sizing.paths.iter().map(Path::new));
+        }
+        for path in paths {
+            if args.fail_on_unchecked || sizing.fails_on_unchecked(path)? {
+                return Ok(Status::Failed);
+            }
+        }
+        Ok(status)
+    }
+}

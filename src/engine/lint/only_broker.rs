@@ -1,0 +1,35 @@
+//! Finds the one file that defines a project's brokers.
+
+use std::sync::Arc;
+
+use super::{Unheard, files, request::Request, scope::Scope, test_paths::is_test_path};
+use crate::{
+    analysis::rule::BrokerFacts,
+    base::vfs::Disk,
+    input::{
+        document::{Document, Reader},
+        reader,
+    },
+    kafka::Role,
+    model::classify::classify,
+};
+
+/// The settings that all brokers of a scope share. `None` unless exactly one file outside tests defines brokers.
+pub(crate) fn only_broker(scope: &Scope) -> Option<BrokerFacts> {
+    let request = Request::new(Arc::new(Disk), scope, &mut Unheard).ok()?;
+    let inputs = request
+        .inputs
+        .iter()
+        .filter(|input| !reader::is_source_code(&input.shown) && !is_test_path(input.shown.as_ref()));
+    let mut brokers = inputs.filter_map(|input| shared_settings(&reader::read(files::read(input).ok()?)));
+    brokers.next().filter(|_| brokers.next().is_none())
+}
+
+fn shared_settings(file: &Document) -> Option<BrokerFacts> {
+    let brokers = || file.parts().iter().filter(|part| part.reader() == Some(Reader::Broker));
+    (brokers().next().is_some() || classify(file).roles().contains(&Role::Broker)).then(|| {
+        let mut facts = BrokerFacts::of(file);
+        facts.settings.retain(|key, _| brokers().all(|broker| broker.last(key).is_some()));
+        facts
+    })
+}

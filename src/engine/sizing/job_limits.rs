@@ -1,0 +1,76 @@
+//! Compares the inputs and the advice with how a Flink job takes checkpoints and restarts.
+
+use super::participant::Participant;
+use crate::{
+    input::client::{ExactlyOnceSink, JobLimits, Period},
+    txn_window::{
+        advice::Solution, driver::Driver, inputs::InputName, judge::Judgement, millis::Millis, note::Note,
+        request::Request, sources::Origin,
+    },
+};
+
+fn limits(owner: Option<&Participant>) -> Option<&JobLimits> {
+    Some(&ExactlyOnceSink::of(&owner?.document)?.limits)
+}
+
+/// The value of an option with its place, if it is known.
+pub(super) fn known(period: &Period) -> Option<(Millis, Origin)> {
+    let place = format!("{}:{}", period.at.source.name(), period.at.line());
+    Some((Millis::new(period.millis?), Origin::File { place, key: period.name.clone() }))
+}
+
+/// The value that an input reaches in the worst case. `None` until the window has all its inputs.
+pub(super) fn lower_bound(
+    input: InputName,
+    request: &Request,
+    owner: Option<&Participant>,
+) -> Option<(Millis, Origin)> {
+    let inputs = request.sources.inputs().ok().filter(|_| request.driver == Some(Driver::Flink))?;
+    match input {
+        _ if !request.sources.get(input)?.origin.is_written() => None,
+        // One checkpoint runs at a time, and the pause starts when it ends.
+        InputName::CommitInterval => {
+            let (pause, text) = match limits(owner).and_then(|limits| known(limits.min_pause.as_ref()?)) {
+                Some((pause, origin)) => (pause, format!("the commit latency plus the pause at {origin}")),
+                None => (Millis::ZERO, "the commit latency, as checkpoints do not overlap".into()),
+            };
+            Some((Millis::from_wide(inputs.commit_latency.wide() + pause.wide()), Origin::Measured(text)))
+        }
+        InputName::Restart => {
+            let limits = limits(owner)?;
+            let default = (
+                Millis::new(limits.default_backoff[0]),
+                Origin::Release("Flink's default max-backoff".into()),
+            );
+            limits.longest_restart_delay.as_ref().map_or(Some(default), known)
+        }
+        _ => None,
+    }
+}
+
+fn survived_outage(solution: &Solution, timeout: Millis) -> Millis {
+    Judgement::of(timeout, &solution.answer().inputs).survives.unwrap_or_default()
+}
+
+/// A warning with the outage that the job survives before and after its timeout is lowered.
+pub(super) fn cost_of_lowering(solution: &Solution) -> Option<Note> {
+    let new = solution.advice.timeout()?;
+    let [before, after] =
+        [solution.present_timeout()?, new].map(|timeout| survived_outage(solution, timeout));
+    let message = format!(
+        "with {new}, the job survives an outage of {after} instead of {before}; a longer one loses records"
+    );
+    let help = "raise the ceiling if you can; --fix lowers a Flink timeout only with --unsafe-fixes";
+    Some(Note { help: Some(help.into()), ..Note::warning(message) })
+}
+
+/// A warning if the job's release is unknown, and the advice does not cover the default back-off of every release.
+pub(super) fn uncovered_backoff(solution: &Solution, owner: Option<&Participant>) -> Option<Note> {
+    let backoff = Millis::new(limits(owner)?.default_backoff[1]);
+    (survived_outage(solution, solution.advice.timeout()?) < backoff).then(|| {
+        Note::warning(format!(
+            "depending on Flink's release, the default restart delay grows to {backoff}, which loses records with \
+             this timeout; include it in --restart"
+        ))
+    })
+}

@@ -1,0 +1,67 @@
+//! Keeps the advice within the timeouts that `[[require]]` allows.
+
+use super::participant::Participant;
+use crate::{
+    analysis::rule::{Allowed, Requirement},
+    base::spoken::list,
+    kafka::key,
+    txn_window::{advice::Solution, millis::Millis, note::Note, window::Window},
+};
+
+/// Moves the advice to the nearest allowed value in the window, and returns the highest such value.
+pub(super) fn narrow(solution: &mut Solution, owner: &Participant) -> Millis {
+    let Window { floor, ceiling, .. } = solution.answer().window;
+    let requirements = owner.applied.project.requirements(owner.document.source().name().as_ref());
+    let (mut ranges, mut demands) = (vec![(i64::MIN, i64::MAX)], Vec::new());
+    for requirement in requirements.iter().filter(|requirement| applies_to(requirement, owner)) {
+        for (_, allowed) in
+            requirement.settings.iter().filter(|(key, _)| key.java_or_self() == key::TRANSACTION_TIMEOUT_MS)
+        {
+            ranges = ranges_of(allowed).into_iter().flat_map(|range| intersect(&ranges, range)).collect();
+            demands.push(format!("{} requires transaction.timeout.ms to be {allowed}", requirement.origin));
+        }
+    }
+    solution.breaks_requirement = solution
+        .present_timeout()
+        .is_some_and(|present| intersect(&ranges, (present.get(), present.get())).is_empty());
+    let Some(advised) = solution.advice.timeout().map(Millis::get).filter(|_| !demands.is_empty()) else {
+        return ceiling;
+    };
+    let (demands, fitting) = (list(&demands), intersect(&ranges, (floor.get(), ceiling.get())));
+    // A longer timeout keeps the headroom.
+    let nearest = fitting
+        .into_iter()
+        .min_by_key(|&(min, max)| (max < advised, advised.clamp(min, max).abs_diff(advised)));
+    let Some([min, max]) = nearest.map(|(min, max)| [Millis::new(min), Millis::new(max)]) else {
+        solution.withhold_advice(&format!("{demands}, which leaves no value in the window"));
+        return ceiling;
+    };
+    solution.advise(Millis::new(advised).clamp(min, max));
+    let message = format!("{demands}, so the advice is between {min} and {max}");
+    solution.add_note(&if solution.breaks_requirement {
+        Note::warning(message)
+    } else {
+        Note::info(message)
+    });
+    max
+}
+
+/// Every profile may inherit a timeout that is written without one.
+fn applies_to(requirement: &Requirement, owner: &Participant) -> bool {
+    let is_required = |name: &str| requirement.profiles.iter().any(|required| required == name);
+    requirement.profiles.is_empty()
+        || owner.document.profile(None).is_none_or(|names| names.split(',').any(is_required))
+}
+
+fn ranges_of(allowed: &Allowed) -> Vec<(i64, i64)> {
+    match allowed {
+        Allowed::Range { min, max } => vec![(min.unwrap_or(i64::MIN), max.unwrap_or(i64::MAX))],
+        Allowed::OneOf(values) => {
+            values.iter().filter_map(|value| value.trim().parse().ok()).map(|value| (value, value)).collect()
+        }
+    }
+}
+
+fn intersect(ranges: &[(i64, i64)], (from, to): (i64, i64)) -> Vec<(i64, i64)> {
+    ranges.iter().map(|&(min, max)| (min.max(from), max.min(to))).filter(|(min, max)| min <= max).collect()
+}

@@ -1,0 +1,40 @@
+//! Finds the total row that a spreadsheet adds to a column of latencies.
+
+/// With fewer rows, the last may equal the sum of the others by chance.
+const MIN_SUMMED_ROWS: usize = 5;
+
+/// A row with a latency.
+pub(super) struct Row {
+    pub(super) line: Option<u64>,
+    has_total_label: bool,
+    /// The value before it is rounded. `None` if it has a unit.
+    number: Option<f64>,
+}
+
+impl Row {
+    pub(super) fn new(record: &csv::StringRecord, latency: &str) -> Self {
+        let is_label = |cell: &str| {
+            let labels = ["total", "totals", "subtotal", "grand total", "sum"];
+            labels.iter().any(|label| cell.trim_end_matches(':').eq_ignore_ascii_case(label))
+        };
+        Self {
+            line: record.position().map(csv::Position::line),
+            has_total_label: record.iter().any(is_label),
+            number: latency.parse().ok(),
+        }
+    }
+}
+
+/// The first row that is labelled as a total, or else a last row that is the sum of the others.
+pub(super) fn find(rows: &[Row]) -> Option<&Row> {
+    // A label on every row names the measurement.
+    if rows.iter().all(|row| row.has_total_label) {
+        return None;
+    }
+    rows.iter().find(|row| row.has_total_label).or_else(|| {
+        let (last, others) = rows.split_last()?;
+        let sum = others.iter().map(|row| row.number).sum::<Option<f64>>()?;
+        let count = others.iter().filter(|row| row.number > Some(0.0)).count();
+        (count >= MIN_SUMMED_ROWS && (last.number? - sum).abs() < sum * 1e-9).then_some(last)
+    })
+}

@@ -1,0 +1,82 @@
+//! Each client gets the window of its own framework and library.
+
+use super::run_in;
+use crate::project::Project;
+
+const INPUTS: &str = "--commit-latency 5s --restart 30s --client 3.9.1";
+const WORKER: &str = "bootstrap.servers=broker:9092\ngroup.id=connect\nconfig.storage.topic=configs\n\
+                      offset.storage.topic=offsets\nexactly.once.source.support=enabled\n";
+
+fn connector(name: &str, interval: u32) -> String {
+    format!(
+        "name={name}\nconnector.class=a.OrdersSourceConnector\ntransaction.boundary=interval\ntransaction.boundary.interval.ms={interval}\n"
+    )
+}
+
+#[test]
+fn a_connector_is_solved_beside_its_worker_and_an_incomplete_client() {
+    let project =
+        Project::repository(&[("worker.properties", WORKER), ("a.properties", &connector("a", 60_000))]);
+    assert_eq!(project.json(&format!("txn-window . {INPUTS}"))["advice"]["timeout_ms"], 210_000);
+    project.write("ledger/producer.properties", "bootstrap.servers=broker:9092\ntransactional.id=a\n");
+    assert_eq!(
+        project.json(&format!("txn-window . {INPUTS}"))["clients"][0]["advice"]["timeout_ms"],
+        210_000
+    );
+    assert_eq!(run_in(&project, &format!(". {INPUTS} --fix")).status, 2);
+    assert!(project.read("a.properties").contains("producer.override.transaction.timeout.ms=210000"));
+    let is_ignored = || project.run_line("check --format concise").out.contains("without-transactional-id");
+    assert!(!is_ignored());
+    project.write("worker.properties", WORKER.replace("enabled", "disabled"));
+    assert!(is_ignored());
+}
+
+#[test]
+fn a_worker_that_forbids_overrides_gets_the_longest_timeout() {
+    let worker = format!("{WORKER}connector.client.config.override.policy=None\n");
+    for paths in [".", "--worker worker.properties --connector a.properties"] {
+        let project = Project::repository(&[
+            ("worker.properties", &worker),
+            ("a.properties", &connector("a", 60_000)),
+            ("b.properties", &connector("b", 10_000)),
+        ]);
+        let run = run_in(&project, &format!("{paths} {INPUTS} --fix"));
+        assert_eq!(
+            project.read("worker.properties"),
+            format!("{worker}producer.transaction.timeout.ms=210000\n"),
+            "{}",
+            run.err
+        );
+        assert_eq!((run.status, project.read("a.properties")), (0, connector("a", 60_000)));
+    }
+}
+
+#[test]
+fn the_default_timeout_is_that_of_the_library() {
+    let source = "package a\nimport \"github.com/twmb/franz-go/pkg/kgo\"\nfunc Open() { kgo.NewClient(kgo.TransactionalID(\"a\")) }\n";
+    assert_eq!(
+        Project::repository(&[("a.go", source)]).json("txn-window .")["clients"][0]["timeout_ms"],
+        40_000
+    );
+}
+
+#[test]
+fn streams_in_spring_has_its_written_timeout_and_its_poll_interval() {
+    let settings = "spring.kafka.streams.application-id=a\nspring.kafka.streams.properties.processing.guarantee=exactly_once_v2\n\
+                    spring.kafka.streams.properties.producer.transaction.timeout.ms=900000\n";
+    for (more, is_evicted) in
+        [("", true), ("spring.kafka.streams.properties.consumer.max.poll.interval.ms=600000\n", false)]
+    {
+        let project = Project::repository(&[("application.properties", &format!("{settings}{more}"))]);
+        let run = run_in(&project, ". --commit-interval 30s --commit-latency 5s --restart 400s --check");
+        assert_eq!((run.status, run.out.contains("max.poll.interval.ms")), (0, is_evicted), "{}", run.out);
+    }
+}
+
+#[test]
+fn a_replacement_with_a_random_id_aborts_nothing() {
+    let settings = "spring.kafka.bootstrap-servers=broker:9092\nspring.kafka.producer.transaction-id-prefix=a-${random.uuid}\n";
+    let answer = Project::repository(&[("application.properties", settings)])
+        .json(&format!("txn-window . --commit-interval 1s {INPUTS}"));
+    assert!(answer["restart_buys"].to_string().contains("whole stall"), "{answer}");
+}

@@ -1,0 +1,141 @@
+//! Flink loses records if its timeout is too short, so the advice and the edits prefer a long one.
+
+use serde_json::json;
+
+use super::{flink_job, run_in};
+use crate::project::Project;
+
+const INPUTS: &str = "--commit-latency 5s --restart 30s";
+const EXPONENTIAL: &str = "SET 'restart-strategy.type' = 'exponential-delay';\n";
+
+fn job(settings: &str, timeout: u32) -> Project {
+    Project::repository(&[("job.sql", &flink_job(settings, timeout))])
+}
+
+/// The output without line breaks.
+fn text(project: &Project, flags: &str) -> String {
+    run_in(project, flags).out.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn lowering_is_an_unsafe_fix_and_states_its_cost() {
+    let unset = flink_job("", 0).replace(",\n  'properties.transaction.timeout.ms' = '0'", "");
+    for (source, before) in [(flink_job("", 900_000), "885 s"), (unset, "3,585 s")] {
+        let project = Project::repository(&[("job.sql", &source)]);
+        let flags = format!(". {INPUTS} --visibility 3m");
+        assert!(
+            text(&project, &flags)
+                .contains(&format!("155 s instead of {before}; a longer one loses records"))
+        );
+        for edit in ["--fix", "--diff", "--fix --for plain"] {
+            assert_eq!(run_in(&project, &format!("{flags} {edit}")).status, 1, "{edit}");
+            assert_eq!(project.read("job.sql"), source);
+        }
+        assert_eq!(run_in(&project, &format!("{flags} --fix --unsafe-fixes")).status, 0);
+        assert!(project.read("job.sql").contains("'170000'"));
+    }
+}
+
+#[test]
+fn every_format_shows_only_the_advised_value() {
+    for timeout in [60_000, 3_600_000] {
+        for format in ["text -v", "markdown", "svg"] {
+            let out = text(
+                &job("", timeout),
+                &format!(". --commit-latency 10s --restart 230s --visibility 10m --format {format}"),
+            );
+            assert!(out.contains("590 s") && !out.contains("510 s") && !out.contains("or less"), "{out}");
+            assert!(out.contains("loses records"), "{out}");
+        }
+    }
+}
+
+#[test]
+fn the_restart_is_at_least_the_longest_backoff_of_the_release() {
+    let written = format!("{EXPONENTIAL}SET 'restart-strategy.exponential-delay.max-backoff' = '2 min';\n");
+    for (settings, connector, restart) in [
+        ("", "3.1.0-1.18", None),
+        ("", "3.3.0-1.20", Some(60_000)),
+        ("SET 'restart-strategy.type' = 'fixed-delay';\n", "3.3.0-1.20", None),
+        (EXPONENTIAL, "3.1.0-1.18", Some(300_000)),
+        (EXPONENTIAL, "4.0.1-2.0", Some(60_000)),
+        (&written, "3.1.0-1.18", Some(120_000)),
+    ] {
+        let project = job(settings, 900_000);
+        project.write(
+            "build.gradle",
+            format!(
+                "dependencies {{ implementation 'org.apache.flink:flink-connector-kafka:{connector}' }}\n"
+            ),
+        );
+        assert_eq!(
+            project.json(&format!("txn-window . {INPUTS}"))["raised"]["restart_ms"],
+            json!(restart),
+            "{connector} {settings}"
+        );
+    }
+    let project = job(EXPONENTIAL, 200_000);
+    assert!(text(&project, &format!(". {INPUTS}")).contains("default restart delay grows to 300 s"));
+    project.write("k8s/job.yaml", "kind: FlinkDeployment\nspec:\n  flinkVersion: v1_18\n");
+    assert_eq!(run_in(&project, &format!(". {INPUTS} --check")).status, 1);
+}
+
+#[test]
+fn slow_or_suspended_checkpoints_lengthen_the_interval() {
+    for (settings, floor, status) in
+        [("", 270_000, 0), ("SET 'execution.checkpointing.min-pause' = '60s';\n", 330_000, 1)]
+    {
+        let run = run_in(
+            &job(settings, 280_000),
+            ". --commit-latency 120s --restart 30s --headroom 1 --check --format json",
+        );
+        assert_eq!((run.status, &run.json()["raised"]["floor_ms"]), (status, &json!(floor)));
+    }
+    let project = job("SET 'execution.checkpointing.interval-during-backlog' = '0';\n", 600_000);
+    assert!(text(&project, &format!(". {INPUTS}")).contains("disabled during a backlog"));
+}
+
+#[test]
+fn the_only_broker_of_a_project_supplies_the_maximum() {
+    let project = job("", 3_600_000);
+    project.write("cluster/kafka.yaml", "apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nspec:\n  kafka:\n    config:\n      transaction.max.timeout.ms: 3600000\n");
+    for path in [".", "job.sql"] {
+        let out = text(&project, &format!("{path} {INPUTS}"));
+        assert!(out.contains("keep ") && out.contains("broker: cluster/kafka.yaml:6"), "{out}");
+    }
+    project.write("other/server.properties", "process.roles=broker\nlog.dirs=/data\n");
+    let out = text(&project, &format!(". {INPUTS}"));
+    assert!(out.contains("above the default maximum") && !out.contains("invalid"), "{out}");
+}
+
+#[test]
+fn at_least_once_checkpoints_are_found_in_code() {
+    for statement in [
+        "env.enableCheckpointing(1000, CheckpointingMode.AT_LEAST_ONCE)",
+        "env.getCheckpointConfig().setCheckpointingMode(CheckpointingMode.AT_LEAST_ONCE)",
+        "env.enableCheckpointing(1000, CheckpointingMode.EXACTLY_ONCE)",
+    ] {
+        let source = format!(
+            "import org.apache.flink.connector.base.DeliveryGuarantee;\nimport org.apache.flink.connector.kafka.sink.*;\n\
+             import org.apache.flink.streaming.api.CheckpointingMode;\n\
+             class Job {{ void run(Env env, Properties unknown) {{ {statement};\n\
+             KafkaSink.builder().setKafkaProducerConfig(unknown).setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE).build(); }} }}"
+        );
+        let out = Project::with(&[("Job.java", &source)]).run_line("check").out;
+        assert_eq!(
+            out.contains("warning[flink-checkpoints-at-least-once]"),
+            statement.contains("AT_LEAST"),
+            "{statement}: {out}"
+        );
+    }
+}
+
+#[test]
+fn a_pyflink_sink_is_listed_as_unread() {
+    let source = "from pyflink.datastream.connectors.kafka import KafkaSink\n# KafkaSink.builder()\nsink = KafkaSink.builder().build()\n";
+    let project = Project::repository(&[("job.py", source)]);
+    assert_eq!(project.json("txn-window .")["undecided"], json!(["job.py:3"]));
+    assert_eq!(project.run_line("check --fail-on-unchecked").status, 1);
+    project.write("ackward.toml", "preset = \"2026.3\"\n");
+    assert_eq!(project.run_line("check --fail-on-unchecked").status, 0);
+}

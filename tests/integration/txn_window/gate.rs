@@ -1,0 +1,66 @@
+//! `--check` never passes in silence, and `[[require]]` bounds the advice.
+
+use super::{LEDGER, run_in};
+use crate::project::Project;
+
+const PRODUCER: &str = "bootstrap.servers=broker:9092\ntransactional.id=a\n";
+
+#[test]
+fn a_check_with_all_inputs_needs_a_transactional_client() {
+    let project =
+        Project::repository(&[("producer.properties", "bootstrap.servers=broker:9092\nacks=all\n")]);
+    let status = |flags: &str| run_in(&project, &format!(". {flags}")).status;
+    assert_eq!(
+        [&format!("{LEDGER} --check"), LEDGER, "--check", "--check --fail-on-unchecked"].map(status),
+        [1, 0, 0, 2]
+    );
+}
+
+#[test]
+fn a_check_without_inputs_warns_and_fails_if_the_project_asks() {
+    for (config, status) in
+        [("", 0), ("fail-on-unchecked = true\n", 2), ("fail-on-unchecked = true\npreset = \"2026.3\"\n", 0)]
+    {
+        let project = Project::repository(&[("producer.properties", PRODUCER), ("ackward.toml", config)]);
+        for path in [".", "producer.properties"] {
+            let run = run_in(&project, &format!("{path} --check"));
+            assert!(
+                run.status == status && run.err.contains("the window was not checked"),
+                "{config}: {}",
+                run.err
+            );
+        }
+    }
+}
+
+#[test]
+fn a_requirement_bounds_the_advice() {
+    for (allowed, expected) in [
+        ("{ max = 120000 }", None),
+        ("{ max = 300000 }", Some(300_000)),
+        ("{ min = 460000 }", Some(460_000)),
+        ("[440000, 465000]", Some(465_000)),
+    ] {
+        let config = format!("[[require]]\nsettings = {{ \"transaction.timeout.ms\" = {allowed} }}\n");
+        let with = |timeout: u32| format!("{PRODUCER}transaction.timeout.ms={timeout}\n");
+        for present in [60_000, 450_000] {
+            let project =
+                Project::repository(&[("producer.properties", &with(present)), ("ackward.toml", &config)]);
+            assert_eq!(run_in(&project, &format!(". {LEDGER} --check")).status, 1);
+            let run = run_in(&project, &format!(". {LEDGER} --fix"));
+            assert!(run.out.contains("ackward.toml:1 requires"), "{}", run.out);
+            assert_eq!(run.status == 0, expected.is_some());
+            assert_eq!(project.read("producer.properties"), with(expected.unwrap_or(present)));
+        }
+    }
+}
+
+#[test]
+fn an_edit_that_adds_an_error_is_not_made() {
+    // librdkafka derives message.timeout.ms from the transaction timeout.
+    let config = "client = \"librdkafka-2.6.1\"\n[[require]]\nsettings = { \"delivery.timeout.ms\" = { max = 60000 } }\n";
+    let project = Project::repository(&[("producer.properties", PRODUCER), ("ackward.toml", config)]);
+    let run = run_in(&project, &format!(". {LEDGER} --fix"));
+    assert!(run.status == 1 && run.err.contains("requirement-not-met"), "{}", run.err);
+    assert_eq!(project.read("producer.properties"), PRODUCER);
+}
