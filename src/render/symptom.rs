@@ -10,7 +10,7 @@ use crate::{
     analysis::report::{Report, Secrets},
     analysis::rule::{self, ListedClient},
     analysis::symptom::{Diagnosis, ErrorCode, Exposure, Symptom},
-    base::sort::{Sort, sorted_unique},
+    base::sort::sorted_unique,
     base::source::escaped,
     base::spoken::counted,
     base::version::{Family, VersionSet},
@@ -159,7 +159,7 @@ fn related_settings(diagnosis: &Diagnosis, report: &Report) -> Vec<String> {
             lines.push((entry.source().name(), entry.line, key, setting));
         }
     }
-    lines.order_by_key(|(path, line, key, _)| (*path, *line, *key));
+    lines.sort_by_key(|(path, line, key, _)| (*path, *line, *key));
     lines.dedup_by_key(|(path, line, key, _)| (*path, *line, *key));
     lines.iter().map(|(path, line, _, setting)| format!("{path}:{line}: {setting}")).collect()
 }

@@ -15,7 +15,7 @@ use super::{
     vary::{Range, Variation},
     window::{Verdict, Window},
 };
-use crate::{analysis::finding::Severity, base::sort::Sort, base::version::VersionSet};
+use crate::{analysis::finding::Severity, base::version::VersionSet};
 
 /// The rule that reports a `transactional.id` that changes on every start.
 pub(crate) const RANDOM_ID_RULE: &str = "transactional-id-random";
@@ -147,7 +147,7 @@ impl Answer {
         notes.extend(vary.iter().filter_map(Range::doubt).map(Note::warning));
         notes.extend(sources.conflicts());
         notes.extend(doubts(&inputs, sample.as_ref()));
-        notes.order_by_key(|note| std::cmp::Reverse(note.severity));
+        notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
         let timeout = sources.time(InputName::Timeout);
         Ok(Self {
             pipeline,
@@ -196,7 +196,7 @@ impl Answer {
     /// Takes more that there is to tell.
     pub fn tell(&mut self, notes: impl IntoIterator<Item = Note>) {
         self.notes.extend(notes);
-        self.notes.order_by_key(|note| std::cmp::Reverse(note.severity));
+        self.notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
     }
 
     /// Whether the other says the same, of other releases.

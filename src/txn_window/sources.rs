@@ -9,7 +9,6 @@ use super::{
     note::Note,
     quantity::Quantity,
 };
-use crate::base::sort::Sort;
 
 /// Who says so. In order of precedence: the command line (or the prompt), the project, a file or a
 /// measurement, a release, a driver, this tool.
@@ -97,7 +96,7 @@ impl Sources {
     pub fn offer(&mut self, input: InputName, value: Quantity, origin: Origin) {
         let candidates = self.candidates.entry(input).or_default();
         candidates.push(Candidate { value, origin });
-        candidates.order_by_key(|candidate| candidate.origin.rank());
+        candidates.sort_by_key(|candidate| candidate.origin.rank());
     }
 
     /// Offers a length.

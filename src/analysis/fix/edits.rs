@@ -5,7 +5,6 @@ use std::{borrow::Cow, collections::BTreeMap};
 
 use crate::{
     analysis::finding::{Edit, FileId, Finding, Fix},
-    base::sort::Sort,
     base::source::{Encoding, Source, Span},
 };
 
@@ -76,7 +75,7 @@ pub fn apply<'a>(findings: &[Finding], which: Which, source: impl Fn(FileId) -> 
         .iter()
         .filter_map(|finding| Some((finding, finding.fix.as_ref().filter(|fix| which.includes(fix))?)))
         .collect();
-    fixes.order_by_key(|(finding, _)| std::cmp::Reverse(finding.severity));
+    fixes.sort_by_key(|(finding, _)| std::cmp::Reverse(finding.severity));
     for (finding, fix) in fixes {
         let Some(edits) = encode(&fix.edits, &source) else { continue };
         // Two findings can ask for the same edits; what is done once is done for both.
@@ -347,7 +346,7 @@ pub(super) mod tests {
                     covered.push((span.start, span.end));
                 }
             }
-            covered.order_by(Ord::cmp);
+            covered.sort_unstable();
             let mut expected = Vec::new();
             let mut from = 0;
             for (start, end) in covered {

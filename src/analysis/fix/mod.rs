@@ -18,10 +18,7 @@ pub(crate) use self::interrupt::finish_writes_on_signal;
 pub(crate) use self::verify::{SideEffect, verify, verify_fixes};
 #[cfg(feature = "system")]
 pub use self::write::{WriteError, write_new, write_over};
-use crate::{
-    analysis::finding::Finding, base::sort::Sort, base::source::Source, input::document::Document,
-    input::reader,
-};
+use crate::{analysis::finding::Finding, base::source::Source, input::document::Document, input::reader};
 
 /// How often fixes are applied before they count as undoing each other. Each round applies at least one
 /// fix, and only fixes that touch each other need another round.
@@ -76,7 +73,7 @@ pub(crate) fn try_settle(
     if round.changed.is_empty() {
         return Ok(Settled { document: now, applied, circular: Vec::new() });
     }
-    round.applied.order_by(Ord::cmp);
+    round.applied.sort_unstable();
     round.applied.dedup();
     Ok(Settled { document: Arc::clone(document), applied: Vec::new(), circular: round.applied })
 }

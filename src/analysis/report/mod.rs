@@ -23,7 +23,6 @@ pub use worse::keep_worse;
 use crate::{
     analysis::finding::{FileId, Finding, Severity},
     analysis::suppress::Suppressed,
-    base::sort::Sort,
     base::source::{Position, Source},
     base::version::{Version, VersionSet},
     input::document::{Document, Gap},
@@ -180,7 +179,7 @@ impl Report {
     /// Sorts the findings as every format shows them.
     pub fn sort(&mut self) {
         let files = &self.files;
-        self.findings.order_by(|a, b| {
+        self.findings.sort_by(|a, b| {
             let place = |finding: &Finding| {
                 (
                     finding.span.map(|span| span.start),

@@ -1,6 +1,5 @@
 //! Texts, however many → where one of them stands in another text.
 
-use crate::base::sort::Sort;
 use std::ops::Range;
 
 /// A shorter secret is not looked for in messages: it would be found in every word.
@@ -23,7 +22,7 @@ impl Texts {
 
     /// Makes them ready to be looked for.
     pub(super) fn sort(&mut self) {
-        self.all.order_by(Ord::cmp);
+        self.all.sort_unstable();
         self.all.dedup();
         self.beginnings = vec![0; self.all.len().next_power_of_two()];
         for text in &self.all {

@@ -9,7 +9,7 @@ use super::{
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::suppress::{By, Suppressed},
-    base::sort::{Sort, grouped},
+    base::sort::grouped,
 };
 
 /// Moves the findings that were there before, and were at least as bad, to the suppressed ones; says how
@@ -27,7 +27,7 @@ pub fn keep_worse(
     let mut left = grouped(left);
     // The mildest one that is bad enough comes last, so that the worse ones remain for other findings.
     for (_, earlier) in &mut left {
-        earlier.order_by(|a, b| b.cmp(a));
+        earlier.sort_by(|a, b| b.cmp(a));
     }
     let (report, base) = now;
     let functions = report.functions();

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     analysis::finding::{FileId, Finding, InnerClient, Outcome, Severity},
-    base::sort::{Sort, grouped},
+    base::sort::grouped,
     base::source::Span,
     base::version::{Family, VersionSet},
     kafka::Role,
@@ -140,7 +140,7 @@ impl Collector {
         self.drop_yielding();
         self.merge_roles();
         self.merge_inner_clients();
-        self.found.order_by(|a, b| {
+        self.found.sort_by(|a, b| {
             let place = |finding: &Finding| (finding.file, finding.span.map(|span| span.start));
             place(a).cmp(&place(b)).then_with(|| a.rule.cmp(b.rule)).then_with(|| a.keys.cmp(&b.keys))
         });

@@ -9,7 +9,7 @@ use super::{
     native,
     report::{ClientProblem, report},
 };
-use crate::{base::sort::Sort, base::spoken::list, kafka::KeyId};
+use crate::{base::spoken::list, kafka::KeyId};
 
 /// Runs a rule. Rules about refusals and about whole files are run elsewhere.
 pub(super) fn evaluate(rule: &'static Rule, cx: &ClientContext<'_>, findings: &mut Collector) {
@@ -121,7 +121,7 @@ fn unread(rule: &'static Rule, unread: &[KeyId], cx: &ClientContext<'_>, finding
     if written.is_empty() {
         return;
     }
-    written.order_by_key(|(entry, _)| *entry);
+    written.sort_by_key(|(entry, _)| *entry);
     let mut keys: Vec<KeyRef> = rule.at.into_iter().chain(written.iter().map(|(_, key)| *key)).collect();
     keys.extend(rule.when.iter().map(|(key, _)| *key).filter(|key| cx.entry(*key).is_some()));
     let names = || written.iter().filter_map(|(_, key)| cx.name(*key)).collect::<Vec<_>>();

@@ -2,7 +2,6 @@
 
 use std::{collections::HashMap, str::Chars, sync::LazyLock};
 
-use crate::base::sort::Sort;
 use crate::kafka::KeyId;
 
 /// The one of the words that the text nearly is: at most two slips of the hand from it, fewer in a short
@@ -71,7 +70,7 @@ fn alike(name: &str) -> Vec<KeyId> {
     let ends =
         both_ends(name).into_iter().filter_map(|(is_last, word)| ENDS.get(&(dots, is_last, stem(word))));
     let mut found: Vec<KeyId> = ends.flatten().copied().filter(|key| is_alike(name, key.name())).collect();
-    found.order_by(Ord::cmp);
+    found.sort_unstable();
     found
 }
 

@@ -9,7 +9,6 @@ use super::{
     question::Question,
 };
 use crate::analysis::finding::{Finding, Outcome, Severity};
-use crate::base::sort::Sort;
 
 /// A symptom that was recognized.
 pub(crate) struct Diagnosis {
@@ -69,7 +68,7 @@ fn match_question(text: &str) -> Vec<&'static Symptom> {
     };
     let mut found: Vec<_> =
         symptoms().iter().filter_map(|symptom| Some((strength(symptom)?, symptom))).collect();
-    found.order_by_key(|(strength, symptom)| (Reverse(*strength), symptom.guarantees.is_empty()));
+    found.sort_by_key(|(strength, symptom)| (Reverse(*strength), symptom.guarantees.is_empty()));
     found.into_iter().map(|(_, symptom)| symptom).collect()
 }
 
@@ -96,7 +95,7 @@ pub(crate) fn nearest(text: &str) -> Vec<&'static str> {
         texts.chain(names).max_by(|one, other| one.0.total_cmp(&other.0))
     };
     let mut scored: Vec<_> = symptoms().iter().filter_map(best).filter(|(score, _)| *score >= 0.35).collect();
-    scored.order_by(|one, other| other.0.total_cmp(&one.0));
+    scored.sort_by(|one, other| other.0.total_cmp(&one.0));
     scored.into_iter().take(3).map(|(_, name)| name).collect()
 }
 
@@ -129,7 +128,7 @@ fn match_errors(text: &str) -> Vec<Diagnosis> {
     if !found.iter().any(|(rank, _)| rank.is_specific && rank.is_message) {
         found.extend(matcher.best(&joined, 0));
     }
-    found.order_by_key(|(rank, _)| Reverse(*rank));
+    found.sort_by_key(|(rank, _)| Reverse(*rank));
     let mut seen = HashSet::new();
     found.retain(|(rank, diagnosis)| {
         (rank.is_specific || seen.is_empty()) && seen.insert(&diagnosis.symptom.id)

@@ -1,6 +1,5 @@
 //! Where something stands in a file, for machines and for people.
 
-use crate::base::sort::Sort;
 use std::fmt;
 
 /// A stretch of a file: byte offsets as it is on disk, `end` not included.
@@ -15,7 +14,7 @@ pub struct Span {
 impl Span {
     /// Sorts spans and joins those that overlap.
     pub(crate) fn merge_overlapping(spans: &mut Vec<Self>) {
-        spans.order_by(Ord::cmp);
+        spans.sort_unstable();
         spans.dedup_by(|next, previous| {
             let overlaps = next.start < previous.end;
             if overlaps {

@@ -9,7 +9,6 @@ use std::{
 };
 
 use super::interface::{DirEntry, FileKind, FileSystem, MAX_FILE_SIZE};
-use crate::base::sort::Sort;
 use crate::base::source::plain;
 
 /// Files held in memory. Directories exist as far as they contain a file.
@@ -67,7 +66,7 @@ impl FileSystem for Memory {
             return below;
         }
         entries.extend(below.unwrap_or_default());
-        entries.order_by(|a, b| a.path.as_os_str().cmp(b.path.as_os_str()));
+        entries.sort_by(|a, b| a.path.as_os_str().cmp(b.path.as_os_str()));
         entries.dedup_by(|a, b| a.path.as_os_str() == b.path.as_os_str());
         Ok(entries)
     }

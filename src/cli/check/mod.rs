@@ -22,7 +22,7 @@ use crate::{
     analysis::report::MAX_FINDINGS,
     analysis::rule::Requirement,
     base::spoken::counted,
-    engine::lint::{Check, Detail, GateOptions, Mending, Notices, Overrides},
+    engine::lint::{Check, Detail, GateOptions, Notices, Overrides},
     input::document::Host,
 };
 
@@ -87,9 +87,6 @@ fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
         tracked_only: args.known.tracked,
         ignores_baseline: args.known.no_baseline,
         lists_clients: targets.iter().any(|target| output::has_verdict(args, target)),
-        is_only_pass: Mending::from(&args.mend).which.is_none()
-            && args.mend.add_suppressions.is_none()
-            && args.known.diff_base.is_none(),
         detail: if args.verbose { Detail::Full } else { Detail::Brief },
     }
 }

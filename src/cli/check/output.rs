@@ -10,7 +10,7 @@ use super::{CheckArgs, FormatSpec};
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::report::Report,
-    base::sort::{Sort, grouped},
+    base::sort::grouped,
     cli::{Error, Terminal},
     engine::lint::{GateResult, Notices, Run},
     render::{
@@ -125,7 +125,7 @@ fn one(
 fn statistics(args: &CheckArgs, report: &Report, look: Look, out: &mut dyn Write) -> io::Result<()> {
     let by_rule = grouped(report.findings.iter().map(|finding| ((finding.rule, finding.severity), ())));
     let mut counts: Vec<_> = by_rule.into_iter().map(|(rule, findings)| (rule, findings.len())).collect();
-    counts.order_by_key(|((rule, _), count)| (std::cmp::Reverse(*count), *rule));
+    counts.sort_by_key(|((rule, _), count)| (std::cmp::Reverse(*count), *rule));
     if !counts.is_empty() {
         let rows = counts
             .into_iter()

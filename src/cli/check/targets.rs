@@ -9,7 +9,6 @@ use std::{
 use super::{CheckArgs, FormatSpec};
 use crate::{
     analysis::report::DEFAULT_FILE,
-    base::sort::Sort,
     base::source::{plain, slashed},
     cli::Error,
     engine::lint::files,
@@ -42,7 +41,7 @@ pub(super) fn resolve(args: &CheckArgs) -> Result<Vec<FormatSpec>, Error> {
             return Err(Error::Write { path: path.clone(), error });
         }
     }
-    targets.order_by_key(|target| target.file.is_none());
+    targets.sort_by_key(|target| target.file.is_none());
     Ok(targets)
 }
 

@@ -15,7 +15,6 @@ use super::{
     walk::{Met, walk},
 };
 use crate::{
-    base::sort::Sort,
     base::source::{Source, plain, slashed},
     base::vfs::{Disk, FileKind, FileSystem, Listings, MAX_FILE_SIZE},
     workspace::project::ALWAYS_ISOLATED,
@@ -99,7 +98,7 @@ pub(super) fn find_in(file_system: &dyn FileSystem, scope: &Scope, roots: &[Path
         .inputs
         .retain(|input| matches!(input.place, Whereabouts::Given(_)) || !is_excluded(&excluded, input));
     // A file that is met twice is read once; that it was named counts.
-    found.inputs.order_by(|a, b| a.shown.cmp(&b.shown).then(b.named.cmp(&a.named)));
+    found.inputs.sort_by(|a, b| a.shown.cmp(&b.shown).then(b.named.cmp(&a.named)));
     found.inputs.dedup_by(|a, b| a.shown == b.shown);
     (found, listings)
 }

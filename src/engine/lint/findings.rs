@@ -21,7 +21,6 @@ use crate::{
     analysis::report::Reach,
     analysis::rule::{Violation, under_profile},
     analysis::suppress::{self, Suppressed},
-    base::sort::Sort,
     base::source::Span,
     workspace::project::ALWAYS_ISOLATED,
 };
@@ -159,7 +158,7 @@ fn merge_repeats(mut all: Vec<Found>, files: &[LoadedFile]) -> Vec<Found> {
     if all.len() < 2 {
         return all;
     }
-    all.order_by_key(|found| {
+    all.sort_by_key(|found| {
         let (file, severity) =
             (&files[found.client.file], std::cmp::Reverse(found.violation.finding.severity));
         // The help of an application's own client fits its files better than that of its container.

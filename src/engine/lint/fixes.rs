@@ -12,7 +12,7 @@ use crate::{
     analysis::finding::{FileId, Finding, Severity},
     analysis::fix::{self, SideEffect, Which},
     analysis::report::Report,
-    base::sort::{Sort, grouped, sorted_unique},
+    base::sort::{grouped, sorted_unique},
     base::source::Source,
     input::document::SourceMap,
     input::reader,
@@ -114,7 +114,7 @@ fn apply_except(
         change.rejected = change.rejected.or(caused.remove(name).flatten().map(SideEffect::NewError));
     }
     for (name, mut rules) in applied {
-        rules.order_by(Ord::cmp);
+        rules.sort_unstable();
         rules.dedup();
         if let Some(Change { file: mended, .. }) = changes.get_mut(&name) {
             (mended.after, mended.fixes, mended.circular) = (Arc::clone(&mended.before), 0, rules);

@@ -20,7 +20,7 @@ use crate::{
             message::Details,
         },
     },
-    base::sort::{Sort, sorted_unique},
+    base::sort::sorted_unique,
     base::{
         source::{escaped, plain},
         version::VersionSet,
@@ -108,7 +108,7 @@ pub(super) fn unmatched_globs(inventory: &Inventory, lookup: &Lookup) -> Vec<Str
     let mut projects: Vec<_> =
         inventory.files.iter().map(|file| Arc::clone(&file.task.applied.project)).chain(of_roots).collect();
     projects.retain(|project| project.has_requirements());
-    projects.order_by(|a, b| a.layers[0].shown.cmp(&b.layers[0].shown));
+    projects.sort_by(|a, b| a.layers[0].shown.cmp(&b.layers[0].shown));
     projects.dedup_by(|a, b| a.layers[0].shown == b.layers[0].shown);
     projects.retain(|project| lookup.roots.iter().any(|root| project.layers[0].folder.starts_with(root)));
     let unmatched = projects.iter().flat_map(|project| {
@@ -153,7 +153,7 @@ pub(super) fn place_at_client(finding: &mut Finding, client: &Document) {
 pub(super) fn list_all(inventory: &Inventory, context: &Context) -> Vec<ListedClient> {
     let files = inventory.files.iter().filter(|file| file.interest != Interest::Excluded);
     let mut files: Vec<&LoadedFile> = files.filter(|file| file.affected.contains(&true)).collect();
-    files.order_by_key(|file| &file.task.input.shown);
+    files.sort_by_key(|file| &file.task.input.shown);
     parallel::map(files, |file| list_file(file, context)).into_iter().flatten().collect()
 }
 

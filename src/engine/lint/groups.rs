@@ -14,7 +14,7 @@ use crate::{
     analysis::rule::{
         BrokerFacts, File, Options, Violation, check_against_broker, check_application, check_group,
     },
-    base::sort::{Sort, grouped},
+    base::sort::grouped,
     kafka::Role,
 };
 
@@ -50,7 +50,7 @@ impl<'a> Group<'a> {
             groups.extend(context.pipelines.groups().map(|(paths, facts)| {
                 let mut members: Vec<usize> =
                     paths.iter().filter_map(|path| by_path.get(path).copied()).collect();
-                members.order_by_key(|index| &files[*index].task.input.shown);
+                members.sort_by_key(|index| &files[*index].task.input.shown);
                 members.dedup();
                 Self::Files(members, facts)
             }));
@@ -106,7 +106,7 @@ fn applications(files: &[LoadedFile]) -> impl Iterator<Item = Vec<ClientId>> {
             }
         }
     }
-    members.order_by_key(|(_, id)| &files[id.file].task.input.shown);
+    members.sort_by_key(|(_, id)| &files[id.file].task.input.shown);
     grouped(members)
         .into_iter()
         .map(|(_, clients)| clients)

@@ -23,7 +23,6 @@ use super::{
     unclaimed,
 };
 use crate::{
-    base::sort::Sort,
     base::source::Source,
     base::version::Family,
     input::assembly::{Assembled, Files, InputKind},
@@ -113,7 +112,7 @@ impl Inventory {
         });
         let mut pending: Vec<(Option<ParseResult>, Pending)> = requested.collect();
         let mut assembled = Vec::from_iter(assembled);
-        assembled.order_by(|a, b| a.0.cmp(&b.0));
+        assembled.sort_by(|a, b| a.0.cmp(&b.0));
         let neighbours =
             assembled.into_iter().map(|(path, found)| inventory.neighbour(path.into(), Some(found), request));
         pending.extend(neighbours.map(|neighbour| (None, neighbour)));

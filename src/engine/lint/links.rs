@@ -8,7 +8,6 @@ use super::{
     task::Task,
 };
 use crate::{
-    base::sort::Sort,
     base::source::Span,
     input::assembly::Link,
     input::client::FileSpan,
@@ -33,7 +32,7 @@ pub(super) fn resolve(
         .iter()
         .filter_map(|link| find(&connectors, &link.connector).zip(find(&workers, &link.worker)))
         .collect();
-    pairs.order_by(Ord::cmp);
+    pairs.sort_unstable();
     pairs.dedup();
     for pairs in pairs.chunk_by(|a, b| a.0.file == b.0.file) {
         let releases =
@@ -67,7 +66,7 @@ impl EntryIndex {
                 entries.extend(anchors.filter_map(|at| Some((*by_name.get(at.source.name())?, at.span, id))));
             }
         }
-        entries.order_by(Ord::cmp);
+        entries.sort_unstable();
         Self(entries)
     }
 

@@ -18,7 +18,6 @@ use crate::{
         report::NotChecked,
         rule::{BrokerFacts, ListedClient},
     },
-    base::sort::Sort,
     base::vfs::Disk,
     input::document::Document,
     kafka::Role,
@@ -86,7 +85,7 @@ pub(crate) fn list_deployed(
     // A worker's tasks are listed under its connectors, if it has any.
     let mut deployed: Vec<_> =
         deployed.into_iter().filter(|(id, _)| !workers.contains(id)).map(|(_, client)| client).collect();
-    deployed.order_by(|a, b| a.listed.path.cmp(&b.listed.path));
+    deployed.sort_by(|a, b| a.listed.path.cmp(&b.listed.path));
     Ok((deployed, is_complete))
 }
 

@@ -62,8 +62,6 @@ pub(crate) struct GateOptions {
     pub(crate) tracked_only: bool,
     /// Whether to resolve the guarantees of every client.
     pub(crate) lists_clients: bool,
-    /// Whether the process ends after one pass, so that freeing its files would only cost time.
-    pub(crate) is_only_pass: bool,
     pub(crate) detail: Detail,
 }
 

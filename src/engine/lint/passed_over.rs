@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     analysis::report::NotChecked,
-    base::sort::{Sort, sorted_unique},
+    base::sort::sorted_unique,
     base::spoken::counted,
     base::version::VersionSet,
     input::document::{Document, Gap},
@@ -130,7 +130,7 @@ impl PassedOver {
     ) {
         let mut gaps: Vec<&NotChecked> =
             self.not_checked.iter().filter(|gap| detail != Detail::Brief && !gap.is_limit()).collect();
-        gaps.order_by_key(|gap| gap.title);
+        gaps.sort_by_key(|gap| gap.title);
         for alike in gaps.chunk_by(|a, b| detail == Detail::Grouped && a.title == b.title) {
             let more = match alike.len() - 1 {
                 0 => String::new(),

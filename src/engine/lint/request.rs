@@ -16,7 +16,7 @@ use super::{
     walk::visible_files,
 };
 use crate::{
-    base::sort::{Sort, sorted_unique},
+    base::sort::sorted_unique,
     base::source::{plain, slashed},
     base::spoken::counted,
     base::vfs::{FileSystem, Listed, Memory},
@@ -159,7 +159,7 @@ fn with_governed_directories(scope: &Scope, named: &[PathBuf]) -> Vec<PathBuf> {
     let mut roots = scope.roots();
     let governed = named.iter().filter_map(|path| governed_directory(path));
     let mut directories: Vec<PathBuf> = governed.map(|directory| Path::new(".").join(directory)).collect();
-    directories.order_by(Ord::cmp);
+    directories.sort_unstable();
     directories
         .dedup_by(|inner, outer| plain(scope.here.join(inner)).starts_with(plain(scope.here.join(outer))));
     roots.append(&mut directories);
@@ -223,7 +223,7 @@ fn add_dependents(
     }
     found.errors.append(&mut errors);
     found.inputs.append(&mut inputs);
-    found.inputs.order_by(|a, b| a.shown.cmp(&b.shown));
+    found.inputs.sort_by(|a, b| a.shown.cmp(&b.shown));
     found.inputs.dedup_by(|a, b| a.shown == b.shown);
 }
 

@@ -26,7 +26,6 @@ use crate::{
     analysis::finding::{FileId, Finding},
     analysis::report::{JudgedFile, NotChecked, Report},
     analysis::rule::ListedClient,
-    base::sort::Sort,
     base::source::slashed,
     base::version::VersionSet,
     input::document::{Document, Place},
@@ -131,9 +130,6 @@ impl Pass {
         };
         let ids = pass.list_files(&inventory, &findings);
         pass.add_findings(findings, &ids);
-        if request.lookup.gate.is_only_pass {
-            std::mem::forget(inventory);
-        }
         Ok(pass)
     }
 
@@ -156,7 +152,7 @@ impl Pass {
         let (files, dependents) = (&inventory.files, inventory.dependents());
         let mentioned = mentioned_files(findings);
         let mut order: Vec<usize> = (0..files.len()).collect();
-        order.order_by_key(|index| &files[*index].task.input.shown);
+        order.sort_by_key(|index| &files[*index].task.input.shown);
         let mut ids = vec![None; files.len()];
         for index in order {
             let file = &files[index];

@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     analysis::rule::Edition,
-    base::sort::{Sort, grouped},
+    base::sort::grouped,
     base::source::{Source, plain},
     base::spoken::and_more,
     base::vfs::FileKind,
@@ -34,7 +34,7 @@ pub(super) struct Siblings<'a> {
 impl<'a> Siblings<'a> {
     pub(super) fn all(files: &'a [LoadedFile]) -> impl Iterator<Item = Self> {
         let mut sorted: Vec<usize> = (0..files.len()).filter(|index| files[*index].is_checked()).collect();
-        sorted.order_by_key(|index| &files[*index].task.input.shown);
+        sorted.sort_by_key(|index| &files[*index].task.input.shown);
         let directories =
             grouped(sorted.into_iter().map(|index| (files[index].directory().as_os_str(), index)));
         directories.into_iter().map(move |(_, members)| Self { files, members })
@@ -295,7 +295,7 @@ fn addresses(file: &LoadedFile) -> Option<Vec<&str>> {
     let value = setting(file, key::BOOTSTRAP_SERVERS.name())?;
     let mut addresses: Vec<&str> =
         value.split(',').map(java_trim).filter(|address| !address.is_empty()).collect();
-    addresses.order_by(Ord::cmp);
+    addresses.sort_unstable();
     Some(addresses).filter(|addresses| !addresses.is_empty())
 }
 

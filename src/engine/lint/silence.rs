@@ -10,7 +10,7 @@ use crate::{
     analysis::fix::{bytes_of, edited, verify},
     analysis::report::Report,
     analysis::suppress,
-    base::sort::{Sort, grouped},
+    base::sort::grouped,
     base::source::Source,
     base::spoken::counted,
     input::document::Document,
@@ -92,7 +92,7 @@ impl Plan<'_> {
     /// Drops the findings that the edited file still has.
     fn drop_findings_in(&mut self, remaining: &HashSet<FindingPlace<'_>>) {
         let source = self.document.source();
-        self.edits.order_by_key(|edit| edit.span.start);
+        self.edits.sort_by_key(|edit| edit.span.start);
         let mut inserted = vec![0];
         for edit in &self.edits {
             inserted.push(inserted[inserted.len() - 1] + bytes_of(edit, source).len());

@@ -11,7 +11,6 @@ use ignore::gitignore::Gitignore;
 
 use super::{error::reason, ignore_rules::IgnoreRules, parallel};
 use crate::{
-    base::sort::Sort,
     base::source::file_name,
     base::spoken::counted,
     base::vfs::{DirEntry, FileKind, FileSystem, Listings},
@@ -100,7 +99,7 @@ pub(super) fn walk(
         );
         found.push(Met::Skipped(root.into(), note));
     }
-    found.order_by(|a, b| a.path().as_os_str().cmp(b.path().as_os_str()));
+    found.sort_by(|a, b| a.path().as_os_str().cmp(b.path().as_os_str()));
     found
 }
 

@@ -3,7 +3,6 @@
 use super::query::Query;
 use crate::{
     analysis::{finding::Severity, rule::ListedClient},
-    base::sort::Sort,
     txn_window::{
         advice::Solution,
         driver::Driver,
@@ -73,7 +72,7 @@ impl Overview {
         notes.retain(|note| {
             note.rule.is_none() || !note.about.is_some_and(|input| sources.overrules_a_file(input))
         });
-        notes.order_by_key(|note| std::cmp::Reverse(note.severity));
+        notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
         Self {
             client,
             driver,

@@ -4,7 +4,6 @@ use std::path::{Path, PathBuf};
 
 use super::{error::Error, options::Sizing};
 use crate::{
-    base::sort::Sort,
     base::source::slashed,
     engine::lint::Lookup,
     workspace::project::{Layer, Pipeline},
@@ -59,7 +58,7 @@ impl Sizing {
                 known,
             });
         }
-        all.order_by(|one, other| one.pipeline.name.cmp(&other.pipeline.name));
+        all.sort_by(|one, other| one.pipeline.name.cmp(&other.pipeline.name));
         let one_by_one = self.said.producer.is_none();
         Ok(all
             .into_iter()

@@ -77,7 +77,7 @@ impl Query {
             {
                 Some(Some(accepted)) => solution.advise(accepted),
                 Some(None) => {
-                    solution.withhold_advice("the client's other settings reject every timeout that fits")
+                    solution.withhold_advice("the client's other settings reject every timeout that fits");
                 }
                 None => {}
             }

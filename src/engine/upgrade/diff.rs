@@ -9,7 +9,6 @@ use crate::{
         report::{JudgedFile, Report},
         rule::File,
     },
-    base::sort::Sort,
     base::version::{Version, VersionSet},
     engine::lint::{Brokers, ClientFrom, Clients, Context, Error, Notices, Reading, Scope, Task},
     input::document::{Document, Host},
@@ -96,7 +95,7 @@ impl Diff {
                 listed.push((position, file));
             }
         }
-        listed.order_by_key(|(position, _)| *position);
+        listed.sort_by_key(|(position, _)| *position);
         let files = listed.into_iter().enumerate().map(|(index, (_, file))| {
             file.id = FileId(index);
             JudgedFile::new(

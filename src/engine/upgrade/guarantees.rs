@@ -2,7 +2,6 @@
 
 use super::way::Way;
 use crate::{
-    base::sort::Sort,
     base::version::Version,
     kafka::{KeyId, Value, key},
     model::effective::{Acknowledged, Effective, GroupProtocol, Guarantees, Reads, Setting},
@@ -221,6 +220,6 @@ pub(super) fn changed<'a>(from: &Effective<'a>, to: &Effective<'a>, way: &Way<'a
         })
     });
     let mut changes: Vec<GuaranteeChange> = changes.collect();
-    changes.order_by_key(|change| (change.turn(), change.guarantee));
+    changes.sort_by_key(|change| (change.turn(), change.guarantee));
     changes
 }

@@ -9,7 +9,6 @@ use crate::{
         definition::{Predicate, Rule},
         rule, rules,
     },
-    base::sort::Sort,
     base::version::{Family, Version},
     kafka::{KeyId, key},
     model::effective::{By, Effective},
@@ -97,7 +96,7 @@ pub(super) fn changed<'a>(
     }
     let knew = |change: &KeyChange| written(from).any(|(_, entry)| entry == change.entry);
     changes.extend(unread.into_iter().filter(knew));
-    changes.order_by_key(|change| (change.fate, change.entry));
+    changes.sort_by_key(|change| (change.fate, change.entry));
     changes
 }
 

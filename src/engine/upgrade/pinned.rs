@@ -7,7 +7,6 @@ use super::run::Upgraded;
 use crate::{
     analysis::finding::{Edit, FileId},
     analysis::fix::{bytes_of, edited, verify},
-    base::sort::Sort,
     base::source::{Source, Span},
     base::version::Family,
     input::document::{Change, Document, NewEntry, Syntax},
@@ -70,7 +69,7 @@ impl Pinned {
         let document = changed(&self.document, changes.clone())
             .filter(|document| pins.iter().all(|pin| pin.is_in(document)))?;
         let source = self.document.source();
-        changes.order_by_key(|change| change.span);
+        changes.sort_by_key(|change| change.span);
         for edit in changes.into_iter().rev().map(|change| Edit::of(FileId(0), change)) {
             stretches.insert(edit.span.start, bytes_of(&edit, source).len().saturating_sub(edit.span.len()));
         }
@@ -164,7 +163,7 @@ impl Stretches {
         }
         if known.is_none() {
             self.0.push(Span::new(at, at + length));
-            self.0.order_by(Ord::cmp);
+            self.0.sort_unstable();
         }
     }
 

@@ -2,7 +2,6 @@
 
 use super::matters::{matters, rank};
 use crate::{
-    base::sort::Sort,
     kafka::{KeyId, Value, key},
     model::effective::Effective,
 };
@@ -45,7 +44,7 @@ pub(super) fn differences(
             differing.push((rank(key), after.definition.key, because));
         }
     }
-    differing.order_by(Ord::cmp);
+    differing.sort_unstable();
     differing.into_iter().map(|(_, key, because)| (key, because))
 }
 

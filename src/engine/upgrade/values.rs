@@ -8,7 +8,6 @@ use super::{
     way::Way,
 };
 use crate::{
-    base::sort::Sort,
     base::version::Version,
     kafka::{Definition, KeyId, Value, family::Trait},
     model::effective::{By, Effective, Setting},
@@ -73,7 +72,7 @@ pub(super) fn changed<'a>(from: &Effective<'a>, to: &Effective<'a>, way: &Way<'a
         })
     });
     let mut changes: Vec<ValueChange> = changes.collect();
-    changes.order_by_key(|change| (change.idle.is_some(), rank(change.key), change.key));
+    changes.sort_by_key(|change| (change.idle.is_some(), rank(change.key), change.key));
     changes
 }
 

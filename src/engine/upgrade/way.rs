@@ -1,7 +1,6 @@
 //! What a file gives a client, and two releases → what it runs with on each release between them.
 
 use crate::{
-    base::sort::Sort,
     base::version::{Version, VersionSet},
     model::effective::Effective,
     model::resolve::ClientRef,
@@ -29,7 +28,7 @@ impl<'a> Way<'a> {
     pub(super) fn between(&self, from: Version, to: Version) -> Self {
         let between = |(version, _): &&(Version, _)| (from.min(to)..=from.max(to)).contains(version);
         let mut stops: Vec<_> = self.stops.iter().filter(between).cloned().collect();
-        stops.order_by_key(|(version, _)| *version);
+        stops.sort_by_key(|(version, _)| *version);
         if to < from {
             stops.reverse();
         }

@@ -11,7 +11,7 @@ use super::{
     module::{Application, MAIN_RESOURCES, application_files},
 };
 use crate::{
-    base::sort::{Sort, sorted_unique},
+    base::sort::sorted_unique,
     input::assembly::{Assembler, Assembly, Files, InputKind, SOURCE_CODE},
     input::client::{Client, Location, Setting},
     input::config_source::{ConfigFile, ConfigFiles, EXTENSIONS, Layout, is_application_file, is_yaml},
@@ -38,7 +38,7 @@ impl Assembler for Applications {
         };
         if is_named {
             roots.extend(with_tests(root_of(directory, files)));
-            roots.order_by(Ord::cmp);
+            roots.sort_unstable();
             roots.dedup();
         }
         roots.retain(|root| may_use_kafka(root, files) && loads(&Application::at(root, files), path, files));

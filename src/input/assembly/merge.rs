@@ -4,7 +4,6 @@ use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 
 use super::{assembler::Assembly, files::Files};
 use crate::{
-    base::sort::Sort,
     base::source::Source,
     input::client::{Client, attach},
     input::document::{Document, Gap, Reader},
@@ -57,7 +56,7 @@ impl Assembled {
     ) -> Result<Document, E> {
         let file = self.claimed.map_or_else(parse, Ok)?;
         let document = Arc::try_unwrap(file).unwrap_or_else(|file| file.copy()).with_gaps(self.gaps);
-        self.clients.order_by_key(|client| client.place.reader != Some(Reader::Broker));
+        self.clients.sort_by_key(|client| client.place.reader != Some(Reader::Broker));
         for broker in self.clients.iter_mut().flat_map(|client| &mut client.place.brokers) {
             *broker += document.parts().len();
         }

@@ -8,7 +8,6 @@ use super::{
     stack::Client,
 };
 use crate::{
-    base::sort::Sort,
     base::version::VersionSet,
     input::document::{Document, Draft, Given, Nested, Read, SourceMap},
 };
@@ -37,7 +36,7 @@ fn flatten(client: Client, file: &Document, map: &Arc<SourceMap>, problems: &Arc
             }
         }
     }
-    written.order_by_key(|(read, position, _)| (read.key_span, read.value_span, *position));
+    written.sort_by_key(|(read, position, _)| (read.key_span, read.value_span, *position));
     let (mut draft, mut entries) = (Draft::of_about(written.len()), Vec::with_capacity(written.len()));
     for (read, position, releases) in written {
         place.partly.extend(releases.map(|releases| (entries.len(), releases)));

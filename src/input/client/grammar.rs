@@ -12,7 +12,6 @@ use super::{
     stack::Client,
 };
 use crate::{
-    base::sort::Sort,
     base::source::{Source, Span},
     base::version::Family,
     input::document::{
@@ -218,7 +217,7 @@ impl Grammar for LayeredGrammar {
         for document in self.locations().map(|(_, at)| &at.document).chain([&self.file]).filter(is_new) {
             problems.extend(self.translate(document, &self.shared_problems(document)));
         }
-        problems.order_by_key(|problem| problem.span);
+        problems.sort_by_key(|problem| problem.span);
         problems.dedup();
         problems
     }

@@ -15,7 +15,6 @@ use memchr::memmem;
 
 use super::{languages::front_end, source_file::SourceFile};
 use crate::{
-    base::sort::Sort,
     base::{source::plain, vfs::FileKind},
     input::assembly::Files,
 };
@@ -141,7 +140,7 @@ impl Listing {
                 }
             }
         }
-        sources.order_by(|a, b| a.source.name().cmp(b.source.name()));
+        sources.sort_by(|a, b| a.source.name().cmp(b.source.name()));
         let has_marker = sources.iter().any(|file| file.has_marker);
         let mentions_kafka =
             has_marker || sources.iter().any(|file| memmem::find(file.source.bytes(), b"afka").is_some());

@@ -13,7 +13,7 @@ use super::{
     keys::{BOOTSTRAP_SERVERS, CONNECTOR_CLASS, DELIVERY_KEYS, is_delivery_key, is_kafka_prefix},
     target::Configuration,
 };
-use crate::{base::sort::Sort, base::source::Span, kafka::KeyId};
+use crate::{base::source::Span, kafka::KeyId};
 
 /// How many levels of syntax, and how many bytes, are searched around a word.
 const MAX_LEVELS: usize = 24;
@@ -33,7 +33,7 @@ pub(super) fn find(unit: &Unit, roots: &[Node<'_>]) -> Vec<Site> {
     let mut sites = if has_keys { writes(unit, roots) } else { Vec::new() };
     sites.extend(lost_constructions(unit, roots));
     sites.extend(typed_sites(unit, roots));
-    sites.order_by_key(|site| site.span);
+    sites.sort_by_key(|site| site.span);
     sites.dedup_by_key(|site| site.span);
     sites
 }

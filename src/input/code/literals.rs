@@ -4,7 +4,6 @@ use super::{
     languages::front_end,
     syntax::{Node, span},
 };
-use crate::base::sort::Sort;
 use crate::base::source::{Source, Span};
 
 /// The parts of a source file that are not plain code.
@@ -65,7 +64,7 @@ impl Literals {
                 }
             }
         }
-        found.fragments.order_by_key(|fragment| fragment.text);
+        found.fragments.sort_by_key(|fragment| fragment.text);
         Span::merge_overlapping(&mut found.errors);
         Some(found)
     }

@@ -12,7 +12,6 @@ use super::{
     insertion::{Assignment, Assignments, PropertyInsertion, VariableInsertion},
 };
 use crate::{
-    base::sort::Sort,
     base::source::Source,
     input::client::{Client, Inference, Layer, Origin, Setting},
     input::document::{Host, Limit, Reader, Syntax},
@@ -34,7 +33,7 @@ pub(crate) fn build_clients(
         depends_on_profiles(environment, bound) || Some(environment.unresolved.len()) > common_gaps
     };
     // A mistake outside every profile is reported without a profile.
-    bound.order_by_key(|(environment, bound)| is_specific(environment, bound));
+    bound.sort_by_key(|(environment, bound)| is_specific(environment, bound));
     let assignments = assignments(&bound);
     let known: BTreeSet<String> =
         environments.iter().flat_map(|environment| profile_names(environment)).collect();

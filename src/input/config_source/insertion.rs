@@ -4,7 +4,6 @@ use std::{collections::HashMap, sync::Arc};
 
 use super::{file::join_path, names::variable_name, property::PropertySource};
 use crate::{
-    base::sort::Sort,
     base::source::Source,
     input::client::Insertion,
     input::document::{Change, Entry, NewEntry},
@@ -80,7 +79,7 @@ impl Insertion for PropertyInsertion {
         let file = self.target.file.as_ref().filter(|_| !self.shadows(new.key))?;
         let mut neighbours: Vec<usize> =
             self.target.properties().map(|property| property.location.entry().index).collect();
-        neighbours.order_by(Ord::cmp);
+        neighbours.sort_unstable();
         let is_neighbour = |entry: &Entry<'_>| {
             std::ptr::eq(entry.document(), Arc::as_ptr(&file.document.shared()))
                 && neighbours.contains(&entry.index)

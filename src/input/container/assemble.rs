@@ -11,7 +11,7 @@ use super::{
     env_var::EnvVar,
 };
 use crate::{
-    base::sort::{Sort, sorted_unique},
+    base::sort::sorted_unique,
     base::source::Source,
     input::client::{Client, Editable, Layer, Location, Origin, Prefixed, Setting, Value, attach},
     input::document::{Document, Gap, Grammar, Reader, Syntax, UNKNOWN, unread},
@@ -89,7 +89,7 @@ impl Contents<'_> {
         let (mut clients, mut env_files, mut gaps) = (Vec::new(), Vec::new(), Vec::new());
         let mut parts: Vec<(usize, Part<'_>)> =
             self.parts.into_iter().enumerate().filter(|(_, part)| !part.is_checked_elsewhere).collect();
-        parts.order_by_key(|(_, part)| part.place.reader != Some(Reader::Broker));
+        parts.sort_by_key(|(_, part)| part.place.reader != Some(Reader::Broker));
         let moved: HashMap<usize, usize> = parts.iter().map(|(index, _)| *index).zip(0..).collect();
         let mut modules = BTreeMap::new();
         let broker_hosts = brokers_by_host(parts.iter().map(|(_, part)| part));
@@ -108,7 +108,7 @@ impl Contents<'_> {
             modules.extend(part.module.take().map(|module| (clients.len(), module)));
             clients.push(client(part, source, grammars));
         }
-        gaps.order_by(Ord::cmp);
+        gaps.sort_unstable();
         gaps.dedup();
         let document = whole.with_gaps(gaps);
         Deployment { document, clients, modules, broker_hosts, env_files, clusters }

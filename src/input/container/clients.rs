@@ -12,7 +12,6 @@ use super::{
     own_maps::handed_on,
 };
 use crate::{
-    base::sort::Sort,
     base::source::Span,
     input::document::{Host, Limit, Reader},
 };
@@ -48,7 +47,7 @@ pub(crate) fn clients_among<'a>(
     drop_taken(&mut parts);
     drop_repeated(&mut parts);
     // Of an application several clients are made, and others know brokers by their place.
-    parts.order_by_key(|part| part.place.reader == Some(Reader::Application));
+    parts.sort_by_key(|part| part.place.reader == Some(Reader::Application));
     tell_brokers(&mut parts);
     count_brokers(&mut parts);
     tell_workers(&mut parts);
@@ -140,7 +139,7 @@ fn tell_brokers(parts: &mut [Part<'_>]) {
             .flatten()
             .copied()
             .collect();
-        meant.order_by(Ord::cmp);
+        meant.sort_unstable();
         meant.dedup();
         meant.truncate(MOST_BROKERS);
         part.place.brokers = meant;

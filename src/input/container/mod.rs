@@ -44,7 +44,6 @@ pub(crate) use transactional_ids::report_shared_ids;
 #[allow(deprecated)]
 pub use crate::compat::takers::{Taker, clients, takers};
 use crate::{
-    base::sort::Sort,
     base::source::{Source, Span},
     input::document::{Comment, Document, Draft, Entry, Grammar, Read, Reader, SyntaxProblem},
 };
@@ -136,7 +135,7 @@ fn draft(parts: &[&Part<'_>], comments: &[Span], source: &Source, grammar: MakeG
         draft.comment(Comment { span: *span, line: source.line_at(span.start) });
     }
     let mut settings: Vec<&Read<'_>> = parts.iter().flat_map(|part| &part.settings).collect();
-    settings.order_by(|a, b| (a.key_span, &a.key).cmp(&(b.key_span, &b.key)));
+    settings.sort_by(|a, b| (a.key_span, &a.key).cmp(&(b.key_span, &b.key)));
     settings.dedup_by(|a, b| (a.key_span, &a.key) == (b.key_span, &b.key));
     for setting in settings {
         draft.entry(source, placed(setting, source));

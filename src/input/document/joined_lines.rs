@@ -1,7 +1,6 @@
 //! Lines that no comment can be written between, because one token spans them.
 
 use super::Change;
-use crate::base::sort::Sort;
 use crate::base::source::{Source, Span};
 
 /// The runs of joined lines in a file.
@@ -14,7 +13,7 @@ impl JoinedLines {
     pub(crate) fn new(source: &Source, tokens: impl Iterator<Item = Span>) -> Self {
         let lines = |token: Span| (source.line_at(token.start), source.line_at(token.end.saturating_sub(1)));
         let mut runs: Vec<_> = tokens.map(lines).filter(|(first, last)| first < last).collect();
-        runs.order_by(Ord::cmp);
+        runs.sort_unstable();
         runs.dedup_by(|next, run| {
             let is_joined = next.0 <= run.1;
             if is_joined {

@@ -5,7 +5,7 @@ use super::{
     record::{Held, Lookups},
     seam::Document,
 };
-use crate::{base::sort::Sort, base::source::Span, base::version::VersionSet};
+use crate::{base::source::Span, base::version::VersionSet};
 
 impl Document {
     /// What each of several clients is given that the file configures one by one, if it does. An entry of the
@@ -118,7 +118,7 @@ impl Document {
             part.entries().map(move |entry| Held { span: entry.span(), part: index, has_one_profile: true })
         });
         let mut held: Vec<Held> = held.collect();
-        held.order_by_key(|held| held.span);
+        held.sort_by_key(|held| held.span);
         let profile = |held: &Held| self.parts[held.part].profile(None);
         held.dedup_by(|next, first| {
             let is_same = next.span == first.span;

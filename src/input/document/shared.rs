@@ -8,7 +8,6 @@ use super::{
     seam::{Document, Entry},
     source_map::SourceMap,
 };
-use crate::base::sort::Sort;
 use crate::base::source::{Source, Span, escaped};
 
 /// Stands for the unknown part of a value. Unlike a placeholder, it is never taken literally.
@@ -87,7 +86,7 @@ impl Document {
     pub(crate) fn retain_parts(mut self, selected: &[bool]) -> Self {
         let mut kept: Vec<usize> = (0..self.parts.len()).filter(|index| selected[*index]).collect();
         kept.extend(kept.clone().iter().flat_map(|index| self.parts[*index].brokers()));
-        kept.order_by(Ord::cmp);
+        kept.sort_unstable();
         kept.dedup();
         let parts = std::mem::take(&mut self.parts).into_iter().enumerate();
         let mut parts: Vec<Self> =

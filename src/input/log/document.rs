@@ -10,7 +10,6 @@ use super::{
     digest::{DUMP_BYTES, DUMPS, Digest, Exceeded, LINE_BYTES, LoggedSetting},
 };
 use crate::{
-    base::sort::Sort,
     base::source::{Source, Span},
     input::client::attach,
     input::document::{Document, Draft, Grammar, Read, Syntax},
@@ -23,7 +22,7 @@ pub(crate) fn read(source: &Source) -> Option<Document> {
     let mut settings: Vec<_> = dumps
         .flat_map(|(index, dump)| clients::relevant_settings(dump).map(move |setting| (index, setting)))
         .collect();
-    settings.order_by_key(|(_, setting)| (setting.line, setting.column));
+    settings.sort_by_key(|(_, setting)| (setting.line, setting.column));
     let document = lay_out(source.name(), settings.iter().map(|(_, setting)| *setting));
     let mut entries = vec![Vec::new(); digest.dumps.len()];
     for ((dump, _), entry) in settings.iter().zip(document.entries()) {

@@ -5,7 +5,6 @@ use std::collections::HashMap;
 
 use super::{attributes::is_for_connector, channels::Channel};
 use crate::{
-    base::sort::Sort,
     base::version::{VersionSet, release, releases},
     input::client::{Problem, Setting, Value},
     input::config_source::{ClientDraft, Definition, Environment, defaults, is_for_other_role, text_of},
@@ -48,7 +47,7 @@ pub(super) fn client(environment: &Environment, channel: &Channel<'_>, shared: &
     draft.settings.extend(without_empty(own));
     // A dotted name has priority over one with underscores, on whichever level it is set.
     let defaults_end = draft.settings.iter().take_while(|setting| setting.location().is_none()).count();
-    draft.settings[defaults_end..].order_by_key(|setting| {
+    draft.settings[defaults_end..].sort_by_key(|setting| {
         setting.rank().is_some_and(|rank| environment.levels[rank].source.file.is_none())
             || setting.location().is_none_or(|location| location.written.ends_with(&setting.key))
     });

@@ -7,7 +7,6 @@ use super::{
     channels::Channel,
 };
 use crate::{
-    base::sort::Sort,
     input::client::{Origin, Problem, Setting},
     input::config_source::{Definition, Environment, relaxed, text_of},
     input::document::Reader,
@@ -24,7 +23,7 @@ pub(super) fn find<'a>(
     let mut reported = HashSet::new();
     let kafka_channels: HashSet<&str> = channels.iter().map(|channel| channel.name).collect();
     let mut all = environment.all();
-    all.order_by_key(|found| (found.rank, found.property.location.value_span));
+    all.sort_by_key(|found| (found.rank, found.property.location.value_span));
     let in_names = all.into_iter().filter_map(|definition| {
         let name = &definition.property.name;
         let problem = in_name(name, &kafka_channels)?;

@@ -8,7 +8,6 @@ use std::{
 
 use super::sources::{self, Section};
 use crate::{
-    base::sort::Sort,
     base::source::plain,
     input::client::Editable,
     input::config_source::{
@@ -262,7 +261,7 @@ impl<'a> Files<'a> {
                 }
             }
         }
-        levels.order_by_key(|(order, _)| *order);
+        levels.sort_by_key(|(order, _)| *order);
         let mut environment = Environment { profiles, ..self.environment.clone() };
         environment.levels.splice(..0, levels.into_iter().map(|(_, level)| level));
         environment

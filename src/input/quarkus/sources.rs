@@ -4,7 +4,6 @@ use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
 use super::attributes::is_for_connector;
 use crate::{
-    base::sort::Sort,
     input::client::Setting,
     input::config_source::{ConfigFile, Property, PropertySource, split_list},
     input::document::Entry,
@@ -44,7 +43,7 @@ pub(super) fn of_file(file: &Arc<ConfigFile>, quotes_dotted_keys: bool) -> Vec<S
         Section { profiles, source: Arc::new(source), without_values: None }
     };
     let mut sections: Vec<Section> = sections.into_iter().map(section).collect();
-    sections.order_by_key(|section| Reverse(section.profiles.len()));
+    sections.sort_by_key(|section| Reverse(section.profiles.len()));
     sections
 }
 

@@ -11,7 +11,6 @@ use super::{
     profiles, stream,
 };
 use crate::{
-    base::sort::Sort,
     input::client::Setting,
     input::config_source::{
         Bound, ClientDraft, Context, Definition, Environment, Framework, Versions, is_for_other_role, relaxed,
@@ -50,7 +49,7 @@ impl Framework for Spring {
                 }
             }
         }
-        clients.order_by_key(|client| client.role);
+        clients.sort_by_key(|client| client.role);
         Bound { clients, problems: binder.failures.into_inner() }
     }
 }

@@ -11,7 +11,6 @@ use granit_parser::{ErrorKind, Event, Parser, ScalarStyle, options};
 
 use super::{fault, placeholder::restored, schemas::without_schemas};
 use crate::{
-    base::sort::Sort,
     base::source::Span,
     input::container::{Content, Embedded, Member, MergeTag, MergeTags, Node, is_properties},
     input::document::{Limit, UNKNOWN},
@@ -423,7 +422,7 @@ impl<'a> Builder<'a> {
             self.pass_over(from, self.text.len());
         }
         self.close_all();
-        self.parsed.comments.order_by(Ord::cmp);
+        self.parsed.comments.sort_unstable();
         self.parsed
     }
 }

@@ -4,7 +4,6 @@ use std::{borrow::Cow, sync::Arc};
 
 use super::{grammar::Yaml, parse::Parsed, tree::with_tree};
 use crate::{
-    base::sort::Sort,
     base::source::{Source, Span},
     input::container::{About, Content, Node, yaml_scalar},
     input::document::{Comment, Document, Draft, Limit, Read},
@@ -43,7 +42,7 @@ fn flatten(source: &Source, parsed: &Parsed<'_>) -> (Document, Vec<Leaf>) {
         walk.children(root);
         walk.section += 1;
     }
-    walk.found.order_by_key(|(read, _)| read.key_span);
+    walk.found.sort_by_key(|(read, _)| read.key_span);
     let mut draft = Draft::of_about(walk.found.len());
     for &span in &parsed.comments {
         draft.comment(Comment { span, line: source.line_at(span.start) });

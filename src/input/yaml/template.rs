@@ -6,7 +6,6 @@
 
 use memchr::memmem;
 
-use crate::base::sort::Sort;
 use crate::base::source::Span;
 
 /// A block that continues for this many lines is assumed to reach the next action.
@@ -62,7 +61,7 @@ impl MaskedTemplate {
             // Empty lines are valid at any indentation. Line numbers come from the template itself.
             bytes[span.start..span.end].fill(b'\n');
         }
-        insertions.order_by(Ord::cmp);
+        insertions.sort_unstable();
         let starts_key = |at: &usize| bytes.get(at + 1).is_some_and(u8::is_ascii_alphabetic);
         let sections = memchr::memchr_iter(b'\n', &bytes).filter(starts_key).collect();
         let holes = merged(actions.iter().map(|(span, _)| *span).chain(removed).collect());
@@ -144,7 +143,7 @@ fn conditional_settings(template: &str, actions: &[(Span, Action)]) -> Option<Ve
     const HEADERS: [&str; 6] = ["\nkind:", " config:", " env:", " environment:", ".properties: |", "ml: |"];
     let headers = HEADERS.iter().flat_map(|header| memmem::find_iter(template.as_bytes(), header));
     let mut headers: Vec<usize> = headers.collect();
-    headers.order_by(Ord::cmp);
+    headers.sort_unstable();
     let (mut open, mut branches) = (Vec::<Span>::new(), Vec::new());
     for &(span, action) in actions {
         if matches!(action, Action::Else | Action::End) {
@@ -181,7 +180,7 @@ fn line_start(text: &[u8], offset: usize) -> Option<usize> {
 }
 
 fn merged(mut spans: Vec<Span>) -> Vec<Span> {
-    spans.order_by(Ord::cmp);
+    spans.sort_unstable();
     spans.dedup_by(|next, previous| {
         let overlaps = next.start <= previous.end;
         if overlaps {

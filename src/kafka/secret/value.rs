@@ -5,7 +5,6 @@ use std::{borrow::Cow, ops::Range};
 use memchr::memchr2;
 
 use super::{HIDDEN, is_secret_key, public::is_public_setting, speaks_of_a_secret};
-use crate::base::sort::Sort;
 use crate::kafka::KeyId;
 
 /// Of more addresses with a user than any setting has, nothing is shown behind these.
@@ -21,7 +20,7 @@ pub fn secret_parts(key: &str, value: &str) -> Vec<Range<usize>> {
     }
     let mut parts = user_infos(value);
     parts.extend(bare_user_infos(value));
-    parts.order_by_key(|part| part.start);
+    parts.sort_by_key(|part| part.start);
     if parts.len() > MOST_ADDRESSES {
         parts.truncate(MOST_ADDRESSES);
         parts.push(parts[MOST_ADDRESSES - 1].end..value.len());

@@ -10,7 +10,6 @@ use super::{
     resolution::Resolution,
 };
 use crate::{
-    base::sort::Sort,
     base::version::{Family, Version, release},
     kafka::{ClassKind, KeyId, Role, java_trim, key},
 };
@@ -149,7 +148,7 @@ fn in_hash_order(mut names: Vec<&str>) -> Vec<&str> {
     while names.len() * 4 > buckets * 3 {
         buckets *= 2;
     }
-    names.order_by_key(|name| {
+    names.sort_by_key(|name| {
         let hash =
             name.encode_utf16().fold(0_u32, |hash, unit| hash.wrapping_mul(31).wrapping_add(u32::from(unit)));
         (hash ^ (hash >> 16)) as usize & (buckets - 1)

@@ -7,7 +7,7 @@ use crate::{
     analysis::finding::{Finding, Outcome, Severity},
     analysis::report::Report,
     analysis::rule::rule,
-    base::sort::{Sort, grouped},
+    base::sort::grouped,
     render::{escaped, list},
 };
 
@@ -26,7 +26,7 @@ impl<'a> Alike<'a> {
     pub(super) fn of(report: &'a Report, findings: &[&'a Finding]) -> Self {
         let mut alike: Vec<&Finding> =
             findings.iter().copied().filter(|finding| is_by_the_way(finding)).collect();
-        alike.order_by_key(|finding| (finding.rule, finding.file));
+        alike.sort_by_key(|finding| (finding.rule, finding.file));
         alike.dedup_by_key(|finding| (finding.rule, finding.file));
         let mut by_rule = grouped(alike.into_iter().map(|finding| (finding.rule, finding)));
         by_rule.retain(|(_, files)| files.len() > 1);

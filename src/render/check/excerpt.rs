@@ -6,7 +6,6 @@ use textwrap::core::display_width;
 
 use crate::{
     analysis::report::Redaction,
-    base::sort::Sort,
     base::source::{Encoding, Position, Span},
     base::spoken::is_of_name,
     kafka::HIDDEN,
@@ -62,7 +61,7 @@ impl Excerpt {
                     .filter(|near| *near == line || is_context(file, *near, room)),
             );
         }
-        numbers.order_by(Ord::cmp);
+        numbers.sort_unstable();
         numbers.dedup();
 
         let mut excerpt = Self {

@@ -10,8 +10,6 @@ use super::{
     json::releases,
     shown::{HOME, Shown, ShownFix, path, uri, url},
 };
-#[cfg(feature = "system")]
-use crate::base::sort::Sort;
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::report::{NotChecked, Report, SecretsOf},
@@ -58,7 +56,7 @@ pub(crate) fn write_for_code_scanning(report: &Report, out: &mut dyn Write) -> i
     const MAX_RESULTS: usize = 5000;
     let mut all: Vec<_> =
         report.findings.iter().map(|finding| (finding, None)).zip(fingerprints(report)).collect();
-    all.order_by_key(|((finding, _), _)| std::cmp::Reverse(finding.severity));
+    all.sort_by_key(|((finding, _), _)| std::cmp::Reverse(finding.severity));
     all.truncate(MAX_RESULTS);
     write_log(report, all, out)?;
     Ok(report.findings.len().saturating_sub(MAX_RESULTS))

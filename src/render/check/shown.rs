@@ -7,7 +7,6 @@ use super::inner;
 use crate::{
     analysis::finding::{Edit, Finding, Fix},
     analysis::report::{JudgedFile, Redactions, Report, SecretsOf},
-    base::sort::Sort,
     base::source::{Position, Source, Span},
     base::version::VersionSet,
     kafka::{KeyId, Role},
@@ -187,7 +186,7 @@ pub(super) fn merged(
     redactions: &mut Redactions<'_>,
 ) -> Option<(Span, String)> {
     let mut edits: Vec<&Edit> = fix.edits.iter().collect();
-    edits.order_by_key(|edit| edit.span);
+    edits.sort_by_key(|edit| edit.span);
     let (first, last) = (edits.first()?, edits.last()?);
     let whole = first.span.cover(last.span);
     if edits.iter().any(|edit| edit.file != file)

@@ -20,7 +20,6 @@ use super::{
 use crate::{
     analysis::finding::{FileId, Finding, Severity},
     analysis::report::{Redactions, Report},
-    base::sort::Sort,
     base::source::{Span, slashed},
     render::escaped,
 };
@@ -112,7 +111,7 @@ impl Block<'_> {
             .map(|span| (finding.file, Marked { span, label: finding.label.as_deref(), own: true }));
         let mut related: Vec<_> = finding.related.iter().take(MOST_RELATED).collect();
         // A file that writes nothing of what it is about comes first all the same.
-        related.order_by_key(|other| other.file != finding.file);
+        related.sort_by_key(|other| other.file != finding.file);
         let related = related
             .into_iter()
             .map(|other| (other.file, Marked { span: other.span, label: Some(&other.message), own: false }));
@@ -206,7 +205,7 @@ impl Block<'_> {
             Severity::Info => theme.styles.advice,
         };
         let mut sorted: Vec<&LabeledSpan> = labels.iter().collect();
-        sorted.order_by_key(|label| label.offset());
+        sorted.sort_by_key(|label| label.offset());
         theme.styles.highlights = sorted
             .iter()
             .map(|label| if label.primary() { own.bold() } else { theme.styles.linum })

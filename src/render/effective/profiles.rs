@@ -1,8 +1,6 @@
 //! Finds the profiles and code branches of one client, and the settings in which they differ.
 
 use super::{ClientOfFile, Run, words};
-#[cfg(feature = "system")]
-use crate::base::sort::Sort;
 use crate::{
     base::source::Span,
     input::{document::Document, reader::is_source_code},
@@ -33,7 +31,7 @@ pub(crate) fn sort_by_client<'a, T>(items: Vec<T>, client: impl Fn(&T) -> (&'a D
     };
     let described: Vec<_> = items.iter().map(describe).collect();
     let mut order: Vec<usize> = (0..items.len()).collect();
-    order.order_by_key(|index| described[*index].1);
+    order.sort_by_key(|index| described[*index].1);
     let mut bases = std::collections::HashMap::new();
     let mut keys = vec![(0, false); items.len()];
     for index in order {
@@ -42,7 +40,7 @@ pub(crate) fn sort_by_client<'a, T>(items: Vec<T>, client: impl Fn(&T) -> (&'a D
         keys[index] = (if has_profile { base } else { index }, has_profile);
     }
     let mut keyed: Vec<_> = keys.into_iter().zip(items).collect();
-    keyed.order_by_key(|(key, _)| *key);
+    keyed.sort_by_key(|(key, _)| *key);
     keyed.into_iter().map(|(_, item)| item).collect()
 }
 

@@ -2,7 +2,6 @@
 
 use crate::{
     analysis::rule::{Rule, rule, rule_about},
-    base::sort::Sort,
     base::version::{Version, VersionSet},
     input::document::Document,
     kafka::{Default, KeyId, Role, Value, key, redacted},
@@ -95,7 +94,7 @@ impl<'a> Run<'a> {
     /// The settings to show, by key.
     pub(super) fn settings(&self, keys: Option<&[KeyId]>) -> Vec<&Setting<'a>> {
         let mut settings: Vec<&Setting<'a>> = shown(&self.effective, keys).collect();
-        settings.order_by_key(|setting| setting.definition.key);
+        settings.sort_by_key(|setting| setting.definition.key);
         settings
     }
 }
@@ -118,7 +117,7 @@ fn shown<'e, 'a>(
 fn looks_alike<'a>(a: &Effective<'a>, b: &Effective<'a>, keys: Option<&[KeyId]>) -> bool {
     let sorted = |effective| {
         let mut settings: Vec<&Setting<'a>> = shown(effective, keys).collect();
-        settings.order_by_key(|setting| setting.definition.key);
+        settings.sort_by_key(|setting| setting.definition.key);
         settings
     };
     let (left, right) = (sorted(a), sorted(b));

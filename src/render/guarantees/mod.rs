@@ -9,7 +9,6 @@ use std::io::{self, Write};
 pub(crate) use self::{json::GuaranteesJson, tables::write_changes};
 use super::{Look, write_json};
 use crate::analysis::rule::ListedClient;
-use crate::base::sort::Sort;
 
 /// The formats of the inventory.
 #[derive(Clone, Copy)]
@@ -42,7 +41,7 @@ impl GuaranteesFormat {
 /// Merges the profiles and code branches of one client that have equal guarantees.
 pub(super) fn merge_profiles(mut clients: Vec<ListedClient>) -> Vec<ListedClient> {
     // The file without a profile stands for the merged row.
-    clients.order_by(|a, b| {
+    clients.sort_by(|a, b| {
         directory(&a.path).cmp(directory(&b.path)).then(b.profile.is_empty().cmp(&a.profile.is_empty()))
     });
     let mut rows: Vec<ListedClient> = Vec::new();
@@ -61,7 +60,7 @@ pub(super) fn merge_profiles(mut clients: Vec<ListedClient>) -> Vec<ListedClient
             None => rows.push(client),
         }
     }
-    rows.order_by(|a, b| (&a.path, a.line).cmp(&(&b.path, b.line)));
+    rows.sort_by(|a, b| (&a.path, a.line).cmp(&(&b.path, b.line)));
     rows
 }
 

@@ -6,7 +6,6 @@ use super::{
     draw::{Anchor, MARGIN, WIDTH, line, text},
     words,
 };
-use crate::base::sort::Sort;
 use crate::txn_window::{
     answer::Answer,
     inputs::InputName,
@@ -110,7 +109,7 @@ impl Frame {
                 .map(|crossing| crossing.at.raw())
                 .filter(|raw| (self.from..self.to).contains(raw)),
         );
-        edges.order_by(Ord::cmp);
+        edges.sort_unstable();
         edges.dedup();
         for edge in edges.windows(2) {
             let middle = edge[0] + (edge[1] - edge[0]) / 2;

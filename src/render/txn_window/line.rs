@@ -4,7 +4,6 @@
 use anstyle::{AnsiColor, Style};
 
 use super::labels::Label;
-use crate::base::sort::Sort;
 use crate::txn_window::{advice::Advice, answer::Answer, millis::Millis};
 
 /// What a point on the line is. In ascending order of what shows where two fall on one column.
@@ -89,7 +88,7 @@ pub(super) fn points_with(answer: &Answer, advice: Advice) -> Vec<Point> {
     marked.retain(|(value, mark)| {
         *value >= Millis::ZERO && !(*mark == Mark::Default && answer.is_timeout_unknown())
     });
-    marked.order_by_key(|(value, mark)| (*value, std::cmp::Reverse(*mark)));
+    marked.sort_by_key(|(value, mark)| (*value, std::cmp::Reverse(*mark)));
     let mut points: Vec<Point> = Vec::new();
     for (value, mark) in marked {
         match points.last_mut().filter(|point| point.value == value) {
@@ -186,7 +185,7 @@ pub(super) fn draw_with(answer: &Answer, advice: Advice, width: usize) -> Vec<Ve
     // What matters most is drawn last.
     let mut glyphs: Vec<(Mark, usize)> =
         points.iter().map(|point| (point.marks[0], column(point.value))).collect();
-    glyphs.order_by(Ord::cmp);
+    glyphs.sort_unstable();
     for (mark, at) in glyphs {
         axis[at] = (mark.glyph(), style(mark));
     }

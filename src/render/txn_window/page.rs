@@ -11,7 +11,6 @@ use super::{
     text::{Statement, statements},
     words,
 };
-use crate::base::sort::Sort;
 use crate::txn_window::{
     advice::Advice,
     answer::Answer,
@@ -104,7 +103,7 @@ fn remarks(answer: &Answer) -> Vec<(&'static str, String)> {
     );
     notes.extend(words::default_value(answer).map(Note::info));
     notes.push(Note::info(answer.restart_buys()));
-    notes.order_by_key(|note| std::cmp::Reverse(note.severity));
+    notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
     let row = |note: &Note| {
         let help = note.help.as_ref().map(|help| format!("; {help}")).unwrap_or_default();
         (note.severity.name(), note.line() + &help)

@@ -9,7 +9,6 @@ use super::{
 };
 use crate::{
     analysis::report::SecretsOf,
-    base::sort::Sort,
     base::version::{Version, VersionSet},
     engine::upgrade::Upgraded,
     kafka::Role,
@@ -57,7 +56,7 @@ impl<'a> Block<'a> {
             }
         }
         let mut changes: Vec<_> = changes.into_iter().collect();
-        changes.order_by_key(|(_, (position, _))| *position);
+        changes.sort_by_key(|(_, (position, _))| *position);
         let mut blocks: Vec<Self> = Vec::new();
         let mut positions = HashMap::new();
         for ((line, is_whole_file, _), (_, indexes)) in changes {
@@ -68,7 +67,7 @@ impl<'a> Block<'a> {
                 None => blocks.push(Self { clients, lines: vec![line], is_whole_file }),
             }
         }
-        blocks.order_by_key(|block| std::cmp::Reverse(block.clients.len()));
+        blocks.sort_by_key(|block| std::cmp::Reverse(block.clients.len()));
         if !unchanged.is_empty() {
             blocks.push(Self { clients: unchanged, lines: Vec::new(), is_whole_file: false });
         }

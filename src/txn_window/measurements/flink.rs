@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use super::values::Measurements;
-use crate::base::sort::Sort;
 use crate::txn_window::{
     driver::Driver,
     latencies::{Latencies, LatencyError},
@@ -38,7 +37,7 @@ pub(super) fn read_statistics(json: &Value) -> Result<Measurements, LatencyError
     let times =
         |one: &Value| Some((one["trigger_timestamp"].as_i64()?, one["end_to_end_duration"].as_i64()?));
     let mut checkpoints: Vec<(i64, i64)> = completed.filter_map(times).collect();
-    checkpoints.order_by(Ord::cmp);
+    checkpoints.sort_unstable();
     let restored_at = json["latest"]["restored"]["restore_timestamp"].as_i64();
     // Only the last restore has a time, so before it any gap may be another one.
     let had_earlier_restore = json["counts"]["restored"].as_i64() > Some(1);

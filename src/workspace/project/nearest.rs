@@ -1,7 +1,5 @@
 //! A name that nobody knows → the one that may have been meant.
 
-use crate::base::sort::Sort;
-
 /// The known name that is nearest to a misspelt one, if it is near enough to be meant.
 pub fn among<'a>(misspelt: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let plain = |name: &str| name.to_lowercase().replace(['_', '.', ' '], "-");
@@ -38,7 +36,7 @@ pub fn few<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> Vec<String>
     let mut near: Vec<(usize, &str)> =
         names.map(|name| (strsim::damerau_levenshtein(name, typed), name)).collect();
     near.retain(|(distance, name)| *distance <= 2 + name.len() / 8);
-    near.order_by(Ord::cmp);
+    near.sort_unstable();
     near.dedup();
     near.into_iter().take(3).map(|(_, name)| name.to_owned()).collect()
 }

@@ -9,7 +9,6 @@ pub use crate::compat::presets::PRESETS;
 use crate::{
     analysis::finding::Severity,
     analysis::rule::{RuleSet, definition::Status, rule, rules},
-    base::sort::Sort,
     input::assembly::{InputKind, Inputs},
 };
 
@@ -94,7 +93,7 @@ impl Preset {
         static KNOWN: [OnceLock<Known>; Preset::ALL.len()] = [const { OnceLock::new() }; Preset::ALL.len()];
         KNOWN[self.edition as usize].get_or_init(|| {
             let mut most: Vec<_> = self.rules().collect();
-            most.order_by_key(|(id, _)| *id);
+            most.sort_by_key(|(id, _)| *id);
             Known { set: most.iter().filter_map(|(id, _)| rule(id)).collect(), most }
         })
     }

@@ -13,7 +13,6 @@ use super::{
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::rule::{Rule, RuleSet, definition::Status, former_ids::FormerId, rule, rules},
-    base::sort::Sort,
 };
 
 /// The rules that are asked about a file, and how bad their findings are.
@@ -71,7 +70,7 @@ impl Selection {
             .filter_map(|(name, level)| Some((RuleSet::named(name)?, level.value)));
         let mut named: Vec<(RuleSet, Severity)> = named.collect();
         // What is said of one rule counts more than what is said of its group.
-        named.order_by_key(|(rules, _)| rules.iter().count());
+        named.sort_by_key(|(rules, _)| rules.iter().count());
         let severities =
             named.iter().flat_map(|(rules, level)| rules.iter().map(|rule| (rule.id, *level))).collect();
         let former_severities = settings

@@ -15,7 +15,6 @@ use crate::{
             text::literal,
         },
     },
-    base::sort::Sort,
     base::{
         spoken::list,
         version::{Version, release},
@@ -208,7 +207,7 @@ pub(super) fn check_buffer_size(cx: &ClientContext<'_>) -> Option<ClientProblem>
     let (buffer, limit) = (cx.number(keys[0])?, cx.number(keys[1])?);
     let is_default = |key: &KeyId| cx.entry(KeyRef::Own(*key)).is_none();
     let is_near_default = is_default(&keys[1]) && buffer >= limit - limit / 10;
-    keys.order_by_key(is_default);
+    keys.sort_by_key(is_default);
     (buffer < limit)
         .then(|| ClientProblem::at(keys).grade_if(is_near_default, Severity::Info, Outcome::FailsLater))
 }

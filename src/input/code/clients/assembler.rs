@@ -19,7 +19,6 @@ use super::{
     variation::Variations,
 };
 use crate::{
-    base::sort::Sort,
     base::source::{Source, file_name},
     input::application::{Application, Scenario},
     input::assembly::{Assembler, Assembly, Files, InputKind},
@@ -199,7 +198,7 @@ fn assemble_module(
     assembly.clients.extend(scripts.iter().flat_map(|sql| sql.clients(&documents, module)));
     report_shared_prefixes(&mut assembly.clients, &SinksByPrefix::default());
     assembly.gaps.extend(gaps_of_files(module, scanned));
-    assembly.gaps.order_by(|a, b| (a.0.name(), &a.1).cmp(&(b.0.name(), &b.1)));
+    assembly.gaps.sort_by(|a, b| (a.0.name(), &a.1).cmp(&(b.0.name(), &b.1)));
     assembly.gaps.dedup_by(|a, b| (a.0.name(), a.1.span, a.1.kind) == (b.0.name(), b.1.span, b.1.kind));
     assembly.claimed = documents.into_all();
     assembly

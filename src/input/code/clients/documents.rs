@@ -7,7 +7,6 @@ use std::{
 };
 
 use crate::{
-    base::sort::Sort,
     base::source::{Source, Span},
     input::code::{
         languages::front_end,
@@ -76,7 +75,7 @@ impl Documents {
             }
         }
         let documents = files.into_iter().filter_map(|(name, (source, mut rows))| {
-            rows.order_by(Ord::cmp);
+            rows.sort_unstable();
             rows.dedup();
             Some((name.to_owned(), (Arc::new(document(module, source, &rows)?), rows)))
         });

@@ -10,7 +10,6 @@ use super::{
     names::{ClassRef, Global, Resolver, target_class, target_named},
     overloads::Method,
 };
-use crate::base::sort::Sort;
 use crate::input::code::{
     desugar::SUBJECT,
     ir::{Argument, Expr, Function, Kind, Literal, Name, Passing, qualify, simple_name},
@@ -104,7 +103,7 @@ pub(super) fn relevant(all: Vec<EntryPoint>) -> Vec<EntryPoint> {
         chosen.extend(rest.extract_if(.., |entry| !entry.mentions.is_disjoint(&names)));
     }
     let called: HashSet<Name> = chosen.iter().flat_map(|entry| &entry.mentions).cloned().collect();
-    chosen.order_by_key(|entry| {
+    chosen.sort_by_key(|entry| {
         let is_called = entry.called_as().is_some_and(|name| called.contains(&name));
         (is_called, is_called && !entry.sites.is_empty(), entry.class.modifiers.is_abstract)
     });

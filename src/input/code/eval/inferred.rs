@@ -11,7 +11,6 @@ use super::{
     value::Value,
 };
 use crate::{
-    base::sort::Sort,
     input::code::{
         ir::{Name, Unit},
         keys::{BOOTSTRAP_SERVERS, CONNECTOR_CLASS, is_delivery_key},
@@ -86,7 +85,7 @@ impl Machine<'_> {
                 _ => None,
             }));
         }
-        keys.order_by(|a, b| (a.span, a.source.name()).cmp(&(b.span, b.source.name())));
+        keys.sort_by(|a, b| (a.span, a.source.name()).cmp(&(b.span, b.source.name())));
         keys.dedup();
         keys.into()
     }

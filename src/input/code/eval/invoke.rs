@@ -8,7 +8,6 @@ use super::{
     overloads::Method,
     value::{Call, Operand, Value},
 };
-use crate::base::sort::Sort;
 use crate::input::code::{
     ir::{Function, RETURN, simple_name},
     site::Location,
@@ -122,7 +121,7 @@ impl Machine<'_> {
     pub(super) fn skip_call(&mut self, receiver: &Value, operands: &[Operand], at: &Location) -> Value {
         self.context.forget_finished_calls();
         let mut statics: Vec<usize> = self.heap.statics.values().copied().collect();
-        statics.order_by(Ord::cmp);
+        statics.sort_unstable();
         let mut values: Vec<Value> = statics.into_iter().map(Value::Instance).collect();
         values.extend(operands.iter().map(|operand| &operand.value).chain([receiver]).cloned());
         self.give_up(&values, at)

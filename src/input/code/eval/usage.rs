@@ -8,7 +8,6 @@ use super::{
     methods::{COPIES, MAP_CLASSES, QUERIES, VIEWS, is_observer, may_change_receiver},
     names::{ClassRef, Resolver},
 };
-use crate::base::sort::Sort;
 use crate::input::code::ir::{Dialect, Expr, Field, Function, Kind, Literal, Name, simple_name};
 
 /// Code that writes to a field.
@@ -72,7 +71,7 @@ fn find_writers(resolver: &Resolver<'_>, owner: &ClassRef, name: &Name) -> Optio
             family.extend(resolver.lineage(class).iter().filter(|_| owner.unit.dialect.is_python()).cloned());
         }
         units.extend(family.iter().map(|class| class.unit.clone()));
-        units.order_by(|a, b| a.source.name().cmp(b.source.name()));
+        units.sort_by(|a, b| a.source.name().cmp(b.source.name()));
         units.dedup_by(|a, b| Arc::ptr_eq(a, b));
     }
     let mut writers = vec![Writer { mutates: is_annotated(&["Getter"]), ..Writer::default() }];

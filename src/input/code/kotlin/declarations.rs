@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use crate::base::sort::Sort;
 use crate::input::code::{
     ir::{
         Annotation, Argument, Class, Expr, Field, Function, Import, Kind, Modifiers, Name, Passing, accessor,
@@ -26,7 +25,7 @@ pub(super) fn members(cx: &mut Lowering<'_>, body: Node<'_>, class: &mut Class, 
         }
         nodes.extend(parts);
     }
-    nodes.order_by_key(Node::start_byte);
+    nodes.sort_by_key(Node::start_byte);
     for node in nodes {
         cx.nested(|cx| member(cx, node, class, is_static));
     }

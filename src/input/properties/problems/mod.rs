@@ -10,7 +10,6 @@ pub(super) use self::mended::mended;
 use self::search::Search;
 use super::decode;
 use crate::{
-    base::sort::Sort,
     base::source::Span,
     input::document::{Document, Entry, SyntaxKind, SyntaxProblem},
 };
@@ -25,7 +24,7 @@ pub(super) fn problems(document: &Document, is_key: &dyn Fn(&str) -> bool) -> Ve
         search.index = entry.index;
         check_entry(&mut search, entry);
     }
-    search.found.order_by_key(|problem| problem.span);
+    search.found.sort_by_key(|problem| problem.span);
     let bytes = document.source().bytes();
     if bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff") {
         let span = Span::new(0, 2);

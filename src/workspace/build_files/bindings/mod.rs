@@ -9,7 +9,6 @@ use std::path::Path;
 use self::manifests::Dependency;
 pub(super) use self::manifests::manifest_patterns;
 use crate::{
-    base::sort::Sort,
     base::source::{plain, slashed},
     base::version::VersionSet,
     input::assembly::Files,
@@ -114,7 +113,7 @@ fn read_directory(directory: &Path, files: &Files) -> Declared {
             declared.push((dependency, place, priority));
         }
     }
-    declared.order_by_key(|(dependency, _, priority)| (dependency.is_fork, *priority));
+    declared.sort_by_key(|(dependency, _, priority)| (dependency.is_fork, *priority));
     Declared(declared)
 }
 

@@ -6,7 +6,6 @@ use serde::Deserialize;
 use toml::{Spanned, Value};
 
 use crate::{
-    base::sort::Sort,
     base::source::file_name,
     workspace::build_files::{coordinates::Coordinates, evidence::Evidence},
 };
@@ -68,7 +67,7 @@ pub(super) fn versions(text: &str) -> Vec<(usize, String, String)> {
         Some((line_of(text, version.span().start), name, plain(version.get_ref())?))
     });
     let mut versions: Vec<_> = versions.collect();
-    versions.order_by(Ord::cmp);
+    versions.sort_unstable();
     versions
 }
 

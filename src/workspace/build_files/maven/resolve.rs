@@ -6,7 +6,6 @@ use std::{collections::VecDeque, path::PathBuf};
 use foldhash::HashSet;
 
 use super::project::{Project, Repository};
-use crate::base::sort::Sort;
 use crate::workspace::build_files::{
     evidence::{Evidence, Kind, Says},
     libraries::{CLIENTS, KAFKA_GROUP, Library, depends_directly, may_depend_on_clients, may_manage_clients},
@@ -237,6 +236,6 @@ fn candidates(root: &Project, repository: &mut Repository<'_>) -> Vec<Candidate>
             });
         }
     }
-    found.order_by(|a, b| (a.depth, &a.position).cmp(&(b.depth, &b.position)));
+    found.sort_by(|a, b| (a.depth, &a.position).cmp(&(b.depth, &b.position)));
     found
 }

@@ -11,7 +11,6 @@ use crate::{
         input::RuleInput,
         text::split_list,
     },
-    base::sort::Sort,
     base::spoken::list,
     input::document::Entry,
     model::framework::File,
@@ -37,7 +36,7 @@ pub(in crate::analysis::rule) fn check_cycles(cx: &mut FileContext<'_>) {
     let ends = file.frameworks.iter().filter_map(File::ends);
     let flows: Vec<Flow<'_>> = ends.filter_map(|ends| Flow::of(file, ends)).collect();
     let mut cycles: Vec<_> = flows.iter().filter_map(|flow| shortest_cycle(flow, &flows)).collect();
-    cycles.order_by_key(Vec::len);
+    cycles.sort_by_key(Vec::len);
     let mut reported: Vec<BTreeSet<&str>> = Vec::new();
     for cycle in cycles {
         let clusters: BTreeSet<&str> = cycle.iter().map(|flow| flow.source).collect();
