@@ -2,16 +2,31 @@
 //!
 //! The parser gets a changed text of the same length, so that all offsets stay valid.
 
-use std::borrow::Cow;
+use std::{borrow::Cow, ops::ControlFlow};
 
 use memchr::memmem;
-use tree_sitter::{Node, Parser, Point, Range, Tree};
+use tree_sitter::{Node, ParseOptions, ParseState, Parser, Point, Range, Tree};
 
 use super::inventory::is_word_byte;
 use crate::base::source::Span;
 
 /// A file with more broken declarations than this is read as it parses.
 const MAX_BROKEN: usize = 64;
+
+/// Parses a text. `None` if the parser stops advancing, as Kotlin's does forever after some syntax errors.
+pub(super) fn parse_bounded(parser: &mut Parser, text: &[u8]) -> Option<Tree> {
+    // The parser reports every 100 operations. Its last pass visits each node without advancing.
+    let (max_stalls, mut stalls, mut furthest) = (200 + text.len() / 20, 0, 0);
+    let mut check_progress = |state: &ParseState| {
+        stalls = if state.current_byte_offset() > furthest { 0 } else { stalls + 1 };
+        furthest = furthest.max(state.current_byte_offset());
+        if stalls > max_stalls { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
+    };
+    let options = ParseOptions::new().progress_callback(&mut check_progress);
+    // Otherwise it would resume a parse that was stopped.
+    parser.reset();
+    parser.parse_with_options(&mut |at, _| text.get(at..).unwrap_or_default(), None, Some(options))
+}
 
 /// The text for the parser.
 pub(super) fn mask(text: &[u8]) -> Cow<'_, [u8]> {
@@ -74,7 +89,7 @@ fn string_end(text: &[u8], quote: usize) -> Option<usize> {
 /// unless the rest still has an error.
 pub(super) fn isolate_errors(parser: &mut Parser, text: &[u8], root: Node<'_>) -> Option<(Tree, Vec<Tree>)> {
     let mut is_valid = |parts: &[&[u8]]| {
-        parser.parse(parts.concat(), None).is_some_and(|tree| !tree.root_node().has_error())
+        parse_bounded(parser, &parts.concat()).is_some_and(|tree| !tree.root_node().has_error())
     };
     let mut broken = Vec::new();
     for outer in declarations(text, Span::new(0, text.len()), root) {
@@ -98,7 +113,7 @@ pub(super) fn isolate_errors(parser: &mut Parser, text: &[u8], root: Node<'_>) -
     for span in &broken {
         rest[span.start..span.end].iter_mut().filter(|byte| **byte != b'\n').for_each(|byte| *byte = b' ');
     }
-    let rest = parser.parse(rest, None).filter(|tree| !tree.root_node().has_error())?;
+    let rest = parse_bounded(parser, &rest).filter(|tree| !tree.root_node().has_error())?;
     let parse_alone = |span: &Span| {
         let (start_point, end_point) = (Point::new(0, 0), Point::new(span.len(), 0));
         parser
@@ -109,7 +124,7 @@ pub(super) fn isolate_errors(parser: &mut Parser, text: &[u8], root: Node<'_>) -
                 end_point,
             }])
             .ok()?;
-        parser.parse(text, None)
+        parse_bounded(parser, text)
     };
     Some((rest, broken.iter().map(parse_alone).collect::<Option<_>>()?))
 }

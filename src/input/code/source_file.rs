@@ -83,7 +83,7 @@ impl SourceFile {
         names
     }
 
-    /// The lowered file; `None` if it is too large.
+    /// The lowered file; `None` if it is too large, or the parser gave up.
     pub(super) fn unit(&self) -> Option<&Arc<Unit>> {
         let lower = || incremental::unit(&self.source, || self.front_end.lower(&self.source));
         self.unit.get_or_init(|| (self.source.bytes().len() <= SIZE.max).then(lower)?).as_ref()
@@ -96,7 +96,10 @@ impl SourceFile {
         if !self.has_marker && !is_too_large {
             None
         } else if files.project().inputs(&self.path).contains(InputKind::SourceCode) {
-            is_too_large.then(|| SIZE.exceeded())
+            let is_unparsed = || text.len() <= SIZE.max && self.unit().is_none();
+            let unparsed =
+                || Gap::new("source-code", "source code", "the parser cannot recover from a syntax error");
+            is_too_large.then(|| SIZE.exceeded()).or_else(|| is_unparsed().then(unparsed))
         } else {
             Some(Gap::newer_preset("source files"))
         }

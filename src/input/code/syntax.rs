@@ -10,7 +10,7 @@ use tree_sitter::{Parser, Tree};
 use super::{
     inventory,
     ir::{Anonymous, Class, Dialect, Expr, Import, Kind, Literal, Name, Unit, simple_name},
-    recovery::{isolate_errors, mask},
+    recovery::{isolate_errors, mask, parse_bounded},
 };
 use crate::base::source::{Source, Span};
 
@@ -51,7 +51,7 @@ pub(crate) struct Lowering<'a> {
 
 impl FrontEnd {
     pub(crate) fn parse(&self, source: &Source) -> Option<Tree> {
-        self.parser()?.parse(self.parsed_text(source), None)
+        parse_bounded(&mut self.parser()?, &self.parsed_text(source))
     }
 
     fn parser(&self) -> Option<Parser> {

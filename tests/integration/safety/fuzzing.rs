@@ -3,6 +3,7 @@
 use std::{fs, path::Path};
 
 use super::harness;
+use crate::project::Project;
 
 #[test]
 fn saved_inputs_pass_every_fuzz_target() {
@@ -15,4 +16,11 @@ fn saved_inputs_pass_every_fuzz_target() {
         harness::detect_release(&input);
         harness::parse_arguments(&input);
     }
+}
+
+#[test]
+fn a_file_on_which_the_parser_stalls_is_listed() {
+    let input = include_str!("../../harness/fuzz/regressions/kotlin-nul-at-line-start");
+    let report = Project::with(&[input.split_once('\n').unwrap()]).json("check");
+    assert_eq!(report["not_checked"][0]["because"], "the parser cannot recover from a syntax error");
 }
