@@ -36,7 +36,25 @@ pub(super) fn mask(text: &[u8]) -> Cow<'_, [u8]> {
             masked.to_mut()[open..=close].fill(b' ');
         }
     }
+    mask_unfinished_annotations(text, &mut masked);
     masked
+}
+
+/// Hides the `@` of each annotation that runs to the end of the text. The grammar's scanner would search forever for
+/// the space that follows it, outside parentheses.
+fn mask_unfinished_annotations(text: &[u8], masked: &mut Cow<'_, [u8]>) {
+    // Whether that search reaches the end from here, outside and inside parentheses.
+    let (mut outside, mut inside) = (true, true);
+    for (at, byte) in text.iter().enumerate().rev().take_while(|(_, byte)| **byte != b'\n') {
+        match byte {
+            b'(' => outside = inside,
+            b')' => inside = outside,
+            b'@' if outside && !text[..at].last().copied().is_some_and(is_word_byte) => {
+                masked.to_mut()[at] = b' ';
+            }
+            _ => outside &= !byte.is_ascii_whitespace(),
+        }
+    }
 }
 
 /// The `<` of the type arguments that a text ends in. The grammar takes `f(g<A, B>(c))` for two comparisons.

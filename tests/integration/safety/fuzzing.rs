@@ -24,3 +24,13 @@ fn a_file_on_which_the_parser_stalls_is_listed() {
     let report = Project::with(&[input.split_once('\n').unwrap()]).json("check");
     assert_eq!(report["not_checked"][0]["because"], "the parser cannot recover from a syntax error");
 }
+
+#[test]
+fn a_kotlin_file_may_end_in_an_unfinished_annotation() {
+    let code =
+        "import org.apache.kafka.clients.producer.KafkaProducer\nval a = KafkaProducer<A, B>(settings())\n";
+    for end in ["@Bean", "@Bean(name = 1", "@A @B(1, 2)", "class A\n@Inject"] {
+        let report = Project::with(&[("A.kt", &format!("{code}{end}"))]).json("check");
+        assert_eq!(report["not_checked"][0]["path"], "A.kt", "{end}");
+    }
+}
