@@ -167,3 +167,21 @@ fn pins_that_break_a_requirement_get_a_warning() {
     project.write("ackward.toml", "[[require]]\nguarantees = ['idempotent']\n");
     assert!(project.run_line(command).err.contains("requires `idempotent`"));
 }
+
+#[test]
+fn a_new_timeout_reaches_no_other_profile_or_setting() {
+    let command =
+        "txn-window . --commit-interval 30s --commit-latency 5s --restart 30s --visibility 3m --fix";
+    let key = "spring.kafka.producer.properties.transaction.timeout.ms";
+    let base = format!("spring.kafka.producer.transaction-id-prefix=t\n{key}=600000\n");
+    let project = Project::with(&[
+        ("application.properties", &base),
+        ("application-dev.properties", "spring.kafka.producer.retries=5\n"),
+    ]);
+    project.run_line(&format!("{command} --profile dev")).completed();
+    assert_eq!(project.read("application.properties"), base);
+
+    let referring = format!("{base}spring.kafka.producer.properties.request.timeout.ms=${{{key}}}\n");
+    let run = assert_unchanged(&[("application.properties", &referring)], command);
+    assert!(run.err.contains("another setting refers to its value"), "{}", run.err);
+}

@@ -22,6 +22,7 @@ use crate::{
     engine::lint::{Check, Lookup, Scope, Unheard, files},
     input::{
         client::{ExactlyOnceSink, FileSpan},
+        config_source::profiles_at,
         document::{Change, Document, Entry, NewEntry},
         reader,
     },
@@ -61,6 +62,7 @@ pub(crate) fn write_timeouts(
             lookup: &lookup,
             owner,
             owners: &owners,
+            is_for_profile: !profiles.is_empty() && owner.document.profile(None).is_some(),
             release: query.request.client,
             timeout: *timeout,
         };
@@ -84,6 +86,8 @@ struct Writer<'a> {
     owner: &'a Participant,
     /// The clients that get a timeout of their own in this run.
     owners: &'a [(&'a Participant, Millis)],
+    /// Whether the user chose a profile, so that the clients of the others are not in view.
+    is_for_profile: bool,
     release: Version,
     timeout: Millis,
 }
@@ -107,7 +111,12 @@ impl Writer<'_> {
         let mut reason =
             "no edit is known to take effect and to change nothing else; set it yourself".to_owned();
         for (source, change) in self.possible_edits(owner) {
+            let end = change.span.start + change.text.len();
             let Some(changed) = apply(&source, change) else { continue };
+            if self.is_for_profile && profiles_at(&changed, end).is_empty() {
+                reason = "the edit would also change the other profiles".into();
+                continue;
+            }
             let after = self.load(edits, Some(&changed))?;
             let timeout_after = |one| self.timeout_of(after.iter().find(|other| is_same_client(one, other))?);
             let is_shortened = |one| {
@@ -115,7 +124,12 @@ impl Writer<'_> {
                 timeout_after(one) < self.timeout_of(one)
                     && advised.is_none_or(|(_, advised)| timeout_after(one) < Some(advised.get()))
             };
-            if !after.iter().any(|one| is_same_client(one, owner) && self.is_in_force(one)) {
+            let Some(edited) = after.iter().find(|one| is_same_client(one, owner) && self.is_in_force(one))
+            else {
+                continue;
+            };
+            if self.changes_another_setting(owner, edited) {
+                reason = "another setting refers to its value and would change too".into();
                 continue;
             }
             if before
@@ -182,6 +196,16 @@ impl Writer<'_> {
         client.resolve(self.release, |_, client| {
             client.effective.value(key::TRANSACTION_TIMEOUT_MS)?.as_number()
         })?
+    }
+
+    /// Whether a setting besides the timeout differs after an edit, as one with a placeholder for it does.
+    fn changes_another_setting(&self, before: &Participant, after: &Participant) -> bool {
+        let timeout = before.timeout_entry(self.release).map(|entry| entry.key);
+        let mut others = before.document.entries().map(|entry| entry.key).filter(|key| Some(*key) != timeout);
+        others.any(|key| {
+            let [old, new] = [before, after].map(|client| client.document.last(key).map(|entry| entry.value));
+            old != new
+        })
     }
 
     /// Whether a client certainly runs with the new timeout.

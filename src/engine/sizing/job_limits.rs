@@ -4,8 +4,14 @@ use super::participant::Participant;
 use crate::{
     input::client::{ExactlyOnceSink, JobLimits, Period},
     txn_window::{
-        advice::Solution, driver::Driver, inputs::InputName, judge::Judgement, millis::Millis, note::Note,
-        request::Request, sources::Origin,
+        advice::Solution,
+        driver::Driver,
+        inputs::{DEFAULT_BROKER_MAX, InputName},
+        judge::Judgement,
+        millis::Millis,
+        note::Note,
+        request::Request,
+        sources::Origin,
     },
 };
 
@@ -62,6 +68,18 @@ pub(super) fn cost_of_lowering(solution: &Solution) -> Option<Note> {
     );
     let help = "raise the ceiling if you can; --fix lowers a Flink timeout only with --unsafe-fixes";
     Some(Note { help: Some(help.into()), ..Note::warning(message) })
+}
+
+/// A warning if only a generous broker, which may be a developer's, limits how far the timeout is raised.
+pub(super) fn cost_of_raising(solution: &Solution) -> Option<Note> {
+    let (answer, new) = (solution.answer(), solution.advice.timeout()?);
+    let is_beyond_default = new > DEFAULT_BROKER_MAX && solution.present_timeout()? <= DEFAULT_BROKER_MAX;
+    (is_beyond_default && answer.abort_loses_records() && answer.inputs.visibility.is_none()).then(|| {
+        Note::warning(format!(
+            "a broker with the default maximum of {DEFAULT_BROKER_MAX} rejects {new}, and consumers can stall that long; \
+             give --visibility, and --broker-max if production has other brokers"
+        ))
+    })
 }
 
 /// A warning if the job's release is unknown, and the advice does not cover the default back-off of every release.

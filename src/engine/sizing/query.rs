@@ -84,6 +84,7 @@ impl Query {
         }
         let notes = [
             job_limits::cost_of_lowering(&solution).filter(|_| self.needs_unsafe_fix(&solution)),
+            job_limits::cost_of_raising(&solution),
             job_limits::uncovered_backoff(&solution, self.owner()),
             self.eviction(solution.answer()),
         ];

@@ -139,3 +139,12 @@ fn a_pyflink_sink_is_listed_as_unread() {
     project.write("ackward.toml", "preset = \"2026.3\"\n");
     assert_eq!(project.run_line("check --fail-on-unchecked").status, 0);
 }
+
+#[test]
+fn raising_to_a_generous_broker_maximum_states_its_cost() {
+    let project = job("", 60_000);
+    project.write("server.properties", "node.id=1\nlog.dirs=/data\ntransaction.max.timeout.ms=86400000\n");
+    let warning = "a broker with the default maximum of 900 s rejects";
+    assert!(text(&project, &format!(". {INPUTS}")).contains(warning));
+    assert!(!text(&project, &format!(". {INPUTS} --visibility 10m")).contains(warning));
+}
