@@ -407,7 +407,8 @@ fn is_artifact(group: &str, artifact: &str) -> bool {
         && group.starts_with(|first: char| first.is_ascii_alphabetic())
         && group.chars().all(|c| c.is_ascii_alphanumeric() || ".-_".contains(c))
         && artifact.starts_with(|first: char| first.is_ascii_alphabetic())
-        && !artifact.split('_').next().is_some_and(|name| name.contains([' ', '.']))
+        && (!artifact.split('_').next().is_some_and(|name| name.contains([' ', '.']))
+            || Library::of(group, artifact).is_some())
 }
 
 /// Whether a string is a version rather than a variable name.

@@ -16,7 +16,7 @@ pub struct Library {
     pub property: Option<&'static str>,
 }
 
-const LIBRARIES: [Library; 12] = [
+const LIBRARIES: [Library; 14] = [
     Library {
         name: "spring-boot",
         artifacts: &[
@@ -66,6 +66,8 @@ const LIBRARIES: [Library; 12] = [
         "flink-connector-kafka",
         &["org.apache.flink:flink-connector-kafka", "org.apache.flink:flink-sql-connector-kafka"],
     ),
+    library("flink-connector-kafka-0.10", &["org.apache.flink:flink-connector-kafka-0.10"]),
+    library("flink-connector-kafka-0.11", &["org.apache.flink:flink-connector-kafka-0.11"]),
     library(
         "spark-sql-kafka",
         &["org.apache.spark:spark-sql-kafka-0-10", "org.apache.spark:spark-streaming-kafka-0-10"],

@@ -22,6 +22,8 @@ def libraries = [
     ['pekko-connectors-kafka', 'org.apache.pekko:pekko-connectors-kafka_2.13', '1.0.0'],
     ['flink-connector-kafka', 'org.apache.flink:flink-connector-kafka_2.12', '1.7.0', '1.15.0'],
     ['flink-connector-kafka', 'org.apache.flink:flink-connector-kafka', '1.15.0'],
+    ['flink-connector-kafka-0.10', 'org.apache.flink:flink-connector-kafka-0.10_2.11', '1.2.0'],
+    ['flink-connector-kafka-0.11', 'org.apache.flink:flink-connector-kafka-0.11_2.11', '1.4.0'],
     ['spark-sql-kafka', 'org.apache.spark:spark-sql-kafka-0-10_2.12', '2.4.0', '4.0.0'],
     ['spark-sql-kafka', 'org.apache.spark:spark-sql-kafka-0-10_2.13', '4.0.0'],
 ]
