@@ -118,10 +118,9 @@ fn producer_guarantees(config: &mut Resolution<'_>) -> Guarantees {
         (idempotent, has_id) => idempotent.and(has_id),
     };
     let guarantees = go::producer_guarantees(config, ACKS, idempotent, never_retries, None);
-    // Up to 1.61.0, a record gets its sequence number before it is batched, and a retry can fall behind later
-    // records. 1.62.0 has the last fix to the order of retries.
+    // From 1.48.0, a partition has one batch in flight, so a retry cannot fall behind later records.
     let may_reorder = config.text(CONSTRUCTOR) == Some("NewAsyncProducer")
-        && !config.version_at_least(&[1, 62])
+        && !config.version_at_least(&[1, 48])
         && never_retries != Some(true);
     Guarantees { transactional, ordered: guarantees.ordered.filter(|_| !may_reorder), ..guarantees }
 }

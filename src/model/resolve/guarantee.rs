@@ -212,7 +212,7 @@ fn library_limitation(guarantee: DeliveryGuarantee, client: &Effective<'_>) -> O
         }
         (Family::KafkaGo, Ordered) => "before 0.4.20, kafka-go writes a partition's batches concurrently",
         (Family::Sarama, Ordered) if known.idempotent? => {
-            "before 1.62.0, Sarama's asynchronous producer may reorder retries even with idempotence"
+            "before 1.48.0, Sarama's asynchronous producer may reorder retries even with idempotence"
         }
         (Family::Sarama, Ordered) => "without Producer.Idempotent, Sarama may reorder retries",
         (Family::FranzGo, Ordered) => "whether RecordRetries below 2 allows a retry depends on the release",

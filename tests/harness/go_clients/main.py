@@ -1,4 +1,4 @@
-"""Observes the real Sarama, kafka-go and franz-go: main.py sample|all|record|broker [SEED | ADDRESS]."""
+"""Observes the real Sarama, kafka-go and franz-go: main.py sample|all|record|broker|order [SEED | ADDRESS]."""
 
 import csv
 import json
@@ -26,6 +26,8 @@ MODULES = {
 TAGS = {library: library.replace("-", "") for library in MODULES}
 LISTED = (TABLES / "releases.txt").read_text().split()
 RELEASES = {library: [name for name in LISTED if name.startswith(library)] for library in MODULES}
+# The releases whose order is measured. 1.48.0, 1.61.1 and 1.62.0 changed how Sarama retries.
+ORDER_RELEASES = [f"sarama-{number}" for number in ["1.47.0", "1.48.0", "1.60.1", "1.61.0", "1.61.1", "1.62.0"]]
 Row = dict[str, Any]
 
 
@@ -125,7 +127,16 @@ def dump(rows: list[Row]) -> str:
     return "".join(json.dumps(row, separators=(",", ":"), ensure_ascii=False) + "\n" for row in rows)
 
 
+def observe_order(release: str, address: str) -> Row:
+    counts = subprocess.check_output([build(f"order-{release}", [release], "order"), "order", address], text=True, timeout=600)
+    print(release, counts, end="", flush=True)
+    return {"release": release, **json.loads(counts)}
+
+
 def main(mode: str, argument: str) -> None:
+    if mode == "order":
+        (ROOT / "fixtures/families/sarama-order.jsonl").write_text(dump([observe_order(release, argument) for release in ORDER_RELEASES]))
+        return
     newest = [releases[-1] for releases in RELEASES.values()]
     driver = build("newest", newest) if mode == "sample" else build("live", newest, "live")
     if mode == "broker":

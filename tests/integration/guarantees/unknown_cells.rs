@@ -90,9 +90,9 @@ fn pydantic_argument_replaces_the_default() {
 }
 
 #[test]
-fn asynchronous_sarama_producer_keeps_order_from_1_62() {
+fn asynchronous_sarama_producer_keeps_order_from_1_48() {
     for (kind, release, expected) in
-        [("Async", "1.60.1", "unknown"), ("Async", "1.62.0", "yes"), ("Sync", "1.43.3", "yes")]
+        [("Async", "1.43.3", "unknown"), ("Async", "1.50.2", "yes"), ("Sync", "1.43.3", "yes")]
     {
         let code = format!(
             "func F() {{\n{IDEMPOTENT}c.Producer.Return.Successes = true\nsarama.New{kind}Producer(b, c) }}"
@@ -100,6 +100,24 @@ fn asynchronous_sarama_producer_keeps_order_from_1_62() {
         let flags = format!("--client sarama-{release}");
         assert_eq!(guarantee_cells(&go("IBM/sarama", &code), &flags, &["ordered"]), expected);
     }
+}
+
+#[test]
+fn order_of_sarama_agrees_with_the_recorded_runs() {
+    let project = go("IBM/sarama", &format!("func F() {{\n{IDEMPOTENT}sarama.NewAsyncProducer(b, c) }}"));
+    let mut unproved = Vec::new();
+    for line in include_str!("../../../fixtures/families/sarama-order.jsonl").lines() {
+        let runs: serde_json::Value = serde_json::from_str(line).unwrap();
+        let release = runs["release"].as_str().unwrap().replace('-', " v");
+        project.write("go.mod", &format!("module a\nrequire github.com/IBM/{release}\n"));
+        if runs["reordered"] != 0 {
+            assert_eq!(cell(&project, "ordered"), "unknown", "{line}");
+        } else if cell(&project, "ordered") != "yes" {
+            unproved.push(release);
+        }
+    }
+    // This release is checked as 1.43.3, the nearest known one.
+    assert_eq!(unproved, ["sarama v1.48.0"]);
 }
 
 #[test]
