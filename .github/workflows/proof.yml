@@ -50,6 +50,8 @@ jobs:
           persist-credentials: false
       - name: Every scenario, recorded anew
         run: JAVA_HOME=$JAVA_HOME_17_X64 PATH=$JAVA_HOME_17_X64/bin:$PATH tests/harness/brokers/run
+      - name: Compare Quarkus applications with their recordings
+        run: JAVA_HOME=$JAVA_HOME_17_X64 PATH=$JAVA_HOME_17_X64/bin:$PATH tests/harness/wiring/run quarkus
       - name: The library says what was recorded
         run: 'cargo test --test integration brokers::'
 

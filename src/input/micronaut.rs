@@ -62,7 +62,7 @@ impl AppFramework for Micronaut {
     }
 }
 
-/// A client that `@KafkaClient` or `@KafkaListener` declares on a class.
+/// A client that `@KafkaClient`, `@KafkaListener` or an injected `ConfiguredStreamBuilder` declares.
 #[cfg_attr(not(feature = "tree-sitter"), allow(dead_code, reason = "only source code has annotations"))]
 pub(crate) struct AnnotatedClient {
     pub(crate) role: ClientKind,
@@ -98,8 +98,9 @@ pub(crate) fn bind(environment: &Environment, annotated: &[AnnotatedClient]) -> 
         }
     }
     let binder = MicronautBinder { environment, shared, maps };
-    let selected: Vec<_> =
-        annotated.iter().map(|client| (client, binder.select_named_config(client))).collect();
+    let has_streams_map = binder.maps.keys().any(|(role, _)| *role == ClientKind::Streams);
+    let declared = annotated.iter().filter(|client| client.role != ClientKind::Streams || !has_streams_map);
+    let selected: Vec<_> = declared.map(|client| (client, binder.select_named_config(client))).collect();
     let mut clients: Vec<_> =
         selected.iter().filter_map(|(client, map)| binder.build_annotated_client(client, *map)).collect();
     for &(role, name) in binder.maps.keys() {
@@ -118,12 +119,18 @@ pub(crate) fn bind(environment: &Environment, annotated: &[AnnotatedClient]) -> 
         let rest =
             binder.build_client(ClientKind::Clients, None).filter(|all| all.settings.iter().any(is_unused));
         clients.extend(rest.and_then(|all| match annotated.first().map(|client| client.role) {
-            None => Some(all),
+            // Without any of Kafka's keys, the prefix belongs to the application.
+            None => Some(ClientDraft { is_unused: !all.settings.iter().any(is_kafka_property), ..all }),
             Some(ClientKind::Producer) => binder.build_client(ClientKind::Consumer, None),
             Some(_) => binder.build_client(ClientKind::Producer, None),
         }));
     }
     BoundClients { clients, problems: null_value_problems(environment) }
+}
+
+fn is_kafka_property(setting: &LayerSetting) -> bool {
+    setting.location().is_some()
+        && (KeyId::named(&setting.key.replace('-', ".")).is_some() || setting.key.contains("registry"))
 }
 
 /// The result of matching an annotated client to a named configuration, such as `kafka.producers.orders`.
@@ -200,8 +207,11 @@ impl<'a> MicronautBinder<'a> {
         draft.settings.extend(client.overrides.iter().map(resolved));
         draft.depends_on.push(client.file.clone());
         let is_open = client.is_open || selection == MapSelection::Unknown;
-        draft.overridden_by =
-            is_open.then_some("an annotation adds settings that are only known at run time");
+        draft.overridden_by = is_open.then_some(if client.role == ClientKind::Streams {
+            "code changes the Streams configuration"
+        } else {
+            "an annotation adds settings that are only known at run time"
+        });
         if is_open || !client.defaults.is_empty() || !client.overrides.is_empty() {
             draft.name = Some(format!("class {}", client.class));
         }

@@ -73,8 +73,7 @@ pub(crate) fn write_findings(
         };
         lines.push(format_deciding_setting(&exposure, &verdict));
     }
-    let unread =
-        |client: &ListedClient| Some(format!("{}: {}", client_location(client), client.unread.as_ref()?));
+    let unread = |client: &ListedClient| Some(format!("{}: {}", client.location(), client.unread.as_ref()?));
     unknown.extend(clients.iter().filter_map(unread));
 
     if !report.findings.is_empty() {
@@ -113,23 +112,18 @@ fn format_deciding_setting(Exposure { client, listed, .. }: &Exposure<'_>, verdi
     let place = listed
         .location
         .as_ref()
-        .map_or_else(|| client_location(client), |(path, _, line)| format!("{path}:{line}"));
+        .map_or_else(|| client.location(), |(path, _, line)| format!("{path}:{line}"));
     let is_elsewhere = listed.location.as_ref().is_some_and(|(path, ..)| *path != client.path);
     let assumed = if client.is_release_assumed { "assuming " } else { "" };
     let details: Vec<String> = [
-        client.name.clone(),
-        is_elsewhere.then(|| format!("used by {}", client_location(client))),
-        (!client.profile.is_empty()).then(|| format!("profile {}", client.profile)),
+        client.title(),
+        is_elsewhere.then(|| format!("used by {}", client.location())),
         Some(format!("{assumed}{}", client.releases.format_with_library())),
     ]
     .into_iter()
     .flatten()
     .collect();
     format!("{place}: {verdict}{} [{}]", listed.answer.because, details.join(", "))
-}
-
-fn client_location(client: &ListedClient) -> String {
-    client.line.map_or_else(|| client.path.clone(), |line| format!("{}:{line}", client.path))
 }
 
 /// Removes duplicates and keeps at most `max_lines` lines, followed by a count of the rest.

@@ -8,7 +8,10 @@ use crate::{
         source::Span,
         version::{Version, VersionSet},
     },
-    input::{client::EvidenceLevel, document::Document},
+    input::{
+        client::{ConstructionCall, EvidenceLevel, LayeredClient},
+        document::{ClientIdentity, Document},
+    },
     kafka::{Role, Value, key},
     model::effective::Setting,
     model::resolve::{ClientConfig, DeliveryGuarantee, GuaranteeStatus, ResolvedClient},
@@ -18,10 +21,9 @@ use crate::{
 /// could not be analysed.
 #[derive(Clone, Debug)]
 pub(crate) struct ListedClient {
-    /// The name of the client's service. This and the next two fields are set when a whole run is listed.
-    pub(crate) service: String,
-    /// The service, role and name of the client. It is the same in all of the client's environments.
-    pub(crate) id: String,
+    pub(crate) identity: Arc<ClientIdentity>,
+    /// The client's name within Streams, Connect or MirrorMaker 2.
+    pub(crate) inner: Option<String>,
     /// The Compose service or the profiles in which the client has these settings.
     pub(crate) environments: Vec<String>,
     /// Whether this is a module's client as it runs in a container.
@@ -34,13 +36,17 @@ pub(crate) struct ListedClient {
     pub(crate) span: Option<Span>,
     pub(crate) line: Option<usize>,
     pub(crate) name: Option<String>,
+    /// The call that creates the client, if it is built in code.
+    pub(crate) call: Option<ConstructionCall>,
     /// The comma-separated profiles that the client is specific to. Empty if it exists without a profile.
     pub(crate) profile: String,
     /// All profiles of the application under which the client has these settings.
     pub(crate) profiles: Vec<String>,
     pub(crate) application: Option<String>,
-    /// The client's role, or `None` if it is unknown.
+    /// The client's role, or `None` if it could not be analysed.
     pub(crate) role: Option<Role>,
+    /// The role of a client that could not be analysed, if it is clear.
+    pub(crate) unread_role: Option<Role>,
     /// The releases that the client was resolved for. Empty if it could not be analysed.
     pub(crate) releases: VersionSet,
     /// The source of the client's release: a line in a file, or a flag.
@@ -82,9 +88,9 @@ impl ListedClient {
     fn new(document: &Document, span: Option<Span>, evidence: EvidenceLevel) -> Self {
         let profiles = document.client().map(|client| client.profiles.active.clone());
         Self {
-            service: String::new(),
-            id: String::new(),
-            environments: Vec::new(),
+            identity: Arc::clone(document.identity()),
+            inner: None,
+            environments: document.identity().environments.clone(),
             is_deployment: document.client().is_some_and(|client| client.deployed_module.is_some()),
             path: document.source().name().into(),
             part: 0,
@@ -94,9 +100,11 @@ impl ListedClient {
             span,
             line: span.map(|span| document.source().line_at(span.start)),
             name: document.client().and_then(|client| client.name.clone()),
+            call: document.client().and_then(|client| client.call.clone()),
             profile: document.profile(None).unwrap_or_default().into(),
             profiles: profiles.unwrap_or_default(),
             role: None,
+            unread_role: None,
             releases: VersionSet::NONE,
             evidence,
             group: None,
@@ -104,6 +112,22 @@ impl ListedClient {
             duplicates_on_retry: None,
             unread: None,
         }
+    }
+
+    /// Returns the client's id, which is the same in all of its environments.
+    pub(crate) fn id(&self) -> String {
+        self.identity.id(self.role.or(self.unread_role), self.inner.clone())
+    }
+
+    /// Formats the client's location as `path:line`.
+    pub(crate) fn location(&self) -> String {
+        self.line.map_or_else(|| self.path.clone(), |line| format!("{}:{line}", self.path))
+    }
+
+    /// Names the client's service, the client and its profile, as far as it has them.
+    pub(crate) fn title(&self) -> Option<String> {
+        let profile = (!self.profile.is_empty()).then(|| format!("profile {}", self.profile));
+        self.identity.qualify(self.name.iter().cloned().chain(profile).reduce(join_names))
     }
 
     pub(crate) fn has_guarantee(&self, guarantee: DeliveryGuarantee) -> Option<bool> {
@@ -173,7 +197,9 @@ impl<'a> ResolvablePart<'a> {
 
     /// Calls `visit` for each client that the service creates, on each release, the newest release first.
     pub(super) fn for_each_client(&self, mut visit: impl FnMut(&ClientConfig<'a>, &ResolvedClient<'_>)) {
-        if self.input.document.client().is_some_and(|client| client.is_unused) {
+        let is_hypothetical =
+            |client: &LayeredClient| client.call.as_ref().is_some_and(|call| call.is_hypothetical);
+        if self.input.document.client().is_some_and(|client| client.is_unused || is_hypothetical(client)) {
             return;
         }
         let releases: Vec<Version> = self.input.java_client_releases(self.input.releases).iter().collect();
@@ -212,11 +238,8 @@ impl<'a> ResolvablePart<'a> {
         self.for_each_client(|_, client| {
             let role = client.effective.role;
             let mut new = ListedClient::new(document, self.client_span(role), evidence);
-            new.name = new
-                .name
-                .into_iter()
-                .chain(client.inner.map(|inner| inner.qualified_name()))
-                .reduce(join_names);
+            new.inner = client.inner.map(|inner| inner.qualified_name());
+            new.name = new.name.into_iter().chain(new.inner.clone()).reduce(join_names);
             if let Some(known) =
                 listed.iter_mut().find(|known| (known.role, &known.name) == (Some(role), &new.name))
             {

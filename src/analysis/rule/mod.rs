@@ -16,6 +16,7 @@ mod clients;
 mod collector;
 mod comment_check;
 mod completeness;
+mod constructions;
 pub(crate) mod definition;
 mod display;
 mod edition;
@@ -54,6 +55,9 @@ pub(crate) use clients::{ListedClient, list_clients};
 #[cfg(feature = "system")]
 pub(crate) use clients::{ListedGuarantee, editable_parts};
 pub use comment_check::{CommentCheck, suggest_rule};
+pub(crate) use constructions::merge_branches;
+#[cfg(feature = "system")]
+pub(crate) use constructions::merge_callers;
 pub use definition::{Rule, RuleSet, rule, rules};
 pub(crate) use edition::Edition;
 pub use facts::{BrokerFacts, Fact};

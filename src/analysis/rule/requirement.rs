@@ -150,9 +150,11 @@ impl Requirement {
         let is_active = |name: &String| {
             declared.contains(&name.as_str())
                 || profiles.is_some_and(|profiles| profiles.active.contains(name))
+                || profiles.is_some_and(|profiles| profiles.with_client.contains(name))
                 || declared.is_empty() && profiles.is_none_or(|profiles| !profiles.known.contains(name))
         };
-        self.profiles.is_empty() || self.profiles.iter().any(is_active)
+        let may_exist = |name: &&String| profiles.is_none_or(|all| !all.without_client.contains(name));
+        self.profiles.is_empty() || self.profiles.iter().filter(may_exist).any(is_active)
     }
 
     /// Whether a client may also run under profiles that the requirement does not name.
@@ -236,7 +238,7 @@ pub(crate) fn engine_finding(rule: FileRule, file: FileId, span: Option<Span>, d
 pub(crate) fn check_requirements(
     target: &CheckTarget<'_>,
     options: &Options,
-    requirements: &[Arc<Requirement>],
+    by_part: &[Vec<Arc<Requirement>>],
 ) -> Vec<Violation> {
     let mut violations = Vec::new();
     for part in ResolvablePart::all(target, options) {
@@ -244,7 +246,9 @@ pub(crate) fn check_requirements(
             continue;
         }
         let mut findings = Vec::new();
-        for requirement in requirements.iter().filter(|requirement| requirement.covers(part.input.document)) {
+        for requirement in
+            by_part[part.index].iter().filter(|requirement| requirement.covers(part.input.document))
+        {
             check_part(&part, requirement, &mut findings);
         }
         let concluded =

@@ -110,7 +110,7 @@ fn solve_discovered_clients(
     let Survey { mut clients, undecided, is_complete } = survey;
     if !undecided.is_empty() {
         let shown = if args.verbose { undecided.len() } else { 3 };
-        let mut places: Vec<String> = undecided.iter().take(shown).map(overview::location).collect();
+        let mut places: Vec<String> = undecided.iter().take(shown).map(ListedClient::location).collect();
         places.extend((undecided.len() > shown).then(|| "more (-v lists all)".into()));
         let count = pluralize(undecided.len(), "client");
         terminal.note(&format!(

@@ -75,7 +75,7 @@ pub(super) fn print_overviews(
 ) -> Result<(), CliError> {
     print(args, terminal, |style, out| match args.format {
         WindowFormat::Json => {
-            json::write_overviews(overviews, undecided.iter().map(overview::location).collect(), out)
+            json::write_overviews(overviews, undecided.iter().map(ListedClient::location).collect(), out)
         }
         WindowFormat::Markdown => overview::write_markdown(overviews, out),
         WindowFormat::Text | WindowFormat::Svg => overview::write_text(overviews, args.verbose, style, out),

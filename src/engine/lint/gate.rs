@@ -9,6 +9,7 @@ use super::{
     lookup::Lookup,
     parallel, services,
     skipped::file_gaps,
+    unread::{gaps_hiding_clients, gaps_outside_tests},
 };
 use crate::{
     analysis::{
@@ -16,7 +17,7 @@ use crate::{
         rule::{
             ListedClient, Requirement, Violation, check_requirements,
             definition::{Argument, FileRule},
-            engine_finding, list_clients,
+            engine_finding, list_clients, merge_branches,
             message::Details,
         },
     },
@@ -26,15 +27,8 @@ use crate::{
         source::{escaped, normalize_path},
         version::VersionSet,
     },
-    input::{
-        client::EvidenceLevel,
-        document::{Document, Gap},
-    },
+    input::{application::MAIN_RESOURCES, client::EvidenceLevel, document::Document},
 };
-
-/// The kinds of unchecked input that cannot conceal a client, because the client is either listed with an
-/// unknown value or never created.
-const NON_HIDING_GAP_KINDS: [&str; 3] = ["unknown-value", "not-loaded", "expected-failure"];
 
 /// Checks a file against its requirements. With `--fail-on-unchecked`, also reports each unchecked part as a
 /// violation.
@@ -51,7 +45,17 @@ pub(super) fn check_requirements_and_gaps(
     let mut requirements = project.requirements(Path::new(&file.task.input.shown));
     requirements.extend(lookup.gate.required.iter().map(Arc::clone));
     let fails_on_gaps = lookup.gate.fails_on_unchecked || project.fails_on_unchecked();
-    if requirements.is_empty() && !fails_on_gaps || is_test(file, context) {
+    // A module's requirements also apply to its clients in a container, which are listed under the manifest.
+    let for_part = |part: &Document| {
+        let module = part.client().and_then(|client| client.deployed_module.as_ref());
+        let inherited = module
+            .and_then(|module| Some(lookup.project(module).ok()?.requirements(&module.join(MAIN_RESOURCES))));
+        let is_new = |one: &Arc<Requirement>| requirements.iter().all(|own| own.origin != one.origin);
+        requirements.iter().cloned().chain(inherited.into_iter().flatten().filter(is_new)).collect()
+    };
+    let by_part: Vec<Vec<_>> = file.parts().iter().map(for_part).collect();
+    let has_requirements = by_part.iter().any(|all| !all.is_empty());
+    if !has_requirements && !fails_on_gaps || is_test(file, context) {
         return Vec::new();
     }
     let mut findings: Vec<Finding> = Vec::new();
@@ -71,39 +75,15 @@ pub(super) fn check_requirements_and_gaps(
         client: 0,
     };
     let mut violations: Vec<Violation> = findings.into_iter().map(observed).collect();
-    if file.is_checked() && !requirements.is_empty() {
+    if file.is_checked() && has_requirements {
         let target = context.target(&file.task, &file.rule_input(index), file.task.applied.clients);
-        violations.extend(check_requirements(&target, &context.options(&file.task), &requirements));
+        violations.extend(check_requirements(&target, &context.options(&file.task), &by_part));
     }
     violations
 }
 
 fn is_test(file: &LoadedFile, context: &Context) -> bool {
     context.target(&file.task, &file.rule_input(0), VersionSet::NONE).is_test
-}
-
-fn gaps_outside_tests(file: &LoadedFile) -> Vec<Gap> {
-    let clients = || file.document.parts().iter().filter_map(Document::client);
-    let mut gaps = file_gaps(file);
-    gaps.retain(|gap| {
-        gap.kind != Gap::LIMIT
-            && gap.kind != "expected-failure"
-            && !clients().any(|client| client.is_test && client.site == gap.span)
-    });
-    gaps
-}
-
-/// Returns the unchecked parts of a file that may contain an entire client, rather than just settings of a
-/// known one.
-fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
-    let open = || file.document.parts().iter().filter_map(Document::client).filter(|client| client.is_open());
-    let belongs_to_listed_client = |gap: &Gap| {
-        let is_in_code = crate::input::reader::is_source_code(file.document.source().file_name());
-        file.is_checked() && open().any(|client| !is_in_code || client.site == gap.span)
-    };
-    let mut gaps = gaps_outside_tests(file);
-    gaps.retain(|gap| !NON_HIDING_GAP_KINDS.contains(&gap.kind) && !belongs_to_listed_client(gap));
-    gaps
 }
 
 /// Returns a warning for each requirement glob that matches no client file. Projects that are only partly
@@ -165,10 +145,11 @@ pub(super) fn list_all_clients(inventory: &Inventory, context: &Context) -> Vec<
     let files = inventory.files.iter().filter(|file| file.interest != Interest::Excluded);
     let mut files: Vec<&LoadedFile> = files.filter(|file| file.affected.contains(&true)).collect();
     files.sort_by_key(|file| &file.task.input.shown);
-    services::identify(
-        parallel::map(files, |file| (file, list_file_clients(file, context))),
-        &inventory.cache,
-    )
+    services::identify(inventory);
+    parallel::map(files, |file| merge_branches(list_file_clients(file, context)))
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 pub(super) fn list_file_clients(file: &LoadedFile, context: &Context) -> Vec<ListedClient> {
@@ -184,10 +165,11 @@ pub(super) fn list_file_clients(file: &LoadedFile, context: &Context) -> Vec<Lis
         clients.retain(|client| file.affected[client.part]);
     }
     let evidence = if target.is_test { EvidenceLevel::Test } else { EvidenceLevel::Observed };
-    let unread = |gap: Gap| {
-        let role = gap.role.map(|role| format!(" ({})", role.name())).unwrap_or_default();
-        ListedClient::unresolved(&file.document, gap.span, gap.reason + &role, evidence)
-    };
-    clients.extend(gaps_hiding_clients(file).into_iter().map(unread));
+    clients.extend(file.unread_clients.get().into_iter().flatten().map(|(gap, identity)| ListedClient {
+        identity: Arc::clone(identity),
+        environments: identity.environments.clone(),
+        unread_role: gap.role,
+        ..ListedClient::unresolved(&file.document, gap.span, gap.reason.clone(), evidence)
+    }));
     clients
 }

@@ -1,6 +1,9 @@
 //! Compares the guarantees of clients with those at the base revision, and reports the lost ones.
 
-use std::{collections::HashMap, path::Path, sync::Arc};
+use std::{
+    collections::{HashMap, HashSet},
+    sync::Arc,
+};
 
 use super::{run::Run, task::Task};
 use crate::{
@@ -19,6 +22,7 @@ use crate::{
     base::text::join_and,
     input::client::EvidenceLevel,
     kafka::Role,
+    model::resolve::{PairedBy, PairingKey, pair_clients},
 };
 
 /// A client whose guarantees differ from those at the base revision.
@@ -50,23 +54,46 @@ impl ChangedClient {
 /// Matches clients with their versions at the base revision, and returns those whose guarantees changed.
 /// `before` must use the current paths.
 pub(super) fn compare(before: &[ListedClient], now: &[ListedClient]) -> Vec<ChangedClient> {
-    let by_directory = |clients| -> Vec<(_, Vec<&ListedClient>)> {
-        let clients: &[ListedClient] = clients;
-        let deployed = clients.iter().filter(|client| client.evidence != EvidenceLevel::Test);
-        group_by_key(deployed.map(|client| (Path::new(&client.path).parent(), client)))
-    };
-    let before: HashMap<_, _> = by_directory(before).into_iter().collect();
-    let mut changed = Vec::new();
-    for (directory, now) in by_directory(now) {
-        let before = before.get(&directory).map_or(&[][..], Vec::as_slice);
-        for client in &now {
-            let pairs = predecessors(client, before, &now).into_iter();
-            let pairs = pairs.map(|before| ChangedClient { before: before.clone(), now: (*client).clone() });
-            changed.extend(pairs.filter(|pair| pair.changes().next().is_some()).take(1));
-        }
-        changed.extend(before.iter().filter_map(|client| change_to_defaults(client, &now)));
+    let sides = [before, now].map(|clients| -> Vec<&ListedClient> {
+        clients.iter().filter(|client| client.evidence != EvidenceLevel::Test).collect()
+    });
+    let keys = sides.each_ref().map(|side| side.iter().map(|client| pairing_key(client)).collect::<Vec<_>>());
+    let mut pairs = pair_clients([&keys[0], &keys[1]]);
+    pairs.retain(|(_, by)| *by != PairedBy::Surplus);
+    let paired: HashSet<usize> = pairs.iter().map(|([old, _], _)| *old).collect();
+    let [before, now] = sides;
+    let by_path: HashMap<_, _> =
+        group_by_key(now.iter().map(|client| (&client.path, *client))).into_iter().collect();
+    let vanished =
+        before.iter().enumerate().filter(|(index, _)| !paired.contains(index)).filter_map(|(_, old)| {
+            let in_file = by_path.get(&old.path)?;
+            let unread = in_file.iter().find(|other| other.role.is_none());
+            let unread = unread.map(|now| ChangedClient { before: (*old).clone(), now: (*now).clone() });
+            unread.or_else(|| change_to_defaults(old, in_file))
+        });
+    let pairs = pairs.iter().map(|([old, new], _)| (before[*old], now[*new]));
+    let changed = pairs.filter(|(before, now)| !have_same_guarantees(before, now));
+    let changed = changed.map(|(before, now)| ChangedClient { before: before.clone(), now: now.clone() });
+    changed.chain(vanished.filter(|client| client.changes().next().is_some())).collect()
+}
+
+fn pairing_key(client: &ListedClient) -> PairingKey<'_> {
+    let holds: Vec<_> = client.guarantees.iter().map(|listed| listed.answer.holds).collect();
+    // The environments of a conditional bean are the profiles that create it.
+    let is_conditional = !client.is_deployment && client.environments != ["default"];
+    let profiles = if is_conditional { &client.environments } else { &client.profiles };
+    PairingKey {
+        service: &client.identity.service,
+        location: &client.identity.location,
+        path: &client.path,
+        kind: client.role.map_or("", Role::name).into(),
+        name: client.identity.full_name(client.inner.clone()),
+        profiles: profiles.iter().map(String::as_str).collect(),
+        is_base: client.profile.is_empty()
+            && (*profiles == client.profiles || profiles.iter().any(|name| name == "default")),
+        container: client.environments.first().filter(|_| client.is_deployment).map(String::as_str),
+        behavior: format!("{holds:?}"),
     }
-    changed
 }
 
 /// Returns a change for an auto-configured client whose last property was removed. The framework may still
@@ -81,82 +108,6 @@ fn change_to_defaults(client: &ListedClient, now: &[&ListedClient]) -> Option<Ch
         Some("no property configures it any more, so it has the defaults if it is still used".into());
     let now = ListedClient { name: None, role: None, guarantees: Vec::new(), unread, ..(*sibling).clone() };
     Some(ChangedClient { before: client.clone(), now })
-}
-
-/// Finds the clients at the base revision that `client` replaces.
-fn predecessors<'a>(
-    client: &ListedClient,
-    before: &[&'a ListedClient],
-    now: &[&ListedClient],
-) -> Vec<&'a ListedClient> {
-    let in_file = |other: &ListedClient| other.path == client.path && other.profile == client.profile;
-    let previous = |test: &dyn Fn(&ListedClient) -> bool| -> Vec<&'a ListedClient> {
-        before.iter().copied().filter(|other| test(other)).collect()
-    };
-    let current = |test: &dyn Fn(&ListedClient) -> bool| -> Vec<&ListedClient> {
-        now.iter().copied().filter(|other| test(other)).collect()
-    };
-    if client.role.is_none() {
-        // The client can no longer be read.
-        return previous(&|other| {
-            let has_same_role = |one: &ListedClient| in_file(one) && one.role == other.role;
-            in_file(other) && current(&has_same_role).len() < previous(&has_same_role).len()
-        });
-    }
-    let has_same_identity = |other: &ListedClient| (other.role, &other.name) == (client.role, &client.name);
-    if !client.profiles.is_empty() {
-        // A directory can contain several applications, and an application several files.
-        let is_related = |other: &ListedClient| {
-            other.path == client.path
-                || client.application.is_some() && other.application == client.application
-        };
-        let under_profile = |name: &String| {
-            let has_profile = |other: &ListedClient| is_related(other) && other.profiles.contains(name);
-            let is_peer = |other: &ListedClient| has_same_identity(other) && has_profile(other);
-            let earlier = if before.iter().any(|other| has_profile(other)) {
-                previous(&is_peer)
-            } else {
-                // For a new profile, compare with the settings that applied without a profile.
-                previous(&|other| {
-                    has_same_identity(other)
-                        && is_related(other)
-                        && !other.profiles.is_empty()
-                        && other.profile.is_empty()
-                })
-            };
-            match_by_position(client, earlier, &current(&is_peer))
-        };
-        return client.profiles.iter().flat_map(under_profile).collect();
-    }
-    // Fall back to the role, because the client may have been renamed.
-    let by_name = |other: &ListedClient| in_file(other) && has_same_identity(other);
-    let by_role = |other: &ListedClient| in_file(other) && other.role == client.role;
-    let test: &dyn Fn(&ListedClient) -> bool =
-        if previous(&by_name).is_empty() { &by_role } else { &by_name };
-    match_by_position(client, previous(test), &current(test))
-}
-
-/// Matches otherwise indistinguishable clients by position. `client` must be an element of `current`.
-fn match_by_position<'a>(
-    client: &ListedClient,
-    earlier: Vec<&'a ListedClient>,
-    current: &[&ListedClient],
-) -> Vec<&'a ListedClient> {
-    let is_in_other_application = |other: &&ListedClient| {
-        other.application.as_ref().zip(client.application.as_ref()).is_some_and(|(a, b)| a != b)
-    };
-    match current.iter().position(|other| std::ptr::eq(*other, client)) {
-        Some(index) if earlier.len() == current.len() => vec![earlier[index]],
-        _ if current.iter().any(is_in_other_application) => Vec::new(),
-        // A new branch of an existing client counts as its successor.
-        _ if earlier
-            .iter()
-            .all(|other| other.name == client.name && have_same_guarantees(other, earlier[0])) =>
-        {
-            earlier
-        }
-        _ => Vec::new(),
-    }
 }
 
 fn have_same_guarantees(a: &ListedClient, b: &ListedClient) -> bool {
@@ -223,10 +174,7 @@ pub(super) fn report_lost_guarantees(
 
 /// Describes a client for a message, such as `the producer (binding orders-out-0, profile prod)`.
 fn describe_client(client: &ChangedClient) -> String {
-    let profile =
-        Some(&client.now.profile).filter(|name| !name.is_empty()).map(|name| format!("profile {name}"));
-    let names: Vec<String> = client.now.name.iter().cloned().chain(profile).collect();
-    let names = if names.is_empty() { String::new() } else { format!(" ({})", names.join(", ")) };
+    let names = client.now.title().map(|title| format!(" ({title})")).unwrap_or_default();
     format!("the {}{names}", client.before.role.map_or("client", Role::name))
 }
 

@@ -11,12 +11,13 @@ use super::{
     reading::report_unreadable,
     request::FileRequest,
     scope::Scope,
+    services,
     skipped::report_limits,
 };
 use crate::{
     analysis::{
         report::NotChecked,
-        rule::{BrokerFacts, ListedClient},
+        rule::{BrokerFacts, ListedClient, merge_callers},
     },
     base::vfs::Disk,
     input::document::Document,
@@ -40,7 +41,7 @@ pub(crate) fn list_clients_in_scope(
     notices: &mut dyn Notices,
 ) -> Result<(Vec<ListedClient>, bool), Error> {
     let (inventory, context, is_complete) = load(scope, &Brokers::default(), notices)?;
-    Ok((list_all_clients(&inventory, &context), is_complete))
+    Ok((merge_callers(list_all_clients(&inventory, &context)), is_complete))
 }
 
 /// Lists one producer per configuration in a scope, with its worker and broker settings. The returned flag is
@@ -98,6 +99,7 @@ fn load(
     let request = FileRequest::new(Arc::new(Disk), scope, notices)?;
     let context = Context::new(request.inputs.iter(), &request.lookup, brokers)?;
     let inventory = Inventory::load(&request, &[], notices)?;
+    services::identify(&inventory);
     let mut failed = request.failed;
     let mut gaps: Vec<NotChecked> = inventory
         .errors

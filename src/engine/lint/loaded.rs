@@ -1,11 +1,18 @@
 //! A file with its assembled clients.
 
-use std::{path::Path, sync::Arc};
+use std::{
+    path::Path,
+    sync::{Arc, OnceLock},
+};
 
 use super::{applied::ReleaseOrigin, task::Task};
 use crate::{
-    analysis::finding::FileId, analysis::rule::File, input::document::Document, kafka::Role,
-    model::classify::Classification, workspace::project::preset::Edition,
+    analysis::finding::FileId,
+    analysis::rule::File,
+    input::document::{ClientIdentity, Document, Gap},
+    kafka::Role,
+    model::classify::Classification,
+    workspace::project::preset::Edition,
 };
 
 /// A parsed file that was either requested or configures the same client as a requested file.
@@ -19,6 +26,8 @@ pub(crate) struct LoadedFile {
     pub(super) is_claimed: bool,
     /// For each client, whether a requested file affects it.
     pub(super) affected: Vec<bool>,
+    /// The parts of the file that may hide a client. Set when the clients are assigned to services.
+    pub(super) unread_clients: OnceLock<Vec<(Gap, Arc<ClientIdentity>)>>,
 }
 
 /// Which findings in a file are reported.
@@ -47,7 +56,15 @@ impl LoadedFile {
         classification: Classification,
     ) -> Self {
         let affected = vec![true; document.parts().len().max(1)];
-        Self { task, document, classification, interest: Interest::Requested, is_claimed: false, affected }
+        Self {
+            task,
+            document,
+            classification,
+            interest: Interest::Requested,
+            is_claimed: false,
+            affected,
+            unread_clients: OnceLock::new(),
+        }
     }
 
     /// Whether any client is listed under the file.

@@ -65,6 +65,7 @@ mod suppressions;
 mod task;
 mod test_paths;
 mod unclaimed;
+mod unread;
 mod walk;
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]

@@ -1,12 +1,16 @@
 //! Gives the assemblers access to flags, `ackward.toml` and build files.
 
-use std::{collections::BTreeSet, path::Path, sync::PoisonError};
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+    sync::{Arc, PoisonError},
+};
 
 use super::{applied::ReleaseOrigin, files, lookup::Lookup, notices::NoNotices};
 use crate::{
-    input::assembly::{FrameworkVersion, InputKinds, ProjectInfo},
+    input::assembly::{DeclaredService, Files, FrameworkVersion, InputKinds, ProjectInfo},
     input::document::DeclaredReleases,
-    workspace::build_files::Detector,
+    workspace::build_files::{Detector, artifact_name},
     workspace::project::ALWAYS_ISOLATED,
 };
 
@@ -35,6 +39,32 @@ impl ProjectInfo for Lookup {
         let project = file.parent().and_then(|directory| self.project(directory).ok());
         let configured = project.filter(|project| !project.layers.is_empty());
         configured.map(|project| project.settings(file).preset.value.inputs()).unwrap_or_default()
+    }
+
+    fn root(&self, directory: &Path) -> Option<PathBuf> {
+        let project = self.project(directory).ok()?;
+        let known =
+            [&project.top, &self.here].into_iter().chain(project.layers.first().map(|layer| &layer.folder));
+        known
+            .chain(self.roots.iter())
+            .find(|root| root.parent().is_some() && directory.starts_with(root))
+            .cloned()
+    }
+
+    fn artifact_name(&self, module: &Path, files: &Files) -> Option<String> {
+        if ALWAYS_ISOLATED { None } else { artifact_name(module, files) }
+    }
+
+    fn declared_service(&self, file: &Path) -> Option<Arc<DeclaredService>> {
+        self.project(file.parent().filter(|_| !ALWAYS_ISOLATED)?).ok()?.service(file).cloned()
+    }
+
+    #[cfg(feature = "tree-sitter")]
+    fn is_excluded_or_test(&self, file: &Path) -> bool {
+        let directory = file.parent().unwrap_or(file);
+        self.root(directory)
+            .is_some_and(|root| file.strip_prefix(root).is_ok_and(super::test_paths::is_test_path))
+            || self.project(directory).is_ok_and(|project| project.exclusion(file).is_some())
     }
 }
 

@@ -13,6 +13,7 @@ use super::{
     parallel,
     request::FileRequest,
     scope::Scope,
+    services,
     skipped::{not_checked_entries, report_limits},
     task::Task,
 };
@@ -104,6 +105,7 @@ pub(crate) fn load_clients(
 
 pub(super) fn load_requested(request: &FileRequest, notices: &mut dyn Notices) -> Result<Loaded, Error> {
     let inventory = Inventory::load(request, &[], notices)?;
+    services::identify(&inventory);
     let dependents = inventory.dependents();
     let documents = inventory.files.into_iter().enumerate().filter_map(|(index, file)| match file.interest {
         Interest::Requested => {

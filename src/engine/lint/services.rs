@@ -1,4 +1,4 @@
-//! Assigns each listed client to a service, and gives it an id and its environments.
+//! Assigns each client to a service, and gives it an id and its environments.
 //!
 //! A service is a build module, a workload, a connector or a lone settings file. Ids contain neither line numbers
 //! nor the name of the checkout's directory, so they survive edits and are the same on every machine.
@@ -6,62 +6,114 @@
 use std::{
     collections::{HashMap, HashSet},
     path::{Path, PathBuf},
+    sync::Arc,
 };
 
-use super::loaded::LoadedFile;
+use super::{inventory::Inventory, loaded::LoadedFile, parallel, unread::gaps_hiding_clients};
 use crate::{
-    analysis::rule::ListedClient,
-    base::source::slash_path,
+    base::source::{Span, slash_path},
     input::{
         application::{MAIN_RESOURCES, application_name},
-        assembly::Files,
+        assembly::{Files, is_module_root},
+        client::Workload,
         config_source::{is_application_file, is_yaml},
         container::Node,
+        document::{ClientIdentity, Document, Gap},
         reader::is_source_code,
         yaml,
     },
     kafka::Role,
-    workspace::build_files::{artifact_name, is_module_root},
+    workspace::build_files::artifact_name,
+    workspace::project::ALWAYS_ISOLATED,
 };
 
-struct Service {
-    name: String,
-    /// The directory or file that distinguishes it from others of the same name, relative to the project.
-    location: String,
+/// A part or a gap of a file, with its identity before equal names are told apart.
+struct Located<'a> {
+    part: &'a Document,
+    gap: Option<Gap>,
+    roles: Vec<Role>,
+    identity: ClientIdentity,
 }
 
-/// Completes the clients of each file with their service, id and environments.
-pub(super) fn identify(listed: Vec<(&LoadedFile, Vec<ListedClient>)>, files: &Files) -> Vec<ListedClient> {
-    let (mut all, mut locations) = (Vec::new(), HashMap::<String, HashSet<String>>::new());
-    for (file, clients) in listed {
-        for mut client in clients {
-            let (service, name) = locate(&mut client, file, files);
-            locations.entry(service.name.clone()).or_default().insert(service.location.clone());
-            all.push((client, service, name));
-        }
+/// Gives every client of a run its identity, unless that was done before.
+pub(super) fn identify(inventory: &Inventory) {
+    if ALWAYS_ISOLATED || inventory.files.iter().all(|file| file.unread_clients.get().is_some()) {
+        return;
     }
-    let mut constructions = HashMap::<String, HashMap<_, usize>>::new();
-    let complete =
-        |(client, Service { name: service, location }, name): (ListedClient, Service, Option<String>)| {
-            let is_ambiguous = locations[&service].len() > 1 && !location.is_empty();
-            let service = if is_ambiguous { format!("{service} ({location})") } else { service };
-            let role = client.role.map_or("unread", Role::name);
-            let id =
-                [service.as_str(), role].into_iter().chain(name.as_deref()).collect::<Vec<_>>().join("/");
+    let mut files: Vec<&LoadedFile> = inventory.files.iter().collect();
+    files.sort_by_key(|file| &file.task.input.shown);
+    let located = parallel::map(files.clone(), |file| locate_all(file, &inventory.cache));
+    let mut locations = HashMap::<String, HashSet<String>>::new();
+    for Located { identity, .. } in located.iter().flatten() {
+        locations.entry(identity.service.clone()).or_default().insert(identity.location.clone());
+    }
+    let mut constructions = HashMap::<_, HashMap<_, usize>>::new();
+    for (file, clients) in files.into_iter().zip(located) {
+        let mut unread = Vec::new();
+        for Located { part, gap, roles, mut identity } in clients {
+            if locations[&identity.service].len() > 1 && !identity.location.is_empty() {
+                identity.service = format!("{} ({})", identity.service, identity.location);
+            }
             // A framework's client has another place in each profile and container.
-            let place = client.profiles.is_empty().then(|| (client.path.clone(), client.span));
-            let known = constructions.entry(id.clone()).or_default();
-            let next = known.len() + 1;
-            let number = *known.entry(place).or_insert(next);
-            ListedClient { service, id: if number == 1 { id } else { format!("{id}#{number}") }, ..client }
-        };
-    all.into_iter().map(complete).collect()
+            let span = gap.as_ref().map_or_else(|| first_span(part), |gap| gap.span);
+            let call = part.client().and_then(|client| Some(client.call.as_ref()?.number));
+            let place = (call.is_some() || active_profiles(part).is_empty()).then_some((
+                &file.task.input.shown,
+                span,
+                call,
+            ));
+            for role in roles {
+                let known =
+                    constructions.entry((identity.service.clone(), identity.name.clone(), role)).or_default();
+                let next = known.len() + 1;
+                identity.numbers.push((role, *known.entry(place).or_insert(next)));
+            }
+            match gap {
+                Some(gap) => unread.push((gap, Arc::new(identity))),
+                None => part.assign_identity(Arc::new(identity)),
+            }
+        }
+        file.unread_clients.get_or_init(|| unread);
+    }
 }
 
-/// Sets a client's environments, and returns its service and its name within that service.
-fn locate(client: &mut ListedClient, file: &LoadedFile, files: &Files) -> (Service, Option<String>) {
-    let (source, project) = (file.document.source(), &file.task.applied.project);
-    let (path, part) = (files.path(source), &file.parts()[client.part]);
+fn locate_all<'a>(file: &'a LoadedFile, files: &Files) -> Vec<Located<'a>> {
+    let parts = file.classification.zip_parts(&file.document).filter(|_| file.has_clients());
+    let parts = parts.map(|(part, classification)| {
+        let mut roles = classification.roles();
+        let identity = locate(part, first_span(part), roles.contains(&Role::Connector), file, files);
+        roles.retain(|_| part.client().is_none_or(|client| !client.is_unused && !client.is_unattached()));
+        Located { part, gap: None, roles, identity }
+    });
+    let gaps = gaps_hiding_clients(file).into_iter().map(|gap| Located {
+        part: &file.document,
+        roles: vec![gap.role.unwrap_or(Role::Shared)],
+        identity: locate(&file.document, gap.span, false, file, files),
+        gap: Some(gap),
+    });
+    parts.chain(gaps).collect()
+}
+
+/// Returns the place in a part's own file that creates the client, or else its first setting there.
+fn first_span(part: &Document) -> Option<Span> {
+    let site = part.client().and_then(|client| client.site);
+    let mut spans = site.into_iter().chain(part.entries().map(|entry| entry.span()));
+    spans.find(|span| !span.is_empty() && part.locate(*span).0.name() == part.source().name())
+}
+
+fn active_profiles(part: &Document) -> &[String] {
+    part.client().map_or(&[], |client| &client.profiles.active)
+}
+
+/// Finds the service, name and environments of the client at `span`.
+fn locate(
+    part: &Document,
+    span: Option<Span>,
+    is_connector: bool,
+    file: &LoadedFile,
+    files: &Files,
+) -> ClientIdentity {
+    let (path, project) = (files.path(file.document.source()), &file.task.applied.project);
     let directory = path.parent().unwrap_or(&path);
     // Outside a repository, the search for modules ends at the working directory.
     let mut roots = [&*project.top, &project.here].into_iter();
@@ -71,57 +123,64 @@ fn locate(client: &mut ListedClient, file: &LoadedFile, files: &Files) -> (Servi
         if below.is_empty() { ".".to_owned() } else { below }
     };
 
-    let (container, mut name) = split_compose_service(client.name.as_deref());
-    let deployed = part.client().and_then(|own| own.deployed_module.clone()).filter(|_| client.is_deployment);
-    client.environments = match container.filter(|_| client.is_deployment) {
-        Some(container) => vec![format!("service {container}")],
-        None if !client.profiles.is_empty() => client.profiles.clone(),
-        None if client.profile.is_empty() => vec!["default".into()],
-        None => vec![client.profile.clone()],
-    };
+    let (client, is_in_code) = (part.client(), is_source_code(part.source().file_name()));
+    let deployed = client.and_then(|own| own.deployed_module.clone());
+    // The containers of a workload that is a service of its own keep their names.
+    let container = client
+        .and_then(|own| own.environment.as_ref())
+        .filter(|workload| deployed.is_some() || matches!(workload, Workload::Compose { .. }));
+    let name = client.and_then(|own| own.name.as_deref());
+    let name = name.and_then(|name| container.map_or(Some(name), |container| container.own_name(name)));
+    let names = name.map(str::to_owned).into_iter().chain(client.and_then(|own| own.variable.clone()));
+    let mut name = names.reduce(|function, variable| format!("{function}.{variable}"));
+    let conditional = client.map(|own| &own.profiles.with_client[..]).filter(|names| !names.is_empty());
+    let environments =
+        match (container.filter(|_| deployed.is_some()), conditional.unwrap_or(active_profiles(part))) {
+            (Some(container), _) => vec![container.environment_name()],
+            (None, []) => vec![part.profile(None).unwrap_or("default").into()],
+            (None, profiles) => profiles.to_vec(),
+        };
+    // A client in code stays under its source file in every environment.
+    let deployed = deployed.filter(|_| !is_in_code);
     let module = deployed.clone().or_else(|| owning_module(&path, root, files));
-    let in_module = || project.service_name(&deployed?.join(MAIN_RESOURCES));
-    let declared = project.service_name(&path).or_else(in_module);
-    if client.profiles.is_empty() && (module.is_some() || declared.is_some()) {
-        name = Some(with_file_stem(name, &path));
+    let declared =
+        project.service_name(&deployed.map_or_else(|| path.clone(), |module| module.join(MAIN_RESOURCES)));
+    if (is_in_code || active_profiles(part).is_empty()) && (module.is_some() || declared.is_some()) {
+        name = Some(with_file_name(name, &path, module.as_deref()));
     }
 
-    let is_connector = file.classification.parts.get(client.part).unwrap_or(&file.classification).kind.role()
-        == Some(Role::Connector);
-    let connector = || {
-        Some(part.last("name").filter(|_| is_connector && client.role.is_some())?.known_value()?.to_owned())
+    let connector = || Some(part.last("name").filter(|_| is_connector)?.known_value()?.to_owned());
+    let workload = || {
+        container
+            .map(|own| own.name().to_owned())
+            .or_else(|| resource_name(span?, file, files))
+            .or_else(connector)
     };
-    let workload =
-        || container.map(str::to_owned).or_else(|| resource_name(client, file, files)).or_else(connector);
-    let service = if let Some(name) = declared {
-        Service { name: name.into(), location: String::new() }
-    } else if let Some(module) = module {
-        let location = relative(&module);
-        let last = || location.rsplit('/').next().unwrap_or_default().to_owned();
-        Service { name: module_name(&module, files).unwrap_or_else(last), location }
+    let (service, location) = if let Some(name) = declared {
+        (Some(name.into()), String::new())
+    } else if let Some(module) = &module {
+        (module_name(module, files), relative(module))
     } else if let Some(name) = workload().filter(|name| is_literal(name)) {
-        Service { name, location: relative(directory) }
+        (Some(name), relative(directory))
     } else {
-        Service { name: relative(&path), location: relative(&path) }
+        (None, relative(&path))
     };
-    (service, name)
-}
-
-/// Splits a name such as `service shop, channel orders` into `shop` and `channel orders`.
-fn split_compose_service(name: Option<&str>) -> (Option<&str>, Option<String>) {
-    let Some(rest) = name.and_then(|name| name.strip_prefix("service ")) else {
-        return (None, name.map(Into::into));
-    };
-    rest.split_once(", ").map_or((Some(rest), None), |(service, inner)| (Some(service), Some(inner.into())))
+    let by_path = || location.rsplit('/').next().filter(|_| module.is_some()).unwrap_or(&location).to_owned();
+    let (is_service_named, service) = (service.is_some(), service.unwrap_or_else(by_path));
+    ClientIdentity { service, location, is_service_named, name, numbers: Vec::new(), environments }
 }
 
 /// Qualifies a client's name with its file, unless it starts with a class of the same name.
-fn with_file_stem(name: Option<String>, path: &Path) -> String {
-    let stem = path.file_stem().unwrap_or_default().to_string_lossy();
+fn with_file_name(name: Option<String>, path: &Path, module: Option<&Path>) -> String {
+    // Go and Python modules often have several files of one name, such as `cmd/*/main.go`.
+    let module =
+        module.filter(|_| path.extension().is_some_and(|extension| extension == "go" || extension == "py"));
+    let below = module.or(path.parent()).and_then(|base| path.strip_prefix(base).ok()).unwrap_or(path);
+    let stem = slash_path(&below.with_extension(""));
     match name {
         Some(name) if name.split(['.', ',']).next() == Some(&stem) => name,
         Some(name) => format!("{stem}.{name}"),
-        None => stem.into(),
+        None => stem,
     }
 }
 
@@ -152,7 +211,7 @@ fn module_name(module: &Path, files: &Files) -> Option<String> {
 }
 
 /// Returns `metadata.name` of the Kubernetes resource that contains a client.
-fn resource_name(client: &ListedClient, file: &LoadedFile, files: &Files) -> Option<String> {
+fn resource_name(span: Span, file: &LoadedFile, files: &Files) -> Option<String> {
     /// The offset and name of each YAML document.
     struct Resources(Vec<(usize, Option<String>)>);
     let source = Some(file.document.source())
@@ -163,7 +222,7 @@ fn resource_name(client: &ListedClient, file: &LoadedFile, files: &Files) -> Opt
     };
     let read = || yaml::inspect(source, |roots, _| roots.iter().filter_map(describe).collect());
     let (resources, offset) =
-        (files.cached(&files.path(source), || Resources(read().unwrap_or_default())), client.span?.start);
+        (files.cached(&files.path(source), || Resources(read().unwrap_or_default())), span.start);
     resources.0[..resources.0.partition_point(|(start, _)| *start <= offset)].last()?.1.clone()
 }
 

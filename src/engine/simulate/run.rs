@@ -25,6 +25,11 @@ pub(crate) struct FaultRun {
     pub path: String,
     /// The producer's name, if the file configures several clients.
     pub name: Option<String>,
+    /// The producer's id, as in `ackward guarantees`.
+    pub id: String,
+    /// The producer's service and name, for headings.
+    #[serde(skip)]
+    pub title: Option<String>,
     /// The client release.
     pub client: String,
     pub fault: Fault,
@@ -67,9 +72,15 @@ impl FaultRun {
     }
 
     pub(super) fn new(setup: &Setup<'_, '_>, fault: Fault) -> Self {
+        let identity = setup.producer.document.identity();
         let mut run = Self {
             path: setup.producer.path().to_owned(),
             name: setup.producer.name(),
+            id: identity.id(
+                Some(setup.producer.effective.role),
+                setup.producer.inner.map(|inner| inner.qualified_name()),
+            ),
+            title: identity.qualify(setup.producer.name()),
             client: setup.producer.effective.version.to_string(),
             fault,
             consumer: setup.consumer.map(|consumer| match consumer.name() {

@@ -1,8 +1,8 @@
 //! Compares the clients of two files, of two profiles, or of one file on two releases.
 
-use std::sync::Arc;
+use std::{collections::HashSet, sync::Arc};
 
-use super::{compare::Comparison, pairing::pair_clients};
+use super::compare::Comparison;
 use crate::{
     analysis::{
         finding::{FileId, Finding},
@@ -15,7 +15,7 @@ use crate::{
     kafka::key,
     model::{
         classify::Classification,
-        resolve::{ClientConfig, ClientRef},
+        resolve::{ClientConfig, ClientRef, PairingKey, pair_clients},
     },
 };
 
@@ -158,6 +158,18 @@ impl SideFile {
     }
 }
 
+/// Removes the clients that `others` has too, if they also have other profiles to compare. A base file
+/// contributes to every profile, so it shares a client with a profile's file.
+fn remove_shared_clients(clients: &mut Vec<ClientRef<'_>>, others: &[ClientRef<'_>]) {
+    let place = |client: &ClientRef<'_>| {
+        (client.name(), client.document.label(), client.document.source().name().to_owned())
+    };
+    let shared: HashSet<_> = others.iter().map(place).collect();
+    let own: HashSet<_> =
+        clients.iter().filter(|client| !shared.contains(&place(client))).map(ClientRef::id).collect();
+    clients.retain(|client| !shared.contains(&place(client)) || !own.contains(&client.id()));
+}
+
 fn is_from_log(client: &ClientRef<'_>) -> bool {
     Host::of(client.document) == Some(Host::Log)
 }
@@ -177,7 +189,7 @@ impl Sides {
 
     /// Compares the clients that both sides have.
     pub fn compare<'a>(&'a self, subjects: &'a [Vec<ClientConfig<'a>>; 2]) -> Vec<ClientDiff<'a>> {
-        let [left, right] = [0, 1].map(|side| -> Vec<ClientRef<'a>> {
+        let [mut left, mut right] = [0, 1].map(|side| -> Vec<ClientRef<'a>> {
             let clients = |config: &'a ClientConfig<'a>| {
                 ClientRef::all(config, [self.sides[side].file_of(config.document).release; 2])
             };
@@ -188,8 +200,18 @@ impl Sides {
             let pairs = left.iter().flat_map(|own| self.pair_log_clients(own, &right));
             return pairs.map(|pair| self.compare_pair(pair)).collect();
         }
-        let pairs = pair_clients([&left, &right], are_different);
-        pairs.into_iter().map(|[own, other]| self.compare_pair([left[own], right[other]])).collect()
+        if are_different {
+            remove_shared_clients(&mut left, &right);
+            remove_shared_clients(&mut right, &left);
+        }
+        let mut keys = [&left, &right].map(|side| side.iter().map(PairingKey::from).collect::<Vec<_>>());
+        let mut pairs = pair_clients([&keys[0], &keys[1]]);
+        if pairs.is_empty() {
+            // The user compares two different services.
+            keys.iter_mut().flatten().for_each(|key| key.service = "");
+            pairs = pair_clients([&keys[0], &keys[1]]);
+        }
+        pairs.into_iter().map(|([own, other], _)| self.compare_pair([left[own], right[other]])).collect()
     }
 
     /// Returns a note for each producer, consumer or framework that is missing from `compared`.
@@ -209,7 +231,7 @@ impl Sides {
             };
             let unpaired = subjects[side].iter().filter(|config| !is_paired(config));
             let describe = |config: &ClientConfig<'_>| {
-                let label = config.document.label().map(|label| format!(" ({label})")).unwrap_or_default();
+                let label = config.document.title().map(|label| format!(" ({label})")).unwrap_or_default();
                 format!("only the {name} side has this {}{label}, so it is not compared", config.role)
             };
             unpaired

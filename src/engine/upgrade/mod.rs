@@ -15,7 +15,6 @@ mod implied;
 mod java;
 mod keys;
 mod no_effect;
-mod pairing;
 mod peers;
 mod pinned;
 mod pins;

@@ -1,9 +1,6 @@
 //! Runs `ackward upgrade`: loads the files and computes the changes for each of their clients.
 
-use std::{
-    collections::{HashMap, HashSet},
-    sync::Arc,
-};
+use std::{collections::HashSet, sync::Arc};
 
 #[cfg(feature = "system")]
 use rayon::prelude::*;
@@ -30,7 +27,7 @@ use crate::{
     input::document::{Document, Host},
     model::classify::Classification,
     model::effective::{Effective, Refusal},
-    model::resolve::{ClientConfig, ClientRef},
+    model::resolve::{ClientConfig, ClientRef, PairedBy, PairingKey, pair_clients},
 };
 
 /// A request to analyse the upgrade of a set of files to another release.
@@ -426,17 +423,17 @@ impl LoadedUpgrade {
 
 /// Drops the pins that a profile-specific client inherits from its base configuration.
 fn drop_inherited_pins(clients: &mut [ClientUpgrade<'_>]) {
-    let identity = |client_ref: &ClientRef<'_>| {
-        let client = client_ref.document.client()?;
-        Some((client.application.clone()?, client.name.clone(), client_ref.name()))
-    };
-    let has_profile = |client: &ClientUpgrade<'_>| client.given.document.profile(None).is_some();
-    let bases = clients.iter().filter(|client| !has_profile(client));
-    let bases: HashMap<_, _> =
-        bases.filter_map(|base| Some((identity(&base.given)?, base.pins.lines.clone()))).collect();
-    for client in clients.iter_mut().filter(|client| has_profile(client)) {
-        if let Some(inherited) = identity(&client.given).and_then(|identity| bases.get(&identity)) {
-            client.pins.lines.retain(|pin| !inherited.contains(pin));
+    let application = |client: &ClientUpgrade<'_>| client.given.document.client()?.application.clone();
+    let (bases, variants): (Vec<usize>, Vec<usize>) = (0..clients.len())
+        .filter(|index| application(&clients[*index]).is_some())
+        .partition(|index| clients[*index].given.document.profile(None).is_none());
+    let keys = [&bases, &variants]
+        .map(|side| side.iter().map(|index| PairingKey::from(&clients[*index].given)).collect::<Vec<_>>());
+    for ([base, variant], by) in pair_clients([&keys[0], &keys[1]]) {
+        let (base, variant) = (bases[base], variants[variant]);
+        if by == PairedBy::Name && application(&clients[base]) == application(&clients[variant]) {
+            let inherited = clients[base].pins.lines.clone();
+            clients[variant].pins.lines.retain(|pin| !inherited.contains(pin));
         }
     }
 }

@@ -155,7 +155,7 @@ impl NearbyRoots {
 
 /// Whether an application's files mention Kafka or an import. This text search avoids parsing most
 /// applications.
-pub(super) fn may_use_kafka(root: &Path, files: &Files) -> bool {
+pub(crate) fn may_use_kafka(root: &Path, files: &Files) -> bool {
     struct MayUseKafka(bool);
     let search = || {
         let layout = ResourceLayout::for_resources(root);

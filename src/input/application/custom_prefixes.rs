@@ -45,6 +45,10 @@ pub(super) fn clients(environment: &Environment, framework: Host) -> Vec<ClientD
         Some(_) => block.iter().any(|(key, _)| *key != key::RETRIES),
         None => block.iter().any(is_delivery),
     });
+    // Variables may override a block, but on their own they are more likely to fill placeholders.
+    blocks.retain(|_, block| {
+        block.iter().any(|(_, found)| environment.levels[found.rank].source.file.is_some())
+    });
     let needs_binding = |(key, found): &(KeyId, PropertyDefinition<'_>)| {
         !found.property.name.ends_with(key.name()) || found.property.text.contains("${")
     };

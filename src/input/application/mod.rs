@@ -1,25 +1,26 @@
 //! Finds the applications in a project, decides which framework runs each, and assembles their clients.
 
 mod assembler;
-#[cfg(feature = "tree-sitter")]
-mod channels;
 mod container;
 mod custom_prefixes;
 mod detect;
 mod embedded;
+mod environment;
 mod module;
 mod name;
 #[cfg(feature = "tree-sitter")]
 mod unconfigured;
+mod variables;
 
 pub(crate) use self::{
-    assembler::Applications,
-    container::{clients_with_module_files, clients_without_module_files, environment_clients},
+    assembler::{Applications, may_use_kafka},
+    container::environment_clients,
     embedded::{
         as_application, bind_applications, bind_env_file, clients_with_neighbours, container_from_entries,
     },
+    environment::ModuleEnvironment,
     module::MAIN_RESOURCES,
-    name::application_name,
+    name::{application_name, written_names},
 };
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::{

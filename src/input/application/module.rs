@@ -6,10 +6,13 @@ use std::{
     sync::Arc,
 };
 
-use super::{custom_prefixes, detect};
+use super::{
+    custom_prefixes, detect,
+    variables::{is_application_variable, launch, profile_variable},
+};
 use crate::{
     base::source::Source,
-    input::assembly::{Files, InputKind},
+    input::assembly::{DeclaredService, Files, InputKind},
     input::camel,
     input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient},
     input::config_source::{
@@ -18,6 +21,7 @@ use crate::{
     },
     input::document::{ClientKind, Gap, Host},
     input::micronaut::{self, AnnotatedClient},
+    input::quarkus::Quarkus,
     input::spring::{self, DeclaredClients, Spring},
 };
 
@@ -39,16 +43,22 @@ pub(crate) struct Application {
     pub(super) profiles: Vec<String>,
     /// The files that any profile loads, by name.
     pub(super) members: BTreeMap<String, Arc<ConfigFile>>,
+    /// The container that the clients are listed under, if the scenarios have its variables.
+    pub(super) container: Option<LayeredClient>,
+    pub(super) declared: Option<Arc<DeclaredService>>,
 }
 
 /// An application under one set of profiles.
 pub(crate) struct Scenario {
-    pub(super) environment: Environment,
-    versions: Arc<Versions>,
+    pub(crate) environment: Environment,
+    pub(super) versions: Arc<Versions>,
+    /// An open layer for each of the container's sources that was not read.
+    pub(super) unread: Vec<ClientLayer>,
 }
 
 impl Application {
-    /// Returns the application that a source file belongs to, if it has configuration files.
+    /// Returns the application that a source file belongs to, if it has configuration files or declared
+    /// variables.
     #[cfg_attr(not(feature = "tree-sitter"), allow(dead_code, reason = "only used to read source code"))]
     pub(crate) fn for_source_file(path: &Path, files: &Files) -> Option<Arc<Self>> {
         let source_set = path.ancestors().find(|set| set.parent().is_some_and(|src| src.ends_with("src")));
@@ -58,13 +68,17 @@ impl Application {
         let mut roots = resources.chain(path.parent().map(Path::to_owned));
         roots
             .find(|root| !application_files(&ResourceLayout::for_resources(root), files).is_empty())
+            .or_else(|| {
+                let has_variables = files.project().declared_service(path)?.document.entries().len() > 0;
+                Some(source_set.filter(|set| has_variables && set.ends_with("main"))?.join("resources"))
+            })
             .map(|root| Self::for_root(&root, files))
     }
 
     /// Returns the cached application at `root`, which is a resources directory or a single file.
-    pub(super) fn for_root(root: &Path, files: &Files) -> Arc<Self> {
+    pub(crate) fn for_root(root: &Path, files: &Files) -> Arc<Self> {
         files.cached(root, || {
-            let is_file = !files.file_system().is_directory(root);
+            let is_file = !root.ends_with(MAIN_RESOURCES) && !files.file_system().is_directory(root);
             let layout = if is_file {
                 ResourceLayout::for_single_file(root)
             } else {
@@ -74,8 +88,51 @@ impl Application {
             let project = files.project();
             let versions = versions_for(&first, files);
             let id = files.name(if is_file || layout.inherited.is_some() { root } else { &layout.module });
-            Self { id, ..Self::load(files, layout, versions, project.profiles()) }
+            let declared = project.declared_service(&first).filter(|_| layout.inherited.is_none());
+            Self { id, declared, ..Self::load(files, layout, versions, project.profiles()) }
+                .with_declared_variables(files)
         })
+    }
+
+    /// Puts the variables that `[[service]]` declares on top of every scenario.
+    fn with_declared_variables(mut self, files: &Files) -> Self {
+        let variables = &self.declared.as_deref().map(DeclaredService::variables).unwrap_or_default();
+        if !variables.is_empty() {
+            let Self { layout, versions, framework, .. } = &self;
+            let is_deployed = profile_variable(framework.host(), variables).is_some();
+            let context = LaunchContext {
+                files,
+                layout,
+                versions,
+                profiles: files.project().profiles(),
+                variables,
+                is_deployed,
+            };
+            let scenario =
+                |environment| Scenario { environment, versions: Arc::clone(versions), unread: Vec::new() };
+            self.scenarios = launch(*framework, &context).into_iter().map(scenario).collect();
+        }
+        self
+    }
+
+    /// Builds the clients that `bind` finds in the scenarios.
+    pub(super) fn build_clients(&self, bind: &dyn Fn(&Environment) -> BoundClients) -> Vec<LayeredClient> {
+        let environments: Vec<&Environment> =
+            self.scenarios.iter().map(|scenario| &scenario.environment).collect();
+        let bind = |environment: &Environment| {
+            let mut bound = bind(environment);
+            for client in &mut bound.clients {
+                client.settings.retain(|setting| !is_application_variable(setting, environment));
+            }
+            bound
+        };
+        let mut clients = build_clients(&environments, &bind, self.container.as_ref());
+        if let Some(declared) = &self.declared {
+            for client in &mut clients {
+                declared.mark_settings(client);
+            }
+        }
+        clients
     }
 
     pub(super) fn load(
@@ -94,8 +151,14 @@ impl Application {
         let framework =
             detect::framework_from_properties(&named.iter().map(|file| &**file).collect::<Vec<_>>());
         let framework = framework.unwrap_or_else(|| detect::framework_from_build_file(&versions));
-        let context =
-            LaunchContext { files, layout: &layout, versions: &versions, profiles: None, variables: &[] };
+        let context = LaunchContext {
+            files,
+            layout: &layout,
+            versions: &versions,
+            profiles: None,
+            variables: &[],
+            is_deployed: false,
+        };
         let mut environments = framework.environments(&context);
         let requested = profiles.map(|_| framework.environments(&LaunchContext { profiles, ..context }));
         let levels =
@@ -111,23 +174,31 @@ impl Application {
         let versions = Arc::new(versions);
         let scenarios = environments
             .into_iter()
-            .map(|environment| Scenario { environment, versions: Arc::clone(&versions) })
+            .map(|environment| Scenario { environment, versions: Arc::clone(&versions), unread: Vec::new() })
             .collect();
-        Self { id: String::new(), scenarios, layout, framework, versions, profiles, members }
+        Self {
+            id: String::new(),
+            scenarios,
+            layout,
+            framework,
+            versions,
+            profiles,
+            members,
+            container: None,
+            declared: None,
+        }
     }
 
-    pub(super) fn clients(&self) -> Vec<LayeredClient> {
+    pub(crate) fn clients(&self) -> Vec<LayeredClient> {
         self.clients_including_code(&[], &DeclaredClients::default())
     }
 
     /// Builds the application's clients, including those declared in code.
-    pub(super) fn clients_including_code(
+    pub(crate) fn clients_including_code(
         &self,
         annotated: &[AnnotatedClient],
         declared: &DeclaredClients,
     ) -> Vec<LayeredClient> {
-        let environments: Vec<&Environment> =
-            self.scenarios.iter().map(|scenario| &scenario.environment).collect();
         let bind_all = |environment: &Environment| {
             let mut bound = bind_with_code(self.framework, environment, &self.versions, declared);
             if self.framework.host() == Host::Micronaut && !annotated.is_empty() {
@@ -139,13 +210,15 @@ impl Application {
             }
             bound
         };
-        let mut clients = build_clients(&environments, &bind_all, None);
-        clients.extend(self.clients_for_broken_files(&clients));
-        for client in clients.iter_mut().filter(|client| client.inference.is_none()) {
+        let mut clients = self.build_clients(&bind_all);
+        if self.container.is_none() {
+            clients.extend(self.clients_for_broken_files(&clients));
+        }
+        for client in &mut clients {
             // The transactions of a producer that never runs do not concern the other clients.
             let is_independent =
                 client.is_unused && client.settings().any(|setting| setting.key == "transactional.id");
-            client.application = (!is_independent).then(|| self.id.clone());
+            client.application = (!is_independent && client.inference.is_none()).then(|| self.id.clone());
         }
         clients
     }
@@ -217,6 +290,7 @@ pub(super) fn bind_with_code(
 ) -> BoundClients {
     let mut bound = match framework.host() {
         Host::Spring => Spring::bind_with_code(environment, versions, declared),
+        Host::Quarkus => Quarkus::bind_with_code(environment, versions, &declared.channels),
         _ => framework.bind(environment, versions),
     };
     bound.clients.extend(camel::clients(environment, versions));
@@ -263,7 +337,8 @@ impl Scenario {
 
     /// Returns the result of Spring Boot's `KafkaProperties.build…Properties()`.
     pub(crate) fn kafka_properties(&self, role: ClientKind) -> Vec<ClientLayer> {
-        build_layers(spring::kafka_properties(&self.environment, &self.versions, role), &self.environment)
+        let settings = spring::kafka_properties(&self.environment, &self.versions, role);
+        build_layers(settings, &self.environment).into_iter().chain(self.unread.iter().cloned()).collect()
     }
 
     pub(crate) fn sources(&self) -> impl Iterator<Item = &Source> {

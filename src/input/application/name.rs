@@ -3,7 +3,11 @@
 use std::path::Path;
 
 use super::module::{Application, MAIN_RESOURCES, application_files};
-use crate::input::{assembly::Files, config_source::ResourceLayout};
+use crate::base::{placeholder, source::file_name};
+use crate::input::{
+    assembly::Files,
+    config_source::{ConfigFiles, ResourceLayout, is_yaml, profile_of},
+};
 
 /// Returns the framework's application name for a build module, or for a directory of application files.
 pub(crate) fn application_name(directory: &Path, files: &Files) -> Option<String> {
@@ -18,4 +22,23 @@ pub(crate) fn application_name(directory: &Path, files: &Files) -> Option<String
     ["spring", "quarkus", "micronaut"]
         .iter()
         .find_map(|framework| environment.text(&format!("{framework}.application.name")))
+}
+
+/// Returns the application names in a module's main files. This is cheaper than loading the application.
+pub(crate) fn written_names(module: &Path, files: &Files) -> Vec<String> {
+    let mut paths = application_files(&ResourceLayout::for_resources(&module.join(MAIN_RESOURCES)), files);
+    paths.retain(|path| {
+        profile_of(file_name(path)).is_none()
+            && files.scan(path).is_ok_and(|source| source.contains_any(&["application.name", "application:"]))
+    });
+    let name = |path: &Path| {
+        let file = files.load(path, is_yaml(path)).ok()?;
+        let is_name = |key: &str| {
+            matches!(key.strip_suffix(".application.name"), Some("spring" | "quarkus" | "micronaut"))
+        };
+        let value = file.document.entries().find(|entry| is_name(entry.key))?.value.trim();
+        let default = placeholder::body(value).and_then(|body| body.split_once(':'));
+        Some(default.map_or(value, |(_, default)| default).to_owned())
+    };
+    paths.iter().filter_map(|path| name(path)).collect()
 }

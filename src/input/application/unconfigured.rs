@@ -1,4 +1,4 @@
-//! Builds the clients of a Spring Boot application whose files do not mention Kafka.
+//! Builds the clients of an application whose files do not mention Kafka.
 
 use std::sync::Arc;
 
@@ -10,10 +10,11 @@ use crate::input::{
     assembly::Files,
     client::{LayerSetting, LayeredClient},
     config_source::{Environment, Level, Property, PropertySource, build_clients},
+    quarkus::Quarkus,
     spring::{DeclaredClients, Spring},
 };
 
-/// Returns the clients that code declares, with Spring's defaults. They are listed at `anchor`, which is in a
+/// Returns the clients that code declares, with the framework's defaults. They are listed at `anchor`, which is in a
 /// source file. Returns none if the application's files give the clients instead.
 pub(crate) fn unconfigured_clients(
     anchor: &LayerSetting,
@@ -28,14 +29,30 @@ pub(crate) fn unconfigured_clients(
     }
     let versions = versions_for(&path, files);
     let scenarios = application.iter().flat_map(|found| &found.scenarios);
+    let at = property.file_span();
+    let levels = scenarios.clone().take(1).flat_map(|scenario| &scenario.environment.levels);
+    let variables = levels.filter(|level| level.source.file.is_none()).cloned();
     let environment = Environment {
-        levels: vec![Level::new(Arc::new(PropertySource::new(None, [property])), false)],
+        levels: [Level::new(Arc::new(PropertySource::new(None, [property])), false)]
+            .into_iter()
+            .chain(variables)
+            .collect(),
         unresolved: scenarios.flat_map(|scenario| scenario.environment.unresolved.clone()).collect(),
         ..Environment::default()
     };
-    let bind = |environment: &Environment| Spring::bind_with_code(environment, &versions, declared);
+    let bind = |environment: &Environment| {
+        if declared.channels.attachable.is_empty() {
+            Spring::bind_with_code(environment, &versions, declared)
+        } else {
+            Quarkus::bind_with_code(environment, &versions, &declared.channels)
+        }
+    };
     let mut clients = build_clients(&[&environment], &bind, None);
     for client in &mut clients {
+        if let Some(service) = application.as_ref().and_then(|found| found.declared.as_ref()) {
+            (client.file, client.site) = (at.source.clone(), Some(at.span));
+            service.mark_settings(client);
+        }
         (client.insertion, client.application) = (None, application.as_ref().map(|found| found.id.clone()));
     }
     clients

@@ -11,7 +11,7 @@ use std::{
     },
 };
 
-use super::{cache::Cache, inputs::InputKinds};
+use super::{cache::Cache, declared::DeclaredService, inputs::InputKinds};
 use crate::{
     base::source::{Source, normalize_path, slash_path},
     base::version::Version,
@@ -51,6 +51,27 @@ pub(crate) trait ProjectInfo: Send + Sync {
     /// Returns the kinds of input that the file's preset enables.
     fn inputs(&self, _file: &Path) -> InputKinds {
         InputKinds::default()
+    }
+
+    /// Returns the root of the project that contains a directory.
+    fn root(&self, _directory: &Path) -> Option<PathBuf> {
+        None
+    }
+
+    /// Returns the name that a module's build file gives its artifact.
+    fn artifact_name(&self, _module: &Path, _files: &Files) -> Option<String> {
+        None
+    }
+
+    /// Returns the first `[[service]]` block that matches a file.
+    fn declared_service(&self, _file: &Path) -> Option<Arc<DeclaredService>> {
+        None
+    }
+
+    /// Whether a file is excluded or belongs to tests.
+    #[cfg(feature = "tree-sitter")]
+    fn is_excluded_or_test(&self, _file: &Path) -> bool {
+        false
     }
 }
 

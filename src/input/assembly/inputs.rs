@@ -28,6 +28,8 @@ pub(crate) enum InputKind {
     GoClients,
     /// The clients of libraries that wrap a Kafka client, which are listed as unread.
     WrapperLibraries,
+    /// Every container that runs a module, including those that are matched by name.
+    ModuleEnvironments,
 }
 
 /// A set of enabled input kinds. All are enabled by default.

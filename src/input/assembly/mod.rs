@@ -2,14 +2,18 @@
 
 mod assembler;
 mod cache;
+mod declared;
 mod files;
 mod inputs;
 mod merge;
+mod module_root;
 
 pub(crate) use assembler::{Assembler, Assembly, WorkerLink};
+pub(crate) use declared::DeclaredService;
 pub(crate) use files::{Files, FrameworkVersion, NoProject, ProjectInfo};
 pub(crate) use inputs::{InputKind, InputKinds};
 pub(crate) use merge::{AssembledFile, merge};
+pub(crate) use module_root::is_module_root;
 
 /// Extensions of programming languages, whether or not they have a reader.
 pub(crate) const SOURCE_CODE: &[&str] = &[

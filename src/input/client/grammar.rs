@@ -53,6 +53,12 @@ impl Document {
         (!parts.is_empty()).then(|| parts.join(", "))
     }
 
+    /// Returns the label that commands show, which also names the service.
+    pub(crate) fn title(&self) -> Option<String> {
+        let unused = self.client().filter(|client| client.is_unused).map(|_| "unused".to_owned());
+        self.identity().qualify(self.label()).into_iter().chain(unused).reduce(|a, b| format!("{a}, {b}"))
+    }
+
     /// Returns the client that this part was flattened from.
     pub(crate) fn client(&self) -> Option<&LayeredClient> {
         self.backing::<FlattenedClient>().map(|flattened| &flattened.client)

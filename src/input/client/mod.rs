@@ -4,6 +4,7 @@
 //! part that contains the winning settings, which is the form that rules and commands read.
 
 mod acknowledgement;
+mod call;
 mod evidence;
 mod file_span;
 mod flatten;
@@ -15,8 +16,10 @@ mod problem;
 mod setting;
 mod sink;
 mod stack;
+mod workload;
 
 pub(crate) use acknowledgement::EarlyAcknowledgement;
+pub(crate) use call::ConstructionCall;
 pub(crate) use evidence::{EvidenceLevel, Inference};
 pub(crate) use file_span::FileSpan;
 pub(crate) use flatten::attach;
@@ -30,3 +33,4 @@ pub(crate) use setting::{
 };
 pub(crate) use sink::{ExactlyOnceSink, JobLimits, Period, TransactionalIdPrefix};
 pub(crate) use stack::LayeredClient;
+pub(crate) use workload::Workload;

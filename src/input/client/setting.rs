@@ -31,6 +31,8 @@ pub(crate) struct LayerSetting {
     pub(crate) other_reader: Option<OtherReader>,
     /// The setting's property sources. `None` unless a framework bound it from a property.
     pub(crate) provenance: Option<Arc<Provenance>>,
+    /// The variable in `[[service]]` that the value comes from. Nothing in the repository proves such a value.
+    pub(crate) declared_at: Option<Arc<FileSpan>>,
     /// A problem to report unless a later setting overrides this one.
     pub(crate) problem: Option<Arc<Problem>>,
 }
@@ -150,6 +152,7 @@ impl LayerSetting {
             variation: None,
             other_reader: None,
             provenance: None,
+            declared_at: None,
             problem: None,
         }
     }
@@ -177,6 +180,11 @@ impl LayerSetting {
     /// Returns the index of the environment level that defines the setting, if a framework bound it.
     pub(crate) fn rank(&self) -> Option<usize> {
         self.provenance.as_ref().map(|provenance| provenance.rank)
+    }
+
+    /// Returns the end of a reason that says where the value is declared, if `[[service]]` declares it.
+    pub(crate) fn declaration_note(&self) -> Option<String> {
+        self.declared_at.as_ref().map(|at| format!(" (declared in {}:{})", at.source.file_name(), at.line()))
     }
 
     pub(crate) fn location(&self) -> Option<&SettingLocation> {

@@ -4,6 +4,7 @@ use std::{path::PathBuf, sync::Arc};
 
 use super::{
     acknowledgement::EarlyAcknowledgement,
+    call::ConstructionCall,
     evidence::Inference,
     insertion::Insertion,
     layer::ClientLayer,
@@ -11,6 +12,7 @@ use super::{
     problem::Problem,
     setting::LayerSetting,
     sink::ExactlyOnceSink,
+    workload::Workload,
 };
 use crate::{
     base::source::{Source, Span},
@@ -41,11 +43,19 @@ pub(crate) struct LayeredClient {
     /// The name that distinguishes the client from others in its profile, such as `channel orders` or
     /// `service connect`.
     pub(crate) name: Option<String>,
+    /// The variable or field that code assigns the client to. Nested assignments are joined by dots.
+    pub(crate) variable: Option<String>,
+    pub(crate) call: Option<ConstructionCall>,
+    /// The name of the SmallRye channel that the client serves.
+    #[cfg_attr(not(feature = "tree-sitter"), allow(dead_code, reason = "only matched with source code"))]
+    pub(crate) channel: Option<String>,
     /// The id of the client's application. Clients with the same application and profile run in one process
     /// and are checked together.
     pub(crate) application: Option<String>,
     pub(crate) profiles: Profiles,
-    /// The directory of the build module that the client's container is known to run.
+    /// The Compose service or workload whose variables the client gets.
+    pub(crate) environment: Option<Workload>,
+    /// The directory of the build module that `environment` runs.
     pub(crate) deployed_module: Option<PathBuf>,
     /// The client's framework, profile, release and container. `given` and `partly` are derived from the
     /// layers.
@@ -95,6 +105,10 @@ pub(crate) struct Profiles {
     pub(crate) active: Vec<String>,
     /// All profiles that were checked.
     pub(crate) known: Arc<[String]>,
+    /// The profiles under which a conditional bean creates the client. Empty if it may do so under all.
+    pub(crate) with_client: Vec<String>,
+    /// The profiles under which the conditions of its bean rule the client out.
+    pub(crate) without_client: Vec<String>,
 }
 
 impl LayeredClient {
@@ -107,8 +121,12 @@ impl LayeredClient {
             library: ClientLibrary::Java,
             release_source: ReleaseSource::Newest,
             name: None,
+            variable: None,
+            call: None,
+            channel: None,
             application: None,
             profiles: Profiles::default(),
+            environment: None,
             deployed_module: None,
             metadata: ClientMetadata::default(),
             is_complete: false,

@@ -11,7 +11,6 @@ use std::{
 };
 
 use foldhash::{HashMap, fast::FixedState};
-use memchr::memmem;
 
 use super::{languages::front_end, source_file::SourceFile};
 use crate::{
@@ -50,6 +49,8 @@ const BUILD_FILES: &[&str] = &[
 pub(super) struct BuildIndex {
     modules: Vec<Arc<ModuleListing>>,
     pub is_complete: bool,
+    /// The directories that were searched. Those inside a source tree are not listed.
+    pub directories: Vec<PathBuf>,
     packages: HashMap<u64, Vec<IndexedFileId>>,
     importers: HashMap<u64, Vec<IndexedFileId>>,
 }
@@ -153,7 +154,7 @@ impl ModuleListing {
         let has_marker = sources.iter().any(|file| file.has_marker);
         let mentions_kafka = has_marker
             || sources.iter().any(|file| {
-                memmem::find(file.source.bytes(), b"afka").is_some()
+                file.source.contains_any(&["afka", "reactive.messaging"])
                     || wrappers::is_imported_by(file.source.file_name(), file.source.bytes())
             });
         let entries = sources.into_iter().map(|file| IndexedFile::new(file, mentions_kafka)).collect();
@@ -200,8 +201,10 @@ impl BuildIndex {
     fn read(root: &Path, files: &Files) -> Self {
         let is_project = files.file_system().is_repository(root) || has_build_file(root, files);
         let (mut modules, mut pending) = (Vec::new(), VecDeque::from([root.to_owned()]));
+        let mut directories = Vec::new();
         for _ in 0..if is_project { MAX_DIRECTORIES } else { MAX_DIRECTORIES_WITHOUT_BUILD } {
             let Some(directory) = pending.pop_front() else { break };
+            directories.push(directory.clone());
             if is_source_tree(&directory, files) {
                 modules.push(ModuleListing::for_root(&directory, files));
                 continue;
@@ -228,7 +231,7 @@ impl BuildIndex {
                 }
             }
         }
-        Self { modules, is_complete: pending.is_empty(), packages, importers }
+        Self { modules, is_complete: pending.is_empty(), directories, packages, importers }
     }
 
     /// Returns the files of a JVM package.

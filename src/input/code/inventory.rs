@@ -22,7 +22,7 @@ const MAX_CONTEXT: usize = 4096;
 /// Name fragments of functions that accept a key as an argument without setting it.
 const READ_ONLY_FUNCTIONS: &[&str] = &[
     "assert", "contains", "debug", "define", "equals", "error", "format", "get", "info", "list", "pop",
-    "print", "remove", "seq", "set.of", "setof", "warn",
+    "print", "reject", "remove", "seq", "set.of", "setof", "warn",
 ];
 
 /// Finds a file's setting assignments and unlowered client constructions, in source order. Each offset is

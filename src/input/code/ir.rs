@@ -30,6 +30,9 @@ pub(crate) const GENERATED: &str = "<generated>";
 pub(crate) const THIS_PACKAGE: &str = "<relative>";
 pub(crate) const PARENT_PACKAGE: &str = "<parent>";
 
+/// The Python decorators that only cache the result of a function.
+pub(crate) const CACHING_DECORATORS: &[&str] = &["cache", "lru_cache"];
+
 /// The few language-specific properties that the evaluator depends on.
 pub(crate) struct LanguageSpec {
     /// The language's name, such as `java` or `python`.
@@ -301,7 +304,9 @@ impl Modifiers {
             "setter",
             "staticmethod",
         ];
-        self.annotations.iter().any(|decorator| !INERT.contains(&&*decorator.name))
+        self.annotations.iter().any(|decorator| {
+            !INERT.contains(&&*decorator.name) && !CACHING_DECORATORS.contains(&&*decorator.name)
+        })
     }
 
     /// Returns the first annotation with one of these names.

@@ -27,6 +27,7 @@ mod languages;
 mod literals;
 mod markers;
 mod module;
+mod overrides;
 #[cfg(feature = "python")]
 mod python;
 mod recovery;
@@ -39,6 +40,7 @@ mod target;
 mod view;
 
 pub(crate) use self::clients::{
-    ApplicationsWithCode, CompletingCode, SourceCode, adjust_for_code, declared_clients,
+    ApplicationsWithCode, CompletingCode, SourceCode, clients_in_environments, framework_clients,
+    mentions_kafka,
 };
 pub(crate) use self::literals::{Fragment, Literals};

@@ -1,7 +1,9 @@
 //! The evaluator's results: the places that construct clients, and the configuration that each client
 //! receives.
 
-use std::sync::Arc;
+use std::{hash::BuildHasher, sync::Arc};
+
+use foldhash::fast::FixedState;
 
 use super::{
     ir::{Name, Site},
@@ -10,7 +12,7 @@ use super::{
 };
 use crate::{
     base::source::{Source, Span},
-    input::document::Limit,
+    input::{client::ConstructionCall, document::Limit},
     kafka::Role,
 };
 
@@ -52,6 +54,12 @@ pub(crate) struct CodeClient {
     pub site: Location,
     /// The function in the evaluated file from which the construction was reached, such as `Orders.producer`.
     pub entry_point: Name,
+    /// The variables and fields whose assignments contain the construction, joined by dots.
+    pub variable: Option<String>,
+    /// A number that identifies the call among those of the entry point. Its branches share it.
+    pub call_number: usize,
+    /// Whether the deployment overrides the written defaults in this branch, while another branch uses them.
+    pub overrides_defaults: bool,
     /// The configuration, lowest precedence first.
     pub steps: Vec<ConfigStep>,
     /// The location of a `new Properties(defaults)` call, and the steps that build its defaults.
@@ -85,6 +93,8 @@ pub(crate) enum ConfigStep {
     Open(OpenReason, Location),
     /// A builder call that sets no Kafka key, such as `setDeliveryGuarantee`.
     Option(MethodCall),
+    /// Marks a branch that needs a written default to be overridden, which nothing in the repository does.
+    Hypothetical,
 }
 
 #[derive(Clone, PartialEq)]
@@ -171,6 +181,25 @@ pub(crate) enum OpenReason {
 }
 
 impl CodeClient {
+    pub(crate) fn call(&self) -> ConstructionCall {
+        let hash = |text: &str| FixedState::default().hash_one(text);
+        let settings =
+            self.writes().filter_map(|write| Some((hash(&write.key), hash(write.value.known_text()?))));
+        ConstructionCall {
+            settings: settings.collect(),
+            caller: self.entry_point.to_string(),
+            number: self.call_number,
+            is_hypothetical: self.steps.contains(&ConfigStep::Hypothetical),
+        }
+    }
+
+    /// Whether two clients are branches of one call.
+    pub(crate) fn is_same_call(&self, other: &Self) -> bool {
+        self.site == other.site
+            && self.call_number == other.call_number
+            && self.entry_point == other.entry_point
+    }
+
     /// Returns the last call to the builder option `name`. Options are builder methods that set no Kafka key.
     pub(crate) fn option_call(&self, name: &str) -> Option<&MethodCall> {
         self.steps.iter().rev().find_map(|step| match step {

@@ -10,9 +10,10 @@ use std::{
 use super::{
     build::{IndexedFileId, ModuleListing, find_module_root},
     clients::imports::JVM_PACKAGES,
-    eval::{ANY_OBJECT, DeclarationRef, EvalEnvironment, Interpolated},
+    eval::{ANY_OBJECT, DeclarationRef, EvalEnvironment, Interpolated, WrittenDefault},
     ir::{CompilationUnit, PARENT_PACKAGE, THIS_PACKAGE, simple_name},
     module::Module,
+    overrides,
     source_file::SourceFile,
 };
 use crate::base::source::{Source, file_name};
@@ -37,6 +38,7 @@ pub(super) struct ModuleView<'a> {
     pub file: &'a SourceFile,
     /// Resolves the placeholders in a string. The flag allows falling back to their defaults.
     pub interpolate: &'a dyn Fn(&str, bool) -> Option<Interpolated>,
+    pub variable: &'a dyn Fn(&str) -> Option<Interpolated>,
     /// The other files that the evaluation has read, by name.
     pub consulted: RefCell<BTreeMap<String, Source>>,
 }
@@ -90,7 +92,12 @@ impl ModuleView<'_> {
             || consulted.values().chain(new.iter().copied()).map(|file| file.bytes().len()).sum::<usize>();
         let limit =
             if self.file.is_test { search.max_bytes.min(MAX_BYTES_FOR_TEST) } else { search.max_bytes };
-        (found.len() <= search.max_files && (new.is_empty() || size() <= limit)).then_some(())?;
+        // The module's files that mention a client are parsed anyway.
+        let is_parsed = |file: &&SourceFile| {
+            !self.file.is_test && file.has_marker && self.module.file(&file.source).is_some()
+        };
+        (found.len() <= search.max_files && (found.iter().filter(is_new).all(is_parsed) || size() <= limit))
+            .then_some(())?;
         consulted.extend(new.into_iter().map(|file| (file.name().to_owned(), file.clone())));
         found.iter().map(|file| file.unit().cloned()).collect()
     }
@@ -209,24 +216,21 @@ impl EvalEnvironment for ModuleView<'_> {
         Some(format!("{}.{path}", encode_directory(&root)))
     }
 
-    fn files_declaring(&self, package: &str, name: &str) -> Vec<Arc<CompilationUnit>> {
+    fn files_declaring(&self, package: &str, name: &str) -> Option<Vec<Arc<CompilationUnit>>> {
         let dialect = &self.file.front_end.dialect;
-        let search = || {
-            if dialect.is_jvm {
-                return self.search_jvm_package(package, name);
-            }
-            let path = package_path(package)?;
-            if !dialect.is_python() {
-                return self.search_directory(&path, name, |_| true);
-            }
-            if self.module.files.list(&path).iter().any(|entry| entry.name() == "__init__.py") {
-                return self.search_directory(&path, name, |file| file == "__init__.py");
-            }
-            self.search_directory(path.parent()?, name, |file| {
-                file.strip_suffix(".py") == Some(simple_name(package))
-            })
-        };
-        search().unwrap_or_default()
+        if dialect.is_jvm {
+            return self.search_jvm_package(package, name);
+        }
+        let Some(path) = package_path(package) else { return Some(Vec::new()) };
+        if !dialect.is_python() {
+            return self.search_directory(&path, name, |_| true);
+        }
+        if self.module.files.list(&path).iter().any(|entry| entry.name() == "__init__.py") {
+            return self.search_directory(&path, name, |file| file == "__init__.py");
+        }
+        self.search_directory(path.parent()?, name, |file| {
+            file.strip_suffix(".py") == Some(simple_name(package))
+        })
     }
 
     fn files_mentioning(&self, class: &str, member: &str) -> Option<Vec<Arc<CompilationUnit>>> {
@@ -275,6 +279,10 @@ impl EvalEnvironment for ModuleView<'_> {
         self.parse_matching(self.external_files(ids), USAGE_LIMITS, |_| true)
     }
 
+    fn may_override(&self, default: &WrittenDefault) -> bool {
+        self.file.is_test || overrides::may_override(default, self.module)
+    }
+
     fn resource(&self, path: &str) -> Option<Source> {
         let is_plain = !path.starts_with('/') && !path.contains(['\\', ':']) && !path.contains("..");
         let path = Some(Path::new(path)).filter(|path| {
@@ -284,6 +292,10 @@ impl EvalEnvironment for ModuleView<'_> {
             ["test/resources", "main/resources", ""].into_iter().skip(usize::from(!self.file.is_test));
         directories
             .find_map(|directory| self.module.files.source(&self.module.root.join(directory).join(path)).ok())
+    }
+
+    fn variable(&self, name: &str) -> Option<Interpolated> {
+        (self.variable)(name)
     }
 
     fn interpolate(&self, template: &str, uses_defaults: bool) -> Option<Interpolated> {

@@ -166,6 +166,12 @@ fn new_client_for_file(
     assignments: Arc<Assignments>,
 ) -> LayeredClient {
     let level = &environment.levels[owning_level(draft, environment)];
+    // Declared variables have no file to list a client under.
+    let level = [level]
+        .into_iter()
+        .chain(&environment.levels)
+        .find(|level| level.source.file.is_some())
+        .unwrap_or(level);
     let target = Arc::clone(&level.source);
     let declared = &draft.declared.0;
     let file = target.file.as_ref().map_or(&declared.source, |file| file.document.source()).clone();
@@ -216,6 +222,7 @@ fn finish_client(
     }
     client.layers.extend(layers);
     client.layers.extend(draft.overridden_by.map(ClientLayer::open));
+    client.channel = draft.channel;
     client.is_unused = draft.is_unused;
     client.replicas = client.replicas.or(draft.replicas);
     client.depends_on.extend(draft.depends_on);

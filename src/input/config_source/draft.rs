@@ -26,6 +26,8 @@ pub(crate) struct ClientDraft {
     /// The kind of client, which is [`ClientKind::Clients`] if only shared properties are set.
     pub(crate) role: ClientKind,
     pub(crate) name: Option<String>,
+    /// The name of the SmallRye channel that the client serves.
+    pub(crate) channel: Option<String>,
     /// The client's settings. Later ones override earlier ones.
     pub(crate) settings: Vec<LayerSetting>,
     /// The reason why the client may have additional, unknown settings, if any.
@@ -56,6 +58,7 @@ impl ClientDraft {
             framework,
             role,
             name: None,
+            channel: None,
             open: None,
             is_unused: false,
             overridden_by: None,

@@ -41,6 +41,8 @@ pub(crate) struct LaunchContext<'a> {
     pub(crate) profiles: Option<&'a [String]>,
     /// The environment variables of the application's container.
     pub(crate) variables: &'a [LayerSetting],
+    /// Whether only the profiles that the variables and files select are checked, if `profiles` is `None`.
+    pub(crate) is_deployed: bool,
 }
 
 impl LaunchContext<'_> {

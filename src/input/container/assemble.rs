@@ -172,6 +172,7 @@ fn build_client(mut part: Part<'_>, source: &Source, grammars: GrammarFactory<'_
         })),
         problems: part.client_problems,
         name: part.name,
+        environment: part.workload,
         inference: part.inference,
         replicas: part.replicas,
         depends_on: part.depends_on,

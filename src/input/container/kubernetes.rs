@@ -26,6 +26,7 @@ pub(super) struct ManifestContext<'a> {
     /// treated as having an unknown value.
     rewritten: HashSet<String>,
     has_node_pools: bool,
+    has_one_workload: bool,
 }
 
 impl<'a> ManifestContext<'a> {
@@ -34,7 +35,14 @@ impl<'a> ManifestContext<'a> {
         sources.add(documents, None);
         let all = || documents.iter().flat_map(resources);
         let has_node_pools = all().any(|resource| string_field(resource, "kind") == "KafkaNodePool");
-        Self { sources, neighbours, rewritten: all().flat_map(rewritten_keys).collect(), has_node_pools }
+        let has_one_workload = all().filter(|resource| containers(resource).next().is_some()).count() == 1;
+        Self {
+            sources,
+            neighbours,
+            rewritten: all().flat_map(rewritten_keys).collect(),
+            has_node_pools,
+            has_one_workload,
+        }
     }
 
     fn variables(&self, resource: &ResourceRef) -> Option<Vec<EnvVar>> {
@@ -94,7 +102,12 @@ fn read_resource<'a>(root: &'a Node<'_>, context: &ManifestContext<'_>) -> Vec<P
         "Secret" => read_data_map(root, "stringData", "secret", context),
         "" => Vec::new(),
         // Custom resources can be workloads too.
-        _ => read_workload(root, &|resource| context.variables(resource)),
+        _ => read_workload(
+            root,
+            &|resource| context.variables(resource),
+            context.has_one_workload,
+            context.neighbours,
+        ),
     }
 }
 

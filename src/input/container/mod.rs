@@ -33,7 +33,9 @@ pub use connector::connectors;
 pub use embedded::Embedded;
 pub(crate) use env_var::EnvVar;
 pub use environment::{Image, Variable, release_in_image, variables};
-pub(crate) use module_link::ModuleLink;
+#[cfg(feature = "tree-sitter")]
+pub(crate) use module_link::is_address_name;
+pub(crate) use module_link::{ModuleLink, ModuleQuery};
 pub(crate) use neighbours::{Companion, Neighbours, NoNeighbours};
 pub use node::{Content, Member, Node, is_properties};
 pub use part::Part;

@@ -1,12 +1,123 @@
-//! The link from a container to a module of the repository.
+//! The link from a container to the module that it runs, and what configures that module besides variables.
 
 use std::path::PathBuf;
 
-/// The Maven or Gradle module that a container is built from.
-#[derive(Clone, PartialEq, Eq, Hash)]
+/// Parts of the name of a property or variable that may configure a client, in lower case and with dots.
+const SETTING_MARKERS: [&str; 12] = [
+    "kafka.",
+    "mp.messaging",
+    "quarkus.config",
+    "smallrye.config",
+    "spring.application.json",
+    "spring.cloud.config",
+    "spring.cloud.stream",
+    "spring.config",
+    ".acks.",
+    "auto.commit",
+    "idempoten",
+    "isolation.level",
+];
+const PROFILE_PROPERTIES: [&str; 3] =
+    [".spring.profiles.active.", ".quarkus.profile.", ".micronaut.environments."];
+
+/// The facts by which a container is matched to a module.
+pub(crate) struct ModuleQuery<'a> {
+    /// The directories that the image may be built from, the most likely first.
+    pub(crate) build: &'a [PathBuf],
+    pub(crate) image: &'a str,
+    /// The name of the service or workload or, if that has several containers, of the container.
+    pub(crate) name: &'a str,
+    /// Whether its file defines no other service or workload.
+    pub(crate) is_alone: bool,
+}
+
+/// The build module that a container runs.
+#[derive(Clone, Default, PartialEq, Eq, Hash)]
+#[expect(clippy::struct_excessive_bools, reason = "separate facts about a container, not states")]
 pub(crate) struct ModuleLink {
-    pub(crate) path: PathBuf,
-    /// Whether the container is known to run the module's application, configured only by the module's files
-    /// and the container's variables.
+    /// The module's directory, or several if the link is ambiguous.
+    pub(crate) modules: Vec<PathBuf>,
+    /// Whether the container is known to run the module with these variables.
     pub(crate) is_certain: bool,
+    /// Whether the container builds a JVM module and configures it only with known variables. Presets before
+    /// 2026.4 follow no other link.
+    pub(crate) is_plain_build: bool,
+    /// The profiles that an argument selects. They take precedence over variables. Empty if they are unknown.
+    pub(crate) argument_profiles: Option<String>,
+    /// The profiles that the Dockerfile selects, unless a variable does. Empty if they are unknown.
+    pub(crate) image_profiles: Option<String>,
+    /// Whether an argument may override the variables.
+    pub(crate) has_setting_arguments: bool,
+    /// Whether the Dockerfile sets variables that may configure a client.
+    pub(crate) has_image_variables: bool,
+    /// Whether a volume or the Dockerfile may supply configuration files.
+    pub(crate) has_other_files: bool,
+}
+
+impl ModuleLink {
+    /// Records the `-Dname=value` and `--name=value` arguments in a command or a variable.
+    pub(super) fn read_arguments(&mut self, text: &str) {
+        for argument in
+            words(text).filter_map(|word| word.strip_prefix("-D").or_else(|| word.strip_prefix("--")))
+        {
+            read_assignment(argument, &mut self.argument_profiles, &mut self.has_setting_arguments);
+        }
+    }
+
+    pub(super) fn read_dockerfile(&mut self, text: &str) {
+        for line in text.replace("\\\r\n", " ").replace("\\\n", " ").lines() {
+            let Some((instruction, rest)) = line.trim().split_once(' ') else { continue };
+            match &*instruction.to_ascii_uppercase() {
+                "CMD" | "ENTRYPOINT" => self.read_arguments(rest),
+                "ADD" | "COPY" if !rest.contains("src/main/resources") => {
+                    self.has_other_files |= words(rest).any(is_application_file);
+                }
+                "ENV" => {
+                    self.read_arguments(&rest.replace("=-", " -"));
+                    let rest = rest.trim().replace(['"', '\''], "");
+                    let rest = if rest.contains('=') { rest } else { rest.replacen(' ', "=", 1) };
+                    for word in words(&rest).filter(|word| !word.starts_with('-')) {
+                        read_assignment(word, &mut self.image_profiles, &mut self.has_image_variables);
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+
+    pub(super) fn read_volumes(&mut self, volumes: &str) {
+        let mut paths = volumes.split([' ', ':']).filter(|path| path.starts_with('/'));
+        self.has_other_files |=
+            paths.any(|path| is_application_file(path) || path.trim_end_matches('/').ends_with("/config"));
+    }
+}
+
+/// Whether a property or variable holds an address or a topic, and so cannot change a guarantee.
+pub(crate) fn is_address_name(name: &str) -> bool {
+    let name = name.to_ascii_lowercase();
+    ["server", "broker", "bootstrap", "addre", "host", ".port", "_port", "url", "topic"]
+        .iter()
+        .any(|end| name.trim_end_matches('s').ends_with(end))
+}
+
+fn read_assignment(word: &str, profiles: &mut Option<String>, has_settings: &mut bool) {
+    let Some((name, value)) = word.split_once('=') else { return };
+    let dotted = format!(".{}.", name.to_ascii_lowercase().replace(['_', '-'], "."));
+    if PROFILE_PROPERTIES.contains(&&*dotted) {
+        let is_literal = value.chars().all(|next| next.is_ascii_alphanumeric() || ",-_.".contains(next));
+        // An argument often just passes the variable on.
+        if !value.contains("SPRING_PROFILES_ACTIVE") {
+            *profiles = Some(if is_literal { value.into() } else { String::new() });
+        }
+    }
+    *has_settings |= SETTING_MARKERS.iter().any(|marker| dotted.contains(marker)) && !is_address_name(name);
+}
+
+fn is_application_file(path: &str) -> bool {
+    path.rsplit('/').next().is_some_and(|name| name.starts_with("application"))
+        && [".properties", ".yml", ".yaml"].iter().any(|end| path.ends_with(end))
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|next: char| next.is_whitespace() || matches!(next, '"' | '\''))
 }

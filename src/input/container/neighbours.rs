@@ -1,11 +1,15 @@
 //! Gives the reader of a deployment file access to related files.
 
-use std::{path::Path, sync::Arc};
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use super::{
     compose::ComposeFile,
     connect_clusters::ConnectCluster,
     env_var::EnvVar,
+    module_link::ModuleQuery,
     resources::{ResourceRef, VariableSources},
 };
 use crate::base::source::Source;
@@ -61,9 +65,9 @@ pub(crate) trait Neighbours {
         false
     }
 
-    /// Whether a directory is a build module whose search for Compose files finds the current file.
-    fn is_module(&self, _directory: &Path) -> bool {
-        false
+    /// Returns the build modules that a container may run.
+    fn modules(&self, _container: &ModuleQuery<'_>) -> Vec<PathBuf> {
+        Vec::new()
     }
 
     /// Returns the `KafkaConnect` resources in sibling files that sort before the current file.

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     base::source::{Source, Span},
-    input::client::{Inference, Problem},
+    input::client::{Inference, Problem, Workload},
     input::document::{
         ClientKind, ClientMetadata, Entry, FrameworkSetting, Gap, Host, Nested, ParsedEntry, SyntaxKind,
         SyntaxProblem,
@@ -56,7 +56,8 @@ pub struct Part<'a> {
     pub(super) overridable_before: Option<usize>,
     /// Whether the settings are checked as a layer of a client in another file.
     pub(super) is_checked_elsewhere: bool,
-    /// The module that builds the application in this container.
+    pub(super) workload: Option<Workload>,
+    /// The module that this container runs.
     pub(super) module: Option<ModuleLink>,
     pub(crate) inference: Option<Inference>,
     pub(super) replicas: Option<usize>,
@@ -147,7 +148,7 @@ impl<'a> Part<'a> {
 
     /// Whether the part is the environment of a container.
     pub(crate) fn is_container(&self) -> bool {
-        !self.environment.layers.is_empty()
+        !self.environment.layers.is_empty() || self.module.is_some()
     }
 
     /// Whether the part is a map or embedded file under an application-defined name.

@@ -48,18 +48,19 @@ impl VariableSources {
     /// Adds the resources of a file. `source` is `None` for the file that is being read.
     pub(crate) fn add(&mut self, documents: &[Node<'_>], source: Option<&Source>) {
         for resource in documents.iter().flat_map(resources) {
-            let data = match resource.get("kind").and_then(Node::text) {
-                Some("ConfigMap") => resource.get("data"),
-                // Base64 values are never decoded.
-                Some("Secret") if resource.get("data").is_none() => resource.get("stringData"),
-                _ => None,
+            let (plain, encoded) = match resource.get("kind").and_then(Node::text) {
+                Some("ConfigMap") => (resource.get("data"), None),
+                Some("Secret") => (resource.get("stringData"), resource.get("data")),
+                _ => continue,
             };
-            let (Some(data), Some(reference)) = (data, ResourceRef::of(resource)) else { continue };
+            let Some(reference) = plain.or(encoded).and_then(|_| ResourceRef::of(resource)) else { continue };
             let file = source.map(|source| (source.clone(), Syntax::Yaml));
-            let variables = data
-                .members()
-                .iter()
-                .map(|member| EnvVar { file: file.clone(), ..EnvVar::from_member(member) });
+            // Base64 values are never decoded.
+            let encoded = encoded.into_iter().flat_map(Node::members).map(EnvVar::from_member);
+            let variables = encoded
+                .map(|variable| EnvVar { value: None, ..variable })
+                .chain(plain.into_iter().flat_map(Node::members).map(EnvVar::from_member))
+                .map(|variable| EnvVar { file: file.clone(), ..variable });
             self.0.entry(reference.id.clone()).or_default().push((reference, variables.collect()));
         }
     }

@@ -127,6 +127,7 @@ impl Draft {
             source_map: None,
             backing: None,
             worker: None,
+            identity: OnceLock::new(),
             shared: OnceLock::new(),
             lookups: Lookups::default(),
         }

@@ -1,8 +1,13 @@
 //! Support for multi-file documents, and for copying and sharing documents.
 
-use std::{any::Any, borrow::Cow, sync::Arc};
+use std::{
+    any::Any,
+    borrow::Cow,
+    sync::{Arc, LazyLock},
+};
 
 use super::{
+    identity::ClientIdentity,
     metadata::ClientMetadata,
     record::Lookups,
     source_map::SourceMap,
@@ -62,6 +67,16 @@ impl Document {
         Self { backing: Some(backing), ..self }
     }
 
+    /// Returns the client's service and name. They are empty until a run assigns them.
+    pub(crate) fn identity(&self) -> &Arc<ClientIdentity> {
+        static UNASSIGNED: LazyLock<Arc<ClientIdentity>> = LazyLock::new(Arc::default);
+        self.identity.get().unwrap_or(&UNASSIGNED)
+    }
+
+    pub(crate) fn assign_identity(&self, identity: Arc<ClientIdentity>) {
+        self.identity.get_or_init(|| identity);
+    }
+
     /// The Connect worker that runs this connector, if it is known.
     pub(crate) fn worker(&self) -> Option<&Self> {
         self.worker.as_deref()
@@ -114,6 +129,7 @@ impl Document {
             source_map: self.source_map.clone(),
             backing: self.backing.clone(),
             worker: self.worker.clone(),
+            identity: self.identity.clone(),
             shared: std::sync::OnceLock::new(),
         }
     }

@@ -10,6 +10,7 @@ use std::{
 use super::{
     change::{Change, EmbeddedText, NewEntry},
     gap::Gap,
+    identity::ClientIdentity,
     metadata::ClientMetadata,
     problem::{SyntaxKind, SyntaxProblem},
     record::{CommentRecord, DecodedEntry, Lookups, Record, Separator},
@@ -51,6 +52,8 @@ pub struct Document {
     pub(super) backing: Option<Arc<dyn Any + Send + Sync>>,
     /// The Connect worker that runs this connector, if it is known.
     pub(super) worker: Option<Arc<Document>>,
+    /// The service and name of the client, which depend on the other files of a run.
+    pub(super) identity: OnceLock<Arc<ClientIdentity>>,
     pub(super) shared: OnceLock<Arc<Document>>,
     pub(super) lookups: Lookups,
 }

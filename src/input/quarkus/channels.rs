@@ -76,25 +76,29 @@ pub(super) fn has_in_memory_channel(environment: &Environment) -> bool {
     })
 }
 
-/// Returns those of the `declared` channels that Quarkus attaches to its only connector, except the ones that
-/// [`find`] returns.
-#[cfg(feature = "tree-sitter")]
+/// Returns those of the `declared` channels that Quarkus attaches to its only connector, except the `known` ones.
 pub(super) fn find_attached<'a>(
     environment: &'a Environment,
-    declared: &[(ClientKind, &'a str)],
+    declared: &'a [(ClientKind, String)],
+    known: &[Channel<'_>],
 ) -> Vec<Channel<'a>> {
     let is_off = ["messaging", "reactive-messaging"].iter().any(|name| {
         environment.text(&format!("quarkus.{name}.auto-connector-attachment")).as_deref() == Some("false")
     });
-    let Some(&first) = environment.all_definitions().first().filter(|_| !is_off) else { return Vec::new() };
-    let (known, mut configured) = (find(environment), configured(environment));
-    let new = declared.iter().filter(|(_, name)| known.iter().all(|channel| channel.name != *name));
-    let channels = new.filter_map(|&(role, name)| {
+    if is_off || declared.is_empty() {
+        return Vec::new();
+    }
+    let Some(&first) = environment.all_definitions().first() else { return Vec::new() };
+    let mut configured = configured(environment);
+    let new = declared.iter().filter(|(_, name)| known.iter().all(|channel| channel.name != name));
+    let channels = new.map(|(role, name)| (*role, name.as_str())).filter_map(|(role, name)| {
         let (_, direction) = DIRECTIONS.iter().find(|(known, _)| *known == role)?;
         let quote = if name.contains('.') { "\"" } else { "" };
-        let prefix = format!("{direction}.{quote}{name}{quote}");
+        let quoted = format!("{quote}{name}{quote}");
+        let prefix = format!("{direction}.{quoted}");
         let bare = Channel { role, name, prefix, declared: first, definitions: Vec::new() };
-        Some(configured.remove(&(role, name)).unwrap_or(bare))
+        let key = configured.keys().copied().find(|key| key.0 == role && key.1 == quoted);
+        Some(key.and_then(|key| configured.remove(&key)).unwrap_or(bare))
     });
     channels.filter(|channel| channel.attribute("connector").is_none() && !channel.is_disabled()).collect()
 }

@@ -3,18 +3,21 @@
 
 use std::collections::HashMap;
 
-use super::{attributes::is_for_connector, channels::Channel};
+use super::{attributes::is_for_connector, channels::Channel, declared::DeclaredChannels};
 use crate::{
     base::version::{VersionSet, release, releases},
     input::client::{LayerSetting, LayerValue, Problem},
     input::config_source::{
-        ClientDraft, Environment, PropertyDefinition, framework_defaults, is_for_other_role, known_text,
+        ClientDraft, Environment, PropertyDefinition, Versions, framework_defaults, is_for_other_role,
+        known_text,
     },
     input::document::{ClientKind, Host},
     kafka::KeyId,
 };
 
 pub(super) const CONNECTOR: &str = "mp.messaging.connector.smallrye-kafka";
+const DEAD_LETTERS: &str = "dead-letter-queue";
+const TRANSACTIONS: &str = "Quarkus sets it for KafkaTransactions";
 const DEFAULT: &str = "the default of SmallRye's connector";
 const COMMON: [(&str, &str); 2] =
     [("bootstrap.servers", "localhost:9092"), ("reconnect.backoff.max.ms", "10000")];
@@ -46,27 +49,97 @@ pub(super) fn client(
     environment: &Environment,
     channel: &Channel<'_>,
     shared: &[LayerSetting],
+    code: &DeclaredChannels,
 ) -> ClientDraft {
     let mut draft = ClientDraft::new(Host::Quarkus, channel.role, &channel.prefix, channel.declared);
     draft.name = Some(format!("channel {}", channel.name));
-    draft.map = channel.prefix.splitn(4, '.').map(str::to_owned).collect();
     draft.settings = connector_defaults(environment, channel);
     draft
         .settings
         .extend(shared.iter().filter(|setting| !is_for_other_role(&setting.key, channel.role)).cloned());
-    let mut channel_settings = client_settings(environment, &channel.definitions, &channel.prefix);
-    if channel.role == ClientKind::Producer
-        && channel_settings.iter().chain(shared).any(|setting| setting.key == "transactional.id")
-    {
-        channel_settings.splice(
-            ..0,
-            framework_defaults(
-                &[("acks", "all"), ("enable.idempotence", "true")],
-                "Quarkus sets it for KafkaTransactions",
-            ),
+    let mut own = client_settings(environment, &channel.definitions, &channel.prefix);
+    if producing_strategy(environment, channel).is_some() {
+        own.retain(|setting| !is_for_other_role(&setting.key, channel.role) || !is_for_producer(setting));
+    }
+    if channel.role == ClientKind::Producer {
+        let has_id = own.iter().chain(shared).any(|setting| setting.key == "transactional.id");
+        let gets_id = !has_id && code.transactional.iter().any(|name| name == channel.name);
+        if has_id || gets_id {
+            own.splice(
+                ..0,
+                framework_defaults(&[("acks", "all"), ("enable.idempotence", "true")], TRANSACTIONS),
+            );
+        }
+        if gets_id {
+            let suffix = format!("-{}", channel.name);
+            let id = match environment.text("quarkus.application.name") {
+                Some(name) => LayerValue::Known(name + &suffix),
+                None => LayerValue::Partial(vec![String::new(), suffix]),
+            };
+            own.insert(0, LayerSetting::from_framework("transactional.id", id, TRANSACTIONS));
+        }
+    }
+    draft.settings.extend(drop_empty_values(own));
+    finish(&mut draft, environment, channel);
+    if !environment.is_fragment {
+        draft.problems.extend(check_default_acks(&draft, channel));
+        draft.problems.extend(check_auto_commit(&draft, channel));
+    }
+    draft.replicas = draft.is_set_in_file("transactional.id").then(|| replicas(environment)).flatten();
+    draft
+}
+
+/// Returns the failure strategy of an incoming channel, if it sends the failed records to a topic.
+fn producing_strategy(environment: &Environment, channel: &Channel<'_>) -> Option<&'static str> {
+    let levels = [&*channel.prefix, CONNECTOR].into_iter().filter(|_| channel.role == ClientKind::Consumer);
+    let strategy =
+        levels.map(|level| format!("{level}.failure-strategy")).find_map(|name| environment.text(&name))?;
+    [DEAD_LETTERS, "delayed-retry-topic"].into_iter().find(|name| strategy.trim().eq_ignore_ascii_case(name))
+}
+
+fn is_for_producer(setting: &LayerSetting) -> bool {
+    KeyId::named(&setting.key).is_some() && !is_for_other_role(&setting.key, ClientKind::Producer)
+}
+
+/// Builds the producer for the failed records of an incoming channel, as `KafkaDeadLetterQueue` does.
+pub(super) fn dead_letter_client(
+    environment: &Environment,
+    channel: &Channel<'_>,
+    shared: &[LayerSetting],
+    versions: &Versions,
+) -> Option<ClientDraft> {
+    let strategy = producing_strategy(environment, channel)?;
+    let declared = channel.attribute("failure-strategy").unwrap_or(channel.declared);
+    let mut draft = ClientDraft::new(Host::Quarkus, ClientKind::Producer, &channel.prefix, declared);
+    draft.name = Some(format!("dead letters of channel {}", channel.name));
+    draft.settings = framework_defaults(&[COMMON, PRODUCER].concat(), DEFAULT);
+    draft.settings.push(LayerSetting::from_framework("value.serializer", LayerValue::Unknown, DEFAULT));
+    let own = drop_empty_values(client_settings(environment, &channel.definitions, &channel.prefix));
+    // The connector replaces these keys of the channel.
+    let replaced = ["client.id", "interceptor.classes", "key.serializer", "value.serializer"];
+    let inherited = shared.iter().cloned().chain(own).filter(|setting| !replaced.contains(&&*setting.key));
+    let nested = [CONNECTOR, &channel.prefix].into_iter().flat_map(|level| {
+        drop_empty_values(settings_with_prefix(environment, &format!("{level}.{strategy}")))
+    });
+    draft.settings.extend(
+        inherited
+            .chain(nested)
+            .filter(|setting| is_for_producer(setting) || setting.key.contains("registry")),
+    );
+    finish(&mut draft, environment, channel);
+    let is_recent = versions.get("quarkus").is_some_and(|version| version.client >= release!("3.7.0"));
+    if strategy != DEAD_LETTERS || !is_recent {
+        draft.overridden_by = Some(
+            "this producer is only modelled for dead-letter-queue on Quarkus with kafka-clients 3.7 or later",
         );
     }
-    draft.settings.extend(drop_empty_values(channel_settings));
+    Some(draft)
+}
+
+/// Links a draft to its channel, and orders and converts its settings.
+fn finish(draft: &mut ClientDraft, environment: &Environment, channel: &Channel<'_>) {
+    draft.channel = Some(channel.name.into());
+    draft.map = channel.prefix.splitn(4, '.').map(str::to_owned).collect();
     // A dotted name has priority over one with underscores, on whichever level it is set.
     let defaults_end = draft.settings.iter().take_while(|setting| setting.location().is_none()).count();
     draft.settings[defaults_end..].sort_by_key(|setting| {
@@ -74,18 +147,18 @@ pub(super) fn client(
             || setting.location().is_none_or(|location| location.raw_key.ends_with(&setting.key))
     });
     draft.settings.iter_mut().for_each(apply_json_conversion);
-    if let Some(bean) = channel.attribute("kafka-configuration") {
+    let for_all = || {
+        environment
+            .definitions_under(CONNECTOR)
+            .into_iter()
+            .rfind(|found| found.property.name_after(CONNECTOR) == "kafka-configuration")
+    };
+    if let Some(bean) = channel.attribute("kafka-configuration").or_else(for_all) {
         draft.open =
             Some(format!("{} names a bean that supplies more settings", bean.property.location.raw_key));
         let is_exposed = |key: &&str| draft.winning_setting(key).is_some_and(is_global_setting);
         draft.overridden_by = DELIVERY_KEYS.iter().any(is_exposed).then_some("the bean overrides kafka.*");
     }
-    if !environment.is_fragment {
-        draft.problems.extend(check_default_acks(&draft, channel));
-        draft.problems.extend(check_auto_commit(&draft, channel));
-    }
-    draft.replicas = draft.is_set_in_file("transactional.id").then(|| replicas(environment)).flatten();
-    draft
 }
 
 /// Returns the replica count in the manifests that Quarkus generates, unless those manifests also set a

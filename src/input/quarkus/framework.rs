@@ -3,9 +3,11 @@
 use super::{
     channels,
     connector::{self, CONNECTOR},
+    declared::DeclaredChannels,
     problems, profiles,
 };
 use crate::{
+    input::client::LayerSetting,
     input::config_source::{AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, Versions},
     input::document::{ClientKind, Host},
 };
@@ -22,21 +24,49 @@ impl AppFramework for Quarkus {
         profiles::environments(context)
     }
 
-    fn bind(&self, environment: &Environment, _: &Versions) -> BoundClients {
-        let (channels, shared) = (channels::find(environment), connector::shared_settings(environment));
-        let mut clients: Vec<ClientDraft> =
-            channels.iter().map(|channel| connector::client(environment, channel, &shared)).collect();
-        clients.extend(connector::streams_client(environment));
+    fn bind(&self, environment: &Environment, versions: &Versions) -> BoundClients {
+        Self::bind_with_code(environment, versions, &DeclaredChannels::default())
+    }
+}
+
+impl Quarkus {
+    /// Binds the channels that properties configure, and those that only code declares.
+    pub(crate) fn bind_with_code(
+        environment: &Environment,
+        versions: &Versions,
+        code: &DeclaredChannels,
+    ) -> BoundClients {
+        let (mut channels, shared) = (channels::find(environment), connector::shared_settings(environment));
         let ignored = problems::find(environment, &channels);
+        let streams = connector::streams_client(environment);
+        let has_configured_client = !channels.is_empty() || streams.is_some();
+        channels.extend(channels::find_attached(environment, &code.attachable, &channels));
+        let mut clients: Vec<ClientDraft> =
+            channels.iter().map(|channel| connector::client(environment, channel, &shared, code)).collect();
+        clients.extend(
+            channels
+                .iter()
+                .filter_map(|channel| connector::dead_letter_client(environment, channel, &shared, versions)),
+        );
+        for client in &mut clients {
+            client.is_unused = client.channel.as_ref().is_some_and(|name| code.is_unused(name));
+        }
+        clients.extend(streams);
+        // The shared settings are checked on their own unless clients receive them all.
+        let is_received = |setting: &LayerSetting| {
+            clients.iter().any(|client| client.winning_setting(&setting.key).is_some())
+        };
+        let are_checked = has_configured_client || !clients.is_empty() && shared.iter().all(is_received);
         let first_shared =
             ["kafka", CONNECTOR].into_iter().find_map(|prefix| environment.definitions_under(prefix).pop());
         let first_shared =
-            first_shared.filter(|_| clients.is_empty() && !channels::has_in_memory_channel(environment));
+            first_shared.filter(|_| !are_checked && !channels::has_in_memory_channel(environment));
         if let Some(declared) =
-            first_shared.or(ignored.first().map(|(first, _)| *first)).filter(|_| clients.is_empty())
+            first_shared.or(ignored.first().map(|(first, _)| *first)).filter(|_| !are_checked)
         {
             clients.push(ClientDraft {
                 settings: shared,
+                is_unused: code.used.is_some(),
                 ..ClientDraft::new(Host::Quarkus, ClientKind::Clients, "kafka", declared)
             });
         }
@@ -48,17 +78,4 @@ impl AppFramework for Quarkus {
         let problems = channels.iter().flat_map(|channel| problems::unknown_strategies(environment, channel));
         BoundClients { clients, problems: problems.collect() }
     }
-}
-
-/// Binds the channels that use Kafka only because it is the application's only connector. `declared` lists
-/// the channels of which the code has just one end.
-#[cfg(feature = "tree-sitter")]
-pub(crate) fn bind_attached_channels(
-    environment: &Environment,
-    declared: &[(ClientKind, &str)],
-) -> BoundClients {
-    let shared = connector::shared_settings(environment);
-    let channels = channels::find_attached(environment, declared);
-    let clients = channels.iter().map(|channel| connector::client(environment, channel, &shared));
-    BoundClients { clients: clients.collect(), problems: Vec::new() }
 }

@@ -3,15 +3,16 @@
 mod attributes;
 mod channels;
 mod connector;
+mod declared;
 mod framework;
 mod problems;
 mod profiles;
 mod sources;
 
 pub use self::attributes::suggest_channel_property;
-pub(crate) use self::framework::Quarkus;
 #[cfg(feature = "tree-sitter")]
-pub(crate) use self::{connector::is_global_setting, framework::bind_attached_channels};
+pub(crate) use self::connector::is_global_setting;
+pub(crate) use self::{declared::DeclaredChannels, framework::Quarkus};
 #[allow(deprecated)]
 pub use crate::compat::applications::quarkus_parted as parted;
 #[cfg_attr(not(ackward_semver), doc(hidden))]

@@ -61,7 +61,7 @@ pub(super) fn environments(context: &LaunchContext<'_>) -> Vec<Environment> {
     let default =
         if is_test { vec!["test".into()] } else { configured.unwrap_or_else(|| vec!["prod".into()]) };
     let mut environments = vec![files.activate(context.profiles.unwrap_or(&default))];
-    if context.profiles.is_some() || !context.variables.is_empty() {
+    if context.profiles.is_some() || context.is_deployed {
         return environments;
     }
     let mut names = context.profiles_with_files();

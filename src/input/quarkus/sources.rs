@@ -68,6 +68,7 @@ fn property_name(variable: &str) -> String {
         return variable.into();
     }
     let name = variable.to_ascii_lowercase().replace('_', ".").replace("kafka.streams.", "kafka-streams.");
+    let name = name.replace("dead.letter.queue.", "dead-letter-queue.");
     let parts: Vec<&str> = name.splitn(32, '.').collect();
     let ["mp", "messaging", direction, rest @ ..] = &parts[..] else { return name };
     let known = (1..rest.len()).find_map(|start| {

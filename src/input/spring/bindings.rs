@@ -63,9 +63,7 @@ pub(super) fn group_by_binder<'a>(
                 !environment.definitions_under(&format!("{BINDERS}.{binder}.environment")).is_empty()
             });
             binders.entry(binder).or_default().push(Binding {
-                is_unused: in_code.is_complete
-                    && in_code.role_of(&name).is_none()
-                    && !is_further_argument(&name),
+                is_unused: in_code.lacks(&name),
                 name: Some(name),
                 role,
                 declared: definitions[0],
@@ -90,7 +88,10 @@ struct CodeBindings {
     /// The bindings of the Kafka Streams binder.
     streams: Vec<(ClientKind, String)>,
     has_dynamic_output: bool,
-    /// Whether the binder creates no clients but those of `channels`.
+    /// The names that the output of a consumer and the input of a supplier would have.
+    missing_sides: Vec<String>,
+    has_functions: bool,
+    /// Whether the binder creates no clients but those of `channels`, unless it detects a function in a class.
     is_complete: bool,
 }
 
@@ -109,12 +110,39 @@ impl CodeBindings {
                 .any(|end| name.ends_with(end))
                 || name.contains(".function.bindings.")
         };
+        let definitions = environment.definitions_under(STREAM);
         let is_complete = code.has_all_bindings
-            && !functions.is_empty()
+            && !(functions.is_empty() && channels.is_empty())
             && functions.iter().all(Option::is_some)
             && environment.unresolved.is_empty()
-            && !environment.definitions_under(STREAM).iter().any(adds_clients);
-        Self { channels, streams, has_dynamic_output: code.has_dynamic_output, is_complete }
+            && !definitions.iter().any(adds_clients);
+        let missing_sides = functions.iter().flatten().filter_map(|function| {
+            let side = match (function.has_input, function.has_output) {
+                (true, false) if !code.has_dynamic_output => "out",
+                (false, true) => "in",
+                _ => return None,
+            };
+            let name = format!("{}-{side}-0", function.name);
+            let may_declare = |found: &PropertyDefinition<'_>| {
+                adds_clients(found) && found.property.text.contains(&function.name)
+            };
+            (!definitions.iter().any(may_declare)).then_some(name)
+        });
+        Self {
+            channels,
+            streams,
+            has_dynamic_output: code.has_dynamic_output,
+            missing_sides: missing_sides.collect(),
+            has_functions: !functions.is_empty(),
+            is_complete,
+        }
+    }
+
+    /// Whether the binder is known not to create the binding called `name`.
+    fn lacks(&self, name: &str) -> bool {
+        self.role_of(name).is_none()
+            && (self.is_complete && self.has_functions && !is_further_argument(name)
+                || self.missing_sides.iter().any(|side| is_same_binding(side, name)))
     }
 
     fn role_of(&self, name: &str) -> Option<ClientKind> {

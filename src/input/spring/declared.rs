@@ -1,7 +1,8 @@
 //! Describes the Spring clients and bindings that an application's source code declares.
 
-use std::collections::BTreeMap;
+use std::{borrow::Cow, collections::BTreeMap};
 
+use super::conditions::BeanCondition;
 use crate::input::{config_source::Environment, document::ClientKind};
 
 /// The clients that source code asks Spring for. The default stands for code that is not in view.
@@ -9,6 +10,10 @@ use crate::input::{config_source::Environment, document::ClientKind};
 pub(crate) struct DeclaredClients {
     /// Whether Spring Boot's own client of each role is used. A role is absent if that is unknown.
     pub(crate) uses_boot_client: BTreeMap<ClientKind, bool>,
+    /// The conditions on the application's beans.
+    pub(crate) conditions: Vec<BeanCondition>,
+    /// The value of `uses_boot_client` for each combination of outcomes of `conditions` that was analysed.
+    pub(crate) uses_by_outcomes: BTreeMap<Vec<Option<bool>>, BTreeMap<ClientKind, bool>>,
     /// Whether listeners may get Spring Boot's transaction manager and template, with its producer.
     pub(crate) lends_producer_to_listeners: bool,
     /// The bindings that `@Input`, `@Output` and calls to `StreamBridge` name.
@@ -18,6 +23,8 @@ pub(crate) struct DeclaredClients {
     pub(crate) functions: Vec<FunctionBean>,
     /// Whether only `bindings` and `functions` can create bindings.
     pub(crate) has_all_bindings: bool,
+    /// The channels, if the framework is Quarkus instead.
+    pub(crate) channels: crate::input::quarkus::DeclaredChannels,
 }
 
 /// A bean that Spring Cloud Stream can bind: a supplier, a function or a consumer.
@@ -33,6 +40,16 @@ pub(crate) struct FunctionBean {
 impl DeclaredClients {
     pub(crate) fn uses(&self, role: ClientKind) -> Option<bool> {
         self.uses_boot_client.get(&role).copied()
+    }
+
+    /// Returns the clients that code asks for once `environment` has decided the conditions on its beans.
+    pub(super) fn under(&self, environment: &Environment) -> Cow<'_, Self> {
+        let outcomes: Vec<_> = self.conditions.iter().map(|condition| condition.holds(environment)).collect();
+        // An environment without profiles stands for all of them.
+        let uses = self.uses_by_outcomes.get(&outcomes).filter(|_| !environment.profiles.is_empty());
+        uses.map_or(Cow::Borrowed(self), |uses| {
+            Cow::Owned(Self { uses_boot_client: uses.clone(), ..self.clone() })
+        })
     }
 
     /// Returns the functions that are bound, with `None` for each whose beans are unknown.

@@ -1,6 +1,8 @@
 //! Decides which clients a Spring application has.
 
 use std::collections::BTreeMap;
+#[cfg(feature = "tree-sitter")]
+use std::sync::Arc;
 
 use super::{
     binder::Binder,
@@ -11,6 +13,8 @@ use super::{
     misplaced::correct_misplaced_property,
     profiles, stream,
 };
+#[cfg(feature = "tree-sitter")]
+use crate::input::config_source::{ConfigFile, Level};
 use crate::{
     input::client::LayerSetting,
     input::config_source::{
@@ -44,7 +48,7 @@ impl Spring {
         versions: &Versions,
         code: &DeclaredClients,
     ) -> BoundClients {
-        let binder = Binder::new(environment, versions);
+        let (binder, code) = (Binder::new(environment, versions), &*code.under(environment));
         let mut clients = binder_clients(&binder, code);
         add_boot_clients(&binder, code, &mut clients);
         for (role, definition) in unbound_properties(environment) {
@@ -77,6 +81,15 @@ pub(crate) fn kafka_properties(
     role: ClientKind,
 ) -> Vec<LayerSetting> {
     boot::kafka_properties(&Binder::new(environment, versions), role, "String")
+}
+
+/// Returns the result of [`kafka_properties`] for an application that has only one file.
+#[cfg(feature = "tree-sitter")]
+pub(crate) fn kafka_properties_in(file: &Arc<ConfigFile>, role: ClientKind) -> Vec<LayerSetting> {
+    let levels =
+        super::sources::from_file(file).into_iter().map(|source| Level::new(Arc::new(source), false));
+    let environment = Environment { levels: levels.collect(), ..Environment::default() };
+    kafka_properties(&environment, &Versions::default(), role)
 }
 
 /// Whether the application creates Spring Boot's client for `role`, if that is known.

@@ -3,6 +3,7 @@
 mod binder;
 mod bindings;
 mod boot;
+mod conditions;
 mod config_data;
 mod config_server;
 mod declared;
@@ -21,12 +22,16 @@ mod variables;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::boot::TRANSACTION_PREFIX;
 pub(crate) use self::declared::DeclaredClients;
-#[cfg(feature = "tree-sitter")]
-pub(crate) use self::declared::FunctionBean;
 pub(crate) use self::framework::{Spring, kafka_properties};
 #[cfg(feature = "lsp")]
 pub(crate) use self::keys::constants;
 pub(crate) use self::variables::match_name_style;
+#[cfg(feature = "tree-sitter")]
+pub(crate) use self::{
+    conditions::{BeanCondition, STAGES},
+    declared::FunctionBean,
+    framework::kafka_properties_in,
+};
 pub use self::{
     description::PropertyDescription,
     keys::{documented_name, is_known, names, releases_of},

@@ -39,7 +39,7 @@ pub(super) fn environments(context: &LaunchContext<'_>) -> Vec<Environment> {
     };
     match context.profiles {
         Some(requested) => vec![activator.environment_for(requested)],
-        None if !context.variables.is_empty() => vec![activator.container_environment()],
+        None if context.is_deployed => vec![activator.container_environment()],
         None => activator.all_environments(&cache),
     }
 }

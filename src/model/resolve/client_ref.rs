@@ -67,6 +67,11 @@ impl<'a> ClientRef<'a> {
             .map_or_else(|| self.name(), |label| format!("{} ({})", self.name(), escaped(&label)))
     }
 
+    /// Returns the id that `ackward guarantees` shows for the client.
+    pub(crate) fn id(&self) -> String {
+        self.document.identity().id(Some(self.role), self.inner.map(|inner| inner.qualified_name()))
+    }
+
     /// Formats the location of an entry: `line 3`, or `path:3` if it is in another file.
     pub(crate) fn format_location(&self, entry: usize) -> String {
         self.document.entry(entry).describe()

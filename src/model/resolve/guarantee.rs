@@ -174,6 +174,9 @@ impl ResolvedClient<'_> {
             let last_open = layers.rfind(|layer| layer.is_open_for(key.name()));
             because.extend(last_open.and_then(|layer| layer.opened_at.as_ref()).map(reference_to));
         }
+        because.extend(
+            entry.and_then(|at| self.document.entries_from(at).next()?.setting()?.declaration_note()),
+        );
         GuaranteeStatus { holds, key: setting.map_or(key, |setting| setting.definition.key), entry, because }
     }
 }

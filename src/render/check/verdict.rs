@@ -7,7 +7,7 @@ use crate::{
     analysis::{
         finding::Finding,
         report::{NotChecked, Report},
-        rule::ListedClient,
+        rule::{ListedClient, merge_callers},
         suppress::SuppressedBy,
     },
     base::{
@@ -17,7 +17,7 @@ use crate::{
     input::client::EvidenceLevel,
     kafka::Role,
     model::{classify::Kind, effective::Era, resolve::DeliveryGuarantee},
-    render::{effective::role_name, escaped, guarantees::merge_profiles, join_and, pluralize},
+    render::{effective::role_name, escaped, guarantees::distinct_clients, join_and, pluralize},
     workspace::{build_files::is_build_file, project::FILE_NAME},
 };
 
@@ -53,9 +53,9 @@ impl RunVerdict<'_> {
         let hidden = self.report.findings.len() - self.displayed.len();
         omissions.extend((hidden > 0).then(|| format!("{} hidden", pluralize_with_verb(hidden, "info"))));
         let hint = if self.is_verbose { "" } else { " Use -v for details." };
-        let mut clients = self.clients.to_vec();
+        let rows = merge_callers(self.clients.to_vec());
+        let mut clients = distinct_clients(&rows);
         clients.retain(|client| client.role.is_some() && client.evidence != EvidenceLevel::Test);
-        let clients = merge_profiles(clients);
         let sentences = [
             Some(self.format_result(&clients, known > 0)),
             idempotence_risk_note(&clients).filter(|_| !self.fails),
@@ -67,7 +67,7 @@ impl RunVerdict<'_> {
         sentences.into_iter().flatten().collect()
     }
 
-    fn format_result(&self, clients: &[ListedClient], has_known: bool) -> String {
+    fn format_result(&self, clients: &[&ListedClient], has_known: bool) -> String {
         let checked = if clients.is_empty() {
             pluralize(self.report.files.len(), "file") + &release_clause(self.report)
         } else {
@@ -111,7 +111,7 @@ impl RunVerdict<'_> {
 }
 
 /// Describes the risk from non-idempotent producers in a passing run, and the flag that would make it fail.
-fn idempotence_risk_note(clients: &[ListedClient]) -> Option<String> {
+fn idempotence_risk_note(clients: &[&ListedClient]) -> Option<String> {
     let risk = match clients.iter().filter(|client| client.duplicates_on_retry == Some(true)).count() {
         0 => String::new(),
         count => format!("Retries can write duplicates in {}. ", pluralize(count, "producer")),
@@ -161,7 +161,7 @@ pub(crate) fn gap_note(report: &Report) -> Option<String> {
 }
 
 /// Describes the clients' releases and their source, such as `kafka-clients 4.2.1, from pom.xml`.
-fn describe_releases(clients: &[ListedClient]) -> String {
+fn describe_releases(clients: &[&ListedClient]) -> String {
     let all = clients.iter().map(|client| client.releases).fold(VersionSet::NONE, VersionSet::union);
     let named = if all.len() <= MAX_NAMED || clients.iter().all(|client| client.releases == all) {
         all.format_with_library()
@@ -189,10 +189,10 @@ fn release_source_file(evidence: &str) -> Option<&str> {
 }
 
 /// Formats the number of clients by role, such as `1 producer, idempotent; 4 consumers`.
-fn describe_roles(clients: &[ListedClient]) -> String {
+fn describe_roles(clients: &[&ListedClient]) -> String {
     let roles = [Role::Producer, Role::Consumer, Role::ShareConsumer].into_iter().filter_map(|role| {
         let matching: Vec<&ListedClient> =
-            clients.iter().filter(|client| client.role == Some(role)).collect();
+            clients.iter().copied().filter(|client| client.role == Some(role)).collect();
         let detail = if role == Role::Producer { describe_idempotence(&matching) } else { String::new() };
         (!matching.is_empty()).then(|| pluralize(matching.len(), &role_name(role)) + &detail)
     });

@@ -44,6 +44,10 @@ pub struct EffectiveFileJson {
     client_of: Option<String>,
     /// A label that distinguishes the clients of a file: `channel orders`, `service connect`.
     name: Option<String>,
+    /// The module, workload, connector or lone settings file that the client belongs to.
+    service: String,
+    /// The client's id, as in `ackward guarantees`.
+    id: String,
     /// The active profiles, separated by commas.
     profile: Option<String>,
     /// The source of the client's settings, such as `spring` or `compose`.
@@ -172,6 +176,8 @@ where
         client_name: client.inner.map(|_| client.name()),
         client_of: client.inner.map(|inner| inner.of.to_owned()),
         name: client.document.client().and_then(|client| client.name.clone()),
+        service: client.document.identity().service.clone(),
+        id: client.document.identity().id(Some(client.role), client.inner.map(|_| client.name())),
         profile: client.document.profile(None).map(str::to_owned),
         source: client.document.source_kind(None),
         open: client.open_reasons().iter().map(|reason| (*reason).to_owned()).collect(),
@@ -232,7 +238,8 @@ fn setting_json(
         origin: if setting.is_unread() { "unknown" } else { setting.origin.name() },
         declared: redacted_declared_value(setting),
         line: setting.entry().map(|entry| client.line(entry)),
-        because: value_reason(setting),
+        because: value_reason(setting)
+            .or_else(|| entry?.setting()?.declared_at.as_ref().map(|_| "declared in [[service]]")),
         path: entry.map(|entry| entry.source().name().to_owned()),
         written: entry.map(|entry| filter.redact_key(entry.raw_key())),
         may_change: effective.certainty(setting.definition.key) == Certainty::Overridable,

@@ -121,7 +121,9 @@ fn origin_relative_to(
     };
     let is_overridable = effective.certainty(setting.definition.key) == Certainty::Overridable;
     let known = known + if is_overridable { "; may differ at run time" } else { "" };
+    let note = setting.entry().and_then(|entry| client.document.entry(entry).setting()?.declaration_note());
     let known = known
+        + &note.unwrap_or_default()
         + &placeholder_suffix(client, setting).unwrap_or_default()
         + &overrides_suffix(directory, client, version, setting);
     match declared {

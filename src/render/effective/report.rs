@@ -46,7 +46,7 @@ impl ClientOfFile<'_> {
 
     /// Returns the file's path, followed by the client's label if it has one.
     pub(super) fn title(&self) -> String {
-        self.document.label().map_or_else(|| self.path().into(), |label| format!("{} ({label})", self.path()))
+        self.document.title().map_or_else(|| self.path().into(), |label| format!("{} ({label})", self.path()))
     }
 
     /// Returns the name of a framework client, which is unique in the file, or otherwise the role name.

@@ -1,6 +1,10 @@
-//! Cell formatting shared by all output formats.
+//! The cells and totals shared by all output formats.
 
-use crate::base::version::VersionSet;
+use crate::{
+    analysis::rule::ListedClient,
+    base::{sort::group_by_key, version::VersionSet},
+    model::resolve::DeliveryGuarantee,
+};
 
 /// Formats the library name and its releases, such as `kafka-clients` and `3.9.1`. Returns `None` for a
 /// client that could not be read.
@@ -16,4 +20,16 @@ pub(super) const fn yes_no_unknown(holds: Option<bool>) -> &'static str {
         Some(false) => "no",
         None => "unknown",
     }
+}
+
+/// Returns one row for each client, so that totals count clients and not environments. It is the row with the
+/// least idempotence, because a total must not promise more than every environment provides.
+pub(crate) fn distinct_clients(rows: &[ListedClient]) -> Vec<&ListedClient> {
+    let rank = |row: &&ListedClient| match row.has_guarantee(DeliveryGuarantee::Idempotent) {
+        Some(false) => u8::from(row.duplicates_on_retry != Some(true)),
+        None => 2,
+        Some(true) => 3,
+    };
+    let clients = group_by_key(rows.iter().map(|row| (row.id(), row))).into_iter();
+    clients.filter_map(|(_, rows)| rows.into_iter().min_by_key(rank)).collect()
 }

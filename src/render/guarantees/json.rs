@@ -23,7 +23,7 @@ struct ClientJson<'a> {
     /// The module, workload, connector or lone settings file that the client belongs to.
     service: &'a str,
     /// The service, role and name of the client. Rows for different environments of one client share it.
-    id: &'a str,
+    id: String,
     /// The profiles and Compose services in which the client has these guarantees.
     environments: &'a [String],
     /// The file that the client is listed under.
@@ -48,7 +48,7 @@ struct ClientJson<'a> {
     guarantees: BTreeMap<&'static str, Option<bool>>,
     /// The setting that decides each guarantee.
     decided_by: BTreeMap<&'static str, CauseJson<'a>>,
-    /// Why the client was not read, and so has no role or guarantees.
+    /// Why the client was not read, and so has no guarantees.
     not_read: Option<&'a str>,
 }
 
@@ -77,13 +77,13 @@ impl<'a> ClientJson<'a> {
             (listed.guarantee.name(), cause)
         });
         Self {
-            service: &client.service,
-            id: &client.id,
+            service: &client.identity.service,
+            id: client.id(),
             environments: &client.environments,
             path: &client.path,
             line: client.line,
             name: client.name.as_deref(),
-            role: client.role.map(Role::name),
+            role: client.role.or(client.unread_role).map(Role::name),
             profiles: &client.profiles,
             library,
             release,

@@ -6,7 +6,7 @@ mod tables;
 
 use std::io::{self, Write};
 
-pub(crate) use self::{json::GuaranteesJson, tables::write_changes};
+pub(crate) use self::{cells::distinct_clients, json::GuaranteesJson, tables::write_changes};
 use super::{TextStyle, write_json};
 use crate::analysis::rule::ListedClient;
 
@@ -40,7 +40,7 @@ impl GuaranteesFormat {
 }
 
 /// Merges the profiles, containers and code branches of one client that have equal guarantees.
-pub(super) fn merge_profiles(mut clients: Vec<ListedClient>) -> Vec<ListedClient> {
+fn merge_profiles(mut clients: Vec<ListedClient>) -> Vec<ListedClient> {
     // Sort the file without a profile first, so that it represents the merged row.
     clients.sort_by(|a, b| {
         directory(&a.path).cmp(directory(&b.path)).then(b.profile.is_empty().cmp(&a.profile.is_empty()))
@@ -65,10 +65,12 @@ pub(super) fn merge_profiles(mut clients: Vec<ListedClient>) -> Vec<ListedClient
 /// Merges the row of a container into that of its module, unless the container changes a guarantee.
 fn merge_deployments(rows: &mut Vec<ListedClient>) {
     for client in rows.extract_if(.., |row| row.is_deployment).collect::<Vec<_>>() {
-        match rows
-            .iter_mut()
-            .find(|row| !row.is_deployment && row.id == client.id && has_same_cells(row, &client))
-        {
+        match rows.iter_mut().find(|row| {
+            !row.is_deployment
+                && row.identity.service == client.identity.service
+                && row.id() == client.id()
+                && has_same_cells(row, &client)
+        }) {
             // Without the container's variables, its profiles may have other guarantees.
             Some(row) => absorb(row, ListedClient { profiles: Vec::new(), ..client }),
             None => rows.push(client),
@@ -90,7 +92,7 @@ fn is_same_row(a: &ListedClient, b: &ListedClient) -> bool {
     let are_profiles = !a.profiles.is_empty() && !b.profiles.is_empty() && a.profile != b.profile;
     let is_same_place = (&a.path, a.span) == (&b.path, b.span);
     (are_profiles && a.application == b.application || is_same_place)
-        && (&a.service, &a.name) == (&b.service, &b.name)
+        && (&a.identity.service, &a.name) == (&b.identity.service, &b.name)
         && has_same_cells(a, b)
 }
 

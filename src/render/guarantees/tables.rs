@@ -7,7 +7,7 @@ use std::{
 
 use textwrap::core::display_width;
 
-use super::cells::{library_and_release, yes_no_unknown};
+use super::cells::{distinct_clients, library_and_release, yes_no_unknown};
 use crate::{
     analysis::rule::{ListedClient, ListedGuarantee},
     base::{
@@ -63,8 +63,8 @@ pub(super) fn write_text(
             .clamp(MIN_LABEL_WIDTH, room);
         writeln!(out, "{}", format!("{heading:width$}{header}").trim_end())?;
         for (index, (client, label)) in rows.iter().zip(&labels).enumerate() {
-            if index == 0 || rows[index - 1].path != client.path {
-                writeln!(out, "{}", wrap_path(&escaped(&client.path), style.width))?;
+            if index == 0 || file_heading(rows[index - 1]) != file_heading(client) {
+                writeln!(out, "{}", wrap_path(&escaped(&file_heading(client)), style.width))?;
             }
             let mut answers = Some(cells(&|one| yes_no_unknown(client.has_guarantee(one))));
             for line in (TextStyle { width, ..style }).fill(label, "  ", "    ").lines() {
@@ -83,6 +83,11 @@ pub(super) fn write_text(
         writeln!(out)?;
     }
     writeln!(out, "{}", style.fill(&summary(clients), "", ""))
+}
+
+fn file_heading(client: &ListedClient) -> String {
+    let service = Some(&client.identity.service).filter(|_| client.identity.is_service_named);
+    service.map_or_else(|| client.path.clone(), |service| format!("{service}: {}", client.path))
 }
 
 /// Breaks a long path after a slash.
@@ -106,7 +111,10 @@ fn label(client: &ListedClient) -> String {
     let name = client.name.as_ref().map(|name| name.strip_prefix(&class).unwrap_or(name).to_owned());
     let name = name.or_else(|| client.line.map(|line| format!("line {line}")));
     let library = format_release(client).map(|release| release.replace("kafka-clients", "kafka"));
-    let unread = client.unread.iter().map(|reason| format!("unknown: {reason}"));
+    let unread = client
+        .unread
+        .iter()
+        .map(|reason| format!("{}: {reason}", client.unread_role.map_or("unknown", Role::name)));
     let identity: Vec<String> = name.into_iter().chain(library).chain(unread).collect();
     let profiles = format_profiles(client).map(|profiles| format!(" [{profiles}]")).unwrap_or_default();
     let evidence = Some(client.evidence).filter(|evidence| *evidence != EvidenceLevel::Observed);
@@ -121,11 +129,8 @@ fn format_release(client: &ListedClient) -> Option<String> {
 }
 
 fn format_profiles(client: &ListedClient) -> Option<String> {
-    let names = if client.is_deployment || client.profiles.is_empty() {
-        &client.profiles
-    } else {
-        &client.environments
-    };
+    let names =
+        if client.is_deployment && client.call.is_none() { &client.profiles } else { &client.environments };
     Some(names.join(", ")).filter(|profiles| !matches!(profiles.as_str(), "" | "default"))
 }
 
@@ -156,6 +161,7 @@ fn summary(clients: &[ListedClient]) -> String {
     if clients.is_empty() {
         return "No producer or consumer was found.".into();
     }
+    let clients = distinct_clients(clients);
     let counts = TABLES.iter().filter_map(|(role, noun)| {
         let rows = || clients.iter().filter(|client| client.role == *role);
         let idempotent =
@@ -167,10 +173,6 @@ fn summary(clients: &[ListedClient]) -> String {
     let assumed = clients.iter().any(|client| client.is_release_assumed);
     let note = if assumed { " A release marked ? is assumed; set it with --client." } else { "" };
     format!("{}.{note}", counts.collect::<Vec<_>>().join("; "))
-}
-
-fn location(client: &ListedClient) -> String {
-    client.line.map_or_else(|| client.path.clone(), |line| format!("{}:{line}", client.path))
 }
 
 fn write_row(cells: impl IntoIterator<Item = String>, out: &mut dyn Write) -> io::Result<()> {
@@ -188,17 +190,23 @@ pub(super) fn write_markdown(clients: &[ListedClient], verbose: bool, out: &mut 
         let columns: Vec<DeliveryGuarantee> =
             role.into_iter().flat_map(DeliveryGuarantee::for_role).collect();
         let has_reasons = verbose || role.is_none();
-        let names =
-            [heading, "name", "profiles", "library"].into_iter().chain(columns.iter().map(|one| one.name()));
+        let names = [heading, "service", "name", "profiles", "library"]
+            .into_iter()
+            .chain(columns.iter().map(|one| one.name()));
         write_heading(&names.chain(has_reasons.then_some("because")).collect::<Vec<_>>(), out)?;
         for client in clients.iter().filter(|client| client.role == role) {
-            let texts = [client.name.clone(), format_profiles(client), format_release(client)];
+            let texts = [
+                Some(client.identity.service.clone()),
+                client.name.clone(),
+                format_profiles(client),
+                format_release(client),
+            ];
             let reasons: Vec<String> = explain_missing_guarantees(client)
                 .iter()
                 .chain(&client.unread)
                 .map(|text| escape_markdown(text))
                 .collect();
-            let cells = [inline_code(&location(client))]
+            let cells = [inline_code(&client.location())]
                 .into_iter()
                 .chain(texts.map(|text| escape_markdown(&text.unwrap_or_default())))
                 .chain(columns.iter().map(|one| yes_no_unknown(client.has_guarantee(*one)).into()))
@@ -228,10 +236,9 @@ pub(crate) fn write_changes(changed: &[ChangedClient], out: &mut dyn Write) -> i
             })
             .collect();
         let role = client.before.role.map(|role| role.name().to_owned());
-        let names: Vec<String> =
-            role.into_iter().chain(client.now.name.clone()).chain(format_profiles(&client.now)).collect();
+        let names: Vec<String> = role.into_iter().chain(client.now.title()).collect();
         write_row(
-            [inline_code(&location(&client.now)), escape_markdown(&names.join(", ")), join_and(&differences)],
+            [inline_code(&client.now.location()), escape_markdown(&names.join(", ")), join_and(&differences)],
             out,
         )?;
     }
@@ -267,7 +274,7 @@ pub(super) fn write_csv(clients: &[ListedClient], out: &mut dyn Write) -> io::Re
             Some(client.path.clone()),
             client.line.map(|line| line.to_string()),
             client.name.clone(),
-            client.role.map(|role| role.name().into()),
+            client.role.or(client.unread_role).map(|role| role.name().into()),
             Some(client.profiles.join(", ")),
             library,
             release,
@@ -275,12 +282,13 @@ pub(super) fn write_csv(clients: &[ListedClient], out: &mut dyn Write) -> io::Re
             Some(client.evidence.name().into()),
             client.group.clone(),
         ];
-        let applies = |one: DeliveryGuarantee| client.role.is_none_or(|role| role == one.role());
+        let applies =
+            |one: DeliveryGuarantee| client.role.or(client.unread_role).is_none_or(|role| role == one.role());
         let answers = DeliveryGuarantee::ALL
             .map(|one| applies(one).then(|| yes_no_unknown(client.has_guarantee(one)).into()));
         let reason = client.unread.clone().unwrap_or_else(|| explain_missing_guarantees(client).join("; "));
         let cells = identity.into_iter().chain(answers).chain(
-            [reason, client.service.clone(), client.id.clone(), client.environments.join(", ")].map(Some),
+            [reason, client.identity.service.clone(), client.id(), client.environments.join(", ")].map(Some),
         );
         csv.write_record(cells.map(|cell| escape_formula(&cell.unwrap_or_default())))?;
     }

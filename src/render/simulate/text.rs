@@ -48,7 +48,7 @@ pub fn write_table(simulation: &Simulation, style: TextStyle, out: &mut dyn Writ
 }
 
 pub(super) fn title(run: &FaultRun) -> String {
-    let name = run.name.as_ref().map(|name| format!(" ({name})")).unwrap_or_default();
+    let name = run.title.as_ref().map(|name| format!(" ({name})")).unwrap_or_default();
     format!("{}{name} on {}", run.path, run.client)
 }
 

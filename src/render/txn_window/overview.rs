@@ -16,16 +16,9 @@ use crate::{
     txn_window::{driver::Driver, inputs::InputName, millis::Millis, sources::Sources},
 };
 
-/// Formats a client's location as `path:line`.
-pub(crate) fn location(client: &ListedClient) -> String {
-    client.line.map_or_else(|| client.path.clone(), |line| format!("{}:{line}", client.path))
-}
-
-/// Formats a client's location, followed by its name and profile.
+/// Formats a client's location, followed by its service, name and profile.
 pub(crate) fn title(client: &ListedClient) -> String {
-    let profile = (!client.profile.is_empty()).then(|| format!("profile {}", client.profile));
-    let names: Vec<String> = client.name.iter().cloned().chain(profile).collect();
-    if names.is_empty() { location(client) } else { format!("{} ({})", location(client), names.join(", ")) }
+    client.title().map_or_else(|| client.location(), |title| format!("{} ({title})", client.location()))
 }
 
 pub(crate) fn write_text(

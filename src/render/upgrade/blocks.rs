@@ -173,7 +173,7 @@ fn client_names(clients: &[&ClientUpgrade<'_>], report: &UpgradeReport<'_>) -> S
             || format!("{article} {}", role_name(reference.role)),
             |inner| inner.qualified_name(),
         );
-        reference.document.label().map_or_else(|| name.clone(), |label| format!("{name} ({label})"))
+        reference.document.title().map_or_else(|| name.clone(), |label| format!("{name} ({label})"))
     };
     join_and(&clients.iter().map(name).collect::<Vec<_>>())
 }

@@ -1,28 +1,9 @@
-//! Recognises the root of a build module, and reads the name of its artifact.
+//! Reads the name of a build module's artifact.
 
 use std::path::Path;
 
 use super::pom::Pom;
 use crate::input::assembly::Files;
-
-const MANIFESTS: [&str; 10] = [
-    "Pipfile",
-    "build.gradle",
-    "build.gradle.kts",
-    "build.sbt",
-    "go.mod",
-    "package.json",
-    "pom.xml",
-    "pyproject.toml",
-    "requirements.txt",
-    "setup.py",
-];
-
-pub(crate) fn is_module_root(directory: &Path, files: &Files) -> bool {
-    files.list(directory).iter().any(|entry| {
-        MANIFESTS.contains(&entry.name()) || entry.path.extension().is_some_and(|one| one == "csproj")
-    }) || files.file_system().is_directory(&directory.join("src/main"))
-}
 
 /// Returns the name that a Maven, Gradle, Go or Python module declares.
 pub(crate) fn artifact_name(module: &Path, files: &Files) -> Option<String> {

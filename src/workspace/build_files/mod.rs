@@ -28,7 +28,7 @@ use std::{
     sync::Arc,
 };
 
-pub(crate) use artifact::{artifact_name, is_module_root};
+pub(crate) use artifact::artifact_name;
 pub(crate) use dependents::BuildFileDependents;
 pub use evidence::{DeclaredRelease, Evidence};
 use files::BuildFileCache;

@@ -20,6 +20,7 @@ use crate::{
     analysis::rule::Requirement,
     base::source::{Source, normalize_path},
     base::vfs::{Disk, FileSystem, read_unrestricted},
+    input::assembly::DeclaredService,
     workspace::git::{display_path_in, repository_root_in},
 };
 
@@ -89,8 +90,8 @@ pub struct Layer {
     override_index: Option<OverrideIndex>,
     /// The requirement of each `[[require]]` block, paired with its compiled `paths` globs.
     requirements: Vec<(Globs, Arc<Requirement>)>,
-    /// The compiled `paths` and the name of each `[[service]]` block.
-    services: Vec<(Globs, String)>,
+    /// The compiled `paths` and the contents of each `[[service]]` block.
+    services: Vec<(Globs, Arc<DeclaredService>)>,
     fail_on_unchecked: Option<bool>,
     #[cfg_attr(not(feature = "system"), expect(dead_code, reason = "baselines are files"))]
     baseline: Option<PathBuf>,
@@ -241,8 +242,13 @@ impl Project {
 
     /// Returns the name of the first `[[service]]` that matches an absolute path.
     pub(crate) fn service_name(&self, file: &Path) -> Option<&str> {
+        self.service(file).map(|service| service.name.as_str())
+    }
+
+    /// Returns the first `[[service]]` that matches an absolute path.
+    pub(crate) fn service(&self, file: &Path) -> Option<&Arc<DeclaredService>> {
         let mut all = self.layers.iter().flat_map(|layer| &layer.services);
-        all.find(|(paths, _)| paths.matching(file, &self.here).is_some()).map(|(_, name)| name.as_str())
+        all.find(|(paths, _)| paths.matching(file, &self.here).is_some()).map(|(_, service)| service)
     }
 
     pub(crate) fn has_requirements(&self) -> bool {
@@ -288,11 +294,7 @@ impl Layer {
             Ok((Globs::new(&directory, &block.value.paths, &source)?, block.validate(&source)?))
         });
         let services = gate.service.iter().map(|block| {
-            if block.name.value.trim().is_empty() || block.paths.is_empty() {
-                let message = "a service needs a name and at least one path".into();
-                return Err(ProjectError::at(&source, block.name.span().start, message));
-            }
-            Ok((Globs::new(&directory, &block.paths, &source)?, block.name.value.clone()))
+            Ok((Globs::new(&directory, &block.paths, &source)?, Arc::new(block.validate(&source)?)))
         });
         Ok(Self {
             services: services.collect::<Result<_, ProjectError>>()?,

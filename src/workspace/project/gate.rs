@@ -1,10 +1,10 @@
 //! Parses the `ackward.toml` keys that define when a run passes: `[[require]]`, `fail-on-unchecked` and
-//! `baseline`, and the `[[service]]` names.
+//! `baseline`, and the `[[service]]` blocks.
 //!
 //! They are read separately because all fields of [`Config`](super::Config) are public, so adding one would
 //! be a breaking change.
 
-use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
+use std::{collections::BTreeMap, ops::Range, path::PathBuf, sync::Arc};
 
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -16,7 +16,11 @@ use super::{
 };
 use crate::{
     analysis::rule::{Requirement, ValueConstraint},
-    base::{source::Source, text::join_and},
+    base::{
+        source::{Source, Span},
+        text::join_and,
+    },
+    input::{assembly::DeclaredService, document::ParsedEntry},
     kafka::{Client, KeyId, is_secret_key},
     model::resolve::DeliveryGuarantee,
 };
@@ -30,7 +34,7 @@ pub(super) struct Gate {
     pub(super) fail_on_unchecked: Option<bool>,
     /// Guarantees and settings that clients must have. Requirements are inherited through `extends`.
     pub(super) require: Vec<Spanned<Require>>,
-    /// Names for services, in place of the detected ones. The first block that matches a file applies.
+    /// The names, images and variables of services. The first block that matches a file applies.
     pub(super) service: Vec<NamedService>,
 }
 
@@ -40,8 +44,41 @@ pub(super) struct Gate {
 pub(super) struct NamedService {
     /// The name in the list of clients and in their ids.
     pub(super) name: Spanned<String>,
-    /// Globs of the files whose clients belong to the service.
+    /// Globs of the files whose clients belong to the service: its modules, and the manifests that run them.
     pub(super) paths: Vec<Spanned<String>>,
+    /// The images that run the service, without a tag. The registry may be left out.
+    #[serde(default)]
+    images: Vec<Spanned<String>>,
+    /// Environment variables that are set outside the repository. A value in a manifest takes precedence.
+    #[serde(default)]
+    #[schemars(with = "BTreeMap<String, String>")]
+    env: BTreeMap<toml::Spanned<String>, Spanned<String>>,
+}
+
+impl NamedService {
+    pub(super) fn validate(&self, source: &Source) -> Result<DeclaredService, ProjectError> {
+        let bom = if source.bytes().starts_with("\u{feff}".as_bytes()) { 3 } else { 0 };
+        let span = |range: Range<usize>| Span::new(range.start + bom, range.end + bom);
+        let error = |at, message: &str| Err(ProjectError::at(source, span(at).start, message.into()));
+        if self.name.value.trim().is_empty() || self.paths.is_empty() {
+            return error(self.name.span(), "a service needs a name and at least one path");
+        }
+        let is_image = |image: &str| {
+            image.rsplit('/').next().is_some_and(|name| !name.is_empty() && !name.contains([':', '@', '*']))
+        };
+        if let Some(image) = self.images.iter().find(|image| !is_image(&image.value)) {
+            return error(image.span(), "expected the name of an image, without a tag or wildcard");
+        }
+        let is_name = |name: &str| !name.is_empty() && !name.contains(['=', ' ']);
+        if let Some(name) = self.env.keys().find(|name| !is_name(name.get_ref())) {
+            return error(name.span(), "expected the name of an environment variable");
+        }
+        let variables = self.env.iter().map(|(name, value)| {
+            ParsedEntry::new(name.get_ref(), span(name.span()), &value.value, span(value.span()))
+        });
+        let images = self.images.iter().map(|image| image.value.clone()).collect();
+        Ok(DeclaredService::new(self.name.value.clone(), images, source, variables.collect()))
+    }
 }
 
 impl Gate {

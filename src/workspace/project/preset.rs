@@ -66,8 +66,11 @@ impl Preset {
                 InputKind::UnclaimedSettings,
                 InputKind::GoClients,
                 InputKind::WrapperLibraries,
+                InputKind::ModuleEnvironments,
             ]),
-            Edition::V2026_3 => InputKinds::without(&[InputKind::WrapperLibraries]),
+            Edition::V2026_3 => {
+                InputKinds::without(&[InputKind::WrapperLibraries, InputKind::ModuleEnvironments])
+            }
             Edition::V2026_4 => InputKinds::default(),
         }
     }

@@ -52,7 +52,12 @@ fn every_real_client_has_a_row_without_a_wrong_cell() {
             let directory = format!("{name}/");
             let rows =
                 items(&listing["clients"]).iter().filter(|row| text(&row["path"]).starts_with(&directory));
-            let rows: Vec<&Value> = rows.filter(|row| row["not_read"].is_null()).collect();
+            let mut rows: Vec<&Value> = rows.filter(|row| row["not_read"].is_null()).collect();
+            // The application ran with its variables, so a client's row without them describes another run.
+            let is_deployed = |row: &Value| items(&row["environments"]).contains(&json!("service shop"));
+            let deployed: Vec<&Value> =
+                rows.iter().filter(|row| is_deployed(row)).map(|row| &row["id"]).collect();
+            rows.retain(|row| is_deployed(row) || !deployed.contains(&&row["id"]));
             let real: Vec<&Client> = clients.iter().filter(|client| !client.internal).collect();
             match best_pairing(&real, &rows) {
                 Some(found) => remarks.extend(found.iter().map(|remark| format!("{name}: {remark}\n"))),

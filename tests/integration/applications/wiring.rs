@@ -8,6 +8,10 @@ const TEMPLATE: &str = "@Autowired KafkaTemplate<String, String> template;";
 const TYPED_FACTORY: &str = r#"@Bean ConsumerFactory<String, String> consumers() {
     return new DefaultKafkaConsumerFactory<>(Map.of("group.id", "billing", "isolation.level", "read_committed"));
 }"#;
+const WEAK_FACTORY: &str = r#"@Bean ProducerFactory<String, String> producers() {
+    return new DefaultKafkaProducerFactory<>(Map.of("enable.idempotence", false));
+}"#;
+const SERVERS: &str = "spring.kafka.bootstrap-servers=broker:9092\n";
 const WEAK_PRODUCER: &str = "spring.kafka.producer.acks=1\n";
 const BINDER: &str = "spring.cloud.stream.kafka.binder.brokers=broker\n";
 
@@ -26,7 +30,11 @@ fn application(properties: &str, members: &[&str]) -> Project {
 
 /// Returns each row as its role, with `idempotent` for a producer and `read-committed` for a consumer.
 fn rows(project: &Project) -> Vec<String> {
-    let listing = project.json("guarantees --client 3.9.1");
+    rows_with(project, "")
+}
+
+fn rows_with(project: &Project, flags: &str) -> Vec<String> {
+    let listing = project.json(format!("guarantees --client 3.9.1 {flags}").trim());
     let read = items(&listing["clients"]).iter().filter(|row| row["not_read"].is_null());
     let mut rows: Vec<String> = read
         .map(|row| {
@@ -115,11 +123,27 @@ fn a_stray_write_makes_only_its_key_uncertain() {
 
 #[test]
 fn a_property_source_belongs_to_the_application() {
-    let project =
-        application("", &[TEMPLATE, "@PropertySource(\"classpath:events.properties\") class Events {}"]);
+    let project = application(
+        "",
+        &[TEMPLATE, "@Configuration @PropertySource(\"classpath:events.properties\") class Events {}"],
+    );
     project.write("shop/src/main/resources/events.properties", WEAK_PRODUCER);
-    assert_eq!(rows(&project), ["producer null"]);
+    assert_eq!(rows(&project), ["producer false"]);
     assert!(reports(&project, "idempotence-silently-off"));
+}
+
+#[test]
+fn the_applications_own_files_override_a_property_source() {
+    for (added, expected) in [
+        (WEAK_PRODUCER, "producer true"),
+        ("spring.kafka.producer.properties.acks=1\n", "producer null"),
+        ("spring.kafka.producer.retries=${retries:3}\n", "producer null"),
+    ] {
+        let class = "@Configuration @PropertySource(\"events.properties\") class Events {}";
+        let project = application("spring.kafka.producer.acks=all\n", &[TEMPLATE, class]);
+        project.write("shop/src/main/resources/events.properties", added);
+        assert_eq!(rows(&project), [expected], "{added}");
+    }
 }
 
 #[test]
@@ -159,4 +183,139 @@ fn a_validation_message_is_not_a_setting() {
         rows(&application("spring.kafka.producer.acks=all\n", &[TEMPLATE, validator])),
         ["producer true"]
     );
+}
+
+fn fails_idempotence_under(project: &Project, profile: &str) -> bool {
+    project.write(
+        "ackward.toml",
+        format!("[[require]]\nprofiles = [\"{profile}\"]\nguarantees = [\"idempotent\"]\n"),
+    );
+    reports(project, "requirement-not-met")
+}
+
+#[test]
+fn a_bean_exists_only_under_its_profiles() {
+    let on_class = application(SERVERS, &[TEMPLATE]);
+    on_class.write(
+        "shop/src/main/java/Dev.java",
+        format!("@Configuration @Profile(\"!prod\") class Dev {{ {WEAK_FACTORY} }}"),
+    );
+    for project in [application(SERVERS, &[TEMPLATE, "@Profile({\"dev\", \"qa\"})", WEAK_FACTORY]), on_class]
+    {
+        assert_eq!(rows(&project), ["producer false", "producer true"]);
+        assert_eq!(rows_with(&project, "--profile dev"), ["producer false"]);
+        assert_eq!(rows_with(&project, "--profile prod"), ["producer true"]);
+        assert!(fails_idempotence_under(&project, "dev"));
+        assert!(!fails_idempotence_under(&project, "prod"));
+    }
+}
+
+#[test]
+fn a_profile_for_a_feature_may_be_active_in_any_stage() {
+    let project = application(SERVERS, &[TEMPLATE, "@Profile(\"events\")", WEAK_FACTORY]);
+    assert!(fails_idempotence_under(&project, "prod"));
+}
+
+#[test]
+fn a_factory_whose_condition_always_holds_replaces_boots() {
+    for condition in [
+        "@Profile(\"!test\")",
+        "@ConditionalOnProperty(prefix = \"shop\", name = \"bus\", havingValue = \"Kafka\")",
+        "@ConditionalOnProperty(value = \"shop.events\", matchIfMissing = true)",
+    ] {
+        let project =
+            application(&format!("{SERVERS}shop.bus=kafka\n"), &[TEMPLATE, condition, WEAK_FACTORY]);
+        assert_eq!(rows(&project), ["producer false"], "{condition}");
+    }
+}
+
+#[test]
+fn a_profile_can_switch_a_bean_off_with_a_property() {
+    let members = [TEMPLATE, "@ConditionalOnProperty(\"shop.fast\")", WEAK_FACTORY];
+    let project = application(&format!("{SERVERS}shop.fast=true\n"), &members);
+    for (value, fails) in [("false", false), ("${FAST:false}", true)] {
+        project.write("shop/src/main/resources/application-prod.properties", format!("shop.fast={value}\n"));
+        assert_eq!(fails_idempotence_under(&project, "prod"), fails, "{value}");
+    }
+    assert!(fails_idempotence_under(&application("shop.fast=false\n", &members), "prod"));
+}
+
+#[test]
+fn a_listener_in_a_comment_is_no_client() {
+    for comment in [format!("/*\n{LISTENER}\n*/"), format!("char quote = '\"'; // {LISTENER}")] {
+        assert_eq!(rows(&application(SERVERS, &[TEMPLATE, &comment])), ["producer true"], "{comment}");
+    }
+    assert_eq!(rows(&application("", &["String glob = \"\\\" /*\"; /**/", LISTENER])), ["consumer false"]);
+}
+
+#[test]
+fn a_consumer_bean_has_no_output() {
+    let properties = format!("{BINDER}spring.cloud.stream.bindings.on-out-0.destination=orders\n");
+    let project =
+        application(&properties, &["@Bean java.util.function.Consumer<String> on() { return order -> {}; }"]);
+    project.write("shop/build.gradle", "dependencies { implementation 'test.example:money:1.0' }");
+    assert_eq!(rows(&project), ["consumer false"]);
+}
+
+#[test]
+fn only_a_messaging_library_may_use_a_role_without_settings() {
+    for (artifact, count) in [("money", 1), ("money-outbox", 2)] {
+        let project = application(SERVERS, &[LISTENER]);
+        project.write(
+            "shop/build.gradle",
+            format!("dependencies {{ implementation 'test.example:{artifact}:1.0' }}"),
+        );
+        assert_eq!(rows(&project).len(), count, "{artifact}");
+    }
+}
+
+#[test]
+fn a_customizer_gives_only_its_unconditional_values() {
+    for (condition, expected) in [("", "producer false"), ("if (fast)", "producer null")] {
+        let customizer = format!(
+            "@Bean DefaultKafkaProducerFactoryCustomizer tune(boolean fast) {{
+                return factory -> {{ {condition} factory.updateConfigs(Map.of(ProducerConfig.ACKS_CONFIG, \"1\")); }};
+            }}"
+        );
+        assert_eq!(rows(&application(SERVERS, &[TEMPLATE, &customizer])), [expected]);
+    }
+}
+
+#[test]
+fn a_map_is_not_listed_beside_the_client_that_stands_for_it() {
+    let map = r#"@Bean Map<String, Object> settings() {
+        return Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, "broker:9092", ProducerConfig.ACKS_CONFIG, "1");
+    }"#;
+    let user = "public void open(Registry all) { new KafkaProducer<>(all.lookUp()); }";
+    assert_eq!(rows(&application("", &[map, user])), ["producer null"]);
+    assert_eq!(rows(&application("", &[map, "@Autowired KafkaTemplate<?, ?> kafka;"])), ["producer true"]);
+}
+
+#[test]
+fn a_block_that_code_binds_is_not_another_client() {
+    let code = r#"@ConfigurationProperties("kafkaprops") record Delivery(boolean enableIdempotence) {}
+    @Bean ProducerFactory<String, String> producers(Delivery delivery) {
+        return new DefaultKafkaProducerFactory<>(Map.of("enable.idempotence", delivery.enableIdempotence()));
+    }"#;
+    let listing =
+        application("kafkaprops.enableIdempotence=false\n", &[code]).json("guarantees --client 3.9.1");
+    let rows = items(&listing["clients"]);
+    assert!(!rows.is_empty() && rows.iter().all(|row| row["name"] == "Shop.producers"), "{rows:?}");
+}
+
+#[test]
+fn a_template_from_a_method_is_not_boots() {
+    let project = application("", &[&WEAK_FACTORY.replace("@Bean", "")]);
+    let code = "class Sender {\nvoid send() {\nKafkaTemplate<?, ?> one = pool.template();\n}\nprivate void flush(KafkaTemplate<?, ?> one) {}\n}";
+    project.write("shop/src/main/java/Sender.java", code);
+    assert_eq!(rows(&project), ["producer false"]);
+}
+
+#[test]
+fn a_streams_config_bean_configures_the_default_application() {
+    let bean = r#"@Bean(name = "defaultKafkaStreamsConfig") StreamsConfig settings() {
+        return new StreamsConfig(Map.of("application.id", "shop", "bootstrap.servers", "broker:9092",
+            StreamsConfig.PROCESSING_GUARANTEE_CONFIG, "exactly_once_v2"));
+    }"#;
+    assert_eq!(rows(&application(SERVERS, &[bean])), ["consumer true", "producer true"]);
 }

@@ -145,6 +145,8 @@ fn json_report_matches_the_snapshot() {
       "client_name": null,
       "client_of": null,
       "name": null,
+      "service": "producer.properties",
+      "id": "producer.properties/producer",
       "profile": null,
       "source": null,
       "open": [],

@@ -172,7 +172,14 @@ fn neighbouring_applications_are_each_compared_with_their_old_version() {
         let write = |project: &Project, all: &[&str]| {
             for name in &names[..all.len()] {
                 let in_file = names.iter().zip(all).filter(|(other, _)| *other == name);
-                project.write(name, in_file.map(|(_, acks)| text(acks)).collect::<Vec<_>>().join("---\n"));
+                project.write(
+                    name,
+                    in_file
+                        .enumerate()
+                        .map(|(n, (_, acks))| text(acks).replace("name: a", &format!("name: a{n}")))
+                        .collect::<Vec<_>>()
+                        .join("---\n"),
+                );
             }
         };
         for (before, after, losses) in [

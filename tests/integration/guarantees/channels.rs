@@ -5,6 +5,7 @@ use crate::project::Project;
 
 const INCOMING: &str = "mp.messaging.incoming.a.connector=smallrye-kafka\n";
 const OUTGOING: &str = "mp.messaging.outgoing.a.connector=smallrye-kafka\n";
+const REST: &str = "io.quarkus:quarkus-rest";
 const EMITTER: &str = "@Channel(Names.FIRST) Emitter<String> out;";
 
 fn application(properties: &str, members: &str) -> Project {
@@ -54,6 +55,82 @@ fn channel_with_one_end_is_attached_to_kafka() {
     assert_eq!(cells(OUTGOING, "@Channel(\"b\") Emitter<T> b; @Incoming(\"b\") void on(T t) {}"), "no");
     let in_memory = OUTGOING.replace("kafka", "in-memory");
     assert_eq!(cells(&format!("kafka.bootstrap.servers=k:1\n{OUTGOING}%test.{in_memory}"), EMITTER), "no");
+}
+
+/// Returns an application whose build has Quarkus's plugin and one more dependency.
+fn packaged(dependency: &str, properties: &str, members: &str) -> Project {
+    let project = application(properties, members);
+    let build = format!(
+        "plugins {{ id 'io.quarkus' }}\ndependencies {{\n\
+         implementation 'io.quarkus:quarkus-messaging-kafka'\nimplementation '{dependency}'\n}}\n"
+    );
+    project.write("build.gradle", &build);
+    project
+}
+
+#[test]
+fn unused_channel_keeps_its_row_if_unseen_code_may_use_it() {
+    let properties = INCOMING.replace(".a.", ".b.");
+    for (dependency, member, expected) in [
+        (REST, "", ""),
+        ("com.example:listeners:1", "", "yes"),
+        (REST, "@Incoming(Library.NAME) void on(T t) {}", "yes"),
+        (REST, "@Inject KafkaClientService clients;", "yes"),
+    ] {
+        let project = packaged(dependency, &properties, &format!("{EMITTER} {member}"));
+        assert_eq!(guarantee_cells(&project, "", &["manual-commit"]), expected, "{dependency} {member}");
+    }
+}
+
+#[test]
+fn application_without_kafka_properties_has_its_channels() {
+    let project = packaged(REST, "", EMITTER);
+    assert_eq!(guarantee_cells(&project, "", &["acks-all"]), "no");
+    project.write(
+        "src/main/resources/META-INF/microprofile-config.properties",
+        "mp.messaging.outgoing.a.acks=all\n",
+    );
+    assert_eq!(guarantee_cells(&project, "", &["acks-all"]), "yes");
+}
+
+#[test]
+fn customizer_makes_the_keys_that_it_may_write_unknown() {
+    for (body, expected) in [
+        ("m.put(\"client.rack\", rack()); return m;", "yes"),
+        ("m.put(\"acks\", \"1\"); return m;", "unknown"),
+        ("m.put(key(), \"1\"); return m;", "unknown"),
+        ("Library.tune(m); return m;", "unknown"),
+        ("return Map.of(\"client.rack\", \"r\");", "unknown"),
+    ] {
+        let members = format!(
+            "static class C implements ClientCustomizer<Map<String, Object>> {{ \
+             public Map<String, Object> customize(String n, Config c, Map<String, Object> m) {{ {body} }} }}"
+        );
+        let project = application(&format!("{OUTGOING}mp.messaging.outgoing.a.acks=all\n"), &members);
+        assert_eq!(guarantee_cells(&project, "", &["acks-all"]), expected, "{body}");
+    }
+}
+
+#[test]
+fn map_bean_changes_only_the_keys_that_it_names() {
+    let filled =
+        |start: &str| format!("Map<String, Object> m = {start}; m.put(\"client.rack\", rack()); return m;");
+    for (bean, body, expected) in [
+        ("a", filled("new HashMap<>()"), "yes"),
+        ("a", filled("new HashMap<>(load())"), "unknown"),
+        ("a", filled("new HashMap<>() {{ putAll(load()); }}"), "unknown"),
+        ("default-kafka-broker", filled("new HashMap<>()"), "unknown"),
+    ] {
+        let members = format!("@Identifier(\"{bean}\") Map<String, Object> settings() {{ {body} }}");
+        let project = application(&format!("{OUTGOING}kafka.acks=all\n"), &members);
+        assert_eq!(guarantee_cells(&project, "", &["acks-all"]), expected, "{bean} {body}");
+    }
+}
+
+#[test]
+fn dead_letter_producer_of_an_unknown_release_is_unknown() {
+    let properties = format!("{INCOMING}mp.messaging.incoming.a.failure-strategy=dead-letter-queue\n");
+    assert_eq!(guarantee_cells(&application(&properties, ""), "", &["acks-all"]), "unknown");
 }
 
 #[test]

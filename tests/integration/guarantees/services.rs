@@ -34,7 +34,10 @@ fn ids_of_code_do_not_depend_on_lines() {
             ("py/pyproject.toml", "[project]\nname = 'mailer'\n"),
             ("py/lib/send.py", &format!("{padding}{python}")),
         ]);
-        assert_eq!(found, ["shop/producer/A.create", "mailer/producer/send", "mailer/producer/send#2"]);
+        assert_eq!(
+            found,
+            ["shop/producer/A.create", "mailer/producer/lib/send.a", "mailer/producer/lib/send.b"]
+        );
     }
 }
 
@@ -81,4 +84,37 @@ fn a_service_without_paths_is_rejected_at_its_line() {
     let config = ("ackward.toml", "[[service]]\nname = 'pay'\npaths = []\n");
     let run = Project::repository(&[config, ("producer.properties", PRODUCER)]).run_line("guarantees");
     assert!(run.status == 2 && run.err.contains("ackward.toml:2"), "{}", run.err);
+}
+
+#[test]
+fn every_command_names_the_service_and_uses_the_same_id() {
+    let settings = "spring.kafka.bootstrap-servers=k:1\nspring.kafka.producer.acks=1\n";
+    let project = Project::repository(&[POM, (SETTINGS, settings), ("ackward.toml", "client = '2.8.2'")]);
+    for command in ["guarantees", "effective .", "upgrade .", "simulate .", "diff app --to 3.9.1"] {
+        let json = project.json(command).to_string();
+        assert!(json.contains(r#""id":"shop/producer""#), "{command}: {json}");
+        let text = project.run_line(command).out;
+        assert!(text.contains("shop"), "{command}: {text}");
+    }
+}
+
+#[test]
+fn totals_count_a_client_once_and_by_its_weakest_environment() {
+    let weak = ("app/src/main/resources/application-dev.properties", "spring.kafka.producer.acks=1\n");
+    let project = Project::repository(&[POM, (SETTINGS, ACKS), weak]);
+    assert!(project.run_line("guarantees --client 3.9.1").out.ends_with("1 producer, 0 idempotent.\n"));
+}
+
+#[test]
+fn diff_pairs_the_services_of_two_directories_by_name() {
+    let files = [("old/a", "orders"), ("old/b", "billing"), ("new/a", "billing"), ("new/b", "orders")].map(
+        |(path, name)| {
+            let acks = if name == "orders" { "all" } else { "1" };
+            let settings = format!("spring.application.name={name}\nspring.kafka.producer.acks={acks}\n");
+            (format!("{path}/src/main/resources/application.properties"), settings)
+        },
+    );
+    let files = files.each_ref().map(|(path, text)| (path.as_str(), text.as_str()));
+    let run = Project::repository(&files).run_line("diff old new --client 3.9.1");
+    assert_eq!((run.status, run.out.matches("(left)").count()), (0, 2), "{}", run.out);
 }

@@ -109,7 +109,7 @@ fn order_of_sarama_agrees_with_the_recorded_runs() {
     for line in include_str!("../../../fixtures/families/sarama-order.jsonl").lines() {
         let runs: serde_json::Value = serde_json::from_str(line).unwrap();
         let release = runs["release"].as_str().unwrap().replace('-', " v");
-        project.write("go.mod", &format!("module a\nrequire github.com/IBM/{release}\n"));
+        project.write("go.mod", format!("module a\nrequire github.com/IBM/{release}\n"));
         if runs["reordered"] != 0 {
             assert_eq!(cell(&project, "ordered"), "unknown", "{line}");
         } else if cell(&project, "ordered") != "yes" {

@@ -40,6 +40,7 @@ pub(super) fn adjust_clients(
     for client in clients.iter_mut().filter(|client| Host::Quarkus.is_source_of(&client.metadata)) {
         usage.quarkus.adjust(client);
         let may_get_an_id = usage.uses_quarkus_transactions
+            && usage.quarkus.may_have_transactions(client)
             && client.metadata.reader == Some(ClientKind::Producer)
             && client.settings().all(|setting| setting.key != "transactional.id");
         if may_get_an_id {
@@ -67,17 +68,31 @@ pub(super) fn adjust_clients(
     }
 }
 
-/// Whether code reads every delivery setting of an application-defined block, and gives a client the same value.
+/// Whether an application-defined block only supplies values to a client that the module's code constructs.
 fn feeds_client_in_code(block: &LayeredClient, usage: &FrameworkUsage, in_code: &[LayeredClient]) -> bool {
     let clients =
         in_code.iter().filter(|client| !client.is_test && !client.is_unused && client.inference.is_none());
-    let received = clients.flat_map(LayeredClient::settings);
-    let mut delivery = block.settings().filter(|setting| is_delivery_key(&setting.key)).peekable();
-    delivery.peek().is_some()
-        && delivery.all(|setting| {
-            setting.location().is_some_and(|at| usage.property_reads.contains(&at.raw_key))
-                && received.clone().any(|other| other.key == setting.key && other.value == setting.value)
+    let is_peer = |client: &LayeredClient| client.role.map(client_kind_of) == block.metadata.reader;
+    let is_read = |setting: &LayerSetting| {
+        setting.location().is_some_and(|at| usage.property_reads.contains(&at.raw_key))
+    };
+    let is_received = |setting: &LayerSetting| {
+        let may_be_equal = |other: &LayerSetting| match (&setting.value, &other.value) {
+            (LayerValue::Known(a), LayerValue::Known(b)) => a.eq_ignore_ascii_case(b),
+            _ => true,
+        };
+        clients.clone().any(|client| {
+            is_peer(client) && client.may_override(&setting.key)
+                || client.settings().any(|other| other.key == setting.key && may_be_equal(other))
         })
+    };
+    // `retries` may be the application's own option.
+    let mut delivery =
+        block.settings().filter(|one| is_delivery_key(&one.key) && one.key != "retries").peekable();
+    if delivery.peek().is_none() {
+        return clients.clone().any(is_peer) && block.settings().any(is_received);
+    }
+    delivery.all(|setting| is_read(setting) && is_received(setting))
 }
 
 /// Gives an application-defined settings block an unknown default for each delivery key that code sets on a

@@ -4,6 +4,7 @@ use std::iter;
 
 use memchr::memmem;
 
+pub(super) use super::comments::code_occurrences;
 use super::{documents::CodeDocuments, layers::value_of};
 use crate::{
     base::source::{Source, Span},
@@ -16,18 +17,18 @@ use crate::{
         site::{Constant, HOLE, KeyForm, Location, Write, WritePlace},
         source_file::SourceFile,
     },
-    input::wrappers::is_on_comment_line,
 };
 
 /// The maximum depth of references between constants, which stops cycles.
 const MAX_DEPTH: usize = 4;
 
-/// Returns the non-test JVM files that contain `word` and whose preset enables reading source code.
+/// Returns the non-test JVM files whose code contains `word`, if their preset enables reading source code.
 pub(super) fn jvm_files_mentioning<'a>(module: &'a Module<'_>, word: &str) -> Vec<&'a SourceFile> {
     let is_read = |file: &&SourceFile| {
         !file.is_test
             && file.front_end.dialect.is_jvm
             && module.files.project().inputs(&file.path).contains(InputKind::SourceCode)
+            && code_occurrences(file, word).next().is_some()
     };
     module.files_mentioning(word).iter().map(|index| &module.sources[*index]).filter(is_read).collect()
 }
@@ -36,21 +37,13 @@ pub(super) fn uses_micronaut(file: &SourceFile) -> bool {
     memmem::find(file.source.bytes(), b"io.micronaut").is_some()
 }
 
-/// Returns the offsets of a whole word, except on lines that start as comments.
-pub(super) fn code_occurrences<'a>(file: &'a SourceFile, word: &'a str) -> impl Iterator<Item = usize> {
-    file.occurrences(word).filter(|at| !is_on_comment_line(&file.source, *at))
-}
-
-/// Counts the textual occurrences of the annotation `@name` in a file. Occurrences in ordinary comments count
-/// too.
+/// Counts the occurrences of the annotation `@name` in a file's code, without parsing it.
 pub(super) fn count_annotations(file: &SourceFile, name: &str) -> usize {
-    let comments = file.unit().map_or(&[][..], |unit| &unit.comments);
-    let is_code = |at: &usize| !comments.iter().any(|comment| (comment.start..comment.end).contains(at));
     let is_annotation = |at: &usize| {
         let before = &file.source.bytes()[..*at];
         before.iter().rfind(|byte| !byte.is_ascii_lowercase() && **byte != b'.') == Some(&b'@')
     };
-    file.occurrences(name).filter(is_annotation).filter(is_code).count()
+    code_occurrences(file, name).filter(is_annotation).count()
 }
 
 /// Returns the elements of an array expression. A single value is treated as a one-element array.
@@ -110,10 +103,14 @@ pub(super) fn annotation_setting(
     text: String,
     span: Span,
 ) -> Option<LayerSetting> {
-    let write = annotation_write(&file.source, key, text, span);
-    let documents = CodeDocuments::new(module, iter::empty(), iter::once(&write));
-    let location = SettingLocation::of(documents.entry(&write)?, Editable::NONE);
-    Some(LayerSetting::new(key, value_of(&write.value), LayerOrigin::File(location)))
+    fixed_setting(module, &annotation_write(&file.source, key, text, span))
+}
+
+/// Converts a write to a setting that fixes do not edit.
+pub(super) fn fixed_setting(module: &Module<'_>, write: &Write) -> Option<LayerSetting> {
+    let documents = CodeDocuments::new(module, iter::empty(), iter::once(write));
+    let location = SettingLocation::of(documents.entry(write)?, Editable::NONE);
+    Some(LayerSetting::new(&*write.key, value_of(&write.value), LayerOrigin::File(location)))
 }
 
 pub(super) fn annotation_write(source: &Source, key: &str, text: String, span: Span) -> Write {

@@ -31,7 +31,7 @@ use crate::{
         jvm::{ALPAKKA, FLINK, SPRING},
         languages::front_end,
         module::{Module, find_module_root, is_source_tree},
-        site::{CodeClient, OpenReason},
+        site::CodeClient,
     },
     input::document::Gap,
     input::flink::{
@@ -112,16 +112,23 @@ pub(super) struct ModuleClients {
 pub(super) fn module_clients(root: &Path, files: &Files) -> Arc<ModuleClients> {
     files.cached(root, || {
         let module = Module::read(root, files);
-        let mut scanned = scan(&module);
-        let dependents = Dependents::of(&module, &scanned);
-        accounting::drop_superseded(&mut scanned, &dependents);
-        let mut usage = FrameworkUsage::of(&module, &scanned);
-        usage.mark_properties_uncertain(&mut scanned);
-        let mut assembly = assemble_module(&module, &scanned, &mut usage, &dependents);
-        usage.property_reads.mark_read_settings(&mut assembly.clients);
-        plugins::record_misnamed_classes(&mut assembly.clients, root, files);
-        ModuleClients { assembly, usage }
+        assemble_scanned(&module, scan(&module))
     })
+}
+
+pub(super) fn assemble_scanned<'a>(
+    module: &'a Module<'a>,
+    mut scanned: Vec<ScannedFile<'a>>,
+) -> ModuleClients {
+    let Module { root, files, .. } = *module;
+    let dependents = Dependents::of(module, &scanned);
+    accounting::drop_superseded(&mut scanned, &dependents);
+    let mut usage = FrameworkUsage::of(module, &scanned);
+    usage.mark_properties_uncertain(&mut scanned);
+    let mut assembly = assemble_module(module, &scanned, &mut usage, &dependents);
+    usage.property_reads.mark_read_settings(&mut assembly.clients);
+    plugins::record_misnamed_classes(&mut assembly.clients, root, files);
+    ModuleClients { assembly, usage }
 }
 
 fn assemble_module(
@@ -136,7 +143,8 @@ fn assemble_module(
     let scripts: Vec<_> = scanned.iter().filter_map(EmbeddedSql::of).collect();
     let mut defaults = default_clients(module, usage).unwrap_or_default();
     let mut annotated = usage.annotation_writes(module);
-    let anchor = usage.wiring.application.as_ref().filter(|_| !defaults.is_empty());
+    let anchor =
+        usage.wiring.application.as_ref().or(usage.quarkus.anchor.as_ref()).filter(|_| !defaults.is_empty());
     annotated.extend(anchor.map(|at| annotation_write(&at.source, "", String::new(), at.span)));
     let sql_options = scripts.iter().flat_map(|sql| &sql.writes).chain(&annotated);
     let outside_tests: Vec<_> =
@@ -180,9 +188,7 @@ fn assemble_module(
             continue;
         }
         let mut client = build_client(module, scanned, code, &documents, variations);
-        client.assumes_no_other_settings |= code.open_reason() == Some(OpenReason::InjectedFactory)
-            && !usage.updated.contains(&code.target.role)
-            && !usage.hooks.customizes(libraries::client_kind_of(code.target.role));
+        usage.resolve_injected_factory(&mut client, code);
         if !client.is_test {
             client.layers.extend(usage.external_change_reasons(code, module).map(ClientLayer::open));
         }
@@ -218,9 +224,9 @@ fn assemble_module(
     assembly
 }
 
-/// Returns the clients of a Spring Boot application that has no Kafka properties, listed at its main class.
+/// Returns the clients of an application that has no Kafka properties, listed at its main class or first channel.
 fn default_clients(module: &Module<'_>, usage: &FrameworkUsage) -> Option<Vec<LayeredClient>> {
-    let at = usage.wiring.application.as_ref()?;
+    let at = usage.wiring.application.as_ref().or(usage.quarkus.anchor.as_ref())?;
     let anchor = annotation_setting(module, module.file(&at.source)?, "", String::new(), at.span)?;
     let mut clients = unconfigured_clients(&anchor, &usage.wiring.declared, module.files);
     if ["spring.config.name", "spring.config.location"]
@@ -263,6 +269,8 @@ fn build_client(
     let mut client = LayeredClient {
         site: Some(site.callee_span()),
         role: Some(code.target.role),
+        variable: code.variable.clone(),
+        call: Some(code.call()),
         name: Some(code.entry_point.to_string()).filter(|name| !name.is_empty()),
         application: application_id(module, scanned, code),
         is_test: scanned.file.is_test,
@@ -293,6 +301,9 @@ fn build_client(
     if scanned.file.front_end.dialect.is_jvm {
         libraries::add_jaas_file(&mut client, module);
         super::reactor::record_acknowledgement(&mut client, code, module);
+    }
+    if let Some(service) = module.files.project().declared_service(&scanned.file.path) {
+        service.mark_settings(&mut client);
     }
     let found = problems::find(code, &client);
     client.problems.extend(found);

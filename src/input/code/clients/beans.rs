@@ -9,7 +9,7 @@ use super::{
     micronaut::Annotations,
     property_reads::PropertyReads,
     scan::ScannedFile,
-    wiring::{BeanIndex, Hooks, Wiring},
+    wiring::{Activation, BeanIndex, Hooks, Wiring},
 };
 use crate::{
     input::application::{Application, Scenario},
@@ -21,6 +21,7 @@ use crate::{
         module::Module,
         site::{CodeClient, ConfigStep, OpenReason, Write, is_known},
     },
+    input::document::ClientKind,
     kafka::{KeyId, Role},
 };
 
@@ -32,6 +33,7 @@ use crate::{
 pub(super) struct FrameworkUsage {
     /// The normalised `spring.kafka` properties and prefixes that appear in string literals.
     mentioned_properties: Vec<String>,
+    activation: Activation,
     pub wiring: Wiring,
     pub hooks: Hooks,
     /// The roles for which code changes a factory that it did not build.
@@ -58,11 +60,14 @@ const FACTORIES: [(Role, &str); 2] =
 
 impl FrameworkUsage {
     pub(super) fn of<'a>(module: &'a Module<'a>, scanned: &[ScannedFile<'_>]) -> Self {
-        let index = BeanIndex::of(module);
+        let activation = Activation::of(module, scanned);
+        let index = BeanIndex::of(module, &activation);
         let clients: Vec<_> = non_test_clients(scanned).collect();
+        let wiring = Wiring::of(&index, &clients);
         let mut usage = Self {
-            wiring: Wiring::of(&index, &clients),
-            hooks: Hooks::of(&index),
+            hooks: Hooks::of(&index, &wiring),
+            wiring,
+            activation,
             micronaut: Annotations::read(module),
             quarkus: super::quarkus::ChannelUsage::read(module),
             property_reads: PropertyReads::of(module),
@@ -91,6 +96,7 @@ impl FrameworkUsage {
         if usage.uses_kafka_properties {
             usage.property_writes = kafka_properties_writes(module);
         }
+        usage.wiring.declared.channels = usage.quarkus.declared(module);
         usage.listeners = Listeners::read(module, scanned, &usage.wiring);
         usage
     }
@@ -130,10 +136,28 @@ impl FrameworkUsage {
         }
     }
 
+    /// Closes the layer that stands for an injected producer factory, if that can only be Spring Boot's.
+    pub(super) fn resolve_injected_factory(&self, client: &mut LayeredClient, code: &CodeClient) {
+        if code.open_reason() != Some(OpenReason::InjectedFactory) || self.updated.contains(&Role::Producer) {
+            return;
+        }
+        let reason = Some(OpenReason::InjectedFactory.describe());
+        if let Some(index) = client.layers.iter().position(|layer| layer.open.as_deref() == reason)
+            && self.wiring.unrivalled.contains(&ClientKind::Producer)
+            && !client.is_test
+            && client.settings().all(|setting| setting.key != "transactional.id")
+        {
+            client.layers.splice(index..=index, self.hooks.boot_producer_layers());
+        } else {
+            client.assumes_no_other_settings |= !self.hooks.customizes(ClientKind::Producer);
+        }
+    }
+
     /// Marks a client in code if nothing uses it, and adds the hooks that may change it.
     pub(super) fn apply_wiring(&self, client: &mut LayeredClient, code: &CodeClient) {
         self.wiring.mark_if_unused(client, code);
-        client.is_unused |= self.hooks.owns_map(code);
+        client.is_unused |= self.hooks.owns_map(code) || self.quarkus.owns_map(code);
+        self.activation.restrict(client, &code.site);
         if code.target.library == SPRING && !client.is_test {
             self.hooks.apply(client);
         }

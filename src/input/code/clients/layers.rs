@@ -93,7 +93,7 @@ impl LayerBuilder<'_> {
                     .filter(|at| at.span.end > 0),
                 ..ClientLayer::open(reason.describe())
             },
-            (ConfigStep::Option(_), _) => return Vec::new(),
+            (ConfigStep::Option(_) | ConfigStep::Hypothetical, _) => return Vec::new(),
         }]
     }
 
@@ -103,7 +103,13 @@ impl LayerBuilder<'_> {
         match write.place.key_form {
             KeyForm::Documentation => return None,
             KeyForm::Library => {
-                return Some(LayerSetting::from_framework(key, value_of(&write.value), "set by a library"));
+                let is_replaced = target.typed.is_some() && write.value.known_text().is_none();
+                let reason = if is_replaced {
+                    "code replaces a part of the configuration struct, or passes it on"
+                } else {
+                    "set by a library"
+                };
+                return Some(LayerSetting::from_framework(key, value_of(&write.value), reason));
             }
             _ => {}
         }

@@ -70,7 +70,9 @@ impl Listeners {
             ..Self::default()
         };
         let mut selects_container = false;
-        for file in jvm_files_mentioning(module, LISTENER).into_iter().filter(|file| !uses_micronaut(file)) {
+        let mut files = jvm_files_mentioning(module, LISTENER);
+        files.retain(|file| !uses_micronaut(file) && count_annotations(file, LISTENER) > 0);
+        for file in files {
             // Parsing is needed only if there are properties or a container factory.
             if !file.mentions("properties", |before| matches!(before.last(), Some(b',' | b'('))) {
                 if file.mentions("containerFactory", |_| true) {

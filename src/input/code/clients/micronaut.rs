@@ -25,8 +25,6 @@ const ANNOTATIONS: [(ClientKind, &str, &[&str]); 2] = [
 #[derive(Default)]
 pub(super) struct Annotations {
     pub(super) clients: Vec<AnnotatedClient>,
-    /// The roles for which an annotation has delivery settings.
-    pub(super) with_settings: Vec<ClientKind>,
     /// The roles for which an annotation with delivery settings may have been missed, because only
     /// annotations on classes are read.
     pub(super) unread: Vec<ClientKind>,
@@ -35,9 +33,9 @@ pub(super) struct Annotations {
 impl Annotations {
     pub(super) fn read(module: &Module<'_>) -> Self {
         let mut found = Self::default();
+        let mut on_members = Vec::new();
         for (role, name, members) in ANNOTATIONS {
             let has_settings = module.has_attribute(name, members);
-            found.with_settings.extend(has_settings.then_some(role));
             for file in jvm_files_mentioning(module, name).into_iter().filter(|file| uses_micronaut(file)) {
                 let classes = file.unit().into_iter().flat_map(|unit| &unit.classes);
                 let clients: Vec<_> = classes
@@ -55,12 +53,54 @@ impl Annotations {
                     .then_some(role),
                 );
                 found.clients.extend(clients);
+                on_members.extend(clients_on_members(module, file, role, name));
             }
             let is_read = found.clients.iter().any(|client| client.role == role);
             found.unread.extend((has_settings && !is_read).then_some(role));
         }
+        found.clients.extend(on_members.into_iter().chain(streams_client(module)));
         found
     }
+}
+
+/// Returns the clients that the annotation `name` declares on methods, fields and parameters, without its settings.
+fn clients_on_members(
+    module: &Module<'_>,
+    file: &SourceFile,
+    role: ClientKind,
+    name: &str,
+) -> Vec<AnnotatedClient> {
+    let mut clients = Vec::new();
+    for class in file.unit().into_iter().flat_map(|unit| &unit.classes) {
+        let functions = || class.functions.iter().chain(&class.constructors);
+        let fields = functions().flat_map(|function| &function.parameters).chain(&class.fields);
+        let modifiers =
+            fields.map(|field| &field.modifiers).chain(functions().map(|function| &function.modifiers));
+        clients.extend(modifiers.filter_map(|modifiers| modifiers.annotation(&[name])).map(|annotation| {
+            let client = Members { module, file, annotation }.client(role, class);
+            AnnotatedClient { defaults: Vec::new(), overrides: Vec::new(), ..client }
+        }));
+    }
+    clients
+}
+
+/// Returns the Streams client of a module that builds a topology. It is open if code can change its settings.
+fn streams_client(module: &Module<'_>) -> Option<AnnotatedClient> {
+    let files = jvm_files_mentioning(module, "ConfiguredStreamBuilder");
+    let file = files.iter().find(|file| uses_micronaut(file))?;
+    let reads_settings = |file: &&SourceFile| {
+        let is_property = |at: usize| !file.source.bytes()[..at].ends_with(b"micronaut.");
+        file.source.contains_any(&["getConfiguration"]) || file.occurrences("configuration").any(is_property)
+    };
+    Some(AnnotatedClient {
+        role: ClientKind::Streams,
+        class: file.source.file_name().split('.').next()?.to_owned(),
+        file: file.source.clone(),
+        id: None,
+        defaults: Vec::new(),
+        overrides: Vec::new(),
+        is_open: files.iter().any(reads_settings),
+    })
 }
 
 struct Members<'a> {

@@ -6,14 +6,17 @@ mod annotations;
 mod assembler;
 mod beans;
 mod bindings;
+mod comments;
 mod completion;
 mod connectors;
 mod documents;
+mod environments;
 mod flink;
 pub(super) mod imports;
 mod layers;
 mod libraries;
 mod listeners;
+mod lookup;
 mod micronaut;
 mod plugins;
 mod problems;
@@ -31,5 +34,6 @@ mod wiring;
 pub(crate) use self::{
     assembler::SourceCode,
     completion::CompletingCode,
-    spring::{ApplicationsWithCode, adjust_for_code, declared_clients},
+    environments::{clients_in_environments, mentions_kafka},
+    spring::{ApplicationsWithCode, framework_clients},
 };

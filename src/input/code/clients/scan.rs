@@ -1,25 +1,23 @@
 //! Evaluates the files of a module that mention a client, once for each profile that makes a difference.
 
-use std::{
-    cell::{Cell, RefCell},
-    path::Path,
-    sync::Arc,
-};
+use std::{cell::RefCell, collections::BTreeMap, path::Path, sync::Arc};
 
+use super::lookup::{Query, ValueLookup};
 use crate::{
-    base::placeholder,
     base::source::Source,
-    input::application::{Application, Scenario},
+    input::application::{Application, ModuleEnvironment, Scenario},
     input::assembly::{Files, InputKind},
-    input::client::{FileSpan, LayerValue},
     input::code::{
-        eval::{Interpolated, evaluate},
+        eval::evaluate,
         module::Module,
-        site::{CodeClient, Evaluation, Location, RANDOM},
+        site::{CodeClient, Evaluation},
         source_file::{SourceFile, parse_all},
         view::ModuleView,
     },
 };
+
+/// The values that an evaluation has read from outside.
+type Answers = BTreeMap<Query, Option<String>>;
 
 /// The evaluation of one file under one set of profiles.
 pub(super) struct ScannedFile<'a> {
@@ -29,6 +27,7 @@ pub(super) struct ScannedFile<'a> {
     application: Option<(Arc<Application>, usize)>,
     /// The other source files that the result depends on.
     pub consulted: Vec<Source>,
+    answers: Arc<Answers>,
 }
 
 impl ScannedFile<'_> {
@@ -42,11 +41,12 @@ impl ScannedFile<'_> {
 pub(super) struct Evaluations(pub Vec<CachedEvaluation>);
 
 pub(super) struct CachedEvaluation {
-    source: Source,
+    pub source: Source,
     pub is_test: bool,
     pub evaluation: Evaluation,
-    application: Option<(Arc<Application>, usize)>,
+    pub application: Option<(Arc<Application>, usize)>,
     consulted: Vec<Source>,
+    pub answers: Arc<Answers>,
 }
 
 impl Evaluations {
@@ -55,12 +55,13 @@ impl Evaluations {
     }
 
     fn of(module: &Module<'_>) -> Self {
-        let detach = |ScannedFile { file, evaluation, application, consulted }| CachedEvaluation {
+        let detach = |ScannedFile { file, evaluation, application, consulted, answers }| CachedEvaluation {
             source: file.source.clone(),
             is_test: file.is_test,
             evaluation,
             application,
             consulted,
+            answers,
         };
         Self(evaluate_all(module).into_iter().map(detach).collect())
     }
@@ -68,14 +69,16 @@ impl Evaluations {
 
 pub(super) fn scan<'a>(module: &'a Module<'a>) -> Vec<ScannedFile<'a>> {
     let evaluations = module.files.cached(module.root, || Evaluations::of(module));
-    let attach = |CachedEvaluation { source, evaluation, application, consulted, .. }: &CachedEvaluation| {
-        Some(ScannedFile {
-            file: module.file(source)?,
-            evaluation: evaluation.clone(),
-            application: application.clone(),
-            consulted: consulted.clone(),
-        })
-    };
+    let attach =
+        |CachedEvaluation { source, evaluation, application, consulted, answers, .. }: &CachedEvaluation| {
+            Some(ScannedFile {
+                file: module.file(source)?,
+                evaluation: evaluation.clone(),
+                application: application.clone(),
+                consulted: consulted.clone(),
+                answers: Arc::clone(answers),
+            })
+        };
     evaluations.0.iter().filter_map(attach).collect()
 }
 
@@ -87,10 +90,10 @@ fn evaluate_all<'a>(module: &'a Module<'a>) -> Vec<ScannedFile<'a>> {
         module.sources.iter().filter(|file| file.has_marker && is_enabled(file)).collect();
     parse_all(&marked);
     for file in marked {
-        let Some(first) = scan_file(module, file, 0) else { continue };
+        let Some(first) = scan_file(module, file, None, 0) else { continue };
         let scenarios = first.application.as_ref().map_or(0, |(application, _)| application.scenarios.len());
         let mut others: Vec<_> =
-            (1..scenarios).filter_map(|scenario| scan_file(module, file, scenario)).collect();
+            (1..scenarios).filter_map(|scenario| scan_file(module, file, None, scenario)).collect();
         let is_repeat = |client: &CodeClient| {
             first
                 .evaluation
@@ -99,7 +102,12 @@ fn evaluate_all<'a>(module: &'a Module<'a>) -> Vec<ScannedFile<'a>> {
                 .any(|known| known.site == client.site && known.steps == client.steps)
         };
         for other in &mut others {
-            other.evaluation.clients.retain(|client| client.uses_spring_properties() || !is_repeat(client));
+            // The branches of a call stay together, because their row describes all of them.
+            let calls = other.evaluation.clients.chunk_by(CodeClient::is_same_call);
+            let changed = calls.filter(|call| {
+                call.iter().any(|client| client.uses_spring_properties() || !is_repeat(client))
+            });
+            other.evaluation.clients = changed.flatten().cloned().collect();
         }
         all.push(first);
         all.extend(others);
@@ -107,62 +115,60 @@ fn evaluate_all<'a>(module: &'a Module<'a>) -> Vec<ScannedFile<'a>> {
     all
 }
 
-fn scan_file<'a>(module: &'a Module<'a>, file: &'a SourceFile, scenario: usize) -> Option<ScannedFile<'a>> {
-    // A test can set properties in too many ways.
-    let application = || (!file.is_test).then(|| Application::for_source_file(&file.path, module.files))?;
-    let reads_properties = Cell::new(false);
-    let interpolate = |template: &str, uses_defaults: bool| {
-        reads_properties.set(true);
-        let value = match application() {
-            Some(application) if uses_defaults => application.scenarios.get(scenario)?.resolve(template),
-            Some(application) => resolve_without_defaults(application.scenarios.get(scenario)?, template)?,
-            None => placeholder_default(template).filter(|_| uses_defaults && !file.is_test)?,
-        };
-        let text = match value {
-            // An empty value is expected to be supplied later, and `#{…}` is an expression.
-            LayerValue::Known(text) if !text.is_empty() && !text.contains("#{") => text,
-            LayerValue::Random => RANDOM.into(),
-            _ => return None,
-        };
-        let definition = application()
-            .and_then(|application| definition_of(template, application.scenarios.get(scenario)?));
-        Some(Interpolated { text, definition })
+/// Returns the evaluations of a module in one scenario of an environment. Files that read nothing from outside
+/// are not evaluated again.
+pub(super) fn scan_in<'a>(
+    module: &'a Module<'a>,
+    environment: &ModuleEnvironment,
+    scenario: usize,
+) -> Vec<ScannedFile<'a>> {
+    let mut all = scan(module);
+    all.dedup_by(|next, first| std::ptr::eq(next.file, first.file));
+    let rescan = |scanned: ScannedFile<'a>| {
+        if scanned.answers.is_empty()
+            && !scanned.evaluation.clients.iter().any(CodeClient::uses_spring_properties)
+        {
+            return Some(scanned);
+        }
+        scan_file(module, scanned.file, Some(environment), scenario)
     };
-    let view = ModuleView { module, file, interpolate: &interpolate, consulted: RefCell::default() };
+    all.into_iter().filter_map(rescan).collect()
+}
+
+fn scan_file<'a>(
+    module: &'a Module<'a>,
+    file: &'a SourceFile,
+    environment: Option<&ModuleEnvironment>,
+    scenario: usize,
+) -> Option<ScannedFile<'a>> {
+    // A test can set properties in too many ways.
+    let lookup = (!file.is_test).then_some(ValueLookup {
+        files: module.files,
+        path: &file.path,
+        environment,
+        scenario,
+    });
+    let answers = RefCell::new(Answers::new());
+    let answer = |query: Query| {
+        let found = lookup?.answer(&query);
+        answers.borrow_mut().insert(query, found.as_ref().map(|found| found.text.clone()));
+        found
+    };
+    let interpolate =
+        |template: &str, uses_defaults| answer(Query::Property { template: template.into(), uses_defaults });
+    let variable = |name: &str| answer(Query::Variable(name.into()));
+    let view = ModuleView {
+        module,
+        file,
+        interpolate: &interpolate,
+        variable: &variable,
+        consulted: RefCell::default(),
+    };
     let evaluation = evaluate(file.unit()?, scenario, &view);
     let consulted = view.consulted.into_inner().into_values().collect();
-    let is_linked =
-        reads_properties.get() || evaluation.clients.iter().any(CodeClient::uses_spring_properties);
-    Some(ScannedFile {
-        file,
-        evaluation,
-        application: is_linked.then(application).flatten().map(|application| (application, scenario)),
-        consulted,
-    })
-}
-
-/// Resolves the placeholders in `template`. Returns `None` if the result may rely on a placeholder's default,
-/// because the environment is expected to override it.
-fn resolve_without_defaults(scenario: &Scenario, template: &str) -> Option<LayerValue> {
-    let value = scenario.resolve(template);
-    let is_fixed = |name| {
-        scenario
-            .property(name)
-            .is_some_and(|setting| setting.location().is_some_and(|at| !at.entry().value.contains("${")))
-    };
-    (value == LayerValue::Random || placeholder::names(template).all(is_fixed)).then_some(value)
-}
-
-/// Returns the location that defines property `a` for the template `${a}` or `${a:b}`.
-fn definition_of(template: &str, scenario: &Scenario) -> Option<Location> {
-    let property = scenario.property(placeholder::body(template)?.split(':').next()?)?;
-    let location = property.location()?;
-    let FileSpan { source, span } = location.via.clone().unwrap_or_else(|| location.entry().into());
-    Some(Location { source, span })
-}
-
-/// Returns a placeholder's default: `b` for `${a:b}`.
-fn placeholder_default(template: &str) -> Option<LayerValue> {
-    let (_, default) = placeholder::body(template)?.split_once(':')?;
-    (!default.contains(['{', '}'])).then(|| default.into())
+    let answers = Arc::new(answers.take());
+    let is_linked = answers.keys().any(|query| matches!(query, Query::Property { .. }))
+        || evaluation.clients.iter().any(CodeClient::uses_spring_properties);
+    let application = lookup.filter(|_| is_linked).and_then(|lookup| Some((lookup.application()?, scenario)));
+    Some(ScannedFile { file, evaluation, application, consulted, answers })
 }

@@ -11,7 +11,7 @@ use super::{
 use crate::{
     base::sort::sorted_unique,
     base::source::{file_name, normalize_path},
-    input::application::Applications,
+    input::application::{Application, Applications, MAIN_RESOURCES},
     input::assembly::{Assembler, Assembly, Files},
     input::client::{LayerSetting, LayeredClient},
     input::code::languages::front_end,
@@ -68,9 +68,7 @@ impl Assembler for ApplicationsWithCode {
             });
             assembly.gaps.extend(unchecked);
         }
-        usage.quarkus.add_attached_channels(&mut assembly.clients, root, files);
-        adjust_clients(&mut assembly.clients, usage, &code.assembly.clients, &usage.micronaut.unread);
-        record_misnamed_classes(&mut assembly.clients, &module, files);
+        apply_code(&mut assembly.clients, &module, files);
         assembly
     }
 }
@@ -90,24 +88,22 @@ impl ApplicationRoots {
     }
 }
 
-/// Adjusts the clients of the application in `resources` to reflect its code. Returns `None` if the code
-/// replaces a factory.
-pub(crate) fn adjust_for_code(
-    mut clients: Vec<LayeredClient>,
-    resources: &Path,
+/// Returns the clients that the framework of a build module creates for `application`, which runs in a container.
+pub(crate) fn framework_clients(
+    application: &Application,
+    module: &Path,
     files: &Files,
-) -> Option<Vec<LayeredClient>> {
-    let Some(module) = module_root(resources, files).filter(|_| !clients.is_empty()) else {
-        return Some(clients);
-    };
-    let code = module_clients(&module, files);
-    adjust_clients(&mut clients, &code.usage, &code.assembly.clients, &code.usage.micronaut.with_settings);
-    record_misnamed_classes(&mut clients, &module, files);
-    code.usage.wiring.replaced.is_empty().then_some(clients)
+) -> Vec<LayeredClient> {
+    let Some(module) = module_root(&module.join(MAIN_RESOURCES), files) else { return application.clients() };
+    let usage = &module_clients(&module, files).usage;
+    let mut clients = application.clients_including_code(&usage.micronaut.clients, &usage.wiring.declared);
+    apply_code(&mut clients, &module, files);
+    clients
 }
 
-/// Returns the clients that the code of the application in `resources` asks Spring for.
-pub(crate) fn declared_clients(resources: &Path, files: &Files) -> DeclaredClients {
-    let module = module_root(resources, files);
-    module.map(|module| module_clients(&module, files).usage.wiring.declared.clone()).unwrap_or_default()
+/// Adjusts an application's clients to reflect the code in `module`.
+fn apply_code(clients: &mut Vec<LayeredClient>, module: &Path, files: &Files) {
+    let code = module_clients(module, files);
+    adjust_clients(clients, &code.usage, &code.assembly.clients, &code.usage.micronaut.unread);
+    record_misnamed_classes(clients, module, files);
 }

@@ -58,6 +58,9 @@ fn build_client(
     Some(CodeClient {
         target,
         entry_point: Name::default(),
+        variable: None,
+        call_number: 0,
+        overrides_defaults: false,
         steps: writes.chain([ConfigStep::Open(OpenReason::NoClient, site.clone())]).collect(),
         site,
         defaults: None,

@@ -52,7 +52,9 @@ impl Machine<'_> {
     pub(super) fn eval_arguments(&mut self, arguments: &[CallArgument]) -> Vec<Operand> {
         let mut operands = Vec::new();
         for argument in arguments {
-            let operand = Operand { passing: argument.passing.clone(), ..self.eval_operand(&argument.value) };
+            let keyword = if let Passing::Keyword(name, _) = &argument.passing { Some(name) } else { None };
+            let operand =
+                Operand { passing: argument.passing.clone(), ..self.eval_assigned(keyword, &argument.value) };
             match (&operand.passing, &operand.value) {
                 (Passing::Spread, SymbolicValue::List(list)) if self.heap.lists[*list].is_some() => {
                     let items = self.heap.lists[*list].iter().flatten();

@@ -30,10 +30,8 @@ impl Machine<'_> {
                     self.copy_config_arguments(map, target, positional.get(index..).unwrap_or_default());
             }
             // Flink's `(brokerList, topic, schema)`. With a map, the second of three arguments is the schema.
-            // The connectors for 0.10 and 0.11 stay open, because their release is not detected.
             Configuration::RetainedMap
-                if &**call.name == "FlinkKafkaProducer"
-                    && positional.len() == 3
+                if positional.len() == 3
                     && positional[1].value.runtime_type() == Some(RuntimeType::String) =>
             {
                 let key =
@@ -96,6 +94,7 @@ impl Machine<'_> {
     /// Creates the builder state for a client whose construction starts on the current path.
     pub(super) fn new_builder(&self, target: &'static ClientTarget, site: &Location) -> Builder {
         Builder {
+            variable: Some(self.context.assignments.join(".")).filter(|name| !name.is_empty()),
             target,
             site: site.clone(),
             pending: if self.context.is_muted { Guard::NEVER } else { self.path },
@@ -256,7 +255,14 @@ impl Machine<'_> {
             .clone()
             .map(|(at, defaults)| (self.properties_defaults(&defaults, &at), at));
         let (branches, inputs) = (self.branches_with_defaults(&mut operations), self.input_locations(map));
+        let variable = self.heap.maps[map].builder.as_ref().and_then(|builder| builder.variable.clone());
+        let unset = self.symbols.defaults_guard;
+        let defaulted =
+            unset.filter(|unset| branches.iter().any(|branch| self.guards.overlap(*branch, *unset)));
         let client = |branch: &Guard| CodeClient {
+            variable: variable.clone(),
+            call_number: map,
+            overrides_defaults: defaulted.is_some_and(|unset| !self.guards.overlap(*branch, unset)),
             target,
             site: site.clone(),
             inputs: inputs.clone(),

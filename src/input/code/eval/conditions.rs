@@ -95,6 +95,12 @@ impl Machine<'_> {
         }
     }
 
+    /// Makes all later comparisons of an unknown value behave as if it were `constant`.
+    pub(super) fn assume_equal(&mut self, symbol: &Symbol, constant: &SymbolicValue) {
+        let outcome = identity_key(constant).map(|constant| (constant, Guard::ALWAYS));
+        self.symbols.comparisons.insert(format!("#{}", symbol.id), Vec::from_iter(outcome));
+    }
+
     /// Records that a value of an enum type must equal one of its constants, so that a `switch` can be
     /// exhaustive.
     fn constrain_to_enum(&mut self, unknown: &SymbolicValue, symbol: &Symbol) {

@@ -3,20 +3,39 @@
 //! All defaults apply under one shared condition. A construction yields a client for that condition only if a
 //! default determines a delivery setting; in that client, the defaults of other settings are unknown.
 
+use std::{collections::BTreeMap, sync::Arc};
+
 use super::{
     guard::Guard,
     machine::{Frame, Machine, Operation},
-    names::{ClassRef, Interpolated, find_client_target},
+    names::{ClassRef, Interpolated, WrittenDefault, find_client_target},
     value::{Call, SymbolicValue, Width, runtime_type_from_name},
 };
+use crate::base::placeholder;
 use crate::input::code::{
-    ir::{Expr, ExprKind, Field, Name, accessor_name, simple_name},
+    ir::{Expr, ExprKind, Field, Function, Modifiers, Name, accessor_name, simple_name},
     keys::is_delivery_key,
     site::{Location, RuntimeType},
 };
 
 /// The maximum length of a string literal whose location is tracked. No delivery setting has a longer value.
 const MAX_LITERAL_LENGTH: usize = 24;
+
+/// The functions that read an environment variable or a system property.
+const VARIABLE_READERS: &[&str] = &[
+    "System.getProperty",
+    "System.getenv",
+    "os.Getenv",
+    "os.environ.get",
+    "os.getenv",
+    "sys.env.get",
+    "sys.env.getOrElse",
+];
+
+fn is_named_after_setting(name: &str) -> bool {
+    let name = name.to_lowercase();
+    ["acks", "commit", "idempoten", "isolation"].iter().any(|word| name.contains(word))
+}
 
 impl Machine<'_> {
     /// Returns the shared condition under which the deployment overrides none of the code's defaults.
@@ -45,6 +64,56 @@ impl Machine<'_> {
         self.merge_values(cases)
     }
 
+    /// Whether this run treats `default` as the value of a variable or property, because nothing overrides it.
+    pub(super) fn is_fixed_default(&self, name: &str, default: &SymbolicValue, is_property: bool) -> bool {
+        let is_plain =
+            matches!(default, SymbolicValue::Null | SymbolicValue::Number(..) | SymbolicValue::Boolean(_))
+                || default.known_text().is_some_and(|text| !text.is_empty());
+        self.context.fixes_defaults
+            && is_plain
+            && !name.is_empty()
+            && !self.resolver.environment.may_override(&WrittenDefault {
+                name: name.into(),
+                value: (*default != SymbolicValue::Null).then(|| default.to_java_string()),
+                is_property,
+            })
+    }
+
+    /// Returns the environment variable or system property that a library call reads. The name is empty for the
+    /// whole environment.
+    fn variable_read_by(&self, receiver: &SymbolicValue, call: Call<'_>) -> Option<Name> {
+        let held_by = |value: &SymbolicValue| match value {
+            SymbolicValue::Unknown(symbol) => self.symbols.variables.get(&symbol.id).cloned(),
+            _ => None,
+        };
+        let first = call.operands.first().map(|first| &first.value);
+        match (receiver, &**call.name) {
+            (SymbolicValue::External(path), _) if VARIABLE_READERS.contains(&&**path) => {
+                first.map_or(Some(Name::default()), |name| name.known_text().cloned())
+            }
+            (_, "get" | "getOrDefault") if held_by(receiver)?.is_empty() => first?.known_text().cloned(),
+            (_, "orElse" | "getOrElse") => held_by(receiver),
+            (_, "ofNullable" | "requireNonNullElse" | "Option" | "Or") => held_by(first?),
+            _ => None,
+        }
+    }
+
+    /// Records that `result` is the value of `variable`. If defaults are fixed, a variable that is named after a
+    /// delivery setting is unset unless the repository sets it.
+    fn read_variable(&mut self, result: SymbolicValue, variable: Name) -> SymbolicValue {
+        if let SymbolicValue::Unknown(symbol) = &result {
+            if is_named_after_setting(&variable)
+                && self.is_fixed_default(&variable, &SymbolicValue::Null, false)
+            {
+                let unset =
+                    if self.dialect().name == "go" { SymbolicValue::text("") } else { SymbolicValue::Null };
+                self.assume_equal(symbol, &unset);
+            }
+            self.symbols.variables.insert(symbol.id, variable);
+        }
+        result
+    }
+
     /// Returns `value` without its default alternative, as if the deployment set everything.
     pub(super) fn without_default(&mut self, value: &SymbolicValue) -> SymbolicValue {
         let (SymbolicValue::Choice(all), Some(unset)) = (value, self.symbols.defaults_guard) else {
@@ -62,6 +131,9 @@ impl Machine<'_> {
         receiver: &SymbolicValue,
         call: Call<'_>,
     ) -> SymbolicValue {
+        if let Some(value) = self.deployed_variable(&result, receiver, call) {
+            return value;
+        }
         // The second argument may also be a key in a section, as in Python's `ConfigParser.get`.
         let is_value = |value: &SymbolicValue| {
             value.known_text().is_none_or(|text| {
@@ -71,6 +143,7 @@ impl Machine<'_> {
                     || text.ends_with("committed")
             })
         };
+        let variable = self.context.fixes_defaults.then(|| self.variable_read_by(receiver, call)).flatten();
         let default = match (&**call.name, call.operands) {
             ("getenv" | "getOrDefault" | "getOrElse" | "requireNonNullElse" | "Or", [_, default])
             | ("orElse" | "getOrElse", [default]) => default,
@@ -82,8 +155,11 @@ impl Machine<'_> {
             {
                 default
             }
-            _ => return result,
+            _ => return variable.into_iter().fold(result, |result, name| self.read_variable(result, name)),
         };
+        if variable.is_some_and(|name| self.is_fixed_default(&name, &default.value, false)) {
+            return default.value.clone();
+        }
         // A hidden value is determined by the project, not by the deployment.
         if matches!(&result, SymbolicValue::Unknown(symbol) if symbol.is_hidden) {
             result
@@ -95,11 +171,10 @@ impl Machine<'_> {
     /// Returns the value of a parameter whose caller is unknown. If it is named after a delivery setting, its
     /// literal default is used as a fallback.
     pub(super) fn unknown_argument(&mut self, parameter: &Field) -> SymbolicValue {
-        let (value, name) = (self.injected_value(parameter), parameter.name.to_lowercase());
-        let is_setting = ["acks", "commit", "idempoten", "isolation"].iter().any(|word| name.contains(word));
+        let value = self.injected_value(parameter);
         match &parameter.default {
             Some(default @ Expr { kind: ExprKind::Literal(_), .. })
-                if is_setting
+                if is_named_after_setting(&parameter.name)
                     && matches!(value, SymbolicValue::Unknown(_))
                     && parameter.modifiers.annotations.is_empty() =>
             {
@@ -136,6 +211,13 @@ impl Machine<'_> {
             .definition
             .or_else(|| template.ends_with(&format!(":{}}}", found.text)).then(|| at.clone()));
         match kind.and_then(|kind| self.convert_property(&found, kind)) {
+            Some(default)
+                if self.context.fixes_defaults
+                    && placeholder::names(template)
+                        .all(|name| self.is_fixed_default(name, &default, true)) =>
+            {
+                default
+            }
             Some(default) => self.with_default(unknown, &default),
             None => unknown,
         }
@@ -192,6 +274,9 @@ impl Machine<'_> {
                 _ => value,
             };
         };
+        if self.context.fixes_defaults && !self.has_no_assignment(class, name, false) {
+            return value;
+        }
         let declared =
             class.field(name).and_then(|field| runtime_type_from_name(field.declared_type.as_ref()?));
         let kind = declared.or_else(|| initial.as_ref()?.runtime_type());
@@ -226,31 +311,43 @@ impl Machine<'_> {
     fn is_never_reassigned_in_build(&self, class: &ClassRef, name: &Name) -> bool {
         const FILLERS: &[&str] =
             &["AllArgsConstructor", "Builder", "ConfigurationProperties", "SuperBuilder"];
+        class.enclosing_classes().all(|class| class.modifiers.annotation(FILLERS).is_none())
+            && self.has_no_assignment(class, name, true)
+            && self
+                .resolver
+                .files_using(class, Some(&"ConfigurationProperties".into()))
+                .is_some_and(|units| units.is_empty())
+    }
+
+    /// Whether no code in the build assigns a field or calls its setter. The class's own constructors may assign
+    /// the parameter of the same name, unless `counts_parameters` is set.
+    fn has_no_assignment(&self, class: &ClassRef, name: &Name, counts_parameters: bool) -> bool {
         let setter = accessor_name("set", name);
-        let assigns = |part: &Expr| match &part.kind {
-            ExprKind::Assign(place, _) => place.last_name() == Some(name),
+        let assigns = |function: &Arc<Function>, part: &Expr| match &part.kind {
+            ExprKind::Assign(place, value) if place.last_name() == Some(name) => {
+                counts_parameters
+                    || value.last_name() != Some(name)
+                    || !class.constructors.iter().any(|own| Arc::ptr_eq(own, function))
+            }
             ExprKind::Call(callee, _) => callee.last_name() == Some(&setter),
             _ => false,
         };
         let search = || {
             let users = |word: &Name| self.resolver.files_using(class, Some(word));
-            let is_private = class.field(name)?.modifiers.is_private;
+            let Modifiers { is_private, is_final, .. } = class.field(name)?.modifiers;
             let units = [
-                users(&setter)?,
-                if is_private { Vec::new() } else { users(name)? },
+                if counts_parameters { users(&setter) } else { self.resolver.callers(class, &setter) }?,
+                if is_private || is_final { Vec::new() } else { users(name)? },
                 vec![class.unit.clone()],
             ]
             .concat();
             let classes = units.iter().flat_map(|unit| unit.all_classes());
             let functions = classes.flat_map(|class| class.functions.iter().chain(&class.constructors));
-            let mut parts = functions
-                .filter(|function| function.name != setter)
-                .flat_map(|function| function.expressions())
-                .flat_map(Expr::descendants);
-            Some(!parts.any(assigns) && users(&"ConfigurationProperties".into())?.is_empty())
+            Some(functions.filter(|function| function.name != setter).any(|function| {
+                function.expressions().flat_map(Expr::descendants).any(|part| assigns(function, part))
+            }))
         };
-        class.enclosing_classes().all(|class| class.modifiers.annotation(FILLERS).is_none())
-            && search() == Some(true)
+        search() == Some(false)
     }
 
     /// Returns the branches of a construction. Default values become unknown, except for those of delivery
@@ -259,7 +356,8 @@ impl Machine<'_> {
         let Some(unset) = self.symbols.defaults_guard else { return self.branches(operations) };
         let path = self.path;
         let (defaulted, configured) = (self.guards.and(path, unset), self.guards.and(path, !unset));
-        let mut has_default = configured == Guard::NEVER;
+        let mut has_default =
+            configured == Guard::NEVER || self.default_decides_a_write(operations, defaulted);
         for (guard, operation) in operations.iter_mut() {
             let Operation::Write(key, Some(value), _) = operation else { continue };
             if matches!(value, SymbolicValue::Unknown(_)) || !self.guards.overlap(*guard, defaulted) {
@@ -287,6 +385,23 @@ impl Machine<'_> {
         }
         self.path = path;
         if branches.is_empty() { vec![path] } else { branches }
+    }
+
+    /// Whether a delivery setting is set on only some paths, but on all or none of the `defaulted` ones.
+    fn default_decides_a_write(&mut self, operations: &[(Guard, Operation)], defaulted: Guard) -> bool {
+        let mut written = BTreeMap::new();
+        for (guard, operation) in operations {
+            if let Operation::Write(key, Some(_), _) = operation
+                && is_delivery_key(key)
+            {
+                let paths = written.entry(key).or_insert(Guard::NEVER);
+                *paths = self.guards.or(*paths, *guard);
+            }
+        }
+        written.into_values().any(|paths| {
+            !self.guards.implies(self.path, paths)
+                && (self.guards.implies(defaulted, paths) || !self.guards.overlap(defaulted, paths))
+        })
     }
 
     /// Records the location of a string literal, so that a finding about a setting with this value can point

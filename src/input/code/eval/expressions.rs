@@ -102,7 +102,7 @@ impl Machine<'_> {
             ExprKind::Lambda(function) => self.new_closure(function),
             ExprKind::Let(name, value) => self.eval_let(name, value),
             ExprKind::Assign(place, value) => {
-                let operand = self.eval_operand(value);
+                let operand = self.eval_assigned(place.last_name(), value);
                 self.assign(place, &operand);
                 operand.value
             }
@@ -129,6 +129,16 @@ impl Machine<'_> {
         Operand { is_literal, ..Operand::non_literal(self.eval(expr), &self.locate(expr.span)) }
     }
 
+    /// Evaluates the value of the variable, field or keyword `name`, which names the clients that it creates.
+    pub(super) fn eval_assigned(&mut self, name: Option<&Name>, value: &Expr) -> Operand {
+        let outer = self.context.assignments.len();
+        // The front ends' own variables start with `<`.
+        self.context.assignments.extend(name.filter(|name| !name.starts_with('<')).cloned());
+        let operand = self.eval_operand(value);
+        self.context.assignments.truncate(outer);
+        operand
+    }
+
     fn eval_this(&mut self) -> SymbolicValue {
         match (self.frame.receivers.last(), self.frame.variable("this")) {
             (Some(receiver), _) => receiver.clone(),
@@ -151,7 +161,7 @@ impl Machine<'_> {
     }
 
     fn eval_let(&mut self, name: &Name, initializer: &Expr) -> SymbolicValue {
-        let value = self.eval(initializer);
+        let value = self.eval_assigned(Some(name), initializer).value;
         let declared_type =
             if let ExprKind::Cast(name, _) = &initializer.kind { Some(name.clone()) } else { None };
         self.declare(name, value, declared_type);

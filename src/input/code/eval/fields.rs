@@ -62,6 +62,12 @@ impl Machine<'_> {
             // Pydantic reads these fields from the environment.
             let is_setting = slot.class.parents.iter().any(|base| base.ends_with("BaseSettings"));
             let has_default = is_setting && !self.may_be_constructor_argument(owner, name);
+            if has_default
+                && self.is_fixed_default(name, &value, false)
+                && self.keeps_setting(owner, &slot.class, name)
+            {
+                return Some(value);
+            }
             return Some(if has_default { self.with_default(unknown, &value) } else { unknown });
         }
         let is_reachable = if object.is_initialized { object.is_shared } else { object.has_escaped };
@@ -86,6 +92,35 @@ impl Machine<'_> {
         } else {
             value
         })
+    }
+
+    /// Whether only the environment can change a field of a Pydantic settings object: no hook and no assignment.
+    fn keeps_setting(&self, owner: &SymbolicValue, class: &ClassRef, name: &Name) -> bool {
+        const HOOKS: &[&str] = &[
+            "validator",
+            "customise_sources",
+            "model_post_init",
+            "alias_generator",
+            "cli_parse_args",
+            "Annotated[",
+        ];
+        let assigns = |part: &Expr| match &part.kind {
+            ExprKind::Assign(place, _) => {
+                matches!(&place.kind, ExprKind::Member(owner, field) if field == name && !matches!(owner.kind, ExprKind::This))
+            }
+            _ => false,
+        };
+        self.has_exact_class(owner)
+            && !self.may_be_constructor_argument(owner, &"_env_file".into())
+            && self.class_of(owner).is_some_and(|actual| {
+                self.resolver
+                    .lineage(&actual)
+                    .iter()
+                    .all(|class| class.constructors.is_empty() && !class.unit.source.contains_any(HOOKS))
+            })
+            && self.usage.writers(self.resolver, class, name).iter().all(|writer| !writer.assigns)
+// A file may import the object without naming its class.
+&& self.resolver.callers(class, name).is_some_and(|units| !units.iter().flat_map(|unit| unit.all_classes()).flat_map(|class| class.expressions()).flat_map(Expr::descendants).any(assigns))
     }
 
     /// Whether the generated constructor of `owner` may have received a value for the field `name`.
@@ -284,7 +319,7 @@ impl Machine<'_> {
         let cell = self.new_cell(initial, field.declared_type.clone());
         self.heap.instances[instance].fields.push((self.frame.class.clone(), field.name.clone(), cell));
         if let Some(default) = field.default.as_ref().filter(|_| !is_injected) {
-            let value = self.eval(default);
+            let value = self.eval_assigned(Some(&field.name), default).value;
             self.store(cell, &value);
             self.mark_maps_as_stored(&value);
         }

@@ -11,6 +11,7 @@ use foldhash::HashSet;
 use super::{
     entry_points::{EntryPoint, EntryPointKind, entry_points, select_relevant},
     guard::Guard,
+    hypothetical::{has_fallback, mark_hypothetical},
     machine::{EvalOutput, Machine, RelevantNames},
     names::{ClassRef, EvalEnvironment, Resolver},
     usage::FieldUsage,
@@ -123,6 +124,15 @@ impl FileRun<'_> {
         machine.context.is_shallow = is_shallow;
         let returns = machine.run(entry);
         let mut clients = machine.finish(returns);
+        if !is_shallow && has_fallback(&clients) {
+            let mut fixed = Machine::new(self.resolver, &self.usage, &self.names, &entry.class, budget);
+            fixed.context.fixes_defaults = true;
+            let returns = fixed.run(entry);
+            let real = fixed.finish(returns);
+            if !fixed.is_exhausted() {
+                mark_hypothetical(&mut clients, &real);
+            }
+        }
         clients.extend(is_local.then(|| machine.infer_clients(self.unit, returns)).into_iter().flatten());
         let keywords = keyword_sites(self.unit, &machine.output.keywords);
         let known = &self.evaluation.clients;
@@ -133,6 +143,7 @@ impl FileRun<'_> {
                 *reason = OpenReason::TooComplex;
             }
         }
+        let mut found = Vec::new();
         for client in clients {
             let received =
                 keywords.iter().filter(|site| client.may_be_configured_by(site, &self.unit.source));
@@ -154,9 +165,10 @@ impl FileRun<'_> {
                     expects_failure: entry.expects_failure(),
                     ..client
                 };
-                add_client(&mut self.evaluation.clients, client);
+                found.push(client);
             }
         }
+        add_calls(&mut self.evaluation.clients, &found);
         *fuel = fuel.saturating_sub(budget - machine.fuel + machine.guards.cost());
         let (is_exhausted, EvalOutput { job_calls, covered, .. }) = (machine.is_exhausted(), machine.output);
         if is_exhausted && !is_local {
@@ -208,9 +220,7 @@ impl FileRun<'_> {
             .filter(|client| !(replaced.contains(&client.site) && is_repeated(client)))
             .collect();
         let from_callers = self.evaluation.clients.split_off(known);
-        for client in kept.into_iter().chain(from_callers) {
-            add_client(&mut self.evaluation.clients, client);
-        }
+        add_calls(&mut self.evaluation.clients, &[kept, from_callers].concat());
         covered
     }
 
@@ -227,6 +237,19 @@ impl FileRun<'_> {
         self.names.functions.insert(name.clone());
         // The callers in the evaluated file have run already.
         units.retain(|unit| !Arc::ptr_eq(unit, self.unit));
+        // Many Python scripts declare the same name, such as `main`.
+        let has_namesake = |unit: &CompilationUnit| {
+            unit.dialect.is_python()
+                && entry.class.name.is_empty()
+                && !Arc::ptr_eq(&unit.top, &entry.class.class)
+                && unit.declared_names().any(|declared| *declared == *name)
+                && !unit.source.contains_any(&[&format!(".{name}")])
+                && unit
+                    .imports
+                    .iter()
+                    .all(|import| import.alias.is_some() && simple_name(&import.path) != &*name)
+        };
+        units.retain(|unit| !has_namesake(unit));
         let is_renamed = |import: &Import| {
             simple_name(&import.path) == &*name && import.alias.as_ref().is_some_and(|alias| *alias != name)
         };
@@ -261,15 +284,25 @@ fn is_incomplete(client: &CodeClient) -> bool {
     !client.is_inferred() && (client.open_reason().is_some() || client.writes().any(is_unknown))
 }
 
-/// Adds a client unless it is a duplicate or the limit has been exceeded.
-fn add_client(clients: &mut Vec<CodeClient>, client: CodeClient) {
-    let is_same = |known: &CodeClient| {
-        known.site == client.site
-            && known.steps == client.steps
-            && known.expects_failure == client.expects_failure
+/// Adds the distinct branches of each call in `new`, unless all of them are known or the limit has been exceeded.
+fn add_calls(clients: &mut Vec<CodeClient>, new: &[CodeClient]) {
+    let is_among = |client: &CodeClient, all: &[CodeClient]| {
+        all.iter().any(|known| {
+            known.site == client.site
+                && known.steps == client.steps
+                && known.expects_failure == client.expects_failure
+        })
     };
-    if clients.len() <= CLIENT_LIMIT.max && !clients.iter().any(is_same) {
-        clients.push(client);
+    for branches in new.chunk_by(CodeClient::is_same_call) {
+        let start = clients.len();
+        if branches.iter().all(|branch| is_among(branch, clients)) {
+            continue;
+        }
+        for branch in branches {
+            if clients.len() <= CLIENT_LIMIT.max && !is_among(branch, &clients[start..]) {
+                clients.push(branch.clone());
+            }
+        }
     }
 }
 

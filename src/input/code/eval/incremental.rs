@@ -11,7 +11,7 @@ use std::{
 
 use super::{
     file_run,
-    names::{DeclarationRef, EvalEnvironment, Interpolated},
+    names::{DeclarationRef, EvalEnvironment, Interpolated, WrittenDefault},
 };
 use crate::{
     base::source::Source,
@@ -104,6 +104,8 @@ enum EnvironmentQuery {
     Mentioning(String, String),
     Extending(String),
     Resource(String),
+    Variable(String),
+    Override(WrittenDefault),
     Interpolate(String, bool),
 }
 
@@ -112,6 +114,7 @@ enum EnvironmentQuery {
 struct QueryResult {
     units: Option<Vec<Arc<CompilationUnit>>>,
     resource: Option<Source>,
+    may_override: bool,
     text: Option<String>,
     interpolated: Option<Interpolated>,
 }
@@ -120,12 +123,14 @@ impl EnvironmentQuery {
     fn execute(&self, environment: &dyn EvalEnvironment) -> QueryResult {
         let mut result = QueryResult::default();
         match self {
-            Self::Declaring(package, name) => result.units = Some(environment.files_declaring(package, name)),
+            Self::Declaring(package, name) => result.units = environment.files_declaring(package, name),
             Self::Mentioning(class, member) => result.units = environment.files_mentioning(class, member),
             Self::Locate(importer, path) => result.text = environment.locate(importer, path),
             Self::Importing(declaration) => result.units = environment.files_importing(declaration),
             Self::Extending(class) => result.units = environment.files_extending(class),
+            Self::Override(default) => result.may_override = environment.may_override(default),
             Self::Resource(path) => result.resource = environment.resource(path),
+            Self::Variable(name) => result.interpolated = environment.variable(name),
             Self::Interpolate(template, uses_defaults) => {
                 result.interpolated = environment.interpolate(template, *uses_defaults);
             }
@@ -136,10 +141,17 @@ impl EnvironmentQuery {
 
 impl PartialEq for QueryResult {
     fn eq(&self, other: &Self) -> bool {
-        let [left, right] = [self, other].map(|Self { units, resource, text, interpolated }| {
-            let units = units.as_ref().map(|units| units.iter().map(Arc::as_ptr).collect::<Vec<_>>());
-            (units, resource.as_ref().map(|source| (source.name(), source.bytes())), text, interpolated)
-        });
+        let [left, right] =
+            [self, other].map(|Self { units, resource, text, interpolated, may_override }| {
+                let units = units.as_ref().map(|units| units.iter().map(Arc::as_ptr).collect::<Vec<_>>());
+                (
+                    units,
+                    resource.as_ref().map(|source| (source.name(), source.bytes())),
+                    text,
+                    interpolated,
+                    may_override,
+                )
+            });
         left == right
     }
 }
@@ -170,10 +182,8 @@ impl EvalEnvironment for Recorder<'_> {
         self.execute_and_record(EnvironmentQuery::Importing(declaration.clone())).units
     }
 
-    fn files_declaring(&self, package: &str, name: &str) -> Vec<Arc<CompilationUnit>> {
-        self.execute_and_record(EnvironmentQuery::Declaring(package.into(), name.into()))
-            .units
-            .unwrap_or_default()
+    fn files_declaring(&self, package: &str, name: &str) -> Option<Vec<Arc<CompilationUnit>>> {
+        self.execute_and_record(EnvironmentQuery::Declaring(package.into(), name.into())).units
     }
 
     fn files_mentioning(&self, class: &str, member: &str) -> Option<Vec<Arc<CompilationUnit>>> {
@@ -184,8 +194,16 @@ impl EvalEnvironment for Recorder<'_> {
         self.execute_and_record(EnvironmentQuery::Extending(class.into())).units
     }
 
+    fn may_override(&self, default: &WrittenDefault) -> bool {
+        self.execute_and_record(EnvironmentQuery::Override(default.clone())).may_override
+    }
+
     fn resource(&self, path: &str) -> Option<Source> {
         self.execute_and_record(EnvironmentQuery::Resource(path.into())).resource
+    }
+
+    fn variable(&self, name: &str) -> Option<Interpolated> {
+        self.execute_and_record(EnvironmentQuery::Variable(name.into())).interpolated
     }
 
     fn interpolate(&self, template: &str, uses_defaults: bool) -> Option<Interpolated> {

@@ -9,8 +9,8 @@ use super::{
     value::{Call, Operand, SymbolicValue},
 };
 use crate::input::code::{
-    ir::{Function, RETURN, simple_name},
-    site::Location,
+    ir::{CACHING_DECORATORS, Function, RETURN, simple_name},
+    site::{Location, OpenReason},
 };
 
 /// The maximum call depth. Deeper calls are not followed.
@@ -41,6 +41,10 @@ impl Machine<'_> {
         self.in_frame(frame, |machine| {
             let result =
                 machine.with_label(RETURN, |machine| machine.run_body(&method.function, operands, at));
+            // All callers share a cached result.
+            if method.function.modifiers.annotation(CACHING_DECORATORS).is_some() {
+                machine.escape(&result, at);
+            }
             machine.convert(&result, method.function.return_type.as_ref())
         })
     }
@@ -184,6 +188,11 @@ impl Machine<'_> {
             });
         }
         let result = self.symbolic_result(call.name, &inputs);
+        if let (SymbolicValue::Unknown(symbol), OpenReason::TooComplex) =
+            (&result, self.open_reason_for(receiver))
+        {
+            self.symbols.too_deep.insert(symbol.id);
+        }
         self.with_default_argument(result, receiver, call)
     }
 }

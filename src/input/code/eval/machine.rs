@@ -169,6 +169,7 @@ pub(super) enum Operation {
 /// A client under construction.
 #[derive(Clone)]
 pub(super) struct Builder {
+    pub variable: Option<String>,
     pub target: &'static ClientTarget,
     pub site: Location,
     /// The paths on which the client has not been recorded yet.
@@ -223,6 +224,7 @@ pub(super) struct TypedConfiguration {
 
 #[derive(Clone)]
 pub(super) struct StructClient {
+    pub assignments: Vec<Name>,
     pub target: &'static ClientTarget,
     pub site: Location,
     /// The paths on which the client has not been recorded yet.
@@ -244,10 +246,12 @@ pub(super) struct Closure {
 #[derive(Default)]
 pub(super) struct Symbols {
     pub count: usize,
-    /// The ids of the results of calls that were too deep to follow.
+    /// The ids of the results of calls that were not followed because of a limit.
     pub too_deep: HashSet<usize>,
     /// The condition under which the deployment overrides none of the code's defaults. Created on first use.
     pub defaults_guard: Option<Guard>,
+    /// The names of the environment variables that were read, by symbol id. The whole environment has an empty name.
+    pub variables: HashMap<usize, Name>,
     /// The results of calls that are assumed to be deterministic, by operation and inputs.
     pub results: HashMap<(String, Vec<String>), SymbolicValue>,
     /// For each unknown value, the constants that it was compared with and the outcomes.
@@ -260,6 +264,10 @@ pub(super) struct EvalContext {
     pub depth: usize,
     pub stack: Vec<*const Function>,
     pub entered: HashSet<*const Function>,
+    /// The variables and fields whose values are being evaluated, the outermost first.
+    pub assignments: Vec<Name>,
+    /// Whether the defaults that nothing in the repository overrides are treated as constants.
+    pub fixes_defaults: bool,
     /// The keys that are being passed to a helper or copied from a map, with their original locations.
     pub key_origins: Vec<(Name, WritePlace)>,
     /// The map index and key location of the last `containsKey` call, if it was known to return true.
@@ -373,6 +381,7 @@ impl<'a> Machine<'a> {
             SymbolicValue::Unknown(symbol) if self.symbols.too_deep.contains(&symbol.id) => {
                 OpenReason::TooComplex
             }
+            SymbolicValue::External(path) if self.resolver.is_skipped(path) => OpenReason::TooComplex,
             _ => OpenReason::UnknownMap,
         }
     }

@@ -55,7 +55,8 @@ impl Machine<'_> {
             && self.class_of(value).is_none()
         {
             let map = self.new_map();
-            self.heap.maps[map].escapes.push((Guard::ALWAYS, OpenReason::UnknownMap, call.location.clone()));
+            let reason = self.open_reason_for(value);
+            self.heap.maps[map].escapes.push((Guard::ALWAYS, reason, call.location.clone()));
             self.heap.external_maps.insert(symbol.id, map);
         }
         self.resolve_external_map(value)

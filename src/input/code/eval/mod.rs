@@ -14,6 +14,7 @@ mod clients;
 mod conditions;
 mod control;
 mod defaults;
+mod deployed;
 mod entry_points;
 mod escape;
 mod expressions;
@@ -22,6 +23,7 @@ mod file_run;
 mod guard;
 mod hierarchy;
 mod horizon;
+mod hypothetical;
 pub(super) mod incremental;
 mod inferred;
 mod instances;
@@ -36,6 +38,7 @@ mod overloads;
 mod records;
 mod scalars;
 mod standard;
+mod streams_bean;
 mod structs;
 mod typed_options;
 mod typed_structs;
@@ -44,5 +47,5 @@ mod value;
 
 pub(super) use self::{
     incremental::evaluate,
-    names::{ANY_OBJECT, DeclarationRef, EvalEnvironment, Interpolated},
+    names::{ANY_OBJECT, DeclarationRef, EvalEnvironment, Interpolated, WrittenDefault},
 };

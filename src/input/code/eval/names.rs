@@ -33,8 +33,8 @@ pub(crate) trait EvalEnvironment {
     /// Resolves a Python or Go import path to a qualified name, if it refers to code in the build.
     fn locate(&self, importer: &str, path: &str) -> Option<String>;
     /// Returns the files in the build that may declare `name` in `package`. An empty name matches all files
-    /// of the package.
-    fn files_declaring(&self, package: &str, name: &str) -> Vec<Arc<CompilationUnit>>;
+    /// of the package. Returns `None` if a limit is exceeded.
+    fn files_declaring(&self, package: &str, name: &str) -> Option<Vec<Arc<CompilationUnit>>>;
     /// Returns the files of the module that mention a class and a member, or `None` if there are too many.
     fn files_mentioning(&self, class: &str, member: &str) -> Option<Vec<Arc<CompilationUnit>>>;
     /// Returns the files of the module that may declare a subclass, or `None` if there are too many.
@@ -43,9 +43,25 @@ pub(crate) trait EvalEnvironment {
     fn files_importing(&self, declaration: &DeclarationRef) -> Option<Vec<Arc<CompilationUnit>>>;
     /// Returns the `.properties` file at this path on the class path.
     fn resource(&self, path: &str) -> Option<Source>;
+
+    /// Whether a file of the repository may replace a default with another value.
+    fn may_override(&self, default: &WrittenDefault) -> bool;
     /// Replaces the `${…}` placeholders in `template` with the application's properties. With
     /// `uses_defaults`, returns the string that applies if the deployment sets no property.
     fn interpolate(&self, template: &str, uses_defaults: bool) -> Option<Interpolated>;
+
+    /// Returns an environment variable that the deployment may set. An unknown value is a hole.
+    fn variable(&self, name: &str) -> Option<Interpolated>;
+}
+
+/// The value that code uses for an environment variable or a property that the deployment does not set.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(crate) struct WrittenDefault {
+    pub name: String,
+    /// The default, or `None` if the variable is only expected to be unset.
+    pub value: Option<String>,
+    /// Whether the value already reflects the module's application files.
+    pub is_property: bool,
 }
 
 /// A template with its placeholders resolved.
@@ -89,14 +105,21 @@ pub(super) struct Resolver<'a> {
     globals: RefCell<HashMap<(ClassRef, Name), Global>>,
     declarations: RefCell<HashMap<(Name, Name), Option<Global>>>,
 
+    /// The names whose declarations were not read, because a limit was exceeded.
+    skipped: RefCell<Vec<Name>>,
     pub lineages: RefCell<HashMap<ClassRef, Rc<[ClassRef]>>>,
     pub overridden: RefCell<HashMap<(ClassRef, Name), bool>>,
 }
 
 impl<'a> Resolver<'a> {
     pub(super) fn new(environment: &'a dyn EvalEnvironment) -> Self {
-        let (globals, declarations, lineages, overridden) = Default::default();
-        Self { environment, globals, declarations, lineages, overridden }
+        let (globals, declarations, skipped, lineages, overridden) = Default::default();
+        Self { environment, globals, declarations, skipped, lineages, overridden }
+    }
+
+    /// Whether a name is only taken to be external because a limit was exceeded.
+    pub(super) fn is_skipped(&self, path: &str) -> bool {
+        self.skipped.borrow().iter().any(|name| path.split('.').any(|part| *part == **name))
     }
 
     /// Returns the files in the build that may use `member` of a class or, without a member, extend the
@@ -222,7 +245,9 @@ impl<'a> Resolver<'a> {
             return self.resolve_in_wildcard(unit, &Global::External(module.clone()), name).map(Some);
         }
         let Some(module) = &self.locate_import(unit, module) else { return Some(None) };
-        let Some(source) = self.environment.files_declaring(module, "").pop() else { return Some(None) };
+        let Some(source) = self.environment.files_declaring(module, "").unwrap_or_default().pop() else {
+            return Some(None);
+        };
         let has_list = source.top.fields.iter().any(|field| &*field.name == "__all__");
         let is_imported = source.imports.iter().any(|import| match &import.alias {
             Some(alias) => **alias == *name,
@@ -265,7 +290,9 @@ impl<'a> Resolver<'a> {
         if let Some(known) = self.declarations.borrow().get(&key) {
             return known.clone();
         }
-        let mut found = self.environment.files_declaring(package, name).into_iter().filter_map(|unit| {
+        let units = self.environment.files_declaring(package, name);
+        self.skipped.borrow_mut().extend(units.is_none().then(|| key.1.clone()));
+        let mut found = units.into_iter().flatten().filter_map(|unit| {
             let top = ClassRef { class: unit.top.clone(), unit };
             let class = top.nested_class(name).map(Global::Class);
             class

@@ -25,6 +25,7 @@ impl Machine<'_> {
         let is_capacity = |operand: &Operand| operand.value.runtime_type() == Some(RuntimeType::Integer);
         let parts = if call.operands.first().is_some_and(is_capacity) { &[] } else { call.operands };
         let (map, is_immutable) = match name {
+            "StreamsConfig" if self.is_in_streams_bean() => return self.construct_streams_bean(call),
             "Properties" => {
                 let map = self.new_map();
                 if let Some(defaults) = parts.first().filter(|defaults| defaults.value != SymbolicValue::Null)

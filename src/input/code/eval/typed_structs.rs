@@ -43,6 +43,7 @@ impl Machine<'_> {
         (is_keyed && (target.is_some() || library.configurations.contains(&name))).then_some(())?;
         let object = self.new_configuration(library);
         let client = target.map(|target| StructClient {
+            assignments: self.context.assignments.clone(),
             target,
             site: at.clone(),
             pending: self.new_builder(target, at).pending,
@@ -312,16 +313,18 @@ impl Machine<'_> {
         else {
             return;
         };
-        let (library, StructClient { target, site, pending, object, initial_field_count }) =
+        let (library, StructClient { assignments, target, site, pending, object, initial_field_count }) =
             (*library, client.clone());
         if writes.is_empty() && self.heap.structs[object].fields.len() == initial_field_count {
             return;
         }
         client.pending = self.guards.and(pending, !self.path);
+        let outer = std::mem::replace(&mut self.context.assignments, assignments);
         self.run_if(pending, |machine| {
             let map = machine.new_map();
             machine.write_fields(map, library, object, &site);
             machine.build_go_client(map, target, &site, &[index]);
         });
+        self.context.assignments = outer;
     }
 }

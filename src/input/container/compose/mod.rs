@@ -5,7 +5,6 @@ mod dockerfile;
 mod file;
 mod include;
 mod interpolation;
-mod module;
 mod project;
 mod scalar;
 mod services;

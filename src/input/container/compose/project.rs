@@ -9,11 +9,10 @@ use super::{
     dockerfile::base_image,
     file::{Build, ComposeFile, Service},
     interpolation::{Definitions, Interpolator},
-    module::find_module,
 };
 use crate::{
     base::source::{Source, normalize_path},
-    input::client::Problem,
+    input::client::{Problem, Workload},
     input::container::{
         env_var::{EnvLayer, EnvVar},
         environment::ContainerSpec,
@@ -128,7 +127,7 @@ impl<'a> ComposeProject<'a> {
             .environment
             .filter_map(|variable| Some(interpolate_variable(variable, &[&self.dotenv], &mut problems)));
         let mut container = ContainerSpec {
-            name: Some(format!("service {}", service.name)),
+            workload: Some(Workload::Compose { service: service.name.clone() }),
             site: service.site,
             command: service.command.clone(),
             volumes: service.volumes.clone(),
@@ -144,16 +143,20 @@ impl<'a> ComposeProject<'a> {
         };
         self.add_env_files(service, &mut container);
         let Some(build) = &service.build else { return container };
-        let base = self.base_image(build);
-        container.module =
-            find_module(build, base.as_ref().map(|(file, _)| file), &container, self.neighbours);
-        if let Some((dockerfile, image)) = base {
+        container.build.push(build.context());
+        if let Some((dockerfile, image)) = self.base_image(build) {
+            container.dockerfile = String::from_utf8_lossy(dockerfile.bytes()).into();
             container.base_image = Some(image);
             container.is_partial |= ["CONNECT_", "KAFKA_"]
                 .iter()
                 .any(|prefix| memchr::memmem::find(dockerfile.bytes(), prefix.as_bytes()).is_some());
             container.depends_on.push(dockerfile);
         }
+        let mut directory = build.dockerfile();
+        directory.pop();
+        let is_named =
+            directory.file_name().is_some_and(|name| container.dockerfile.contains(&*name.to_string_lossy()));
+        container.build.insert(usize::from(!is_named), directory);
         container
     }
 

@@ -60,6 +60,7 @@ pub(in crate::input::container) fn read_compose_services<'a>(
     for (service, container) in services.iter().zip(&mut containers) {
         // Further `-f` files may follow an overlay, and a parent may exist only to be extended.
         container.is_partial |= is_overlay || parents.contains(&service.name);
+        container.link(&service.name, services.len() == 1, neighbours);
         for mut part in container.parts() {
             part.host_names = host_names(service).map(str::to_owned).collect();
             part.is_checked_elsewhere = matches!(companion, Some(Companion::Base(_)))

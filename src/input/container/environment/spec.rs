@@ -1,14 +1,14 @@
 //! Turns the environment of a container into the configuration that its image or its application reads.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, path::PathBuf};
 
 use super::{entrypoint, images::Image, tags};
 use crate::{
     base::source::{Source, Span},
     base::version::VersionSet,
-    input::client::Problem,
+    input::client::{Problem, Workload},
     input::container::{
-        ModuleLink, Part,
+        ModuleLink, ModuleQuery, Neighbours, Part,
         env_var::{ContainerEnv, EnvVar},
         resources::overridden_keys,
     },
@@ -27,6 +27,9 @@ const APPLICATION_PREFIXES: [&str; 7] = [
     "mp.messaging.",
 ];
 
+/// Substrings of a Dockerfile which show that the image runs a JVM application, or a native build of one.
+const JVM_MARKERS: [&str; 7] = ["java", ".jar", "mvn", "gradle", "jdk", "jre", "-runner"];
+
 /// The mount point of a `server.properties` to which the Apache image appends its variables.
 const SHARED_CONFIG: &str = "/mnt/shared/config";
 
@@ -37,11 +40,14 @@ const SHARED_CONFIG: &str = "/mnt/shared/config";
 #[derive(Default)]
 pub(crate) struct ContainerSpec {
     pub(crate) source_kind: &'static str,
-    pub(crate) name: Option<String>,
+    pub(crate) workload: Option<Workload>,
     pub(crate) site: Option<Span>,
     pub(crate) image: String,
     /// The base image in the container's Dockerfile.
     pub(crate) base_image: Option<String>,
+    pub(crate) dockerfile: String,
+    /// The directories that the image may be built from, the most likely first.
+    pub(crate) build: Vec<PathBuf>,
     pub(crate) module: Option<ModuleLink>,
     pub(crate) environment: ContainerEnv,
     pub(crate) command: String,
@@ -62,7 +68,31 @@ impl ContainerSpec {
     /// directly.
     pub(crate) fn parts<'a>(&self) -> Vec<Part<'a>> {
         let parts = self.image_part().into_iter().chain(self.application_part());
-        parts.filter(|part| part.count() > 0).collect()
+        parts.filter(|part| part.count() > 0 || part.module.is_some()).collect()
+    }
+
+    /// Links the container to the module that it runs, unless it configures nothing.
+    pub(crate) fn link(&mut self, name: &str, is_alone: bool, neighbours: &dyn Neighbours) {
+        let mut link = ModuleLink::default();
+        link.read_dockerfile(&self.dockerfile);
+        link.read_volumes(&self.volumes);
+        for text in self.environment.variables().map(EnvVar::text).chain([&*self.command]) {
+            link.read_arguments(text);
+        }
+        let has_variables = self.environment.is_open() || self.environment.variables().next().is_some();
+        let runs_kafka = self.base_image.iter().chain([&self.image]).any(|name| Image::is_known(name));
+        if runs_kafka || !has_variables && link == ModuleLink::default() {
+            return;
+        }
+        let dockerfile = self.dockerfile.to_ascii_lowercase();
+        link.is_plain_build = link == ModuleLink::default()
+            && !self.environment.is_open()
+            && JVM_MARKERS.iter().any(|marker| dockerfile.contains(marker));
+        link.modules =
+            neighbours.modules(&ModuleQuery { build: &self.build, image: &self.image, name, is_alone });
+        // A container without an image is a patch for another one.
+        link.is_certain = link.modules.len() == 1 && !(self.image.is_empty() && self.build.is_empty());
+        self.module = Some(link).filter(|link| !link.modules.is_empty());
     }
 
     fn image_part<'a>(&self) -> Option<Part<'a>> {
@@ -106,8 +136,9 @@ impl ContainerSpec {
     fn application_part<'a>(&self) -> Option<Part<'a>> {
         let has_prefix =
             |variable: &EnvVar| APPLICATION_PREFIXES.iter().any(|prefix| variable.name.starts_with(prefix));
-        let runs_module = self.module.as_ref().is_some_and(|module| module.is_certain);
-        if !runs_module && !self.environment.variables().any(has_prefix) {
+        let runs_module = self.module.is_some();
+        let has_client_settings = self.environment.variables().any(has_prefix);
+        if !runs_module && !has_client_settings {
             return None;
         }
         let has_channels = self.environment.variables().any(|variable| variable.name.starts_with("MP_"));
@@ -120,7 +151,9 @@ impl ContainerSpec {
             ["SPRING_KAFKA_BOOTSTRAP_SERVERS", "SPRING_KAFKA_BOOTSTRAPSERVERS", "KAFKA_BOOTSTRAP_SERVERS"];
         let address = names.iter().find_map(|name| settings.get(name)).map_or("", EnvVar::text).to_owned();
         // The application's own files supply the rest.
-        let part = self.build_part(ClientKind::Application, settings).with_external_settings();
+        let mut part = self.build_part(ClientKind::Application, settings).with_external_settings();
+        // The module may have no client.
+        part.gaps.retain(|_| has_client_settings);
         Some(Part {
             address: address.into(),
             module: self.module.clone(),
@@ -133,7 +166,8 @@ impl ContainerSpec {
         let gap =
             |reason| Gap { span: self.site, ..Gap::new("environment", "environment variables", reason) };
         let mut part = Part {
-            name: self.name.clone(),
+            name: self.workload.as_ref().and_then(Workload::client_prefix),
+            workload: self.workload.clone(),
             replicas: self.replicas,
             depends_on: self.depends_on.clone(),
             client_problems: self.problems.clone(),

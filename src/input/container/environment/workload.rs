@@ -4,8 +4,9 @@ use std::collections::HashMap;
 
 use super::spec::ContainerSpec;
 use crate::{
+    input::client::Workload,
     input::container::{
-        Node, Part,
+        ModuleLink, Neighbours, Node, Part,
         env_var::{ContainerEnv, EnvLayer, EnvVar},
         resources::{ResourceRef, containers, pod_spec},
     },
@@ -23,18 +24,22 @@ type ResourceLookup<'l> = &'l dyn Fn(&ResourceRef) -> Option<Vec<EnvVar>>;
 pub(in crate::input::container) fn read_workload<'a>(
     root: &Node<'_>,
     lookup: ResourceLookup<'_>,
+    is_alone: bool,
+    neighbours: &dyn Neighbours,
 ) -> Vec<Part<'a>> {
     let links = pod_spec(root).and_then(|pod| pod.get("enableServiceLinks")).and_then(Node::text);
-    let mut parts = Vec::new();
+    let (mut specs, has_sidecars) = (Vec::new(), containers(root).nth(1).is_some());
+    let name = root.metadata("name").and_then(Node::text).unwrap_or_default();
     for container in containers(root) {
+        let own_name = container.get("name").and_then(Node::text);
         let image = container.get("image").and_then(Node::text).unwrap_or_default();
         let environment = build_environment(container, root, lookup);
         let sources = environment
             .variables()
             .filter_map(|variable| variable.via.clone().or_else(|| variable.file_span()));
-        let spec = ContainerSpec {
+        let mut spec = ContainerSpec {
             depends_on: sources.map(|anchor| anchor.source).collect(),
-            name: container.get("name").and_then(Node::text).map(|name| format!("container {name}")),
+            workload: Some(Workload::Kubernetes { name: name.into(), container: own_name.map(Into::into) }),
             site: container.members().first().map(|member| member.name_span),
             command: container.join_fields(&["command", "args"]),
             volumes: container.join_fields(&["volumeMounts"]),
@@ -43,8 +48,17 @@ pub(in crate::input::container) fn read_workload<'a>(
             is_partial: image.is_empty(),
             ..ContainerSpec::new(Host::Kubernetes.name(), image, environment)
         };
-        parts.extend(spec.parts());
+        spec.link(own_name.filter(|_| has_sidecars).unwrap_or(name), is_alone && !has_sidecars, neighbours);
+        specs.push(spec);
     }
+    if has_sidecars && specs.iter().all(|spec| spec.module.is_none()) {
+        // Any of the containers may be the one that the workload is named after.
+        for spec in &mut specs {
+            spec.link(name, is_alone, neighbours);
+            spec.module = spec.module.take().map(|link| ModuleLink { is_certain: false, ..link });
+        }
+    }
+    let mut parts: Vec<Part<'a>> = specs.iter().flat_map(ContainerSpec::parts).collect();
     for part in &mut parts {
         part.metadata.container.has_port_of_service = links != Some("false");
     }
@@ -75,10 +89,7 @@ fn build_environment(container: &Node<'_>, workload: &Node<'_>, lookup: Resource
 fn env_from_layer(item: &Node<'_>, workload: &Node<'_>, lookup: ResourceLookup<'_>) -> Option<EnvLayer> {
     let reference = ResourceRef::from_env_from_item(item, workload)?;
     let Some(mut variables) = lookup(&reference) else {
-        return Some(EnvLayer::open(format!(
-            "{} is not in this directory, is ambiguous or is encoded",
-            reference.id
-        )));
+        return Some(EnvLayer::open(format!("{} is not in this directory or is ambiguous", reference.id)));
     };
     let prefix = item.get("prefix").and_then(Node::text).unwrap_or_default();
     for variable in &mut variables {

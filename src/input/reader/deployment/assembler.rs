@@ -9,23 +9,24 @@ use std::{
 use super::{
     directory::{
         Directory, VARIABLE_MARKERS, compose_files_containing, contains_any, defines_variables, extension,
-        file_name, has_connect_cluster, imports_variables, is_compose, is_yaml, parent, scan,
+        file_name, has_connect_cluster, has_containers, imports_variables, is_compose, is_yaml, parent, scan,
     },
-    modules::{self, is_compose_name, module_compose_files, module_of},
+    environments::{assemble_module, linked_modules, module_of, unaccounted_clients},
     neighbours::DeploymentNeighbours,
+    parse::{deployment, is_script},
+    project_tree::has_modules,
 };
 use crate::{
     base::sort::{group_by_key, sorted_unique},
     base::source::Source,
-    input::application::{self, as_application, bind_applications},
-    input::assembly::{Assembler, Assembly, Files, InputKind},
+    input::application::{self, bind_applications},
+    input::assembly::{Assembler, Assembly, Files},
     input::client::LayeredClient,
-    input::container::{Deployment, EnvVar, report_shared_ids},
+    input::container::{EnvVar, report_shared_ids},
     input::document::Document,
     input::env,
     input::hocon,
     input::reader::names::{FileType, is_candidate},
-    input::script,
     input::yaml,
 };
 
@@ -43,30 +44,18 @@ const YAML_MARKERS: &[&str] = &[
 ];
 
 /// The assembler for deployment files. A unit's root is the file that defines the containers, or a module
-/// that Compose services run.
+/// that containers may run.
 pub(in crate::input::reader) struct Deployments;
 
 impl Assembler for Deployments {
     fn roots(&self, path: &Path, files: &Files) -> Vec<PathBuf> {
         let mut roots = file_roots(path, files);
-        roots.extend(
-            module_of(path)
-                .filter(|module| !module_compose_files(module, files).0.is_empty())
-                .map(Path::to_owned),
-        );
+        roots.extend(module_of(path, files));
         roots
     }
 
     fn nested_roots(&self, root: &Path, files: &Files) -> Vec<PathBuf> {
-        if !is_compose_name(root) {
-            return Vec::new();
-        }
-        let deployment = deployment(root, files);
-        deployment
-            .iter()
-            .flat_map(|deployment| deployment.modules.values())
-            .map(|link| link.path.clone())
-            .collect()
+        if is_yaml(root) { linked_modules(root, files) } else { Vec::new() }
     }
 
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {
@@ -76,7 +65,8 @@ impl Assembler for Deployments {
         let deployment = deployment(root, files);
         let Some(deployment) = &*deployment else { return Assembly::default() };
         let (document, mut clients) = bind_applications(deployment);
-        if is_compose_name(root) {
+        clients.extend(unaccounted_clients(deployment, root, files));
+        if file_name(root).contains("compose") && is_yaml(root) {
             report_shared_ids(&mut clients);
         }
         Assembly {
@@ -92,46 +82,8 @@ impl Assembler for Deployments {
     }
 }
 
-/// Assembles the clients of the Compose services that run a Maven or Gradle module.
-fn assemble_module(module: &Path, files: &Files) -> Assembly {
-    let mut clients = Vec::new();
-    for path in &module_compose_files(module, files).0 {
-        let Some(deployment) = &*deployment(path, files) else { continue };
-        for (&index, link) in deployment.modules.iter().filter(|(_, link)| link.path == module) {
-            let mut service_clients =
-                modules::clients(&as_application(&deployment.clients[index], index), link, files);
-            for client in &mut service_clients {
-                deployment.link_brokers(client);
-            }
-            clients.extend(service_clients);
-        }
-    }
-    report_shared_ids(&mut clients);
-    Assembly { borrowed: dependencies(&clients), clients, ..Assembly::default() }
-}
-
 fn dependencies(clients: &[LayeredClient]) -> Vec<Source> {
     clients.iter().flat_map(|client| client.depends_on.clone()).collect()
-}
-
-/// Parses and caches the deployment in a file. Returns `None` if it is not a deployment file.
-pub(super) fn deployment(path: &Path, files: &Files) -> Arc<Option<Deployment>> {
-    files.cached(path, || {
-        let (source, inputs) = (scan(path, files)?, files.project().inputs(path));
-        if hocon::has_hocon_extension(path) && inputs.contains(InputKind::Hocon) {
-            hocon::read(&source, files)
-        } else if is_script(path) && inputs.contains(InputKind::Scripts) {
-            script::read(&source)
-        } else if is_yaml(path) || yaml::looks_like_yaml(source.bytes()) || yaml::is_unnamed_yaml(&source) {
-            yaml::read_deployment(&source, &DeploymentNeighbours::new(path, files), inputs)
-        } else {
-            None
-        }
-    })
-}
-
-fn is_script(path: &Path) -> bool {
-    ["sh", "bash", "zsh"].iter().any(|known| extension(path).eq_ignore_ascii_case(known))
 }
 
 fn file_roots(path: &Path, files: &Files) -> Vec<PathBuf> {
@@ -193,7 +145,10 @@ fn yaml_roots(path: &Path, source: &Source, files: &Files) -> Vec<PathBuf> {
     }
     let is_root = contains_any(source, YAML_MARKERS)
         || contains_any(source, VARIABLE_MARKERS)
-        || imports_variables(source) && !directory().workloads.is_empty();
+        || imports_variables(source) && !directory().workloads.is_empty()
+        || has_containers(source)
+            && has_modules(parent(path), files)
+            && !linked_modules(path, files).is_empty();
     roots.extend(is_root.then(|| path.to_owned()));
     roots
 }

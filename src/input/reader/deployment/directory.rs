@@ -7,6 +7,7 @@ use std::{
     sync::Arc,
 };
 
+use super::project_tree::has_modules;
 pub(super) use crate::base::source::file_name;
 use crate::{
     base::source::Source,
@@ -89,7 +90,9 @@ impl Directory {
             }
         }
         let sources = || manifests.iter().map(|(_, source)| source);
-        if sources().any(imports_variables) && sources().any(|source| contains_any(source, VARIABLE_MARKERS))
+        // A variable of any name may fill a placeholder of a module.
+        if sources().any(imports_variables)
+            && (sources().any(|source| contains_any(source, VARIABLE_MARKERS)) || has_modules(path, files))
         {
             directory.index(manifests);
         }
@@ -169,6 +172,11 @@ pub(super) fn is_compose(source: &Source) -> bool {
         || source.file_name().contains("compose") && contains_any(source, &["include:"])
 }
 
+/// Whether a file may have a Kubernetes workload.
+pub(super) fn has_containers(source: &Source) -> bool {
+    contains_any(source, &["containers:"]) && !contains_any(source, &["openAPIV3Schema"])
+}
+
 pub(super) fn has_connect_cluster(source: &Source) -> bool {
     contains_any(source, &["KafkaConnect"]) && contains_any(source, &["bootstrapServers"])
 }
@@ -178,7 +186,7 @@ pub(super) fn imports_variables(source: &Source) -> bool {
 }
 
 pub(super) fn defines_variables(source: &Source) -> bool {
-    contains_any(source, &["ConfigMap", "stringData"])
+    contains_any(source, &["ConfigMap", "stringData", "kind: Secret"])
 }
 
 pub(super) fn is_yaml(path: &Path) -> bool {

@@ -2,8 +2,11 @@
 
 mod assembler;
 mod directory;
+mod environments;
 mod modules;
 mod neighbours;
+mod parse;
+mod project_tree;
 mod workers;
 
 pub(super) use assembler::Deployments;

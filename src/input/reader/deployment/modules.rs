@@ -1,78 +1,116 @@
-//! Links the services of Compose files to the Maven and Gradle modules that they build.
+//! Decides which build module a container runs.
 
 use std::{
+    collections::HashMap,
     path::{Path, PathBuf},
-    sync::Arc,
 };
 
-use super::directory::{contains_any, file_name, is_yaml, nearby_directories, scan};
-use crate::{
-    base::sort::sorted_unique,
-    input::application::{MAIN_RESOURCES, clients_with_module_files, clients_without_module_files},
-    input::assembly::Files,
-    input::client::LayeredClient,
-    input::container::ModuleLink,
+use super::{
+    directory::{file_name, parent},
+    project_tree::{ProjectTree, is_runnable},
+};
+use crate::input::{
+    application::{MAIN_RESOURCES, written_names},
+    assembly::{Files, InputKind},
+    config_source::relaxed_name,
+    container::ModuleQuery,
 };
 
-/// The number of directory levels to search, counting upwards from the module.
-const MAX_LEVELS: usize = 3;
+/// The publishers and names of common images that run no module of the project, even one of the same name.
+const THIRD_PARTY_IMAGES: [&str; 18] = [
+    "bitnami",
+    "cassandra",
+    "confluentinc",
+    "debezium",
+    "elasticsearch",
+    "grafana",
+    "kafdrop",
+    "kafka-ui",
+    "keycloak",
+    "mariadb",
+    "mongo",
+    "mysql",
+    "nginx",
+    "postgres",
+    "prometheus",
+    "rabbitmq",
+    "redis",
+    "zookeeper",
+];
 
-/// The module whose main resources contain a file.
-pub(super) fn module_of(path: &Path) -> Option<&Path> {
-    path.to_str().filter(|path| path.contains("resources"))?;
-    path.ancestors().find(|above| above.ends_with(MAIN_RESOURCES))?.ancestors().nth(3)
-}
-
-pub(super) struct ModuleComposeFiles(pub(super) Vec<PathBuf>);
-
-/// The Compose files that may build a module. Only files with `compose` in their name are read.
-pub(super) fn module_compose_files(module: &Path, files: &Files) -> Arc<ModuleComposeFiles> {
-    struct DirectoryComposeFiles(Vec<PathBuf>);
-    let search = |directory: &Path| {
-        let entries = files.list(directory);
-        let paths = entries.iter().map(|entry| &entry.path).filter(|path| is_compose_name(path));
-        // An overlay may leave `build` to its base.
-        let builds = paths.clone().any(|path| {
-            scan(path, files).is_some_and(|source| contains_any(&source, &["build:", "include:"]))
-        });
-        DirectoryComposeFiles(paths.filter(|_| builds).cloned().collect())
-    };
-    files.cached(module, || {
-        let nearby = nearby_directories(module, files);
-        let directories = nearby.0.iter().take(2 * MAX_LEVELS).flatten();
-        ModuleComposeFiles(sorted_unique(
-            directories.flat_map(|directory| files.cached(directory, || search(directory)).0.clone()),
-        ))
-    })
-}
-
-pub(super) fn is_compose_name(path: &Path) -> bool {
-    file_name(path).contains("compose") && is_yaml(path)
-}
-
-/// Builds the clients of a container that runs `module`, merging in the module's configuration files if
-/// possible.
-pub(super) fn clients(container: &LayeredClient, module: &ModuleLink, files: &Files) -> Vec<LayeredClient> {
-    let resources = module.path.join(MAIN_RESOURCES);
-    let deployed_module = module.is_certain.then(|| module.path.clone());
-    let container = &LayeredClient { deployed_module, ..container.clone() };
-    // A key that is added to the application's files also reaches the container.
-    let unnamed = LayeredClient { name: None, insertion: None, ..container.clone() };
-    #[cfg(feature = "tree-sitter")]
-    let declared = || crate::input::code::declared_clients(&resources, files);
-    #[cfg(not(feature = "tree-sitter"))]
-    let declared = crate::input::spring::DeclaredClients::default;
-    let stacked = module
-        .is_certain
-        .then(|| clients_with_module_files(&unnamed, &resources, &declared(), files))
-        .flatten();
-    #[cfg(feature = "tree-sitter")]
-    let stacked = stacked.and_then(|clients| crate::input::code::adjust_for_code(clients, &resources, files));
-    let Some(mut clients) = stacked else {
-        return clients_without_module_files(container, &resources, files);
-    };
-    for client in &mut clients {
-        client.name = container.nested_name(client.name.take());
+/// Returns the modules that a container in `manifest` may run. There are several if its name is ambiguous.
+pub(super) fn find_modules(container: &ModuleQuery<'_>, manifest: &Path, files: &Files) -> Vec<PathBuf> {
+    if let Some(built) = container.build.iter().find(|directory| is_runnable(directory, files)) {
+        return vec![built.clone()];
     }
-    clients
+    let image = without_tag(container.image);
+    if !files.project().inputs(manifest).contains(InputKind::ModuleEnvironments)
+        || image.split('/').any(|part| THIRD_PARTY_IMAGES.contains(&part))
+    {
+        return Vec::new();
+    }
+    let tree = ProjectTree::around(parent(manifest), files);
+    let index = files.cached(&tree.root, || ModuleNames::of(&tree, files));
+    let owner =
+        files.project().declared_service(manifest).and_then(|service| index.services.get(&service.name));
+    let mut suffixes = std::iter::successors(Some(image), |image| Some(image.split_once('/')?.1));
+    let declared = suffixes.find_map(|image| index.images.get(image));
+    let names = [image.rsplit('/').next().unwrap_or(image), container.name.trim_end_matches("-deployment")];
+    let mut matching = names.iter().filter_map(|name| index.names.get(&relaxed_name(name)));
+    let Some(first) = declared.or_else(|| owner.filter(|_| container.is_alone)).or_else(|| matching.next())
+    else {
+        return Vec::new();
+    };
+    let mut modules = first.clone();
+    for other in matching.chain(owner) {
+        if modules.iter().any(|module| other.contains(module)) {
+            modules.retain(|module| other.contains(module));
+        }
+    }
+    // Separate projects in one repository often use the same names.
+    let nearness = |module: &PathBuf| module.iter().zip(manifest).take_while(|(a, b)| a == b).count();
+    let nearest = modules.iter().map(nearness).max();
+    modules.retain(|module| Some(nearness(module)) == nearest);
+    modules
+}
+
+fn without_tag(image: &str) -> &str {
+    let name = image.rfind('/').unwrap_or(0);
+    image[name..].find([':', '@']).map_or(image, |end| &image[..name + end])
+}
+
+/// The modules of a project, by what a container may call them.
+#[derive(Default)]
+struct ModuleNames {
+    /// By the relaxed name of the service, the application, the artifact and the directory.
+    names: HashMap<String, Vec<PathBuf>>,
+    /// By the `images` of their `[[service]]` block.
+    images: HashMap<String, Vec<PathBuf>>,
+    /// By the `name` of their `[[service]]` block.
+    services: HashMap<String, Vec<PathBuf>>,
+}
+
+impl ModuleNames {
+    fn of(tree: &ProjectTree, files: &Files) -> Self {
+        let mut index = Self::default();
+        for module in &tree.modules {
+            let add = |map: &mut HashMap<String, Vec<PathBuf>>, name: String| {
+                let known = map.entry(name).or_default();
+                known.extend((known.last() != Some(module)).then(|| module.clone()));
+            };
+            let mut names = written_names(module, files);
+            names.extend(files.project().artifact_name(module, files));
+            // The name of the checkout differs between machines.
+            names.extend((*module != tree.root).then(|| file_name(module).to_owned()));
+            if let Some(service) = files.project().declared_service(&module.join(MAIN_RESOURCES)) {
+                names.push(service.name.clone());
+                add(&mut index.services, service.name.clone());
+                service.images.iter().for_each(|image| add(&mut index.images, image.clone()));
+            }
+            for name in names.iter().filter(|name| !name.is_empty()) {
+                add(&mut index.names, relaxed_name(name));
+            }
+        }
+        index
+    }
 }

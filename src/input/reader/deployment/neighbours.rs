@@ -9,14 +9,13 @@ use std::{
 
 use super::{
     directory::{Directory, compose_files_containing, file_name, parent},
-    modules::module_compose_files,
+    modules::find_modules,
 };
 use crate::{
     base::source::Source,
-    input::application::MAIN_RESOURCES,
     input::assembly::{Files, InputKind},
     input::container::{
-        Companion, ComposeFile, ConnectCluster, EnvVar, Neighbours, ResourceRef, VariableSources,
+        Companion, ComposeFile, ConnectCluster, EnvVar, ModuleQuery, Neighbours, ResourceRef, VariableSources,
     },
     input::env,
     input::yaml,
@@ -135,10 +134,9 @@ impl Neighbours for DeploymentNeighbours<'_> {
         self.includers().iter().any(|other| !is_variant(other)) && self.compose_file(self.path).is_some()
     }
 
-    fn is_module(&self, directory: &Path) -> bool {
-        self.files.file_system().is_directory(&directory.join(MAIN_RESOURCES))
-            && self.files.project().inputs(self.path).contains(InputKind::ComposeModules)
-            && module_compose_files(directory, self.files).0.iter().any(|builder| builder == self.path)
+    fn modules(&self, container: &ModuleQuery<'_>) -> Vec<PathBuf> {
+        let is_enabled = self.files.project().inputs(self.path).contains(InputKind::ComposeModules);
+        if is_enabled { find_modules(container, self.path, self.files) } else { Vec::new() }
     }
 
     fn earlier_connect_clusters(&self) -> Vec<ConnectCluster> {

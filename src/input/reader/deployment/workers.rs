@@ -8,8 +8,8 @@ use std::{
 };
 
 use super::{
-    assembler::deployment,
     directory::{DEPLOYMENT_DIRECTORIES, contains_any, file_name, nearby_directories, parent, scan},
+    parse::deployment,
 };
 use crate::{
     base::source::Source,

@@ -61,6 +61,7 @@ pub(crate) fn write_overviews(
         path: overview.client.path.clone(),
         line: overview.client.line,
         name: overview.client.name.clone(),
+        id: overview.client.id(),
         profile: Some(overview.client.profile.clone()).filter(|profile| !profile.is_empty()),
         preset: overview.driver,
         timeout_key: overview.timeout_key,

@@ -42,6 +42,8 @@ pub(super) struct TxnClientJson {
     pub path: String,
     pub line: Option<usize>,
     pub name: Option<String>,
+    /// The client's id, as in `ackward guarantees`.
+    pub id: String,
     pub profile: Option<String>,
     /// The type of application that runs the producer.
     pub preset: Driver,

@@ -69,6 +69,10 @@ pub struct FileJson<'a> {
     pub(super) client_of: Option<String>,
     /// A label that distinguishes the clients of a file: `channel orders`.
     pub(super) name: Option<&'a str>,
+    /// The module, workload, connector or lone settings file that the client belongs to.
+    pub(super) service: &'a str,
+    /// The client's id, as in `ackward guarantees`.
+    pub(super) id: String,
     /// The active profiles, separated by commas.
     pub(super) profile: Option<&'a str>,
     /// Why the client was only partly read. Values and guarantees that are not listed may then differ too.

@@ -1,21 +1,29 @@
 //! Finds a module's Kafka-related `@Bean` methods, and the places that refer to a type or a bean.
 
+use super::{
+    activation::{Activation, COMPONENTS, Launch, is_condition},
+    regions::{encloses, method_location},
+};
 use crate::{
     base::source::Span,
     input::code::{
-        clients::annotations::{array_elements, constant_text, jvm_files_mentioning, uses_micronaut},
+        clients::annotations::{
+            array_elements, code_occurrences, constant_text, jvm_files_mentioning, uses_micronaut,
+        },
         inventory::{is_word_byte, skip_type_arguments},
-        ir::{ClassDef, Expr, ExprKind, Function, Name, simple_name},
+        ir::{ClassDef, Expr, ExprKind, Function, Modifiers, Name, simple_name},
         module::Module,
         site::{Location, is_known},
         source_file::SourceFile,
     },
 };
 
-/// The bean methods of a module, outside its tests.
+/// The bean methods of a module, outside its tests and the code that its conditions switch off.
 pub(in super::super) struct BeanIndex<'a> {
     pub(super) module: &'a Module<'a>,
     pub(super) beans: Vec<Bean<'a>>,
+    pub(super) activation: &'a Activation,
+    launches: &'a [Launch],
 }
 
 /// The condition under which a bean is defined.
@@ -42,16 +50,40 @@ pub(super) struct Bean<'a> {
 }
 
 impl<'a> BeanIndex<'a> {
-    pub(in super::super) fn of(module: &'a Module<'a>) -> Self {
-        let mut beans = Vec::new();
+    pub(in super::super) fn of(module: &'a Module<'a>, activation: &'a Activation) -> Self {
+        Self::for_launches(module, activation, &activation.launches)
+    }
+
+    pub(super) fn for_launches(
+        module: &'a Module<'a>,
+        activation: &'a Activation,
+        launches: &'a [Launch],
+    ) -> Self {
+        let (index, mut beans) = (Self { module, beans: Vec::new(), activation, launches }, Vec::new());
         for file in jvm_files_mentioning(module, "Bean") {
             let words = ["afka", "erFactory<", "ConfigCustomizer", "StreamsBuilder", "java.util.function"];
             let unit = file.source.contains_any(&words).then(|| file.unit()).flatten();
             for class in unit.into_iter().flat_map(|unit| &unit.classes) {
-                beans.extend(class.functions.iter().filter_map(|function| Bean::of(file, class, function)));
+                beans.extend(
+                    class.functions.iter().filter_map(|function| Bean::of(&index, file, class, function)),
+                );
             }
         }
-        Self { module, beans }
+        Self { beans, ..index }
+    }
+
+    pub(super) fn may_run(&self, at: &Location) -> bool {
+        self.activation.runs(at, self.launches) != Some(false)
+    }
+
+    /// Whether Spring creates the bean with `modifiers` that `class` declares at `at`, if that is known.
+    pub(super) fn creates(&self, class: &ClassDef, modifiers: &Modifiers, at: &Location) -> Option<bool> {
+        class.modifiers.annotation(&COMPONENTS)?;
+        let has_conditions =
+            class.modifiers.annotations.iter().chain(&modifiers.annotations).any(is_condition);
+        self.activation
+            .runs(at, self.launches)
+            .filter(|_| !has_conditions || self.activation.is_conditional(at))
     }
 
     /// Returns the beans whose type has one of these simple names.
@@ -59,18 +91,19 @@ impl<'a> BeanIndex<'a> {
         self.beans.iter().filter(|bean| classes.contains(&bean.class)).collect()
     }
 
-    /// Returns the occurrences of `words`, except on lines that are imports or comments.
+    /// Returns the occurrences of `words`, except in imports and comments.
     pub(super) fn mentions(&self, words: &[&str]) -> Vec<Location> {
         let mut found = Vec::new();
         for word in words {
             for file in
                 jvm_files_mentioning(self.module, word).into_iter().filter(|file| !uses_micronaut(file))
             {
-                let offsets = file.occurrences(word).filter(|at| is_on_code_line(file, *at));
+                let offsets = code_occurrences(file, word).filter(|at| !is_in_import(file, *at));
                 let spans = offsets.map(|at| Span::new(at, at + word.len()));
                 found.extend(spans.map(|span| Location { source: file.source.clone(), span }));
             }
         }
+        found.retain(|at| self.may_run(at));
         found
     }
 
@@ -84,20 +117,15 @@ impl<'a> BeanIndex<'a> {
     }
 }
 
-fn is_on_code_line(file: &SourceFile, at: usize) -> bool {
+fn is_in_import(file: &SourceFile, at: usize) -> bool {
     const MAX_LINE: usize = 512;
     let before = &file.source.bytes()[at.saturating_sub(MAX_LINE)..at];
-    let line = before.rsplit(|byte| b"\r\n".contains(byte)).next().unwrap_or_default().trim_ascii_start();
-    let is_import = line
-        .rsplit(|byte| *byte == b';')
-        .next()
-        .is_some_and(|last| last.trim_ascii_start().starts_with(b"import "));
-    let is_in_block =
-        (line.starts_with(b"*") || line.starts_with(b"/*")) && !line.windows(2).any(|end| end == b"*/");
-    !(is_import || is_in_block || line.starts_with(b"//"))
+    let statement = before.rsplit(|byte| b"\r\n;".contains(byte)).next().unwrap_or_default();
+    statement.trim_ascii_start().starts_with(b"import ")
 }
 
-/// Whether a type name is neither a constructor call, nor a return type, nor the type of a new object.
+/// Whether a type name may declare a variable that Spring fills. A constructor call, a return type, a variable
+/// that holds the result of a call and a parameter of a private method do not.
 fn may_be_injection(at: &Location) -> bool {
     let text = at.source.bytes();
     let before = text[..at.span.start].trim_ascii_end().strip_suffix(b":");
@@ -105,16 +133,20 @@ fn may_be_injection(at: &Location) -> bool {
     let name_length =
         if before.is_some() { 0 } else { after.iter().take_while(|byte| is_word_byte(**byte)).count() };
     let rest = after[name_length..].trim_ascii_start();
-    let is_new = rest.strip_prefix(b"=").is_some_and(|value| value.trim_ascii_start().starts_with(b"new "));
-    !(is_new
+    let line = at.source.whole_line(at.span.start);
+    let (start, end) = (
+        at.source.text(Span::new(line.start, at.span.start)),
+        at.source.text(Span::new(at.span.end, line.end)),
+    );
+    let is_computed = rest.strip_prefix(b"=").is_some_and(|value| {
+        value.trim_ascii_start().starts_with(b"new ")
+            || before.is_none() && end.contains('(') && !end.contains("Bean")
+    });
+    let is_passed = start.trim_start().starts_with("private void ") && !start.contains(" set");
+    !(is_computed
+        || is_passed && !text[..line.start].trim_ascii_end().ends_with(b"Autowired")
         || rest.starts_with(b"(")
         || before.is_some_and(|before| before.trim_ascii_end().ends_with(b")")))
-}
-
-/// Whether `inner` starts within `outer`.
-pub(super) fn encloses(outer: &Location, inner: &Location) -> bool {
-    (outer.span.start..outer.span.end).contains(&inner.span.start)
-        && outer.source.name() == inner.source.name()
 }
 
 /// Returns the name of the method that an expression calls, and its arguments.
@@ -127,7 +159,12 @@ pub(super) fn as_call(expression: &Expr) -> Option<(&str, Vec<&Expr>)> {
 }
 
 impl<'a> Bean<'a> {
-    fn of(file: &'a SourceFile, owner: &ClassDef, function: &'a Function) -> Option<Self> {
+    fn of(
+        index: &BeanIndex<'_>,
+        file: &'a SourceFile,
+        owner: &ClassDef,
+        function: &'a Function,
+    ) -> Option<Self> {
         let (annotation, body) = (function.modifiers.annotation(&["Bean"])?, function.body.as_ref()?);
         let text = file.source.bytes();
         let name_of = |value: &Expr| match value.last_name().map(|name| &**name) {
@@ -140,11 +177,9 @@ impl<'a> Bean<'a> {
         };
         let class = function.return_type.as_ref().or_else(|| constructed_class(body));
         let class = class.map_or("", |name| simple_name(name));
-        let headers = file.occurrences(&function.name).take_while(|at| *at < body.span.start);
-        let start =
-            headers.filter(|at| text[at + function.name.len()..].trim_ascii_start().starts_with(b"(")).last();
-        let start = start.unwrap_or(body.span.start);
-        let type_end = if file.front_end.dialect.name == "java" { start } else { body.span.start };
+        let location = method_location(file, function)?;
+        let type_end =
+            if file.front_end.dialect.name == "java" { location.span.start } else { body.span.start };
         let written = function
             .return_type
             .as_ref()
@@ -154,16 +189,12 @@ impl<'a> Bean<'a> {
             let list = String::from_utf8_lossy(&rest[..rest.len() - skip_type_arguments(rest).len()]);
             list.trim_matches(['<', '>', '[', ']', ' ']).to_owned()
         });
-        let location = Location { source: file.source.clone(), span: Span::new(start, body.span.end) };
-        Some(Self {
-            file,
-            function,
-            names,
-            class,
-            type_arguments,
-            condition: condition(owner, function),
-            location,
-        })
+        let condition = match index.creates(owner, &function.modifiers, &location) {
+            Some(true) => Condition::Always,
+            Some(false) => return None,
+            None => undecided_condition(owner, function),
+        };
+        Some(Self { file, function, names, class, type_arguments, condition, location })
     }
 
     pub(super) fn is_certain(&self) -> bool {
@@ -183,18 +214,14 @@ impl<'a> Bean<'a> {
     }
 }
 
-fn condition(owner: &ClassDef, function: &Function) -> Condition {
-    let has = |start: &str| {
-        let mut annotations = owner.modifiers.annotations.iter().chain(&function.modifiers.annotations);
-        annotations.any(|annotation| annotation.name.starts_with(start))
-    };
-    let components = ["Configuration", "Component", "Service", "SpringBootApplication"];
-    if has("Conditional") || owner.modifiers.annotation(&components).is_none() {
+fn undecided_condition(owner: &ClassDef, function: &Function) -> Condition {
+    let mut annotations = owner.modifiers.annotations.iter().chain(&function.modifiers.annotations);
+    if annotations.any(|one| one.name.starts_with("Conditional"))
+        || owner.modifiers.annotation(&COMPONENTS).is_none()
+    {
         Condition::Unknown
-    } else if has("Profile") {
-        Condition::Profile
     } else {
-        Condition::Always
+        Condition::Profile
     }
 }
 

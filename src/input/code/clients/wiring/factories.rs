@@ -1,10 +1,14 @@
 //! Decides which factory serves a module's templates and listeners, following the conditions in Spring Boot's
 //! `KafkaAutoConfiguration` and `KafkaAnnotationDrivenConfiguration`.
 
+use std::collections::BTreeMap;
+
 use super::{
-    bean_index::{Bean, BeanIndex, Condition, encloses},
+    bean_index::{Bean, BeanIndex, Condition},
     channels::declared_bindings,
+    regions::encloses,
     selection::{DEFAULT_CONTAINER_FACTORY, selected_container_factories},
+    spare_maps::spare_maps,
     visibility::{APPLICATION, Surroundings},
 };
 use crate::{
@@ -16,10 +20,13 @@ use crate::{
         site::{CodeClient, Location},
         target::Configuration,
     },
+    input::document::ClientKind,
     input::spring::DeclaredClients,
     kafka::Role,
 };
 
+/// The most combinations of conditions for which the wiring is worked out separately.
+const MAX_VARIANTS: usize = 16;
 const PRODUCER_FACTORIES: [&str; 2] = ["ProducerFactory", "DefaultKafkaProducerFactory"];
 const CONSUMER_FACTORIES: [&str; 2] = ["ConsumerFactory", "DefaultKafkaConsumerFactory"];
 const TEMPLATES: [&str; 4] =
@@ -40,12 +47,16 @@ pub(in super::super) struct Wiring {
     pub replaced: Vec<Role>,
     /// The roles for which it is unknown whose factory is used.
     pub contested: Vec<Role>,
+    /// The roles for which no bean can take the place of Spring Boot's factory.
+    pub unrivalled: Vec<ClientKind>,
     /// The annotation of the main class, if the module is an application.
     pub application: Option<Location>,
     /// The source of consumers for each container factory that a listener selects. `None` unless all are known.
     providers: Option<Vec<(String, Provider)>>,
     /// The bean methods that no listener or other code uses.
     unused: Vec<Location>,
+    /// The maps of settings that feed another client, or that nothing uses.
+    spare_maps: Vec<Location>,
     /// The consumer factory beans that Spring Boot ignores although they seem meant for its listeners.
     ignored: Vec<Location>,
 }
@@ -79,7 +90,30 @@ struct Context<'a> {
 
 impl Wiring {
     /// Reads the wiring of a module. `clients` are those that its code constructs outside tests.
-    pub(in super::super) fn of<'a>(index: &'a BeanIndex<'a>, clients: &'a [&'a CodeClient]) -> Self {
+    pub(in super::super) fn of(index: &BeanIndex<'_>, clients: &[&CodeClient]) -> Self {
+        let (mut wiring, launches) = (Self::for_beans(index, clients), &index.activation.launches);
+        let variants: BTreeMap<_, _> =
+            launches.iter().map(|launch| (launch.outcomes.clone(), launch)).collect();
+        if !(2..=MAX_VARIANTS).contains(&variants.len()) {
+            return wiring;
+        }
+        let variants = variants.into_iter().map(|(outcomes, launch)| {
+            let index = BeanIndex::for_launches(index.module, index.activation, std::slice::from_ref(launch));
+            (outcomes, Self::for_beans(&index, clients).declared.uses_boot_client)
+        });
+        let mut variants: BTreeMap<_, _> = variants.collect();
+        let sharing = launches.iter().filter(|launch| launch.is_only_in_code).chain(launches.first());
+        let first = used_in_any(&sharing.map(|launch| &variants[&launch.outcomes]).collect::<Vec<_>>());
+        variants.insert(launches[0].outcomes.clone(), first);
+        wiring.declared.uses_boot_client = used_in_any(&variants.values().collect::<Vec<_>>());
+        wiring.declared.uses_by_outcomes = variants;
+        wiring.declared.conditions.clone_from(&index.activation.conditions);
+        wiring
+    }
+
+    fn for_beans(index: &BeanIndex<'_>, clients: &[&CodeClient]) -> Self {
+        let clients: &[_] =
+            &clients.iter().copied().filter(|code| index.may_run(&code.site)).collect::<Vec<_>>();
         let cx = Context {
             index,
             clients,
@@ -99,6 +133,7 @@ impl Wiring {
         // If no code uses Kafka at all, the settings must be for code that is not in view.
         let uses_kafka = uses.iter().any(|(.., is_used)| *is_used == Some(true))
             || clients.iter().any(|code| code.target.role != Role::Admin)
+            || index.has_any(&["StreamListener"])
             || !wiring.declared.functions.is_empty()
             || !wiring.declared.bindings.is_empty();
         for (role, builder, is_used) in uses {
@@ -108,6 +143,13 @@ impl Wiring {
                 .filter(|is_used| *is_used || uses_kafka && (is_passed_on || !index.has_any(&[builder])));
             wiring.declared.uses_boot_client.extend(is_used.map(|is_used| (client_kind_of(role), is_used)));
         }
+        for (role, classes) in
+            [(ClientKind::Producer, PRODUCER_FACTORIES), (ClientKind::Consumer, CONSUMER_FACTORIES)]
+        {
+            let has_rival = !index.of_type(&classes).is_empty() || cx.surroundings.may_have(&classes);
+            wiring.unrivalled.extend((!has_rival).then_some(role));
+        }
+        wiring.spare_maps = spare_maps(index, clients, &wiring.declared);
         if !wiring.contested.contains(&Role::Consumer) {
             let names = sorted_unique(&cx.selected).into_iter();
             wiring.providers = names.map(|name| Some((name.clone(), cx.provider(name)?))).collect();
@@ -127,9 +169,14 @@ impl Wiring {
             && self.unused.iter().any(|bean| encloses(bean, &code.site))
     }
 
+    /// Whether `code` is a map that reaches no known client, but is no client of its own either.
+    fn is_spare_map(&self, code: &CodeClient) -> bool {
+        code.is_inferred() && self.spare_maps.contains(&code.site)
+    }
+
     /// Marks the client of an unused bean, and reports the bean if Spring Boot ignores it.
     pub(in super::super) fn mark_if_unused(&self, client: &mut LayeredClient, code: &CodeClient) {
-        client.is_unused = self.is_unused(code);
+        client.is_unused = self.is_unused(code) || self.is_spare_map(code);
         if client.is_unused && self.ignored.iter().any(|bean| encloses(bean, &code.site)) {
             let at = FileSpan { source: code.site.source.clone(), span: code.site.callee_span() };
             client.problems.push(Problem::for_setting("consumer-factory-ignored").with_location(at));
@@ -173,12 +220,12 @@ impl Wiring {
             return (!cx.is_undecided(Role::Producer, &templates)).then_some(true);
         }
         let may_send = !senders.is_empty()
-            || surroundings.may_have(&TEMPLATES)
-            || surroundings.may_have(&SENDING_ANNOTATIONS);
+            || surroundings.may_use(Role::Producer, &TEMPLATES)
+            || surroundings.may_use(Role::Producer, &SENDING_ANNOTATIONS);
         let may_be_used = may_send && !has_template
             || !injections.is_empty()
             || index.has_any(&["Externalized", "KafkaTransactionManager"])
-            || surroundings.may_have(&PRODUCER_FACTORIES);
+            || surroundings.may_use(Role::Producer, &PRODUCER_FACTORIES);
         (!may_be_used).then_some(false)
     }
 
@@ -224,8 +271,9 @@ impl Wiring {
         {
             return Some(true);
         }
-        uses_boot_container
-            .filter(|_| injections.is_empty() && !cx.surroundings.may_have(&CONSUMER_FACTORIES))
+        uses_boot_container.filter(|_| {
+            injections.is_empty() && !cx.surroundings.may_use(Role::Consumer, &CONSUMER_FACTORIES)
+        })
     }
 
     /// Finds the container factories that no listener selects, and then the consumer factories that nothing
@@ -311,7 +359,7 @@ impl Context<'_> {
 
     /// Whether anything but the module's listener annotations may use a container factory.
     fn may_create_other_containers(&self) -> bool {
-        self.surroundings.may_have(&["@KafkaListener", CONTAINER_FACTORIES[0]])
+        self.surroundings.may_use(Role::Consumer, &["@KafkaListener", CONTAINER_FACTORIES[0]])
             || self.index.has_any(&[
                 "KafkaListenerConfigurer",
                 "createContainer",
@@ -407,6 +455,14 @@ impl Context<'_> {
             || self.index.has_any(&["KStream", "KTable", "StreamsBuilder", "StreamsBuilderFactoryBean"]);
         (!may_be_used).then_some(false)
     }
+}
+
+/// Returns for each role whether one of several launches uses Spring Boot's client, if that is known.
+fn used_in_any(launches: &[&BTreeMap<ClientKind, bool>]) -> BTreeMap<ClientKind, bool> {
+    let answers = launches.iter().copied().flatten().map(|(role, is_used)| (*role, *is_used));
+    answers
+        .filter(|(role, is_used)| *is_used || launches.iter().all(|uses| uses.get(role) == Some(&false)))
+        .collect()
 }
 
 /// Whether a bean matches the `ConsumerFactory<Object, Object>` that Spring Boot's container factory asks for.

@@ -2,18 +2,21 @@
 
 use std::path::PathBuf;
 
-use super::bean_index::{Bean, BeanIndex, as_call, encloses};
+use super::{
+    bean_index::{Bean, BeanIndex},
+    customizers::customizer_writes,
+    factories::Wiring,
+    property_sources::AddedFile,
+    regions::encloses,
+};
 use crate::{
-    base::source::{Span, normalize_path},
-    input::client::{ClientLayer, LayeredClient},
+    base::source::Span,
+    input::application::Application,
+    input::client::{ClientLayer, FileSpan, LayerSetting, LayeredClient},
     input::code::{
-        clients::{
-            annotations::{array_elements, constant_text, jvm_files_mentioning},
-            libraries::client_kind_of,
-        },
-        ir::{Expr, ExprKind},
+        clients::{annotations::fixed_setting, libraries::client_kind_of},
         keys::{BOOTSTRAP_SERVERS, DELIVERY_KEYS, TRANSACTIONAL_ID, is_delivery_key},
-        site::{CodeClient, Location, is_known},
+        site::{CodeClient, Location, Write},
     },
     input::config_source::is_for_other_role,
     input::document::ClientKind::{self, Clients, Consumer, Producer, Streams},
@@ -49,6 +52,8 @@ struct Hook {
     scope: Scope,
     /// The keys that it may change. `None` means any key.
     keys: Option<Vec<String>>,
+    /// The values that it always gives those keys. Empty unless all are known.
+    settings: Vec<LayerSetting>,
     reason: &'static str,
     location: Location,
 }
@@ -57,17 +62,20 @@ struct Hook {
 #[derive(Default)]
 pub(in super::super) struct Hooks {
     all: Vec<Hook>,
-    /// The code of the hooks. Its writes reach only the clients that those hooks apply to.
+    /// The code whose writes are accounted for: that of the hooks, and code that never runs.
     bodies: Vec<Location>,
     /// The files with Spring's Kafka properties that `@PropertySource` adds to the application.
     pub property_sources: Vec<PathBuf>,
+    added_files: Vec<AddedFile>,
 }
 
 impl Hooks {
-    pub(in super::super) fn of(index: &BeanIndex<'_>) -> Self {
-        let mut hooks = Self::default();
-        hooks.add_customizers(index);
-        hooks.add_property_sources(index);
+    pub(in super::super) fn of(index: &BeanIndex<'_>, wiring: &Wiring) -> Self {
+        let added_files = AddedFile::all(index);
+        let property_sources = added_files.iter().map(|file| file.path.clone()).collect();
+        let mut hooks = Self { property_sources, added_files, ..Self::default() };
+        hooks.add_customizers(index, wiring);
+        hooks.bodies.extend(index.activation.dead_code().cloned());
         let mut streams =
             index.mentions(&["getStreamsConfiguration", "setStreamsConfiguration", "streamsConfiguration"]);
         streams.retain(|at| {
@@ -76,13 +84,13 @@ impl Hooks {
         });
         for location in streams {
             hooks.add_enclosing_bean(index, &location);
-            hooks.all.push(Hook {
-                role: Streams,
-                scope: Scope::All,
-                keys: None,
-                reason: "code changes the Streams configuration",
+            // A write through the getter has no effect on Spring Boot 4.0, so its values are not read.
+            hooks.all.push(Hook::new(
+                Streams,
+                Scope::All,
+                "code changes the Streams configuration",
                 location,
-            });
+            ));
         }
         if index.module.has_container_properties() {
             for location in index.mentions(&[
@@ -93,13 +101,12 @@ impl Hooks {
                 hooks.add_enclosing_bean(index, &location);
                 if location.source.contains_any(&["ListenerContainerCustomizer", "ListenerContainerWithDlq"])
                 {
-                    hooks.all.push(Hook {
-                        role: Consumer,
-                        scope: Scope::Bindings,
-                        keys: None,
-                        reason: "a customizer adds consumer properties",
+                    hooks.all.push(Hook::new(
+                        Consumer,
+                        Scope::Bindings,
+                        "a customizer adds consumer properties",
                         location,
-                    });
+                    ));
                 }
             }
         }
@@ -108,11 +115,8 @@ impl Hooks {
             if !["(false)", " = false", "()"].iter().any(|off| rest.starts_with(off.as_bytes())) {
                 let keys = Some(vec![TRANSACTIONAL_ID.into()]);
                 hooks.all.push(Hook {
-                    role: Producer,
-                    scope: Scope::Factories,
                     keys,
-                    reason: NON_TRANSACTIONAL,
-                    location,
+                    ..Hook::new(Producer, Scope::Factories, NON_TRANSACTIONAL, location)
                 });
             }
         }
@@ -124,10 +128,11 @@ impl Hooks {
             .extend(index.beans.iter().find(|bean| bean.contains(at)).map(|bean| bean.location.clone()));
     }
 
-    fn add_customizers(&mut self, index: &BeanIndex<'_>) {
+    fn add_customizers(&mut self, index: &BeanIndex<'_>, wiring: &Wiring) {
         let reason = "a customizer changes the factory";
         for (class, role, scope) in CUSTOMIZERS {
-            let (beans, mentions) = (index.of_type(&[class]), index.mentions(&[class]));
+            let (beans, mut mentions) = (index.of_type(&[class]), index.mentions(&[class]));
+            mentions.retain(|at| index.may_run(&next_word(at)));
             // Any other use of the type is an implementation, or code that applies it to another factory.
             let others = index
                 .injections(&[class])
@@ -143,13 +148,17 @@ impl Hooks {
             let scope = if scope == Scope::Boot && !users.is_empty() { Scope::Factories } else { scope };
             for bean in &beans {
                 self.bodies.push(bean.location.clone());
-                self.all.push(Hook {
-                    role,
-                    scope,
-                    keys: written_keys(bean),
-                    reason,
-                    location: bean.location.clone(),
-                });
+                let reaches_all = match scope {
+                    Scope::Boot => wiring.unrivalled.contains(&role),
+                    // A named binder may have an application context of its own.
+                    _ => {
+                        class.ends_with("ConfigCustomizer")
+                            && !may_set(index, bean, "spring.cloud.stream.binders")
+                    }
+                };
+                let mut hook = Hook::new(role, scope, reason, bean.location.clone());
+                hook.read(index, bean, reaches_all);
+                self.all.push(hook);
             }
             for at in classes
                 .iter()
@@ -159,39 +168,7 @@ impl Hooks {
             }
             let unread =
                 classes.first().or(mentions.first().filter(|_| beans.is_empty() && users.is_empty()));
-            self.all.extend(unread.map(|at| Hook { role, scope, keys: None, reason, location: at.clone() }));
-        }
-    }
-
-    fn add_property_sources(&mut self, index: &BeanIndex<'_>) {
-        let module = index.module;
-        for file in jvm_files_mentioning(module, "PropertySource") {
-            let classes = file.unit().into_iter().flat_map(|unit| &unit.classes);
-            let annotations = classes
-                .flat_map(|class| &class.modifiers.annotations)
-                .filter(|one| &*one.name == "PropertySource");
-            for value in annotations
-                .filter_map(|one| one.argument("value"))
-                .flat_map(|value| array_elements(file, value))
-            {
-                let name = constant_text(file, value);
-                let name = name.trim_start_matches("classpath:").trim_start_matches('/');
-                let path = normalize_path(module.root.join("main/resources").join(name));
-                if name.contains("..") || name == "application.properties" {
-                    continue;
-                }
-                let Ok(source) = module.files.source(&path) else { continue };
-                let keys = delivery_keys_in(&String::from_utf8_lossy(source.bytes()));
-                let location = Location { source: file.source.clone(), span: value.span };
-                self.all.push(Hook {
-                    role: Clients,
-                    scope: Scope::Properties,
-                    keys: Some(keys),
-                    reason: "@PropertySource adds a file that sets it",
-                    location,
-                });
-                self.property_sources.push(path);
-            }
+            self.all.extend(unread.map(|at| Hook::new(role, scope, reason, at.clone())));
         }
     }
 
@@ -204,16 +181,16 @@ impl Hooks {
     ) {
         let fragments = clients.iter().filter(|code| is_fragment(code)).flat_map(|code| code.writes());
         for (key, location) in fragments.map(|write| (&*write.key, write.place.key.clone())).chain(sites) {
-            // Spring's validators pass a field name and a message.
-            let line = location.source.text(location.source.whole_line(location.span.start));
-            if is_delivery_key(key) && !self.contains(&location) && !line.contains(".rejectValue(") {
+            if is_delivery_key(key) && !self.contains(&location) {
                 let keys = DELIVERY_KEYS.into_iter().filter(|known| key.ends_with(known)).map(str::to_owned);
                 self.all.push(Hook {
-                    role: Clients,
-                    scope: Scope::Properties,
                     keys: Some(keys.collect()),
-                    reason: "code sets it for a client that was not identified",
-                    location,
+                    ..Hook::new(
+                        Clients,
+                        Scope::Properties,
+                        "code sets it for a client that was not identified",
+                        location,
+                    )
                 });
             }
         }
@@ -234,26 +211,42 @@ impl Hooks {
         self.all.iter().any(|hook| hook.role == role && hook.scope == Scope::Boot)
     }
 
-    /// Adds an open layer to a Spring client for each hook that can reach it.
+    /// Returns the layers that customizers add to a copy of Spring Boot's producer factory.
+    pub(in super::super) fn boot_producer_layers(&self) -> Vec<ClientLayer> {
+        let hooks: Vec<_> =
+            self.all.iter().filter(|hook| (hook.role, hook.scope) == (Producer, Scope::Boot)).collect();
+        hooks.iter().filter_map(|hook| hook.layer(Producer, hooks.len() == 1)).collect()
+    }
+
+    /// Adds a layer to a Spring client for each hook that can reach it.
     pub(in super::super) fn apply(&self, client: &mut LayeredClient) {
         let Some(role) = client.role.map(client_kind_of).or(client.metadata.reader) else { return };
         let is_from_code = client.role.is_some();
         let is_binding = !is_from_code && client.name.is_some();
+        let uses_properties = !is_from_code || client.uses_application;
         let has_id = client.settings().any(|setting| setting.key == TRANSACTIONAL_ID);
-        for hook in &self.all {
+        // A factory derives settings from its transactional id, and the binder creates it before any customizer.
+        let takes_values = !has_id && !client.is_open() && !client.is_test && role != Clients;
+        for file in self.added_files.iter().filter(|_| uses_properties) {
+            if file.source.name() != client.file.name() {
+                add_file(client, role, file, takes_values && !is_from_code && !is_binding);
+            }
+        }
+        let reaches = |hook: &&Hook| {
             let is_in_scope = match hook.scope {
                 Scope::Boot => !is_from_code && !is_binding,
                 Scope::Bindings => is_binding,
-                Scope::Properties => !is_from_code || client.uses_application,
+                Scope::Properties => uses_properties,
                 Scope::Factories => !is_binding,
                 Scope::All => true,
             };
             let has_role = [role, Clients].contains(&hook.role) || role == Clients && hook.role != Streams;
-            if is_in_scope
-                && has_role
-                && (has_id || hook.reason != NON_TRANSACTIONAL)
-                && let Some(layer) = hook.layer(role)
-            {
+            is_in_scope && has_role && (has_id || hook.reason != NON_TRANSACTIONAL)
+        };
+        let hooks: Vec<_> = self.all.iter().filter(reaches).collect();
+        for hook in &hooks {
+            // The order of several hooks is unknown.
+            if let Some(layer) = hook.layer(role, takes_values && hooks.len() == 1) {
                 client.layers.push(layer);
                 client.depends_on.push(hook.location.source.clone());
             }
@@ -264,57 +257,71 @@ impl Hooks {
 const NON_TRANSACTIONAL: &str = "a template may send outside transactions";
 
 impl Hook {
-    /// Returns the layer for a client with `role`, or `None` if the hook sets none of its keys.
-    fn layer(&self, role: ClientKind) -> Option<ClientLayer> {
-        let Location { source, span } = &self.location;
-        let reason = format!("{} at {}:{}", self.reason, source.file_name(), source.line_at(span.start));
-        let Some(mut keys) = self.keys.clone() else { return Some(ClientLayer::open(reason)) };
-        keys.retain(|key| role == Streams || !is_for_other_role(key, role) && key != "processing.guarantee");
-        // Streams derives many settings of its clients from one key.
-        (!keys.is_empty()).then(|| {
-            if role == Streams { ClientLayer::open(reason) } else { ClientLayer::open_for(keys, reason) }
-        })
+    /// Creates a hook that may change any key.
+    const fn new(role: ClientKind, scope: Scope, reason: &'static str, location: Location) -> Self {
+        Self { role, scope, keys: None, settings: Vec::new(), reason, location }
     }
+
+    /// Reads the keys of a customizer, and their values if it `reaches_all` clients in its scope.
+    fn read(&mut self, index: &BeanIndex<'_>, bean: &Bean<'_>, reaches_all: bool) {
+        let Some(writes) = customizer_writes(bean) else { return };
+        self.keys = Some(writes.iter().map(|write| write.key.to_string()).collect());
+        let always_runs = bean.is_certain() && !index.activation.is_switchable(&bean.location);
+        let setting = |write: &Write| {
+            write.value.known_text().filter(|_| reaches_all && always_runs && is_delivery_key(&write.key))?;
+            fixed_setting(index.module, write)
+        };
+        self.settings = writes.iter().map(setting).collect::<Option<_>>().unwrap_or_default();
+    }
+
+    /// Returns the layer for a client with `role`, or `None` if the hook sets none of its keys. It is open unless
+    /// the hook's values are known and the client `takes_values`.
+    fn layer(&self, role: ClientKind, takes_values: bool) -> Option<ClientLayer> {
+        if takes_values && !self.settings.is_empty() {
+            return Some(ClientLayer::new(self.settings.clone()));
+        }
+        let mut layer = ClientLayer::open(self.reason);
+        if let Some(mut keys) = self.keys.clone() {
+            keys.retain(|key| {
+                role == Streams || !is_for_other_role(key, role) && key != "processing.guarantee"
+            });
+            keys.first()?;
+            // Streams derives many settings of its clients from one key.
+            if role != Streams {
+                layer = ClientLayer::open_for(keys, self.reason);
+            }
+        }
+        let Location { source, span } = self.location.clone();
+        Some(ClientLayer { opened_at: Some(FileSpan { source, span }), ..layer })
+    }
+}
+
+/// Adds the delivery settings of a `@PropertySource` file to a client.
+fn add_file(client: &mut LayeredClient, role: ClientKind, file: &AddedFile, takes_values: bool) {
+    let (settings, keys) =
+        if takes_values { file.additions(client, role) } else { (Vec::new(), file.keys.clone()) };
+    let reason = "@PropertySource adds a file that sets it";
+    let hook =
+        Hook { keys: Some(keys), ..Hook::new(Clients, Scope::Properties, reason, file.annotation.clone()) };
+    client.layers.extend((!settings.is_empty()).then(|| ClientLayer::new(settings)));
+    client.layers.extend(hook.layer(role, false));
+    client.depends_on.extend((!file.keys.is_empty()).then_some(hook.location.source));
+}
+
+/// Whether the application of a bean has properties under `prefix` in any profile.
+fn may_set(index: &BeanIndex<'_>, bean: &Bean<'_>, prefix: &str) -> bool {
+    let application = Application::for_source_file(&bean.file.path, index.module.files);
+    let mut scenarios = application.iter().flat_map(|application| &application.scenarios);
+    scenarios.any(|scenario| !scenario.environment.definitions_under(prefix).is_empty())
+}
+
+/// Returns the start of the word after `at`. After a return type, that is the name of the method.
+fn next_word(at: &Location) -> Location {
+    let text = at.source.bytes();
+    Location { span: Span::at(text.len() - text[at.span.end..].trim_ascii_start().len()), ..at.clone() }
 }
 
 /// Whether `code` is a map that reaches no known client and cannot configure one by itself.
 fn is_fragment(code: &CodeClient) -> bool {
     code.is_inferred() && code.writes().all(|write| &*write.key != BOOTSTRAP_SERVERS)
-}
-
-/// Returns the delivery keys that the Spring properties in a file's text may set.
-fn delivery_keys_in(text: &str) -> Vec<String> {
-    let is_yaml = text.contains("spring:");
-    let lines = text.lines().filter(|line| is_yaml || line.trim_start().starts_with("spring."));
-    let names = lines
-        .collect::<String>()
-        .to_lowercase()
-        .replace(['.', '-', '_'], "")
-        .replace("transactionidprefix", "transactionalid");
-    DELIVERY_KEYS.into_iter().filter(|key| names.contains(&key.replace('.', ""))).map(str::to_owned).collect()
-}
-
-/// Returns the keys that a customizer changes, or `None` unless it is a lambda that only names them directly.
-fn written_keys(bean: &Bean<'_>) -> Option<Vec<String>> {
-    const MAPS: [&str; 2] = ["of", "singletonMap"];
-    let parts = || bean.function.body.iter().flat_map(Expr::descendants);
-    parts().find(|part| matches!(part.kind, ExprKind::Lambda(_)))?;
-    if parts().any(|part| matches!(part.kind, ExprKind::Assign(..) | ExprKind::Opaque(_))) {
-        return None;
-    }
-    let mut keys = Vec::new();
-    for (method, arguments) in parts().filter_map(as_call) {
-        match (method, &arguments[..]) {
-            ("put" | "putIfAbsent" | "remove" | "removeConfig", [key, ..]) => {
-                keys.push(constant_text(bean.file, key));
-            }
-            ("putAll" | "updateConfigs", [map]) if MAPS.contains(&as_call(map)?.0) => {}
-            (_, [_, _, ..]) if MAPS.contains(&method) => {
-                keys.extend(arguments.iter().step_by(2).map(|key| constant_text(bean.file, key)));
-            }
-            ("equals" | "startsWith", _) => {}
-            _ => return None,
-        }
-    }
-    (!keys.is_empty() && keys.iter().all(|key| is_known(key) && key != TRANSACTIONAL_ID)).then_some(keys)
 }

@@ -1,13 +1,19 @@
 //! Works out which clients Spring creates for a module's beans, and which code may change them.
 
+mod activation;
 mod bean_index;
 mod channels;
+mod customizers;
 mod factories;
 mod hooks;
+mod property_sources;
+mod regions;
 mod selection;
+mod spare_maps;
 mod visibility;
 
 pub(super) use self::{
+    activation::Activation,
     bean_index::BeanIndex,
     factories::{Provider, Wiring},
     hooks::Hooks,

@@ -42,7 +42,7 @@ pub(super) fn selected_container_factories(index: &BeanIndex<'_>) -> Vec<String>
     let mut names = Vec::new();
     for file in mentions.iter().filter_map(|at| index.module.file(&at.source)) {
         // Most files need no parsing.
-        if !file.source.contains_any(&["containerFactory", "/*"]) {
+        if !file.source.contains_any(&["containerFactory"]) {
             names.push(DEFAULT_CONTAINER_FACTORY.into());
             continue;
         }

@@ -6,7 +6,14 @@ use std::{
 };
 
 use super::bean_index::BeanIndex;
-use crate::input::code::module::{Module, find_module_root};
+use crate::{
+    input::application::Application,
+    input::code::{
+        keys::is_delivery_key,
+        module::{Module, find_module_root},
+    },
+    kafka::Role,
+};
 
 /// The words that mark the main class of a Spring Boot application.
 pub(super) const APPLICATION: [&str; 2] = ["SpringBootApplication", "EnableAutoConfiguration"];
@@ -33,6 +40,8 @@ const WORDS: [&str; 13] = [
 pub(super) struct Surroundings {
     /// Whether the module is an application, and nothing suggests Kafka code outside the repository.
     is_in_view: bool,
+    /// The roles that no property configures, if only an unfamiliar group of dependencies suggests outside code.
+    unconfigured: Vec<Role>,
     /// The words in the modules that the build file names.
     in_dependencies: BTreeSet<&'static str>,
     /// The words in all modules that may be on the class path.
@@ -44,12 +53,20 @@ struct WordsByModule(BTreeMap<PathBuf, BTreeSet<&'static str>>);
 impl Surroundings {
     pub(super) fn of(index: &BeanIndex<'_>) -> Self {
         let module = index.module;
-        if !index.has_any(&APPLICATION) {
-            return Self::default();
+        let Some(main_class) = index.mentions(&APPLICATION).pop() else { return Self::default() };
+        let mut found = Self::default();
+        if module.build().is_complete
+            && !index.has_any(&["ImportResource"])
+            && !any_dependency_list(module, has_messaging_library)
+        {
+            found.is_in_view = !any_dependency_list(module, has_unknown_group);
+            let application =
+                Application::for_source_file(&module.files.path(&main_class.source), module.files);
+            found.unconfigured = vec![Role::Producer, Role::Consumer];
+            found
+                .unconfigured
+                .retain(|role| !application.as_ref().is_some_and(|one| may_configure(one, *role)));
         }
-        let is_in_view =
-            module.build().is_complete && !index.has_any(&["ImportResource"]) && !has_unknown_library(module);
-        let mut found = Self { is_in_view, ..Self::default() };
         let modules = module.files.cached(module.build_root(), || WordsByModule::of(module));
         for (root, words) in modules.0.iter().filter(|(root, _)| *root != module.root) {
             let is_dependency = module.depends_on(root);
@@ -66,6 +83,12 @@ impl Surroundings {
     /// Whether code outside the module may mention one of `words`.
     pub(super) fn may_have(&self, words: &[&str]) -> bool {
         !self.is_in_view || words.iter().any(|word| self.in_libraries.contains(word))
+    }
+
+    /// Whether code outside the module may use Spring Boot's client for `role` through one of `words`.
+    pub(super) fn may_use(&self, role: Role, words: &[&str]) -> bool {
+        !self.is_in_view && !self.unconfigured.contains(&role)
+            || words.iter().any(|word| self.in_libraries.contains(word))
     }
 
     pub(super) fn dependency_has(&self, word: &str) -> bool {
@@ -92,9 +115,18 @@ impl WordsByModule {
     }
 }
 
+fn may_configure(application: &Application, role: Role) -> bool {
+    application.scenarios.iter().map(|scenario| &scenario.environment).any(|environment| {
+        let shared = environment.definitions_under("spring.kafka.properties");
+        !environment.unresolved.is_empty()
+            || !environment.definitions_under(&format!("spring.kafka.{}", role.name())).is_empty()
+            || shared.iter().any(|found| is_delivery_key(&found.property.name))
+    })
+}
+
 /// Whether the build file has a dependency that may send or listen through the application's beans, such as a
 /// company's Kafka starter.
-fn has_unknown_library(module: &Module<'_>) -> bool {
+fn has_messaging_library(dependencies: &str) -> bool {
     const MESSAGING: [&str; 5] = ["-kafka", "kafka-", "messaging", "outbox", "-bus"];
     const PASSIVE: [&str; 11] = [
         "spring-kafka",
@@ -113,45 +145,71 @@ fn has_unknown_library(module: &Module<'_>) -> bool {
         MESSAGING.iter().any(|part| artifact.contains(part))
             && !PASSIVE.iter().any(|part| artifact.contains(part))
     };
+    dependencies.split(|next: char| !next.is_alphanumeric() && next != '-').any(is_unknown)
+}
+
+/// Whether the text of the dependencies in one of the module's build files satisfies `predicate`.
+fn any_dependency_list(module: &Module<'_>, predicate: fn(&str) -> bool) -> bool {
     [("pom.xml", "<dependencies>"), ("build.gradle", "dependencies"), ("build.gradle.kts", "dependencies")]
         .iter()
         .any(|(name, start)| {
             module.files.source(&module.root.with_file_name(name)).is_ok_and(|source| {
                 let text = String::from_utf8_lossy(source.bytes());
-                let dependencies = text.split_once(start).unwrap_or_default().1;
-                dependencies.split(|next: char| !next.is_alphanumeric() && next != '-').any(is_unknown)
-                    || has_unknown_group(dependencies)
+                predicate(text.split_once(start).unwrap_or_default().1)
             })
         })
 }
 
 /// Whether a Maven or Gradle dependency comes from a group that may wrap Spring's clients under any name.
 fn has_unknown_group(dependencies: &str) -> bool {
-    const WELL_KNOWN: [&str; 24] = [
+    const WELL_KNOWN: &[&str] = &[
         "ch.qos",
         "com.fasterxml",
+        "com.github.ben-manes",
         "com.google",
         "com.h2database",
         "com.mysql",
+        "com.squareup",
+        "com.zaxxer",
+        "commons-",
         "io.confluent",
+        "io.github.openfeign",
+        "io.github.resilience4j",
+        "io.grpc",
+        "io.jsonwebtoken",
         "io.micrometer",
+        "io.mockk",
+        "io.opentelemetry",
         "io.projectreactor",
+        "io.rest-assured",
+        "io.springfox",
+        "io.swagger",
         "jakarta",
         "javax",
         "junit",
+        "mysql",
+        "net.logstash",
         "org.apache",
         "org.assertj",
         "org.awaitility",
         "org.flywaydb",
+        "org.hibernate",
         "org.jetbrains",
         "org.junit",
         "org.liquibase",
         "org.mapstruct",
+        "org.mariadb",
         "org.mockito",
+        "org.modelmapper",
+        "org.mongodb",
+        "org.openapitools",
         "org.postgresql",
         "org.projectlombok",
+        "org.slf4j",
         "org.spring",
         "org.testcontainers",
+        "org.webjars",
+        "redis.clients",
     ];
     let maven =
         dependencies.split("<dependency>").skip(1).filter_map(|rest| Some(rest.split_once("<groupId>")?.1));

@@ -1,0 +1,93 @@
+//! Merges the branches and callers of a construction in source code into its clients.
+
+use super::clients::ListedClient;
+use crate::input::client::EvidenceLevel;
+
+/// Merges the branches of each call.
+pub(crate) fn merge_branches(clients: Vec<ListedClient>) -> Vec<ListedClient> {
+    merge(clients, "in one branch", |a, b| {
+        a.name == b.name && a.call.as_ref().map(|call| call.number) == b.call.as_ref().map(|call| call.number)
+    })
+}
+
+/// Merges the calls that do not have different known settings. Revisions are compared before this step, because
+/// each caller can lose a guarantee.
+#[cfg(feature = "system")]
+pub(crate) fn merge_callers(calls: Vec<ListedClient>) -> Vec<ListedClient> {
+    merge(calls, "for one caller", |a, b| {
+        a.call.iter().zip(&b.call).all(|(a, b)| !a.contradicts(b))
+            && a.guarantees.iter().zip(&b.guarantees).all(|(a, b)| is_compatible(a, b))
+    })
+}
+
+/// Merges the clients of one construction that satisfy `is_same`. `scope` ends the reason for a cell that differs.
+fn merge(
+    clients: Vec<ListedClient>,
+    scope: &str,
+    is_same: fn(&ListedClient, &ListedClient) -> bool,
+) -> Vec<ListedClient> {
+    let mut merged: Vec<ListedClient> = Vec::new();
+    for client in clients {
+        let is_match = |known: &ListedClient| is_same_construction(known, &client) && is_same(known, &client);
+        let in_file =
+            merged.iter_mut().rev().take_while(|known| client.call.is_some() && known.path == client.path);
+        match in_file.filter(|known| is_match(known)).last() {
+            Some(known) => absorb(known, client, scope),
+            None => merged.push(client),
+        }
+    }
+    merged
+}
+
+/// Whether two clients come from one construction, in the same environment and for the same purpose.
+fn is_same_construction(a: &ListedClient, b: &ListedClient) -> bool {
+    let identity = |client: &ListedClient| {
+        let name = client.name.as_deref().unwrap_or_default().replacen(&client.call.as_ref()?.caller, "", 1);
+        Some((name.trim_matches([',', ' ']).to_owned(), client.evidence == EvidenceLevel::Test))
+    };
+    (a.span, a.role, a.releases, a.is_deployment) == (b.span, b.role, b.releases, b.is_deployment)
+        && (&a.profile, &a.profiles, &a.environments) == (&b.profile, &b.profiles, &b.environments)
+        && identity(a) == identity(b)
+}
+
+/// Whether two cells are equal, or one is unknown and no written setting decides the other.
+#[cfg(feature = "system")]
+fn is_compatible(a: &super::clients::ListedGuarantee, b: &super::clients::ListedGuarantee) -> bool {
+    match (a.answer.holds, b.answer.holds) {
+        (Some(_), None) => a.location.is_none(),
+        (None, Some(_)) => b.location.is_none(),
+        (a, b) => a == b,
+    }
+}
+
+/// Keeps in `client` only what is also true of `other`.
+fn absorb(client: &mut ListedClient, mut other: ListedClient, scope: &str) {
+    client.group.take_if(|group| other.group.as_ref() != Some(group));
+    client.duplicates_on_retry.take_if(|known| other.duplicates_on_retry != Some(*known));
+    if matches!(other.evidence, EvidenceLevel::Inferred(_)) {
+        client.evidence = other.evidence;
+    }
+    // The order of the callers must not decide the name.
+    if other.identity.name < client.identity.name {
+        std::mem::swap(&mut client.name, &mut other.name);
+        std::mem::swap(&mut client.call, &mut other.call);
+        client.identity = other.identity;
+    }
+    if let (Some(call), Some(mut other)) = (&mut client.call, other.call) {
+        other.settings.retain(|setting| !call.settings.contains(setting));
+        call.settings.append(&mut other.settings);
+    }
+    for (cell, mut new) in client.guarantees.iter_mut().zip(other.guarantees) {
+        let lacking_on = cell.lacking_on.union(new.lacking_on);
+        if cell.answer.holds != new.answer.holds {
+            // The reason comes from an unknown cell, or else from the one that does not hold.
+            if new.answer.holds < cell.answer.holds {
+                std::mem::swap(cell, &mut new);
+            }
+            if cell.answer.holds.take().is_some() {
+                cell.answer.because = format!("{} {scope}", cell.answer.because);
+            }
+        }
+        cell.lacking_on = lacking_on;
+    }
+}

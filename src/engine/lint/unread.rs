@@ -1,0 +1,32 @@
+//! Selects the unchecked parts of a file that may hide a client.
+
+use super::{loaded::LoadedFile, skipped::file_gaps};
+use crate::input::document::{Document, Gap};
+
+/// The kinds of unchecked input that cannot conceal a client, because the client is either listed with an
+/// unknown value or never created.
+const NON_HIDING_GAP_KINDS: [&str; 3] = ["unknown-value", "not-loaded", "expected-failure"];
+
+pub(super) fn gaps_outside_tests(file: &LoadedFile) -> Vec<Gap> {
+    let clients = || file.document.parts().iter().filter_map(Document::client);
+    let mut gaps = file_gaps(file);
+    gaps.retain(|gap| {
+        gap.kind != Gap::LIMIT
+            && gap.kind != "expected-failure"
+            && !clients().any(|client| client.is_test && client.site == gap.span)
+    });
+    gaps
+}
+
+/// Returns the unchecked parts of a file that may contain an entire client, rather than just settings of a
+/// known one.
+pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
+    let open = || file.document.parts().iter().filter_map(Document::client).filter(|client| client.is_open());
+    let belongs_to_listed_client = |gap: &Gap| {
+        let is_in_code = crate::input::reader::is_source_code(file.document.source().file_name());
+        file.is_checked() && open().any(|client| !is_in_code || client.site == gap.span)
+    };
+    let mut gaps = gaps_outside_tests(file);
+    gaps.retain(|gap| !NON_HIDING_GAP_KINDS.contains(&gap.kind) && !belongs_to_listed_client(gap));
+    gaps
+}

@@ -1,0 +1,207 @@
+//! A module as it runs in one container.
+
+use std::{
+    collections::{HashMap, HashSet},
+    path::Path,
+    sync::Arc,
+};
+
+use super::{
+    container::{add_gaps, configured_frameworks, has_prefix},
+    detect::mentions_any,
+    module::{Application, MAIN_RESOURCES, Scenario},
+    variables::{launch, profile_variable},
+};
+use crate::base::source::Source;
+use crate::input::{
+    assembly::{DeclaredService, Files},
+    client::{ClientLayer, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient},
+    config_source::{LaunchContext, known_text, split_list, variable_name},
+    container::ModuleLink,
+};
+
+/// The prefixes of the variables that load other configuration files.
+const LOADING_PREFIXES: [&str; 5] =
+    ["SPRING_CONFIG_", "SPRING_CLOUD_CONFIG_", "QUARKUS_CONFIG_", "SMALLRYE_CONFIG_", "MICRONAUT_CONFIG_"];
+
+/// One way to run a module: a Compose service or a workload, whose variables go on top of the module's settings.
+pub(crate) struct ModuleEnvironment {
+    /// The container. Its settings are its variables, and each source that was not read is an open layer.
+    pub(crate) container: LayeredClient,
+    /// The application with the container's variables and profiles, if the module is for the JVM.
+    pub(crate) application: Option<Arc<Application>>,
+    declared: Option<Arc<DeclaredService>>,
+}
+
+impl ModuleEnvironment {
+    pub(crate) fn new(mut container: LayeredClient, link: &ModuleLink, module: &Path, files: &Files) -> Self {
+        let resources = module.join(MAIN_RESOURCES);
+        container.deployed_module = Some(module.into());
+        let variables = container.layers.iter_mut().flat_map(|layer| &mut layer.settings);
+        for variable in variables.filter(|_| !link.is_certain) {
+            variable.value = LayerValue::Unknown;
+            if let LayerOrigin::File(location) = &mut variable.origin {
+                location.editable = Editable::NONE;
+            }
+        }
+        container.replicas.take_if(|_| !link.is_certain);
+        let declared = files.project().declared_service(&resources);
+        let mut supplied = declared.as_deref().map(DeclaredService::variables).unwrap_or_default();
+        supplied.retain(|variable| {
+            let own = container.settings().rfind(|own| own.key == variable.key);
+            own.is_none_or(|own| link.is_certain && known_text(own).is_none())
+        });
+        container.layers.push(ClientLayer::new(supplied));
+        if link.has_image_variables {
+            container.layers.insert(0, ClientLayer::open("the Dockerfile sets environment variables"));
+        }
+        let application = Self::base(module, files).map(|base| {
+            add_unread_sources(&mut container, link, &base, files);
+            Arc::new(in_container(&base, &container, link, files))
+        });
+        Self { container, application, declared }
+    }
+
+    fn base(module: &Path, files: &Files) -> Option<Arc<Application>> {
+        let is_jvm = files.file_system().is_directory(&module.join("src/main"));
+        is_jvm.then(|| Application::for_root(&module.join(MAIN_RESOURCES), files))
+    }
+
+    /// Returns the files that a module's application loads under any profile.
+    pub(crate) fn application_files(module: &Path, files: &Files) -> Vec<Source> {
+        let base = Self::base(module, files);
+        base.iter()
+            .flat_map(|base| base.members.values())
+            .map(|file| file.document.source().clone())
+            .collect()
+    }
+
+    /// Whether the module's framework reads all client settings among a container's variables.
+    pub(crate) fn binds_variables(container: &LayeredClient, module: &Path, files: &Files) -> bool {
+        configured_frameworks(container)
+            .all(|used| Self::base(module, files).is_some_and(|base| base.framework.host() == used.host()))
+    }
+
+    /// Completes the clients that the framework creates in this environment.
+    pub(crate) fn finish_framework_clients(&self, clients: &mut [LayeredClient]) {
+        if let Some(first) = self.application.as_ref().and_then(|application| application.scenarios.first()) {
+            add_gaps(clients, &first.environment);
+        }
+        // A variable does not show whether a channel's name has hyphens, underscores or capitals.
+        let mut spellings = HashMap::<_, HashSet<_>>::new();
+        for name in clients.iter().filter_map(|client| client.name.clone()) {
+            spellings.entry(variable_name(&name)).or_default().insert(name);
+        }
+        for client in clients {
+            if client.name.as_ref().is_some_and(|name| spellings[&variable_name(name)].len() > 1) {
+                client
+                    .layers
+                    .push(ClientLayer::open("an environment variable may spell its name differently"));
+            }
+            self.add_open_layers(client);
+            self.adopt(client);
+        }
+    }
+
+    /// Marks one of the module's clients as running in this environment.
+    pub(crate) fn adopt(&self, client: &mut LayeredClient) {
+        client.name = self.container.nested_name(client.name.take());
+        client.environment.clone_from(&self.container.environment);
+        client.deployed_module.clone_from(&self.container.deployed_module);
+        client.depends_on.extend(self.container.depends_on.iter().chain([&self.container.file]).cloned());
+        if let Some(declared) = &self.declared {
+            declared.mark_settings(client);
+        }
+    }
+
+    /// Puts the unread sources above the module's settings, but below the variables that override them.
+    fn add_open_layers(&self, client: &mut LayeredClient) {
+        if !self.container.is_open() {
+            return;
+        }
+        let mut seen = HashSet::new();
+        let winners = client.settings().rev().filter(|setting| seen.insert(&setting.key));
+        let fixed = winners.filter(|setting| {
+            !client.may_override(&setting.key)
+                && setting.location().is_some_and(|at| !self.container.may_override(at.entry().key))
+        });
+        let fixed = ClientLayer::new(fixed.cloned());
+        client.assumes_no_other_settings |= !client.is_open();
+        client.layers.extend(self.container.open_reasons().map(ClientLayer::open).chain([fixed]));
+    }
+}
+
+/// Adds an open layer for each source of properties that is not read.
+fn add_unread_sources(container: &mut LayeredClient, link: &ModuleLink, base: &Application, files: &Files) {
+    let has = |prefixes: &[&str]| {
+        container
+            .settings()
+            .any(|variable| has_prefix(variable, prefixes) && known_text(variable) != Some("false"))
+    };
+    let is_outside_jar = base.members.values().map(|file| file.document.source()).any(|source| {
+        !files.path(source).starts_with(&base.layout.resources)
+            && mentions_any(source, &["afka", "messaging"])
+    });
+    let below = [
+        (link.has_other_files, "a volume or the Dockerfile may supply configuration files"),
+        (is_outside_jar, "the image may lack the configuration files outside src/main/resources"),
+        (has(&LOADING_PREFIXES), "an environment variable loads other configuration"),
+        (has(&["SPRING_CLOUD_STREAM_KAFKA_BINDINGS_"]), "an environment variable may configure any binding"),
+    ];
+    container.layers.splice(
+        ..0,
+        below.into_iter().filter(|(applies, _)| *applies).map(|(_, reason)| ClientLayer::open(reason)),
+    );
+    container
+        .layers
+        .extend(link.has_setting_arguments.then(|| ClientLayer::open("an argument sets properties")));
+}
+
+/// Loads an application with a container's variables. If its profiles are unknown, each one is checked.
+fn in_container(
+    base: &Application,
+    container: &LayeredClient,
+    link: &ModuleLink,
+    files: &Files,
+) -> Application {
+    let Application { layout, framework, versions, .. } = base;
+    let variables: Vec<LayerSetting> = container.settings().cloned().collect();
+    let variable = profile_variable(framework.host(), &variables);
+    let chosen = link
+        .argument_profiles
+        .as_deref()
+        .or_else(|| link.image_profiles.as_deref().filter(|_| variable.is_none()));
+    let is_unknown =
+        |variable: &LayerSetting| variable.key.contains("PROFILE") && known_text(variable).is_none();
+    let is_deployed = chosen.map_or_else(
+        || {
+            !variables.iter().any(is_unknown)
+                && variable.is_none_or(|variable| known_text(variable).is_some())
+        },
+        |names| !names.is_empty(),
+    );
+    let chosen = chosen.filter(|_| is_deployed).map(split_list);
+    let requested = files.project().profiles().filter(|_| !is_deployed || variable.is_none());
+    let profiles = chosen.as_deref().or(requested);
+    let context = LaunchContext { files, layout, versions, profiles, variables: &variables, is_deployed };
+    let scenarios = launch(*framework, &context).into_iter().map(|environment| Scenario {
+        environment,
+        versions: Arc::clone(versions),
+        unread: container.open_reasons().map(ClientLayer::open).collect(),
+    });
+    // A key that a fix adds to the application's files also reaches the container.
+    let mut template = LayeredClient { name: None, insertion: None, layers: Vec::new(), ..container.clone() };
+    let first = base.members.values().next().map(|file| files.path(file.document.source()));
+    template.metadata.release = files.project().release(first.as_ref().unwrap_or(&layout.resources));
+    Application {
+        id: container.application.clone().unwrap_or_default(),
+        scenarios: scenarios.collect(),
+        layout: layout.clone(),
+        framework: *framework,
+        versions: Arc::clone(versions),
+        profiles: base.profiles.clone(),
+        members: base.members.clone(),
+        container: Some(template),
+        declared: None,
+    }
+}

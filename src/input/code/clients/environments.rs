@@ -1,0 +1,111 @@
+//! Builds the clients in source code again for each environment that changes their settings.
+
+use std::{cell::LazyCell, collections::BTreeMap, path::Path};
+
+use super::{
+    assembler::{assemble_scanned, module_clients, module_root},
+    libraries::client_kind_of,
+    lookup::{Query, ValueLookup},
+    scan::{CachedEvaluation, Evaluations, scan_in},
+};
+use crate::{
+    base::placeholder,
+    input::application::{Application, ModuleEnvironment},
+    input::assembly::Files,
+    input::client::{ClientLayer, LayerValue, LayeredClient},
+    input::code::{build::ModuleListing, keys::is_delivery_key, module::Module},
+    input::container::is_address_name,
+};
+
+/// Whether the source code in a directory, or in a JVM module's `src`, mentions Kafka.
+pub(crate) fn mentions_kafka(root: &Path, files: &Files) -> bool {
+    module_root(root, files).is_some_and(|found| found == root)
+        && ModuleListing::for_root(root, files).mentions_kafka
+}
+
+/// Returns the clients of the code in `root` whose settings an environment changes, other than their addresses.
+pub(crate) fn clients_in_environments(
+    root: &Path,
+    environments: &[&ModuleEnvironment],
+    files: &Files,
+) -> Vec<LayeredClient> {
+    if environments.is_empty() || !mentions_kafka(root, files) {
+        return Vec::new();
+    }
+    let (base, evaluations) = (module_clients(root, files), Evaluations::for_root(root, files));
+    let (module, mut clients) = (LazyCell::new(|| Module::read(root, files)), Vec::new());
+    for &environment in environments {
+        let mut changed: Vec<LayeredClient> = Vec::new();
+        for scenario in 0..environment.application.as_ref().map_or(1, |found| found.scenarios.len()) {
+            let is_unchanged = |profiles: &[CachedEvaluation]| {
+                let path = &files.path(&profiles[0].source);
+                let lookup = ValueLookup { files, path, environment: Some(environment), scenario };
+                profiles[0].is_test
+                    || profiles.iter().all(|known| known.evaluation.clients.is_empty())
+                    || profiles.iter().any(|known| reads_same_values(known, lookup))
+            };
+            if evaluations.0.chunk_by(|a, b| a.source.name() == b.source.name()).all(is_unchanged) {
+                continue;
+            }
+            for client in assemble_scanned(&module, scan_in(&module, environment, scenario)).assembly.clients
+            {
+                if !client.is_test
+                    && !base.assembly.clients.iter().chain(&changed).any(|known| repeats(&client, known))
+                {
+                    // Its unchanged peers are left out, so the rules that compare clients would see too few.
+                    changed.push(LayeredClient { application: None, ..client });
+                }
+            }
+        }
+        for client in &mut changed {
+            environment.adopt(client);
+        }
+        clients.append(&mut changed);
+    }
+    clients
+}
+
+/// Whether an evaluation would read the same values from `lookup`, apart from addresses.
+fn reads_same_values(known: &CachedEvaluation, lookup: ValueLookup<'_>) -> bool {
+    let is_address = |query: &Query| match query {
+        Query::Property { template, .. } => placeholder::names(template).all(is_address_name),
+        Query::Variable(name) => is_address_name(name),
+    };
+    let has_same_properties = |role| {
+        let layers = |application: &Application, index: usize| {
+            Some(application.scenarios.get(index)?.kafka_properties(client_kind_of(role)))
+        };
+        let (application, index) = known.application.as_ref()?;
+        Some(have_same_settings(
+            &layers(&*lookup.application()?, lookup.scenario)?,
+            &layers(application, *index)?,
+        ))
+    };
+    let mut bound = known.evaluation.clients.iter().filter(|client| client.uses_spring_properties());
+    known
+        .answers
+        .iter()
+        .all(|(query, text)| is_address(query) || lookup.answer(query).map(|found| found.text) == *text)
+        && bound.all(|client| has_same_properties(client.target.role) == Some(true))
+}
+
+fn repeats(client: &LayeredClient, known: &LayeredClient) -> bool {
+    (client.site, client.file.name(), &client.name, client.role, client.is_unused)
+        == (known.site, known.file.name(), &known.name, known.role, known.is_unused)
+        && have_same_settings(&client.layers, &known.layers)
+}
+
+/// Whether two stacks agree on all but addresses and the names of the client and its group.
+fn have_same_settings(left: &[ClientLayer], right: &[ClientLayer]) -> bool {
+    fn summary(layers: &[ClientLayer]) -> (bool, BTreeMap<&str, Option<&LayerValue>>) {
+        let settings =
+            layers.iter().flat_map(|layer| &layer.settings).filter(|setting| !is_address_name(&setting.key));
+        let values = settings.map(|setting| {
+            let is_name =
+                !is_delivery_key(&setting.key) && setting.key.rsplit(['.', '_']).next() == Some("id");
+            (&*setting.key, (!is_name).then_some(&setting.value))
+        });
+        (layers.iter().any(|layer| layer.open.is_some()), values.collect())
+    }
+    summary(left) == summary(right)
+}

@@ -1,0 +1,59 @@
+//! Reads the settings that the lambda of a customizer bean changes.
+
+use super::bean_index::{Bean, as_call};
+use crate::input::code::{
+    clients::annotations::{annotation_write, constant_text},
+    ir::{Expr, ExprKind, LiteralValue},
+    keys::TRANSACTIONAL_ID,
+    site::{HOLE, Write, is_known},
+};
+
+const MAPS: [&str; 2] = ["of", "singletonMap"];
+
+/// Returns a customizer's writes, or `None` unless it is a lambda that only names their keys directly. A value
+/// is known if it is a literal that the lambda always gives to its first parameter.
+pub(super) fn customizer_writes(bean: &Bean<'_>) -> Option<Vec<Write>> {
+    let parts = || bean.function.body.iter().flat_map(Expr::descendants);
+    let lambda =
+        parts().find_map(|part| if let ExprKind::Lambda(one) = &part.kind { Some(one) } else { None })?;
+    if parts().any(|part| matches!(part.kind, ExprKind::Assign(..) | ExprKind::Opaque(_))) {
+        return None;
+    }
+    let has_branches =
+        parts().any(|part| matches!(part.kind, ExprKind::If(..) | ExprKind::Loop(..) | ExprKind::Try(..)));
+    let mut writes = Vec::new();
+    for call in parts() {
+        let Some((method, arguments)) = as_call(call) else { continue };
+        let pairs = match (method, &arguments[..]) {
+            ("put", [_, _]) => arguments.clone(),
+            ("putIfAbsent" | "remove" | "removeConfig", [key, ..]) => vec![*key],
+            ("putAll" | "updateConfigs", [map]) => as_call(map).filter(|(name, _)| MAPS.contains(name))?.1,
+            ("of" | "singletonMap" | "equals" | "startsWith", _) => continue,
+            _ => return None,
+        };
+        let is_certain = !has_branches
+            && lambda.parameters.first().is_some_and(|first| receiver(call) == Some(&first.name));
+        for pair in pairs.chunks(2) {
+            let text = match pair.get(1).filter(|_| is_certain).map(|value| &value.kind) {
+                Some(ExprKind::Literal(LiteralValue::Text(text))) => text.to_string(),
+                Some(ExprKind::Literal(LiteralValue::Boolean(flag))) => flag.to_string(),
+                _ => HOLE.into(),
+            };
+            let mut write =
+                annotation_write(&bean.file.source, &constant_text(bean.file, pair[0]), text, pair[0].span);
+            write.place.value = pair[pair.len() - 1].span;
+            writes.push(write);
+        }
+    }
+    writes.sort_by_key(|write| write.place.key.span);
+    let is_plain = |write: &Write| is_known(&write.key) && &*write.key != TRANSACTIONAL_ID;
+    (!writes.is_empty() && writes.iter().all(is_plain)).then_some(writes)
+}
+
+/// Returns the variable at the start of a chain of calls.
+fn receiver(chain: &Expr) -> Option<&str> {
+    match &chain.kind {
+        ExprKind::Call(inner, _) | ExprKind::Member(inner, _) => receiver(inner),
+        _ => chain.last_name().map(|name| &**name),
+    }
+}

@@ -1,0 +1,108 @@
+//! Reads the Kafka properties of the files that `@PropertySource` adds below an application's own files.
+
+use std::path::PathBuf;
+
+use super::bean_index::BeanIndex;
+use crate::{
+    base::source::{Source, normalize_path},
+    input::client::{LayerSetting, LayerValue, LayeredClient},
+    input::code::{
+        clients::annotations::{array_elements, constant_text, jvm_files_mentioning},
+        keys::DELIVERY_KEYS,
+        site::Location,
+    },
+    input::config_source::ConfigFiles,
+    input::document::ClientKind,
+    input::spring::kafka_properties_in,
+};
+
+/// A file that `@PropertySource` names.
+pub(super) struct AddedFile {
+    pub path: PathBuf,
+    pub source: Source,
+    pub annotation: Location,
+    /// The delivery keys that the file may set.
+    pub keys: Vec<String>,
+    /// The settings that it gives Spring Boot's clients. Empty unless it is always loaded, and the only such file.
+    settings: Vec<(ClientKind, LayerSetting)>,
+}
+
+impl AddedFile {
+    pub(super) fn all(index: &BeanIndex<'_>) -> Vec<Self> {
+        let (module, mut all) = (index.module, Vec::new());
+        let mut has_unread = index.has_any(&["PropertySources"]);
+        for file in jvm_files_mentioning(module, "PropertySource") {
+            for class in file.unit().into_iter().flat_map(|unit| &unit.classes) {
+                let annotations =
+                    class.modifiers.annotations.iter().filter(|one| &*one.name == "PropertySource");
+                for value in annotations
+                    .filter_map(|one| one.argument("value"))
+                    .flat_map(|list| array_elements(file, list))
+                {
+                    let name = constant_text(file, value);
+                    let name = name.trim_start_matches("classpath:").trim_start_matches('/');
+                    let path = normalize_path(module.root.join("main/resources").join(name));
+                    let source = (!name.contains("..")).then(|| module.files.source(&path).ok()).flatten();
+                    has_unread |= source.is_none();
+                    let Some(source) = source.filter(|_| name != "application.properties") else { continue };
+                    let keys = delivery_keys_in(&String::from_utf8_lossy(source.bytes()));
+                    let annotation = Location { source: file.source.clone(), span: value.span };
+                    let is_loaded = index.creates(class, &class.modifiers, &annotation) == Some(true)
+                        && !index.activation.is_switchable(&annotation);
+                    all.push((Self { path, source, annotation, keys, settings: Vec::new() }, is_loaded));
+                }
+            }
+        }
+        let mut with_keys = all.iter_mut().filter(|(file, _)| !file.keys.is_empty());
+        if let (Some((only, true)), None, false) = (with_keys.next(), with_keys.next(), has_unread)
+            && only.path.extension().is_some_and(|extension| extension == "properties")
+            && let Ok(file) = module.files.load(&only.path, false)
+        {
+            for role in [ClientKind::Producer, ClientKind::Consumer] {
+                let settings = kafka_properties_in(&file, role).into_iter();
+                only.settings.extend(settings.map(|one| (role, LayerSetting { provenance: None, ..one })));
+            }
+        }
+        all.into_iter().map(|(file, _)| file).collect()
+    }
+
+    /// Returns the settings that the file adds to Spring Boot's `client`, and the keys that remain uncertain.
+    pub(super) fn additions(
+        &self,
+        client: &LayeredClient,
+        role: ClientKind,
+    ) -> (Vec<LayerSetting>, Vec<String>) {
+        let (mut added, mut uncertain) = (Vec::new(), Vec::new());
+        for key in &self.keys {
+            let own = self.settings.iter().rfind(|(reader, setting)| *reader == role && setting.key == *key);
+            let own = own.and_then(|(_, setting)| Some((setting, setting.location()?)));
+            let rival = client
+                .settings()
+                .filter(|one| one.key == *key)
+                .filter_map(LayerSetting::location)
+                .next_back();
+            match (own, rival) {
+                (Some((_, at)), Some(rival)) if at.raw_key == rival.raw_key => {}
+                (Some((setting, at)), None)
+                    if matches!(setting.value, LayerValue::Known(_)) && !at.entry().value.contains("${") =>
+                {
+                    added.push(setting.clone());
+                }
+                _ => uncertain.push(key.clone()),
+            }
+        }
+        (added, uncertain)
+    }
+}
+
+/// Returns the delivery keys that the Spring properties in a file's text may set.
+fn delivery_keys_in(text: &str) -> Vec<String> {
+    let is_yaml = text.contains("spring:");
+    let lines = text.lines().filter(|line| is_yaml || line.trim_start().starts_with("spring."));
+    let names = lines
+        .collect::<String>()
+        .to_lowercase()
+        .replace(['.', '-', '_'], "")
+        .replace("transactionidprefix", "transactionalid");
+    DELIVERY_KEYS.into_iter().filter(|key| names.contains(&key.replace('.', ""))).map(str::to_owned).collect()
+}

@@ -1,0 +1,47 @@
+//! The service that a client belongs to, and its name within that service.
+
+use crate::kafka::Role;
+
+/// What identifies a client configuration across edits, revisions and machines.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ClientIdentity {
+    /// The name of the service, which is unique in a run.
+    pub(crate) service: String,
+    /// The service's directory or file, relative to the project. Empty if `ackward.toml` names the service.
+    pub(crate) location: String,
+    /// Whether the service has a name other than its path.
+    pub(crate) is_service_named: bool,
+    /// The client's bean, binding, channel, function or variable.
+    pub(crate) name: Option<String>,
+    /// For each role, the client's position among those of the same name, starting at 1.
+    pub(crate) numbers: Vec<(Role, usize)>,
+    /// The profiles or the container in which the client has these settings.
+    pub(crate) environments: Vec<String>,
+}
+
+impl ClientIdentity {
+    /// Returns the client's name, followed by `inner`: its name within Streams, Connect or MirrorMaker 2.
+    pub(crate) fn full_name(&self, inner: Option<String>) -> Option<String> {
+        self.name.iter().cloned().chain(inner).reduce(|outer, inner| format!("{outer}, {inner}"))
+    }
+
+    /// Returns an id such as `orders/producer/binding audit-out-0`.
+    pub(crate) fn id(&self, role: Option<Role>, inner: Option<String>) -> String {
+        let name = self.full_name(inner).map(|name| format!("/{name}")).unwrap_or_default();
+        let id = format!("{}/{}{name}", self.service, role.map_or("unread", Role::name));
+        match self.numbers.iter().find(|(own, _)| Some(*own) == role).or(self.numbers.first()) {
+            Some((_, number @ 2..)) => format!("{id}#{number}"),
+            _ => id,
+        }
+    }
+
+    /// Puts the service before a client's label, as in `service orders, profile prod`. A service that is only
+    /// a path is left out, because the output shows the client's file.
+    pub(crate) fn qualify(&self, label: Option<String>) -> Option<String> {
+        let service = format!("service {}", self.service);
+        let first = label.as_deref().and_then(|label| label.split(", ").next());
+        let is_repeated = first.is_some() && first == service.split(" (").next();
+        let service = Some(service).filter(|_| self.is_service_named && !is_repeated);
+        service.into_iter().chain(label).reduce(|service, label| format!("{service}, {label}"))
+    }
+}

@@ -1,0 +1,197 @@
+//! Pairs the clients of two revisions, releases or sets of files.
+//!
+//! Services are paired first. In each of their environments, clients are then paired by name, and the
+//! remaining ones by role.
+
+use std::collections::{HashMap, HashSet, VecDeque};
+
+use super::client_ref::ClientRef;
+use crate::base::sort::{group_by_key, sorted_unique};
+
+/// The facts by which a client is matched with its counterpart.
+#[derive(Clone, Default)]
+pub(crate) struct PairingKey<'a> {
+    pub(crate) service: &'a str,
+    /// The service's directory or file.
+    pub(crate) location: &'a str,
+    pub(crate) path: &'a str,
+    /// The client's role, or its name within a framework. Only clients of one kind are paired.
+    pub(crate) kind: String,
+    pub(crate) name: Option<String>,
+    /// The profiles under which the client has these settings. Empty if it does not depend on profiles.
+    pub(crate) profiles: Vec<&'a str>,
+    /// Whether the client has these settings under a profile that its application does not mention.
+    pub(crate) is_base: bool,
+    /// The container in which the client has these settings.
+    pub(crate) container: Option<&'a str>,
+    /// A summary of the client's behaviour. Of clients that no name tells apart, equal ones are paired first.
+    pub(crate) behavior: String,
+}
+
+impl<'a> From<&ClientRef<'a>> for PairingKey<'a> {
+    fn from(client: &ClientRef<'a>) -> Self {
+        let (document, identity) = (client.document, client.document.identity());
+        let active = document.client().into_iter().flat_map(|client| &client.profiles.active);
+        // A side may lack some profiles, so the base stands in for any of them.
+        let active = active.filter(|_| document.profile(None).is_some());
+        let is_deployed = document.client().is_some_and(|client| client.deployed_module.is_some());
+        Self {
+            service: &identity.service,
+            location: &identity.location,
+            path: document.source().name(),
+            kind: client.name(),
+            // An id contains the file's name, which differs if two files are compared.
+            name: if is_deployed {
+                identity.name.clone()
+            } else {
+                document.client().and_then(|own| own.name.clone())
+            },
+            profiles: sorted_unique(active.map(String::as_str).chain(document.profile(None))),
+            is_base: document.profile(None).is_none(),
+            container: identity.environments.first().filter(|_| is_deployed).map(String::as_str),
+            behavior: String::new(),
+        }
+    }
+}
+
+/// What two paired clients have in common.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum PairedBy {
+    Name,
+    Role,
+    /// Only the role, and one of the two already has another counterpart.
+    Surplus,
+}
+
+/// Returns the indices of the left and right clients that correspond, in the order of the left side.
+pub(crate) fn pair_clients(sides: [&[PairingKey<'_>]; 2]) -> Vec<([usize; 2], PairedBy)> {
+    let services = sides.map(|side| -> Vec<Vec<Row<'_>>> {
+        let rows = side.iter().enumerate().map(|(index, key)| (key.service, Row { index, key }));
+        group_by_key(rows).into_iter().map(|(_, rows)| rows).collect()
+    });
+    let mut unpaired = services.each_ref().map(|side| side.iter().map(Vec::as_slice).collect());
+    let criteria: [for<'k> fn(&'k PairingKey<'k>) -> [&'k str; 2]; 5] = [
+        |key| [key.service, key.location],
+        |key| [key.service, ""],
+        |key| [key.path, ""],
+        // The services that `ackward.toml` names have no location.
+        |key| [if key.location.is_empty() { key.service } else { without_extension(key.location) }, ""],
+        |key| [if key.service == key.location { file_name(key.location) } else { key.service }, ""],
+    ];
+    let mut pairs = Vec::new();
+    for criterion in criteria {
+        for service in take_matches(&mut unpaired, |rows: &[Row<'_>]| criterion(rows[0].key)) {
+            pairs.extend(pair_in_service(service));
+        }
+    }
+    pairs.sort();
+    pairs.dedup_by_key(|(indices, _)| *indices);
+    pairs
+}
+
+fn file_name(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or(path)
+}
+
+fn without_extension(path: &str) -> &str {
+    file_name(path).rsplit_once('.').map_or(path, |(_, extension)| &path[..path.len() - extension.len() - 1])
+}
+
+#[derive(Clone, Copy)]
+struct Row<'a> {
+    index: usize,
+    key: &'a PairingKey<'a>,
+}
+
+fn pair_in_service(sides: [&[Row<'_>]; 2]) -> Vec<([usize; 2], PairedBy)> {
+    let keys = || sides.into_iter().flatten().map(|row| row.key);
+    let profiles = sorted_unique(keys().filter(|key| key.container.is_none()).flat_map(|key| &key.profiles));
+    let mut environments: Vec<_> = profiles
+        .into_iter()
+        .map(|profile| sides.map(|side| under_profile(side, profile)))
+        .chain([sides.map(|side| under_profile(side, ""))])
+        .collect();
+    let mut containers = sides.map(|side| sorted_unique(side.iter().filter_map(|row| row.key.container)));
+    let same = take_matches(&mut containers, |name| name);
+    let renamed = take_matches(&mut containers, |_| ());
+    // A new container is compared with the module. A removed one no longer runs any client.
+    let added = containers[1].iter().map(|name| [*name; 2]);
+    for names in same.into_iter().chain(renamed).chain(added) {
+        let deployed = keys().filter(|key| key.container.is_some_and(|name| names.contains(&name)));
+        let profile = deployed.flat_map(|key| &key.profiles).next().copied().unwrap_or_default();
+        environments.push([0, 1].map(|side| in_container(sides[side], names[side], profile)));
+    }
+    environments.retain(|[left, right]| !left.is_empty() && !right.is_empty());
+    if environments.is_empty() {
+        environments.push(sides.map(<[Row<'_>]>::to_vec));
+    }
+    environments.into_iter().flat_map(pair_in_environment).collect()
+}
+
+/// Returns the clients that run under a profile, outside any container.
+fn under_profile<'a>(rows: &[Row<'a>], profile: &str) -> Vec<Row<'a>> {
+    let rows = rows.iter().copied().filter(|row| row.key.container.is_none());
+    let specific: Vec<_> = rows.clone().filter(|row| row.key.profiles.contains(&profile)).collect();
+    let is_unmentioned = specific.is_empty();
+    overlay(specific, rows.filter(|row| row.key.profiles.is_empty() || is_unmentioned && row.key.is_base))
+}
+
+/// Returns the clients that run in a container: those that its variables change, and the module's others.
+fn in_container<'a>(rows: &[Row<'a>], container: &str, profile: &str) -> Vec<Row<'a>> {
+    let deployed = rows.iter().copied().filter(|row| row.key.container == Some(container));
+    overlay(deployed.collect(), under_profile(rows, profile))
+}
+
+/// Adds the `general` rows of the clients that have no `specific` one.
+fn overlay<'a>(mut specific: Vec<Row<'a>>, general: impl IntoIterator<Item = Row<'a>>) -> Vec<Row<'a>> {
+    let name = |row: &Row<'a>| (&row.key.kind, &row.key.name);
+    let replaced: HashSet<_> = specific.iter().map(name).collect();
+    specific.extend(general.into_iter().filter(|row| !replaced.contains(&name(row))));
+    specific
+}
+
+fn pair_in_environment(mut unpaired: [Vec<Row<'_>>; 2]) -> Vec<([usize; 2], PairedBy)> {
+    let mut pairs = Vec::new();
+    let places: [fn(&str) -> &str; 3] = [|path| path, file_name, |_| ""];
+    for by in [PairedBy::Name, PairedBy::Role] {
+        for (place, same_behavior) in places.into_iter().flat_map(|place| [(place, true), (place, false)]) {
+            let found = take_matches(&mut unpaired, |Row { key, .. }| {
+                let name = (by == PairedBy::Name).then_some(&key.name);
+                (&key.kind, name, place(key.path), same_behavior.then_some(&key.behavior))
+            });
+            pairs.extend(found.into_iter().map(|rows| (rows, by)));
+        }
+    }
+    let by_role: HashMap<_, _> = pairs
+        .iter()
+        .filter(|(_, by)| *by == PairedBy::Role)
+        .map(|(rows, _)| (&rows[0].key.kind, *rows))
+        .collect();
+    for (side, rows) in unpaired.into_iter().enumerate() {
+        for row in rows {
+            let Some(mut pair) = by_role.get(&row.key.kind).copied() else { continue };
+            pair[side] = row;
+            pairs.push((pair, PairedBy::Surplus));
+        }
+    }
+    pairs.into_iter().map(|(rows, by)| (rows.map(|row| row.index), by)).collect()
+}
+
+/// Removes and returns the pairs of items with equal keys. Several items with one key are paired in order.
+fn take_matches<T: Copy, K: Eq + std::hash::Hash>(
+    [left, right]: &mut [Vec<T>; 2],
+    key: impl Fn(T) -> K,
+) -> Vec<[T; 2]> {
+    let mut waiting: HashMap<K, VecDeque<usize>> = HashMap::new();
+    for (index, item) in right.iter().enumerate() {
+        waiting.entry(key(*item)).or_default().push_back(index);
+    }
+    let (mut remaining, mut pairs): (Vec<_>, _) = (right.drain(..).map(Some).collect(), Vec::new());
+    left.retain(|item| {
+        let other = waiting.get_mut(&key(*item)).and_then(|indices| remaining[indices.pop_front()?].take());
+        pairs.extend(other.map(|other| [*item, other]));
+        other.is_none()
+    });
+    right.extend(remaining.into_iter().flatten());
+    pairs
+}

@@ -1,0 +1,14 @@
+<project>
+<modelVersion>4.0.0</modelVersion>
+<groupId>shop</groupId><artifactId>NAME</artifactId><version>1</version>
+<properties><maven.compiler.source>17</maven.compiler.source><maven.compiler.target>17</maven.compiler.target></properties>
+<dependencyManagement><dependencies>
+<dependency><groupId>io.quarkus</groupId><artifactId>quarkus-bom</artifactId><version>VERSION</version><type>pom</type><scope>import</scope></dependency>
+</dependencies></dependencyManagement>
+<dependencies>
+<dependency><groupId>io.quarkus</groupId><artifactId>quarkus-messaging-kafka</artifactId></dependency>
+</dependencies>
+<build><plugins>
+<plugin><groupId>io.quarkus</groupId><artifactId>quarkus-maven-plugin</artifactId><version>VERSION</version><executions><execution><phase>process-classes</phase><goals><goal>build</goal></goals></execution></executions></plugin>
+</plugins></build>
+</project>
