@@ -213,7 +213,7 @@ fn create_symlink(target: &Path, path: &Path) -> io::Result<()> {
 }
 
 #[cfg(not(unix))]
-fn link(_: &Path, _: &Path) -> io::Result<()> {
+fn create_symlink(_: &Path, _: &Path) -> io::Result<()> {
     Ok(())
 }
 
