@@ -21,5 +21,6 @@ pub mod quarkus;
 pub mod reader;
 pub(crate) mod script;
 pub mod spring;
+pub(crate) mod vendored;
 pub(crate) mod wrappers;
 pub mod yaml;

@@ -108,6 +108,11 @@ const GO: &[Wrapper] = &[
         calls: &[("goka.NewEmitter(", PRODUCER), ("goka.NewView(", CONSUMER), ("goka.NewProcessor(", EITHER)],
     },
     Wrapper {
+        name: "sarama-cluster",
+        imports: &["/sarama-cluster"],
+        calls: &[("cluster.NewConsumer(", CONSUMER), ("cluster.NewConsumerFromClient(", CONSUMER)],
+    },
+    Wrapper {
         name: "Watermill",
         imports: &["/watermill-kafka"],
         calls: &[(".NewPublisher(", PRODUCER), (".NewSubscriber(", CONSUMER)],
@@ -125,6 +130,11 @@ const JVM: &[Wrapper] = &[
             ("KafkaIO.readBytes(", CONSUMER),
             ("KafkaIO.readSourceDescriptors(", CONSUMER),
         ],
+    },
+    Wrapper {
+        name: "Flink for Kafka 0.8",
+        imports: &["org.apache.flink.streaming.connectors.kafka"],
+        calls: &[("FlinkKafkaProducer08(", PRODUCER), ("FlinkKafkaConsumer08(", CONSUMER)],
     },
     Wrapper {
         name: "zio-kafka",
@@ -173,15 +183,38 @@ pub(crate) fn is_imported_by(file_name: &str, text: &[u8]) -> bool {
 pub(crate) fn unread_clients(source: &Source, files: &Files) -> Vec<(Source, Gap)> {
     let is_listed = || files.project().inputs(&files.path(source)).contains(InputKind::WrapperLibraries);
     let mut gaps = Vec::new();
-    for Wrapper { name, calls, .. } in imported(source.file_name(), source.bytes()).filter(|_| is_listed()) {
+    for Wrapper { name, calls, imports } in
+        imported(source.file_name(), source.bytes()).filter(|_| is_listed())
+    {
         let gap = Gap::new("source-code", "source code", format!("{name} client settings in source code"));
+        let alias = imports.iter().find_map(|import| go_import_alias(source, import));
         for &(call, role) in *calls {
+            let call = &match (alias, call.split_once('.')) {
+                (Some(alias), Some((package, function))) if !package.is_empty() => {
+                    format!("{alias}.{function}")
+                }
+                _ => call.into(),
+            };
             gaps.extend(
                 find_calls(source, call).map(|span| (source.clone(), Gap { role, ..gap.clone() }.at(span))),
             );
         }
     }
     gaps
+}
+
+/// Returns the name that a Go file gives to the package whose path contains `import`, but not to one below it.
+fn go_import_alias<'a>(source: &'a Source, import: &str) -> Option<&'a str> {
+    memmem::find_iter(source.bytes(), import).find_map(|at| {
+        let line = source.whole_line(at);
+        let (before, after) =
+            str::from_utf8(&source.bytes()[line.start..line.end]).ok()?.split_once(import)?;
+        let alias = before.rsplit_once('"')?.0.trim_end().rsplit([' ', '\t', '(', ';']).next()?;
+        let is_alias = source.file_name().rsplit('.').next() == Some("go")
+            && alias.starts_with(|first: char| first.is_ascii_alphabetic())
+            && alias != "import";
+        (is_alias && !after.starts_with('/') && !is_on_comment_line(source, at)).then_some(alias)
+    })
 }
 
 /// Finds the occurrences of a call such as `KafkaIO.write(`, which may contain spaces and type arguments.

@@ -28,6 +28,8 @@ pub(crate) struct ListedClient {
     pub(crate) environments: Vec<String>,
     /// Whether this is a module's client as it runs in a container.
     pub(crate) is_deployment: bool,
+    /// Whether other rows describe the real client, so that this one is neither shown nor counted.
+    pub(crate) is_redundant: bool,
     /// The path of the file that the client is listed under.
     pub(crate) path: String,
     /// The index of the client's part in its file.
@@ -93,6 +95,7 @@ impl ListedClient {
             environments: document.identity().environments.clone(),
             is_deployment: document.client().is_some_and(|client| client.deployed_module.is_some()),
             path: document.source().name().into(),
+            is_redundant: false,
             part: 0,
             application: document.client().and_then(|client| client.application.clone()),
             release_reason: Arc::default(),

@@ -10,10 +10,11 @@ pub(crate) fn merge_branches(clients: Vec<ListedClient>) -> Vec<ListedClient> {
     })
 }
 
-/// Merges the calls that do not have different known settings. Revisions are compared before this step, because
-/// each caller can lose a guarantee.
+/// Drops redundant rows, and merges the calls that do not have different known settings. Revisions are compared
+/// before this step, because each caller can lose a guarantee.
 #[cfg(feature = "system")]
-pub(crate) fn merge_callers(calls: Vec<ListedClient>) -> Vec<ListedClient> {
+pub(crate) fn rows_to_show(mut calls: Vec<ListedClient>) -> Vec<ListedClient> {
+    calls.retain(|row| !row.is_redundant);
     merge(calls, "for one caller", |a, b| {
         a.call.iter().zip(&b.call).all(|(a, b)| !a.contradicts(b))
             && a.guarantees.iter().zip(&b.guarantees).all(|(a, b)| is_compatible(a, b))

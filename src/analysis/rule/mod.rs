@@ -57,7 +57,7 @@ pub(crate) use clients::{ListedGuarantee, editable_parts};
 pub use comment_check::{CommentCheck, suggest_rule};
 pub(crate) use constructions::merge_branches;
 #[cfg(feature = "system")]
-pub(crate) use constructions::merge_callers;
+pub(crate) use constructions::rows_to_show;
 pub use definition::{Rule, RuleSet, rule, rules};
 pub(crate) use edition::Edition;
 pub use facts::{BrokerFacts, Fact};

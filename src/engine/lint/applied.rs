@@ -6,7 +6,7 @@ use super::patches::Patches;
 use crate::{
     analysis::finding::Severity,
     base::text::and_more,
-    base::version::{Family, VersionSet},
+    base::version::{Family, Version, VersionSet},
     input::client::{ClientLibrary, LayeredClient, ReleaseSource},
     input::document::{ClientKind, Document},
     kafka::Role,
@@ -117,6 +117,19 @@ impl FileSettings {
         let others = document.non_java_clients().filter_map(ReleaseSelection::for_non_java_client);
         let all = has_java.then(|| self.java_releases_in(document)).into_iter().chain(others);
         all.reduce(|union, next| union.union(&next)).unwrap_or_else(|| self.java_releases_in(document))
+    }
+
+    /// Replaces the newest release, if it is only assumed, with the one that a document's classes depend on.
+    pub(super) fn assume_implied_release(self: &mut Arc<Self>, document: &Document) {
+        let implied = document.parts().iter().filter_map(|part| part.client()?.implied_release);
+        if matches!(self.client_from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear)
+            && self.clients.contains(Version::NEWEST)
+            && let Some(release) = implied.max()
+        {
+            let settings = Arc::make_mut(self);
+            (settings.clients, settings.client_from) = (VersionSet::one(release), ReleaseOrigin::Unclear);
+            settings.client_because = "a guess from the name of Flink's connector class".into();
+        }
     }
 
     /// Whether the release of this part of a file is a guess. Always false for a broker, which has no client

@@ -71,6 +71,12 @@ fn add_units(mut units: Vec<AssemblyUnit>, files: &Files, assemblies: &mut BTree
     let new = sorted_unique(units.into_iter().filter(|unit| !assemblies.contains_key(unit)));
     assemblies.extend(parallel::map_heavy(new, |(index, root)| {
         let assembly = ASSEMBLERS[index].assemble(&root, files);
+        #[cfg(feature = "tree-sitter")]
+        let mut assembly = assembly;
+        #[cfg(feature = "tree-sitter")]
+        for client in &mut assembly.clients {
+            crate::input::code::mark_overridden_placeholders(client, files);
+        }
         ((index, root), assembly)
     }));
 }

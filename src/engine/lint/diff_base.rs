@@ -103,6 +103,10 @@ impl ExportedCommit {
             })
             .collect();
         Self::export(git, commit, working_dir, |path| {
+            #[cfg(feature = "tree-sitter")]
+            if crate::input::code::is_settings_file(Path::new(path)) {
+                return true;
+            }
             is_candidate(path.rsplit('/').next().unwrap_or(path)) || current_paths.contains(path)
         })
     }

@@ -7,7 +7,9 @@ use super::{
     inventory::Inventory,
     loaded::{Interest, LoadedFile},
     lookup::Lookup,
-    parallel, services,
+    parallel,
+    request::FileRequest,
+    services,
     skipped::file_gaps,
     unread::{gaps_hiding_clients, gaps_outside_tests},
 };
@@ -86,9 +88,10 @@ fn is_test(file: &LoadedFile, context: &Context) -> bool {
     context.target(&file.task, &file.rule_input(0), VersionSet::NONE).is_test
 }
 
-/// Returns a warning for each requirement glob that matches no client file. Projects that are only partly
-/// checked are skipped.
-pub(super) fn unmatched_globs(inventory: &Inventory, lookup: &Lookup) -> Vec<String> {
+/// Returns a warning for each requirement glob that matches no client file, and each service glob that matches no
+/// file. Projects that are only partly checked are skipped.
+pub(super) fn unmatched_globs(inventory: &Inventory, request: &FileRequest) -> Vec<String> {
+    let lookup = &request.lookup;
     let files = || inventory.files.iter().filter(|file| file.has_clients() || !file_gaps(file).is_empty());
     let root_projects = lookup.roots.iter().filter_map(|root| lookup.project(root).ok());
     let mut projects: Vec<_> = inventory
@@ -97,13 +100,15 @@ pub(super) fn unmatched_globs(inventory: &Inventory, lookup: &Lookup) -> Vec<Str
         .map(|file| Arc::clone(&file.task.applied.project))
         .chain(root_projects)
         .collect();
-    projects.retain(|project| project.has_requirements());
+    projects.retain(|project| project.has_requirements() || project.has_services());
     projects.sort_by(|a, b| a.layers[0].shown.cmp(&b.layers[0].shown));
     projects.dedup_by(|a, b| a.layers[0].shown == b.layers[0].shown);
     projects.retain(|project| lookup.roots.iter().any(|root| project.layers[0].folder.starts_with(root)));
     let unmatched = projects.iter().flat_map(|project| {
         let paths: Vec<_> = files().map(|file| normalize_path(file.task.input.path(&lookup.here))).collect();
-        project.layers[0].unmatched_globs(&paths, &lookup.here)
+        let inputs = request.inputs.iter().filter(|_| project.has_services());
+        let all: Vec<_> = inputs.map(|input| normalize_path(input.path(&lookup.here))).collect();
+        project.layers[0].unmatched_globs(&paths, &all, &lookup.here)
     });
     unmatched.collect()
 }
@@ -146,10 +151,11 @@ pub(super) fn list_all_clients(inventory: &Inventory, context: &Context) -> Vec<
     let mut files: Vec<&LoadedFile> = files.filter(|file| file.affected.contains(&true)).collect();
     files.sort_by_key(|file| &file.task.input.shown);
     services::identify(inventory);
-    parallel::map(files, |file| merge_branches(list_file_clients(file, context)))
-        .into_iter()
-        .flatten()
-        .collect()
+    let rows = parallel::map(files, |file| merge_branches(list_file_clients(file, context)));
+    let rows = rows.into_iter().flatten().collect();
+    #[cfg(feature = "system")]
+    let rows = super::redundant_rows::mark(rows, inventory);
+    rows
 }
 
 pub(super) fn list_file_clients(file: &LoadedFile, context: &Context) -> Vec<ListedClient> {

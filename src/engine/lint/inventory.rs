@@ -240,6 +240,7 @@ impl Inventory {
         if runs_outside_application(&document, &classification) {
             applied = request.lookup.without_application_release(&input, applied);
         }
+        applied.assume_implied_release(&document);
         if logs::has_started_client(&document) {
             // The release that a client logged is a fact, so it overrides `--client` and the project.
             Arc::make_mut(&mut applied).client_from = ReleaseOrigin::File;

@@ -17,7 +17,7 @@ use super::{
 use crate::{
     analysis::{
         report::NotChecked,
-        rule::{BrokerFacts, ListedClient, merge_callers},
+        rule::{BrokerFacts, ListedClient, rows_to_show},
     },
     base::vfs::Disk,
     input::document::Document,
@@ -41,7 +41,7 @@ pub(crate) fn list_clients_in_scope(
     notices: &mut dyn Notices,
 ) -> Result<(Vec<ListedClient>, bool), Error> {
     let (inventory, context, is_complete) = load(scope, &Brokers::default(), notices)?;
-    Ok((merge_callers(list_all_clients(&inventory, &context)), is_complete))
+    Ok((rows_to_show(list_all_clients(&inventory, &context)), is_complete))
 }
 
 /// Lists one producer per configuration in a scope, with its worker and broker settings. The returned flag is

@@ -50,12 +50,16 @@ mod patches;
 mod pipelines;
 mod project_info;
 mod reading;
+#[cfg(feature = "system")]
+mod redundant_rows;
 mod release_notices;
 mod release_spec;
 mod request;
 mod run;
 mod scope;
 mod services;
+#[cfg(all(feature = "system", feature = "tree-sitter"))]
+mod settings_files;
 mod siblings;
 #[cfg(feature = "lsp")]
 mod single_file;

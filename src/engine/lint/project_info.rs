@@ -60,6 +60,17 @@ impl ProjectInfo for Lookup {
     }
 
     #[cfg(feature = "tree-sitter")]
+    fn linked_variables(
+        &self,
+        file: &Path,
+        line: usize,
+        directory: &Path,
+        files: &Files,
+    ) -> Vec<(String, bool)> {
+        crate::input::reader::linked_variables(file, line, directory, files)
+    }
+
+    #[cfg(feature = "tree-sitter")]
     fn is_excluded_or_test(&self, file: &Path) -> bool {
         let directory = file.parent().unwrap_or(file);
         self.root(directory)

@@ -126,7 +126,7 @@ impl Pass {
             requirement_warnings: if ALWAYS_ISOLATED {
                 Vec::new()
             } else {
-                gate::unmatched_globs(&inventory, &request.lookup)
+                gate::unmatched_globs(&inventory, request)
                     .into_iter()
                     .chain(gate::misspelt_profiles(&inventory))
                     .collect()

@@ -44,14 +44,16 @@ pub(super) fn identify(inventory: &Inventory) {
     files.sort_by_key(|file| &file.task.input.shown);
     let located = parallel::map(files.clone(), |file| locate_all(file, &inventory.cache));
     let mut locations = HashMap::<String, HashSet<String>>::new();
-    for Located { identity, .. } in located.iter().flatten() {
+    for Located { identity, .. } in located.iter().flatten().filter(|client| !client.roles.is_empty()) {
         locations.entry(identity.service.clone()).or_default().insert(identity.location.clone());
     }
     let mut constructions = HashMap::<_, HashMap<_, usize>>::new();
     for (file, clients) in files.into_iter().zip(located) {
         let mut unread = Vec::new();
         for Located { part, gap, roles, mut identity } in clients {
-            if locations[&identity.service].len() > 1 && !identity.location.is_empty() {
+            if locations.get(&identity.service).is_some_and(|all| all.len() > 1)
+                && !identity.location.is_empty()
+            {
                 identity.service = format!("{} ({})", identity.service, identity.location);
             }
             // A framework's client has another place in each profile and container.
@@ -189,11 +191,15 @@ fn owning_module(path: &Path, root: Option<&Path>, files: &Files) -> Option<Path
     struct IsModule(bool);
     let (name, directory) = (path.file_name()?.to_str()?, path.parent()?);
     let is_resource = || directory.ancestors().any(|above| above.ends_with(MAIN_RESOURCES));
+    // Application files elsewhere below a module, such as `examples/a`, are applications of their own.
+    let is_loaded_by =
+        |module: &Path| directory == module.join("config") || directory.starts_with(module.join("src"));
     (is_source_code(name) || is_application_file(name) || is_resource()).then(|| {
         let mut candidates =
             files.ancestors(directory).take_while(|above| root.is_none_or(|root| above.starts_with(root)));
         candidates
             .find(|above| files.cached(above, || IsModule(is_module_root(above, files))).0)
+            .filter(|module| is_source_code(name) || is_loaded_by(module))
             .unwrap_or(directory)
             .into()
     })

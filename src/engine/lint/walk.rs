@@ -11,9 +11,9 @@ use ignore::gitignore::Gitignore;
 
 use super::{error::describe_io_error, ignore_rules::IgnoreRules, parallel};
 use crate::{
-    base::source::file_name,
     base::text::pluralize,
     base::vfs::{DirEntry, FileKind, FileSystem, Listings},
+    input::assembly::is_build_output,
     input::reader::{can_configure_client, find_client_marker, is_candidate},
     input::wrappers,
 };
@@ -206,18 +206,6 @@ impl WalkEntry {
         | Self::Unreadable(path, _)) = self;
         path
     }
-}
-
-/// Whether Maven or Gradle copies resources into a directory. Such copies are separated from their module's
-/// code.
-fn is_build_output(directory: &Path, file_system: &dyn FileSystem) -> bool {
-    let (output, build_files): (_, &[&str]) = match file_name(directory) {
-        "classes" | "test-classes" => ("target", &["pom.xml"]),
-        "resources" => ("build", &["build.gradle", "build.gradle.kts"]),
-        _ => return false,
-    };
-    let module = directory.parent().filter(|parent| parent.ends_with(output)).and_then(Path::parent);
-    module.is_some_and(|module| build_files.iter().any(|name| file_system.is_file(&module.join(name))))
 }
 
 fn may_configure_client(file: &DirEntry) -> bool {

@@ -427,8 +427,12 @@ fn drop_inherited_pins(clients: &mut [ClientUpgrade<'_>]) {
     let (bases, variants): (Vec<usize>, Vec<usize>) = (0..clients.len())
         .filter(|index| application(&clients[*index]).is_some())
         .partition(|index| clients[*index].given.document.profile(None).is_none());
-    let keys = [&bases, &variants]
-        .map(|side| side.iter().map(|index| PairingKey::from(&clients[*index].given)).collect::<Vec<_>>());
+    let key = |index: &usize| {
+        let client = &clients[*index].given;
+        let service = client.document.client().and_then(|own| own.application.as_deref()).unwrap_or_default();
+        PairingKey { service, ..PairingKey::from(client) }
+    };
+    let keys = [&bases, &variants].map(|side| side.iter().map(key).collect::<Vec<_>>());
     for ([base, variant], by) in pair_clients([&keys[0], &keys[1]]) {
         let (base, variant) = (bases[base], variants[variant]);
         if by == PairedBy::Name && application(&clients[base]) == application(&clients[variant]) {

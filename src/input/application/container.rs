@@ -7,7 +7,7 @@ use crate::input::{
     client::{LayerSetting, LayeredClient},
     config_source::{
         AppFramework, Environment, LaunchContext, LoadedFiles, ResourceLayout, Versions, build_clients,
-        variable_name,
+        known_text, variable_name,
     },
     document::Gap,
     quarkus::Quarkus,
@@ -58,6 +58,16 @@ pub(crate) fn environment_clients(container: &LayeredClient) -> Vec<LayeredClien
         Some(clients)
     };
     configured_frameworks(container).filter_map(framework_clients).flatten().collect()
+}
+
+/// Returns a gap if a container uses Kafka and its Spring properties are only known at run time.
+pub(super) fn unknown_properties_gap(container: &LayeredClient) -> Option<Gap> {
+    let is_unknown =
+        |variable| has_prefix(variable, &["SPRING_APPLICATION_JSON"]) && known_text(variable).is_none();
+    let uses_kafka = container.file.contains_any(&["KAFKA"]);
+    (uses_kafka && container.settings().any(is_unknown)).then(|| {
+        Gap::new("environment", "environment variables", "SPRING_APPLICATION_JSON is set at run time")
+    })
 }
 
 /// Gives the first client of a container the imports that were not followed and the limit that was exceeded.

@@ -2,7 +2,11 @@
 
 use std::{collections::HashSet, path::Path, sync::Arc};
 
-use super::{container::environment_clients, detect, module::Application};
+use super::{
+    container::{environment_clients, unknown_properties_gap},
+    detect,
+    module::Application,
+};
 use crate::base::sort::group_by_key;
 use crate::input::{
     client::{ClientLayer, LayerSetting, LayeredClient, PrefixedInsertion, attach},
@@ -25,7 +29,9 @@ pub(crate) fn bind_applications(deployment: &Deployment) -> (Document, Vec<Layer
         } else if !is_application {
             clients.push(client.clone());
         } else if !deployment.modules.contains_key(&index) {
-            clients.extend(environment_clients(&as_application(client, index)));
+            let created = environment_clients(&as_application(client, index));
+            gaps.extend(unknown_properties_gap(client).filter(|_| created.is_empty()));
+            clients.extend(created);
         }
     }
     for (offset, files) in group_by_key(embedded) {

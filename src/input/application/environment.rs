@@ -109,6 +109,16 @@ impl ModuleEnvironment {
         client.environment.clone_from(&self.container.environment);
         client.deployed_module.clone_from(&self.container.deployed_module);
         client.depends_on.extend(self.container.depends_on.iter().chain([&self.container.file]).cloned());
+        // A line that takes its value from another file may be right in other environments.
+        for setting in client.layers.iter_mut().flat_map(|layer| &mut layer.settings) {
+            if let LayerOrigin::File(location) = &mut setting.origin
+                && let Some(via) = &location.via
+                && location.source().name() != self.container.file.name()
+                && location.source().name() != via.source.name()
+            {
+                location.editable = Editable::NONE;
+            }
+        }
         if let Some(declared) = &self.declared {
             declared.mark_settings(client);
         }

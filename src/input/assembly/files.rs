@@ -68,6 +68,19 @@ pub(crate) trait ProjectInfo: Send + Sync {
         None
     }
 
+    /// Returns the variables that a line gives to containers that run a module: each name, and whether `directory`
+    /// belongs to that module.
+    #[cfg(feature = "tree-sitter")]
+    fn linked_variables(
+        &self,
+        _file: &Path,
+        _line: usize,
+        _directory: &Path,
+        _files: &Files,
+    ) -> Vec<(String, bool)> {
+        Vec::new()
+    }
+
     /// Whether a file is excluded or belongs to tests.
     #[cfg(feature = "tree-sitter")]
     fn is_excluded_or_test(&self, _file: &Path) -> bool {

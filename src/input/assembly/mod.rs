@@ -1,6 +1,7 @@
 //! The extension point for readers whose clients span several files.
 
 mod assembler;
+mod build_output;
 mod cache;
 mod declared;
 mod files;
@@ -9,6 +10,7 @@ mod merge;
 mod module_root;
 
 pub(crate) use assembler::{Assembler, Assembly, WorkerLink};
+pub(crate) use build_output::is_build_output;
 pub(crate) use declared::DeclaredService;
 pub(crate) use files::{Files, FrameworkVersion, NoProject, ProjectInfo};
 pub(crate) use inputs::{InputKind, InputKinds};

@@ -40,6 +40,8 @@ pub(crate) struct LayeredClient {
     pub(crate) library: ClientLibrary,
     /// How `metadata.release` was chosen, unless the library is the Java client.
     pub(crate) release_source: ReleaseSource,
+    /// The kafka-clients release that the client's class depends on. It applies if no other is known.
+    pub(crate) implied_release: Option<Version>,
     /// The name that distinguishes the client from others in its profile, such as `channel orders` or
     /// `service connect`.
     pub(crate) name: Option<String>,
@@ -120,6 +122,7 @@ impl LayeredClient {
             role: None,
             library: ClientLibrary::Java,
             release_source: ReleaseSource::Newest,
+            implied_release: None,
             name: None,
             variable: None,
             call: None,

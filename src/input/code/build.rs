@@ -15,7 +15,8 @@ use foldhash::{HashMap, fast::FixedState};
 use super::{languages::front_end, source_file::SourceFile};
 use crate::{
     base::{source::normalize_path, vfs::FileKind},
-    input::{assembly::Files, wrappers},
+    input::assembly::{Files, is_build_output},
+    input::wrappers,
 };
 
 const MAX_DIRECTORY_DEPTH: usize = 24;
@@ -26,7 +27,7 @@ const MAX_DIRECTORIES: usize = 100_000;
 /// directory.
 const MAX_DIRECTORIES_WITHOUT_BUILD: usize = 100;
 /// Directories that contain third-party code or build output.
-const SKIPPED_DIRECTORIES: &[&str] =
+pub(super) const SKIPPED_DIRECTORIES: &[&str] =
     &["__pycache__", "build", "node_modules", "site-packages", "target", "vendor"];
 const BUILD_FILES: &[&str] = &[
     "Pipfile",
@@ -49,8 +50,6 @@ const BUILD_FILES: &[&str] = &[
 pub(super) struct BuildIndex {
     modules: Vec<Arc<ModuleListing>>,
     pub is_complete: bool,
-    /// The directories that were searched. Those inside a source tree are not listed.
-    pub directories: Vec<PathBuf>,
     packages: HashMap<u64, Vec<IndexedFileId>>,
     importers: HashMap<u64, Vec<IndexedFileId>>,
 }
@@ -201,10 +200,8 @@ impl BuildIndex {
     fn read(root: &Path, files: &Files) -> Self {
         let is_project = files.file_system().is_repository(root) || has_build_file(root, files);
         let (mut modules, mut pending) = (Vec::new(), VecDeque::from([root.to_owned()]));
-        let mut directories = Vec::new();
         for _ in 0..if is_project { MAX_DIRECTORIES } else { MAX_DIRECTORIES_WITHOUT_BUILD } {
             let Some(directory) = pending.pop_front() else { break };
-            directories.push(directory.clone());
             if is_source_tree(&directory, files) {
                 modules.push(ModuleListing::for_root(&directory, files));
                 continue;
@@ -217,6 +214,7 @@ impl BuildIndex {
                 entry.kind == FileKind::Directory
                     && !entry.name().starts_with('.')
                     && !SKIPPED_DIRECTORIES.contains(&entry.name())
+                    && !is_build_output(&entry.path, &**files.file_system())
             });
             pending.extend(subdirectories.map(|entry| entry.path.clone()));
         }
@@ -231,7 +229,7 @@ impl BuildIndex {
                 }
             }
         }
-        Self { modules, is_complete: pending.is_empty(), directories, packages, importers }
+        Self { modules, is_complete: pending.is_empty(), packages, importers }
     }
 
     /// Returns the files of a JVM package.

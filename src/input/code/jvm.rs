@@ -4,7 +4,7 @@ use super::{
     ir::LanguageSpec,
     target::{ClientTarget, Configuration, Effect, ImpliedSettings, Lifecycle},
 };
-use crate::{input::flink::connector::is_connector_key, kafka::Role};
+use crate::{base::version::Version, input::flink::connector::is_connector_key, kafka::Role};
 
 pub(crate) const KAFKA: &str = "kafka-clients";
 pub(crate) const SPRING: &str = "spring-kafka";
@@ -119,7 +119,32 @@ const fn consumer_target(library: &'static str, paths: &'static [&'static str]) 
     ClientTarget { supplied: DESERIALIZERS, ..ClientTarget::new(library, Role::Consumer, paths) }
 }
 
+/// Describes a `FlinkKafkaProducer` class.
+const fn flink_producer(paths: &'static [&'static str]) -> ClientTarget {
+    producer_target(FLINK, paths)
+        .for_flink()
+        .with_configuration(Configuration::RetainedMap)
+        .with_methods(Lifecycle::Factory, &[])
+}
+
+/// Describes a `FlinkKafkaConsumer` class.
+const fn flink_consumer(paths: &'static [&'static str]) -> ClientTarget {
+    const FORCED: &[ImpliedSettings] = &[
+        (AUTO_COMMIT, None, "Flink disables it if checkpoints are enabled"),
+        (DESERIALIZERS, None, "set by Flink"),
+    ];
+    consumer_target(FLINK, paths)
+        .for_flink()
+        .with_configuration(Configuration::RetainedMap)
+        .with_methods(Lifecycle::Factory, &[])
+        .with_implied_settings(&[], FORCED)
+}
+
 impl ClientTarget {
+    const fn for_release(self, release: &str) -> Self {
+        Self { implied_release: Some(Version::named(release)), ..self }
+    }
+
     const fn with_methods(self, lifecycle: Lifecycle, methods: &'static [(&'static str, Effect)]) -> Self {
         Self { lifecycle, methods, ..self }
     }
@@ -283,35 +308,20 @@ const TARGETS: &[ClientTarget] = &[
         .for_flink()
         .with_methods(Lifecycle::Builder, FLINK_METHODS)
         .with_implied_settings(&[], &[(&["auto.offset.reset"], None, "set from the starting offsets")]),
-    producer_target(
-        FLINK,
-        &[
-            "org.apache.flink.streaming.connectors.kafka.FlinkKafkaProducer",
-            "org.apache.flink.streaming.connectors.kafka.FlinkKafkaProducer010",
-            "org.apache.flink.streaming.connectors.kafka.FlinkKafkaProducer011",
-        ],
-    )
-    .for_flink()
-    .with_configuration(Configuration::RetainedMap)
-    .with_methods(Lifecycle::Factory, &[]),
-    consumer_target(
-        FLINK,
-        &[
-            "org.apache.flink.streaming.connectors.kafka.FlinkKafkaConsumer",
-            "org.apache.flink.streaming.connectors.kafka.FlinkKafkaConsumer010",
-            "org.apache.flink.streaming.connectors.kafka.FlinkKafkaConsumer011",
-        ],
-    )
-    .for_flink()
-    .with_configuration(Configuration::RetainedMap)
-    .with_methods(Lifecycle::Factory, &[])
-    .with_implied_settings(
-        &[],
-        &[
-            (AUTO_COMMIT, None, "Flink disables it if checkpoints are enabled"),
-            (DESERIALIZERS, None, "set by Flink"),
-        ],
-    ),
+    flink_producer(&["org.apache.flink.streaming.connectors.kafka.FlinkKafkaProducer"]),
+    flink_producer(&["org.apache.flink.streaming.connectors.kafka.FlinkKafkaProducer09"])
+        .for_release("0.9.0.1"),
+    flink_producer(&["org.apache.flink.streaming.connectors.kafka.FlinkKafkaProducer010"])
+        .for_release("0.10.2.2"),
+    flink_producer(&["org.apache.flink.streaming.connectors.kafka.FlinkKafkaProducer011"])
+        .for_release("0.11.0.2"),
+    flink_consumer(&["org.apache.flink.streaming.connectors.kafka.FlinkKafkaConsumer"]),
+    flink_consumer(&["org.apache.flink.streaming.connectors.kafka.FlinkKafkaConsumer09"])
+        .for_release("0.9.0.1"),
+    flink_consumer(&["org.apache.flink.streaming.connectors.kafka.FlinkKafkaConsumer010"])
+        .for_release("0.10.2.2"),
+    flink_consumer(&["org.apache.flink.streaming.connectors.kafka.FlinkKafkaConsumer011"])
+        .for_release("0.11.0.2"),
 ];
 
 const SPRING_METHODS: &[(&str, Effect)] = &[

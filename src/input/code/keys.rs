@@ -20,7 +20,7 @@ pub(super) const CONNECTOR_CLASS: &str = "connector.class";
 
 /// Whether a key affects a delivery guarantee. The key may have a prefix, or be a Python keyword argument or
 /// a Go field or option.
-pub(super) fn is_delivery_key(key: &str) -> bool {
+pub(crate) fn is_delivery_key(key: &str) -> bool {
     let typed = key.starts_with(char::is_uppercase).then(|| KeyId::named_in_any_family(key).next()).flatten();
     let key = typed.map_or(key, |key| key.java_or_self().name()).replace('_', ".");
     let prefixes = DELIVERY_KEYS.iter().filter_map(|known| key.strip_suffix(known));

@@ -106,8 +106,17 @@ fn mentions_client_or_setting(front_end: &FrontEnd, text: &[u8]) -> bool {
 /// than a type annotation.
 fn is_library_class_use(text: &[u8], marker: Range<usize>) -> bool {
     const PREFIXES: &[&[u8]] = &[b"", b"Default", b"Flink", b"Kafka"];
-    const SUFFIXES: &[&[u8]] =
-        &[b"", b"010", b"011", b"Builder", b"Client", b"Configuration", b"Factory", b"FactoryCustomizer"];
+    const SUFFIXES: &[&[u8]] = &[
+        b"",
+        b"09",
+        b"010",
+        b"011",
+        b"Builder",
+        b"Client",
+        b"Configuration",
+        b"Factory",
+        b"FactoryCustomizer",
+    ];
     if !text[marker.start].is_ascii_uppercase() || !is_word_byte(text[marker.end - 1]) {
         return true;
     }

@@ -7,12 +7,15 @@
     allow(dead_code, reason = "each language uses only part of the shared code")
 )]
 
+mod assignments;
 mod bindings;
 mod build;
 mod clients;
 mod constants;
 mod desugar;
 mod eval;
+#[cfg(feature = "system")]
+mod file_references;
 #[cfg(feature = "go")]
 mod go;
 mod inventory;
@@ -30,6 +33,7 @@ mod module;
 mod overrides;
 #[cfg(feature = "python")]
 mod python;
+mod python_markers;
 mod recovery;
 #[cfg(feature = "scala")]
 mod scala;
@@ -39,8 +43,15 @@ mod syntax;
 mod target;
 mod view;
 
+pub(crate) use self::assignments::is_settings_file;
 pub(crate) use self::clients::{
     ApplicationsWithCode, CompletingCode, SourceCode, clients_in_environments, framework_clients,
     mentions_kafka,
 };
 pub(crate) use self::literals::{Fragment, Literals};
+pub(crate) use self::overrides::mark_overridden_placeholders;
+#[cfg(feature = "system")]
+pub(crate) use self::{
+    file_references::{FileReferences, main_code_contains},
+    keys::is_delivery_key,
+};

@@ -1,89 +1,69 @@
-//! Searches a repository for anything that may override a default in source code.
+//! Decides whether a repository may override a default in source code or in a placeholder.
 //!
-//! The search is textual and errs towards a match, because a match only makes a value unknown.
+//! The search errs towards a match, because a match only makes a value unknown. A variable of a container that runs
+//! the module is no match, because that environment has its own clients.
 
-use std::path::{Path, PathBuf};
+use std::{collections::HashSet, path::Path};
 
 use super::{
-    build::is_source_tree, eval::WrittenDefault, languages::front_end, module::Module, source_file::is_test,
+    assignments::{SearchScope, SearchedFile, normalize},
+    eval::WrittenDefault,
+    keys::{is_delivery_key, is_transactional_id},
+    module::Module,
 };
 use crate::{
-    base::{placeholder, source::file_name, vfs::FileKind},
-    input::{assembly::Files, config_source::is_application_file, env::is_env_file_name},
+    base::{placeholder, source::file_name},
+    input::{
+        application::MAIN_RESOURCES,
+        assembly::{Files, InputKind},
+        client::{ClientLayer, FileSpan, LayerSetting, LayeredClient},
+        config_source::{is_application_file, known_text, variable_name},
+    },
 };
 
-/// The extensions of settings, manifests, build files and scripts. A `Dockerfile` or a `Makefile` has none.
-const EXTENSIONS: &[&str] = &[
-    "",
-    "bash",
-    "bat",
-    "cfg",
-    "conf",
-    "gradle",
-    "hcl",
-    "ini",
-    "j2",
-    "json",
-    "jsonnet",
-    "kts",
-    "properties",
-    "ps1",
-    "sh",
-    "tf",
-    "tfvars",
-    "toml",
-    "tpl",
-    "xml",
-    "yaml",
-    "yml",
-];
-/// The hidden directories that hold no configuration of the project.
-const TOOL_DIRECTORIES: &[&str] = &[".git", ".gradle", ".idea", ".mypy_cache", ".terraform", ".tox", ".venv"];
-/// The code that sets a variable or a property of its own process.
-const SETTERS: &[&str] = &[
-    "System.setProperty(",
-    "Setenv(",
-    "environ[",
-    "environ.setdefault(",
-    "environ.update(",
-    "putenv(",
-    "setDefaultProperties(",
-    "SpringApplicationBuilder",
-];
-const MAX_DEPTH: usize = 24;
-/// The maximum size of the searched text. In a larger repository, every default may be overridden.
+/// The maximum size of the searched text. In a larger repository, every default in code may be overridden.
 const MAX_BYTES: usize = 16 << 20;
 
-/// The path and the [normalized](normalize) text of each file that may set a variable. `None` if a limit was exceeded.
-struct SearchedFiles(Option<Vec<(PathBuf, String)>>);
+/// The files that may set a variable. `None` if a limit was exceeded.
+struct SearchedFiles(Option<Vec<SearchedFile>>);
 
 /// Whether a file of the repository may replace `default` with another value.
 pub(super) fn may_override(default: &WrittenDefault, module: &Module<'_>) -> bool {
-    let build = module.build();
-    let searched = module.files.cached(module.build_root(), || {
-        SearchedFiles(build.is_complete.then(|| read_files(&build.directories, module.files)).flatten())
-    });
+    let (files, scope) = (module.files, SearchScope::around(module.root, module.files));
+    let searched = files.cached(&scope.root, || SearchedFiles(read_files(&scope, files)));
     let Some(searched) = &searched.0 else { return true };
     let value = default.value.as_deref().map(normalize);
     let (mut names, mut next) = (vec![normalize(&default.name)], 0);
     while let Some(name) = names.get(next).cloned() {
         next += 1;
-        for (path, text) in searched {
-            let is_applied = || {
+        let is_read = |variable: &str| {
+            default.reads_environments
+                && (variable == default.name
+                    || default.is_property && normalize(variable) == name.replace('.', ""))
+        };
+        for file in searched {
+            let is_own_properties = || {
                 default.is_property
-                    && is_application_file(file_name(path))
-                    && path.parent().is_some_and(|directory| {
+                    && is_application_file(file_name(&file.path))
+                    && file.path.parent().is_some_and(|directory| {
                         ["", "main/resources"].iter().any(|own| module.root.join(own) == directory)
                     })
             };
-            for assigned in assigned_values(text, &name) {
-                if is_applied() {
+            for (line, assigned) in file.assignments(&name) {
+                // The container of another module counts, because that module may use this code as a library.
+                let is_applied = || {
+                    let linked = files.project().linked_variables(&file.path, line, module.root, files);
+                    linked.iter().any(|(variable, is_own)| *is_own && is_read(variable))
+                };
+                if is_own_properties() {
                     for variable in placeholder::names(assigned) {
                         if names.iter().all(|known| known != variable) {
                             names.push(variable.into());
                         }
                     }
-                } else if value.as_deref() != Some(assigned) {
+                } else if value.as_deref() != Some(assigned) && !is_applied()
+                    || find_patch(file, &scope, files).is_some()
+                {
                     return true;
                 }
             }
@@ -92,77 +72,93 @@ pub(super) fn may_override(default: &WrittenDefault, module: &Module<'_>) -> boo
     false
 }
 
-/// Removes the differences between the spellings of a name: case, hyphens and underscores. Keeps minus signs.
-fn normalize(text: &str) -> String {
-    let mut previous = ' ';
-    let kept = text.chars().filter(|c| {
-        let is_in_word = std::mem::replace(&mut previous, *c).is_alphanumeric();
-        *c != '_' && !(*c == '-' && is_in_word)
+fn read_files(scope: &SearchScope, files: &Files) -> Option<Vec<SearchedFile>> {
+    scope.is_complete.then_some(())?;
+    let mut size = 0;
+    let read = scope.settings.iter().chain(&scope.code).filter_map(|path| SearchedFile::read(path, files));
+    let within_limit = read.map(|file| {
+        size += file.text.len();
+        (size <= MAX_BYTES).then_some(file)
     });
-    kept.map(|c| c.to_ascii_lowercase()).collect()
+    within_limit.collect()
 }
 
-/// Returns the text after each word that may set `name`, with any prefix or as a nested key.
-fn assigned_values<'t>(text: &'t str, name: &'t str) -> impl Iterator<Item = &'t str> {
-    let last = name.rsplit('.').next().filter(|_| name.split('.').all(|part| text.contains(part)));
-    let ends =
-        last.into_iter().flat_map(move |last| text.match_indices(last)).map(|(at, word)| at + word.len());
-    ends.filter_map(move |end| {
-        let (before, after) = text.split_at(end);
-        let is_word = |c: char| c.is_alphanumeric() || c == '.';
-        (!after.starts_with(is_word)).then_some(())?;
-        let (start, word) = before.split_at(before.trim_end_matches(is_word).len());
-        let is_name = word.replace('.', "").ends_with(&name.replace('.', "")) || name.ends_with(word);
-        (is_name && (!start.ends_with("${") || after.starts_with(":="))).then_some(())?;
-        // Kubernetes has the value on the line after the name.
-        let value = after.trim_start().strip_prefix("value:").unwrap_or(after);
-        Some(value.lines().next().unwrap_or_default().trim_matches([' ', '"', '\'', '=', ':', ',']))
+/// Finds a patch that may change a variable of a workload in `file`.
+fn find_patch(file: &SearchedFile, scope: &SearchScope, files: &Files) -> Option<FileSpan> {
+    file.text.contains("containers:").then(|| scope.positional_patch(files))?
+}
+
+/// Adds an open layer for each delivery setting that has a placeholder's default, if the repository may replace it.
+pub(crate) fn mark_overridden_placeholders(client: &mut LayeredClient, files: &Files) {
+    if client.is_test || client.settings().all(|setting| unset_variables(setting).is_empty()) {
+        return;
+    }
+    let mut seen = HashSet::new();
+    let winners = client.settings().rev().filter(|setting| seen.insert(&setting.key));
+    let layers = winners.filter_map(|setting| {
+        let at = unset_variables(setting).iter().find_map(|name| find_override(name, setting, files))?;
+        let reason = "another file may set the variable of a placeholder";
+        Some(ClientLayer { opened_at: Some(at), ..ClientLayer::open_for(vec![setting.key.clone()], reason) })
+    });
+    let layers: Vec<_> = layers.collect();
+    client.assumes_no_other_settings |= !layers.is_empty() && !client.is_open();
+    client.layers.extend(layers);
+}
+
+/// Returns the variables whose defaults give a setting its value, if another value can change a guarantee.
+fn unset_variables(setting: &LayerSetting) -> &[String] {
+    match &setting.provenance {
+        Some(provenance) if provenance.uses_default && is_delivery_key(&setting.key) => {
+            &provenance.unset_names
+        }
+        _ => &[],
+    }
+}
+
+/// Finds a line that was not applied to `setting`, and may give the variable `name` another value.
+fn find_override(name: &str, setting: &LayerSetting, files: &Files) -> Option<FileSpan> {
+    let (path, value) = (files.path(setting.location()?.source()), normalize(known_text(setting)?));
+    let project = files.project();
+    let directory =
+        path.parent().filter(|_| project.inputs(&path).contains(InputKind::ModuleEnvironments))?;
+    let scope = SearchScope::around(directory, files);
+    let (variable, joined) = (variable_name(name), variable_name(&name.replace('-', "")));
+    let (spellings, normalized) = ([name, &variable, &joined], normalize(name));
+    let is_spelling = |word: &str| spellings.contains(&word.trim_start_matches("-D").trim_start_matches('-'));
+    let searched = scope.settings_with(&spellings, files);
+    let mut manifests = searched.iter().filter(|file| {
+        file.path != path
+            && !is_application_or_project_file(&file.path)
+            && !project.is_excluded_or_test(&file.path)
+    });
+    manifests.find_map(|file| {
+        file.assignments(&normalized).find_map(|(line, assigned)| {
+            let at = file.location(line)?;
+            let text = file.source.text(at.span);
+            let mut words = text.split(|c: char| !c.is_alphanumeric() && !"$-._".contains(c));
+            words.any(|word| is_spelling(word) || word.rsplit('.').next() == Some(&variable)).then_some(())?;
+            let linked = project.linked_variables(&file.path, line, directory, files);
+            (linked.is_empty() || linked.iter().any(|(_, is_own)| *is_own)).then_some(())?;
+            let is_applied = linked.iter().any(|(variable, is_own)| *is_own && is_spelling(variable));
+            if is_applied || has_same_effect(&setting.key, [&value, assigned]) {
+                find_patch(file, &scope, files)
+            } else {
+                Some(at)
+            }
+        })
     })
 }
 
-fn read_files(directories: &[PathBuf], files: &Files) -> Option<Vec<(PathBuf, String)>> {
-    let (mut found, mut size) = (Vec::new(), 0);
-    for root in directories {
-        let mut pending = vec![(root.clone(), 0)];
-        while let Some((directory, depth)) = pending.pop() {
-            for entry in files.list(&directory).iter() {
-                if entry.kind == FileKind::Directory {
-                    let is_unlisted = depth > 0
-                        || entry.name().starts_with('.')
-                        || entry.name() == "build"
-                            && !files.file_system().is_directory(&entry.path.join("classes"))
-                        || is_source_tree(root, files);
-                    if is_unlisted && depth < MAX_DEPTH && !TOOL_DIRECTORIES.contains(&entry.name()) {
-                        pending.push((entry.path.clone(), depth + 1));
-                    }
-                } else if let Some(text) = searched_text(&entry.path, root, files) {
-                    size += text.len();
-                    (size <= MAX_BYTES).then_some(())?;
-                    found.push((entry.path.clone(), text));
-                }
-            }
-        }
-    }
-    Some(found)
+/// Whether a file is one whose values are already applied to the service that they belong to.
+fn is_application_or_project_file(path: &Path) -> bool {
+    file_name(path) == "ackward.toml"
+        || is_application_file(file_name(path))
+            && path.ancestors().any(|above| above.ends_with(MAIN_RESOURCES))
 }
 
-/// Returns the normalized text of a file outside tests that may set a variable or a property.
-fn searched_text(path: &Path, root: &Path, files: &Files) -> Option<String> {
-    let name = file_name(path);
-    let is_settings = is_env_file_name(name)
-        || name.starts_with("Dockerfile")
-        || name.starts_with("env.") && front_end(name).is_none()
-        || EXTENSIONS.contains(&path.extension().unwrap_or_default().to_str()?);
-    let is_test_code = (!is_settings || is_source_tree(root, files)) && is_test(path, root);
-    (!is_test_code && (is_settings || front_end(name).is_some())).then_some(())?;
-    let source = files.scan(path).ok().filter(|source| is_settings || source.contains_any(SETTERS))?;
-    memchr::memchr(0, source.bytes()).is_none().then_some(())?;
-    let text = String::from_utf8_lossy(source.bytes());
-    let only_reads = |line: &str| {
-        !is_settings
-            && ["etenv(", "environ.get("].iter().any(|call| line.contains(call))
-            && !SETTERS.iter().any(|call| line.contains(call))
-    };
-    let lines = text.lines().filter(|line| !line.trim_start().starts_with('#') && !only_reads(line));
-    Some(normalize(&lines.collect::<Vec<_>>().join("\n")))
+fn has_same_effect(key: &str, values: [&str; 2]) -> bool {
+    values[0] == values[1]
+        || values.iter().all(|value| matches!(*value, "all" | "-1"))
+        || is_transactional_id(key) && !values.contains(&"")
+        || key == "retries" && values.iter().all(|value| value.parse::<u32>().is_ok_and(|count| count > 0))
 }

@@ -76,6 +76,8 @@ pub(crate) struct CodeClient {
     pub is_alternative: bool,
     /// Whether the surrounding code, typically a test, expects an exception.
     pub expects_failure: bool,
+    /// Whether a limit of the analysis kept callers of the entry point from being evaluated.
+    pub has_unread_callers: bool,
 }
 
 /// One contribution to a configuration.
@@ -233,6 +235,16 @@ impl CodeClient {
 
     pub(crate) fn uses_spring_properties(&self) -> bool {
         self.steps.iter().any(|step| matches!(step, ConfigStep::Application(..)))
+    }
+
+    /// Describes a reason why this client may have unknown keys.
+    pub(crate) const fn describe(&self, reason: OpenReason) -> &'static str {
+        match reason {
+            OpenReason::UnknownMap if self.has_unread_callers => {
+                "the search for callers that may pass the map exceeds the limits of the analysis"
+            }
+            _ => reason.describe(),
+        }
     }
 
     pub(crate) fn open_reason(&self) -> Option<OpenReason> {

@@ -18,6 +18,7 @@ use super::{
     ir::{CompilationUnit, simple_name},
     languages::front_end,
     markers::has_marker,
+    python_markers,
     syntax::FrontEnd,
 };
 use crate::{
@@ -47,7 +48,11 @@ impl SourceFile {
         let source = files.scan_once(path).ok()?;
         Some(Self {
             path: path.to_owned(),
-            has_marker: has_marker(front_end, source.bytes()),
+            has_marker: if front_end.dialect.is_python() {
+                python_markers::may_configure_client(front_end, path, &source, files)
+            } else {
+                has_marker(front_end, source.bytes())
+            },
             source,
             front_end,
             is_test: is_test(path, root),

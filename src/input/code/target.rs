@@ -1,7 +1,7 @@
 //! Describes how each library accepts a client's configuration. Every language lists its targets as data.
 
 use crate::{
-    base::version::Family,
+    base::version::{Family, Version},
     input::client::ClientLibrary,
     kafka::{KeyId, Role, family::Trait},
 };
@@ -48,6 +48,8 @@ pub(crate) struct ClientTarget {
     pub initial: &'static [(&'static str, &'static str)],
     /// The library's description, if it is configured by fields or options instead of a map.
     pub typed: Option<&'static TypedLibrary>,
+    /// The kafka-clients release that the class depends on, if it was written for one.
+    pub implied_release: Option<Version>,
 }
 
 /// A Go library that is configured by the fields of a struct, or by functions that return options.
@@ -212,6 +214,7 @@ impl ClientTarget {
             forced: &[],
             initial: &[],
             typed: None,
+            implied_release: None,
         }
     }
 }

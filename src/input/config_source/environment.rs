@@ -138,7 +138,7 @@ impl Environment {
         PropertyDefinition { property, rank }: PropertyDefinition<'_>,
         key: &str,
     ) -> LayerSetting {
-        let (value, definitions, uses_default) = self.expand(&property.text);
+        let (value, definitions, unset_names) = self.expand(&property.text);
         let value = value.unwrap_or_else(|limit| {
             let FileSpan { source, span } = property.file_span();
             self.exceeded.get_or_init(|| (source, limit.exceeded().at(span)));
@@ -154,10 +154,20 @@ impl Environment {
         let mut location = property.location.clone();
         location.via = definitions.last().map(|reference| reference.property.file_span()).or(location.via);
         location.editable.value &= !property.text.contains("${");
+        // Other environments and profiles give the same line another value.
+        location.editable.removal &= definitions.iter().all(|reference| {
+            let level = &self.levels[reference.rank];
+            reference.rank == rank || level.source.file.is_some() && !level.is_profile_specific
+        });
         // The framework may use its own property name for each key, so a fix cannot rename the key.
         location.editable.key = false;
         let referenced = definitions.iter().map(|reference| reference.rank).collect();
-        let provenance = Some(Arc::new(Provenance { rank, referenced, uses_default }));
+        let provenance = Some(Arc::new(Provenance {
+            rank,
+            referenced,
+            uses_default: !unset_names.is_empty(),
+            unset_names,
+        }));
         LayerSetting { provenance, ..LayerSetting::new(key, value, LayerOrigin::File(location)) }
     }
 
@@ -179,9 +189,9 @@ impl Environment {
         self.expand(text).0.unwrap_or(LayerValue::Unknown)
     }
 
-    /// Expands the placeholders in a string. Returns the value, the referenced definitions and whether a
-    /// default was used.
-    fn expand(&self, text: &str) -> (Result<LayerValue, Limit>, Vec<PropertyDefinition<'_>>, bool) {
+    /// Expands the placeholders in a string. Returns the value, the referenced definitions and the names whose
+    /// defaults were used.
+    fn expand(&self, text: &str) -> (Result<LayerValue, Limit>, Vec<PropertyDefinition<'_>>, Vec<String>) {
         let mut references = Vec::new();
         let mut lookup = |name: &str| match self.placeholder_target(name) {
             Some(null) if self.dialect == ConfigDialect::Micronaut && null.property.shape == Shape::Null => {
@@ -195,8 +205,8 @@ impl Environment {
             None => PlaceholderLookup::Absent,
         };
         let mut expansion = Expansion::new(&mut lookup, self.dialect == ConfigDialect::Micronaut);
-        let (value, uses_default) = (expansion.evaluate(text), expansion.uses_default);
-        (value, references, uses_default)
+        let (value, unset_names) = (expansion.evaluate(text), expansion.unset_names);
+        (value, references, unset_names)
     }
 
     /// Finds the definition that a placeholder refers to. Only a name in kebab case matches other spellings

@@ -26,7 +26,8 @@ pub(super) struct Expansion<'a, 'l> {
     /// Whether defaults chain as in Micronaut, which reads `${a:b:c}` as "a, or else b, or else the text c"
     /// unless the default is in backticks.
     chains_defaults: bool,
-    pub(super) uses_default: bool,
+    /// The names whose defaults were used.
+    pub(super) unset_names: Vec<String>,
 }
 
 impl<'a, 'l> Expansion<'a, 'l> {
@@ -34,7 +35,14 @@ impl<'a, 'l> Expansion<'a, 'l> {
         lookup: &'l mut dyn FnMut(&str) -> PlaceholderLookup<'a>,
         chains_defaults: bool,
     ) -> Self {
-        Self { lookup, chains_defaults, active: Vec::new(), size: 0, is_random: false, uses_default: false }
+        Self {
+            lookup,
+            chains_defaults,
+            active: Vec::new(),
+            size: 0,
+            is_random: false,
+            unset_names: Vec::new(),
+        }
     }
 
     pub(super) fn evaluate(&mut self, text: &str) -> Result<LayerValue, Limit> {
@@ -90,7 +98,7 @@ impl<'a, 'l> Expansion<'a, 'l> {
                 Ok(UNKNOWN.into())
             }
             (PlaceholderLookup::Absent, Some(default)) => {
-                self.uses_default = true;
+                self.unset_names.push(name);
                 match default.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')) {
                     Some(quoted) if self.chains_defaults => Ok(quoted.into()),
                     None if self.chains_defaults && split_outside_braces(default, b':').is_some() => {

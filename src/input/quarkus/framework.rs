@@ -7,6 +7,7 @@ use super::{
     problems, profiles,
 };
 use crate::{
+    base::version::releases,
     input::client::LayerSetting,
     input::config_source::{AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, Versions},
     input::document::{ClientKind, Host},
@@ -40,7 +41,10 @@ impl Quarkus {
         let ignored = problems::find(environment, &channels);
         let streams = connector::streams_client(environment);
         let has_configured_client = !channels.is_empty() || streams.is_some();
-        channels.extend(channels::find_attached(environment, &code.attachable, &channels));
+        // Quarkus 1 attaches no channels, and Quarkus 2.0 ships kafka-clients 2.8.
+        if versions.get("quarkus").is_none_or(|version| releases!("2.8.0"..).contains(version.client)) {
+            channels.extend(channels::find_attached(environment, &code.attachable, &channels));
+        }
         let mut clients: Vec<ClientDraft> =
             channels.iter().map(|channel| connector::client(environment, channel, &shared, code)).collect();
         clients.extend(

@@ -10,6 +10,8 @@ mod unsupported;
 use std::sync::Arc;
 
 pub(crate) use self::assemblers::{ASSEMBLERS, assemble_in_memory};
+#[cfg(feature = "tree-sitter")]
+pub(crate) use self::deployment::linked_variables;
 use self::encoding::read_properties;
 #[cfg(feature = "lsp")]
 pub(crate) use self::names::is_properties;

@@ -90,7 +90,8 @@ struct CodeBindings {
     has_dynamic_output: bool,
     /// The names that the output of a consumer and the input of a supplier would have.
     missing_sides: Vec<String>,
-    has_functions: bool,
+    /// Whether functions were found, or there can be none.
+    knows_functions: bool,
     /// Whether the binder creates no clients but those of `channels`, unless it detects a function in a class.
     is_complete: bool,
 }
@@ -111,8 +112,9 @@ impl CodeBindings {
                 || name.contains(".function.bindings.")
         };
         let definitions = environment.definitions_under(STREAM);
+        let knows_functions = code.has_no_functions || !functions.is_empty();
         let is_complete = code.has_all_bindings
-            && !(functions.is_empty() && channels.is_empty())
+            && (knows_functions || !channels.is_empty())
             && functions.iter().all(Option::is_some)
             && environment.unresolved.is_empty()
             && !definitions.iter().any(adds_clients);
@@ -133,7 +135,7 @@ impl CodeBindings {
             streams,
             has_dynamic_output: code.has_dynamic_output,
             missing_sides: missing_sides.collect(),
-            has_functions: !functions.is_empty(),
+            knows_functions,
             is_complete,
         }
     }
@@ -141,7 +143,7 @@ impl CodeBindings {
     /// Whether the binder is known not to create the binding called `name`.
     fn lacks(&self, name: &str) -> bool {
         self.role_of(name).is_none()
-            && (self.is_complete && self.has_functions && !is_further_argument(name)
+            && (self.is_complete && self.knows_functions && !is_further_argument(name)
                 || self.missing_sides.iter().any(|side| is_same_binding(side, name)))
     }
 

@@ -1,7 +1,7 @@
 //! Evaluates the conditions under which Spring creates a bean.
 
 use super::expression;
-use crate::input::config_source::Environment;
+use crate::{base::placeholder, input::config_source::Environment};
 
 /// The usual names of deployment stages. An application runs in one stage, and may add any other profile to it.
 pub(crate) const STAGES: [&str; 12] = [
@@ -47,10 +47,14 @@ impl BeanCondition {
                 let has_stage = active.iter().any(|name| is_stage(name));
                 let is_decided =
                     |name: String| active.contains(&name) || name == "test" || has_stage && is_stage(&name);
-                (*is_exact || expression::profile_names(expressions).all(is_decided))
-                    .then(|| expression::matches(expressions, active))
+                (*is_exact
+                    || self.is_set_by_variable(environment)
+                    || expression::profile_names(expressions).all(is_decided))
+                .then(|| expression::matches(expressions, active))
             }
-            Self::Property { name, value, matches_if_missing } if environment.unresolved.is_empty() => {
+            Self::Property { name, value, matches_if_missing }
+                if environment.unresolved.is_empty() || is_variable(name, environment) =>
+            {
                 let Some(definition) = environment.get(name).pop() else {
                     return matches_if_missing.then_some(true);
                 };
@@ -62,10 +66,23 @@ impl BeanCondition {
                 };
                 let is_fixed = environment.levels[definition.rank].is_profile_specific
                     && !definition.property.text.contains(['$', '@']);
-                (matches || is_fixed).then_some(matches)
+                (matches || is_fixed || self.is_set_by_variable(environment)).then_some(matches)
             }
             _ => None,
         }
+    }
+
+    /// Whether an environment variable supplies the value that the condition tests.
+    pub(crate) fn is_set_by_variable(&self, environment: &Environment) -> bool {
+        let name = match self {
+            Self::Profile { .. } if environment.unresolved.is_empty() => "spring.profiles.active",
+            Self::Property { name, .. } => name,
+            _ => return false,
+        };
+        let fills_placeholder = environment.get(name).pop().is_some_and(|found| {
+            placeholder::names(&found.property.text).any(|name| is_variable(name, environment))
+        });
+        (fills_placeholder || is_variable(name, environment)) && environment.text(name).is_some()
     }
 
     /// Returns the stages that the condition names.
@@ -74,6 +91,10 @@ impl BeanCondition {
         let Self::Profile { expressions, .. } = self else { return Vec::new() };
         expression::profile_names(expressions).filter(|name| is_stage(name)).collect()
     }
+}
+
+fn is_variable(name: &str, environment: &Environment) -> bool {
+    environment.get(name).pop().is_some_and(|found| environment.levels[found.rank].source.file.is_none())
 }
 
 fn is_stage(profile: &str) -> bool {

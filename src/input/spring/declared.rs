@@ -7,6 +7,7 @@ use crate::input::{config_source::Environment, document::ClientKind};
 
 /// The clients that source code asks Spring for. The default stands for code that is not in view.
 #[derive(Clone, Default)]
+#[allow(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct DeclaredClients {
     /// Whether Spring Boot's own client of each role is used. A role is absent if that is unknown.
     pub(crate) uses_boot_client: BTreeMap<ClientKind, bool>,
@@ -23,6 +24,8 @@ pub(crate) struct DeclaredClients {
     pub(crate) functions: Vec<FunctionBean>,
     /// Whether only `bindings` and `functions` can create bindings.
     pub(crate) has_all_bindings: bool,
+    /// Whether neither a bean nor a class can be a function.
+    pub(crate) has_no_functions: bool,
     /// The channels, if the framework is Quarkus instead.
     pub(crate) channels: crate::input::quarkus::DeclaredChannels,
 }

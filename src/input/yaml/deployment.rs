@@ -116,8 +116,16 @@ fn assemble<'a>(source: &Source, parsed: &'a ParsedYaml<'_>, parts: Vec<Part<'a>
 
 /// Whether the text is a Compose or Kubernetes file that configures a client and has no template syntax.
 fn is_kafka_deployment(text: &str) -> bool {
-    configures_client(text)
-        && text.lines().any(|line| ["services:", "apiVersion:"].iter().any(|key| line.starts_with(key)))
+    configures_client(text) && is_plain_manifest(text)
+}
+
+/// Whether a Compose or Kubernetes file without template syntax has a syntax error.
+pub(crate) fn is_invalid_manifest(source: &Source) -> bool {
+    with_tree(source, |text, parsed| parsed.first_error.is_some() && is_plain_manifest(text)).unwrap_or(false)
+}
+
+fn is_plain_manifest(text: &str) -> bool {
+    text.lines().any(|line| ["services:", "apiVersion:"].iter().any(|key| line.starts_with(key)))
         && !["{{", "<%", "%{", "\n$", "#@", "..."].iter().any(|marker| text.contains(marker))
 }
 

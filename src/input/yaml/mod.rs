@@ -19,7 +19,7 @@ mod tree;
 use std::sync::Arc;
 
 pub(crate) use self::anchors::UsedAnchors;
-pub(crate) use self::deployment::{read_custom_maps, read_deployment, read_standalone};
+pub(crate) use self::deployment::{is_invalid_manifest, read_custom_maps, read_deployment, read_standalone};
 pub(crate) use self::detect::is_unnamed_yaml;
 use self::grammar::Yaml;
 pub(crate) use self::nested_insert::insert_nested;

@@ -116,16 +116,26 @@ fn pair_in_service(sides: [&[Row<'_>]; 2]) -> Vec<([usize; 2], PairedBy)> {
     let renamed = take_matches(&mut containers, |_| ());
     // A new container is compared with the module. A removed one no longer runs any client.
     let added = containers[1].iter().map(|name| [*name; 2]);
+    let mut replaced = Vec::new();
     for names in same.into_iter().chain(renamed).chain(added) {
         let deployed = keys().filter(|key| key.container.is_some_and(|name| names.contains(&name)));
         let profile = deployed.flat_map(|key| &key.profiles).next().copied().unwrap_or_default();
         environments.push([0, 1].map(|side| in_container(sides[side], names[side], profile)));
+        // A container can switch between a bean and the framework's own client, which has no name.
+        let own = [0, 1].map(|side| {
+            sides[side].iter().copied().filter(|row| row.key.container == Some(names[side])).collect()
+        });
+        let is_unnamed =
+            |side: usize, index| sides[side].iter().any(|row| row.index == index && row.key.name.is_none());
+        replaced.extend(pair_in_environment(own).into_iter().filter(|([left, right], by)| {
+            *by == PairedBy::Role && is_unnamed(0, *left) != is_unnamed(1, *right)
+        }));
     }
     environments.retain(|[left, right]| !left.is_empty() && !right.is_empty());
     if environments.is_empty() {
         environments.push(sides.map(<[Row<'_>]>::to_vec));
     }
-    environments.into_iter().flat_map(pair_in_environment).collect()
+    environments.into_iter().flat_map(pair_in_environment).chain(replaced).collect()
 }
 
 /// Returns the clients that run under a profile, outside any container.

@@ -125,7 +125,10 @@ pub(super) fn scope_suffix(finding: &Finding, file: &ReportedFile) -> String {
     let mentions_role = matches!(finding.roles[..], [role] if finding.message.contains(role.name()));
     if !finding.inner.is_empty() {
         parts.push(format!("for {}", framework_clients::describe_clients(&finding.inner)));
-    } else if !mentions_role && others().any(|client| key.is_none_or(|key| key.is_known_to(client))) {
+    } else if !mentions_role
+        && finding.roles != [Role::Shared]
+        && others().any(|client| key.is_none_or(|key| key.is_known_to(client)))
+    {
         let roles: Vec<String> = finding.roles.iter().map(|role| role_with_article(*role)).collect();
         parts.push(format!("for {}", join_or(&roles)));
     }

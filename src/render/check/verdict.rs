@@ -7,7 +7,7 @@ use crate::{
     analysis::{
         finding::Finding,
         report::{NotChecked, Report},
-        rule::{ListedClient, merge_callers},
+        rule::{ListedClient, rows_to_show},
         suppress::SuppressedBy,
     },
     base::{
@@ -53,9 +53,9 @@ impl RunVerdict<'_> {
         let hidden = self.report.findings.len() - self.displayed.len();
         omissions.extend((hidden > 0).then(|| format!("{} hidden", pluralize_with_verb(hidden, "info"))));
         let hint = if self.is_verbose { "" } else { " Use -v for details." };
-        let rows = merge_callers(self.clients.to_vec());
-        let mut clients = distinct_clients(&rows);
-        clients.retain(|client| client.role.is_some() && client.evidence != EvidenceLevel::Test);
+        let mut rows = rows_to_show(self.clients.to_vec());
+        rows.retain(|client| client.role.is_some() && client.evidence != EvidenceLevel::Test);
+        let clients = distinct_clients(&rows);
         let sentences = [
             Some(self.format_result(&clients, known > 0)),
             idempotence_risk_note(&clients).filter(|_| !self.fails),

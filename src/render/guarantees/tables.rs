@@ -129,8 +129,7 @@ fn format_release(client: &ListedClient) -> Option<String> {
 }
 
 fn format_profiles(client: &ListedClient) -> Option<String> {
-    let names =
-        if client.is_deployment && client.call.is_none() { &client.profiles } else { &client.environments };
+    let names = if client.is_deployment { &client.profiles } else { &client.environments };
     Some(names.join(", ")).filter(|profiles| !matches!(profiles.as_str(), "" | "default"))
 }
 

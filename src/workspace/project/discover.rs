@@ -255,6 +255,10 @@ impl Project {
         self.layers.iter().any(|layer| !layer.requirements.is_empty())
     }
 
+    pub(crate) fn has_services(&self) -> bool {
+        self.layers.iter().any(|layer| !layer.services.is_empty())
+    }
+
     pub(crate) fn fails_on_unchecked(&self) -> bool {
         self.layers.iter().find_map(|layer| layer.fail_on_unchecked).unwrap_or(false)
     }
@@ -319,16 +323,31 @@ impl Layer {
         blocks
     }
 
-    /// Returns a warning for each `[[require]]` glob that matches none of `files`.
-    pub(crate) fn unmatched_globs(&self, files: &[PathBuf], working_dir: &Path) -> Vec<String> {
+    /// Returns a warning for each `[[require]]` glob that matches none of `client_files`, and for each `[[service]]`
+    /// glob that matches none of `all_files`.
+    pub(crate) fn unmatched_globs(
+        &self,
+        client_files: &[PathBuf],
+        all_files: &[PathBuf],
+        working_dir: &Path,
+    ) -> Vec<String> {
+        let required =
+            self.requirements.iter().map(|(paths, _)| (paths, client_files, "with a Kafka client"));
+        let services = self.services.iter().map(|(paths, _)| (paths, all_files, "that ackward reads"));
+        required
+            .chain(services)
+            .flat_map(|(paths, files, kind)| self.glob_warnings(paths, files, kind, working_dir))
+            .collect()
+    }
+
+    fn glob_warnings(&self, paths: &Globs, files: &[PathBuf], kind: &str, working_dir: &Path) -> Vec<String> {
         let matches_nothing = |glob: &&Spanned<String>| {
             let matcher = Globs::new(&self.folder, std::slice::from_ref(*glob), &self.source);
             matcher
                 .is_ok_and(|matcher| files.iter().all(|file| matcher.matching(file, working_dir).is_none()))
         };
-        let globs = self.requirements.iter().flat_map(|(paths, _)| &paths.patterns);
-        let message =
-            |glob: &Spanned<String>| format!("`{}` matches no file with a Kafka client", glob.value);
+        let globs = paths.patterns.iter();
+        let message = |glob: &Spanned<String>| format!("`{}` matches no file {kind}", glob.value);
         let unmatched = globs.filter(|glob| !glob.value.starts_with('!')).filter(matches_nothing);
         unmatched.map(|glob| self.error(glob, message(glob)).to_string()).collect()
     }

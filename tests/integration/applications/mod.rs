@@ -6,6 +6,7 @@ mod help;
 mod limits;
 mod recorded;
 mod running;
+mod settings_files;
 mod single_files;
 mod wiring;
 

@@ -241,6 +241,100 @@ fn a_profile_can_switch_a_bean_off_with_a_property() {
 }
 
 #[test]
+fn a_container_switches_a_factory() {
+    let (property, profile) = ("@ConditionalOnProperty(\"shop.fast\")", "@Profile(\"fast\")");
+    for (condition, setting, variable, is_idempotent) in [
+        (property, "shop.fast=true", "SHOP_FAST=false", true),
+        (property, "shop.fast=${FAST:true}", "FAST=false", true),
+        (property, "shop.fast=false", "SHOP_FAST=true", false),
+        (profile, "spring.profiles.active=fast", "SPRING_PROFILES_ACTIVE=prod", true),
+        (profile, "", "SPRING_PROFILES_ACTIVE=fast", false),
+    ] {
+        let properties = format!("spring.kafka.producer.batch-size=1000\n{setting}\n");
+        let project = application(&properties, &[TEMPLATE, condition, WEAK_FACTORY]);
+        project.write(
+            "compose.yaml",
+            format!("services:\n  shop:\n    build: ./shop\n    environment: [{variable}]\n"),
+        );
+        let listing = project.json("guarantees --client 3.9.1");
+        let deployed = items(&listing["clients"])
+            .iter()
+            .filter(|row| items(&row["environments"]).iter().any(|name| name == "service shop"));
+        let cells: Vec<_> = deployed.map(|row| row["guarantees"]["idempotent"].as_bool()).collect();
+        assert_eq!(cells, [Some(is_idempotent)], "{variable}");
+        assert!(!reports(&project, "setting-not-passed-on"), "{variable}");
+    }
+}
+
+#[test]
+fn a_switched_factory_is_compared_with_the_one_that_it_replaces() {
+    let strong = WEAK_FACTORY.replace("false", "true");
+    for (properties, factory, was_on) in [(SERVERS, WEAK_FACTORY, false), (WEAK_PRODUCER, &*strong, true)] {
+        let members = [TEMPLATE, "@ConditionalOnProperty(\"shop.own\")", factory];
+        let project = application(&format!("{properties}shop.own={was_on}\n"), &members);
+        let compose =
+            |is_on| format!("services:\n  shop:\n    build: ./shop\n    environment: [SHOP_OWN={is_on}]\n");
+        project.write("compose.yaml", compose(was_on));
+        project.git(&["init", "-q"]);
+        project.commit();
+        project.write("compose.yaml", compose(!was_on));
+        let report = project.json("check --client 3.9.1 --diff-base HEAD");
+        assert!(items(&report["findings"]).iter().any(|one| one["rule"] == "guarantee-lost"), "{was_on}");
+    }
+}
+
+fn pom_with(group: &str, artifact: &str, scope: &str) -> String {
+    format!(
+        "<project><dependencies><dependency><groupId>{group}</groupId><artifactId>{artifact}</artifactId>\
+         <scope>{scope}</scope></dependency></dependencies></project>"
+    )
+}
+
+#[test]
+fn a_passive_dependency_uses_no_role() {
+    for pom in [
+        pom_with("test.example", "mocks", "test"),
+        pom_with("org.springframework.integration", "spring-integration-kafka", "compile"),
+    ] {
+        let project = application(WEAK_PRODUCER, &[LISTENER]);
+        project.write("shop/pom.xml", &pom);
+        assert_eq!(rows(&project), ["consumer false"], "{pom}");
+        project.write(
+            "shop/src/main/java/Flows.java",
+            "import org.springframework.integration.kafka.dsl.Kafka;",
+        );
+        assert_eq!(rows(&project), ["consumer false", "producer false"], "{pom}");
+    }
+}
+
+#[test]
+fn a_shared_module_is_read_without_a_parent_build() {
+    let project = application(WEAK_PRODUCER, &[]);
+    std::fs::remove_file(project.path().join("pom.xml")).unwrap();
+    project.write("shop/pom.xml", pom_with("test.example", "common", "compile"));
+    project.write("common/pom.xml", "<project><groupId>test.example</groupId></project>");
+    project.write("common/src/main/java/Orders.java", format!("@Service class Orders {{ {LISTENER} }}"));
+    assert_eq!(rows(&project), ["consumer false"]);
+}
+
+#[test]
+fn built_in_interfaces_declare_bindings() {
+    let both = ["consumer false", "producer false"];
+    for (name, expected) in [("Sink", &both[..1]), ("Source", &both[1..]), ("Processor", &both[..])] {
+        let member = format!("@EnableBinding({name}.class) class Channels {{}}");
+        assert_eq!(rows(&application(BINDER, &[&member])), expected, "{name}");
+    }
+}
+
+#[test]
+fn a_binding_needs_code_that_may_be_a_function() {
+    let properties = format!("{BINDER}spring.cloud.stream.bindings.ticks-out-0.destination=ticks\n");
+    assert_eq!(rows(&application(&properties, &[LISTENER])), ["consumer false"]);
+    let supplier = "@Component class Ticks implements Supplier<String> {}";
+    assert_eq!(rows(&application(&properties, &[LISTENER, supplier])), ["consumer false", "producer false"]);
+}
+
+#[test]
 fn a_listener_in_a_comment_is_no_client() {
     for comment in [format!("/*\n{LISTENER}\n*/"), format!("char quote = '\"'; // {LISTENER}")] {
         assert_eq!(rows(&application(SERVERS, &[TEMPLATE, &comment])), ["producer true"], "{comment}");

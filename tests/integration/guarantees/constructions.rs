@@ -157,3 +157,103 @@ fn flink_connector_for_0_11_has_the_defaults_of_its_client() {
     let project = Project::repository(&[("build.gradle", build), ("src/main/java/A.java", code)]);
     assert_eq!(guarantee_cells(&project, "", &["acks-all", "idempotent"]), "no/no");
 }
+
+#[test]
+fn flink_class_implies_a_release_unless_one_is_known() {
+    let build = "dependencies { implementation 'org.apache.kafka:kafka-clients:3.9.1' }";
+    for (suffix, build, flags, expected) in [
+        ("09", "", "", "no"),
+        ("010", "", "", "no"),
+        ("011", "", "", "no"),
+        ("", "", "", "yes"),
+        ("011", build, "", "yes"),
+        ("011", "", RELEASE, "yes"),
+    ] {
+        let code = format!(
+            r#"class A {{ Object m() {{ return new FlinkKafkaProducer{suffix}<>("k:1", "t", s); }} }}"#
+        );
+        let project = Project::repository(&[("build.gradle", build), ("A.java", &code)]);
+        assert_eq!(guarantee_cells(&project, flags, &["acks-all"]), expected, "{suffix} {build} {flags}");
+    }
+}
+
+#[test]
+fn vendored_kafka_python_sets_the_release_and_is_no_client() {
+    let project = Project::repository(&[
+        ("kafka/__init__.py", "from kafka.producer import KafkaProducer\n"),
+        ("kafka/version.py", "__version__ = '1.3.6.dev'\n"),
+        ("kafka/producer/sender.py", "DEFAULTS = {'acks': 1, 'bootstrap_servers': 'k'}\n"),
+        ("jobs/app.py", "from kafka import KafkaProducer\nKafkaProducer(bootstrap_servers='k:1')\n"),
+    ]);
+    assert_eq!(guarantee_cells(&project, "", &["acks-all", "idempotent"]), "no/no");
+    assert!(!project.json("guarantees").to_string().contains("sender.py"));
+}
+
+#[test]
+fn reexported_python_class_creates_a_client() {
+    for call in [
+        "from lib.helper import KafkaProducer\nKafkaProducer",
+        "from lib.helper import *\nKafkaProducer",
+        "from lib import KafkaProducer\nKafkaProducer",
+        "from lib import helper\nhelper.KafkaProducer",
+    ] {
+        let project = Project::repository(&[
+            ("lib/helper.py", "from kafka import KafkaProducer\n"),
+            ("lib/__init__.py", "from .helper import KafkaProducer\n"),
+            ("app.py", &format!("{call}(bootstrap_servers='k:1', acks=1)\n")),
+        ]);
+        assert_eq!(guarantee_cells(&project, "", &["acks-all"]), "no", "{call}");
+    }
+}
+
+#[test]
+fn sarama_cluster_consumer_is_listed_under_any_import_name() {
+    for (alias, name) in [("", "cluster"), ("sc", "sc")] {
+        let import = format!("import {alias} \"github.com/bsm/sarama-cluster\"");
+        let code = format!("package main\n{import}\nfunc main() {{ {name}.NewConsumer(a, g, t, nil) }}\n");
+        let report = Project::repository(&[("main.go", &code)]).json("guarantees").to_string();
+        assert!(report.contains("sarama-cluster client settings"), "{report}");
+    }
+}
+
+const BASE: &str = "class Base { Object c; Base(Map p) { c = new KafkaProducer<>(p); } }";
+
+#[test]
+fn subclass_constructor_is_a_caller() {
+    for (body, expected) in [
+        (r#"new Leaf(Map.of("acks", "1"));"#, "no"),
+        (r#"new Leaf(Map.of("acks", "1")); new Sub(Other.load());"#, "no, unknown"),
+        ("", "unknown"),
+    ] {
+        let files = [
+            ("Base.java", BASE),
+            ("Sub.java", "class Sub extends Base { Sub(Map p) { super(p); } }"),
+            ("Leaf.java", "class Leaf extends Sub { Leaf(Map p) { super(p); } }"),
+            ("M.java", &format!("class M {{ void run() {{ {body} }} }}")),
+        ];
+        assert_eq!(acks(&files), expected, "{body}");
+    }
+    let base =
+        "from confluent_kafka import Producer\nclass Base:\n  def __init__(self, p): self.c = Producer(p)\n";
+    for body in ["pass", "def __init__(self, p): super().__init__(p)"] {
+        let files = [
+            ("base.py", base),
+            ("sub.py", &format!("from base import Base\nclass Sub(Base):\n  {body}\n")),
+            ("app.py", "from sub import Sub\nSub({'acks': '1'})\n"),
+        ];
+        assert_eq!(acks(&files), "no", "{body}");
+    }
+}
+
+#[test]
+fn limit_on_callers_is_named() {
+    for (callers, is_limited) in [(0, false), (40, true)] {
+        let project = Project::repository(&[("Base.java", BASE)]);
+        for n in 0..callers {
+            project.write(&format!("C{n}.java"), format!("class C{n} {{ Object b = new Base(Map.of()); }}"));
+        }
+        let report = project.json("guarantees").to_string();
+        assert_eq!(report.contains("the search for callers"), is_limited, "{report}");
+        assert_eq!(report.contains("only known at run time"), !is_limited, "{report}");
+    }
+}

@@ -9,6 +9,7 @@ const POM: (&str, &str) = ("app/pom.xml", "<project><artifactId>books</artifactI
 const MANIFEST: &str = "ops/eu/prod/app.yaml";
 const WEAK: &str = "env: [{name: LEDGER_ACKS, value: '1'}]";
 const DEFAULT_ROW: &str = "ledger/producer in default: true";
+const UNKNOWN_ROW: &str = "ledger/producer in default: null";
 const FACTORY: &str = r#"import java.util.Map;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.kafka.core.*;
@@ -29,7 +30,11 @@ fn workload(name: &str, image: &str, fields: &str) -> String {
 
 /// Returns the id, the environments and the `acks-all` cell of each row.
 fn rows(files: &[(&str, &str)]) -> Vec<String> {
-    let report = Project::repository(files).json("guarantees");
+    rows_of(&Project::repository(files))
+}
+
+fn rows_of(project: &Project) -> Vec<String> {
+    let report = project.json("guarantees");
     let rows = report["clients"].as_array().unwrap().iter().map(|row| {
         format!("{} in {}: {}", row["id"], row["environments"], row["guarantees"]["acks-all"])
             .replace(['"', '[', ']'], "")
@@ -44,7 +49,7 @@ fn a_workload_is_linked_by_the_application_the_artifact_or_the_directory() {
         assert_eq!(found, [DEFAULT_ROW, &format!("ledger/producer in workload {name}: false")]);
     }
     for (name, image) in [("other", "other"), ("ledger", "postgres:17")] {
-        assert_eq!(rows(&[POM, PLACEHOLDER, (MANIFEST, &workload(name, image, WEAK))]), [DEFAULT_ROW]);
+        assert_eq!(rows(&[POM, PLACEHOLDER, (MANIFEST, &workload(name, image, WEAK))]), [UNKNOWN_ROW]);
     }
 }
 
@@ -150,6 +155,7 @@ fn variables_replace_the_default_of_getenv() {
     ] {
         let found = rows(&[(build, ""), (path, &code), (MANIFEST, &workload("app", "x", WEAK))]);
         assert!(found.iter().any(|row| row.ends_with("in workload app: false")), "{path}: {found:?}");
+        assert!(found.iter().any(|row| row.ends_with("in default: true")), "{path}: {found:?}");
     }
 }
 
@@ -196,4 +202,93 @@ fn invalid_declarations_are_rejected_at_their_line() {
 fn released_presets_do_not_link_workloads() {
     let preset = ("ackward.toml", "preset = '2026.3'\n");
     assert_eq!(rows(&[preset, PLACEHOLDER, (MANIFEST, &workload("ledger", "x", WEAK))]), [DEFAULT_ROW]);
+}
+
+#[test]
+fn an_unapplied_variable_makes_a_default_unknown() {
+    for (text, expected) in [
+        ("env:\n  LEDGER_ACKS: '1'\n", UNKNOWN_ROW),
+        ("- name: LEDGER_ACKS\n  value: {{ .Values.acks }}\n", UNKNOWN_ROW),
+        ("configMapGenerator:\n- literals: [LEDGER_ACKS=1]\n", UNKNOWN_ROW),
+        ("env:\n  LEDGER_ACKS: '-1'\n  OLD_LEDGER_ACKS: '1'\n# LEDGER_ACKS: 0\n", DEFAULT_ROW),
+        (&workload("other", "x", WEAK), DEFAULT_ROW),
+    ] {
+        assert_eq!(rows(&[PLACEHOLDER, ("other/go.mod", ""), (MANIFEST, text)]), [expected], "{text}");
+    }
+}
+
+#[test]
+fn a_positional_patch_is_named_as_the_reason() {
+    let base = workload("ledger", "x", "env: [{name: LEDGER_ACKS, value: all}]");
+    let patch = "- op: replace\n  path: /spec/template/spec/containers/0/env/0/value\n  value: '1'\n";
+    let run = Project::repository(&[PLACEHOLDER, (MANIFEST, &base), ("patch.yaml", patch)])
+        .run_line("--require acks-all --format concise");
+    assert!(run.status == 1 && run.out.contains("patch.yaml:2"), "{}", run.out);
+}
+
+#[test]
+fn a_weak_default_is_reported_despite_an_unapplied_variable() {
+    let project = Project::repository(&[
+        (SETTINGS, "spring.kafka.producer.acks=${A:1}\n"),
+        (MANIFEST, "env:\n  A: all\n"),
+    ]);
+    assert_eq!(project.json("check")["findings"][0]["rule"], "idempotence-silently-off");
+}
+
+#[test]
+fn the_container_of_another_module_may_override_a_default_in_a_library() {
+    let code = FACTORY.replace("app.acks", "app.acks:all").replace("SpringBootApplication", "Configuration");
+    let compose = ("compose.yaml", "services:\n  app: {build: app, environment: [APP_ACKS=1]}\n");
+    let found = rows_of(&Project::with(&[
+        POM,
+        PLACEHOLDER,
+        compose,
+        ("lib/pom.xml", "<project/>"),
+        ("lib/src/main/java/App.java", &code),
+    ]));
+    assert!(found.iter().any(|row| row.starts_with("lib/") && row.ends_with("null")), "{found:?}");
+}
+
+#[test]
+fn a_syntax_error_in_a_linked_manifest_fails_a_requirement() {
+    let compose = ("compose.yaml", "services:\n  app:\n    build: app\n    environment:\n\tA: b\n");
+    let run = Project::repository(&[PLACEHOLDER, compose]).run_line("--require acks-all --format concise");
+    assert!(run.status == 1 && run.out.contains("syntax error"), "{}", run.out);
+}
+
+#[test]
+fn a_linked_container_does_not_hide_its_unread_neighbour() {
+    let compose = "services:\n  app: {build: app, environment: [KAFKA_TOPIC=a]}\n  \
+                   other: {image: x, environment: {KAFKA_BOOTSTRAP_SERVERS: 'k:1'}}\n";
+    let report = Project::repository(&[PLACEHOLDER, ("compose.yaml", compose)]).json("check").to_string();
+    assert!(report.contains("line 3 sets a container environment variable"), "{report}");
+}
+
+#[test]
+fn a_fix_keeps_a_placeholder_that_one_container_fills_wrongly() {
+    let text =
+        "spring.kafka.producer.properties.enable.idempotence=true\nspring.kafka.producer.retries=${N:5}\n";
+    let project = Project::repository(&[
+        (SETTINGS, text),
+        (MANIFEST, &workload("app", "x", "env: [{name: N, value: '0'}]")),
+    ]);
+    assert_eq!(project.run_line("--fix --unsafe-fixes").status, 1);
+    assert_eq!(project.read(SETTINGS), text);
+}
+
+#[test]
+fn a_service_path_that_matches_nothing_gets_a_warning() {
+    let config = ("ackward.toml", "[[service]]\nname = 'pay'\npaths = ['ap/**', 'ops/**']\n");
+    let err = Project::repository(&[PLACEHOLDER, config, (MANIFEST, "a: b\n")]).run_line("check").err;
+    assert!(err.contains("`ap/**` matches no file") && !err.contains("ops/**"), "{err}");
+}
+
+#[test]
+fn an_unapplied_variable_is_a_loss_only_when_it_is_new() {
+    let project = Project::repository(&[PLACEHOLDER]);
+    project.commit();
+    project.write("main.tf", "LEDGER_ACKS = \"1\"\n");
+    assert_eq!(project.run_line("--diff-base HEAD").status, 1);
+    project.commit();
+    assert_eq!(project.run_line("--diff-base HEAD").status, 0);
 }

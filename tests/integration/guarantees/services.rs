@@ -118,3 +118,21 @@ fn diff_pairs_the_services_of_two_directories_by_name() {
     let run = Project::repository(&files).run_line("diff old new --client 3.9.1");
     assert_eq!((run.status, run.out.matches("(left)").count()), (0, 2), "{}", run.out);
 }
+
+#[test]
+fn applications_outside_the_sources_of_a_module_are_services() {
+    let files =
+        [POM, ("app/demo/a/application.properties", ACKS), ("app/demo/b/application.properties", ACKS)];
+    assert_eq!(ids(&files), ["a/producer", "b/producer"]);
+}
+
+#[test]
+fn a_container_has_the_id_and_the_requirements_of_its_module() {
+    let compose =
+        "services:\n  shop:\n    build: ./app\n    environment: ['SPRING_KAFKA_PRODUCER_ACKS=${ACKS}']\n";
+    let config = "client = '3.9.1'\n[[require]]\npaths = ['app/**']\nguarantees = ['acks-all']\n";
+    let files =
+        [POM, (SETTINGS, ACKS), ("compose.yaml", compose), (".env", "ACKS=1\n"), ("ackward.toml", config)];
+    assert_eq!(ids(&files), ["shop/producer"; 2]);
+    assert_eq!(super::findings(&Project::repository(&files), "-v", "requirement-not-met").len(), 1);
+}

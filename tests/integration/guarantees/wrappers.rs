@@ -42,3 +42,17 @@ fn imports_comments_other_names_and_tests_are_not_clients() {
     let code = "from faststream.kafka import KafkaBroker\n# KafkaBroker()\nb = TestKafkaBroker(a)\n";
     assert_eq!(unread_count(&Project::with(&[("a.py", code), ("test_a.py", CLIENTS[2].1)])), 0);
 }
+
+#[test]
+fn renamed_classes_and_unknown_properties_meet_no_requirement() {
+    let compose =
+        "services:\n  a:\n    image: x/a\n    environment: [KAFKA_HOST=k, 'SPRING_APPLICATION_JSON=${J}']\n";
+    for (file, status) in [
+        (("compose.yaml", compose), 1),
+        (("bus.py", "from kafka import KafkaProducer as Sender\n__all__ = ['Sender']\n"), 1),
+        (("bus.py", "from kafka import KafkaProducer as Sender\ndef close(p: Sender): p.close()\n"), 0),
+    ] {
+        let project = Project::with(&[file, ("producer.properties", "bootstrap.servers=k:1\nacks=all\n")]);
+        assert_eq!(project.run_line("check --require acks-all").status, status, "{file:?}");
+    }
+}

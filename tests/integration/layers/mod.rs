@@ -35,6 +35,7 @@ const ORDER: &[&str] = &[
     "input/application",
     "input/librdkafka",
     "input/flink",
+    "input/vendored",
     "input/wrappers",
     "input/code",
     "input/log",

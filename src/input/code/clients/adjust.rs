@@ -149,7 +149,9 @@ fn adjust_spring_client(
         .collect();
     let is_understood = !custom.is_empty() && custom.iter().all(|custom| !custom.is_open());
     let is_passed_on = custom.iter().any(|custom| custom.uses_application);
-    if is_understood && !usage.uses_kafka_properties && !has_bindings && !client.is_test {
+    // The properties apply wherever a deployment switches the factories off.
+    let is_optional = custom.iter().all(|custom| usage.activation.can_switch(custom));
+    if is_understood && !is_optional && !usage.uses_kafka_properties && !has_bindings && !client.is_test {
         let lost: Vec<_> = client
             .settings()
             .filter_map(|setting| unused_setting_problem(setting, role, &custom, usage))

@@ -112,18 +112,19 @@ pub(super) struct ModuleClients {
 pub(super) fn module_clients(root: &Path, files: &Files) -> Arc<ModuleClients> {
     files.cached(root, || {
         let module = Module::read(root, files);
-        assemble_scanned(&module, scan(&module))
+        assemble_scanned(&module, scan(&module), None)
     })
 }
 
 pub(super) fn assemble_scanned<'a>(
     module: &'a Module<'a>,
     mut scanned: Vec<ScannedFile<'a>>,
+    deployed: Option<&[Scenario]>,
 ) -> ModuleClients {
     let Module { root, files, .. } = *module;
     let dependents = Dependents::of(module, &scanned);
     accounting::drop_superseded(&mut scanned, &dependents);
-    let mut usage = FrameworkUsage::of(module, &scanned);
+    let mut usage = FrameworkUsage::of(module, &scanned, deployed);
     usage.mark_properties_uncertain(&mut scanned);
     let mut assembly = assemble_module(module, &scanned, &mut usage, &dependents);
     usage.property_reads.mark_read_settings(&mut assembly.clients);
@@ -169,6 +170,7 @@ fn assemble_module(
     let branches = constructions.iter().flat_map(|(scanned, branches, variations)| {
         branches.iter().map(move |code| (*scanned, code, variations))
     });
+    let receivers = references::WriteReceivers::of(&outside_tests);
     for (scanned, code, variations) in branches {
         if scanned.file.is_test && code.expects_failure {
             let gap = Gap::new(
@@ -195,7 +197,7 @@ fn assemble_module(
         if client.uses_application {
             usage.add_plugin_keys(&mut client);
         }
-        references::mark_shared_settings(&mut client, code, &outside_tests, module);
+        references::mark_shared_settings(&mut client, code, &receivers, module);
         assembly.gaps.extend(
             client
                 .open_reasons()

@@ -33,7 +33,7 @@ use crate::{
 pub(super) struct FrameworkUsage {
     /// The normalised `spring.kafka` properties and prefixes that appear in string literals.
     mentioned_properties: Vec<String>,
-    activation: Activation,
+    pub activation: Activation,
     pub wiring: Wiring,
     pub hooks: Hooks,
     /// The roles for which code changes a factory that it did not build.
@@ -59,8 +59,12 @@ const FACTORIES: [(Role, &str); 2] =
     [(Role::Producer, "ProducerFactory"), (Role::Consumer, "ConsumerFactory")];
 
 impl FrameworkUsage {
-    pub(super) fn of<'a>(module: &'a Module<'a>, scanned: &[ScannedFile<'_>]) -> Self {
-        let activation = Activation::of(module, scanned);
+    pub(super) fn of<'a>(
+        module: &'a Module<'a>,
+        scanned: &[ScannedFile<'_>],
+        deployed: Option<&[Scenario]>,
+    ) -> Self {
+        let activation = Activation::of(module, scanned, deployed);
         let index = BeanIndex::of(module, &activation);
         let clients: Vec<_> = non_test_clients(scanned).collect();
         let wiring = Wiring::of(&index, &clients);

@@ -1,4 +1,4 @@
-//! Builds the clients in source code again for each environment that changes their settings.
+//! Builds the clients in source code again for each environment that changes their settings or conditions.
 
 use std::{cell::LazyCell, collections::BTreeMap, path::Path};
 
@@ -23,7 +23,8 @@ pub(crate) fn mentions_kafka(root: &Path, files: &Files) -> bool {
         && ModuleListing::for_root(root, files).mentions_kafka
 }
 
-/// Returns the clients of the code in `root` whose settings an environment changes, other than their addresses.
+/// Returns the clients of the code in `root` that an environment switches on, or whose settings it changes,
+/// other than their addresses.
 pub(crate) fn clients_in_environments(
     root: &Path,
     environments: &[&ModuleEnvironment],
@@ -34,6 +35,11 @@ pub(crate) fn clients_in_environments(
     }
     let (base, evaluations) = (module_clients(root, files), Evaluations::for_root(root, files));
     let (module, mut clients) = (LazyCell::new(|| Module::read(root, files)), Vec::new());
+    let activation = &base.usage.activation;
+    let has_optional_factory = base.assembly.clients.iter().any(|client| {
+        client.role.is_some_and(|role| base.usage.wiring.replaced.contains(&role))
+            && activation.can_switch(client)
+    });
     for &environment in environments {
         let mut changed: Vec<LayeredClient> = Vec::new();
         for scenario in 0..environment.application.as_ref().map_or(1, |found| found.scenarios.len()) {
@@ -44,14 +50,29 @@ pub(crate) fn clients_in_environments(
                     || profiles.iter().all(|known| known.evaluation.clients.is_empty())
                     || profiles.iter().any(|known| reads_same_values(known, lookup))
             };
-            if evaluations.0.chunk_by(|a, b| a.source.name() == b.source.name()).all(is_unchanged) {
+            let switched =
+                environment.application.as_ref().map(|found| &found.scenarios[scenario..=scenario]);
+            let switched =
+                switched.filter(|scenarios| has_optional_factory || activation.differs_in(scenarios));
+            if switched.is_none()
+                && evaluations.0.chunk_by(|a, b| a.source.name() == b.source.name()).all(is_unchanged)
+            {
                 continue;
             }
-            for client in assemble_scanned(&module, scan_in(&module, environment, scenario)).assembly.clients
-            {
-                if !client.is_test
-                    && !base.assembly.clients.iter().chain(&changed).any(|known| repeats(&client, known))
-                {
+            let scanned = scan_in(&module, environment, scenario);
+            for mut client in assemble_scanned(&module, scanned, switched).assembly.clients {
+                let mut known = &base.assembly.clients[..];
+                if let Some([scenario]) = switched {
+                    // The framework's own clients have no role here, and are built from the container's properties.
+                    if client.is_unused || client.role.is_none() {
+                        continue;
+                    }
+                    if activation.can_switch(&client) {
+                        known = &[];
+                        client.metadata.profile = scenario.profile();
+                    }
+                }
+                if !client.is_test && !known.iter().chain(&changed).any(|known| repeats(&client, known)) {
                     // Its unchanged peers are left out, so the rules that compare clients would see too few.
                     changed.push(LayeredClient { application: None, ..client });
                 }

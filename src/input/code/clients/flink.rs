@@ -36,6 +36,7 @@ pub(super) fn apply_connector_settings(
     module: &Module<'_>,
 ) {
     add_defaults(client);
+    client.implied_release = code.target.implied_release;
     let Some(guarantee) = guarantee_call(code) else { return };
     if !selects_exactly_once(guarantee) {
         let is_unknown = guarantee.arguments.iter().any(|argument| argument.known_text().is_none());

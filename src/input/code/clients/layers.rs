@@ -91,7 +91,7 @@ impl LayerBuilder<'_> {
             (ConfigStep::Open(reason, at), _) => ClientLayer {
                 opened_at: Some(FileSpan { source: at.source.clone(), span: at.span })
                     .filter(|at| at.span.end > 0),
-                ..ClientLayer::open(reason.describe())
+                ..ClientLayer::open(self.code.describe(*reason))
             },
             (ConfigStep::Option(_) | ConfigStep::Hypothetical, _) => return Vec::new(),
         }]

@@ -7,6 +7,7 @@ use crate::{
     input::code::{
         jvm::{KAFKA, REACTOR, SPRING},
         module::Module,
+        python_markers::renamed_exports,
         site::CodeClient,
         target::{ClientTarget, ImpliedSettings},
     },
@@ -88,8 +89,12 @@ pub(super) fn add_jaas_file(client: &mut LayeredClient, module: &Module<'_>) {
     }
 }
 
-/// Returns a gap for each client that the module creates through a wrapper library, outside its tests.
+/// Returns a gap for each client that the module creates through a wrapper or an alias, outside its tests.
 pub(super) fn wrapper_gaps(module: &Module<'_>) -> Vec<(Source, Gap)> {
     let files = module.sources.iter().filter(|file| !file.is_test);
-    files.flat_map(|file| wrappers::unread_clients(&file.source, module.files)).collect()
+    let python = files.clone().filter(|file| file.has_marker && file.front_end.dialect.is_python());
+    let renamed = python.flat_map(|file| {
+        renamed_exports(file.front_end, &file.source).into_iter().map(|gap| (file.source.clone(), gap))
+    });
+    files.flat_map(|file| wrappers::unread_clients(&file.source, module.files)).chain(renamed).collect()
 }

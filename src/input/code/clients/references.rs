@@ -1,8 +1,9 @@
 //! Estimates how often a function is used by searching the module for its name.
 
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 
 use crate::{
+    base::source::Span,
     input::client::{LayeredClient, OtherReader},
     input::code::{
         ir::{ClassDef, Function},
@@ -28,19 +29,42 @@ pub(super) fn is_in_unused_function(module: &Module<'_>, code: &CodeClient) -> b
     })
 }
 
-/// Marks the settings of a client that may also reach a client of another role. `all` lists the module's
-/// clients.
+/// The constructions that each write of a module reaches, indexed by the span of its key.
+pub(super) struct WriteReceivers<'a>(HashMap<Span, Vec<(&'a Write, &'a CodeClient)>>);
+
+impl<'a> WriteReceivers<'a> {
+    pub(super) fn of(clients: &[&'a CodeClient]) -> Self {
+        let mut index = Self(HashMap::default());
+        for &client in clients {
+            for write in client.writes() {
+                let is_same =
+                    |known: &CodeClient| known.site == client.site && known.target.role == client.target.role;
+                if !index.get(write).any(is_same) {
+                    index.0.entry(write.place.key.span).or_default().push((write, client));
+                }
+            }
+        }
+        index
+    }
+
+    fn get(&self, write: &Write) -> impl Iterator<Item = &'a CodeClient> + Clone {
+        let candidates = self.0.get(&write.place.key.span).into_iter().flatten();
+        candidates.filter(|(known, _)| known.place == write.place).map(|(_, client)| *client)
+    }
+}
+
+/// Marks the settings of a client that may also reach a client of another role.
 pub(super) fn mark_shared_settings(
     client: &mut LayeredClient,
     code: &CodeClient,
-    all: &[&CodeClient],
+    all: &WriteReceivers<'_>,
     module: &Module<'_>,
 ) {
     let role = code.target.role;
     let is_for_role =
         |key: &str| KeyId::named(key).zip(role.client()).is_some_and(|(key, role)| key.is_known_to(role));
     let is_shared = |write: &Write| {
-        let receivers = all.iter().filter(|other| other.writes().any(|known| known.place == write.place));
+        let receivers = all.get(write);
         let sites: HashSet<_> =
             receivers.clone().map(|other| (other.site.source.name(), other.site.span)).collect();
         // The function that builds the map has more callers than the known clients account for.

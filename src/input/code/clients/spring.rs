@@ -5,8 +5,9 @@ use std::path::{Path, PathBuf};
 use super::{
     accounting::UNRESOLVED,
     adjust::{adjust_clients, is_listener_consumer},
-    assembler::{module_clients, module_root},
+    assembler::{ModuleClients, assemble_scanned, module_clients, module_root},
     plugins::record_misnamed_classes,
+    scan::scan,
 };
 use crate::{
     base::sort::sorted_unique,
@@ -14,7 +15,7 @@ use crate::{
     input::application::{Application, Applications, MAIN_RESOURCES},
     input::assembly::{Assembler, Assembly, Files},
     input::client::{LayerSetting, LayeredClient},
-    input::code::languages::front_end,
+    input::code::{languages::front_end, module::Module},
     input::config_source::is_application_file,
     input::document::{ClientKind, Gap},
     input::spring::DeclaredClients,
@@ -68,7 +69,7 @@ impl Assembler for ApplicationsWithCode {
             });
             assembly.gaps.extend(unchecked);
         }
-        apply_code(&mut assembly.clients, &module, files);
+        apply_code(&mut assembly.clients, &code, &module, files);
         assembly
     }
 }
@@ -95,15 +96,19 @@ pub(crate) fn framework_clients(
     files: &Files,
 ) -> Vec<LayeredClient> {
     let Some(module) = module_root(&module.join(MAIN_RESOURCES), files) else { return application.clients() };
-    let usage = &module_clients(&module, files).usage;
+    let mut code = module_clients(&module, files);
+    if code.usage.activation.differs_in(&application.scenarios) {
+        let module = Module::read(&module, files);
+        code = assemble_scanned(&module, scan(&module), Some(&application.scenarios)).into();
+    }
+    let usage = &code.usage;
     let mut clients = application.clients_including_code(&usage.micronaut.clients, &usage.wiring.declared);
-    apply_code(&mut clients, &module, files);
+    apply_code(&mut clients, &code, &module, files);
     clients
 }
 
 /// Adjusts an application's clients to reflect the code in `module`.
-fn apply_code(clients: &mut Vec<LayeredClient>, module: &Path, files: &Files) {
-    let code = module_clients(module, files);
+fn apply_code(clients: &mut Vec<LayeredClient>, code: &ModuleClients, module: &Path, files: &Files) {
     adjust_clients(clients, &code.usage, &code.assembly.clients, &code.usage.micronaut.unread);
     record_misnamed_classes(clients, module, files);
 }

@@ -70,6 +70,7 @@ fn build_client(
         is_branch: false,
         is_alternative: false,
         expects_failure: false,
+        has_unread_callers: false,
     })
 }
 

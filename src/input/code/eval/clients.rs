@@ -276,6 +276,7 @@ impl Machine<'_> {
             is_branch: branches.len() > 1,
             is_alternative: false,
             expects_failure: false,
+            has_unread_callers: false,
         };
         branches.iter().map(client).filter(targets_kafka).collect()
     }

@@ -66,6 +66,22 @@ impl Machine<'_> {
 
     /// Whether this run treats `default` as the value of a variable or property, because nothing overrides it.
     pub(super) fn is_fixed_default(&self, name: &str, default: &SymbolicValue, is_property: bool) -> bool {
+        self.is_fixed(name, default, is_property, is_property)
+    }
+
+    /// Like [`Self::is_fixed_default`], for a variable that one of [`VARIABLE_READERS`] reads.
+    fn is_fixed_variable(&self, name: &str, default: &SymbolicValue) -> bool {
+        // Scala's `sys.env.get` does not receive the variables of a container.
+        self.is_fixed(name, default, false, self.dialect().name != "scala")
+    }
+
+    fn is_fixed(
+        &self,
+        name: &str,
+        default: &SymbolicValue,
+        is_property: bool,
+        reads_environments: bool,
+    ) -> bool {
         let is_plain =
             matches!(default, SymbolicValue::Null | SymbolicValue::Number(..) | SymbolicValue::Boolean(_))
                 || default.known_text().is_some_and(|text| !text.is_empty());
@@ -76,6 +92,7 @@ impl Machine<'_> {
                 name: name.into(),
                 value: (*default != SymbolicValue::Null).then(|| default.to_java_string()),
                 is_property,
+                reads_environments,
             })
     }
 
@@ -102,9 +119,7 @@ impl Machine<'_> {
     /// delivery setting is unset unless the repository sets it.
     fn read_variable(&mut self, result: SymbolicValue, variable: Name) -> SymbolicValue {
         if let SymbolicValue::Unknown(symbol) = &result {
-            if is_named_after_setting(&variable)
-                && self.is_fixed_default(&variable, &SymbolicValue::Null, false)
-            {
+            if is_named_after_setting(&variable) && self.is_fixed_variable(&variable, &SymbolicValue::Null) {
                 let unset =
                     if self.dialect().name == "go" { SymbolicValue::text("") } else { SymbolicValue::Null };
                 self.assume_equal(symbol, &unset);
@@ -157,7 +172,7 @@ impl Machine<'_> {
             }
             _ => return variable.into_iter().fold(result, |result, name| self.read_variable(result, name)),
         };
-        if variable.is_some_and(|name| self.is_fixed_default(&name, &default.value, false)) {
+        if variable.is_some_and(|name| self.is_fixed_variable(&name, &default.value)) {
             return default.value.clone();
         }
         // A hidden value is determined by the project, not by the deployment.

@@ -251,6 +251,16 @@ impl EntryPoint {
         has_state && !function.modifiers.is_private
     }
 
+    /// Whether this constructs a direct subclass of the class that `base` constructs. False if a framework
+    /// also creates that class, because its subclasses then do not account for all of its arguments.
+    pub(super) fn calls_as_super(&self, base: &Self, resolver: &Resolver<'_>) -> bool {
+        const BEANS: &[&str] = &["ApplicationScoped", "Component", "Configuration", "Service", "Singleton"];
+        matches!((&self.kind, &base.kind), (EntryPointKind::Constructor, EntryPointKind::Constructor))
+            && (base.class.modifiers.is_abstract || base.class.modifiers.annotation(BEANS).is_none())
+            && resolver.parents(&self.class).contains(&base.class)
+            && !resolver.lineage(&base.class).contains(&self.class)
+    }
+
     pub(super) fn functions(&self) -> &[Arc<Function>] {
         match &self.kind {
             EntryPointKind::Statics => &[],

@@ -48,6 +48,8 @@ struct FileRun<'a> {
     passed: HashSet<Name>,
     evaluation: Evaluation,
     fuel: Fuel,
+    /// The number of times that a limit has ended a search for callers, or the run of one.
+    limits_reached: usize,
 }
 
 /// The remaining step budget for each kind of run.
@@ -70,7 +72,7 @@ pub(crate) fn evaluate(unit: &Arc<CompilationUnit>, environment: &dyn EvalEnviro
     let names = RelevantNames::new(unit, entry_points.iter().filter_map(EntryPoint::callable_name).collect());
     let fuel = Fuel { local: STEPS_PER_FILE, callers: STEPS_FOR_CALLERS, retries: STEPS_FOR_RETRIES };
     let passed = entry_points.iter().flat_map(|entry| &entry.function_values).cloned().collect();
-    let mut file = FileRun { unit, resolver, usage, names, passed, evaluation, fuel };
+    let mut file = FileRun { unit, resolver, usage, names, passed, evaluation, fuel, limits_reached: 0 };
     let (mut covered, mut started) = (HashSet::default(), HashSet::default());
     for entry in &entry_points {
         // An inherited method runs once for each class that can be instantiated.
@@ -78,13 +80,16 @@ pub(crate) fn evaluate(unit: &Arc<CompilationUnit>, environment: &dyn EvalEnviro
             entry.functions().iter().map(Arc::as_ptr).any(|id| {
                 covered.contains(&id) && (entry.class.modifiers.is_abstract || !started.contains(&id))
             });
+        let limits_reached = file.limits_reached;
         if is_covered
             && entry.sites.iter().all(|(_, site)| file.is_reached(site))
             && (!entry.takes_arguments() || file.run_external_callers(entry, 1).is_some())
         {
             continue;
         }
+        let (known, is_limited) = (file.evaluation.clients.len(), file.limits_reached > limits_reached);
         covered.extend(file.run_with_callers(entry, if is_covered { 0 } else { MAX_CALLER_DEPTH }));
+        mark_unread_callers(&mut file.evaluation.clients[known..], is_limited);
         started.extend(entry.functions().iter().map(Arc::as_ptr));
     }
     let sites: Vec<_> = entry_points.iter().flat_map(|entry| &entry.sites).collect();
@@ -172,6 +177,7 @@ impl FileRun<'_> {
         *fuel = fuel.saturating_sub(budget - machine.fuel + machine.guards.cost());
         let (is_exhausted, EvalOutput { job_calls, covered, .. }) = (machine.is_exhausted(), machine.output);
         if is_exhausted && !is_local {
+            self.limits_reached += 1;
             return HashSet::default();
         }
         for call in job_calls.into_iter().filter(|_| !is_shallow) {
@@ -190,17 +196,25 @@ impl FileRun<'_> {
     fn run_with_callers(&mut self, entry: &EntryPoint, levels: usize) -> HashSet<*const Function> {
         let known = self.evaluation.clients.len();
         let covered = self.run(entry, false);
-        let may_depend = entry.takes_arguments() || entry.has_constructor_arguments();
+        let may_depend = entry.takes_arguments()
+            || entry.has_constructor_arguments()
+            || !self.inherited_constructors(entry).is_empty();
+        let is_too_deep = levels == 0
+            && entry.takes_arguments()
+            && !Arc::ptr_eq(&entry.class.unit, self.unit)
+            && entry.callable_name().as_deref() != Some("main");
+        mark_unread_callers(&mut self.evaluation.clients[known..], is_too_deep);
         if levels == 0 || !may_depend || !self.evaluation.clients[known..].iter().any(is_incomplete) {
             return covered;
         }
-        let direct = self.evaluation.clients.split_off(known);
+        let (mut direct, limits_reached) = (self.evaluation.clients.split_off(known), self.limits_reached);
         // A framework may call it too.
         let is_replaced = self.run_external_callers(entry, levels).is_some_and(|callers| callers > 0)
             && entry
                 .functions()
                 .iter()
                 .all(|function| function.modifiers.annotation(&["Bean", "Produces"]).is_none());
+        mark_unread_callers(&mut direct, self.limits_reached > limits_reached);
         let is_repeated = |client: &CodeClient| {
             let others = self.evaluation.clients[known..].iter().filter(|other| other.site == client.site);
             others.clone().next().is_some()
@@ -229,14 +243,18 @@ impl FileRun<'_> {
     fn run_external_callers(&mut self, entry: &EntryPoint, levels: usize) -> Option<usize> {
         let (name, resolver) = (entry.callable_name()?, self.resolver);
         let is_virtual = matches!(&entry.kind, EntryPointKind::Method(method) if !method.function.modifiers.is_static || method.function.receiver.is_some());
-        let mut units = if is_virtual {
+        let units = if is_virtual {
             resolver.callers(&entry.class, &name)
         } else {
             resolver.files_using(&entry.class, Some(&name))
-        }?;
+        };
+        self.limits_reached += usize::from(units.is_none());
+        let mut units = units?;
         self.names.functions.insert(name.clone());
-        // The callers in the evaluated file have run already.
-        units.retain(|unit| !Arc::ptr_eq(unit, self.unit));
+        // The callers in the evaluated file have run already, except those of another file's constructor.
+        let is_foreign_constructor =
+            matches!(entry.kind, EntryPointKind::Constructor) && !Arc::ptr_eq(&entry.class.unit, self.unit);
+        units.retain(|unit| is_foreign_constructor || !Arc::ptr_eq(unit, self.unit));
         // Many Python scripts declare the same name, such as `main`.
         let has_namesake = |unit: &CompilationUnit| {
             unit.dialect.is_python()
@@ -256,19 +274,39 @@ impl FileRun<'_> {
         let mut is_followed =
             !self.passed.contains(&name) && !units.iter().flat_map(|unit| &unit.imports).any(is_renamed);
         let overloads = entry.class.functions.iter().filter(|function| function.name == name);
-        let functions: Vec<_> = overloads.chain(entry.functions()).map(Arc::as_ptr).collect();
+        let inherited = self.inherited_constructors(entry);
+        let functions: Vec<_> =
+            overloads.chain(entry.functions()).chain(&inherited).map(Arc::as_ptr).collect();
         let classes = units.iter().flat_map(ClassRef::all_in_unit);
         let mut callers: Vec<_> = classes.flat_map(|class| entry_points(resolver, &class)).collect();
         // Outside the JVM, a function can be passed on by its name.
         callers.retain(|caller| {
-            if self.unit.dialect.is_jvm { &caller.calls } else { &caller.mentions }.contains(&name)
+            let names = if self.unit.dialect.is_jvm { &caller.calls } else { &caller.mentions };
+            names.contains(&name) || caller.calls_as_super(entry, resolver)
         });
         for caller in &callers {
+            let levels = levels - usize::from(!caller.calls_as_super(entry, resolver));
             is_followed &=
-                self.run_with_callers(caller, levels - 1).iter().any(|function| functions.contains(function))
+                self.run_with_callers(caller, levels).iter().any(|function| functions.contains(function))
                     && !caller.function_values.contains(&name);
         }
         is_followed.then_some(callers.len())
+    }
+
+    /// Returns the constructors that a Python class without `__init__` inherits, if `entry` constructs one.
+    fn inherited_constructors(&self, entry: &EntryPoint) -> Vec<Arc<Function>> {
+        let inherits = self.unit.dialect.is_python()
+            && matches!(entry.kind, EntryPointKind::Constructor)
+            && entry.functions().is_empty();
+        let lineage = self.resolver.lineage(&entry.class);
+        lineage.iter().filter(|_| inherits).flat_map(|class| &class.constructors).cloned().collect()
+    }
+}
+
+/// Records that the callers of some clients were not followed, if a limit was reached.
+fn mark_unread_callers(clients: &mut [CodeClient], is_limited: bool) {
+    for client in clients {
+        client.has_unread_callers |= is_limited;
     }
 }
 

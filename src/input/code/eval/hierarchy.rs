@@ -15,7 +15,7 @@ const PLAIN_BASES: &[&str] = &["ABC", "Generic", "Process", "Protocol", "TestCas
 
 impl Resolver<'_> {
     /// Returns the direct supertypes that the module declares.
-    fn parents(&self, class: &ClassRef) -> Vec<ClassRef> {
+    pub(super) fn parents(&self, class: &ClassRef) -> Vec<ClassRef> {
         class.parents.iter().filter_map(|parent| self.resolve_class(class, parent)).collect()
     }
 

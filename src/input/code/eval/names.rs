@@ -62,6 +62,8 @@ pub(crate) struct WrittenDefault {
     pub value: Option<String>,
     /// Whether the value already reflects the module's application files.
     pub is_property: bool,
+    /// Whether the evaluation for a container reads that container's value instead.
+    pub reads_environments: bool,
 }
 
 /// A template with its placeholders resolved.

@@ -11,7 +11,7 @@ use super::{
         Directory, VARIABLE_MARKERS, compose_files_containing, contains_any, defines_variables, extension,
         file_name, has_connect_cluster, has_containers, imports_variables, is_compose, is_yaml, parent, scan,
     },
-    environments::{assemble_module, linked_modules, module_of, unaccounted_clients},
+    environments::{assemble_module, linked_modules, module_of, unaccounted_clients, unread_neighbour},
     neighbours::DeploymentNeighbours,
     parse::{deployment, is_script},
     project_tree::has_modules,
@@ -66,6 +66,7 @@ impl Assembler for Deployments {
         let Some(deployment) = &*deployment else { return Assembly::default() };
         let (document, mut clients) = bind_applications(deployment);
         clients.extend(unaccounted_clients(deployment, root, files));
+        let document = document.with_gaps(clients.is_empty().then(|| unread_neighbour(deployment)).flatten());
         if file_name(root).contains("compose") && is_yaml(root) {
             report_shared_ids(&mut clients);
         }

@@ -6,7 +6,7 @@ use std::{
 };
 
 use super::{
-    directory::{compose_files_containing, extension, has_containers, is_compose, scan},
+    directory::{compose_files_containing, extension, file_name, has_containers, is_compose, scan},
     parse::deployment,
     project_tree::{ProjectTree, is_runnable},
 };
@@ -15,36 +15,51 @@ use crate::input::code;
 use crate::input::{
     application::{MAIN_RESOURCES, ModuleEnvironment, as_application, environment_clients, may_use_kafka},
     assembly::{Assembly, Files, InputKind},
-    client::LayeredClient,
+    client::{FileSpan, LayerSetting, LayeredClient},
     config_source::EXTENSIONS,
     container::{Deployment, ModuleLink, report_shared_ids},
+    document::Gap,
+    yaml,
 };
 
 /// Returns the module whose clients a source file or a main resource may configure.
 pub(super) fn module_of(path: &Path, files: &Files) -> Option<PathBuf> {
-    struct Owner(Option<PathBuf>);
     let directory = path.parent()?;
     #[cfg(feature = "tree-sitter")]
-    let is_code = code::SourceCode::supports_file(super::directory::file_name(path));
+    let is_code = code::SourceCode::supports_file(file_name(path));
     #[cfg(not(feature = "tree-sitter"))]
     let is_code = false;
     let is_resource = || {
         EXTENSIONS.contains(&extension(path))
             && directory.ancestors().any(|above| above.ends_with(MAIN_RESOURCES))
     };
+    (is_code || is_resource()).then(|| owning_module(directory, files))?
+}
+
+fn owning_module(directory: &Path, files: &Files) -> Option<PathBuf> {
+    struct Owner(Option<PathBuf>);
     let find = || {
         let jvm =
             directory.ancestors().find(|above| above.ends_with("src/main") || above.ends_with("src/test"));
         let start = jvm.and_then(|set| set.ancestors().nth(2)).unwrap_or(directory);
         Owner(files.ancestors(start).find(|above| is_runnable(above, files)).map(Path::to_owned))
     };
-    (is_code || is_resource()).then(|| files.cached(directory, find).0.clone())?
+    files.cached(directory, find).0.clone()
 }
 
 /// Assembles the clients of a module in all of its environments.
 pub(super) fn assemble_module(module: &Path, files: &Files) -> Assembly {
     let (mut clients, mut environments, mut borrowed) = (Vec::new(), Vec::new(), Vec::new());
+    let mut gaps = Vec::new();
     for path in manifests(module, files) {
+        if has_syntax_error(&path, files) {
+            let gap = Gap::new(
+                "other-syntax",
+                "unsupported formats",
+                "a syntax error may hide the variables of a module's container",
+            );
+            gaps.extend(scan(&path, files).map(|source| (source, gap)));
+        }
         let Some(deployment) = &*deployment(&path, files) else { continue };
         for (&index, link) in
             deployment.modules.iter().filter(|(_, link)| link.modules.iter().any(|one| one == module))
@@ -73,7 +88,7 @@ pub(super) fn assemble_module(module: &Path, files: &Files) -> Assembly {
     #[cfg(feature = "tree-sitter")]
     clients.extend(clients_in_code(module, &environments, files));
     borrowed.extend(clients.iter().flat_map(|client| client.depends_on.clone()));
-    Assembly { clients, borrowed, ..Assembly::default() }
+    Assembly { clients, borrowed, gaps, ..Assembly::default() }
 }
 
 /// Whether the preset of `manifest` makes a linked container an environment of its module.
@@ -130,11 +145,9 @@ fn manifests(module: &Path, files: &Files) -> BTreeSet<PathBuf> {
     let tree = ProjectTree::around(module, files);
     let index = files.cached(&tree.root, || {
         let mut index = HashMap::<_, BTreeSet<_>>::new();
-        for path in &tree.yaml_files {
-            if scan(path, files).is_some_and(|source| is_compose(&source) || has_containers(&source)) {
-                for module in linked_modules(path, files) {
-                    index.entry(module).or_default().insert(path.clone());
-                }
+        for path in container_files(&tree, files) {
+            for module in linked_modules(path, files) {
+                index.entry(module).or_default().insert(path.clone());
             }
         }
         Manifests(index)
@@ -150,5 +163,94 @@ fn manifests(module: &Path, files: &Files) -> BTreeSet<PathBuf> {
 /// Returns the modules that the containers of a file may run.
 pub(super) fn linked_modules(manifest: &Path, files: &Files) -> Vec<PathBuf> {
     let deployment = deployment(manifest, files);
-    deployment.iter().flat_map(|found| found.modules.values()).flat_map(|link| link.modules.clone()).collect()
+    let links = deployment.iter().flat_map(|found| found.modules.values());
+    let mut modules: Vec<_> = links.flat_map(|link| link.modules.clone()).collect();
+    if has_syntax_error(manifest, files)
+        && let Some((source, directory)) = scan(manifest, files).zip(manifest.parent())
+    {
+        // The error may hide the link itself.
+        let may_run =
+            |module: &&PathBuf| manifest.starts_with(module) || source.contains_any(&[file_name(module)]);
+        modules.extend(ProjectTree::around(directory, files).modules.iter().filter(may_run).cloned());
+    }
+    modules
+}
+
+/// Whether a file with containers is invalid YAML, under a preset that links containers by name.
+fn has_syntax_error(manifest: &Path, files: &Files) -> bool {
+    struct IsInvalid(bool);
+    let probe = || {
+        deployment(manifest, files).iter().all(|found| found.document.has_parse_error())
+            && files.project().inputs(manifest).contains(InputKind::ModuleEnvironments)
+            && scan(manifest, files).is_some_and(|source| {
+                (is_compose(&source) || has_containers(&source)) && yaml::is_invalid_manifest(&source)
+            })
+    };
+    files.cached(manifest, || IsInvalid(probe())).0
+}
+
+/// Returns the places that define a container's variable and its value.
+fn definitions(variable: &LayerSetting) -> impl Iterator<Item = FileSpan> {
+    variable
+        .location()
+        .into_iter()
+        .flat_map(|at| [FileSpan::from(at.entry())].into_iter().chain(at.via.clone()))
+}
+
+/// Returns a gap for the first variable that suggests a client, if no linked container in its file receives it.
+pub(super) fn unread_neighbour(deployment: &Deployment) -> Option<Gap> {
+    let source = Some(deployment.document.source()).filter(|_| !deployment.modules.is_empty())?;
+    let variables = deployment.modules.keys().flat_map(|index| deployment.clients[*index].settings());
+    let read: BTreeSet<_> = variables
+        .flat_map(definitions)
+        .filter(|at| at.source.name() == source.name())
+        .map(|at| at.line())
+        .collect();
+    let entry = deployment.document.entries().find(|entry| {
+        ["KAFKA_BOOTSTRAP", "SPRING_APPLICATION_JSON"].iter().any(|name| entry.key.contains(name))
+            && !read.contains(&entry.line)
+    })?;
+    let reason = format!("line {} sets a container environment variable", entry.line);
+    Some(Gap::new("environment", "environment variables", reason))
+}
+
+/// Returns the variables that a line gives to containers that run a module: each name, and whether `directory`
+/// belongs to that module.
+#[cfg(feature = "tree-sitter")]
+pub(crate) fn linked_variables(
+    file: &Path,
+    line: usize,
+    directory: &Path,
+    files: &Files,
+) -> Vec<(String, bool)> {
+    /// The name and the module of each variable, by file and line.
+    #[derive(Default)]
+    struct Variables(HashMap<(PathBuf, usize), Vec<(String, PathBuf)>>);
+    let tree = ProjectTree::around(directory, files);
+    let index = files.cached(&tree.root, || {
+        let mut found = Variables::default();
+        for path in container_files(&tree, files).filter(|path| !files.project().is_excluded_or_test(path)) {
+            let Some(deployment) = &*deployment(path, files) else { continue };
+            for (index, link) in deployment.modules.iter().filter(|(_, link)| is_followed(link, path, files))
+            {
+                for variable in deployment.clients[*index].settings() {
+                    for at in definitions(variable) {
+                        let known = found.0.entry((files.path(&at.source), at.line())).or_default();
+                        known
+                            .extend(link.modules.iter().map(|module| (variable.key.clone(), module.clone())));
+                    }
+                }
+            }
+        }
+        found
+    });
+    let own = owning_module(directory, files);
+    let variables = index.0.get(&(file.into(), line)).into_iter().flatten();
+    variables.map(|(name, module)| (name.clone(), Some(module) == own.as_ref())).collect()
+}
+
+fn container_files<'a>(tree: &'a ProjectTree, files: &'a Files) -> impl Iterator<Item = &'a PathBuf> {
+    tree.yaml_files
+        .iter()
+        .filter(|path| scan(path, files).is_some_and(|source| is_compose(&source) || has_containers(&source)))
 }

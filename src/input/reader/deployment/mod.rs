@@ -10,4 +10,6 @@ mod project_tree;
 mod workers;
 
 pub(super) use assembler::Deployments;
+#[cfg(feature = "tree-sitter")]
+pub(crate) use environments::linked_variables;
 pub(super) use workers::Workers;

@@ -98,6 +98,13 @@ fn parse_inline_specifiers(text: &str) -> Vec<Dependency> {
     found.collect()
 }
 
+/// Parses the `version.py` of a copy of kafka-python.
+pub(super) fn parse_version_file(text: &str) -> Option<Dependency> {
+    let (line, number) = text.lines().zip(1..).find(|(line, _)| line.starts_with("__version__"))?;
+    let dependency = Dependency::new(find_package("kafka-python")?, line.split(['"', '\'']).nth(1)?, number);
+    Some(Dependency { is_central: true, ..dependency })
+}
+
 fn uncommented_words(text: &str) -> impl Iterator<Item = (&str, usize)> {
     let lines = text.lines().filter_map(|line| line.split('#').next()).zip(1..);
     lines.flat_map(|(line, number)| line.split([' ', '\t', '"', '\'']).map(move |word| (word, number)))

@@ -14,6 +14,7 @@ use crate::{
     input::assembly::Files,
     input::client::ClientLibrary,
     input::document::DeclaredReleases,
+    input::vendored::kafka_python_version_file,
 };
 
 /// The dependencies declared in one directory, ordered by [`Priority`].
@@ -22,6 +23,8 @@ struct DeclaredDependencies(Vec<(Dependency, String, Priority)>);
 /// The precedence of a dependency file, by how closely it reflects the packages installed in production.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Priority {
+    /// A copy of the library, which Python imports before an installed one.
+    Vendored,
     Lock,
     Main,
     Development,
@@ -114,6 +117,12 @@ fn read_directory(directory: &Path, files: &Files) -> DeclaredDependencies {
             };
             declared.push((dependency, location, priority));
         }
+    }
+    if let Some(source) = paths.iter().find_map(|path| kafka_python_version_file(path, files))
+        && let Some(dependency) = manifests::parse_version_file(&manifests::decode(source.bytes()))
+    {
+        let location = format!("{}:{}", source.name(), dependency.line);
+        declared.push((dependency, location, Priority::Vendored));
     }
     declared.sort_by_key(|(dependency, _, priority)| (dependency.is_fork, *priority));
     DeclaredDependencies(declared)

@@ -32,6 +32,8 @@ pub(in super::super) struct Activation {
     pub(super) launches: Vec<Launch>,
     /// The conditional constructions, once for each set of profiles that gives them other settings.
     versions: Vec<(Location, Option<String>)>,
+    /// Whether the launches are those of one container.
+    pub(super) is_deployed: bool,
 }
 
 /// One set of profiles that the application may start with.
@@ -41,23 +43,30 @@ pub(super) struct Launch {
     label: Option<String>,
     /// Whether each condition holds.
     pub outcomes: Vec<Option<bool>>,
+    /// Whether a variable or the command line decides each condition.
+    is_final: Vec<bool>,
     /// Whether only code names the profiles, so that the launch shares the properties of the first one.
     pub is_only_in_code: bool,
 }
 
 impl Activation {
-    pub(in super::super) fn of(module: &Module<'_>, scanned: &[ScannedFile<'_>]) -> Self {
+    /// Reads the conditions, and evaluates them in the `deployed` scenarios or else in the module's own.
+    pub(in super::super) fn of(
+        module: &Module<'_>,
+        scanned: &[ScannedFile<'_>],
+        deployed: Option<&[Scenario]>,
+    ) -> Self {
         let mut files =
             ["Profile", "ConditionalOnProperty"].map(|word| jvm_files_mentioning(module, word)).concat();
         files.retain(|file| {
             file.source.contains_any(&["afka"]) && file.source.contains_any(&["@Profile", "@Cond"])
         });
-        let mut activation = Self::default();
+        let mut activation = Self { is_deployed: deployed.is_some(), ..Self::default() };
         let Some(first) = files.first() else { return activation };
         for file in &files {
             activation.add_regions(module, file);
         }
-        activation.add_launches(module, first);
+        activation.add_launches(module, first, deployed);
         for file in scanned {
             for code in &file.evaluation.clients {
                 if activation.is_conditional(&code.site) {
@@ -101,17 +110,34 @@ impl Activation {
         }
     }
 
-    fn add_launches(&mut self, module: &Module<'_>, file: &SourceFile) {
+    /// Whether a condition has another outcome in one of `scenarios` than the module has by default.
+    pub(in super::super) fn differs_in(&self, scenarios: &[Scenario]) -> bool {
+        let defaults = self.launches.iter().take(1).flat_map(|launch| &launch.outcomes);
+        self.conditions.iter().zip(defaults).any(|(condition, default)| {
+            scenarios.iter().any(|scenario| condition.holds(&scenario.environment) != *default)
+        })
+    }
+
+    /// Whether a deployment can switch the construction of `client` on or off.
+    pub(in super::super) fn can_switch(&self, client: &LayeredClient) -> bool {
+        client.site.is_some_and(|span| self.is_switchable(&Location { source: client.file.clone(), span }))
+    }
+
+    fn add_launches(&mut self, module: &Module<'_>, file: &SourceFile, deployed: Option<&[Scenario]>) {
         let (application, project) =
             (Application::for_source_file(&file.path, module.files), module.files.project());
-        let scenarios = application.iter().flat_map(|application| &application.scenarios);
+        let scenarios = deployed.or_else(|| Some(&application.as_ref()?.scenarios[..])).into_iter().flatten();
         let mut environments: Vec<_> =
             scenarios.map(|one| (one.environment.clone(), one.profile())).collect();
         if environments.is_empty() {
             environments.push((with_profiles(project.profiles().unwrap_or(&["default".into()])), None));
         }
         let in_files = environments.len();
-        let mut stages: Vec<_> = self.conditions.iter().flat_map(BeanCondition::stages).collect();
+        let open = self
+            .conditions
+            .iter()
+            .filter(|one| !self.is_deployed && !one.is_set_by_variable(&environments[0].0));
+        let mut stages: Vec<_> = open.flat_map(BeanCondition::stages).collect();
         // Production needs no file of its own.
         let mut named = environments.iter().flat_map(|(known, _)| &known.profiles).chain(&stages);
         if !stages.is_empty() && !named.any(|name| name.starts_with("prod") || name == "prd") {
@@ -125,8 +151,20 @@ impl Activation {
         }
         for (index, (environment, label)) in environments.into_iter().enumerate() {
             let outcomes = self.conditions.iter().map(|one| one.holds(&environment)).collect();
+            let is_final = self.conditions.iter().map(|one| {
+                self.is_deployed
+                    || matches!(one, BeanCondition::Profile { is_exact: true, .. })
+                    || one.is_set_by_variable(&environment)
+            });
+            let is_final = is_final.collect();
             let is_only_in_code = index >= in_files;
-            self.launches.push(Launch { profiles: environment.profiles, label, outcomes, is_only_in_code });
+            self.launches.push(Launch {
+                profiles: environment.profiles,
+                label,
+                outcomes,
+                is_final,
+                is_only_in_code,
+            });
         }
     }
 
@@ -155,8 +193,7 @@ impl Activation {
         }
         // Code that no file switches on is presumably switched on by a deployment.
         let is_deselected = conditions.iter().any(|index| {
-            matches!(self.conditions[*index], BeanCondition::Profile { is_exact: true, .. })
-                && launches.iter().all(|launch| launch.outcomes[*index] == Some(false))
+            launches.iter().all(|launch| launch.is_final[*index] && launch.outcomes[*index] == Some(false))
         });
         (is_deselected || launches.iter().all(is_off) && !self.launches.iter().all(is_off)).then_some(false)
     }

@@ -16,6 +16,15 @@ use crate::input::{
 };
 
 const BRIDGES: [&str; 2] = ["StreamBridge", "StreamOperations"];
+const FUNCTION_TYPES: [&str; 7] = [
+    "BiConsumer",
+    "BiFunction",
+    "Consumer",
+    "Function",
+    "MessageRoutingCallback",
+    "Supplier",
+    "UnaryOperator",
+];
 const STREAMS_TYPES: [&str; 2] = ["KStream", "KTable"];
 
 pub(super) fn declared_bindings(index: &BeanIndex<'_>, surroundings: &Surroundings) -> DeclaredClients {
@@ -23,7 +32,7 @@ pub(super) fn declared_bindings(index: &BeanIndex<'_>, surroundings: &Surroundin
     // The annotation turns the binding of functions off.
     let uses_annotations = index.has_any(&["EnableBinding"]);
     if uses_annotations {
-        declared.bindings = annotated_bindings(index);
+        declared.bindings = [annotated_bindings(index), built_in_bindings(index)].concat();
     } else {
         declared.functions = index.beans.iter().filter_map(function_bean).collect();
     }
@@ -38,7 +47,33 @@ pub(super) fn declared_bindings(index: &BeanIndex<'_>, surroundings: &Surroundin
     declared.has_dynamic_output |= index.has_any(&["spring.cloud.stream.sendto.destination"]);
     declared.has_all_bindings =
         !uses_annotations && !declared.has_dynamic_output && !surroundings.may_have(&["cloud.stream"]);
+    declared.has_no_functions = declared.has_all_bindings
+        && !surroundings.has_libraries
+        && index.module.sources.iter().all(|file| file.front_end.dialect.name == "java")
+        && !index.has_any(&FUNCTION_TYPES);
     declared
+}
+
+/// Returns the channels of the framework's `Sink`, `Source` and `Processor` that `@EnableBinding` names.
+fn built_in_bindings(index: &BeanIndex<'_>) -> Vec<(ClientKind, String)> {
+    let annotations = index.mentions(&["EnableBinding"]);
+    let is_enabled = |name: &str| {
+        annotations.iter().any(|at| {
+            let arguments = at.source.bytes()[at.span.end..].split(|byte| *byte == b')').next();
+            let mut words = arguments.unwrap_or_default().split(|byte| !byte.is_ascii_alphanumeric());
+            let is_own = |file: &SourceFile| {
+                file.mentions(name, |before| before.trim_ascii_end().ends_with(b"interface"))
+            };
+            words.any(|word| word == name.as_bytes())
+                && (at.source.contains_any(&["stream.messaging."])
+                    || !index.module.sources.iter().any(is_own))
+        })
+    };
+    [("Sink", ClientKind::Consumer, "input"), ("Source", ClientKind::Producer, "output")]
+        .into_iter()
+        .filter(|(interface, ..)| is_enabled(interface) || is_enabled("Processor"))
+        .map(|(_, role, name)| (role, name.to_owned()))
+        .collect()
 }
 
 fn function_bean(bean: &Bean<'_>) -> Option<FunctionBean> {

@@ -332,7 +332,12 @@ impl Context<'_> {
 
     /// Whether a condition that is not evaluated chooses between one of `beans` and Spring Boot's.
     fn is_undecided(&self, role: Role, beans: &[&Bean<'_>]) -> bool {
-        self.constructs(role) && beans.iter().any(|bean| bean.condition == Condition::Unknown)
+        let activation = self.index.activation;
+        // A container that sets a condition's property to an unknown value may get either client.
+        let may_be_off =
+            |bean: &Bean<'_>| activation.is_deployed && activation.is_conditional(&bean.location);
+        self.constructs(role)
+            && beans.iter().any(|bean| bean.condition == Condition::Unknown && !may_be_off(bean))
     }
 
     /// Whether one of `places` gets its object from Spring, rather than from a construction in its own file.

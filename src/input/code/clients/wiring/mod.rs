@@ -4,6 +4,7 @@ mod activation;
 mod bean_index;
 mod channels;
 mod customizers;
+mod dependencies;
 mod factories;
 mod hooks;
 mod property_sources;

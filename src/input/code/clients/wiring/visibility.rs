@@ -5,10 +5,14 @@ use std::{
     path::PathBuf,
 };
 
-use super::bean_index::BeanIndex;
+use super::{
+    bean_index::BeanIndex,
+    dependencies::{Dependencies, has_messaging_library, has_unknown_group},
+};
 use crate::{
     input::application::Application,
     input::code::{
+        build::ModuleListing,
         keys::is_delivery_key,
         module::{Module, find_module_root},
     },
@@ -18,8 +22,13 @@ use crate::{
 /// The words that mark the main class of a Spring Boot application.
 pub(super) const APPLICATION: [&str; 2] = ["SpringBootApplication", "EnableAutoConfiguration"];
 
+/// The words that show that XML or an adapter of Spring Integration may use any bean.
+const INDIRECT_USES: [&str; 2] = ["ImportResource", "integration.kafka"];
+
 /// The substrings that are looked for in other modules.
-const WORDS: [&str; 13] = [
+const WORDS: [&str; 15] = [
+    INDIRECT_USES[0],
+    INDIRECT_USES[1],
     APPLICATION[0],
     "@KafkaListener",
     "ConsumerFactory",
@@ -40,6 +49,8 @@ const WORDS: [&str; 13] = [
 pub(super) struct Surroundings {
     /// Whether the module is an application, and nothing suggests Kafka code outside the repository.
     is_in_view: bool,
+    /// Whether the module depends on other modules of the project, or on ready-made functions.
+    pub has_libraries: bool,
     /// The roles that no property configures, if only an unfamiliar group of dependencies suggests outside code.
     unconfigured: Vec<Role>,
     /// The words in the modules that the build file names.
@@ -48,24 +59,48 @@ pub(super) struct Surroundings {
     in_libraries: BTreeSet<&'static str>,
 }
 
+struct LibraryWords(Vec<&'static str>);
+
 struct WordsByModule(BTreeMap<PathBuf, BTreeSet<&'static str>>);
 
 impl Surroundings {
     pub(super) fn of(index: &BeanIndex<'_>) -> Self {
         let module = index.module;
         let Some(main_class) = index.mentions(&APPLICATION).pop() else { return Self::default() };
-        let mut found = Self::default();
+        let dependencies = Dependencies::of(module);
+        let mut found = Self::in_other_modules(module, &dependencies);
         if module.build().is_complete
-            && !index.has_any(&["ImportResource"])
-            && !any_dependency_list(module, has_messaging_library)
+            && !module.sources.iter().any(|file| !file.is_test && file.source.contains_any(&INDIRECT_USES))
+            && !INDIRECT_USES.iter().any(|word| found.dependency_has(word))
+            && !has_messaging_library(&dependencies.text)
         {
-            found.is_in_view = !any_dependency_list(module, has_unknown_group);
+            found.is_in_view = !has_unknown_group(&dependencies.text);
             let application =
                 Application::for_source_file(&module.files.path(&main_class.source), module.files);
             found.unconfigured = vec![Role::Producer, Role::Consumer];
             found
                 .unconfigured
                 .retain(|role| !application.as_ref().is_some_and(|one| may_configure(one, *role)));
+        }
+        found
+    }
+
+    fn in_other_modules(module: &Module<'_>, dependencies: &Dependencies) -> Self {
+        let has_libraries = !dependencies.modules.is_empty()
+            || ["project(", "projects.", "cloud.fn", "stream.app"]
+                .iter()
+                .any(|form| dependencies.text.contains(form));
+        let mut found = Self { has_libraries, ..Self::default() };
+        for root in &dependencies.modules {
+            let words = module.files.cached(root, || {
+                let sources = ModuleListing::for_root(root, module.files).sources(module.files);
+                let occurs = |word: &&str| {
+                    sources.iter().any(|file| !file.is_test && file.source.contains_any(&[*word]))
+                };
+                LibraryWords(WORDS.into_iter().filter(occurs).collect())
+            });
+            found.in_dependencies.extend(&words.0);
+            found.in_libraries.extend(&words.0);
         }
         let modules = module.files.cached(module.build_root(), || WordsByModule::of(module));
         for (root, words) in modules.0.iter().filter(|(root, _)| *root != module.root) {
@@ -122,106 +157,4 @@ fn may_configure(application: &Application, role: Role) -> bool {
             || !environment.definitions_under(&format!("spring.kafka.{}", role.name())).is_empty()
             || shared.iter().any(|found| is_delivery_key(&found.property.name))
     })
-}
-
-/// Whether the build file has a dependency that may send or listen through the application's beans, such as a
-/// company's Kafka starter.
-fn has_messaging_library(dependencies: &str) -> bool {
-    const MESSAGING: [&str; 5] = ["-kafka", "kafka-", "messaging", "outbox", "-bus"];
-    const PASSIVE: [&str; 11] = [
-        "spring-kafka",
-        "spring-boot-",
-        "spring-messaging",
-        "stream-binder",
-        "starter-stream",
-        "kafka-clients",
-        "kafka-streams",
-        "reactor-kafka",
-        "serializer",
-        "schema-registry",
-        "test",
-    ];
-    let is_unknown = |artifact: &str| {
-        MESSAGING.iter().any(|part| artifact.contains(part))
-            && !PASSIVE.iter().any(|part| artifact.contains(part))
-    };
-    dependencies.split(|next: char| !next.is_alphanumeric() && next != '-').any(is_unknown)
-}
-
-/// Whether the text of the dependencies in one of the module's build files satisfies `predicate`.
-fn any_dependency_list(module: &Module<'_>, predicate: fn(&str) -> bool) -> bool {
-    [("pom.xml", "<dependencies>"), ("build.gradle", "dependencies"), ("build.gradle.kts", "dependencies")]
-        .iter()
-        .any(|(name, start)| {
-            module.files.source(&module.root.with_file_name(name)).is_ok_and(|source| {
-                let text = String::from_utf8_lossy(source.bytes());
-                predicate(text.split_once(start).unwrap_or_default().1)
-            })
-        })
-}
-
-/// Whether a Maven or Gradle dependency comes from a group that may wrap Spring's clients under any name.
-fn has_unknown_group(dependencies: &str) -> bool {
-    const WELL_KNOWN: &[&str] = &[
-        "ch.qos",
-        "com.fasterxml",
-        "com.github.ben-manes",
-        "com.google",
-        "com.h2database",
-        "com.mysql",
-        "com.squareup",
-        "com.zaxxer",
-        "commons-",
-        "io.confluent",
-        "io.github.openfeign",
-        "io.github.resilience4j",
-        "io.grpc",
-        "io.jsonwebtoken",
-        "io.micrometer",
-        "io.mockk",
-        "io.opentelemetry",
-        "io.projectreactor",
-        "io.rest-assured",
-        "io.springfox",
-        "io.swagger",
-        "jakarta",
-        "javax",
-        "junit",
-        "mysql",
-        "net.logstash",
-        "org.apache",
-        "org.assertj",
-        "org.awaitility",
-        "org.flywaydb",
-        "org.hibernate",
-        "org.jetbrains",
-        "org.junit",
-        "org.liquibase",
-        "org.mapstruct",
-        "org.mariadb",
-        "org.mockito",
-        "org.modelmapper",
-        "org.mongodb",
-        "org.openapitools",
-        "org.postgresql",
-        "org.projectlombok",
-        "org.slf4j",
-        "org.spring",
-        "org.testcontainers",
-        "org.webjars",
-        "redis.clients",
-    ];
-    let maven =
-        dependencies.split("<dependency>").skip(1).filter_map(|rest| Some(rest.split_once("<groupId>")?.1));
-    let is_coordinate = |text: &&str| {
-        text.contains(':')
-            && !text.contains(|c: char| c.is_whitespace() || c == '/')
-            && !text.starts_with(':')
-    };
-    let gradle = dependencies.split(['"', '\'']).filter(is_coordinate);
-    // The groups in a version catalog or in Gradle's map notation are not read.
-    ["libs.", "group:"].iter().any(|form| dependencies.contains(form))
-        || maven
-            .chain(gradle)
-            .any(|group| !WELL_KNOWN.iter().any(|known| group.trim_start().starts_with(known)))
 }

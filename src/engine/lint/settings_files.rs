@@ -1,0 +1,207 @@
+//! Recognises the settings files and HOCON blocks that only feed a client in code, or that nothing loads.
+
+use std::{
+    collections::HashMap,
+    path::{Path, PathBuf},
+};
+
+use super::{inventory::Inventory, loaded::ClientId};
+use crate::{
+    analysis::rule::ListedClient,
+    base::source::{file_name, slash_path},
+    input::{
+        application::MAIN_RESOURCES,
+        assembly::{Files, is_module_root},
+        client::{ClientLibrary, LayeredClient},
+        code::{FileReferences, is_delivery_key, main_code_contains},
+        document::Document,
+    },
+    kafka::Role,
+};
+
+/// Text which suggests that JVM code or its framework can load a file without naming it.
+const LOADERS: [&str; 13] = [
+    ".load",
+    "::load",
+    "{ load(",
+    "ConfigFactory",
+    "FileReader",
+    "InputStream",
+    "ParameterTool",
+    "ResourceBundle",
+    "commons.configuration",
+    "getResource",
+    "micronaut",
+    "microprofile",
+    "springframework",
+];
+/// The files at the root of a build whose modules can share a class path.
+const BUILD_ROOTS: [&str; 3] = ["build.sbt", "settings.gradle", "settings.gradle.kts"];
+
+type CodeRow<'a> = (&'a ListedClient, &'a LayeredClient);
+
+/// The listed clients that source code constructs, by module.
+pub(super) struct ClientsInCode<'a> {
+    inventory: &'a Inventory,
+    by_module: HashMap<PathBuf, Vec<CodeRow<'a>>>,
+}
+
+/// The row of a settings file or block.
+struct SettingsRow<'a> {
+    row: &'a ListedClient,
+    part: &'a Document,
+    path: &'a Path,
+    module: &'a Path,
+}
+
+impl SettingsRow<'_> {
+    fn delivery_keys(&self) -> impl Iterator<Item = &str> {
+        let is_delivery = |key: &&str| {
+            is_delivery_key(key) || key.match_indices('.').any(|(dot, _)| is_delivery_key(&key[dot + 1..]))
+        };
+        self.part.entries().map(|entry| entry.key).filter(is_delivery)
+    }
+
+    fn is_address_only(&self) -> bool {
+        self.row.role.is_none() && self.delivery_keys().next().is_none()
+            || self.part.entries().all(|entry| entry.key == "bootstrap.servers")
+    }
+
+    fn is_resource(&self) -> bool {
+        self.path.starts_with(self.module.join(MAIN_RESOURCES))
+    }
+
+    /// Whether the row says nothing true that the row of a client which receives these settings lacks.
+    fn adds_nothing_to(&self, (row, client): CodeRow<'_>) -> bool {
+        let mut held = self.row.guarantees.iter().filter(|own| own.answer.holds == Some(true));
+        self.delivery_keys().all(|key| !client.may_override(key))
+            || held.any(|own| row.has_guarantee(own.guarantee) == Some(false))
+    }
+}
+
+impl<'a> ClientsInCode<'a> {
+    pub(super) fn new(rows: &[(ClientId, &'a ListedClient)], inventory: &'a Inventory) -> Self {
+        let mut by_module = HashMap::<PathBuf, Vec<_>>::new();
+        for (id, row) in rows.iter().filter(|(_, row)| row.call.is_some()) {
+            let part = &inventory.files[id.file].parts()[id.part];
+            if let Some(client) = part.client().filter(|client| client.inference.is_none()) {
+                let module = module_of(&inventory.cache.path(part.source()), &inventory.cache).into();
+                by_module.entry(module).or_default().push((*row, client));
+            }
+        }
+        Self { inventory, by_module }
+    }
+
+    /// Whether `row` describes settings that create no client besides these.
+    pub(super) fn account_for(&self, id: ClientId, row: &ListedClient) -> bool {
+        let (file, files) = (&self.inventory.files[id.file], &self.inventory.cache);
+        let has_gaps = file.unread_clients.get().is_some_and(|gaps| !gaps.is_empty());
+        if self.by_module.is_empty() || row.call.is_some() || has_gaps || file.task.applied.role.is_some() {
+            return false;
+        }
+        let part = &file.parts()[id.part];
+        let path = files.path(part.source());
+        let settings = SettingsRow { row, part, path: &path, module: module_of(&path, files) };
+        match (part.source_kind(None), part.client()) {
+            (Some("hocon"), Some(block)) => block.inference.is_some() && self.may_read_block(&settings),
+            (None, None) => self.account_for_file(&settings),
+            (kind, Some(client)) => {
+                let is_whole_file =
+                    client.name.is_none() && path.extension().is_some_and(|one| one == "properties");
+                (kind.is_none() && client.is_plain()
+                    || is_whole_file && client.library != ClientLibrary::Java)
+                    && self.account_for_file(&settings)
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns the clients of a module that are of the kind which the settings describe.
+    fn peers(&self, module: &Path, settings: &SettingsRow<'_>) -> Vec<CodeRow<'a>> {
+        let (own, suits_all) = (settings.row, settings.is_address_only());
+        let all = self.by_module.get(module).into_iter().flatten().copied();
+        all.filter(|(row, _)| suits_all || (row.role, &row.inner) == (own.role, &own.inner)).collect()
+    }
+
+    /// Whether a block on the class path decides no guarantee, and a partly read client of its build may get it.
+    fn may_read_block(&self, block: &SettingsRow<'_>) -> bool {
+        let files = &self.inventory.cache;
+        let is_root =
+            |above: &&Path| files.list(above).iter().any(|entry| BUILD_ROOTS.contains(&entry.name()));
+        let build = files.ancestors(block.module).find(is_root).unwrap_or(block.module);
+        let modules = self.by_module.keys().filter(|module| module.starts_with(build));
+        block.is_resource()
+            && block.delivery_keys().next().is_none()
+            && modules.flat_map(|module| self.peers(module, block)).any(|(_, client)| client.is_open())
+            && !self.may_have_unlisted_client(block)
+    }
+
+    /// Whether the code beside the settings mentions their role, although no such client was found in it.
+    fn may_have_unlisted_client(&self, settings: &SettingsRow<'_>) -> bool {
+        let word = if settings.row.role == Some(Role::Producer) { "Producer" } else { "Consumer" };
+        self.by_module
+            .get(settings.module)
+            .into_iter()
+            .flatten()
+            .all(|(row, _)| row.role != settings.row.role)
+            && main_code_contains(settings.module, &[word], &self.inventory.cache)
+    }
+
+    fn account_for_file(&self, file: &SettingsRow<'_>) -> bool {
+        let files = &self.inventory.cache;
+        if !file.is_resource() && !self.by_module.keys().any(|module| module.starts_with(file.module)) {
+            return false;
+        }
+        let references = FileReferences::around(file.module, files);
+        let mut loaders: Vec<&Path> =
+            references.to(file.path).map(|reference| module_of(&reference.from, files)).collect();
+        loaders.extend(is_named_in_configuration(file, files).then_some(file.module));
+        loaders.retain(|module| !has_own_copy(module, file.path, files));
+        if !loaders.is_empty() {
+            return loaders.iter().all(|module| self.is_fed_by(module, file));
+        }
+        let stem = format!("\"{}\"", file.path.file_stem().unwrap_or_default().display());
+        file.is_resource()
+            && !self.peers(file.module, file).is_empty()
+            && !main_code_contains(file.module, &LOADERS, files)
+            && !main_code_contains(file.module, &[&stem, file_name(file.path)], files)
+    }
+
+    /// Whether a module that names a file has a client whose row covers it.
+    fn is_fed_by(&self, module: &Path, file: &SettingsRow<'_>) -> bool {
+        let may_receive = |client: &LayeredClient| {
+            file.row.role.is_none()
+                || client.is_open()
+                || client.sources().any(|source| source.name() == file.row.path)
+        };
+        let mut receivers = self.peers(module, file);
+        receivers.retain(|(_, client)| may_receive(client));
+        module.starts_with(file.module)
+            && !receivers.is_empty()
+            && receivers.into_iter().all(|receiver| file.adds_nothing_to(receiver))
+    }
+}
+
+/// Returns the nearest directory above a file that has a build, or else the file's own directory.
+fn module_of<'p>(path: &'p Path, files: &Files) -> &'p Path {
+    struct IsModule(bool);
+    let directory = path.parent().unwrap_or(path);
+    let is_module = |above: &&Path| files.cached(above, || IsModule(is_module_root(above, files))).0;
+    files.ancestors(directory).find(is_module).unwrap_or(directory)
+}
+
+/// Whether a module would find another file under the name of the one at `path`.
+fn has_own_copy(module: &Path, path: &Path, files: &Files) -> bool {
+    let copies =
+        [module.to_owned(), module.join(MAIN_RESOURCES)].map(|directory| directory.join(file_name(path)));
+    copies.iter().all(|copy| copy != path) && copies.iter().any(|copy| files.file_system().is_file(copy))
+}
+
+/// Whether the application's own configuration in the same directory has the file's path.
+fn is_named_in_configuration(file: &SettingsRow<'_>, files: &Files) -> bool {
+    let relative = slash_path(file.path.strip_prefix(file.module).unwrap_or(file.path));
+    let siblings = ["config.json", "config.toml", "config.yaml", "config.yml"]
+        .map(|name| file.path.with_file_name(name));
+    let mut siblings = siblings.iter().filter(|path| *path != file.path && files.file_system().is_file(path));
+    siblings.any(|path| files.scan(path).is_ok_and(|source| source.contains_any(&[&relative])))
+}

@@ -1,0 +1,24 @@
+//! Recognises the directories into which build tools copy a module's files.
+
+use std::path::Path;
+
+use crate::base::{source::file_name, vfs::FileSystem};
+
+const GRADLE: &[&str] = &["build.gradle", "build.gradle.kts"];
+
+/// Whether Maven, Gradle or an IDE copies sources or resources into a directory.
+pub(crate) fn is_build_output(directory: &Path, file_system: &dyn FileSystem) -> bool {
+    let (output, build_files): (_, &[&str]) = match file_name(directory) {
+        "classes" | "test-classes" => ("target", &["pom.xml"]),
+        "resources" => ("build", GRADLE),
+        "main" | "test" | "default" => ("bin", GRADLE),
+        _ => return false,
+    };
+    let module = directory.parent().filter(|parent| parent.ends_with(output)).and_then(Path::parent);
+    module.is_some_and(|module| {
+        let has = |name: &str| file_system.is_directory(&module.join(name));
+        // On its own, `bin/test` may hold the project's scripts.
+        build_files.iter().any(|name| file_system.is_file(&module.join(name)))
+            && (output != "bin" || has("src") && (has("bin/main") || has("bin/default")))
+    })
+}

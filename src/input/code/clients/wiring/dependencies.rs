@@ -1,0 +1,158 @@
+//! Reads which libraries a module has at run time, and whether they may use its Spring beans.
+
+use std::path::{Path, PathBuf};
+
+use crate::input::code::module::Module;
+
+/// The dependencies of a module, and of the project's own Maven modules among them.
+#[derive(Default)]
+pub(super) struct Dependencies {
+    /// The declarations in the build files, without those for tests and those of `modules`.
+    pub text: String,
+    /// The source trees of the project's own modules.
+    pub modules: Vec<PathBuf>,
+}
+
+impl Dependencies {
+    pub(super) fn of(module: &Module<'_>) -> Self {
+        let mut found = Self::default();
+        found.add(module, module.root);
+        found
+    }
+
+    fn add(&mut self, module: &Module<'_>, root: &Path) {
+        let read = |name: &str, start: &str| {
+            let source = module.files.source(&root.with_file_name(name)).ok()?;
+            Some(String::from_utf8_lossy(source.bytes()).split_once(start)?.1.to_owned())
+        };
+        for script in
+            ["build.gradle", "build.gradle.kts"].iter().filter_map(|name| read(name, "dependencies"))
+        {
+            let statements = script.split_inclusive(['\n', ';']);
+            self.text.extend(statements.filter(|line| !line.trim_start().starts_with("test")));
+        }
+        let pom = read("pom.xml", "<dependencies>").unwrap_or_default();
+        for entry in
+            pom.split_inclusive("</dependency>").filter(|entry| element(entry, "<scope>") != Some("test"))
+        {
+            match own_module(module, entry) {
+                Some(root) if self.modules.contains(&root) => {}
+                Some(root) => {
+                    self.modules.push(root.clone());
+                    self.add(module, &root);
+                }
+                None => self.text.push_str(entry),
+            }
+        }
+    }
+}
+
+fn element<'a>(entry: &'a str, tag: &str) -> Option<&'a str> {
+    Some(entry.split_once("<dependency>")?.1.split_once(tag)?.1.split_once('<')?.0.trim())
+}
+
+/// Returns the source tree of a Maven dependency, if it is in the project next to the module or to a parent.
+fn own_module(module: &Module<'_>, entry: &str) -> Option<PathBuf> {
+    let (group, artifact) = (element(entry, "<groupId>")?, element(entry, "<artifactId>")?);
+    if !has_unknown_group(entry) || artifact.contains(['/', '\\']) || artifact.starts_with('.') {
+        return None;
+    }
+    module.files.ancestors(module.root).skip(2).map(|above| above.join(artifact).join("src")).find(|root| {
+        root != module.root
+            && module.files.source(&root.with_file_name("pom.xml")).is_ok_and(|pom| {
+                group.starts_with("${project.") || pom.contains_any(&[format!(">{group}<").as_str()])
+            })
+    })
+}
+
+/// Whether the build file has a dependency that may send or listen through the application's beans, such as a
+/// company's Kafka starter.
+pub(super) fn has_messaging_library(dependencies: &str) -> bool {
+    const MESSAGING: [&str; 5] = ["-kafka", "kafka-", "messaging", "outbox", "-bus"];
+    const PASSIVE: [&str; 12] = [
+        "spring-integration-kafka",
+        "spring-kafka",
+        "spring-boot-",
+        "spring-messaging",
+        "stream-binder",
+        "starter-stream",
+        "kafka-clients",
+        "kafka-streams",
+        "reactor-kafka",
+        "serializer",
+        "schema-registry",
+        "test",
+    ];
+    let is_unknown = |artifact: &str| {
+        MESSAGING.iter().any(|part| artifact.contains(part))
+            && !PASSIVE.iter().any(|part| artifact.contains(part))
+    };
+    dependencies.split(|next: char| !next.is_alphanumeric() && next != '-').any(is_unknown)
+}
+
+/// Whether a Maven or Gradle dependency comes from a group that may wrap Spring's clients under any name.
+pub(super) fn has_unknown_group(dependencies: &str) -> bool {
+    const WELL_KNOWN: &[&str] = &[
+        "ch.qos",
+        "com.fasterxml",
+        "com.github.ben-manes",
+        "com.google",
+        "com.h2database",
+        "com.mysql",
+        "com.squareup",
+        "com.zaxxer",
+        "commons-",
+        "io.confluent",
+        "io.github.openfeign",
+        "io.github.resilience4j",
+        "io.grpc",
+        "io.jsonwebtoken",
+        "io.micrometer",
+        "io.mockk",
+        "io.opentelemetry",
+        "io.projectreactor",
+        "io.rest-assured",
+        "io.springfox",
+        "io.swagger",
+        "jakarta",
+        "javax",
+        "junit",
+        "mysql",
+        "net.logstash",
+        "org.apache",
+        "org.aspectj",
+        "org.assertj",
+        "org.awaitility",
+        "org.flywaydb",
+        "org.hibernate",
+        "org.jetbrains",
+        "org.junit",
+        "org.liquibase",
+        "org.mapstruct",
+        "org.mariadb",
+        "org.mockito",
+        "org.modelmapper",
+        "org.mongodb",
+        "org.openapitools",
+        "org.postgresql",
+        "org.projectlombok",
+        "org.slf4j",
+        "org.spring",
+        "org.testcontainers",
+        "org.webjars",
+        "redis.clients",
+    ];
+    let maven =
+        dependencies.split("<dependency>").skip(1).filter_map(|rest| Some(rest.split_once("<groupId>")?.1));
+    let is_coordinate = |text: &&str| {
+        text.contains(':')
+            && !text.contains(|c: char| c.is_whitespace() || c == '/')
+            && !text.starts_with(':')
+    };
+    let gradle = dependencies.split(['"', '\'']).filter(is_coordinate);
+    // The groups in a version catalog or in Gradle's map notation are not read.
+    ["libs.", "group:"].iter().any(|form| dependencies.contains(form))
+        || maven
+            .chain(gradle)
+            .any(|group| !WELL_KNOWN.iter().any(|known| group.trim_start().starts_with(known)))
+}
