@@ -50,6 +50,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--fail-on-unchecked', '--fail-on-unchecked', [CompletionResultType]::ParameterName, 'Report each file or client that could not be checked as an error')
             [CompletionResult]::new('--statistics', '--statistics', [CompletionResultType]::ParameterName, 'Show the number of findings per rule instead of the findings')
             [CompletionResult]::new('--show-info', '--show-info', [CompletionResultType]::ParameterName, 'Show infos in the text output of a directory, instead of counting them')
+            [CompletionResult]::new('--show-suppressed', '--show-suppressed', [CompletionResultType]::ParameterName, 'List the findings that comments suppress, with their reasons, in the text and concise formats')
             [CompletionResult]::new('--code-scanning', '--code-scanning', [CompletionResultType]::ParameterName, 'Write SARIF for GitHub code scanning: no suppressed findings, and at most 5,000 results')
             [CompletionResult]::new('-q', '-q', [CompletionResultType]::ParameterName, 'Hide notes and the verdict')
             [CompletionResult]::new('--quiet', '--quiet', [CompletionResultType]::ParameterName, 'Hide notes and the verdict')
@@ -61,8 +62,8 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--diff', '--diff', [CompletionResultType]::ParameterName, 'Print the fixes as a diff instead of applying them')
             [CompletionResult]::new('--tracked', '--tracked', [CompletionResultType]::ParameterName, 'Ignore files that are not tracked by git')
             [CompletionResult]::new('--no-baseline', '--no-baseline', [CompletionResultType]::ParameterName, 'Also report the findings in the baseline of ackward.toml')
-            [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')
-            [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help')
+            [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
+            [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             [CompletionResult]::new('-V', '-V ', [CompletionResultType]::ParameterName, 'Print version')
             [CompletionResult]::new('--version', '--version', [CompletionResultType]::ParameterName, 'Print version')
             [CompletionResult]::new('check', 'check', [CompletionResultType]::ParameterValue, 'Check client configuration (the default command)')
@@ -111,6 +112,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--fail-on-unchecked', '--fail-on-unchecked', [CompletionResultType]::ParameterName, 'Report each file or client that could not be checked as an error')
             [CompletionResult]::new('--statistics', '--statistics', [CompletionResultType]::ParameterName, 'Show the number of findings per rule instead of the findings')
             [CompletionResult]::new('--show-info', '--show-info', [CompletionResultType]::ParameterName, 'Show infos in the text output of a directory, instead of counting them')
+            [CompletionResult]::new('--show-suppressed', '--show-suppressed', [CompletionResultType]::ParameterName, 'List the findings that comments suppress, with their reasons, in the text and concise formats')
             [CompletionResult]::new('--code-scanning', '--code-scanning', [CompletionResultType]::ParameterName, 'Write SARIF for GitHub code scanning: no suppressed findings, and at most 5,000 results')
             [CompletionResult]::new('-q', '-q', [CompletionResultType]::ParameterName, 'Hide notes and the verdict')
             [CompletionResult]::new('--quiet', '--quiet', [CompletionResultType]::ParameterName, 'Hide notes and the verdict')
@@ -122,8 +124,8 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--diff', '--diff', [CompletionResultType]::ParameterName, 'Print the fixes as a diff instead of applying them')
             [CompletionResult]::new('--tracked', '--tracked', [CompletionResultType]::ParameterName, 'Ignore files that are not tracked by git')
             [CompletionResult]::new('--no-baseline', '--no-baseline', [CompletionResultType]::ParameterName, 'Also report the findings in the baseline of ackward.toml')
-            [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')
-            [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help')
+            [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
+            [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             break
         }
         'ackward;guarantees' {

@@ -1,6 +1,6 @@
 # Print an optspec for argparse to handle cmd's options that are independent of any subcommand.
 function __fish_ackward_global_optspecs
-    string join \n exclude= client= role= complete profile= stdin-filename= config= isolated format= o/output= fail-on= fail-on-unchecked statistics show-info code-scanning q/quiet v/verbose require= select= ignore= preview broker= broker-set= broker-version= fix unsafe-fixes diff add-suppressions= diff-base= tracked baseline= no-baseline write-baseline= show-settings= color= h/help V/version
+    string join \n exclude= client= role= complete profile= stdin-filename= config= isolated format= o/output= fail-on= fail-on-unchecked statistics show-info show-suppressed code-scanning q/quiet v/verbose require= select= ignore= preview broker= broker-set= broker-version= fix unsafe-fixes diff add-suppressions= diff-base= tracked baseline= no-baseline write-baseline= show-settings= color= h/help V/version
 end
 
 function __fish_ackward_needs_command
@@ -838,6 +838,7 @@ complete -c ackward -n "__fish_ackward_needs_command" -l isolated -d 'Ignore ack
 complete -c ackward -n "__fish_ackward_needs_command" -l fail-on-unchecked -d 'Report each file or client that could not be checked as an error'
 complete -c ackward -n "__fish_ackward_needs_command" -l statistics -d 'Show the number of findings per rule instead of the findings'
 complete -c ackward -n "__fish_ackward_needs_command" -l show-info -d 'Show infos in the text output of a directory, instead of counting them'
+complete -c ackward -n "__fish_ackward_needs_command" -l show-suppressed -d 'List the findings that comments suppress, with their reasons, in the text and concise formats'
 complete -c ackward -n "__fish_ackward_needs_command" -l code-scanning -d 'Write SARIF for GitHub code scanning: no suppressed findings, and at most 5,000 results'
 complete -c ackward -n "__fish_ackward_needs_command" -s q -l quiet -d 'Hide notes and the verdict'
 complete -c ackward -n "__fish_ackward_needs_command" -s v -l verbose -d 'Show where each release comes from, everything that was not checked, and infos'
@@ -847,7 +848,7 @@ complete -c ackward -n "__fish_ackward_needs_command" -l unsafe-fixes -d 'With -
 complete -c ackward -n "__fish_ackward_needs_command" -l diff -d 'Print the fixes as a diff instead of applying them'
 complete -c ackward -n "__fish_ackward_needs_command" -l tracked -d 'Ignore files that are not tracked by git'
 complete -c ackward -n "__fish_ackward_needs_command" -l no-baseline -d 'Also report the findings in the baseline of ackward.toml'
-complete -c ackward -n "__fish_ackward_needs_command" -s h -l help -d 'Print help'
+complete -c ackward -n "__fish_ackward_needs_command" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c ackward -n "__fish_ackward_needs_command" -s V -l version -d 'Print version'
 complete -c ackward -n "__fish_ackward_needs_command" -a "check" -d 'Check client configuration (the default command)'
 complete -c ackward -n "__fish_ackward_needs_command" -a "guarantees" -d 'List each producer and consumer with its delivery guarantees'
@@ -1677,6 +1678,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand check" -l isolated -d 'I
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l fail-on-unchecked -d 'Report each file or client that could not be checked as an error'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l statistics -d 'Show the number of findings per rule instead of the findings'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l show-info -d 'Show infos in the text output of a directory, instead of counting them'
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l show-suppressed -d 'List the findings that comments suppress, with their reasons, in the text and concise formats'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l code-scanning -d 'Write SARIF for GitHub code scanning: no suppressed findings, and at most 5,000 results'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -s q -l quiet -d 'Hide notes and the verdict'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -s v -l verbose -d 'Show where each release comes from, everything that was not checked, and infos'
@@ -1686,7 +1688,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand check" -l unsafe-fixes -
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l diff -d 'Print the fixes as a diff instead of applying them'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l tracked -d 'Ignore files that are not tracked by git'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l no-baseline -d 'Also report the findings in the baseline of ackward.toml'
-complete -c ackward -n "__fish_ackward_using_subcommand check" -s h -l help -d 'Print help'
+complete -c ackward -n "__fish_ackward_using_subcommand check" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c ackward -n "__fish_ackward_using_subcommand guarantees" -l color -d 'Colour the output' -r -f -a "auto\t''
 always\t''
 never\t''"

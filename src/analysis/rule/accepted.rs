@@ -64,7 +64,7 @@ pub(super) fn suggest_choice(validator: Validator, text: &str) -> Option<String>
 }
 
 /// The `auto.offset.reset` values of the Scala consumer and other clients, with their Java equivalents.
-const OFFSET_RESET_ALIASES: [(&str, &str); 4] =
+pub(super) const OFFSET_RESET_ALIASES: [(&str, &str); 4] =
     [("smallest", "earliest"), ("beginning", "earliest"), ("largest", "latest"), ("end", "latest")];
 
 /// Whether a list of choices is case-sensitive.

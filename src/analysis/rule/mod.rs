@@ -67,7 +67,9 @@ pub(crate) use native::intended_key;
 pub use native::{Foreign, KeyOwner};
 pub use options::Options;
 pub use refusal::rule_for_refusal;
-pub(crate) use requirement::{Requirement, ValueConstraint, check_requirements, engine_finding};
+pub(crate) use requirement::{
+    PartRequirements, Requirement, ValueConstraint, check_requirements, engine_finding,
+};
 pub(crate) use target::CheckTarget;
 pub use target::File;
 

@@ -3,6 +3,7 @@
 use std::{fmt, sync::Arc};
 
 use super::{
+    accepted::OFFSET_RESET_ALIASES,
     clients::{ResolvablePart, UNKNOWN_ROLE},
     definition::{Argument, FileRule, Rule, Variant},
     message::{Details, Rendered},
@@ -12,7 +13,11 @@ use super::{
 };
 use crate::{
     analysis::finding::{Edit, FileId, Finding, InnerClient},
-    base::{source::Span, text::join_or, version::VersionSet},
+    base::{
+        source::Span,
+        text::join_or,
+        version::{Family, Version, VersionSet},
+    },
     input::{
         client::EvidenceLevel,
         config_source::is_application_file,
@@ -20,7 +25,7 @@ use crate::{
     },
     kafka::{KeyId, Role, Value, key},
     model::{
-        effective::{Effective, SetBy},
+        effective::{Effective, SetBy, StartupVerdict},
         resolve::{ClientConfig, DeliveryGuarantee, GuaranteeStatus, ResolvedClient},
     },
 };
@@ -30,12 +35,21 @@ use crate::{
 pub(crate) struct Requirement {
     /// The place where the requirement is declared: `ackward.toml:3` or `the command line`.
     pub(crate) origin: String,
+    /// The offset of the declaration, which tells apart several on one line.
+    pub(crate) offset: usize,
     /// The profiles that the requirement applies to. Empty means all profiles.
     pub(crate) profiles: Vec<String>,
     /// The profiles that the requirement's fixes may change. Empty means all profiles.
     pub(crate) editable_profiles: Vec<String>,
     pub(crate) guarantees: Vec<DeliveryGuarantee>,
     pub(crate) settings: Vec<(KeyId, ValueConstraint)>,
+}
+
+/// The requirements of one part of a file.
+pub(crate) struct PartRequirements {
+    pub(crate) requirements: Vec<Arc<Requirement>>,
+    /// Whether the part's release is a guess, so that its defaults prove nothing.
+    pub(crate) is_release_guessed: bool,
 }
 
 /// The values that a setting may have.
@@ -46,14 +60,26 @@ pub(crate) enum ValueConstraint {
 }
 
 impl ValueConstraint {
-    fn contains(&self, key: KeyId, value: &Value<'_>) -> bool {
-        let canonical = |text: &str| match text.trim() {
+    fn contains(&self, key: KeyId, value: &Value<'_>, family: Family) -> bool {
+        let canonical = |text: &str| match text.trim().to_lowercase().as_str() {
             "all" if key.java_or_self() == key::ACKS => "-1".to_owned(),
-            text => text.to_lowercase(),
+            text if key == key::AUTO_OFFSET_RESET => OFFSET_RESET_ALIASES
+                .iter()
+                .find(|(alias, _)| *alias == text)
+                .map_or(text, |(_, name)| name)
+                .into(),
+            text => text.into(),
         };
         match self {
             Self::OneOf(values) => {
                 values.iter().any(|allowed| canonical(allowed) == canonical(&value.to_string()))
+            }
+            // In librdkafka, a delivery timeout of 0 is infinite.
+            Self::Range { max, .. }
+                if (family, key, value.as_number())
+                    == (Family::Librdkafka, key::DELIVERY_TIMEOUT_MS, Some(0)) =>
+            {
+                max.is_none()
             }
             Self::Range { min, max } => value.as_number().is_some_and(|number| {
                 min.is_none_or(|min| min <= number) && max.is_none_or(|max| number <= max)
@@ -102,7 +128,7 @@ impl RequiredCondition<'_> {
         match self {
             Self::Guarantee(guarantee) => guarantee.is_provided_by(client),
             Self::Setting(key, allowed) => {
-                client.certain_value(key).map(|value| allowed.contains(key, value))
+                client.certain_value(key).map(|value| allowed.contains(key, value, client.version.family()))
             }
         }
     }
@@ -112,6 +138,20 @@ impl RequiredCondition<'_> {
             Self::Guarantee(guarantee) => client.guarantee_status(guarantee),
             Self::Setting(key, _) => client.status_for_key(key, self.is_met_by(&client.effective)),
         }
+    }
+
+    /// Returns the newest release on which the client starts, supports the features that it asks for, and still
+    /// fails the condition.
+    fn failing_release(self, config: &ClientConfig<'_>, client: &ResolvedClient<'_>) -> Option<Version> {
+        let is_set = |key: &KeyId| client.effective.setting(*key).is_some_and(|setting| setting.by.is_some());
+        let features = [key::ENABLE_IDEMPOTENCE, key::TRANSACTIONAL_ID, key::ISOLATION_LEVEL];
+        VersionSet::all_of(client.effective.version.family()).iter().rfind(|version| {
+            config.resolve_one(client.inner, *version).is_some_and(|other| {
+                self.is_met_by(&other) == Some(false)
+                    && other.construction().verdict != StartupVerdict::Refuses
+                    && features.into_iter().filter(is_set).all(|key| other.setting(key).is_some())
+            })
+        })
     }
 
     fn remedies(self, client: &Effective<'_>) -> Vec<(KeyId, String)> {
@@ -194,12 +234,21 @@ impl Requirement {
     }
 
     /// Creates a finding for a requirement that cannot be verified because the client's settings or role are
-    /// unknown.
-    pub(crate) fn unverified_finding(&self, file: FileId, span: Option<Span>, reason: &str) -> Finding {
-        let conditions: Vec<String> = self.conditions().map(|condition| condition.to_string()).collect();
+    /// unknown. Returns `None` if it demands nothing of `role`.
+    pub(crate) fn unverified_finding(
+        &self,
+        file: FileId,
+        span: Option<Span>,
+        role: Option<Role>,
+        reason: &str,
+    ) -> Option<Finding> {
+        let role = role.filter(|role| role.client().is_some());
+        let relevant =
+            self.conditions().filter(|condition| role.is_none_or(|role| condition.applies_to(role)));
+        let conditions: Vec<String> = relevant.map(|condition| condition.to_string()).collect();
         let details = self.message_details(crate::base::text::join_and(&conditions), "client", reason);
         let details = Details { variant: Some(Variant::Unread), ..details };
-        engine_finding(FileRule::RequirementNotProved, file, span, &details)
+        (!conditions.is_empty()).then(|| engine_finding(FileRule::RequirementNotProved, file, span, &details))
     }
 
     fn message_details(&self, condition: String, role: &str, reason: &str) -> Details {
@@ -238,18 +287,17 @@ pub(crate) fn engine_finding(rule: FileRule, file: FileId, span: Option<Span>, d
 pub(crate) fn check_requirements(
     target: &CheckTarget<'_>,
     options: &Options,
-    by_part: &[Vec<Arc<Requirement>>],
+    by_part: &[PartRequirements],
 ) -> Vec<Violation> {
     let mut violations = Vec::new();
     for part in ResolvablePart::all(target, options) {
         if policy::client_evidence_level(&part.input) == EvidenceLevel::Test {
             continue;
         }
+        let PartRequirements { requirements, is_release_guessed } = &by_part[part.index];
         let mut findings = Vec::new();
-        for requirement in
-            by_part[part.index].iter().filter(|requirement| requirement.covers(part.input.document))
-        {
-            check_part(&part, requirement, &mut findings);
+        for requirement in requirements.iter().filter(|requirement| requirement.covers(part.input.document)) {
+            check_part(&part, requirement, *is_release_guessed, &mut findings);
         }
         let concluded =
             findings.into_iter().map(|finding| policy::apply_to_requirement(finding, &part.input, options));
@@ -258,17 +306,20 @@ pub(crate) fn check_requirements(
     violations
 }
 
-fn check_part(part: &ResolvablePart<'_>, requirement: &Requirement, findings: &mut Vec<Finding>) {
+fn check_part(
+    part: &ResolvablePart<'_>,
+    requirement: &Requirement,
+    is_release_guessed: bool,
+    findings: &mut Vec<Finding>,
+) {
     let (file, document) = (part.input.id, part.input.document);
     let is_undecidable = |condition: &RequiredCondition<'_>| {
         part.has_unknown_role() && matches!(condition, RequiredCondition::Guarantee(_))
     };
     if requirement.conditions().any(|condition| is_undecidable(&condition)) {
         let first = document.entries().next().map(|entry| entry.span());
-        findings.push(Finding {
-            clients: part.input.releases,
-            ..requirement.unverified_finding(file, first, UNKNOWN_ROLE)
-        });
+        let finding = requirement.unverified_finding(file, first, None, UNKNOWN_ROLE);
+        findings.extend(finding.map(|finding| Finding { clients: part.input.releases, ..finding }));
     }
     part.for_each_client(|config, client| {
         let (role, release) = (client.effective.role, VersionSet::one(client.effective.version));
@@ -276,7 +327,17 @@ fn check_part(part: &ResolvablePart<'_>, requirement: &Requirement, findings: &m
             .conditions()
             .filter(|condition| condition.applies_to(role) && !is_undecidable(condition))
         {
-            let GuaranteeStatus { holds, key, entry, because } = condition.evaluate(client);
+            let GuaranteeStatus { mut holds, key, entry, mut because } = condition.evaluate(client);
+            let mut variant = Variant::Unknown;
+            if is_release_guessed
+                && holds == Some(true)
+                && entry.is_none()
+                && let Some(other) = condition.failing_release(config, client)
+            {
+                let other = VersionSet::one(other).format_with_library();
+                because = format!("{} is not set, and {other} would not meet it", key.name());
+                (holds, variant) = (None, Variant::Guessed);
+            }
             let violated = match holds {
                 Some(true) => continue,
                 Some(false) => FileRule::RequirementNotMet,
@@ -286,7 +347,7 @@ fn check_part(part: &ResolvablePart<'_>, requirement: &Requirement, findings: &m
             let subject =
                 if matches!(condition, RequiredCondition::Guarantee(_)) { role.name() } else { "client" };
             let mut details = requirement.message_details(condition.to_string(), subject, &because);
-            details.variant = Some(Variant::Unknown);
+            details.variant = Some(variant);
             if let Some((line, edit)) =
                 holds.and_then(|_| find_remedy(requirement, condition, config, client, file))
             {

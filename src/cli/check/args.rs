@@ -47,6 +47,10 @@ pub struct CheckArgs {
     #[arg(long, help_heading = "Output")]
     pub show_info: bool,
 
+    /// List the findings that comments suppress, with their reasons, in the text and concise formats
+    #[arg(long, help_heading = "Output", hide_short_help = true)]
+    pub show_suppressed: bool,
+
     /// Write SARIF for GitHub code scanning: no suppressed findings, and at most 5,000 results
     #[arg(long, help_heading = "Output")]
     pub code_scanning: bool,

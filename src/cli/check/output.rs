@@ -17,6 +17,7 @@ use crate::{
         TextStyle,
         check::{
             Format,
+            exceptions::describe_exceptions,
             verdict::{RunVerdict, gap_note, unknown_role_note},
             write_findings, write_for_code_scanning,
         },
@@ -100,6 +101,9 @@ fn write_format(
         Format::Text => write_findings(report, &shown, style, out)?,
         Format::Sarif if args.code_scanning => return write_for_code_scanning(report, out),
         _ => format.write(report, style, out)?,
+    }
+    if args.show_suppressed && matches!(format, Format::Text | Format::Concise) {
+        describe_exceptions(report).iter().try_for_each(|line| writeln!(out, "{line}"))?;
     }
     if format == Format::Markdown {
         write_changes(&result.changed, out)?;

@@ -1,6 +1,10 @@
 //! Applies requirements and `--fail-on-unchecked` to the loaded files, and lists their clients.
 
-use std::{collections::BTreeSet, path::Path, sync::Arc};
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use super::{
     context::Context,
@@ -17,7 +21,7 @@ use crate::{
     analysis::{
         finding::{FileId, Finding},
         rule::{
-            ListedClient, Requirement, Violation, check_requirements,
+            ListedClient, PartRequirements, Requirement, Violation, check_requirements,
             definition::{Argument, FileRule},
             engine_finding, list_clients, merge_branches,
             message::Details,
@@ -26,7 +30,7 @@ use crate::{
     base::sort::sorted_unique,
     base::spelling,
     base::{
-        source::{escaped, normalize_path},
+        source::{Source, escaped, normalize_path},
         version::VersionSet,
     },
     input::{application::MAIN_RESOURCES, client::EvidenceLevel, document::Document},
@@ -47,24 +51,27 @@ pub(super) fn check_requirements_and_gaps(
     let mut requirements = project.requirements(Path::new(&file.task.input.shown));
     requirements.extend(lookup.gate.required.iter().map(Arc::clone));
     let fails_on_gaps = lookup.gate.fails_on_unchecked || project.fails_on_unchecked();
-    // A module's requirements also apply to its clients in a container, which are listed under the manifest.
+    let is_strict = project.has_strict_requirements();
     let for_part = |part: &Document| {
-        let module = part.client().and_then(|client| client.deployed_module.as_ref());
-        let inherited = module
-            .and_then(|module| Some(lookup.project(module).ok()?.requirements(&module.join(MAIN_RESOURCES))));
-        let is_new = |one: &Arc<Requirement>| requirements.iter().all(|own| own.origin != one.origin);
-        requirements.iter().cloned().chain(inherited.into_iter().flatten().filter(is_new)).collect()
+        let others = contributing_paths(part, is_strict, &lookup.here).into_iter();
+        let added = others.filter_map(|path| Some(lookup.project(path.parent()?).ok()?.requirements(&path)));
+        let (all, mut seen) = (requirements.iter().cloned().chain(added.flatten()), BTreeSet::new());
+        let requirements: Vec<_> = all.filter(|one| seen.insert((one.origin.clone(), one.offset))).collect();
+        let is_release_guessed =
+            is_strict && !requirements.is_empty() && file.task.applied.is_release_guessed(part);
+        PartRequirements { requirements, is_release_guessed }
     };
-    let by_part: Vec<Vec<_>> = file.parts().iter().map(for_part).collect();
-    let has_requirements = by_part.iter().any(|all| !all.is_empty());
+    let by_part: Vec<_> = file.parts().iter().map(for_part).collect();
+    let has_requirements = by_part.iter().any(|part| !part.requirements.is_empty());
     if !has_requirements && !fails_on_gaps || is_test(file, context) {
         return Vec::new();
     }
     let mut findings: Vec<Finding> = Vec::new();
     for gap in gaps_hiding_clients(file) {
-        let not_read =
-            |requirement: &Arc<Requirement>| requirement.unverified_finding(id, gap.span, &gap.reason);
-        findings.extend(requirements.iter().map(not_read));
+        let not_read = |requirement: &Arc<Requirement>| {
+            requirement.unverified_finding(id, gap.span, gap.role, &gap.reason)
+        };
+        findings.extend(requirements.iter().filter_map(not_read));
     }
     for gap in gaps_outside_tests(file).into_iter().filter(|_| fails_on_gaps) {
         let details = Details::new([(Argument::Fault, gap.reason)]);
@@ -82,6 +89,15 @@ pub(super) fn check_requirements_and_gaps(
         violations.extend(check_requirements(&target, &context.options(&file.task), &by_part));
     }
     violations
+}
+
+/// Returns the paths whose requirements apply to a client that is listed elsewhere: the module that its container
+/// runs and, if `is_strict`, every file that contributes to it.
+fn contributing_paths(part: &Document, is_strict: bool, working_dir: &Path) -> Vec<PathBuf> {
+    let Some(client) = part.client() else { return Vec::new() };
+    let names = client.sources().map(Source::name).filter(|name| is_strict && *name != part.source().name());
+    let files = sorted_unique(names).into_iter().map(|name| normalize_path(working_dir.join(name)));
+    files.chain(client.deployed_module.iter().map(|module| module.join(MAIN_RESOURCES))).collect()
 }
 
 fn is_test(file: &LoadedFile, context: &Context) -> bool {
@@ -105,7 +121,12 @@ pub(super) fn unmatched_globs(inventory: &Inventory, request: &FileRequest) -> V
     projects.dedup_by(|a, b| a.layers[0].shown == b.layers[0].shown);
     projects.retain(|project| lookup.roots.iter().any(|root| project.layers[0].folder.starts_with(root)));
     let unmatched = projects.iter().flat_map(|project| {
-        let paths: Vec<_> = files().map(|file| normalize_path(file.task.input.path(&lookup.here))).collect();
+        let contributors = files()
+            .flat_map(LoadedFile::parts)
+            .flat_map(|part| contributing_paths(part, project.has_strict_requirements(), &lookup.here));
+        let paths = sorted_unique(
+            files().map(|file| normalize_path(file.task.input.path(&lookup.here))).chain(contributors),
+        );
         let inputs = request.inputs.iter().filter(|_| project.has_services());
         let all: Vec<_> = inputs.map(|input| normalize_path(input.path(&lookup.here))).collect();
         project.layers[0].unmatched_globs(&paths, &all, &lookup.here)

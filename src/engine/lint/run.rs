@@ -53,12 +53,20 @@ pub struct Run {
 }
 
 impl Run {
-    /// Whether any finding meets its file's `fail_on` threshold.
+    /// Whether any finding meets its file's `fail_on` threshold. From preset 2026.4, the finding of a requirement
+    /// meets every threshold, unless its rule has a configured severity.
     pub fn fails(&self) -> bool {
-        let fails = |index: usize, severity| {
-            self.tasks[index].applied.fail_on.is_some_and(|threshold| severity >= threshold)
-        };
-        self.report.findings.iter().any(|finding| fails(finding.file.0, finding.severity))
+        self.report.findings.iter().any(|finding| {
+            let applied = &self.tasks[finding.file.0].applied;
+            let is_required = finding.rule.starts_with("requirement-")
+                && applied.project.has_strict_requirements()
+                && applied
+                    .selection
+                    .rules_with_severity_override()
+                    .iter()
+                    .all(|rule| rule.id != finding.rule);
+            applied.fail_on.is_some_and(|threshold| is_required || finding.severity >= threshold)
+        })
     }
 }
 
@@ -207,7 +215,7 @@ impl Pass {
             client_because: release.because,
         });
         self.run.tasks.push(Arc::clone(&file.task));
-        if std::ptr::eq(file, owner) {
+        if std::ptr::eq(file, owner) && file.has_clients() {
             self.owners.push(id);
         }
         if file.affected.contains(&true) {

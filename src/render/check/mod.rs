@@ -4,6 +4,7 @@ mod checkstyle;
 mod concise;
 mod diff;
 pub(crate) mod display;
+pub(crate) mod exceptions;
 mod excerpt;
 mod fingerprint;
 mod framework_clients;

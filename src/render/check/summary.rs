@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use super::exceptions::suppressed_by_comments;
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::report::Report,
@@ -18,6 +19,8 @@ pub fn summary(report: &Report) -> String {
     if known > 0 {
         clauses.push(format!("{} not shown", pluralize(known, "existing finding")));
     }
+    let excepted = suppressed_by_comments(report).count();
+    clauses.extend((excepted > 0).then(|| format!("{} suppressed", pluralize(excepted, "finding"))));
     clauses.extend(
         summarize_gaps(report)
             .map(|(files, state, kinds)| format!("{} {state}: {kinds}", pluralize(files, "file"))),
@@ -30,6 +33,7 @@ fn findings_clause(report: &Report, has_known: bool) -> String {
     let files = pluralize(report.files.len(), "file");
     match report.findings.iter().map(|finding| finding.file).collect::<HashSet<_>>().len() {
         0 if has_known => format!("no new findings in {files}"),
+        0 if !report.suppressed.is_empty() => format!("no open findings in {files}"),
         0 => format!("nothing to report in {files}"),
         affected if affected == report.files.len() => format!("{counts} in {files}"),
         affected => format!("{counts} in {affected} of {files}"),

@@ -2,7 +2,10 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use super::summary::{format_counts, release_clause, summarize_gaps};
+use super::{
+    exceptions::suppressed_by_comments,
+    summary::{format_counts, release_clause, summarize_gaps},
+};
 use crate::{
     analysis::{
         finding::Finding,
@@ -56,11 +59,15 @@ impl RunVerdict<'_> {
         let mut rows = rows_to_show(self.clients.to_vec());
         rows.retain(|client| client.role.is_some() && client.evidence != EvidenceLevel::Test);
         let clients = distinct_clients(&rows);
+        let excepted = suppressed_by_comments(self.report).count();
         let sentences = [
             Some(self.format_result(&clients, known > 0)),
             idempotence_risk_note(&clients).filter(|_| !self.fails),
             unknown_role_note(self.report).map(|text| format!("The {text}.")),
             (known > 0).then(|| format!("{} not shown.", pluralize_with_verb(known, "existing finding"))),
+            (excepted > 0).then(|| {
+                format!("{} suppressed (--show-suppressed).", pluralize_with_verb(excepted, "finding"))
+            }),
             (!omissions.is_empty()).then(|| format!("{}.{hint}", join_and(&omissions))),
             self.is_incomplete.then(|| "The check is incomplete because of errors.".into()),
         ];

@@ -14,7 +14,8 @@ use super::{
     config::{Config, FILE_NAME, Spanned},
     error::ProjectError,
     gate::Gate,
-    override_index::OverrideIndex,
+    glob_index::GlobIndex,
+    preset::{Edition, Preset},
 };
 use crate::{
     analysis::rule::Requirement,
@@ -87,9 +88,12 @@ pub struct Layer {
     pub exclude: Globs,
     /// The compiled `paths` of each `[[override]]` block, in order.
     pub overrides: Vec<Globs>,
-    override_index: Option<OverrideIndex>,
+    override_index: Option<GlobIndex>,
     /// The requirement of each `[[require]]` block, paired with its compiled `paths` globs.
     requirements: Vec<(Globs, Arc<Requirement>)>,
+    requirement_index: Option<GlobIndex>,
+    /// The project of the directory above, if the file was discovered and is not a root.
+    pub(super) enclosing: Option<Arc<Project>>,
     /// The compiled `paths` and the contents of each `[[service]]` block.
     services: Vec<(Globs, Arc<DeclaredService>)>,
     fail_on_unchecked: Option<bool>,
@@ -166,7 +170,15 @@ impl Projects {
     ) -> Result<Arc<Project>, ProjectError> {
         let config = directory.join(FILE_NAME);
         if !ALWAYS_ISOLATED && !matches!(self.mode, Mode::Isolated) && self.file_system.is_file(&config) {
-            return Project::read(&*self.file_system, &config, &self.working_dir).map(Arc::new);
+            let mut project = Project::read(&*self.file_system, &config, &self.working_dir)?;
+            let is_root = project.layers[0].config.root.as_ref().is_some_and(|root| root.value)
+                || self.file_system.is_repository(directory);
+            let enclosing =
+                directory.parent().filter(|_| !is_root).map(|parent| self.search_cached(parent, cache));
+            // An invalid file may have requirements, but older presets never read it.
+            project.layers[0].enclosing =
+                enclosing.filter(|found| found.is_ok() || project.has_strict_preset()).transpose()?;
+            return Ok(Arc::new(project));
         }
         match directory.parent() {
             Some(parent) if !self.file_system.is_repository(directory) => self.search_cached(parent, cache),
@@ -230,14 +242,10 @@ impl Project {
         self.layers.iter().find_map(|layer| Some((layer, layer.exclude.matching(&file, &self.here)?)))
     }
 
-    /// Returns the `[[require]]` requirements that apply to `file`.
-    pub(crate) fn requirements(&self, file: &Path) -> Vec<Arc<Requirement>> {
-        let applies = |paths: &Globs| {
-            paths.patterns.is_empty()
-                || paths.matching(&normalize_path(self.here.join(file)), &self.here).is_some()
-        };
-        let all = self.layers.iter().flat_map(|layer| &layer.requirements);
-        all.filter(|(paths, _)| applies(paths)).map(|(_, requirement)| Arc::clone(requirement)).collect()
+    /// Whether the preset makes requirements reach into nested projects, and pass only with proof.
+    pub(super) fn has_strict_preset(&self) -> bool {
+        let named = self.layers.iter().find_map(|layer| Preset::named(&layer.config.preset.as_ref()?.value));
+        named.unwrap_or(Preset::DEFAULT).includes(Edition::V2026_4)
     }
 
     /// Returns the name of the first `[[service]]` that matches an absolute path.
@@ -252,7 +260,7 @@ impl Project {
     }
 
     pub(crate) fn has_requirements(&self) -> bool {
-        self.layers.iter().any(|layer| !layer.requirements.is_empty())
+        self.layers.iter().any(Layer::has_requirements)
     }
 
     pub(crate) fn has_services(&self) -> bool {
@@ -293,7 +301,15 @@ impl Layer {
             .iter()
             .map(|block| Globs::new(&directory, &block.value.paths, &source))
             .collect();
-        let gate = Gate::parse(&source)?;
+        let mut gate = Gate::parse(&source)?;
+        let required = gate.require.iter_mut().flat_map(|block| &mut block.value.paths);
+        for glob in required.chain(gate.service.iter_mut().flat_map(|block| &mut block.paths)) {
+            // In `.gitignore` syntax, `./a` matches nothing and `/a` is relative to the file.
+            let start = usize::from(glob.value.starts_with('!'));
+            if glob.value[start..].starts_with("./") {
+                glob.value.remove(start);
+            }
+        }
         let requirements = gate.require.iter().map(|block| {
             Ok((Globs::new(&directory, &block.value.paths, &source)?, block.validate(&source)?))
         });
@@ -307,7 +323,9 @@ impl Layer {
             baseline: gate.baseline.as_ref().map(|path| normalize_path(directory.join(path))),
             exclude,
             overrides: overrides?,
-            override_index: OverrideIndex::new(&config),
+            override_index: GlobIndex::new(config.overrides.iter().map(|block| &*block.value.paths)),
+            requirement_index: GlobIndex::new(gate.require.iter().map(|block| &*block.value.paths)),
+            enclosing: None,
             shown: source.name().into(),
             config,
             folder: directory,
@@ -323,6 +341,23 @@ impl Layer {
         blocks
     }
 
+    pub(super) fn has_requirements(&self) -> bool {
+        !self.requirements.is_empty()
+    }
+
+    /// Returns the requirements whose `paths` are absent or match an absolute path.
+    pub(super) fn requirements_for(&self, file: &Path, working_dir: &Path) -> Vec<Arc<Requirement>> {
+        let blocks = self.requirement_candidates(file).into_iter().map(|block| &self.requirements[block]);
+        let matching = blocks
+            .filter(|(paths, _)| paths.patterns.is_empty() || paths.matching(file, working_dir).is_some());
+        matching.map(|(_, requirement)| Arc::clone(requirement)).collect()
+    }
+
+    fn requirement_candidates(&self, file: &Path) -> Vec<usize> {
+        let all = || (0..self.requirements.len()).collect();
+        self.requirement_index.as_ref().map_or_else(all, |index| index.candidates(file))
+    }
+
     /// Returns a warning for each `[[require]]` glob that matches none of `client_files`, and for each `[[service]]`
     /// glob that matches none of `all_files`.
     pub(crate) fn unmatched_globs(
@@ -331,8 +366,17 @@ impl Layer {
         all_files: &[PathBuf],
         working_dir: &Path,
     ) -> Vec<String> {
-        let required =
-            self.requirements.iter().map(|(paths, _)| (paths, client_files, "with a Kafka client"));
+        let mut candidates = vec![Vec::new(); self.requirements.len()];
+        for file in client_files {
+            for block in self.requirement_candidates(file) {
+                candidates[block].push(file.clone());
+            }
+        }
+        let required = self
+            .requirements
+            .iter()
+            .zip(&candidates)
+            .map(|((paths, _), files)| (paths, &files[..], "with a Kafka client"));
         let services = self.services.iter().map(|(paths, _)| (paths, all_files, "that ackward reads"));
         required
             .chain(services)

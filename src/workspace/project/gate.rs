@@ -170,6 +170,7 @@ impl Spanned<Require> {
         });
         Ok(Arc::new(Requirement {
             origin: format!("{}:{}", source.name(), source.line_at(self.span().start)),
+            offset: self.span().start,
             profiles: profiles.clone(),
             editable_profiles: profiles.clone(),
             guarantees: guarantees.collect::<Result<_, _>>()?,

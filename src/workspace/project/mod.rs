@@ -4,11 +4,12 @@ pub mod config;
 pub mod discover;
 pub mod error;
 mod gate;
+mod glob_index;
 pub mod init;
 pub mod nearest;
-mod override_index;
 pub mod pipeline;
 pub mod preset;
+mod requirements;
 pub mod selection;
 pub mod settings;
 

@@ -3,7 +3,7 @@
 use super::{JAVA, findings, guarantee_cells};
 use crate::project::Project;
 
-const RELEASE: &str = "--client 3.9.1";
+const RELEASE: &str = "--client 3.9.1,librdkafka-2.16.0";
 const MAKE: &str = "import os\nfrom confluent_kafka import Producer\n\
     def make(extra):\n    return Producer({'bootstrap.servers': 'k:1', **extra})\n";
 const LOOKUP: &str = r#"p.put("acks", System.getenv().getOrDefault("PAY_ACKS", "all"));"#;

@@ -9,6 +9,7 @@ mod environments;
 mod file_values;
 mod inventory;
 mod micronaut;
+mod proof;
 mod requirements;
 mod services;
 mod unknown_cells;

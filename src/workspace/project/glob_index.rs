@@ -1,33 +1,34 @@
-//! Finds the `[[override]]` blocks that may apply to a file, without trying each of their patterns.
+//! Finds the `[[override]]` or `[[require]]` blocks that may apply to a file, without trying each of their patterns.
 
 use std::{cmp::Reverse, collections::HashMap, path::Path};
 
 use aho_corasick::AhoCorasick;
 
-use super::config::Config;
+use super::config::Spanned;
 use crate::base::sort::{group_by_key, sorted_unique};
 use crate::base::source::slash_path;
 
-/// The minimum number of `[[override]]` blocks to index. With fewer, trying each one is faster.
+/// The minimum number of blocks to index. With fewer, trying each one is faster.
 const MIN_BLOCKS: usize = 16;
 
 /// A prefilter that searches a path for the rarest literal of each pattern. Candidates still have to be matched.
 #[derive(Debug)]
-pub(super) struct OverrideIndex {
+pub(super) struct GlobIndex {
     literals: AhoCorasick,
-    /// For each indexed literal, the indexes of the `[[override]]` blocks that may match a path containing
+    /// For each indexed literal, the indexes of the blocks that may match a path containing
     /// it.
     blocks: Vec<Vec<usize>>,
 }
 
-impl OverrideIndex {
-    pub(super) fn new(config: &Config) -> Option<Self> {
-        if config.overrides.len() < MIN_BLOCKS {
-            return None;
-        }
+impl GlobIndex {
+    /// Indexes the `paths` of each block. A block without any is a candidate for every file.
+    pub(super) fn new<'a>(paths: impl Iterator<Item = &'a [Spanned<String>]>) -> Option<Self> {
+        let paths = Some(paths.collect::<Vec<_>>()).filter(|paths| paths.len() >= MIN_BLOCKS)?;
         let patterns = || {
-            let blocks = config.overrides.iter().enumerate();
-            blocks.flat_map(|(index, block)| block.value.paths.iter().map(move |path| (index, &*path.value)))
+            paths.iter().enumerate().flat_map(|(index, globs)| {
+                let all = globs.iter().map(|glob| &*glob.value).chain(globs.is_empty().then_some(""));
+                all.map(move |pattern| (index, pattern))
+            })
         };
         let mut counts = HashMap::<&str, usize>::new();
         for literal in patterns().flat_map(|(_, pattern)| required_literals(pattern)) {
@@ -44,7 +45,7 @@ impl OverrideIndex {
         Some(Self { literals: AhoCorasick::new(literals).ok()?, blocks })
     }
 
-    /// Returns the indexes of the `[[override]]` blocks that may match `file`, in ascending order.
+    /// Returns the indexes of the blocks that may match `file`, in ascending order.
     pub(super) fn candidates(&self, file: &Path) -> Vec<usize> {
         let path = slash_path(file);
         let found = self.literals.find_overlapping_iter(&path).map(|found| found.pattern().as_usize());
@@ -87,7 +88,9 @@ mod tests {
             ["apps/s#/a#.yml", "apps/s#/*.yml", "apps/s#/", "**/s#/**", "a#.{yml,json}", "[a-z]*/s#/*"]
         {
             let project = project((1000..1200).map(|number| shape.replace('#', &number.to_string())));
-            let index = OverrideIndex::new(&project.layers[0].config).unwrap();
+            let index =
+                GlobIndex::new(project.layers[0].config.overrides.iter().map(|block| &*block.value.paths))
+                    .unwrap();
             assert_eq!(index.candidates(Path::new("/p/apps/s1007/a1007.yml")), [7], "{shape}");
         }
     }
