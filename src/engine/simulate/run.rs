@@ -26,6 +26,7 @@ pub(crate) struct FaultRun {
     /// The producer's name, if the file configures several clients.
     pub name: Option<String>,
     /// The producer's id, as in `ackward guarantees`.
+    #[serde(skip_serializing_if = "String::is_empty")]
     pub id: String,
     /// The producer's service and name, for headings.
     #[serde(skip)]

@@ -25,8 +25,12 @@ impl ClientIdentity {
         self.name.iter().cloned().chain(inner).reduce(|outer, inner| format!("{outer}, {inner}"))
     }
 
-    /// Returns an id such as `orders/producer/binding audit-out-0`.
+    /// Returns an id such as `orders/producer/binding audit-out-0`. It is empty on the web page, where a
+    /// pasted file has no project.
     pub(crate) fn id(&self, role: Option<Role>, inner: Option<String>) -> String {
+        if self.service.is_empty() {
+            return String::new();
+        }
         let name = self.full_name(inner).map(|name| format!("/{name}")).unwrap_or_default();
         let id = format!("{}/{}{name}", self.service, role.map_or("unread", Role::name));
         match self.numbers.iter().find(|(own, _)| Some(*own) == role).or(self.numbers.first()) {

@@ -45,8 +45,10 @@ pub struct EffectiveFileJson {
     /// A label that distinguishes the clients of a file: `channel orders`, `service connect`.
     name: Option<String>,
     /// The module, workload, connector or lone settings file that the client belongs to.
+    #[serde(skip_serializing_if = "String::is_empty")]
     service: String,
     /// The client's id, as in `ackward guarantees`.
+    #[serde(skip_serializing_if = "String::is_empty")]
     id: String,
     /// The active profiles, separated by commas.
     profile: Option<String>,
