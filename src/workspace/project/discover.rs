@@ -3,6 +3,7 @@
 use std::{
     ffi::OsString,
     io,
+    panic::AssertUnwindSafe,
     path::{Path, PathBuf},
     sync::{Arc, Mutex, PoisonError},
 };
@@ -94,8 +95,9 @@ pub struct Layer {
     requirement_index: Option<GlobIndex>,
     /// The project of the directory above, if the file was discovered and is not a root.
     pub(super) enclosing: Option<Arc<Project>>,
-    /// The compiled `paths` and the contents of each `[[service]]` block.
-    services: Vec<(Globs, Arc<DeclaredService>)>,
+    /// The compiled `paths` and the contents of each `[[service]]` block. They never change, and the wrapper
+    /// keeps the public types that contain a layer unwind safe.
+    services: AssertUnwindSafe<Vec<(Globs, Arc<DeclaredService>)>>,
     fail_on_unchecked: Option<bool>,
     #[cfg_attr(not(feature = "system"), expect(dead_code, reason = "baselines are files"))]
     baseline: Option<PathBuf>,
@@ -255,7 +257,7 @@ impl Project {
 
     /// Returns the first `[[service]]` that matches an absolute path.
     pub(crate) fn service(&self, file: &Path) -> Option<&Arc<DeclaredService>> {
-        let mut all = self.layers.iter().flat_map(|layer| &layer.services);
+        let mut all = self.layers.iter().flat_map(|layer| layer.services.iter());
         all.find(|(paths, _)| paths.matching(file, &self.here).is_some()).map(|(_, service)| service)
     }
 
@@ -317,7 +319,7 @@ impl Layer {
             Ok((Globs::new(&directory, &block.paths, &source)?, Arc::new(block.validate(&source)?)))
         });
         Ok(Self {
-            services: services.collect::<Result<_, ProjectError>>()?,
+            services: AssertUnwindSafe(services.collect::<Result<_, ProjectError>>()?),
             requirements: requirements.collect::<Result<_, ProjectError>>()?,
             fail_on_unchecked: gate.fail_on_unchecked,
             baseline: gate.baseline.as_ref().map(|path| normalize_path(directory.join(path))),
