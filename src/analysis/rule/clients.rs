@@ -137,6 +137,12 @@ impl ListedClient {
         self.guarantees.iter().find(|listed| listed.guarantee == guarantee)?.answer.holds
     }
 
+    /// Whether `other` has the same answer for each of this client's guarantees.
+    #[cfg(feature = "system")]
+    pub(crate) fn has_same_guarantees(&self, other: &Self) -> bool {
+        self.guarantees.iter().all(|listed| listed.answer.holds == other.has_guarantee(listed.guarantee))
+    }
+
     /// Returns the releases on which the client is known to lack `guarantee`.
     #[cfg(feature = "system")]
     pub(crate) fn releases_lacking(&self, guarantee: DeliveryGuarantee) -> VersionSet {

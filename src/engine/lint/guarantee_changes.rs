@@ -37,7 +37,7 @@ impl ChangedClient {
         let now = &self.now;
         (&now.path, now.role, &now.name, &now.profile)
             == (&other.path, other.role, &other.name, &other.profile)
-            && have_same_guarantees(now, other)
+            && now.has_same_guarantees(other)
     }
 
     /// Returns each changed guarantee with its old and new status.
@@ -72,7 +72,7 @@ pub(super) fn compare(before: &[ListedClient], now: &[ListedClient]) -> Vec<Chan
             unread.or_else(|| change_to_defaults(old, in_file))
         });
     let pairs = pairs.iter().map(|([old, new], _)| (before[*old], now[*new]));
-    let changed = pairs.filter(|(before, now)| !have_same_guarantees(before, now));
+    let changed = pairs.filter(|(before, now)| !before.has_same_guarantees(now));
     let changed = changed.map(|(before, now)| ChangedClient { before: before.clone(), now: now.clone() });
     changed.chain(vanished.filter(|client| client.changes().next().is_some())).collect()
 }
@@ -108,10 +108,6 @@ fn change_to_defaults(client: &ListedClient, now: &[&ListedClient]) -> Option<Ch
         Some("no property configures it any more, so it has the defaults if it is still used".into());
     let now = ListedClient { name: None, role: None, guarantees: Vec::new(), unread, ..(*sibling).clone() };
     Some(ChangedClient { before: client.clone(), now })
-}
-
-fn have_same_guarantees(a: &ListedClient, b: &ListedClient) -> bool {
-    a.guarantees.iter().all(|listed| listed.answer.holds == b.has_guarantee(listed.guarantee))
 }
 
 /// Adds a finding for the guarantees that each client has lost.

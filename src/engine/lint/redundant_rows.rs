@@ -37,5 +37,5 @@ pub(super) fn mark(rows: Vec<ListedClient>, inventory: &Inventory) -> Vec<Listed
 /// Whether a worker's row describes the same task client as a connector's row, with the same guarantees.
 fn repeats(worker: &ListedClient, connector: &ListedClient) -> bool {
     (worker.role, &worker.inner) == (connector.role, &connector.inner)
-        && worker.guarantees.iter().all(|own| connector.has_guarantee(own.guarantee) == own.answer.holds)
+        && worker.has_same_guarantees(connector)
 }

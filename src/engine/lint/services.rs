@@ -188,7 +188,6 @@ fn with_file_name(name: Option<String>, path: &Path, module: Option<&Path>) -> S
 
 /// Returns the module of source code, an application's file or a resource. Without a build, that is its directory.
 fn owning_module(path: &Path, root: Option<&Path>, files: &Files) -> Option<PathBuf> {
-    struct IsModule(bool);
     let (name, directory) = (path.file_name()?.to_str()?, path.parent()?);
     let is_resource = || directory.ancestors().any(|above| above.ends_with(MAIN_RESOURCES));
     // Application files elsewhere below a module, such as `examples/a`, are applications of their own.
@@ -198,7 +197,7 @@ fn owning_module(path: &Path, root: Option<&Path>, files: &Files) -> Option<Path
         let mut candidates =
             files.ancestors(directory).take_while(|above| root.is_none_or(|root| above.starts_with(root)));
         candidates
-            .find(|above| files.cached(above, || IsModule(is_module_root(above, files))).0)
+            .find(|above| is_module_root(above, files))
             .filter(|module| is_source_code(name) || is_loaded_by(module))
             .unwrap_or(directory)
             .into()

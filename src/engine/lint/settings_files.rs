@@ -184,9 +184,8 @@ impl<'a> ClientsInCode<'a> {
 
 /// Returns the nearest directory above a file that has a build, or else the file's own directory.
 fn module_of<'p>(path: &'p Path, files: &Files) -> &'p Path {
-    struct IsModule(bool);
     let directory = path.parent().unwrap_or(path);
-    let is_module = |above: &&Path| files.cached(above, || IsModule(is_module_root(above, files))).0;
+    let is_module = |above: &&Path| is_module_root(above, files);
     files.ancestors(directory).find(is_module).unwrap_or(directory)
 }
 

@@ -18,7 +18,11 @@ const MANIFESTS: [&str; 10] = [
 ];
 
 pub(crate) fn is_module_root(directory: &Path, files: &Files) -> bool {
-    files.list(directory).iter().any(|entry| {
-        MANIFESTS.contains(&entry.name()) || entry.path.extension().is_some_and(|one| one == "csproj")
-    }) || files.file_system().is_directory(&directory.join("src/main"))
+    struct IsModule(bool);
+    let probe = || {
+        files.list(directory).iter().any(|entry| {
+            MANIFESTS.contains(&entry.name()) || entry.path.extension().is_some_and(|one| one == "csproj")
+        }) || files.file_system().is_directory(&directory.join("src/main"))
+    };
+    files.cached(directory, || IsModule(probe())).0
 }

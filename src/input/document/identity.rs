@@ -2,7 +2,7 @@
 
 use crate::kafka::Role;
 
-/// What identifies a client configuration across edits, revisions and machines.
+/// The service and name that identify a client configuration across edits, revisions and machines.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ClientIdentity {
     /// The name of the service, which is unique in a run.

@@ -54,7 +54,7 @@ impl<'a> From<&ClientRef<'a>> for PairingKey<'a> {
     }
 }
 
-/// What two paired clients have in common.
+/// The criterion by which two clients were paired.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum PairedBy {
     Name,

@@ -98,7 +98,7 @@ fn is_same_row(a: &ListedClient, b: &ListedClient) -> bool {
 
 fn has_same_cells(a: &ListedClient, b: &ListedClient) -> bool {
     (a.role, a.releases, a.evidence, &a.unread) == (b.role, b.releases, b.evidence, &b.unread)
-        && a.guarantees.iter().all(|listed| listed.answer.holds == b.has_guarantee(listed.guarantee))
+        && a.has_same_guarantees(b)
 }
 
 fn directory(path: &str) -> &str {
