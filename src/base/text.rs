@@ -35,6 +35,16 @@ fn join_with<T: AsRef<str>>(parts: &[T], conjunction: &str) -> String {
     }
 }
 
+/// Formats whether a guarantee holds.
+#[cfg(feature = "system")]
+pub(crate) const fn yes_no_unknown(holds: Option<bool>) -> &'static str {
+    match holds {
+        Some(true) => "yes",
+        Some(false) => "no",
+        None => "unknown",
+    }
+}
+
 /// Returns a suffix such as ` and 3 more`, or an empty string if `others` is zero.
 pub fn and_more(others: usize) -> String {
     if others == 0 { String::new() } else { format!(" and {others} more") }

@@ -81,9 +81,11 @@ impl ActionBuilder<'_> {
     }
 
     fn suppression_action(&self, finding: &Finding, diagnostic: &Diagnostic) -> Option<CodeAction> {
-        let document = &self.report.file(finding.file).document;
-        let edits =
-            suppress::add(finding.file, document, std::slice::from_ref(finding), suppress::DEFAULT_REASON);
+        let edits = self.report.suppression_edits(
+            finding.file,
+            std::slice::from_ref(finding),
+            suppress::DEFAULT_REASON,
+        );
         let title = format!("Suppress {} with a comment", finding.rule);
         Some(quick_fix(title, diagnostic, self.workspace_edit(&edits, &[])?))
     }

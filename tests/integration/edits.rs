@@ -93,13 +93,11 @@ fn fixing_a_profile_requirement_edits_only_that_profile() {
 
 #[test]
 fn shared_settings_are_not_edited_to_fix_one_profile() {
-    for base in [PLAINTEXT, "spring:\n  kafka:\n    producer:\n      acks: all\n"] {
+    let unset = "spring:\n  kafka:\n    producer:\n      acks: all\n";
+    for (base, prefix) in [(PLAINTEXT, "spring.kafka"), (unset, "spring.kafka.producer.properties")] {
         let run = assert_unchanged(&[SSL_IN_PROD, ("application.yml", base)], FIX);
-        assert!(
-            run.status == 1 && run.out.contains("set security.protocol=SSL under profile prod"),
-            "{}",
-            run.out
-        );
+        let help = format!("set {prefix}.security.protocol=SSL under profile prod");
+        assert!(run.status == 1 && run.out.replace("\n        ", " ").contains(&help), "{}", run.out);
     }
     let idempotence = "spring.kafka.producer.properties.enable.idempotence";
     let (base, prod) =

@@ -54,7 +54,7 @@ fn essential_checks_fire_on_a_file_with_one_setting() {
             ("junit", ":77:1"),
             ("checkstyle", "line=\"77\""),
             ("rdjson", "\"line\":77"),
-            ("markdown", "|77"),
+            ("markdown", ":77`|"),
         ] {
             let output = run("a.properties", &text, &format!("--client {client} --format {format}"));
             assert!(output.replace(' ', "").contains(line), "{output}");

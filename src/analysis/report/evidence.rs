@@ -1,11 +1,12 @@
-//! Stores the evidence for each finding of a report, and the profiles and functions that it affects.
+//! Stores the evidence for each finding of a report, the profiles and functions that it affects, and its
+//! [`Shortfall`].
 //!
 //! [`Finding`] and [`Report`] have only public fields, so adding one would break the API. The table is
 //! attached to each file's document instead.
 
 use std::{
     collections::{HashMap, HashSet},
-    sync::Arc,
+    sync::{Arc, Mutex},
 };
 
 use super::{
@@ -14,30 +15,94 @@ use super::{
 };
 use crate::{
     analysis::finding::Finding,
+    analysis::rule::shortfall::Shortfall,
     base::source::Span,
     input::{client::EvidenceLevel, document::Document},
 };
 
-/// A side table with the evidence and the scope of one file's findings. Findings with the default for both
-/// are omitted.
+/// A finding's rule, span and message.
+type FindingKey = (&'static str, Option<Span>, String);
+
+fn key_of(finding: &Finding) -> FindingKey {
+    (finding.rule, finding.span, finding.message.clone())
+}
+
+/// A side table with the private data of one file's findings.
 #[derive(Default)]
-pub(crate) struct FindingFacts(HashMap<(&'static str, Option<Span>, String), (EvidenceLevel, Reach)>);
+pub(crate) struct FindingFacts {
+    /// The evidence and the scope. Findings with the default for both are omitted.
+    evidence: HashMap<FindingKey, (EvidenceLevel, Reach)>,
+    /// Behind a lock, because lost guarantees are added after the table is attached.
+    shortfalls: Mutex<HashMap<FindingKey, Arc<Shortfall>>>,
+}
 
 impl FindingFacts {
     pub(crate) fn insert(&mut self, finding: &Finding, evidence: EvidenceLevel, reach: Reach) {
         if evidence != EvidenceLevel::Observed || reach != Reach::default() {
-            self.0.insert((finding.rule, finding.span, finding.message.clone()), (evidence, reach));
+            self.evidence.insert(key_of(finding), (evidence, reach));
         }
     }
 
+    pub(crate) fn insert_shortfall(&self, finding: &Finding, shortfall: Shortfall) {
+        if let Ok(mut shortfalls) = self.shortfalls.lock() {
+            shortfalls.insert(key_of(finding), Arc::new(shortfall));
+        }
+    }
+
+    fn shortfall(&self, finding: &Finding) -> Option<Arc<Shortfall>> {
+        self.shortfalls.lock().ok().filter(|all| !all.is_empty())?.get(&key_of(finding)).cloned()
+    }
+
+    /// Returns the guarantees and settings that the finding of a requirement is about.
+    pub(crate) fn demands(&self, finding: &Finding) -> Vec<&'static str> {
+        self.shortfall(finding).map(|shortfall| shortfall.demands().to_vec()).unwrap_or_default()
+    }
+
     pub(crate) fn attach_to(self, document: &mut Arc<Document>) {
-        if !self.0.is_empty() {
+        if !self.evidence.is_empty() || self.shortfalls.lock().is_ok_and(|all| !all.is_empty()) {
             *document = Arc::new(document.copy().with_backing(Arc::new(self)));
         }
     }
 }
 
 impl Report {
+    /// Returns the facts behind a finding about a requirement or a lost guarantee, from preset 2026.4.
+    pub(crate) fn shortfall(&self, finding: &Finding) -> Option<Arc<Shortfall>> {
+        let table = self.file(finding.file).document.backing::<FindingFacts>()?;
+        table.shortfall(finding).filter(|shortfall| shortfall.is_strict)
+    }
+
+    #[cfg(feature = "system")]
+    pub(crate) fn record_shortfall(&mut self, finding: &Finding, shortfall: Shortfall) {
+        let document = &mut self.files[finding.file.0].document;
+        if let Some(table) = document.backing::<FindingFacts>() {
+            return table.insert_shortfall(finding, shortfall);
+        }
+        let table = FindingFacts::default();
+        table.insert_shortfall(finding, shortfall);
+        table.attach_to(document);
+    }
+
+    /// Returns the edits that add comments to suppress `findings` in a file.
+    #[cfg(feature = "system")]
+    pub(crate) fn suppression_edits(
+        &self,
+        file: crate::analysis::finding::FileId,
+        findings: &[Finding],
+        reason: &str,
+    ) -> Vec<crate::analysis::finding::Edit> {
+        let demands = |finding: &Finding| {
+            self.shortfall(finding).map(|shortfall| shortfall.demands().to_vec()).unwrap_or_default()
+        };
+        crate::analysis::suppress::add_with_demands(
+            file,
+            &self.file(file).document,
+            findings,
+            reason,
+            &demands,
+        )
+    }
+
     pub(crate) fn evidence(&self, finding: &Finding) -> EvidenceLevel {
         self.evidence_and_scope(finding).map(|(evidence, _)| *evidence).unwrap_or_default()
     }
@@ -53,6 +118,6 @@ impl Report {
 
     fn evidence_and_scope(&self, finding: &Finding) -> Option<&(EvidenceLevel, Reach)> {
         let table = self.file(finding.file).document.backing::<FindingFacts>()?;
-        table.0.get(&(finding.rule, finding.span, finding.message.clone()))
+        table.evidence.get(&key_of(finding))
     }
 }

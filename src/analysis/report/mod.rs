@@ -8,6 +8,7 @@ mod matcher;
 mod reach;
 mod redaction;
 mod regressions;
+mod review;
 mod secrets;
 
 use std::{collections::HashMap, path::PathBuf, sync::Arc};
@@ -16,8 +17,11 @@ pub(crate) use self::{evidence::FindingFacts, reach::Reach};
 pub use baseline::{Baseline, BaselineError, BaselineRoot, DEFAULT_FILE, Known};
 pub use json::{LazySequence, write_json};
 pub use keys::Values;
-pub(crate) use redaction::{Redaction, Redactions};
+pub(crate) use redaction::{PublicSpans, Redaction, Redactions};
+#[cfg(feature = "system")]
+pub(crate) use regressions::match_in_place;
 pub use regressions::retain_regressions;
+pub(crate) use review::{GateNotice, Review};
 pub use secrets::{Secrets, SecretsCache};
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]

@@ -4,11 +4,10 @@ use std::{collections::BTreeMap, mem::take};
 
 use super::{
     Reach, Report,
-    baseline::{BaselineRoot, Known, baseline_entries},
+    baseline::{Baseline, BaselineRoot, Known, baseline_entries},
 };
 use crate::{
     analysis::finding::{Finding, Severity},
-    analysis::suppress::{Suppressed, SuppressedBy},
     base::sort::group_by_key,
 };
 
@@ -19,41 +18,46 @@ pub fn retain_regressions(
     renames: &BTreeMap<String, String>,
     now: (&mut Report, &BaselineRoot),
 ) -> usize {
-    let mut unmatched = Vec::new();
-    for (mut entry, finding) in baseline_entries(before.0, before.1).into_iter().zip(&before.0.findings) {
-        let (new_path, reach) = (renames.get(entry.path()).cloned(), take(&mut entry.reach));
-        unmatched.push((entry.with_path(new_path), (finding.severity, reach)));
-    }
+    let (report, root) = now;
+    let matches = match_in_place((before.0, before.1, renames), (report, root, &BTreeMap::new()));
+    Baseline::suppress(report, &matches.iter().map(Option::is_some).collect::<Vec<_>>());
+    matches.iter().flatten().count()
+}
+
+/// A report with its root, and the current paths of its renamed files.
+type Revision<'a> = (&'a Report, &'a BaselineRoot, &'a BTreeMap<String, String>);
+
+fn renamed_entries((report, root, renames): Revision<'_>) -> impl Iterator<Item = (Known, &Finding)> {
+    let entries = baseline_entries(report, root).into_iter().map(move |entry| {
+        let path = renames.get(entry.path()).cloned();
+        entry.with_path(path)
+    });
+    entries.zip(&report.findings)
+}
+
+/// Returns, for each finding of `now`, the index of the finding in the same file of `before` that covers it.
+pub(crate) fn match_in_place(before: Revision<'_>, now: Revision<'_>) -> Vec<Option<usize>> {
+    let unmatched = renamed_entries(before).enumerate().map(|(index, (mut entry, finding))| {
+        let reach = take(&mut entry.reach);
+        (entry, (finding.severity, reach, index))
+    });
     let mut unmatched = group_by_key(unmatched);
     // Sort by descending severity, so that the least severe match is used and the others remain for other
     // findings.
     for (_, earlier) in &mut unmatched {
         earlier.sort_by(|a, b| b.cmp(a));
     }
-    let (report, base) = now;
-    let functions = report.client_functions();
-    let mut is_known = |(mut entry, finding): (Known, &Finding)| {
+    let functions = now.0.client_functions();
+    let take_match = |(mut entry, finding): (Known, &Finding)| {
         let reach = take(&mut entry.reach);
         let at = unmatched.binary_search_by(|(earlier, _)| earlier.cmp(&entry)).ok()?;
         let earlier = &mut unmatched[at].1;
-        let covers = |(severity, old): &(Severity, Reach)| {
+        let covers = |(severity, old, _): &(Severity, Reach, usize)| {
             *severity >= finding.severity && old.covers(&reach, &functions)
         };
-        earlier.iter().rposition(covers).map(|index| earlier.remove(index))
+        // A narrow finding must not use up the match of a wider one.
+        let equal = earlier.iter().rposition(|old| old.1 == reach && covers(old));
+        equal.or_else(|| earlier.iter().rposition(covers)).map(|index| earlier.remove(index).2)
     };
-    let covered: Vec<bool> = baseline_entries(report, base)
-        .into_iter()
-        .zip(&report.findings)
-        .map(|pair| is_known(pair).is_some())
-        .collect();
-    let (mut kept, before) = (Vec::new(), report.suppressed.len());
-    for (finding, is_covered) in take(&mut report.findings).into_iter().zip(covered) {
-        if is_covered {
-            report.suppressed.push(Suppressed { finding, by: SuppressedBy::Baseline, reason: None });
-        } else {
-            kept.push(finding);
-        }
-    }
-    report.findings = kept;
-    report.suppressed.len() - before
+    renamed_entries(now).map(take_match).collect()
 }

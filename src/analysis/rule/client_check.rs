@@ -60,7 +60,7 @@ fn check_conditional_overrides(target: &CheckTarget<'_>, options: &Options) -> V
             view.seen.retain(|seen| seen.entry <= entry.index || document.entry(seen.entry).key != entry.key);
         }
         let branch = CheckTarget { file: File { classification: &classification, ..target.file }, ..*target };
-        for Violation { mut finding, evidence, client } in check_family(&branch, options) {
+        for Violation { mut finding, evidence, client, shortfall } in check_family(&branch, options) {
             let is_at_entry = finding.span.is_some_and(|span| span.start == entry.key_span.start);
             if is_at_entry
                 && PolicyFlag::SingleCause.applies_to(&finding)
@@ -72,6 +72,7 @@ fn check_conditional_overrides(target: &CheckTarget<'_>, options: &Options) -> V
                     finding,
                     evidence: evidence.max(EvidenceLevel::Inferred(Inference::OpenLayer)),
                     client,
+                    shortfall,
                 });
             }
         }

@@ -1,6 +1,8 @@
 //! Resolves the clients of a file for the inventory of guarantees and for requirements.
 
-use std::sync::Arc;
+use std::{hash::BuildHasher, sync::Arc};
+
+use foldhash::quality::FixedState;
 
 use super::{input::RuleInput, options::Options, policy, target::CheckTarget};
 use crate::{
@@ -9,7 +11,7 @@ use crate::{
         version::{Version, VersionSet},
     },
     input::{
-        client::{ConstructionCall, EvidenceLevel, LayeredClient},
+        client::{ConstructionCall, EvidenceLevel, LayeredClient, Listener},
         document::{ClientIdentity, Document},
     },
     kafka::{Role, Value, key},
@@ -40,6 +42,17 @@ pub(crate) struct ListedClient {
     pub(crate) name: Option<String>,
     /// The call that creates the client, if it is built in code.
     pub(crate) call: Option<ConstructionCall>,
+    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only --diff-base reads it"))]
+    pub(crate) listeners: Vec<Listener>,
+    /// A hash of the settings that does not depend on their order or format. `None` for an unread client.
+    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only --diff-base reads it"))]
+    pub(crate) settings_hash: Option<u64>,
+    /// A hash of each written setting, except those that unrelated clients tend to share.
+    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only --diff-base reads it"))]
+    pub(crate) distinctive_settings: Vec<u64>,
+    /// The container or Compose service that sets the client's variables.
+    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only --diff-base reads it"))]
+    pub(crate) workload: Option<crate::input::client::Workload>,
     /// The comma-separated profiles that the client is specific to. Empty if it exists without a profile.
     pub(crate) profile: String,
     /// All profiles of the application under which the client has these settings.
@@ -74,6 +87,9 @@ pub(crate) struct ListedGuarantee {
     pub(crate) location: Option<(String, Span, usize)>,
 }
 
+/// Parts of the keys that describe a cluster or a data format rather than one client.
+const COMMON_KEYS: [&str; 6] = ["bootstrap", "sasl.", "schema.", "security.", "serializer", "ssl."];
+
 /// The reason reported for a file whose keys are valid for every kind of client.
 pub(super) const UNKNOWN_ROLE: &str = "its role is unknown";
 
@@ -106,6 +122,10 @@ impl ListedClient {
             call: document.client().and_then(|client| client.call.clone()),
             profile: document.profile(None).unwrap_or_default().into(),
             profiles: profiles.unwrap_or_default(),
+            listeners: document.client().map(|client| client.listeners.clone()).unwrap_or_default(),
+            settings_hash: None,
+            distinctive_settings: Vec::new(),
+            workload: document.client().and_then(|client| client.environment.clone()),
             role: None,
             unread_role: None,
             releases: VersionSet::NONE,
@@ -120,6 +140,12 @@ impl ListedClient {
     /// Returns the client's id, which is the same in all of its environments.
     pub(crate) fn id(&self) -> String {
         self.identity.id(self.role.or(self.unread_role), self.inner.clone())
+    }
+
+    /// Whether the client is known only from a container's variables, without the module that it runs.
+    #[cfg(feature = "system")]
+    pub(crate) fn is_unlinked_container(&self) -> bool {
+        self.workload.is_some() && !self.is_deployment
     }
 
     /// Formats the client's location as `path:line`.
@@ -259,6 +285,16 @@ impl<'a> ResolvablePart<'a> {
                 .collect();
             let group =
                 client.effective.setting(key::GROUP_ID).filter(|group| matches!(group.value, Value::Text(_)));
+            let hashes =
+                document.entries().map(|entry| FixedState::default().hash_one((entry.key, entry.value)));
+            let mut sum = 0_u64;
+            for (entry, hash) in document.entries().zip(hashes) {
+                sum = sum.wrapping_add(hash);
+                let is_common =
+                    entry.span().is_empty() || COMMON_KEYS.iter().any(|part| entry.key.contains(part));
+                new.distinctive_settings.extend((!is_common).then_some(hash));
+            }
+            new.settings_hash = Some(sum);
             new.group = group.map(Setting::display_value);
             new.duplicates_on_retry = client.effective.guarantees.duplicates_on_retry;
             (new.role, new.releases) = (Some(role), VersionSet::one(client.effective.version));

@@ -48,6 +48,7 @@ fn is_same_construction(a: &ListedClient, b: &ListedClient) -> bool {
     };
     (a.span, a.role, a.releases, a.is_deployment) == (b.span, b.role, b.releases, b.is_deployment)
         && (&a.profile, &a.profiles, &a.environments) == (&b.profile, &b.profiles, &b.environments)
+        && a.identity.container == b.identity.container
         && identity(a) == identity(b)
 }
 

@@ -40,8 +40,11 @@ mod pairs;
 mod policy;
 mod refusal;
 mod report;
+mod required_edit;
+mod required_value;
 mod requirement;
 mod role;
+pub(crate) mod shortfall;
 mod spelling;
 mod target;
 mod text;
@@ -67,8 +70,9 @@ pub(crate) use native::intended_key;
 pub use native::{Foreign, KeyOwner};
 pub use options::Options;
 pub use refusal::rule_for_refusal;
+pub(crate) use required_value::{PROCESSING_GUARANTEE, PROCESSING_MODES, ValueConstraint};
 pub(crate) use requirement::{
-    PartRequirements, Requirement, ValueConstraint, check_requirements, engine_finding,
+    PartRequirements, Requirement, check_requirements, engine_finding, unqualified,
 };
 pub(crate) use target::CheckTarget;
 pub use target::File;

@@ -3,12 +3,14 @@
 use std::{fmt, sync::Arc};
 
 use super::{
-    accepted::OFFSET_RESET_ALIASES,
     clients::{ResolvablePart, UNKNOWN_ROLE},
     definition::{Argument, FileRule, Rule, Variant},
     message::{Details, Rendered},
     options::Options,
     policy::{self, Violation},
+    required_edit,
+    required_value::{PROCESSING_GUARANTEE, ValueConstraint},
+    shortfall::Shortfall,
     target::CheckTarget,
 };
 use crate::{
@@ -37,12 +39,16 @@ pub(crate) struct Requirement {
     pub(crate) origin: String,
     /// The offset of the declaration, which tells apart several on one line.
     pub(crate) offset: usize,
+    /// The services that the requirement applies to. Empty means all services.
+    pub(crate) services: Vec<String>,
     /// The profiles that the requirement applies to. Empty means all profiles.
     pub(crate) profiles: Vec<String>,
     /// The profiles that the requirement's fixes may change. Empty means all profiles.
     pub(crate) editable_profiles: Vec<String>,
     pub(crate) guarantees: Vec<DeliveryGuarantee>,
     pub(crate) settings: Vec<(KeyId, ValueConstraint)>,
+    /// The values of `processing.guarantee` that Streams applications may have.
+    pub(crate) processing: Option<ValueConstraint>,
 }
 
 /// The requirements of one part of a file.
@@ -50,63 +56,8 @@ pub(crate) struct PartRequirements {
     pub(crate) requirements: Vec<Arc<Requirement>>,
     /// Whether the part's release is a guess, so that its defaults prove nothing.
     pub(crate) is_release_guessed: bool,
-}
-
-/// The values that a setting may have.
-#[derive(Debug)]
-pub(crate) enum ValueConstraint {
-    OneOf(Vec<String>),
-    Range { min: Option<i64>, max: Option<i64> },
-}
-
-impl ValueConstraint {
-    fn contains(&self, key: KeyId, value: &Value<'_>, family: Family) -> bool {
-        let canonical = |text: &str| match text.trim().to_lowercase().as_str() {
-            "all" if key.java_or_self() == key::ACKS => "-1".to_owned(),
-            text if key == key::AUTO_OFFSET_RESET => OFFSET_RESET_ALIASES
-                .iter()
-                .find(|(alias, _)| *alias == text)
-                .map_or(text, |(_, name)| name)
-                .into(),
-            text => text.into(),
-        };
-        match self {
-            Self::OneOf(values) => {
-                values.iter().any(|allowed| canonical(allowed) == canonical(&value.to_string()))
-            }
-            // In librdkafka, a delivery timeout of 0 is infinite.
-            Self::Range { max, .. }
-                if (family, key, value.as_number())
-                    == (Family::Librdkafka, key::DELIVERY_TIMEOUT_MS, Some(0)) =>
-            {
-                max.is_none()
-            }
-            Self::Range { min, max } => value.as_number().is_some_and(|number| {
-                min.is_none_or(|min| min <= number) && max.is_none_or(|max| number <= max)
-            }),
-        }
-    }
-
-    /// Returns the value that a fix should set: the only allowed value, or the bound that `value` violates.
-    fn nearest_value(&self, value: Option<i64>) -> Option<String> {
-        match self {
-            Self::OneOf(values) => values.first().filter(|_| values.len() == 1).cloned(),
-            Self::Range { min, max } => {
-                min.filter(|min| value < Some(*min)).or(*max).map(|to| to.to_string())
-            }
-        }
-    }
-}
-
-impl fmt::Display for ValueConstraint {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::OneOf(values) => f.write_str(&join_or(values)),
-            Self::Range { min: Some(min), max: Some(max) } => write!(f, "{min} to {max}"),
-            Self::Range { min: Some(min), .. } => write!(f, "at least {min}"),
-            Self::Range { max, .. } => write!(f, "at most {}", max.unwrap_or(i64::MAX)),
-        }
-    }
+    /// The releases that a nested `client` replaces, and the inherited requirements that must hold on them too.
+    pub(crate) overruled: Option<(VersionSet, Vec<Arc<Requirement>>)>,
 }
 
 /// One guarantee or setting of a requirement.
@@ -114,29 +65,61 @@ impl fmt::Display for ValueConstraint {
 enum RequiredCondition<'a> {
     Guarantee(DeliveryGuarantee),
     Setting(KeyId, &'a ValueConstraint),
+    Processing(&'a ValueConstraint),
 }
 
 impl RequiredCondition<'_> {
+    /// Returns the name by which a suppression comment refers to this condition.
+    fn demand(self) -> &'static str {
+        match self {
+            Self::Guarantee(guarantee) => guarantee.name(),
+            Self::Setting(key, _) => key.name(),
+            Self::Processing(_) => PROCESSING_GUARANTEE,
+        }
+    }
+
     fn applies_to(self, role: Role) -> bool {
         match self {
             Self::Guarantee(guarantee) => guarantee.role() == role,
             Self::Setting(key, _) => role.client().is_some_and(|client| key.is_known_to(client)),
+            Self::Processing(_) => role == Role::Streams,
+        }
+    }
+
+    /// Whether the condition concerns `client`. A setting that the Java client lacks concerns only the libraries
+    /// that have it.
+    fn concerns(self, config: &ClientConfig<'_>, client: &Effective<'_>) -> bool {
+        let families = [Family::Java, client.version.family()];
+        match self {
+            Self::Processing(_) => self.applies_to(config.role) && client.role == Role::Producer,
+            Self::Setting(key, _) if families.iter().all(|family| key.counterpart(*family).is_none()) => {
+                false
+            }
+            _ => self.applies_to(client.role),
         }
     }
 
     fn is_met_by(self, client: &Effective<'_>) -> Option<bool> {
         match self {
             Self::Guarantee(guarantee) => guarantee.is_provided_by(client),
-            Self::Setting(key, allowed) => {
-                client.certain_value(key).map(|value| allowed.contains(key, value, client.version.family()))
-            }
+            Self::Setting(key, allowed) => allowed.check(key, client).1,
+            Self::Processing(_) => None,
         }
     }
 
-    fn evaluate(self, client: &ResolvedClient<'_>) -> GuaranteeStatus {
+    fn evaluate(self, config: &ClientConfig<'_>, client: &ResolvedClient<'_>) -> GuaranteeStatus {
         match self {
             Self::Guarantee(guarantee) => client.guarantee_status(guarantee),
-            Self::Setting(key, _) => client.status_for_key(key, self.is_met_by(&client.effective)),
+            Self::Setting(key, allowed) => {
+                let ((key, holds), family) =
+                    (allowed.check(key, &client.effective), client.effective.version.family());
+                let mut status = client.status_for_key(key, holds);
+                if key.counterpart(family).is_none() {
+                    status.because = format!("ackward reads no counterpart of {} in {family}", key.name());
+                }
+                status
+            }
+            Self::Processing(allowed) => allowed.check_processing(config, client),
         }
     }
 
@@ -162,6 +145,7 @@ impl RequiredCondition<'_> {
             Self::Setting(key, allowed) => Vec::from_iter(
                 allowed.nearest_value(client.value(key).and_then(Value::as_number)).map(|to| (key, to)),
             ),
+            Self::Processing(_) => Vec::new(),
         }
     }
 }
@@ -171,6 +155,7 @@ impl fmt::Display for RequiredCondition<'_> {
         match self {
             Self::Guarantee(guarantee) => write!(f, "`{}`", guarantee.name()),
             Self::Setting(key, allowed) => write!(f, "{} to be {allowed}", key.name()),
+            Self::Processing(allowed) => write!(f, "{PROCESSING_GUARANTEE} to be {allowed}"),
         }
     }
 }
@@ -178,23 +163,39 @@ impl fmt::Display for RequiredCondition<'_> {
 impl Requirement {
     fn conditions(&self) -> impl Iterator<Item = RequiredCondition<'_>> {
         let settings = self.settings.iter().map(|(key, allowed)| RequiredCondition::Setting(*key, allowed));
-        self.guarantees.iter().copied().map(RequiredCondition::Guarantee).chain(settings)
+        self.guarantees
+            .iter()
+            .copied()
+            .map(RequiredCondition::Guarantee)
+            .chain(settings)
+            .chain(self.processing.iter().map(RequiredCondition::Processing))
     }
 
-    /// Whether a client is active under one of the requirement's profiles. For a profile that the application
-    /// does not define, the clients without a profile are active.
+    /// Whether the requirement applies to a service. Equal names need not be told apart by path.
+    pub(crate) fn covers_service(&self, service: &str) -> bool {
+        self.services.is_empty()
+            || self.services.iter().any(|name| name == service || name == unqualified(service))
+    }
+
+    /// Whether a demand on a client with the role `before` is no longer checked if its file has the roles `now`.
+    pub(crate) fn stops_checking(&self, before: Role, now: &[Role]) -> bool {
+        before != Role::Broker
+            && !now.contains(&before)
+            && self.conditions().any(|condition| {
+                (before.client().is_none() || condition.applies_to(before))
+                    && !now.iter().any(|role| condition.applies_to(*role))
+            })
+    }
+
+    /// Whether a client belongs to one of the requirement's services, and is in force under one of its profiles.
     fn covers(&self, document: &Document) -> bool {
-        let declared: Vec<&str> =
-            document.profile(None).into_iter().flat_map(|list| list.split(',')).collect();
-        let profiles = document.client().map(|client| &client.profiles);
-        let is_active = |name: &String| {
-            declared.contains(&name.as_str())
-                || profiles.is_some_and(|profiles| profiles.active.contains(name))
-                || profiles.is_some_and(|profiles| profiles.with_client.contains(name))
-                || declared.is_empty() && profiles.is_none_or(|profiles| !profiles.known.contains(name))
+        let label = document.profile(None);
+        let is_active = |name: &String| match document.client() {
+            Some(client) => client.profiles.include(name, label, client.environment.is_some()),
+            None => label.is_none_or(|names| names.split(',').any(|own| own == name)),
         };
-        let may_exist = |name: &&String| profiles.is_none_or(|all| !all.without_client.contains(name));
-        self.profiles.is_empty() || self.profiles.iter().filter(may_exist).any(is_active)
+        self.covers_service(&document.identity().service)
+            && (self.profiles.is_empty() || self.profiles.iter().any(is_active))
     }
 
     /// Whether a client may also run under profiles that the requirement does not name.
@@ -241,14 +242,17 @@ impl Requirement {
         span: Option<Span>,
         role: Option<Role>,
         reason: &str,
-    ) -> Option<Finding> {
+    ) -> Option<(Finding, Shortfall)> {
         let role = role.filter(|role| role.client().is_some());
         let relevant =
             self.conditions().filter(|condition| role.is_none_or(|role| condition.applies_to(role)));
-        let conditions: Vec<String> = relevant.map(|condition| condition.to_string()).collect();
+        let (demands, conditions): (Vec<_>, Vec<_>) =
+            relevant.map(|condition| (condition.demand(), condition.to_string())).unzip();
         let details = self.message_details(crate::base::text::join_and(&conditions), "client", reason);
         let details = Details { variant: Some(Variant::Unread), ..details };
-        (!conditions.is_empty()).then(|| engine_finding(FileRule::RequirementNotProved, file, span, &details))
+        let shortfall = Shortfall::of_requirement(demands, &details);
+        (!conditions.is_empty())
+            .then(|| (engine_finding(FileRule::RequirementNotProved, file, span, &details), shortfall))
     }
 
     fn message_details(&self, condition: String, role: &str, reason: &str) -> Details {
@@ -259,6 +263,11 @@ impl Requirement {
             (Argument::Fault, reason.into()),
         ])
     }
+}
+
+/// Returns a service's name without the path that tells equal names apart.
+pub(crate) fn unqualified(service: &str) -> &str {
+    service.split_once(" (").map_or(service, |(name, _)| name)
 }
 
 /// Creates a finding on behalf of the engine, with no keys, roles or releases.
@@ -294,13 +303,19 @@ pub(crate) fn check_requirements(
         if policy::client_evidence_level(&part.input) == EvidenceLevel::Test {
             continue;
         }
-        let PartRequirements { requirements, is_release_guessed } = &by_part[part.index];
+        let PartRequirements { requirements, is_release_guessed, overruled } = &by_part[part.index];
         let mut findings = Vec::new();
         for requirement in requirements.iter().filter(|requirement| requirement.covers(part.input.document)) {
-            check_part(&part, requirement, *is_release_guessed, &mut findings);
+            let overruled = overruled
+                .as_ref()
+                .filter(|(_, inherited)| inherited.iter().any(|one| one.origin == requirement.origin));
+            let overruled = overruled.map_or(VersionSet::NONE, |(releases, _)| *releases);
+            check_part(&part, requirement, *is_release_guessed, overruled, &mut findings);
         }
-        let concluded =
-            findings.into_iter().map(|finding| policy::apply_to_requirement(finding, &part.input, options));
+        let concluded = findings.into_iter().map(|(finding, shortfall)| Violation {
+            shortfall: Some(Box::new(shortfall)),
+            ..policy::apply_to_requirement(finding, &part.input, options)
+        });
         violations.extend(concluded.map(|violation| Violation { client: part.index, ..violation }));
     }
     violations
@@ -310,7 +325,8 @@ fn check_part(
     part: &ResolvablePart<'_>,
     requirement: &Requirement,
     is_release_guessed: bool,
-    findings: &mut Vec<Finding>,
+    overruled: VersionSet,
+    findings: &mut Vec<(Finding, Shortfall)>,
 ) {
     let (file, document) = (part.input.id, part.input.document);
     let is_undecidable = |condition: &RequiredCondition<'_>| {
@@ -319,16 +335,25 @@ fn check_part(
     if requirement.conditions().any(|condition| is_undecidable(&condition)) {
         let first = document.entries().next().map(|entry| entry.span());
         let finding = requirement.unverified_finding(file, first, None, UNKNOWN_ROLE);
-        findings.extend(finding.map(|finding| Finding { clients: part.input.releases, ..finding }));
+        findings.extend(
+            finding.map(|(finding, facts)| (Finding { clients: part.input.releases, ..finding }, facts)),
+        );
     }
     part.for_each_client(|config, client| {
         let (role, release) = (client.effective.role, VersionSet::one(client.effective.version));
         for condition in requirement
             .conditions()
-            .filter(|condition| condition.applies_to(role) && !is_undecidable(condition))
+            .filter(|condition| condition.concerns(config, &client.effective) && !is_undecidable(condition))
         {
-            let GuaranteeStatus { mut holds, key, entry, mut because } = condition.evaluate(client);
-            let mut variant = Variant::Unknown;
+            let GuaranteeStatus { mut holds, key, entry, mut because } = condition.evaluate(config, client);
+            let name = if matches!(condition, RequiredCondition::Processing(_)) {
+                PROCESSING_GUARANTEE
+            } else {
+                key.name()
+            };
+            let is_missing = matches!(condition, RequiredCondition::Setting(..))
+                && client.effective.setting(key).is_none();
+            let mut variant = if is_missing { Variant::Missing } else { Variant::Unknown };
             if is_release_guessed
                 && holds == Some(true)
                 && entry.is_none()
@@ -337,6 +362,18 @@ fn check_part(
                 let other = VersionSet::one(other).format_with_library();
                 because = format!("{} is not set, and {other} would not meet it", key.name());
                 (holds, variant) = (None, Variant::Guessed);
+            }
+            let fails_on = |version: &Version| {
+                config
+                    .resolve_one(client.inner, *version)
+                    .is_some_and(|other| condition.is_met_by(&other) == Some(false))
+            };
+            if holds == Some(true)
+                && let Some(other) = overruled.iter().rfind(fails_on)
+            {
+                let other = VersionSet::one(other).format_with_library();
+                because = format!("a nested `client` replaces {other}, which would not meet it");
+                (holds, variant) = (None, Variant::Overruled);
             }
             let violated = match holds {
                 Some(true) => continue,
@@ -353,10 +390,26 @@ fn check_part(
             {
                 details.arguments.push((Argument::Meant, line));
                 details.edits.extend(edit);
+            } else if variant == Variant::Guessed {
+                let remedy = condition
+                    .remedies(&client.effective)
+                    .into_iter()
+                    .find(|(own, _)| *own == key.java_or_self() && !document.family().is_go());
+                let line = remedy.map(|(_, value)| {
+                    required_edit::assignment(
+                        document,
+                        None,
+                        &format!("{}{name}", config.prefix(client.inner, &[client.effective.version])),
+                        &value,
+                    )
+                });
+                details
+                    .arguments
+                    .push((Argument::Meant, line.unwrap_or_else(|| format!("{name} explicitly"))));
             }
             let entry = entry.map(|entry| document.entry(entry));
             let finding = Finding {
-                keys: vec![entry.map_or(key.name(), |entry| entry.raw_key()).into()],
+                keys: vec![entry.map_or(name, |entry| entry.raw_key()).into()],
                 roles: vec![role],
                 inner: Vec::from_iter(client.inner.map(|inner| InnerClient {
                     of: inner.of.into(),
@@ -366,17 +419,23 @@ fn check_part(
                 clients: release,
                 ..engine_finding(violated, file, entry.map(|entry| entry.span()), &details)
             };
-            merge_finding(findings, finding);
+            let shortfall = Shortfall {
+                key: Some(key),
+                is_set: entry.is_some(),
+                is_certain: holds.is_some(),
+                ..Shortfall::of_requirement(vec![condition.demand()], &details)
+            };
+            merge_finding(findings, finding, shortfall);
         }
     });
 }
 
 /// Adds `new` to `findings`, or merges its release and client into an equal finding.
-fn merge_finding(findings: &mut Vec<Finding>, new: Finding) {
-    let Some(known) =
-        findings.iter_mut().find(|known| (known.span, &known.message) == (new.span, &new.message))
+fn merge_finding(findings: &mut Vec<(Finding, Shortfall)>, new: Finding, shortfall: Shortfall) {
+    let Some((known, _)) =
+        findings.iter_mut().find(|(known, _)| (known.span, &known.message) == (new.span, &new.message))
     else {
-        return findings.push(new);
+        return findings.push((new, shortfall));
     };
     known.clients = known.clients.union(new.clients);
     known.fix.take_if(|fix| new.fix.as_ref() != Some(fix));
@@ -384,7 +443,7 @@ fn merge_finding(findings: &mut Vec<Finding>, new: Finding) {
     known.inner.extend(new.inner.into_iter().next().filter(|inner| !known.inner.contains(inner)));
 }
 
-/// Finds a single setting that meets `condition` without causing a start-up failure. Returns it as
+/// Finds a setting, or else two, that meets `condition` without causing a start-up failure. Returns it as
 /// `key=value`, with the edit that sets it for the required profiles, if there is one.
 fn find_remedy(
     requirement: &Requirement,
@@ -394,33 +453,83 @@ fn find_remedy(
     file: FileId,
 ) -> Option<(String, Option<Edit>)> {
     let (effective, document) = (&client.effective, client.document);
+    let family = effective.version.family();
+    match condition {
+        RequiredCondition::Processing(allowed) => {
+            let entry = config.settings.last_setting(PROCESSING_GUARANTEE).map(|(_, entry)| entry);
+            let line = required_edit::assignment(
+                document,
+                entry,
+                PROCESSING_GUARANTEE,
+                &allowed.nearest_value(None)?,
+            );
+            return Some((line, None));
+        }
+        RequiredCondition::Guarantee(guarantee) if family.is_go() => {
+            return Some((required_edit::go_guarantee(family, guarantee)?.into(), None));
+        }
+        RequiredCondition::Setting(..) if family.is_go() => {
+            let (key, value) = condition.remedies(effective).pop()?;
+            return Some((required_edit::go_setting(family, key, &value)?, None));
+        }
+        _ => {}
+    }
     let prefix = config.prefix(client.inner, &[effective.version]);
     let failures = |client: &Effective<'_>| client.refusals.iter().filter(|refusal| refusal.certain).count();
-    condition.remedies(effective).into_iter().find_map(|(key, value)| {
+    let candidates = condition.remedies(effective).into_iter().filter_map(|(key, value)| {
         let setting = effective.setting(key)?;
         let entry = match setting.by {
             Some(SetBy::Entry(entry)) => Some(document.entry(entry)),
             // The framework may overwrite a new value.
-            Some(SetBy::Framework { .. }) => return None,
-            None => None,
+            Some(SetBy::Framework { because, .. }) if !because.contains("default") => return None,
+            _ => None,
         };
         let name =
             entry.map_or_else(|| format!("{prefix}{}", setting.definition.key.name()), |at| at.key.into());
-        let line = [(name.clone(), value.clone())];
-        let changed = config.with_changes(&line, &[], &prefix);
-        let after = changed.resolve_one(client.inner, effective.version)?;
-        if condition.is_met_by(&after) != Some(true) || failures(&after) > failures(effective) {
-            return None;
-        }
-        let added = || document.with_entry(None, NewEntry::new(&name, &value));
-        let edit = Edit::of(file, entry.map_or_else(added, |entry| entry.with_value(&value))?);
-        if requirement.allows_edit(&edit, document) {
-            return Some((format!("{name}={value}"), Some(edit)));
-        }
-        let edit = added()
-            .map(|change| Edit::of(file, change))
-            .filter(|edit| requirement.allows_edit(edit, document));
-        let profiles = join_or(&requirement.editable_profiles);
-        Some((format!("{name}={value} under profile {}", profiles.escape_debug()), edit))
-    })
+        Some((key, entry, name, value))
+    });
+    let meets = |lines: &[(String, String)]| {
+        let changed = config.with_changes(lines, &[], &prefix);
+        changed.resolve_one(client.inner, effective.version).is_some_and(|after| {
+            condition.is_met_by(&after) == Some(true) && failures(&after) <= failures(effective)
+        })
+    };
+    let Some((key, entry, name, value)) =
+        candidates.clone().find(|(.., name, value)| meets(&[(name.clone(), value.clone())]))
+    else {
+        let (texts, lines): (Vec<_>, Vec<_>) = candidates
+            .take(2)
+            .map(|(_, entry, name, value)| {
+                (required_edit::assignment(document, entry, &name, &value), (name, value))
+            })
+            .unzip();
+        return (lines.len() == 2 && meets(&lines)).then(|| (texts.join(" and "), None));
+    };
+    let added = || document.with_entry(None, NewEntry::new(&name, &value));
+    let line = required_edit::assignment(document, entry, &name, &value);
+    let change = entry.map_or_else(added, |entry| entry.with_value(&value));
+    let Some(change) = change.filter(|_| !effective.is_set_by_framework(key)) else {
+        let variable = entry.and_then(|entry| entry.setting()?.location()?.via.as_ref()).filter(|via| {
+            via.source.name() == document.source().name()
+                && document.client().is_some_and(|client| client.environment.is_some())
+        });
+        let line = variable
+            .map_or(line, |via| format!("the variable at {}:{} to {value}", via.source.name(), via.line()));
+        let needs_commits = key == key::ENABLE_AUTO_COMMIT && value == "false";
+        return Some((line + if needs_commits { ", and commit offsets after processing" } else { "" }, None));
+    };
+    let edit = Edit::of(file, change);
+    if requirement.allows_edit(&edit, document) {
+        return Some((line, Some(edit)));
+    }
+    // A container's variable has no profile.
+    if document.client().is_some_and(|client| client.environment.is_some())
+        && document.locate(edit.span).0.name() == document.source().name()
+    {
+        return Some((line, None));
+    }
+    let edit =
+        added().map(|change| Edit::of(file, change)).filter(|edit| requirement.allows_edit(edit, document));
+    let profiles = join_or(&requirement.editable_profiles);
+    Some((format!("{line} under profile {}", profiles.escape_debug()), edit))
 }

@@ -1,30 +1,49 @@
 //! Builds the comments that suppress findings.
 
-use super::comment::is_suppression_rule;
+use super::comment::{DemandsOf, LINE_RULES, is_suppression_rule};
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
     base::sort::{group_by_key, sorted_unique},
-    input::document::Document,
+    base::source::{Source, Span},
+    input::document::{Change, Document},
 };
 
 /// Returns the edits that suppress `findings` in a file: a comment above each setting, and a file-level
 /// comment for findings without a line. A finding is skipped if no comment can be inserted above its line.
 pub fn add(file: FileId, document: &Document, findings: &[Finding], reason: &str) -> Vec<Edit> {
+    add_with_demands(file, document, findings, reason, &|_| Vec::new())
+}
+
+/// Returns edits like [`add`], but limits the suppression of a requirement to the demands of its finding.
+pub(crate) fn add_with_demands(
+    file: FileId,
+    document: &Document,
+    findings: &[Finding],
+    reason: &str,
+    demands_of: DemandsOf<'_>,
+) -> Vec<Edit> {
     let reason: String = reason.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
     // Group by the line that the comment goes above. `None` means the whole file.
     let mut by_line = Vec::new();
     for finding in
         findings.iter().filter(|finding| finding.file == file && !is_suppression_rule(finding.rule))
     {
-        let entry = match finding.span.map(|span| document.entry_on(document.source().line_at(span.start))) {
-            Some(None) => continue,
-            entry => entry.flatten(),
-        };
-        let line = entry.map(|entry| document.first_joined_line(entry.line));
-        by_line.push((line, (entry, finding.rule)));
+        let line = finding.span.map(|span| document.source().line_at(span.start));
+        let entry = line.and_then(|line| document.entry_on(line));
+        if line.is_some() && entry.is_none() && !LINE_RULES.contains(&finding.rule) {
+            continue;
+        }
+        let line = entry.map(|entry| document.first_joined_line(entry.line)).or(line);
+        let demands = demands_of(finding);
+        let items = demands.iter().map(|demand| format!("{}:{demand}", finding.rule));
+        let items = items.chain(demands.is_empty().then(|| finding.rule.to_owned()));
+        by_line.extend(items.map(|item| (line, (entry, item))));
     }
-    let changes = group_by_key(by_line).into_iter().filter_map(|(_, found)| {
-        let (entry, rules) = (found[0].0, sorted_unique(found.iter().map(|(_, rule)| *rule)));
+    let changes = group_by_key(by_line).into_iter().filter_map(|(line, found)| {
+        let (entry, rules) = (found[0].0, sorted_unique(found.iter().map(|(_, rule)| rule.as_str())));
+        if let (Some(line), None) = (line, entry) {
+            return comment_above(document.source(), line, &format_directive("ignore", &rules, &reason));
+        }
         document.with_comment(
             entry,
             &format_directive(if entry.is_some() { "ignore" } else { "ignore-file" }, &rules, &reason),
@@ -39,6 +58,23 @@ pub fn add(file: FileId, document: &Document, findings: &[Finding], reason: &str
         }
     }
     edits
+}
+
+/// Inserts a comment above a line of source code that was not parsed, unless the line may continue a string.
+fn comment_above(source: &Source, line: usize, text: &str) -> Option<Change> {
+    let marker = match source.file_name().rsplit_once('.')?.1 {
+        "py" => "#",
+        "java" | "kt" | "scala" | "go" | "js" | "mjs" | "cjs" | "ts" | "cs" | "rs" => "//",
+        _ => return None,
+    };
+    let line = source.line_span(line)?;
+    let before = source.text(Span::new(0, line.start));
+    let is_joined = before.trim_end().ends_with('\\')
+        || ["\"", "\"\"\"", "'''", "`"].iter().any(|quote| before.matches(quote).count() % 2 == 1);
+    let indent: String = source.text(line).chars().take_while(|c| matches!(c, ' ' | '\t')).collect();
+    // Java decodes `\u` even in comments.
+    (!is_joined && !text.contains("\\u"))
+        .then(|| Change { span: Span::at(line.start), text: format!("{indent}{marker} {text}\n") })
 }
 
 fn format_directive(verb: &str, rules: &[&str], reason: &str) -> String {

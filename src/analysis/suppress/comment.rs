@@ -1,6 +1,7 @@
 //! Parses suppression directives from comments.
 
 use crate::{
+    analysis::finding::Finding,
     base::source::{Encoding, Source, Span},
     input::document::{Comment, Document},
 };
@@ -25,6 +26,8 @@ pub(super) enum DirectiveScope {
     File,
     /// The entry with this index.
     Entry(usize),
+    /// The line with this number, which has an unread client or a selector instead of a setting.
+    Line(usize),
     /// The directive has no effect because no setting follows it.
     Dangling,
 }
@@ -52,15 +55,36 @@ pub(super) enum DirectiveError {
     UnclosedList,
 }
 
+/// The rules that report lines without a setting.
+pub(super) const LINE_RULES: [&str; 2] = ["requirement-not-proved", "not-checked"];
+
 /// Parses all directives in a document, in source order.
 pub(super) fn parse_directives(document: &Document) -> Vec<Result<Directive, MalformedDirective>> {
     let comments = document.comments().enumerate();
-    comments.filter_map(|(index, comment)| parse_directive(document, index, comment)).collect()
+    let source = document.source();
+    // No reader lists the comments of a file that was not parsed.
+    if document.entries().next().is_none()
+        && document.comments().next().is_none()
+        && source.contains_any(&LINE_RULES)
+    {
+        let lines = (1..=usize::MAX).map_while(|line| Some(Comment { span: source.line_span(line)?, line }));
+        return lines
+            .filter(|one| is_comment_line(source, one.line))
+            .filter_map(|one| parse_directive(document, None, one))
+            .collect();
+    }
+    comments.filter_map(|(index, comment)| parse_directive(document, Some(index), comment)).collect()
+}
+
+fn is_comment_line(source: &Source, line: usize) -> bool {
+    source.line_span(line).is_some_and(|span| {
+        ["#", "//"].iter().any(|marker| source.text(span).trim_start().starts_with(marker))
+    })
 }
 
 fn parse_directive(
     document: &Document,
-    index: usize,
+    index: Option<usize>,
     comment: Comment,
 ) -> Option<Result<Directive, MalformedDirective>> {
     let source = document.source();
@@ -98,14 +122,31 @@ fn parse_directive(
         return malformed(DirectiveError::NoRule);
     }
     let reason = reason.trim_matches(|c: char| c.is_whitespace() || matches!(c, ':' | '-' | '–' | '—'));
+    let line = || {
+        rules.iter().find(|(_, item)| LINE_RULES.contains(&split_demand(item).0))?;
+        (comment.line..usize::MAX).find(|line| !is_comment_line(source, *line)).map(DirectiveScope::Line)
+    };
     let scope = scope
-        .unwrap_or_else(|| document.entry_of(index).map_or(DirectiveScope::Dangling, DirectiveScope::Entry));
+        .or_else(|| document.entry_of(index?).map(DirectiveScope::Entry))
+        .or_else(line)
+        .unwrap_or(DirectiveScope::Dangling);
     Some(Ok(Directive {
         scope,
         rules,
         reason: (!reason.is_empty()).then(|| reason.to_owned()),
         span: comment.span,
     }))
+}
+
+/// Looks up the guarantees and settings that the finding of a requirement is about.
+pub(super) type DemandsOf<'a> = &'a dyn Fn(&Finding) -> Vec<&'static str>;
+
+/// Splits an item of a rule list, such as `requirement-not-met:idempotent`, into its rule id and its demand.
+pub(super) fn split_demand(item: &str) -> (&str, Option<&str>) {
+    match item.split_once(':').map(|(id, demand)| (id.trim_end(), demand.trim_start())) {
+        Some((id @ ("requirement-not-met" | "requirement-not-proved"), demand)) => (id, Some(demand)),
+        _ => (item, None),
+    }
 }
 
 /// Whether a rule checks the suppression comments themselves.

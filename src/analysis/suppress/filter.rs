@@ -3,7 +3,8 @@
 use super::{
     Suppressed, SuppressedBy,
     comment::{
-        Directive, DirectiveError, DirectiveScope, MalformedDirective, is_suppression_rule, parse_directives,
+        DemandsOf, Directive, DirectiveError, DirectiveScope, MalformedDirective, is_suppression_rule,
+        parse_directives, split_demand,
     },
     index::DirectiveIndex,
 };
@@ -13,7 +14,9 @@ use crate::{
         CommentCheck, File, Options,
         definition::{Argument, SuppressionRule, Variant},
         message::Details,
-        rule, suggest_rule,
+        rule,
+        shortfall::{demand_named, suggest_demand},
+        suggest_rule,
     },
     base::source::Span,
     base::version::VersionSet,
@@ -27,6 +30,17 @@ pub fn apply(
     clients: VersionSet,
     options: &Options,
     findings: Vec<Finding>,
+) -> (Vec<Finding>, Vec<Suppressed>) {
+    apply_with_demands(file, clients, options, findings, &|_| Vec::new())
+}
+
+/// Splits findings like [`apply`], and also applies the comments that name a requirement's demand.
+pub(crate) fn apply_with_demands(
+    file: &File<'_>,
+    clients: VersionSet,
+    options: &Options,
+    findings: Vec<Finding>,
+    demands_of: DemandsOf<'_>,
 ) -> (Vec<Finding>, Vec<Suppressed>) {
     let all = parse_directives(file.document);
     if all.is_empty() {
@@ -45,7 +59,7 @@ pub fn apply(
         }
     }
     let document = file.document;
-    let index = DirectiveIndex::new(document, file.id, valid);
+    let index = DirectiveIndex::new(document, file.id, valid, demands_of);
     let mut filter =
         SuppressionFilter { check, document, index, reported: Vec::new(), suppressed: Vec::new() };
     for finding in findings {
@@ -63,10 +77,21 @@ pub fn apply(
 /// Splits a file's findings like [`apply`], without checking the suppression comments. Use this for findings
 /// that are produced after the comments have been checked.
 pub fn silence(document: &Document, file: FileId, findings: Vec<Finding>) -> (Vec<Finding>, Vec<Suppressed>) {
+    silence_with_demands(document, file, findings, &|_| Vec::new())
+}
+
+/// Splits findings like [`silence`], and also applies the comments that name a requirement's demand.
+pub(crate) fn silence_with_demands(
+    document: &Document,
+    file: FileId,
+    findings: Vec<Finding>,
+    demands_of: DemandsOf<'_>,
+) -> (Vec<Finding>, Vec<Suppressed>) {
     let mut index = DirectiveIndex::new(
         document,
         file,
         parse_directives(document).into_iter().filter_map(Result::ok).collect(),
+        demands_of,
     );
     let (mut reported, mut suppressed) = (Vec::new(), Vec::new());
     for finding in findings {
@@ -117,7 +142,7 @@ impl SuppressionFilter<'_> {
                 let (variant, key) = match directive.scope {
                     DirectiveScope::File => (Variant::File, None),
                     DirectiveScope::Entry(entry) => (Variant::Entry, Some(self.document.entry(entry).key)),
-                    DirectiveScope::Dangling => (Variant::Nowhere, None),
+                    DirectiveScope::Line(_) | DirectiveScope::Dangling => (Variant::Nowhere, None),
                 };
                 let removed = if unused.len() == directive.rules.len() {
                     removal_span(self.document, directive.span)
@@ -149,14 +174,22 @@ fn removal_span(document: &Document, comment: Span) -> Span {
     }
 }
 
-/// Reports unknown rules and a missing reason in a directive.
+/// Reports unknown rules, unknown demands and a missing reason in a directive.
 fn validate_directive(check: &CommentCheck<'_>, directive: &Directive) -> Vec<Finding> {
     let mut found = Vec::new();
-    for (span, name) in directive.rules.iter().filter(|(_, name)| rule(name).is_none()) {
-        let suggestion = suggest_rule(name);
+    for (span, item) in &directive.rules {
+        let (variant, name, suggestion) = match split_demand(item) {
+            (id, None) if rule(id).is_none() => (Variant::Default, id, suggest_rule(id).map(str::to_owned)),
+            (id, Some(demand)) if demand_named(demand).is_none() => {
+                (Variant::Demand, demand, suggest_demand(demand).map(|similar| format!("{id}:{similar}")))
+            }
+            _ => continue,
+        };
+        let suggestion = suggestion.as_deref();
         let details = Details {
+            variant: Some(variant),
             arguments: vec![
-                (Argument::Rule, name.clone()),
+                (Argument::Rule, name.to_owned()),
                 (Argument::Meant, suggestion.unwrap_or_default().to_owned()),
             ],
             edits: suggestion.map(|suggestion| replace_span(check, *span, suggestion)).into_iter().collect(),

@@ -2,12 +2,13 @@
 
 use std::collections::HashMap;
 
-use super::comment::{Directive, DirectiveScope, is_suppression_rule};
+use super::comment::{DemandsOf, Directive, DirectiveScope, is_suppression_rule, split_demand};
 use crate::{
     analysis::finding::{FileId, Finding},
     analysis::rule::{
         former_ids::{FormerId, current_and_former_ids},
         rule,
+        shortfall::demand_named,
     },
     input::document::Document,
 };
@@ -18,14 +19,15 @@ use crate::{
 pub(super) struct DirectiveIndex<'a> {
     document: &'a Document,
     file: FileId,
+    demands_of: DemandsOf<'a>,
     /// The directives in source order.
     pub(super) directives: Vec<Directive>,
     by_rule: HashMap<SuppressionKey, SuppressionState>,
 }
 
-/// Identifies a suppression by its rule id and the first line of the target entry. The line is `None` for a
-/// file-level suppression.
-type SuppressionKey = (&'static str, Option<usize>);
+/// Identifies a suppression by its rule id, its demand and the first line of the target entry. The line is
+/// `None` for a file-level suppression.
+type SuppressionKey = (&'static str, Option<&'static str>, Option<usize>);
 
 /// The state shared by all directives that suppress the same rule at the same location.
 struct SuppressionState {
@@ -36,8 +38,13 @@ struct SuppressionState {
 }
 
 impl<'a> DirectiveIndex<'a> {
-    pub(super) fn new(document: &'a Document, file: FileId, directives: Vec<Directive>) -> Self {
-        let mut index = Self { document, file, directives, by_rule: HashMap::new() };
+    pub(super) fn new(
+        document: &'a Document,
+        file: FileId,
+        directives: Vec<Directive>,
+        demands_of: DemandsOf<'a>,
+    ) -> Self {
+        let mut index = Self { document, file, demands_of, directives, by_rule: HashMap::new() };
         for (first, directive) in index.directives.iter().enumerate() {
             let keys = directive.rules.iter().filter_map(|(_, name)| index.key_for(directive.scope, name));
             let keys: Vec<SuppressionKey> = keys.collect();
@@ -49,21 +56,39 @@ impl<'a> DirectiveIndex<'a> {
     }
 
     /// Returns the first directive that suppresses a finding at its primary or a related location, and marks
-    /// all matches as used.
+    /// all matches as used. A finding about several demands is suppressed only if each of them is.
     pub(super) fn match_finding(&mut self, finding: &Finding) -> Option<&Directive> {
+        let first = self.match_demand(finding, None).or_else(|| {
+            let demands = (self.demands_of)(finding).into_iter();
+            // The minimum is `None` if any demand has no directive.
+            demands.map(|demand| self.match_demand(finding, demand_named(demand))).min().flatten()
+        });
+        first.map(|first| &self.directives[first])
+    }
+
+    /// Returns the index of the first directive that names the finding's rule with exactly this demand.
+    fn match_demand(&mut self, finding: &Finding, demand: Option<&'static str>) -> Option<usize> {
         let related = finding.related.iter().filter(|other| other.file == self.file).map(|other| other.span);
         let spans = finding.span.into_iter().chain(related).filter(|_| !is_suppression_rule(finding.rule));
-        let entries =
-            spans.filter_map(|span| self.document.entry_on(self.document.source().line_at(span.start)));
-        let lines = entries.map(|entry| Some(self.document.first_joined_line(entry.line))).chain([None]);
+        let lines = spans.map(|span| self.document.source().line_at(span.start));
+        let lines = lines
+            .map(|line| {
+                Some(
+                    self.document
+                        .entry_on(line)
+                        .map_or(line, |entry| self.document.first_joined_line(entry.line)),
+                )
+            })
+            .chain([None]);
         let mut first: Option<usize> = None;
-        for target in lines.flat_map(|line| current_and_former_ids(finding).map(move |id| (id, line))) {
+        for target in lines.flat_map(|line| current_and_former_ids(finding).map(move |id| (id, demand, line)))
+        {
             if let Some(state) = self.by_rule.get_mut(&target) {
                 state.is_used = true;
                 first = Some(first.map_or(state.first, |first| first.min(state.first)));
             }
         }
-        first.map(|first| &self.directives[first])
+        first
     }
 
     /// Whether a directive has suppressed any finding of the rule `name`.
@@ -72,15 +97,21 @@ impl<'a> DirectiveIndex<'a> {
         state.is_some_and(|state| state.is_used)
     }
 
-    /// Returns the index key for a rule in a scope, or `None` if the rule is unknown or the directive is
-    /// dangling.
+    /// Returns the index key for a rule in a scope, or `None` if the rule or its demand is unknown or the
+    /// directive is dangling.
     fn key_for(&self, scope: DirectiveScope, name: &str) -> Option<SuppressionKey> {
+        let (name, demand) = split_demand(name);
+        let demand = match demand {
+            Some(demand) => Some(demand_named(demand)?),
+            None => None,
+        };
         let id = FormerId::find(name).map_or(rule(name)?.id, |former| former.id);
         match scope {
-            DirectiveScope::File => Some((id, None)),
+            DirectiveScope::File => Some((id, demand, None)),
             DirectiveScope::Entry(index) => {
-                Some((id, Some(self.document.first_joined_line(self.document.entry(index).line))))
+                Some((id, demand, Some(self.document.first_joined_line(self.document.entry(index).line))))
             }
+            DirectiveScope::Line(line) => Some((id, demand, Some(line))),
             DirectiveScope::Dangling => None,
         }
     }

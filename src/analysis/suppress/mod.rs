@@ -7,7 +7,8 @@
 //!
 //! `ignore` suppresses the listed rules for the setting on the next line (other comments may come in
 //! between), and `ignore-file` suppresses them for the whole file. Both start with `#` or `!`, take up a
-//! whole line and give a reason.
+//! whole line and give a reason. The id of a requirement's rule can be limited to one demand, as in
+//! `requirement-not-met:idempotent`.
 
 mod add;
 mod comment;
@@ -15,7 +16,10 @@ mod filter;
 mod index;
 
 pub use self::add::add;
+#[cfg(feature = "system")]
+pub(crate) use self::add::add_with_demands;
 pub use self::filter::{apply, silence};
+pub(crate) use self::filter::{apply_with_demands, silence_with_demands};
 use crate::analysis::finding::Finding;
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::suppress::*;

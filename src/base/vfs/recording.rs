@@ -8,14 +8,16 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
+use foldhash::HashSet;
+
 use super::interface::{DirEntry, FileKind, FileSystem};
 
 /// Records every access to another file system, so that an editor can detect when to check again.
 #[derive(Debug)]
 pub struct Recording {
     inner: Arc<dyn FileSystem>,
-    /// The accessed paths, stored as strings because those compare much faster than `PathBuf`s.
-    paths: Mutex<BTreeSet<OsString>>,
+    /// The accessed paths, stored as strings because those hash much faster than `PathBuf`s.
+    paths: Mutex<HashSet<OsString>>,
 }
 
 impl Recording {
@@ -28,11 +30,18 @@ impl Recording {
     ///
     /// A result is out of date when one of these changes, or when one of the directories gains or loses an entry.
     pub fn paths(&self) -> BTreeSet<PathBuf> {
-        self.paths.lock().unwrap_or_else(PoisonError::into_inner).iter().map(PathBuf::from).collect()
+        self.paths_where(|_| true)
+    }
+
+    /// Returns the recorded paths that satisfy `filter`.
+    pub(crate) fn paths_where(&self, filter: impl Fn(&Path) -> bool) -> BTreeSet<PathBuf> {
+        let paths = self.paths.lock().unwrap_or_else(PoisonError::into_inner);
+        paths.iter().filter(|path| filter(path.as_ref())).map(PathBuf::from).collect()
     }
 
     fn record(&self, path: &Path) -> &dyn FileSystem {
-        self.paths.lock().unwrap_or_else(PoisonError::into_inner).insert(path.into());
+        let path = path.into();
+        self.paths.lock().unwrap_or_else(PoisonError::into_inner).insert(path);
         &*self.inner
     }
 }
@@ -40,6 +49,10 @@ impl Recording {
 impl FileSystem for Recording {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
         self.record(path).read(path)
+    }
+
+    fn read_listed(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.record(path).read_listed(path)
     }
 
     fn list(&self, directory: &Path) -> io::Result<Vec<DirEntry>> {

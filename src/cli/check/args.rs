@@ -47,7 +47,7 @@ pub struct CheckArgs {
     #[arg(long, help_heading = "Output")]
     pub show_info: bool,
 
-    /// List the findings that comments suppress, with their reasons, in the text and concise formats
+    /// List the findings that comments and baselines accept, in text, concise, Markdown and JSON
     #[arg(long, help_heading = "Output", hide_short_help = true)]
     pub show_suppressed: bool,
 

@@ -24,6 +24,7 @@ use crate::{
     base::text::pluralize,
     engine::lint::{Check, Detail, GateOptions, Notices, Overrides},
     input::document::Host,
+    render::check::Format,
 };
 
 /// Checks the files and writes the findings.
@@ -52,7 +53,7 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
         diff_base: args.known.diff_base.clone(),
         baselines: (&args.known).into(),
     };
-    let (mut run, result) = check.run_with_gate_options(gate_options(args, &targets), terminal)?;
+    let (mut run, mut result) = check.run_with_gate_options(gate_options(args, &targets), terminal)?;
     if run.piped.as_ref().is_some_and(|piped| Host::of(piped) == Some(Host::Log)) {
         run.piped = None;
         crate::engine::lint::Notices::note(
@@ -67,7 +68,8 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
         let omitted = pluralize(omitted, "more finding");
         terminal.warning(&format!("{omitted} omitted: the limit is {MAX_FINDINGS} for each rule and file"));
     }
-    output::write(args, &targets, &run, &result, terminal)?;
+    result.review.lists_exceptions = args.show_suppressed;
+    output::write(args, &targets, &mut run, &result, terminal)?;
     let status = match run {
         _ if run.incomplete => Status::Failed,
         _ if run.fails() => Status::Findings,
@@ -91,7 +93,9 @@ fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
         fails_on_unchecked: args.fail_on_unchecked,
         tracked_only: args.known.tracked,
         ignores_baseline: args.known.no_baseline,
-        lists_clients: targets.iter().any(|target| output::prints_summary(args, target)),
+        lists_clients: targets
+            .iter()
+            .any(|target| target.format == Format::Markdown || output::prints_summary(args, target)),
         detail: if args.verbose { Detail::Full } else { Detail::Brief },
     }
 }

@@ -21,7 +21,6 @@ use crate::{
             verdict::{RunVerdict, gap_note, unknown_role_note},
             write_findings, write_for_code_scanning,
         },
-        guarantees::write_changes,
         pluralize, table,
     },
 };
@@ -33,7 +32,7 @@ use crate::{
 pub(super) fn write(
     args: &CheckArgs,
     targets: &[FormatSpec],
-    run: &Run,
+    run: &mut Run,
     result: &GateResult,
     terminal: &mut Terminal,
 ) -> Result<(), CliError> {
@@ -41,6 +40,17 @@ pub(super) fn write(
         terminal.out().write_all(piped.source().bytes())?;
     }
     let (style, plain) = (terminal.look, TextStyle { color: false, ..terminal.look });
+    for notice in &result.review.notices {
+        terminal.note(&format!("{}: {}: {}", notice.path, notice.title(), notice.message));
+    }
+    // People are told only about the gaps that a change adds.
+    let all_gaps = run.report.not_checked.clone();
+    let noted_gaps = if args.known.diff_base.is_none() || args.verbose || run.incomplete {
+        &all_gaps
+    } else {
+        &result.new_gaps
+    };
+    run.report.not_checked.clone_from(noted_gaps);
     let shows_gaps = |target: &FormatSpec| {
         target.file.is_none() && prints_summary(args, target) && !run.report.files.is_empty()
     };
@@ -54,6 +64,7 @@ pub(super) fn write(
         terminal.note(&format!("the {text}"));
     }
     for target in targets {
+        run.report.not_checked.clone_from(if target.format.is_for_people() { noted_gaps } else { &all_gaps });
         let omitted = match &target.file {
             Some(path) => write_to_file(path, |out| write_format(args, target, run, result, plain, out))?,
             None if args.mend.diff => 0,
@@ -85,7 +96,10 @@ fn write_format(
     style: TextStyle,
     out: &mut dyn Write,
 ) -> io::Result<usize> {
-    let (report, format) = (&run.report, target.format);
+    let format = target.format;
+    // Statistics count the findings of each rule.
+    let merged = format.merged(&run.report).filter(|_| !args.statistics || format.is_machine_readable());
+    let report = merged.as_ref().unwrap_or(&run.report);
     // Infos are shown if the user named their file or rule, or if they fail the run.
     let shows_all = args.show_info || args.verbose || args.statistics || !args.select.is_empty();
     let is_shown = |finding: &&Finding| {
@@ -100,13 +114,12 @@ fn write_format(
         Format::Text | Format::Concise if args.statistics => write_statistics(args, report, style, out)?,
         Format::Text => write_findings(report, &shown, style, out)?,
         Format::Sarif if args.code_scanning => return write_for_code_scanning(report, out),
-        _ => format.write(report, style, out)?,
+        _ => format.write_with_review(report, &result.review, style, out)?,
     }
     if args.show_suppressed && matches!(format, Format::Text | Format::Concise) {
-        describe_exceptions(report).iter().try_for_each(|line| writeln!(out, "{line}"))?;
-    }
-    if format == Format::Markdown {
-        write_changes(&result.changed, out)?;
+        describe_exceptions(report, &result.review.exceptions)
+            .iter()
+            .try_for_each(|line| writeln!(out, "{line}"))?;
     }
     if prints_summary(args, target) && !(report.files.is_empty() && report.not_checked.is_empty()) {
         let verdict = RunVerdict {

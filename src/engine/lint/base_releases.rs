@@ -1,45 +1,58 @@
 //! Determines the client release that a file used at the merge base with a git revision.
 
-use std::{
-    collections::BTreeMap,
-    path::{Path, PathBuf},
-};
+use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 
 use super::{
     Error, NoNotices,
     applied::{ReleaseOrigin, ReleaseSelection},
-    exported::ExportedCommit,
-    files::{self, Input, InputSource},
+    files::Input,
     lookup::Lookup,
     pipelines::absolute_path,
     scope::{Overrides, Scope},
     task::Task,
 };
-use crate::{base::source::slash_path, input::document::Document, input::reader::read, workspace::git::Git};
+use crate::{
+    base::source::{Source, normalize_path},
+    base::vfs::{Disk, FileSystem, Memory},
+    input::document::Document,
+    input::reader::read,
+    workspace::git::{Revision, Snapshot, WorkTree},
+};
 
 /// Looks up the client releases that files used at a base commit.
 pub struct BaseReleases {
-    exported: ExportedCommit,
+    files: Arc<Snapshot>,
     lookup: Lookup,
     /// Maps the current path of each renamed file to its old path.
-    renamed: BTreeMap<String, String>,
+    renamed: BTreeMap<PathBuf, PathBuf>,
     working_dir: PathBuf,
 }
 
 impl BaseReleases {
-    /// Exports the configuration and build files at the merge base with `revision`. Overrides are ignored,
+    /// Opens the configuration and build files at the merge base with `revision`. Overrides are ignored,
     /// because they describe the current tree.
     pub fn of(revision: &str, scope: &Scope) -> Result<Self, Error> {
         let working_dir =
             scope.here.canonicalize().map_err(|error| Error::Read { path: ".".into(), error })?;
-        let git = Git::at(&working_dir)?;
-        let commit = git.base(revision)?;
-        let renamed = git.renames(&commit)?.into_iter().map(|(old, new)| (new, old)).collect();
-        let exported = ExportedCommit::export(&git, &commit, &working_dir, may_reference_images)?;
-        let config = scope.config.as_ref().map(|path| exported.exported_or_current_path(path, &working_dir));
-        let lookup =
-            Lookup::new(&exported.working_dir, config.as_deref(), scope.isolated, Overrides::default())?;
-        Ok(Self { exported, lookup, renamed, working_dir })
+        let work_tree = WorkTree::at(&working_dir)?;
+        let Revision { files, renames, .. } = work_tree.revision(&work_tree.git.base(revision)?)?;
+        let (files, config) = (Arc::new(files), scope.config.as_deref());
+        let mut with_config = Memory::over(files.clone());
+        if let Some(path) = config.map(|path| normalize_path(working_dir.join(path)))
+            && files.kind(&path).is_none()
+            && let Ok(current) = Disk.read(&path)
+        {
+            with_config.insert(path, current);
+        }
+        let lookup = Lookup::new_in(
+            Arc::new(with_config),
+            &working_dir,
+            config,
+            scope.isolated,
+            Overrides::default(),
+        )?;
+        let renamed = renames.into_iter().map(|(old, new)| (new, old)).collect();
+        Ok(Self { files, lookup, renamed, working_dir })
     }
 
     /// Returns a file's releases at the base commit and now, following renames. Releases declared in the
@@ -50,12 +63,11 @@ impl BaseReleases {
         document: &Document,
     ) -> Result<[ReleaseSelection; 2], Error> {
         let now = absolute_path(&task.input, &self.working_dir);
-        let relative = slash_path(now.strip_prefix(&self.exported.repository_root).unwrap_or(&now));
-        let old = self.renamed.get(&relative).map_or(relative.as_str(), String::as_str);
-        let previous = self.exported.directory.path().join(Path::new(old));
+        let previous = self.renamed.get(&now).unwrap_or(&now);
         let input = Input { shown: previous.to_string_lossy().into_owned(), ..task.input.clone() };
         let applied = self.lookup.settings_for(&input, &mut NoNotices)?;
-        let old = files::read(&Input { place: InputSource::Disk(previous), ..input }).ok();
+        let old = self.files.read(previous).ok().map(|bytes| Source::new(input.shown, bytes));
+        self.files.verify()?;
         let declared =
             [old.map(|old| applied.releases_for(&read(old))), Some(task.applied.releases_for(document))];
         Ok(match declared {
@@ -67,9 +79,4 @@ impl BaseReleases {
             _ => [applied.default_releases(), task.applied.default_releases()],
         })
     }
-}
-
-/// Whether a file may contain image references that specify a release.
-fn may_reference_images(path: &str) -> bool {
-    [".yaml", ".yml"].iter().any(|extension| path.ends_with(extension))
 }

@@ -11,6 +11,7 @@ use crate::{
     analysis::fix::write_new,
     analysis::report::{Baseline, BaselineRoot, DEFAULT_FILE, Known},
     analysis::rule::{RuleSet, rule},
+    analysis::suppress::{Suppressed, SuppressedBy},
     base::sort::sorted_unique,
     base::source::{Source, normalize_path, slash_path},
     base::text::pluralize,
@@ -66,10 +67,8 @@ impl Baselines {
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
         let (files, working_dir) = (&lookup.file_system, &lookup.here);
-        let paths = sorted_unique(run.tasks.iter().filter_map(|task| task.applied.project.baseline()));
-        let configured: Vec<PathBuf> =
-            paths.into_iter().map(|path| display_path_in(&**files, path, working_dir).into()).collect();
         if self.write {
+            let configured = configured_paths(lookup, run);
             let only = configured.first().filter(|_| configured.len() == 1 && self.known.is_none());
             let target = self.target.as_ref().or(only).cloned();
             let path = target.clone().or_else(|| self.known.clone()).unwrap_or_else(|| DEFAULT_FILE.into());
@@ -93,11 +92,7 @@ impl Baselines {
             }
             return Ok(());
         }
-        let baselines = match &self.known {
-            Some(named) => vec![named.clone()],
-            None if lookup.gate.ignores_baseline => Vec::new(),
-            None => configured,
-        };
+        let baselines = self.paths_to_read(lookup, run);
         for path in baselines.iter().filter(|_| lookup.gate.tracked_only) {
             let file = normalize_path(working_dir.join(path));
             if Disk.is_file(&file) && !files.is_file(&file) {
@@ -124,6 +119,45 @@ impl Baselines {
         }
         Baseline::suppress(&mut run.report, &covered);
         Ok(())
+    }
+
+    fn paths_to_read(&self, lookup: &Lookup, run: &Run) -> Vec<PathBuf> {
+        match &self.known {
+            Some(named) => vec![named.clone()],
+            None if lookup.gate.ignores_baseline => Vec::new(),
+            None => configured_paths(lookup, run),
+        }
+    }
+
+    /// Accesses the baseline files, so that a change to one of them alone is compared with the base revision.
+    pub(super) fn record_as_inputs(&self, lookup: &Lookup, run: &Run) {
+        for path in self.paths_to_read(lookup, run) {
+            drop(lookup.file_system.read(&normalize_path(lookup.here.join(path))));
+        }
+    }
+
+    /// Returns the findings that a comment or a baseline file accepts. In the report, a finding of the base
+    /// revision looks like one of a baseline, so the files are matched again. `run` is left as it was.
+    pub(super) fn exceptions(&self, lookup: &Lookup, run: &mut Run) -> Vec<Suppressed> {
+        let files = BaselineFiles { file_system: Arc::clone(&lookup.file_system), working_dir: &lookup.here };
+        let (paths, report) = (self.paths_to_read(lookup, run), &mut run.report);
+        let suppressed_by = |by| report.suppressed.iter().filter(move |one| one.by == by);
+        let mut exceptions: Vec<_> = suppressed_by(SuppressedBy::Comment).cloned().collect();
+        if paths.is_empty() {
+            return exceptions;
+        }
+        let hidden = suppressed_by(SuppressedBy::Baseline).map(|one| &one.finding);
+        let all = hidden.chain(&report.findings).cloned().collect();
+        let reported = std::mem::replace(&mut report.findings, all);
+        for path in paths {
+            // The base revision may have no valid baseline.
+            let Ok(Some(baseline)) = files.read(&path) else { continue };
+            let start = report.suppressed.len();
+            baseline.apply(report, &files.baseline_root(&path), |_| false);
+            exceptions.extend(report.suppressed.drain(start..));
+        }
+        report.findings = reported;
+        exceptions
     }
 
     fn apply_in(
@@ -192,6 +226,12 @@ impl Baselines {
         ));
         Ok(())
     }
+}
+
+/// Returns the baselines that the run's `ackward.toml` files name.
+fn configured_paths(lookup: &Lookup, run: &Run) -> Vec<PathBuf> {
+    let paths = sorted_unique(run.tasks.iter().filter_map(|task| task.applied.project.baseline()));
+    paths.into_iter().map(|path| display_path_in(&*lookup.file_system, path, &lookup.here).into()).collect()
 }
 
 fn not_found_error(path: &Path) -> Error {

@@ -17,10 +17,12 @@ use super::{
 use super::{
     baseline::{Baselines, Coverage},
     diff_base,
-    guarantee_changes::ChangedClient,
     lookup::GateOptions,
+    review::{Comparison, review},
     suppressions,
 };
+#[cfg(feature = "system")]
+use crate::analysis::report::{NotChecked, Review};
 use crate::{
     analysis::report::Report,
     analysis::rule::ListedClient,
@@ -83,14 +85,16 @@ pub struct Check {
     pub baselines: Baselines,
 }
 
-/// The clients found in a run, and the changes to their guarantees.
+/// The clients found in a run, and what a reviewer needs to know about it.
 pub(crate) struct GateResult {
     /// The clients with their guarantees. Empty unless the options or `diff_base` require them.
     #[cfg_attr(not(feature = "system"), expect(dead_code, reason = "only the command line reads it"))]
     pub(crate) clients: Vec<ListedClient>,
-    /// The clients whose guarantees differ from the base revision.
     #[cfg(feature = "system")]
-    pub(crate) changed: Vec<ChangedClient>,
+    pub(crate) review: Review,
+    /// The gaps that the base revision does not have.
+    #[cfg(feature = "system")]
+    pub(crate) new_gaps: Vec<NotChecked>,
 }
 
 impl Check {
@@ -115,14 +119,17 @@ impl Check {
         gate: GateOptions,
         notices: &mut dyn Notices,
     ) -> Result<(Run, GateResult), Error> {
-        let file_system: Arc<dyn FileSystem> = if gate.tracked_only {
+        let open = || crate::workspace::git::WorkTree::at(&self.scope.here).map(Arc::new);
+        let work_tree = gate.tracked_only.then(open).transpose()?;
+        let file_system: Arc<dyn FileSystem> = if let Some(work_tree) = &work_tree {
             let options = [&self.scope.config, &self.brokers.file, &self.baselines.known];
             let named = self.scope.paths.iter().chain(options.into_iter().flatten());
-            Arc::new(crate::workspace::git::TrackedFiles::new(&self.scope.here, named)?)
+            Arc::new(work_tree.tracked_files(named.map(|path| self.scope.here.join(path)))?)
         } else {
             Arc::new(Disk)
         };
-        let mut request = FileRequest::new(file_system, &self.scope, notices)?;
+        let find = if self.diff_base.is_some() { FileRequest::recorded } else { FileRequest::new };
+        let mut request = FileRequest { work_tree, ..find(file_system, &self.scope, notices)? };
         request.lookup.gate = gate;
         request.reject_empty_input()?;
         self.run_all_stages(request, notices)
@@ -146,13 +153,19 @@ impl Check {
         let mut pass = self.fix(pass, &mut request, &context, notices)?;
         #[cfg(feature = "system")]
         if let Some(reason) = &self.add_suppressions {
-            let changed = suppressions::add_suppressions(pass, reason, &request, &context, notices)?;
+            let check = |request: &FileRequest| {
+                self.with_lost_guarantees(Pass::new(request, &context, &mut NoNotices)?, request)
+            };
+            let first = self.with_lost_guarantees(pass, &request)?;
+            let changed = suppressions::add_suppressions(first, reason, &request, check, notices)?;
             request.lookup = request.lookup.with_overlay(changed.iter());
             pass = Pass::new(&request, &context, notices)?;
         }
         pass.emit_final_notices(&request, notices);
         #[cfg(feature = "system")]
-        let changed = self.suppress_existing_findings(&mut pass, &request, notices)?;
+        let comparison = self.suppress_existing_findings(&mut pass, &request, notices)?;
+        #[cfg(feature = "system")]
+        let (review, new_gaps) = review(comparison, &self.baselines, &request, &mut pass);
         let Pass { run, owners, clients, .. } = pass;
         run.differences.emit_notes(notices);
         let files = owners.iter().map(|id| (&*run.tasks[id.0].applied, &*run.report.file(*id).document));
@@ -160,7 +173,9 @@ impl Check {
         let result = GateResult {
             clients,
             #[cfg(feature = "system")]
-            changed,
+            review,
+            #[cfg(feature = "system")]
+            new_gaps,
         };
         Ok((Run { piped: run.piped.filter(|_| self.mending.writes()), ..run }, result))
     }
@@ -199,6 +214,18 @@ impl Check {
         Ok(pass)
     }
 
+    /// Adds the guarantees that were lost since the base revision to all other findings, old or new.
+    #[cfg(feature = "system")]
+    fn with_lost_guarantees(&self, mut pass: Pass, request: &FileRequest) -> Result<Pass, Error> {
+        if let Some(revision) = &self.diff_base {
+            let others = pass.run.report.findings.clone();
+            diff_base::apply(revision, &self.scope, &self.brokers, request, &mut pass, &mut NoNotices)?;
+            pass.run.report.findings.retain(|finding| finding.rule == "guarantee-lost");
+            pass.run.report.findings.extend(others);
+        }
+        Ok(pass)
+    }
+
     /// Drops the findings that the base revision or the baseline already has.
     #[cfg(feature = "system")]
     fn suppress_existing_findings(
@@ -206,12 +233,13 @@ impl Check {
         pass: &mut Pass,
         request: &FileRequest,
         notices: &mut dyn Notices,
-    ) -> Result<Vec<ChangedClient>, Error> {
-        let changed = match &self.diff_base {
+    ) -> Result<Comparison, Error> {
+        let comparison = match &self.diff_base {
             Some(revision) => {
-                diff_base::apply(revision, &self.scope, &self.brokers, &request.lookup.gate, pass, notices)?
+                self.baselines.record_as_inputs(&request.lookup, &pass.run);
+                diff_base::apply(revision, &self.scope, &self.brokers, request, pass, notices)?
             }
-            None => Vec::new(),
+            None => Comparison::default(),
         };
         let run = &mut pass.run;
         // The baseline needs every finding of a listed file, or it would treat the missing ones as fixed.
@@ -224,7 +252,7 @@ impl Check {
         self.baselines.apply_project_baselines(&request.lookup, coverage, run, notices)?;
         run.report.findings.retain(|finding| !pass.unaffected.contains(finding));
         run.report.suppressed.retain(|known| !pass.unaffected.contains(&known.finding));
-        Ok(changed)
+        Ok(comparison)
     }
 }
 

@@ -222,9 +222,15 @@ impl FileSearch<'_> {
         } else {
             self.working_dir.join(typed)
         });
-        match fs::metadata(path) {
-            Ok(data) if data.is_dir() => self.walk(path),
-            Ok(_) => self.push_input(InputSource::Disk(path.into()), self.display_path(path), true),
+        let is_directory = fs::metadata(path).map(|data| data.is_dir()).or_else(|error| {
+            // An earlier commit has files that are no longer on the disk.
+            let absolute = normalize_path(self.working_dir.join(path));
+            let kind = self.file_system.kind(&absolute).filter(|_| !absolute.exists());
+            kind.map(|kind| kind == FileKind::Directory).ok_or(error)
+        });
+        match is_directory {
+            Ok(true) => self.walk(path),
+            Ok(false) => self.push_input(InputSource::Disk(path.into()), self.display_path(path), true),
             Err(error) if error.kind() == io::ErrorKind::NotFound && fs::symlink_metadata(path).is_err() => {
                 self.found
                     .errors

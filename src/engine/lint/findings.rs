@@ -8,12 +8,12 @@ use std::{
 use super::{
     assumptions::Assumptions,
     context::Context,
-    gate::{attach_to_first_setting, check_requirements_and_gaps},
+    gate::{attach_to_first_setting, check_requirements_and_gaps, has_requirements},
     groups::ClientGroup,
     inventory::Inventory,
     loaded::{ClientId, Interest, LoadedFile},
     lookup::Lookup,
-    parallel,
+    parallel, services,
 };
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
@@ -33,6 +33,8 @@ pub(super) struct FileFindings {
     /// Findings for clients that do not depend on any requested file.
     pub(super) unaffected: Vec<Finding>,
     pub(super) evidence: FindingFacts,
+    #[cfg(feature = "system")]
+    pub(super) subjects: super::subjects::Subjects,
 }
 
 /// A rule violation and the client in which it was found.
@@ -49,6 +51,10 @@ pub(super) fn collect(inventory: &Inventory, context: &Context, lookup: &Lookup)
     let (files, has_all_profiles) = (&inventory.files, lookup.profiles.is_none());
     let groups = ClientGroup::all(files, &inventory.links, context);
     let assumptions = Assumptions::new(inventory, &groups, context);
+    let has_requirements = !ALWAYS_ISOLATED && has_requirements(inventory, lookup);
+    if has_requirements {
+        services::identify(inventory);
+    }
     let from_clients = parallel::map((0..files.len()).collect(), |index| {
         let mut found = attribute_to_clients(check_file(&files[index], index, context), index, files);
         found.retain(|found| !assumptions.is_superseded(&found.violation.finding, found.client));
@@ -57,7 +63,7 @@ pub(super) fn collect(inventory: &Inventory, context: &Context, lookup: &Lookup)
         }
         if !ALWAYS_ISOLATED {
             found.extend(attribute_to_clients(
-                check_requirements_and_gaps(&files[index], index, lookup, context),
+                check_requirements_and_gaps(inventory, index, has_requirements, lookup, context),
                 index,
                 files,
             ));
@@ -72,10 +78,15 @@ pub(super) fn collect(inventory: &Inventory, context: &Context, lookup: &Lookup)
         found
     });
     let mut by_file: Vec<Vec<ClientViolation>> = files.iter().map(|_| Vec::new()).collect();
-    for mut found in from_clients.into_iter().chain(from_groups).flatten() {
+    for mut found in
+        merge_deployed_defaults(from_clients, files).into_iter().chain(from_groups.into_iter().flatten())
+    {
         relocate(&mut found.violation.finding, inventory);
-        move_to_suppressing_file(&mut found.violation.finding, found.client.file, files);
+        move_to_suppressing_file(&mut found.violation, found.client.file, files);
         by_file[found.violation.finding.file.0].push(found);
+    }
+    if by_file.iter().flatten().any(|found| found.violation.shortfall.is_some()) {
+        super::services::identify(inventory);
     }
     let dependents = inventory.dependents();
     parallel::map(by_file.into_iter().enumerate().collect(), |(index, found)| {
@@ -90,6 +101,30 @@ pub(super) fn collect(inventory: &Inventory, context: &Context, lookup: &Lookup)
         }
         apply_file_settings(found, index, files, context, has_all_profiles)
     })
+}
+
+/// Merges a container's requirement finding about an unset key into the same finding of its module.
+fn merge_deployed_defaults(by_file: Vec<Vec<ClientViolation>>, files: &[LoadedFile]) -> Vec<ClientViolation> {
+    let part = |found: &ClientViolation| &files[found.client.file].parts()[found.client.part];
+    let key = |found: &ClientViolation| {
+        let Violation { finding: Finding { message, keys, .. }, shortfall, .. } = &found.violation;
+        (shortfall.as_ref().is_some_and(|shortfall| !shortfall.is_set) && !keys.is_empty()).then(|| {
+            let part = part(found);
+            (&part.identity().service, &part.identity().name, part.profile(None), message.clone())
+        })
+    };
+    let (deployed, mut all): (Vec<_>, Vec<_>) = by_file.into_iter().flatten().partition(|found| {
+        key(found).is_some() && part(found).client().is_some_and(|client| client.deployed_module.is_some())
+    });
+    let positions: HashMap<_, _> =
+        all.iter().enumerate().filter_map(|(index, found)| Some((key(found)?, index))).collect();
+    for found in deployed {
+        match key(&found).and_then(|key| positions.get(&key)) {
+            Some(index) => all[*index].merge(&found),
+            None => all.push(found),
+        }
+    }
+    all
 }
 
 fn check_file(file: &LoadedFile, index: usize, context: &Context) -> Vec<Violation> {
@@ -148,14 +183,20 @@ fn relocate(finding: &mut Finding, inventory: &Inventory) {
 
 /// Moves a finding from a shared file to its client's own file, such as a profile, if a comment there
 /// suppresses it.
-fn move_to_suppressing_file(finding: &mut Finding, client_file: usize, files: &[LoadedFile]) {
+fn move_to_suppressing_file(violation: &mut Violation, client_file: usize, files: &[LoadedFile]) {
+    let Violation { finding, shortfall, .. } = violation;
     let (file, document) = (FileId(client_file), &files[client_file].document);
     if finding.file == file || document.comments().next().is_none() {
         return;
     }
     let span = finding.related.iter().find(|related| related.file == file).map(|related| related.span);
-    let (_, mut suppressed) =
-        suppress::silence(document, file, vec![Finding { file, span, ..finding.clone() }]);
+    let demands = |_: &Finding| shortfall.as_ref().map(|facts| facts.demands().to_vec()).unwrap_or_default();
+    let (_, mut suppressed) = suppress::silence_with_demands(
+        document,
+        file,
+        vec![Finding { file, span, ..finding.clone() }],
+        &demands,
+    );
     if let Some(moved) = suppressed.pop() {
         *finding = moved.finding;
     }
@@ -214,7 +255,7 @@ impl ClientViolation {
 
     fn merge(&mut self, repeat: &Self) {
         self.is_affected |= repeat.is_affected;
-        self.also_in.push(repeat.client);
+        self.also_in.extend(repeat.also_in.iter().chain([&repeat.client]));
     }
 
     /// Marks a fix as unsafe if it edits a setting shared with clients in another file that do not have this
@@ -254,25 +295,42 @@ fn apply_file_settings(
     }
     let (applied, is_requested) = (&file.task.applied, file.interest == Interest::Requested);
     let (mut affected, mut unaffected) = (Vec::with_capacity(found.len()), Vec::new());
+    #[cfg(feature = "system")]
+    let mut subjects = super::subjects::Subjects::default();
     let mut table = FindingFacts::default();
-    for ClientViolation { violation: Violation { finding, evidence, .. }, client, is_affected, also_in } in
-        found
-    {
+    for ClientViolation { violation, client, is_affected, also_in } in found {
+        let Violation { finding, evidence, shortfall, .. } = violation;
         if applied.selection.is_selected(&finding) {
             let mut finding = with_profile_suffix(finding, &files[client.file].parts()[client.part]);
             super::context::add_use_locations(&mut finding, &file.document);
             let clients = also_in.iter().chain([&client]).map(|id| &files[id.file].parts()[id.part]);
+            #[cfg(feature = "system")]
+            subjects.insert(&finding, shortfall.as_deref(), client, &also_in, files);
+            if let Some(mut shortfall) = shortfall {
+                shortfall.is_strict = applied.project.has_strict_requirements();
+                shortfall.qualify_client(&files[client.file].parts()[client.part]);
+                table.insert_shortfall(&finding, *shortfall);
+            }
             table.insert(&finding, evidence, Reach::of(clients));
             if is_affected || is_requested { &mut affected } else { &mut unaffected }.push(finding);
         }
     }
+    let demands = |finding: &Finding| table.demands(finding);
     // A comment is only known to be unused if all clients that read the file were checked.
     let (mut reported, suppressed) =
         if is_requested && has_all_profiles && (file.is_checked() || file.is_claimed) {
-            suppress::apply(&file.rule_input(index), applied.clients, &context.options(&file.task), affected)
+            let (input, options) = (file.rule_input(index), context.options(&file.task));
+            suppress::apply_with_demands(&input, applied.clients, &options, affected, &demands)
         } else {
-            suppress::silence(&file.document, FileId(index), affected)
+            suppress::silence_with_demands(&file.document, FileId(index), affected, &demands)
         };
     reported.iter_mut().chain(&mut unaffected).for_each(|finding| applied.selection.adjust(finding));
-    FileFindings { reported, suppressed, unaffected, evidence: table }
+    FileFindings {
+        reported,
+        suppressed,
+        unaffected,
+        evidence: table,
+        #[cfg(feature = "system")]
+        subjects,
+    }
 }

@@ -1,21 +1,15 @@
 //! Applies requirements and `--fail-on-unchecked` to the loaded files, and lists their clients.
 
-use std::{
-    collections::BTreeSet,
-    path::{Path, PathBuf},
-    sync::Arc,
-};
+use std::{collections::BTreeSet, path::PathBuf, sync::Arc};
 
 use super::{
     context::Context,
     inventory::Inventory,
     loaded::{Interest, LoadedFile},
     lookup::Lookup,
-    parallel,
-    request::FileRequest,
-    services,
-    skipped::file_gaps,
-    unread::{gaps_hiding_clients, gaps_outside_tests},
+    nested_settings::{hidden_by_role, overruled_releases},
+    parallel, services,
+    unread::gaps_outside_tests,
 };
 use crate::{
     analysis::{
@@ -27,131 +21,119 @@ use crate::{
             message::Details,
         },
     },
-    base::sort::sorted_unique,
-    base::spelling,
-    base::{
-        source::{Source, escaped, normalize_path},
-        version::VersionSet,
-    },
+    base::{source::normalize_path, version::VersionSet},
     input::{application::MAIN_RESOURCES, client::EvidenceLevel, document::Document},
 };
 
 /// Checks a file against its requirements. With `--fail-on-unchecked`, also reports each unchecked part as a
 /// violation.
 pub(super) fn check_requirements_and_gaps(
-    file: &LoadedFile,
+    inventory: &Inventory,
     index: usize,
+    has_requirements: bool,
     lookup: &Lookup,
     context: &Context,
 ) -> Vec<Violation> {
+    let file = &inventory.files[index];
     if file.interest == Interest::Excluded {
         return Vec::new();
     }
     let (id, project) = (FileId(index), &file.task.applied.project);
-    let mut requirements = project.requirements(Path::new(&file.task.input.shown));
-    requirements.extend(lookup.gate.required.iter().map(Arc::clone));
     let fails_on_gaps = lookup.gate.fails_on_unchecked || project.fails_on_unchecked();
-    let is_strict = project.has_strict_requirements();
-    let for_part = |part: &Document| {
-        let others = contributing_paths(part, is_strict, &lookup.here).into_iter();
-        let added = others.filter_map(|path| Some(lookup.project(path.parent()?).ok()?.requirements(&path)));
-        let (all, mut seen) = (requirements.iter().cloned().chain(added.flatten()), BTreeSet::new());
-        let requirements: Vec<_> = all.filter(|one| seen.insert((one.origin.clone(), one.offset))).collect();
-        let is_release_guessed =
-            is_strict && !requirements.is_empty() && file.task.applied.is_release_guessed(part);
-        PartRequirements { requirements, is_release_guessed }
-    };
-    let by_part: Vec<_> = file.parts().iter().map(for_part).collect();
-    let has_requirements = by_part.iter().any(|part| !part.requirements.is_empty());
     if !has_requirements && !fails_on_gaps || is_test(file, context) {
         return Vec::new();
     }
-    let mut findings: Vec<Finding> = Vec::new();
-    for gap in gaps_hiding_clients(file) {
+    let requirements_of = |part: &Document, service: &str| -> Vec<_> {
+        let paths = selecting_paths(file, part, inventory, lookup).into_iter();
+        let found = paths.filter_map(|path| {
+            Some(lookup.project(path.parent()?).ok()?.requirements_of(&path, Some(service)))
+        });
+        let (all, mut seen) = (found.flatten().chain(lookup.gate.required.clone()), BTreeSet::new());
+        all.filter(|one| seen.insert((one.origin.clone(), one.offset))).collect()
+    };
+    let for_part = |part: &Document| {
+        let requirements = requirements_of(part, &part.identity().service);
+        let is_release_guessed = project.has_strict_requirements()
+            && !requirements.is_empty()
+            && file.task.applied.is_release_guessed(part);
+        PartRequirements {
+            requirements,
+            is_release_guessed,
+            overruled: overruled_releases(file, part, inventory, lookup),
+        }
+    };
+    let by_part: Vec<_> =
+        file.parts().iter().filter(|_| has_requirements && file.is_checked()).map(for_part).collect();
+    let mut findings: Vec<_> = hidden_by_role(file, id)
+        .into_iter()
+        .map(|(finding, facts)| (finding, Some(Box::new(facts))))
+        .collect();
+    for (gap, identity) in file.unread_clients.get().into_iter().flatten() {
         let not_read = |requirement: &Arc<Requirement>| {
             requirement.unverified_finding(id, gap.span, gap.role, &gap.reason)
         };
-        findings.extend(requirements.iter().filter_map(not_read));
+        findings.extend(
+            requirements_of(&file.document, &identity.service)
+                .iter()
+                .filter_map(not_read)
+                .map(|(finding, facts)| (finding, Some(Box::new(facts)))),
+        );
     }
     for gap in gaps_outside_tests(file).into_iter().filter(|_| fails_on_gaps) {
         let details = Details::new([(Argument::Fault, gap.reason)]);
-        findings.push(engine_finding(FileRule::NotChecked, id, gap.span, &details));
+        findings.push((engine_finding(FileRule::NotChecked, id, gap.span, &details), None));
     }
     let clients = file.task.applied.releases_for(&file.document).clients;
-    let observed = |finding| Violation {
+    let observed = |(finding, shortfall)| Violation {
         finding: Finding { clients, ..finding },
         evidence: EvidenceLevel::Observed,
         client: 0,
+        shortfall,
     };
     let mut violations: Vec<Violation> = findings.into_iter().map(observed).collect();
-    if file.is_checked() && has_requirements {
+    if by_part.iter().any(|part| !part.requirements.is_empty()) {
         let target = context.target(&file.task, &file.rule_input(index), file.task.applied.clients);
         violations.extend(check_requirements(&target, &context.options(&file.task), &by_part));
     }
     violations
 }
 
-/// Returns the paths whose requirements apply to a client that is listed elsewhere: the module that its container
-/// runs and, if `is_strict`, every file that contributes to it.
-fn contributing_paths(part: &Document, is_strict: bool, working_dir: &Path) -> Vec<PathBuf> {
-    let Some(client) = part.client() else { return Vec::new() };
-    let names = client.sources().map(Source::name).filter(|name| is_strict && *name != part.source().name());
-    let files = sorted_unique(names).into_iter().map(|name| normalize_path(working_dir.join(name)));
-    files.chain(client.deployed_module.iter().map(|module| module.join(MAIN_RESOURCES))).collect()
+/// Whether the command line or the project of any loaded file has requirements.
+pub(super) fn has_requirements(inventory: &Inventory, lookup: &Lookup) -> bool {
+    let mut projects = inventory.files.iter().map(|file| &file.task.applied.project);
+    lookup.gate.required.is_some()
+        || projects.any(|project| project.enclosing_layers().any(|(one, _)| one.has_requirements()))
 }
 
-fn is_test(file: &LoadedFile, context: &Context) -> bool {
-    context.target(&file.task, &file.rule_input(0), VersionSet::NONE).is_test
-}
-
-/// Returns a warning for each requirement glob that matches no client file, and each service glob that matches no
-/// file. Projects that are only partly checked are skipped.
-pub(super) fn unmatched_globs(inventory: &Inventory, request: &FileRequest) -> Vec<String> {
-    let lookup = &request.lookup;
-    let files = || inventory.files.iter().filter(|file| file.has_clients() || !file_gaps(file).is_empty());
-    let root_projects = lookup.roots.iter().filter_map(|root| lookup.project(root).ok());
-    let mut projects: Vec<_> = inventory
-        .files
-        .iter()
-        .map(|file| Arc::clone(&file.task.applied.project))
-        .chain(root_projects)
-        .collect();
-    projects.retain(|project| project.has_requirements() || project.has_services());
-    projects.sort_by(|a, b| a.layers[0].shown.cmp(&b.layers[0].shown));
-    projects.dedup_by(|a, b| a.layers[0].shown == b.layers[0].shown);
-    projects.retain(|project| lookup.roots.iter().any(|root| project.layers[0].folder.starts_with(root)));
-    let unmatched = projects.iter().flat_map(|project| {
-        let contributors = files()
-            .flat_map(LoadedFile::parts)
-            .flat_map(|part| contributing_paths(part, project.has_strict_requirements(), &lookup.here));
-        let paths = sorted_unique(
-            files().map(|file| normalize_path(file.task.input.path(&lookup.here))).chain(contributors),
+/// Returns the paths whose requirements apply to a part of `file`: the file itself, the module that its container
+/// runs and, from preset 2026.4, every file that contributes to it or calls its factory.
+pub(super) fn selecting_paths(
+    file: &LoadedFile,
+    part: &Document,
+    inventory: &Inventory,
+    lookup: &Lookup,
+) -> Vec<PathBuf> {
+    let mut paths = vec![normalize_path(lookup.here.join(&file.task.input.shown))];
+    let (Some(client), project) = (part.client(), &file.task.applied.project) else { return paths };
+    paths.extend(client.deployed_module.iter().map(|module| module.join(MAIN_RESOURCES)));
+    if project.has_strict_requirements() {
+        let mut seen = BTreeSet::from([part.source().name()]);
+        paths.extend(
+            client
+                .sources()
+                .filter(|source| seen.insert(source.name()))
+                .map(|source| inventory.cache.path(source)),
         );
-        let inputs = request.inputs.iter().filter(|_| project.has_services());
-        let all: Vec<_> = inputs.map(|input| normalize_path(input.path(&lookup.here))).collect();
-        project.layers[0].unmatched_globs(&paths, &all, &lookup.here)
-    });
-    unmatched.collect()
-}
-
-/// Returns a warning for each profile in a requirement that does not exist but resembles an existing one.
-pub(super) fn misspelt_profiles(inventory: &Inventory) -> BTreeSet<String> {
-    let clients = inventory.files.iter().flat_map(|file| file.document.parts()).filter_map(Document::client);
-    let known = sorted_unique(clients.flat_map(|client| client.profiles.known.iter()));
-    let files = inventory.files.iter().filter(|file| !known.is_empty() && file.has_clients());
-    let requirements =
-        files.flat_map(|file| file.task.applied.project.requirements(Path::new(&file.task.input.shown)));
-    let mut messages = BTreeSet::new();
-    for requirement in requirements {
-        for name in requirement.profiles.iter().filter(|name| known.binary_search(name).is_err()) {
-            let similar = known.iter().find(|known| spelling::distance(name, known) * 4 <= name.len());
-            messages.extend(similar.map(|similar| {
-                let (origin, name, similar) = (escaped(&requirement.origin), escaped(name), escaped(similar));
-                format!("{origin}: no application has the profile `{name}`; did you mean `{similar}`?")
-            }));
+        #[cfg(feature = "tree-sitter")]
+        if project.has_requirements() || project.inherits_requirements() {
+            paths.extend(crate::input::code::factory_callers(client, &inventory.cache));
         }
     }
-    messages
+    paths
+}
+
+pub(super) fn is_test(file: &LoadedFile, context: &Context) -> bool {
+    context.target(&file.task, &file.rule_input(0), VersionSet::NONE).is_test
 }
 
 /// Attaches a requirement finding about an unset key to the client's first setting, so that it can be shown

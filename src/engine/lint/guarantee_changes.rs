@@ -2,6 +2,7 @@
 
 use std::{
     collections::{HashMap, HashSet},
+    ptr,
     sync::Arc,
 };
 
@@ -15,6 +16,7 @@ use crate::{
             definition::{Argument, FileRule, Variant},
             engine_finding,
             message::Details,
+            shortfall::Shortfall,
         },
         suppress,
     },
@@ -22,7 +24,7 @@ use crate::{
     base::text::join_and,
     input::client::EvidenceLevel,
     kafka::Role,
-    model::resolve::{PairedBy, PairingKey, pair_clients},
+    workspace::project::preset::Edition,
 };
 
 /// A client whose guarantees differ from those at the base revision.
@@ -32,14 +34,6 @@ pub(crate) struct ChangedClient {
 }
 
 impl ChangedClient {
-    /// Whether `other` has the identity and guarantees of this client's current version.
-    pub(super) fn matches_current(&self, other: &ListedClient) -> bool {
-        let now = &self.now;
-        (&now.path, now.role, &now.name, &now.profile)
-            == (&other.path, other.role, &other.name, &other.profile)
-            && now.has_same_guarantees(other)
-    }
-
     /// Returns each changed guarantee with its old and new status.
     pub(crate) fn changes(&self) -> impl Iterator<Item = (&ListedGuarantee, Option<bool>, Option<bool>)> {
         let all = self
@@ -51,63 +45,42 @@ impl ChangedClient {
     }
 }
 
-/// Matches clients with their versions at the base revision, and returns those whose guarantees changed.
-/// `before` must use the current paths.
-pub(super) fn compare(before: &[ListedClient], now: &[ListedClient]) -> Vec<ChangedClient> {
-    let sides = [before, now].map(|clients| -> Vec<&ListedClient> {
-        clients.iter().filter(|client| client.evidence != EvidenceLevel::Test).collect()
+/// Returns the pairs of an old and a current client whose guarantees differ.
+///
+/// In a merge, a change that the other parent made itself is left out. `merged` pairs that parent's clients with
+/// the current ones, and `inherited` those of the merge base with that parent's.
+pub(super) fn compare(
+    pairs: &[[&ListedClient; 2]],
+    merged: &[[&ListedClient; 2]],
+    inherited: &[[&ListedClient; 2]],
+) -> Vec<ChangedClient> {
+    let [merged, inherited] = [merged, inherited].map(|pairs| {
+        HashMap::<_, _>::from_iter(group_by_key(pairs.iter().map(|[old, new]| (ptr::from_ref(*new), *old))))
     });
-    let keys = sides.each_ref().map(|side| side.iter().map(|client| pairing_key(client)).collect::<Vec<_>>());
-    let mut pairs = pair_clients([&keys[0], &keys[1]]);
-    pairs.retain(|(_, by)| *by != PairedBy::Surplus);
-    let paired: HashSet<usize> = pairs.iter().map(|([old, _], _)| *old).collect();
-    let [before, now] = sides;
-    let by_path: HashMap<_, _> =
-        group_by_key(now.iter().map(|client| (&client.path, *client))).into_iter().collect();
-    let vanished =
-        before.iter().enumerate().filter(|(index, _)| !paired.contains(index)).filter_map(|(_, old)| {
-            let in_file = by_path.get(&old.path)?;
-            let unread = in_file.iter().find(|other| other.role.is_none());
-            let unread = unread.map(|now| ChangedClient { before: (*old).clone(), now: (*now).clone() });
-            unread.or_else(|| change_to_defaults(old, in_file))
-        });
-    let pairs = pairs.iter().map(|([old, new], _)| (before[*old], now[*new]));
-    let changed = pairs.filter(|(before, now)| !before.has_same_guarantees(now));
-    let changed = changed.map(|(before, now)| ChangedClient { before: before.clone(), now: now.clone() });
-    changed.chain(vanished.filter(|client| client.changes().next().is_some())).collect()
-}
-
-fn pairing_key(client: &ListedClient) -> PairingKey<'_> {
-    let holds: Vec<_> = client.guarantees.iter().map(|listed| listed.answer.holds).collect();
-    // The environments of a conditional bean are the profiles that create it.
-    let is_conditional = !client.is_deployment && client.environments != ["default"];
-    let profiles = if is_conditional { &client.environments } else { &client.profiles };
-    PairingKey {
-        service: &client.identity.service,
-        location: &client.identity.location,
-        path: &client.path,
-        kind: client.role.map_or("", Role::name).into(),
-        name: client.identity.full_name(client.inner.clone()),
-        profiles: profiles.iter().map(String::as_str).collect(),
-        is_base: client.profile.is_empty()
-            && (*profiles == client.profiles || profiles.iter().any(|name| name == "default")),
-        container: client.environments.first().filter(|_| client.is_deployment).map(String::as_str),
-        behavior: format!("{holds:?}"),
-    }
-}
-
-/// Returns a change for an auto-configured client whose last property was removed. The framework may still
-/// create it with defaults.
-fn change_to_defaults(client: &ListedClient, now: &[&ListedClient]) -> Option<ChangedClient> {
-    let is_auto_configured =
-        client.name.is_none() && client.profile.is_empty() && !client.profiles.is_empty();
-    let is_listed = now.iter().any(|other| other.role == client.role || other.role.is_none());
-    let sibling =
-        now.iter().find(|other| other.path == client.path).filter(|_| is_auto_configured && !is_listed)?;
-    let unread =
-        Some("no property configures it any more, so it has the defaults if it is still used".into());
-    let now = ListedClient { name: None, role: None, guarantees: Vec::new(), unread, ..(*sibling).clone() };
-    Some(ChangedClient { before: client.clone(), now })
+    let remaining =
+        pairs.iter().filter(|[before, now]| before.is_unlinked_container() || !now.is_unlinked_container());
+    let remaining: HashSet<_> = remaining.map(|[before, _]| &before.identity.service).collect();
+    let differing = pairs
+        .iter()
+        .filter(|[before, now]| now.evidence != EvidenceLevel::Test && !before.has_same_guarantees(now));
+    let changed = differing.map(|&[before, now]| {
+        let mut before = before.clone();
+        // A container that outlives its module can only lose a guarantee through its own variables.
+        if !remaining.contains(&before.identity.service) {
+            before.guarantees.retain(|listed| now.has_guarantee(listed.guarantee).is_some());
+        }
+        for &theirs in merged.get(&ptr::from_ref(now)).into_iter().flatten() {
+            before.guarantees.retain(|listed| {
+                let differs = |other: &&ListedClient| {
+                    other.has_guarantee(listed.guarantee) != theirs.has_guarantee(listed.guarantee)
+                };
+                differs(&now)
+                    || inherited.get(&ptr::from_ref(theirs)).is_some_and(|base| !base.iter().any(differs))
+            });
+        }
+        ChangedClient { before, now: now.clone() }
+    });
+    changed.filter(|client| client.changes().next().is_some()).collect()
 }
 
 /// Adds a finding for the guarantees that each client has lost.
@@ -122,13 +95,22 @@ pub(super) fn report_lost_guarantees(
             run.report.files.push(file);
         }
         let mut losses = Vec::new();
-        for (old, ..) in client.changes().filter(|(_, before, _)| *before == Some(true)) {
+        let task = run.tasks.iter().find(|task| task.input.shown == client.now.path);
+        let can_lose_unknown =
+            task.is_some_and(|task| task.applied.settings.preset.value.includes(Edition::V2026_4));
+        let lost = client
+            .changes()
+            .filter(|(_, before, now)| before.unwrap_or(can_lose_unknown && *now == Some(false)));
+        for (old, before, _) in lost {
             let now = client.now.guarantees.iter().find(|now| now.guarantee == old.guarantee);
-            let cause =
-                now.map(|now| (now.answer.holds, now.answer.key.name(), &now.answer.because, &now.location));
-            losses.push((cause, format!("`{}`", old.guarantee.name())));
+            let cause = now.map(|now| {
+                (before.and(now.answer.holds), now.answer.key.name(), &now.answer.because, &now.location)
+            });
+            losses.push((cause, (format!("`{}`", old.guarantee.name()), now)));
         }
         for (cause, lost) in group_by_key(losses) {
+            let shortfall = lost[0].1.map(|now| Shortfall::of_loss(&now.answer)).unwrap_or_default();
+            let lost: Vec<String> = lost.into_iter().map(|(name, _)| name).collect();
             let file_named =
                 |path: &str| run.report.files.iter().position(|file| file.source().name() == path);
             let at_entry = cause.and_then(|(.., place)| place.as_ref());
@@ -162,16 +144,28 @@ pub(super) fn report_lost_guarantees(
                 },
                 ..engine_finding(FileRule::GuaranteeLost, FileId(file), span, &details)
             };
+            let is_strict = run.tasks[file].applied.project.has_strict_requirements();
+            run.report.record_shortfall(&finding, Shortfall { is_strict, ..shortfall });
             add_finding(finding, run);
         }
     }
     run.report.sort();
 }
 
-/// Describes a client for a message, such as `the producer (binding orders-out-0, profile prod)`.
-fn describe_client(client: &ChangedClient) -> String {
-    let names = client.now.title().map(|title| format!(" ({title})")).unwrap_or_default();
-    format!("the {}{names}", client.before.role.map_or("client", Role::name))
+/// Describes a client and its environment for a message, such as `the producer (service orders, profile prod)`.
+fn describe_client(ChangedClient { before, now }: &ChangedClient) -> String {
+    let container = now.identity.container.as_ref().or(before.identity.container.as_ref());
+    // The settings without a profile take over from a removed profile.
+    let profile =
+        (now.profile.is_empty() && !before.profile.is_empty()).then(|| format!("profile {}", before.profile));
+    let title = now.title();
+    let environment = container.map(|id| id.environment.clone()).or(profile);
+    let environment =
+        environment.filter(|name| title.iter().flat_map(|title| title.split(", ")).all(|part| part != name));
+    let names =
+        title.into_iter().chain(environment).reduce(|title, environment| format!("{title}, {environment}"));
+    let names = names.map(|names| format!(" ({names})")).unwrap_or_default();
+    format!("the {}{names}", before.role.map_or("client", Role::name))
 }
 
 fn describe_release_change(ChangedClient { before, now }: &ChangedClient) -> String {

@@ -139,7 +139,7 @@ impl Inventory {
         for LoadedFile { task, .. } in built {
             request.lookup.warn_if_build_differs(&task.input, &task.applied, notices);
         }
-        unclaimed::add_gaps(&mut inventory.files, inventory.cache.project().profiles().is_some());
+        unclaimed::add_gaps(&mut inventory.files, &inventory.cache);
         inventory.mark_affected();
         inventory.links = links::resolve(&links, &mut inventory.files, &inventory.by_name);
         Ok(inventory)

@@ -201,7 +201,7 @@ impl Lookup {
         })
     }
 
-    fn resolve_releases(
+    pub(super) fn resolve_releases(
         &self,
         spec: &Sourced<String>,
         project: &Project,

@@ -10,24 +10,29 @@ mod applied;
 mod assemble;
 mod assumptions;
 #[cfg(feature = "system")]
+mod base_pass;
+#[cfg(feature = "system")]
 mod base_releases;
 #[cfg(feature = "system")]
 mod baseline;
 mod brokers;
 mod check;
+#[cfg(feature = "system")]
+mod client_pairs;
 mod context;
 #[cfg(feature = "system")]
 mod diff_base;
 mod documents;
+mod empty_selections;
 mod error;
-#[cfg(feature = "system")]
-mod exported;
 mod families;
 pub mod files;
 mod findings;
 mod fixed_file;
 mod fixes;
 mod gate;
+#[cfg(feature = "system")]
+mod gate_notices;
 mod groups;
 #[cfg(feature = "system")]
 mod guarantee_changes;
@@ -41,8 +46,11 @@ mod listing;
 mod loaded;
 pub(crate) mod logs;
 mod lookup;
+mod nested_settings;
 mod new_errors;
 mod notices;
+#[cfg(feature = "system")]
+mod old_findings;
 mod only_broker;
 mod oversized;
 mod parallel;
@@ -55,6 +63,8 @@ mod redundant_rows;
 mod release_notices;
 mod release_spec;
 mod request;
+#[cfg(feature = "system")]
+mod review;
 mod run;
 mod scope;
 mod services;
@@ -64,6 +74,8 @@ mod siblings;
 #[cfg(feature = "lsp")]
 mod single_file;
 mod skipped;
+#[cfg(feature = "system")]
+mod subjects;
 #[cfg(feature = "system")]
 mod suppressions;
 mod task;
@@ -107,7 +119,6 @@ pub use task::Task;
 #[cfg(feature = "system")]
 pub(crate) use {
     check::{GateResult, check_with_overlay},
-    guarantee_changes::ChangedClient,
     listing::{DeployedClient, list_clients_in_scope, list_deployed_producers},
     lookup::GateOptions,
     new_errors::new_errors,

@@ -20,6 +20,10 @@ impl ProjectInfo for Lookup {
         self.profiles.as_deref()
     }
 
+    fn required_profiles(&self, file: &Path) -> Option<Vec<String>> {
+        self.project(file.parent().filter(|_| !ALWAYS_ISOLATED)?).ok()?.required_profiles(file)
+    }
+
     fn frameworks(&self, file: &Path) -> Vec<FrameworkVersion> {
         self.query_build_files(file, Detector::frameworks).unwrap_or_default()
     }
@@ -70,7 +74,6 @@ impl ProjectInfo for Lookup {
         crate::input::reader::linked_variables(file, line, directory, files)
     }
 
-    #[cfg(feature = "tree-sitter")]
     fn is_excluded_or_test(&self, file: &Path) -> bool {
         let directory = file.parent().unwrap_or(file);
         self.root(directory)

@@ -17,6 +17,8 @@ use crate::{
 /// The maximum number of release notes. The rest are summarised in one line.
 const MAX_NOTES: usize = 3;
 
+const UNKNOWN_BROKER_RELEASE: &str = "the release of a broker is unknown, so the newest is assumed";
+
 /// Reports which releases the files were checked against, unless a flag or the project configuration
 /// specifies them.
 pub fn note_releases(files: impl Iterator<Item = ReleaseSelection>, notices: &mut dyn Notices) {
@@ -35,9 +37,22 @@ pub(super) fn report_releases<'a>(
     notices: &mut dyn Notices,
 ) {
     let releases_of = |(applied, document): (&FileSettings, &Document)| applied.releases_for(document);
+    let has_client = |(_, document): &(&FileSettings, &Document)| {
+        document.parts_or_self().iter().any(|part| part.client_kind() != Some(ClientKind::Broker))
+    };
+    // A client release says nothing about a broker whose own release is known.
+    let files = files.filter(|file| has_client(file) || is_broker_release_guessed(*file));
     match detail {
         Detail::Grouped => note_releases(files.map(releases_of), notices),
-        Detail::Full => release_notes(files.map(releases_of)).iter().for_each(|note| notices.note(note)),
+        Detail::Full => {
+            let notes = release_notes(files.clone().filter(has_client).map(releases_of));
+            for note in &notes {
+                notices.note(note);
+            }
+            if files.into_iter().any(is_broker_release_guessed) {
+                notices.note(UNKNOWN_BROKER_RELEASE);
+            }
+        }
         Detail::Brief => {
             let guessed: Vec<ReleaseSelection> =
                 files.clone().filter_map(|(applied, document)| applied.guessed_releases(document)).collect();
@@ -45,7 +60,7 @@ pub(super) fn report_releases<'a>(
             let count = guessed.len();
             match &release_notes(guessed.into_iter())[..] {
                 [] if files.into_iter().any(is_broker_release_guessed) => {
-                    notices.note("the release of a broker is unknown, so the newest is assumed");
+                    notices.note(UNKNOWN_BROKER_RELEASE);
                 }
                 [] => {}
                 [only] => notices.note(only),

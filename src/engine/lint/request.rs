@@ -24,6 +24,8 @@ use crate::{
     workspace::build_files::{BuildFileDependents, is_build_file},
     workspace::project::{ALWAYS_ISOLATED, FILE_NAME, Sourced},
 };
+#[cfg(feature = "system")]
+use crate::{base::vfs::Recording, workspace::git::WorkTree};
 
 /// The files that a command was run on, with the lookup for their settings.
 #[derive(Clone)]
@@ -35,6 +37,15 @@ pub(super) struct FileRequest {
     pub(super) failed: bool,
     /// Whether files were found and all of them are excluded.
     pub(super) all_excluded: bool,
+    /// The names of the files that their project excludes.
+    #[cfg(feature = "system")]
+    pub(super) excluded: Vec<String>,
+    /// The paths that the search and the lookup have accessed, if they are recorded.
+    #[cfg(feature = "system")]
+    pub(super) recordings: Option<Vec<Arc<Recording>>>,
+    /// The state of the repository, if it was read already.
+    #[cfg(feature = "system")]
+    pub(super) work_tree: Option<Arc<WorkTree>>,
 }
 
 impl FileRequest {
@@ -44,6 +55,33 @@ impl FileRequest {
         scope: &Scope,
         notices: &mut dyn Notices,
     ) -> Result<Self, Error> {
+        Self::find(file_system, scope, &mut |files| files, notices)
+    }
+
+    /// Like [`Self::new`], but records every path that a check of the request depends on.
+    #[cfg(feature = "system")]
+    pub(super) fn recorded(
+        file_system: Arc<dyn FileSystem>,
+        scope: &Scope,
+        notices: &mut dyn Notices,
+    ) -> Result<Self, Error> {
+        let mut recordings = Vec::new();
+        let mut record = |files| -> Arc<dyn FileSystem> {
+            let recording = Arc::new(Recording::new(files));
+            recordings.push(Arc::clone(&recording));
+            recording
+        };
+        let request = Self::find(file_system, scope, &mut record, notices)?;
+        Ok(Self { recordings: Some(recordings), ..request })
+    }
+
+    /// Finds the files of a scope. `wrap` is applied to the file systems of the search and of the lookup.
+    fn find(
+        file_system: Arc<dyn FileSystem>,
+        scope: &Scope,
+        wrap: &mut impl FnMut(Arc<dyn FileSystem>) -> Arc<dyn FileSystem>,
+        notices: &mut dyn Notices,
+    ) -> Result<Self, Error> {
         let mut overlay = Memory::over(file_system);
         for source in &scope.given {
             overlay.insert(scope.here.join(source.name()), source.bytes());
@@ -51,8 +89,9 @@ impl FileRequest {
         let Scope { here: working_dir, config, isolated, overrides, .. } = scope;
         let named = named_project_files(scope, &overlay);
         let mut roots = search_roots(scope, &named);
-        let (mut found, listings) = files::find_in(&overlay, scope, &roots);
-        let file_system = Arc::new(ListingCache::new(listings, Arc::new(overlay)));
+        let overlay = Arc::new(overlay);
+        let (mut found, listings) = files::find_in(&*wrap(overlay.clone()), scope, &roots);
+        let file_system = wrap(Arc::new(ListingCache::new(listings, overlay)));
         let mut lookup =
             Lookup::new_in(file_system, working_dir, config.as_deref(), *isolated, overrides.clone())?;
         add_dependents(scope, &named, &lookup, &mut roots, &mut found);
@@ -77,13 +116,26 @@ impl FileRequest {
         Ok(Self {
             failed: !found.errors.is_empty(),
             all_excluded: inputs.is_empty() && !excluded.is_empty(),
+            #[cfg(feature = "system")]
+            excluded: excluded.into_iter().map(|(input, _)| input.shown).collect(),
             ..Self::for_inputs(lookup, inputs)
         })
     }
 
     /// Creates a request for `inputs`, reusing the roots and exclusions of `lookup`.
     pub(super) fn for_inputs(lookup: Lookup, inputs: Vec<Input>) -> Self {
-        Self { lookup, inputs, failed: false, all_excluded: false }
+        Self {
+            lookup,
+            inputs,
+            failed: false,
+            all_excluded: false,
+            #[cfg(feature = "system")]
+            excluded: Vec::new(),
+            #[cfg(feature = "system")]
+            recordings: None,
+            #[cfg(feature = "system")]
+            work_tree: None,
+        }
     }
 
     /// Returns the names of the inputs to skip because their project's preset excludes hidden and ignored

@@ -6,6 +6,7 @@ use super::{
     Error, Notices,
     applied::ReleaseOrigin,
     context::Context,
+    empty_selections,
     files::{Input, InputSource},
     findings::{self, FileFindings},
     fixed_file::FixedFile,
@@ -23,14 +24,14 @@ use super::{
     task::Task,
 };
 use crate::{
-    analysis::finding::{FileId, Finding},
+    analysis::finding::{FileId, Finding, Severity},
     analysis::report::{NotChecked, Report, ReportedFile},
     analysis::rule::ListedClient,
     base::source::slash_path,
     base::version::VersionSet,
     input::document::{ClientMetadata, Document},
     model::classify::{Dialect, Kind},
-    workspace::project::ALWAYS_ISOLATED,
+    workspace::project::{ALWAYS_ISOLATED, SettingSource},
 };
 
 /// The result of a check: the report, and the settings and fixes of its files.
@@ -57,7 +58,7 @@ impl Run {
     /// meets every threshold, unless its rule has a configured severity.
     pub fn fails(&self) -> bool {
         self.report.findings.iter().any(|finding| {
-            let applied = &self.tasks[finding.file.0].applied;
+            let Task { input, applied } = &*self.tasks[finding.file.0];
             let is_required = finding.rule.starts_with("requirement-")
                 && applied.project.has_strict_requirements()
                 && applied
@@ -65,7 +66,15 @@ impl Run {
                     .rules_with_severity_override()
                     .iter()
                     .all(|rule| rule.id != finding.rule);
-            applied.fail_on.is_some_and(|threshold| is_required || finding.severity >= threshold)
+            // A nested project cannot switch off the requirements of an enclosing one.
+            let is_enforced = !ALWAYS_ISOLATED
+                && finding.rule.starts_with("requirement-")
+                && matches!(applied.settings.fail_on.by, SettingSource::Line(..))
+                && applied.project.is_enforced_from_above(input.shown.as_ref());
+            applied
+                .fail_on
+                .or(is_enforced.then_some(Severity::Error))
+                .is_some_and(|threshold| is_required || finding.severity >= threshold)
         })
     }
 }
@@ -83,6 +92,9 @@ pub(super) struct Pass {
     pub(super) owners: Vec<FileId>,
     /// The clients with their guarantees. Empty unless `lists_clients` is set.
     pub(super) clients: Vec<ListedClient>,
+    /// The subjects of the findings in each file, if `lists_clients` is set.
+    #[cfg(feature = "system")]
+    pub(super) subjects: std::collections::HashMap<FileId, super::subjects::Subjects>,
     /// Files with unchecked input that are not in the report, kept in case a lost-guarantee finding needs to
     /// point at one.
     #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only --diff-base reads it"))]
@@ -108,6 +120,9 @@ impl Pass {
                 file.affected.fill(true);
             }
         }
+        if request.lookup.gate.lists_clients {
+            super::services::identify(&inventory);
+        }
         let mut findings = findings::collect(&inventory, context, &request.lookup);
         harmful_fixes::remove_harmful_fixes(&mut findings, &inventory, &context.here);
         let is_piped = |file: &&LoadedFile| matches!(file.task.input.place, InputSource::Given(_));
@@ -125,26 +140,27 @@ impl Pass {
             requested: HashSet::new(),
             unaffected: Vec::new(),
             owners: Vec::new(),
+            #[cfg(feature = "system")]
+            subjects: std::collections::HashMap::new(),
             unread: Vec::new(),
             clients: if !ALWAYS_ISOLATED && request.lookup.gate.lists_clients {
                 gate::list_all_clients(&inventory, context)
             } else {
                 Vec::new()
             },
-            requirement_warnings: if ALWAYS_ISOLATED {
-                Vec::new()
-            } else {
-                gate::unmatched_globs(&inventory, request)
-                    .into_iter()
-                    .chain(gate::misspelt_profiles(&inventory))
-                    .collect()
-            },
+            requirement_warnings: Vec::new(),
             pairing_notes: unpaired_producer_notes(&inventory.files, context),
             skipped,
             errors,
         };
         let ids = pass.list_files(&inventory, &findings);
         pass.add_findings(findings, &ids);
+        if !ALWAYS_ISOLATED {
+            let Run { report, tasks, .. } = &mut pass.run;
+            pass.requirement_warnings =
+                empty_selections::report(&inventory, request, context, report, tasks)?;
+        }
+        pass.run.report.sort();
         Ok(pass)
     }
 
@@ -261,6 +277,8 @@ impl Pass {
         for (mut found, id) in findings.into_iter().zip(ids) {
             let Some(file) = *id else { continue };
             found.evidence.attach_to(&mut report.files[file.0].document);
+            #[cfg(feature = "system")]
+            self.subjects.insert(file, found.subjects);
             report.findings.append(&mut found.reported);
             report.suppressed.append(&mut found.suppressed);
             let detached = |finding| Finding { file, related: Vec::new(), fix: None, ..finding };
@@ -275,7 +293,6 @@ impl Pass {
                 *file = ids[file.0].unwrap_or(*file);
             }
         }
-        report.sort();
     }
 }
 

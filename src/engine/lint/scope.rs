@@ -52,6 +52,20 @@ impl Scope {
         if roots.is_empty() && self.given.is_empty() { vec![".".into()] } else { roots }
     }
 
+    /// Returns a scope with the same settings and exclusions that reads only `roots`.
+    #[cfg(feature = "system")]
+    pub(super) fn with_roots(&self, roots: &[PathBuf]) -> Self {
+        let exclusions = self.paths.iter().filter(|path| exclusion_pattern(path).is_some());
+        Self {
+            here: self.here.clone(),
+            paths: roots.iter().chain(exclusions).cloned().collect(),
+            given: Vec::new(),
+            config: self.config.clone(),
+            isolated: self.isolated,
+            overrides: self.overrides.clone(),
+        }
+    }
+
     /// The matcher for the patterns passed to [`Scope::exclude`].
     pub(super) fn exclusions(&self) -> Result<Gitignore, Error> {
         if ALWAYS_ISOLATED {

@@ -19,7 +19,7 @@ use crate::{
         config_source::{is_application_file, is_yaml},
         container::Node,
         document::{ClientIdentity, Document, Gap},
-        reader::is_source_code,
+        reader::{containers_running, is_source_code},
         yaml,
     },
     kafka::Role,
@@ -49,8 +49,8 @@ pub(super) fn identify(inventory: &Inventory) {
     }
     let mut constructions = HashMap::<_, HashMap<_, usize>>::new();
     for (file, clients) in files.into_iter().zip(located) {
-        let mut unread = Vec::new();
-        for Located { part, gap, roles, mut identity } in clients {
+        let (mut unread, calls) = (Vec::new(), distinguishing_calls(&clients));
+        for (Located { part, gap, roles, mut identity }, call) in clients.into_iter().zip(calls) {
             if locations.get(&identity.service).is_some_and(|all| all.len() > 1)
                 && !identity.location.is_empty()
             {
@@ -58,7 +58,6 @@ pub(super) fn identify(inventory: &Inventory) {
             }
             // A framework's client has another place in each profile and container.
             let span = gap.as_ref().map_or_else(|| first_span(part), |gap| gap.span);
-            let call = part.client().and_then(|client| Some(client.call.as_ref()?.number));
             let place = (call.is_some() || active_profiles(part).is_empty()).then_some((
                 &file.task.input.shown,
                 span,
@@ -77,6 +76,22 @@ pub(super) fn identify(inventory: &Inventory) {
         }
         file.unread_clients.get_or_init(|| unread);
     }
+}
+
+/// Returns the number of each client's call. Numbers can differ between environments, so a construction that no
+/// environment calls twice gets 0.
+fn distinguishing_calls(clients: &[Located<'_>]) -> Vec<Option<usize>> {
+    let number = |client: &Located<'_>| Some(client.part.client()?.call.as_ref()?.number);
+    let (mut first, mut repeated) = (HashMap::new(), HashSet::new());
+    for (Located { part, identity, .. }, number) in clients.iter().filter_map(|own| Some((own, number(own)?)))
+    {
+        if *first.entry((first_span(part), identity)).or_insert(number) != number {
+            repeated.insert((first_span(part), &identity.name));
+        }
+    }
+    let is_repeated =
+        |client: &Located<'_>| repeated.contains(&(first_span(client.part), &client.identity.name));
+    clients.iter().map(|client| number(client).map(|own| if is_repeated(client) { own } else { 0 })).collect()
 }
 
 fn locate_all<'a>(file: &'a LoadedFile, files: &Files) -> Vec<Located<'a>> {
@@ -158,6 +173,11 @@ fn locate(
             .or_else(|| resource_name(span?, file, files))
             .or_else(connector)
     };
+    let own_name = || match &module {
+        Some(module) => module_name(module, files).or_else(|| Some(module.file_name()?.to_str()?.to_owned())),
+        None => workload().or_else(|| Some(relative(&path))),
+    };
+    let declared = declared.filter(|name| !project.renames_required_service(&path, name, own_name));
     let (service, location) = if let Some(name) = declared {
         (Some(name.into()), String::new())
     } else if let Some(module) = &module {
@@ -169,7 +189,16 @@ fn locate(
     };
     let by_path = || location.rsplit('/').next().filter(|_| module.is_some()).unwrap_or(&location).to_owned();
     let (is_service_named, service) = (service.is_some(), service.unwrap_or_else(by_path));
-    ClientIdentity { service, location, is_service_named, name, numbers: Vec::new(), environments }
+    ClientIdentity {
+        service,
+        location,
+        is_service_named,
+        name,
+        numbers: Vec::new(),
+        environments,
+        container: client.and_then(|own| own.container.clone()),
+        runs_in: if is_in_code { containers_running(&path, files) } else { Arc::default() },
+    }
 }
 
 /// Qualifies a client's name with its file, unless it starts with a class of the same name.

@@ -2,15 +2,11 @@
 
 use std::{collections::HashSet, io, path::Path};
 
-use super::{
-    Error, NoNotices, Notices, context::Context, files::InputSource, fixed_file::write, request::FileRequest,
-    run::Pass,
-};
+use super::{Error, Notices, files::InputSource, fixed_file::write, request::FileRequest, run::Pass};
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
     analysis::fix::{apply_edits, encode_edit_text, verify},
     analysis::report::Report,
-    analysis::suppress,
     base::sort::group_by_key,
     base::source::Source,
     base::text::pluralize,
@@ -27,12 +23,12 @@ struct Plan<'a> {
 }
 
 /// Adds suppression comments to the requested files, keeping only those that work in a trial run. Returns the
-/// changed files.
+/// changed files. `check` returns all findings for a request.
 pub(super) fn add_suppressions(
     Pass { mut run, requested, .. }: Pass,
     reason: &str,
     request: &FileRequest,
-    context: &Context,
+    check: impl Fn(&FileRequest) -> Result<Pass, Error>,
     notices: &mut dyn Notices,
 ) -> Result<Vec<Source>, Error> {
     if run.tasks.iter().any(|task| matches!(task.input.place, InputSource::Given(_))) {
@@ -43,19 +39,19 @@ pub(super) fn add_suppressions(
     let by_file = group_by_key(findings.map(|finding| (finding.file, finding)));
     let plan = |(id, findings): (FileId, Vec<Finding>)| {
         let document = &run.report.file(id).document;
-        Plan { id, document, edits: suppress::add(id, document, &findings, reason), findings }
+        Plan { id, document, edits: run.report.suppression_edits(id, &findings, reason), findings }
     };
     let plans: Vec<Plan<'_>> = by_file.into_iter().map(plan).collect();
     let texts: Vec<Source> = plans.iter().filter_map(Plan::edited_source).collect();
     let lookup = request.lookup.with_overlay(texts.iter());
-    let trial = Pass::new(&FileRequest { lookup, ..request.clone() }, context, &mut NoNotices)?.run.report;
+    let trial = check(&FileRequest { lookup, ..request.clone() })?.run.report;
     let remaining: HashSet<_> = trial.findings.iter().map(|finding| finding_key(finding, &trial)).collect();
     let mut changed = Vec::new();
     for mut plan in plans {
         let source = plan.document.source();
         let count = plan.findings.len();
         plan.drop_unsuppressed_findings(&remaining);
-        plan.edits = suppress::add(plan.id, plan.document, &plan.findings, reason);
+        plan.edits = run.report.suppression_edits(plan.id, &plan.findings, reason);
         if plan.findings.len() < count {
             let is_json = Path::new(source.name()).extension().is_some_and(|extension| extension == "json");
             let cause = if is_json { " (JSON has no comments)" } else { "" };

@@ -12,7 +12,7 @@ use super::{
 use crate::{
     base::source::{Source, Span},
     input::{
-        assembly::InputKind,
+        assembly::{Files, InputKind},
         client::{LayerSetting, LayeredClient},
         document::{Document, Gap},
     },
@@ -84,7 +84,8 @@ fn ends_with_key(name: &str, key: &str) -> bool {
 }
 
 /// Adds a gap for each delivery setting whose line does not contribute to any client.
-pub(super) fn add_gaps(files: &mut [LoadedFile], has_chosen_profiles: bool) {
+pub(super) fn add_gaps(files: &mut [LoadedFile], cache: &Files) {
+    let has_chosen_profiles = cache.project().profiles().is_some();
     let is_searched = |file: &LoadedFile| {
         let is_plain_client = file.has_clients() && file.document.parts().is_empty();
         let applied = &file.task.applied;
@@ -103,13 +104,27 @@ pub(super) fn add_gaps(files: &mut [LoadedFile], has_chosen_profiles: bool) {
     let claimed = if found.is_empty() { HashSet::new() } else { claimed_lines(files) };
     for (index, sites) in found {
         let source = files[index].document.source();
-        let gaps = sites.into_iter().filter_map(|(span, key)| {
+        let sites = sites.into_iter();
+        #[cfg(feature = "tree-sitter")]
+        let sites = sites.filter(|(span, _)| !is_bound_by_module(source, *span, cache));
+        let gaps = sites.filter_map(|(span, key)| {
             let reason = format!("{key} is set, but no client is known to receive it");
             (!claimed.contains(&(source.name().to_owned(), source.line_at(span.start))))
                 .then(|| Gap::new("unclaimed-setting", "settings of unknown clients", reason).at(span))
         });
         files[index].document = Arc::new(files[index].document.copy().with_gaps(gaps));
     }
+}
+
+/// Whether a line gives one of Spring Boot's variables to a module. The module's clients are known even if their
+/// factory beans ignore it.
+#[cfg(feature = "tree-sitter")]
+fn is_bound_by_module(source: &Source, span: Span, files: &Files) -> bool {
+    let (path, line) = (files.path(source), source.line_at(span.start));
+    source.contains_any(&["SPRING_KAFKA_"])
+        && crate::input::reader::linked_variables(&path, line, path.parent().unwrap_or(&path), files)
+            .iter()
+            .any(|(name, _)| name.starts_with("SPRING_KAFKA_"))
 }
 
 /// Returns the `(file, line)` pairs that either supply a client setting or are already reported as unchecked.

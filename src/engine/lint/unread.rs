@@ -28,5 +28,24 @@ pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
     };
     let mut gaps = gaps_outside_tests(file);
     gaps.retain(|gap| !NON_HIDING_GAP_KINDS.contains(&gap.kind) && !belongs_to_listed_client(gap));
+    gaps.retain(|gap| gap.kind != "environment" || !configures_only_consoles(&file.document));
     gaps
+}
+
+/// Whether all Kafka variables of a manifest belong to web consoles, which are not clients of the project.
+fn configures_only_consoles(manifest: &Document) -> bool {
+    const CONSOLES: [(&str, &str); 3] = [
+        ("/kafka-ui", "KAFKA_CLUSTERS_"),
+        ("/kafdrop", "KAFKA_BROKERCONNECT"),
+        ("/kafdrop", "KAFKA_PROPERTIES"),
+    ];
+    let text = String::from_utf8_lossy(manifest.source().bytes());
+    let consoles: Vec<_> = CONSOLES.iter().filter(|(image, _)| text.contains(image)).collect();
+    let words = text.split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
+    !consoles.is_empty()
+        && words
+            .filter(|word| {
+                ["KAFKA", "CONNECT_", "SPRING_", "MP_MESSAGING"].iter().any(|part| word.contains(part))
+            })
+            .all(|word| consoles.iter().any(|(_, prefix)| word.starts_with(prefix)))
 }

@@ -107,6 +107,7 @@ impl ModuleEnvironment {
     pub(crate) fn adopt(&self, client: &mut LayeredClient) {
         client.name = self.container.nested_name(client.name.take());
         client.environment.clone_from(&self.container.environment);
+        client.container = self.container.container_id();
         client.deployed_module.clone_from(&self.container.deployed_module);
         client.depends_on.extend(self.container.depends_on.iter().chain([&self.container.file]).cloned());
         // A line that takes its value from another file may be right in other environments.

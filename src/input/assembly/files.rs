@@ -33,6 +33,12 @@ pub(crate) trait ProjectInfo: Send + Sync {
         None
     }
 
+    /// Returns the profiles that the requirements of a file name, or `None` if no requirement of its project
+    /// names any.
+    fn required_profiles(&self, _file: &Path) -> Option<Vec<String>> {
+        None
+    }
+
     /// Returns the frameworks declared in the build files that apply to a file, the nearest first.
     fn frameworks(&self, _file: &Path) -> Vec<FrameworkVersion> {
         Vec::new()
@@ -82,7 +88,6 @@ pub(crate) trait ProjectInfo: Send + Sync {
     }
 
     /// Whether a file is excluded or belongs to tests.
-    #[cfg(feature = "tree-sitter")]
     fn is_excluded_or_test(&self, _file: &Path) -> bool {
         false
     }

@@ -12,7 +12,9 @@ mod grammar;
 mod insertion;
 mod layer;
 mod library;
+mod listeners;
 mod problem;
+mod profiles;
 mod setting;
 mod sink;
 mod stack;
@@ -26,7 +28,9 @@ pub(crate) use flatten::attach;
 pub(crate) use insertion::{Insertion, PrefixedInsertion};
 pub(crate) use layer::ClientLayer;
 pub(crate) use library::{ClientLibrary, Registry, ReleaseSource};
+pub(crate) use listeners::Listener;
 pub(crate) use problem::Problem;
+pub(crate) use profiles::is_before_production;
 pub(crate) use setting::{
     BranchVariation, Editable, Explicit, LayerOrigin, LayerSetting, LayerValue, OtherReader, Provenance,
     SettingLocation,

@@ -9,7 +9,9 @@ use super::{
     insertion::Insertion,
     layer::ClientLayer,
     library::{ClientLibrary, ReleaseSource},
+    listeners::Listener,
     problem::Problem,
+    profiles::Profiles,
     setting::LayerSetting,
     sink::ExactlyOnceSink,
     workload::Workload,
@@ -17,7 +19,7 @@ use super::{
 use crate::{
     base::source::{Source, Span},
     base::version::{Version, VersionSet},
-    input::document::{ClientMetadata, DeclaredReleases, Document, Gap},
+    input::document::{ClientMetadata, ContainerId, DeclaredReleases, Document, Gap},
     kafka::Role,
 };
 
@@ -59,6 +61,10 @@ pub(crate) struct LayeredClient {
     pub(crate) environment: Option<Workload>,
     /// The directory of the build module that `environment` runs.
     pub(crate) deployed_module: Option<PathBuf>,
+    /// The container that runs `deployed_module`.
+    pub(crate) container: Option<ContainerId>,
+    /// The listeners that are known to use this consumer.
+    pub(crate) listeners: Vec<Listener>,
     /// The client's framework, profile, release and container. `given` and `partly` are derived from the
     /// layers.
     pub(crate) metadata: ClientMetadata,
@@ -100,19 +106,6 @@ pub(crate) struct LayeredClient {
     pub(crate) sink: Option<Arc<ExactlyOnceSink>>,
 }
 
-/// The profiles of a client's application. Empty for a client without an application framework.
-#[derive(Clone, Default)]
-pub(crate) struct Profiles {
-    /// The profiles under which the client has these settings.
-    pub(crate) active: Vec<String>,
-    /// All profiles that were checked.
-    pub(crate) known: Arc<[String]>,
-    /// The profiles under which a conditional bean creates the client. Empty if it may do so under all.
-    pub(crate) with_client: Vec<String>,
-    /// The profiles under which the conditions of its bean rule the client out.
-    pub(crate) without_client: Vec<String>,
-}
-
 impl LayeredClient {
     pub(crate) fn new(file: &Source, layers: Vec<ClientLayer>) -> Self {
         Self {
@@ -131,6 +124,8 @@ impl LayeredClient {
             profiles: Profiles::default(),
             environment: None,
             deployed_module: None,
+            container: None,
+            listeners: Vec::new(),
             metadata: ClientMetadata::default(),
             is_complete: false,
             lacks_application_files: false,
@@ -169,6 +164,15 @@ impl LayeredClient {
     /// Returns the qualified name of a nested client, such as `service shop, channel orders`.
     pub(crate) fn nested_name(&self, inner: Option<String>) -> Option<String> {
         self.name.iter().cloned().chain(inner).reduce(|outer, inner| format!("{outer}, {inner}"))
+    }
+
+    /// Identifies the container whose variables are this client's settings.
+    pub(crate) fn container_id(&self) -> Option<ContainerId> {
+        self.environment.as_ref().map(|workload| ContainerId {
+            environment: workload.environment_name(),
+            name: workload.client_prefix(),
+            manifest: self.file.name().into(),
+        })
     }
 
     /// Returns all settings, from the lowest priority to the highest.

@@ -10,6 +10,7 @@
 mod assignments;
 mod bindings;
 mod build;
+mod callers;
 mod clients;
 mod constants;
 mod desugar;
@@ -43,7 +44,6 @@ mod syntax;
 mod target;
 mod view;
 
-pub(crate) use self::assignments::is_settings_file;
 pub(crate) use self::clients::{
     ApplicationsWithCode, CompletingCode, SourceCode, clients_in_environments, framework_clients,
     mentions_kafka,
@@ -55,3 +55,4 @@ pub(crate) use self::{
     file_references::{FileReferences, main_code_contains},
     keys::is_delivery_key,
 };
+pub(crate) use callers::factory_callers;

@@ -96,8 +96,10 @@ pub(crate) fn mark_overridden_placeholders(client: &mut LayeredClient, files: &F
     let mut seen = HashSet::new();
     let winners = client.settings().rev().filter(|setting| seen.insert(&setting.key));
     let layers = winners.filter_map(|setting| {
-        let at = unset_variables(setting).iter().find_map(|name| find_override(name, setting, files))?;
-        let reason = "another file may set the variable of a placeholder";
+        let (name, at) = unset_variables(setting)
+            .iter()
+            .find_map(|name| Some((name, find_override(name, setting, files)?)))?;
+        let reason = format!("another file may set {name}, which decides {}", setting.key);
         Some(ClientLayer { opened_at: Some(at), ..ClientLayer::open_for(vec![setting.key.clone()], reason) })
     });
     let layers: Vec<_> = layers.collect();

@@ -38,6 +38,8 @@ pub(crate) fn build_clients(
     let known: BTreeSet<String> =
         environments.iter().flat_map(|environment| profile_names(environment)).collect();
     let known: Arc<[String]> = known.into_iter().collect();
+    let unmentioned: Arc<[String]> =
+        environments.iter().filter_map(|one| one.unmentioned_profile.clone()).collect();
     let (mut clients, mut seen) = (Vec::<LayeredClient>::new(), HashMap::new());
     for (environment, bound) in bound {
         let profile = is_specific(environment, &bound).then(|| environment.profiles.join(","));
@@ -62,6 +64,7 @@ pub(crate) fn build_clients(
             client.metadata.profile.clone_from(&profile);
             (client.profiles.active, client.profiles.known) =
                 (profile_names(environment), Arc::clone(&known));
+            client.profiles.unmentioned = Arc::clone(&unmentioned);
             let mut client = finish_client(client, draft, environment);
             // Anything that may override the container's variables may also override the properties that they
             // set.

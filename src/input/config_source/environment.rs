@@ -62,6 +62,8 @@ pub(crate) struct PropertyDefinition<'a> {
 pub(crate) struct Environment {
     pub(crate) dialect: ConfigDialect,
     pub(crate) profiles: Vec<String>,
+    /// The active profile that none of the application's files mentions, if there is one.
+    pub(crate) unmentioned_profile: Option<String>,
     /// The property sources, from the lowest priority to the highest.
     pub(crate) levels: Vec<Level>,
     /// Imports and files that could not be followed. They may set any property.

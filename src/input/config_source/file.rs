@@ -7,6 +7,7 @@ use std::{
     sync::Arc,
 };
 
+use super::{layout::ResourceLayout, required};
 use super::{
     layout::is_yaml,
     siblings::{self, ProfileFile},
@@ -136,6 +137,11 @@ pub(crate) trait ConfigFiles {
 
     fn file_names(&self, directory: &Path) -> Vec<String>;
 
+    /// Returns the profiles that requirements name for an application.
+    fn required_profiles(&self, _layout: &ResourceLayout) -> Vec<String> {
+        Vec::new()
+    }
+
     /// Finds the configuration files for a profile in the build's other modules.
     fn sibling_profile_files(&self, _module: &Path, _profile: &str) -> Vec<ProfileFile> {
         Vec::new()
@@ -158,6 +164,10 @@ impl ConfigFiles for Files {
 
     fn file_names(&self, directory: &Path) -> Vec<String> {
         self.list(directory).iter().map(|entry| entry.name().to_owned()).collect()
+    }
+
+    fn required_profiles(&self, layout: &ResourceLayout) -> Vec<String> {
+        required::profiles(layout, self).into_iter().collect()
     }
 
     fn sibling_profile_files(&self, module: &Path, profile: &str) -> Vec<ProfileFile> {

@@ -62,6 +62,28 @@ impl LaunchContext<'_> {
         names.iter().filter_map(|name| profile_of(name)).map(str::to_owned).collect()
     }
 
+    /// Adds an environment for each required or `implied` profile that `environments` lack. None is needed if the
+    /// profile has only the base settings, and so has the first environment.
+    pub(crate) fn add_unmentioned_profiles(
+        &self,
+        environments: &mut Vec<Environment>,
+        implied: Option<&str>,
+        activate: &dyn Fn(&[String]) -> Environment,
+    ) {
+        let is_specific = |one: &Environment| one.levels.iter().any(|level| level.is_profile_specific);
+        if !environments.iter().any(is_specific) {
+            return;
+        }
+        for name in self.files.required_profiles(self.layout).into_iter().chain(implied.map(String::from)) {
+            if environments.iter().all(|known| !known.profiles.contains(&name)) {
+                let added = activate(std::slice::from_ref(&name));
+                if is_specific(&added) || is_specific(&environments[0]) {
+                    environments.push(Environment { unmentioned_profile: Some(name), ..added });
+                }
+            }
+        }
+    }
+
     /// Returns the profiles that have a variant of the imported file at `path`, such as `prod` for
     /// `kafka-prod.yml`.
     pub(crate) fn profile_variants(&self, path: &Path) -> Vec<String> {

@@ -13,6 +13,7 @@ mod layout;
 mod names;
 mod placeholder;
 mod property;
+mod required;
 mod siblings;
 
 pub(crate) use activation::profiles_at;

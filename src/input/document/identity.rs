@@ -1,9 +1,22 @@
 //! The service that a client belongs to, and its name within that service.
 
+use std::sync::Arc;
+
 use crate::kafka::Role;
 
+/// Identifies a container that runs a module. The manifests of two stages often use one workload name.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct ContainerId {
+    /// The Compose service or workload, such as `workload shop`.
+    pub(crate) environment: String,
+    /// The container's name within it, such as `container app`.
+    pub(crate) name: Option<String>,
+    /// The path of the file that declares it.
+    pub(crate) manifest: String,
+}
+
 /// The service and name that identify a client configuration across edits, revisions and machines.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct ClientIdentity {
     /// The name of the service, which is unique in a run.
     pub(crate) service: String,
@@ -17,6 +30,10 @@ pub(crate) struct ClientIdentity {
     pub(crate) numbers: Vec<(Role, usize)>,
     /// The profiles or the container in which the client has these settings.
     pub(crate) environments: Vec<String>,
+    /// The container in which a module's client has these settings.
+    pub(crate) container: Option<ContainerId>,
+    /// For a client in code, all containers that run its module, even if they change none of its settings.
+    pub(crate) runs_in: Arc<[ContainerId]>,
 }
 
 impl ClientIdentity {

@@ -39,7 +39,7 @@ pub use self::draft::{Draft, ParsedEntry};
 pub use self::embedded::{EmbeddedDocument, embed};
 pub(crate) use self::gap::{Gap, Limit};
 pub(crate) use self::host::Host;
-pub(crate) use self::identity::ClientIdentity;
+pub(crate) use self::identity::{ClientIdentity, ContainerId};
 pub(crate) use self::joined_lines::JoinedLines;
 pub use self::metadata::{ClientKind, ClientMetadata, Container, DeclaredReleases, FrameworkSetting};
 pub use self::problem::{SyntaxKind, SyntaxProblem};

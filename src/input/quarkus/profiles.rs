@@ -86,6 +86,7 @@ pub(super) fn environments(context: &LaunchContext<'_>) -> Vec<Environment> {
     environments.retain(|environment| {
         environment.profiles.last().is_none_or(|name| !parents.contains(name) || default.contains(name))
     });
+    context.add_unmentioned_profiles(&mut environments, None, &|names| files.activate(names));
     environments
 }
 

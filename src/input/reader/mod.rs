@@ -10,6 +10,7 @@ mod unsupported;
 use std::sync::Arc;
 
 pub(crate) use self::assemblers::{ASSEMBLERS, assemble_in_memory};
+pub(crate) use self::deployment::containers_running;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::deployment::linked_variables;
 use self::encoding::read_properties;

@@ -11,6 +11,7 @@ use crate::{
     base::source::{Source, Span, Utf16, to_utf8},
     input::camel::find_endpoint_uri,
     input::document::{Document, Gap, Limit, Syntax, unparsed_document},
+    kafka::Role,
 };
 
 /// Substrings that indicate that a file configures a Kafka client. Matched case-insensitively.
@@ -84,6 +85,11 @@ fn unchecked_clients(source: &Source) -> (&'static str, Vec<Span>) {
     (name, constructors.iter().flat_map(places).take(Limit::CLIENTS.max).collect())
 }
 
+/// Returns the role that a call such as `.consumer(` names.
+fn constructed_role(call: &str) -> Option<Role> {
+    [Role::Producer, Role::Consumer].into_iter().find(|role| call.to_ascii_lowercase().contains(role.name()))
+}
+
 /// Finds the first indication that a file configures a Kafka client. For UTF-16, the span is in the decoded
 /// text.
 pub(crate) fn find_client_marker(bytes: &[u8]) -> Option<Span> {
@@ -139,10 +145,14 @@ pub(super) fn read(source: &Source) -> Option<Document> {
         return Some(unparsed_document(source, Syntax::Properties));
     }
     let (library, mut places) = unchecked_clients(source);
-    if places.is_empty() || kind != "source-code" || is_supported_source_code(name) {
+    let has_calls = !places.is_empty() && kind == "source-code" && !is_supported_source_code(name);
+    if !has_calls {
         places = Vec::from_iter(marker);
     }
-    let gap = |span| Gap::new(kind, title, format!("{library} client settings in {what}")).at(span);
+    let gap = |span| Gap {
+        role: source.borrowed_text(span).filter(|_| has_calls).and_then(constructed_role),
+        ..Gap::new(kind, title, format!("{library} client settings in {what}")).at(span)
+    };
     Some(unparsed_document(source, Syntax::Properties).with_gaps(places.into_iter().map(gap)))
 }
 

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     base::version::{VersionSet, releases},
-    input::client::{LayerValue, Problem},
+    input::client::{LayerValue, Problem, is_before_production},
     input::config_source::{Environment, LaunchContext, PROFILE_SETS, Property, profile_of, split_list},
     input::document::Gap,
 };
@@ -158,7 +158,14 @@ impl ProfileActivator<'_> {
         // A placeholder without a default means that some profile is always chosen.
         let is_chosen_later = self.base.property(ACTIVE).is_some()
             && self.base.text(ACTIVE).is_none_or(|text| text.contains(['@', '#']));
-        environments.split_off(usize::from(is_chosen_later && environments.len() > 1))
+        environments.drain(..usize::from(is_chosen_later && environments.len() > 1));
+        // Production needs no file of its own.
+        let implied =
+            self.context.layout.inherited.is_none() && environments.iter().all(hides_production_setting);
+        self.context.add_unmentioned_profiles(&mut environments, implied.then_some("prod"), &|names| {
+            self.environment_for(names)
+        });
+        environments
     }
 
     /// Queues the activation conditions of newly loaded documents, then pops the next pending condition.
@@ -200,6 +207,22 @@ impl ProfileActivator<'_> {
         }
         expanded
     }
+}
+
+/// Whether a profile for development or testing overrides a delivery setting of the base configuration.
+fn hides_production_setting(environment: &Environment) -> bool {
+    const ENDINGS: [&str; 6] = ["acks", "idempotence", "retries", "connection", "level", "commit"];
+    environment.profiles.iter().any(|name| is_before_production(name))
+        && ["spring.kafka", "spring.cloud.stream.kafka"]
+            .iter()
+            .flat_map(|prefix| environment.definitions_under(prefix))
+            .any(|found| {
+                let name = found.property.name.trim_end_matches(']').to_ascii_lowercase();
+                let all = environment.get(&found.property.name);
+                let specific =
+                    all.iter().filter(|one| environment.levels[one.rank].is_profile_specific).count();
+                ENDINGS.iter().any(|ending| name.ends_with(ending)) && (1..all.len()).contains(&specific)
+            })
 }
 
 /// Collects `spring.profiles.include` from all sources, which add to it instead of overriding it.

@@ -3,10 +3,16 @@
 //! Services are paired first. In each of their environments, clients are then paired by name, and the
 //! remaining ones by role.
 
-use std::collections::{HashMap, HashSet, VecDeque};
+use std::{
+    collections::{HashMap, HashSet, VecDeque},
+    hash::Hash,
+};
 
 use super::client_ref::ClientRef;
-use crate::base::sort::{group_by_key, sorted_unique};
+use crate::{
+    base::sort::{group_by_key, sorted_unique},
+    input::{client::Listener, document::ContainerId},
+};
 
 /// The facts by which a client is matched with its counterpart.
 #[derive(Clone, Default)]
@@ -23,7 +29,12 @@ pub(crate) struct PairingKey<'a> {
     /// Whether the client has these settings under a profile that its application does not mention.
     pub(crate) is_base: bool,
     /// The container in which the client has these settings.
-    pub(crate) container: Option<&'a str>,
+    pub(crate) container: Option<&'a ContainerId>,
+    /// Further containers that run the client's module.
+    pub(crate) runs_in: &'a [ContainerId],
+    pub(crate) listeners: &'a [Listener],
+    /// A hash of the client's settings, by which it is recognised under another name.
+    pub(crate) settings_hash: Option<u64>,
     /// A summary of the client's behaviour. Of clients that no name tells apart, equal ones are paired first.
     pub(crate) behavior: String,
 }
@@ -48,8 +59,8 @@ impl<'a> From<&ClientRef<'a>> for PairingKey<'a> {
             },
             profiles: sorted_unique(active.map(String::as_str).chain(document.profile(None))),
             is_base: document.profile(None).is_none(),
-            container: identity.environments.first().filter(|_| is_deployed).map(String::as_str),
-            behavior: String::new(),
+            container: identity.container.as_ref(),
+            ..Self::default()
         }
     }
 }
@@ -104,23 +115,18 @@ struct Row<'a> {
 }
 
 fn pair_in_service(sides: [&[Row<'_>]; 2]) -> Vec<([usize; 2], PairedBy)> {
-    let keys = || sides.into_iter().flatten().map(|row| row.key);
-    let profiles = sorted_unique(keys().filter(|key| key.container.is_none()).flat_map(|key| &key.profiles));
-    let mut environments: Vec<_> = profiles
-        .into_iter()
-        .map(|profile| sides.map(|side| under_profile(side, profile)))
-        .chain([sides.map(|side| under_profile(side, ""))])
-        .collect();
-    let mut containers = sides.map(|side| sorted_unique(side.iter().filter_map(|row| row.key.container)));
-    let same = take_matches(&mut containers, |name| name);
-    let renamed = take_matches(&mut containers, |_| ());
-    // A new container is compared with the module. A removed one no longer runs any client.
-    let added = containers[1].iter().map(|name| [*name; 2]);
+    let profiles = pair_profiles(sides).into_iter().chain([[""; 2]]);
+    let mut environments: Vec<_> =
+        profiles.map(|names| [0, 1].map(|side| under_profile(sides[side], names[side]))).collect();
     let mut replaced = Vec::new();
-    for names in same.into_iter().chain(renamed).chain(added) {
-        let deployed = keys().filter(|key| key.container.is_some_and(|name| names.contains(&name)));
-        let profile = deployed.flat_map(|key| &key.profiles).next().copied().unwrap_or_default();
-        environments.push([0, 1].map(|side| in_container(sides[side], names[side], profile)));
+    for names in pair_containers(sides) {
+        let profile = |side: usize| {
+            let deployed = sides[side].iter().filter(|row| row.key.container == Some(names[side]));
+            deployed.flat_map(|row| &row.key.profiles).next().copied()
+        };
+        environments.push([0, 1].map(|side| {
+            in_container(sides[side], names[side], profile(side).or(profile(1 - side)).unwrap_or_default())
+        }));
         // A container can switch between a bean and the framework's own client, which has no name.
         let own = [0, 1].map(|side| {
             sides[side].iter().copied().filter(|row| row.key.container == Some(names[side])).collect()
@@ -138,6 +144,45 @@ fn pair_in_service(sides: [&[Row<'_>]; 2]) -> Vec<([usize; 2], PairedBy)> {
     environments.into_iter().flat_map(pair_in_environment).chain(replaced).collect()
 }
 
+/// Pairs each profile of a service with itself. A removed one is paired with a new one that has its settings or
+/// its file, unless only one of them is for production.
+fn pair_profiles<'a>(sides: [&[Row<'a>]; 2]) -> Vec<[&'a str; 2]> {
+    let keys = |side: usize| sides[side].iter().map(|row| row.key).filter(|key| key.container.is_none());
+    let mut unpaired =
+        [0, 1].map(|side| sorted_unique(keys(side).flat_map(|key| key.profiles.iter().copied())));
+    let mut pairs = take_matches(&mut unpaired, |name| name);
+    // Spring activates `default` by its name, and Quarkus `prod`.
+    let has_channels = keys(0).filter_map(|key| key.name.as_ref()).any(|name| name.starts_with("channel "));
+    for by_file in [false, true] {
+        pairs.extend(take_known_matches(&mut unpaired, |name| {
+            let own = keys(0).chain(keys(1)).filter(|key| !key.is_base && key.profiles.contains(&name));
+            let marks = sorted_unique(own.filter_map(|key| {
+                key.settings_hash.map(|hash| if by_file { (key.path, 0) } else { ("", hash) })
+            }));
+            let is_built_in = name == "default" || name == "prod" && has_channels;
+            (!marks.is_empty() && !is_built_in).then_some((name.starts_with("prod"), marks))
+        }));
+    }
+    pairs.extend(unpaired.into_iter().flatten().map(|name| [name; 2]));
+    pairs
+}
+
+/// Pairs the containers of a service. A new one is paired with itself, so that it is compared with the module.
+/// A removed one no longer runs any client.
+fn pair_containers<'a>(sides: [&[Row<'a>]; 2]) -> Vec<[&'a ContainerId; 2]> {
+    let mut unpaired = sides.map(|side| {
+        sorted_unique(side.iter().flat_map(|row| row.key.runs_in.iter().chain(row.key.container)))
+    });
+    let mut pairs = take_matches(&mut unpaired, |id| id);
+    pairs.extend(take_matches(&mut unpaired, |id| (&id.environment, &id.manifest)));
+    pairs.extend(take_matches(&mut unpaired, |id| (&id.environment, &id.name, file_name(&id.manifest))));
+    pairs.extend(take_matches(&mut unpaired, |id| &id.environment));
+    pairs.extend(take_matches(&mut unpaired, |id| &id.manifest));
+    pairs.extend(take_matches(&mut unpaired, |_| ()));
+    pairs.extend(unpaired[1].iter().map(|id| [*id; 2]));
+    pairs
+}
+
 /// Returns the clients that run under a profile, outside any container.
 fn under_profile<'a>(rows: &[Row<'a>], profile: &str) -> Vec<Row<'a>> {
     let rows = rows.iter().copied().filter(|row| row.key.container.is_none());
@@ -147,7 +192,7 @@ fn under_profile<'a>(rows: &[Row<'a>], profile: &str) -> Vec<Row<'a>> {
 }
 
 /// Returns the clients that run in a container: those that its variables change, and the module's others.
-fn in_container<'a>(rows: &[Row<'a>], container: &str, profile: &str) -> Vec<Row<'a>> {
+fn in_container<'a>(rows: &[Row<'a>], container: &ContainerId, profile: &str) -> Vec<Row<'a>> {
     let deployed = rows.iter().copied().filter(|row| row.key.container == Some(container));
     overlay(deployed.collect(), under_profile(rows, profile))
 }
@@ -161,9 +206,19 @@ fn overlay<'a>(mut specific: Vec<Row<'a>>, general: impl IntoIterator<Item = Row
 }
 
 fn pair_in_environment(mut unpaired: [Vec<Row<'_>>; 2]) -> Vec<([usize; 2], PairedBy)> {
-    let mut pairs = Vec::new();
+    let moves = moved_listeners(&unpaired);
+    let mut pairs: Vec<_> = moves.iter().map(|rows| (*rows, PairedBy::Name)).collect();
     let places: [fn(&str) -> &str; 3] = [|path| path, file_name, |_| ""];
     for by in [PairedBy::Name, PairedBy::Role] {
+        if by == PairedBy::Role {
+            let unchanged = take_known_matches(&mut unpaired, |Row { key, .. }| {
+                Some((&key.kind, key.settings_hash?, &key.behavior))
+            });
+            pairs.extend(unchanged.into_iter().map(|rows| (rows, by)));
+            for (side, rows) in unpaired.iter_mut().enumerate() {
+                rows.retain(|row| moves.iter().all(|pair| pair[side].index != row.index));
+            }
+        }
         for (place, same_behavior) in places.into_iter().flat_map(|place| [(place, true), (place, false)]) {
             let found = take_matches(&mut unpaired, |Row { key, .. }| {
                 let name = (by == PairedBy::Name).then_some(&key.name);
@@ -187,18 +242,37 @@ fn pair_in_environment(mut unpaired: [Vec<Row<'_>>; 2]) -> Vec<([usize; 2], Pair
     pairs.into_iter().map(|(rows, by)| (rows.map(|row| row.index), by)).collect()
 }
 
+/// Returns the old and the new consumer of each listener that changed from one to another.
+fn moved_listeners<'a>(sides: &[Vec<Row<'a>>; 2]) -> Vec<[Row<'a>; 2]> {
+    let listeners = sides.iter().flatten().flat_map(|row| row.key.listeners);
+    let mut pairs = Vec::new();
+    for name in sorted_unique(listeners.map(Listener::name)) {
+        let serves = |row: &Row<'_>| row.key.listeners.iter().any(|listener| listener.includes(name));
+        let mut consumers = sides.each_ref().map(|rows| rows.iter().copied().filter(serves).collect());
+        take_matches(&mut consumers, |row: Row<'a>| &row.key.name);
+        pairs.extend(take_matches(&mut consumers, |row| &row.key.behavior));
+        pairs.extend(take_matches(&mut consumers, |_| ()));
+    }
+    pairs
+}
+
 /// Removes and returns the pairs of items with equal keys. Several items with one key are paired in order.
-fn take_matches<T: Copy, K: Eq + std::hash::Hash>(
+fn take_matches<T: Copy, K: Eq + Hash>(sides: &mut [Vec<T>; 2], key: impl Fn(T) -> K) -> Vec<[T; 2]> {
+    take_known_matches(sides, |item| Some(key(item)))
+}
+
+/// Like [`take_matches`], but an item without a key matches nothing.
+pub(crate) fn take_known_matches<T: Copy, K: Eq + Hash>(
     [left, right]: &mut [Vec<T>; 2],
-    key: impl Fn(T) -> K,
+    key: impl Fn(T) -> Option<K>,
 ) -> Vec<[T; 2]> {
     let mut waiting: HashMap<K, VecDeque<usize>> = HashMap::new();
-    for (index, item) in right.iter().enumerate() {
-        waiting.entry(key(*item)).or_default().push_back(index);
+    for (index, key) in right.iter().enumerate().filter_map(|(index, item)| Some((index, key(*item)?))) {
+        waiting.entry(key).or_default().push_back(index);
     }
     let (mut remaining, mut pairs): (Vec<_>, _) = (right.drain(..).map(Some).collect(), Vec::new());
     left.retain(|item| {
-        let other = waiting.get_mut(&key(*item)).and_then(|indices| remaining[indices.pop_front()?].take());
+        let other = key(*item).and_then(|key| remaining[waiting.get_mut(&key)?.pop_front()?].take());
         pairs.extend(other.map(|other| [*item, other]));
         other.is_none()
     });

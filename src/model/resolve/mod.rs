@@ -22,6 +22,8 @@ mod template;
 pub(crate) use client::{OverriddenValue, ResolvedClient, overridden_values};
 pub use client_ref::ClientRef;
 pub use config::ClientConfig;
+#[cfg(feature = "system")]
+pub(crate) use counterparts::take_known_matches;
 pub(crate) use counterparts::{PairedBy, PairingKey, pair_clients};
 pub(crate) use guarantee::{DeliveryGuarantee, GuaranteeStatus};
 pub(crate) use pairing::Closeness;

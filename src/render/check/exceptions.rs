@@ -1,23 +1,35 @@
-//! Counts and lists the findings that comments suppress, so that no exception goes unnoticed.
+//! Counts and lists the findings that comments and baselines accept, so that no exception goes unnoticed.
 
 use crate::analysis::{
-    report::Report,
+    report::{Report, SecretsCache},
     suppress::{Suppressed, SuppressedBy},
 };
 
-pub(super) fn suppressed_by_comments(report: &Report) -> impl Iterator<Item = &Suppressed> {
-    report.suppressed.iter().filter(|suppressed| suppressed.by == SuppressedBy::Comment)
+/// Counts the findings that would be shown without suppression comments.
+pub(super) fn count_suppressed(report: &Report) -> usize {
+    let by_comment = report.suppressed.iter().filter(|suppressed| suppressed.by == SuppressedBy::Comment);
+    super::merge::count_merged(report, &by_comment.map(|one| &one.finding).collect::<Vec<_>>())
 }
 
-/// Returns one line for each finding that a comment suppresses, with the comment's reason.
+/// Returns the reason for an exception, with secrets hidden.
+pub(super) fn describe_reason(exception: &Suppressed, secrets: &mut SecretsCache<'_>) -> String {
+    match (&exception.reason, exception.by) {
+        (Some(reason), _) => secrets.file(exception.finding.file).clean(reason).into_owned(),
+        (None, SuppressedBy::Baseline) => "in the baseline".into(),
+        (None, SuppressedBy::Comment) => "none".into(),
+    }
+}
+
+/// Returns one line for each exception, with its reason.
 #[cfg(feature = "system")]
-pub(crate) fn describe_exceptions(report: &Report) -> Vec<String> {
-    let mut secrets = crate::analysis::report::SecretsCache::new(report);
-    let describe = |Suppressed { finding, reason, .. }: &Suppressed| {
+pub(crate) fn describe_exceptions(report: &Report, exceptions: &[Suppressed]) -> Vec<String> {
+    let mut secrets = SecretsCache::new(report);
+    let describe = |exception: &Suppressed| {
+        let (finding, reason) = (&exception.finding, describe_reason(exception, &mut secrets));
         let path = crate::render::escaped(report.file(finding.file).source().name());
         let position = report.position(finding).map(|position| format!(":{position}")).unwrap_or_default();
-        let text = format!("{} (reason: {})", finding.message, reason.as_deref().unwrap_or("none"));
-        format!("{path}{position}: suppressed[{}] {}", finding.rule, secrets.file(finding.file).clean(&text))
+        let message = secrets.file(finding.file).clean(&finding.message);
+        format!("{path}{position}: suppressed[{}] {message} (reason: {reason})", finding.rule)
     };
-    suppressed_by_comments(report).map(describe).collect()
+    exceptions.iter().map(describe).collect()
 }

@@ -93,6 +93,12 @@ impl Excerpt {
         &self.highlights
     }
 
+    /// Whether redaction left nothing but punctuation.
+    pub(super) fn is_all_hidden(&self) -> bool {
+        self.text.contains(HIDDEN)
+            && !self.text.split(HIDDEN).any(|rest| rest.contains(char::is_alphanumeric))
+    }
+
     /// Whether two highlights are in the same group of consecutive lines.
     pub(super) fn are_in_same_group(&self, one: &Highlight, other: &Highlight) -> bool {
         self.line_group(one.span.0) == self.line_group(other.span.0)

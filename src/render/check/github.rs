@@ -3,11 +3,19 @@
 use std::io::{self, Write};
 
 use super::display::{DisplayFinding, path_from_root};
-use crate::{analysis::finding::Severity, analysis::report::Report, render::escaped};
+use crate::{
+    analysis::finding::Severity,
+    analysis::report::{Report, Review},
+    render::escaped,
+};
 
 /// Writes `::warning file=…,line=…,title=…::message` for each finding, and a notice for anything that was not
-/// checked.
-pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+/// checked. The review's notices come first, because GitHub shows only ten.
+pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io::Result<()> {
+    for notice in &review.notices {
+        let path = escape_property(&path_from_root(report, &notice.path));
+        writeln!(out, "::notice file={path},title={}::{}", notice.title(), escape_data(&notice.message))?;
+    }
     for shown in DisplayFinding::all(report) {
         let command = match shown.finding.severity {
             Severity::Error => "error",

@@ -14,7 +14,8 @@ use super::{
 };
 use crate::{
     analysis::finding::{Finding, Fix, Severity},
-    analysis::report::{Report, Secrets, SecretsCache},
+    analysis::report::{Report, Review, Secrets, SecretsCache},
+    analysis::suppress::{Suppressed, SuppressedBy},
     base::version::VersionSet,
     render::{LazySequence, write_json},
 };
@@ -35,8 +36,50 @@ pub struct CheckJson<
     findings: Findings,
     /// Kafka settings that were not checked. A file can have several entries, and can also be in `files`.
     not_checked: NotChecked,
+    /// The ways in which the gate lets more pass than the findings show. Omitted if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    notices: Option<Vec<NoticeJson>>,
+    /// The findings that comments and baseline files accept. Only with `--show-suppressed`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    suppressed: Option<Vec<SuppressedJson>>,
     /// The totals.
     summary: SummaryJson,
+}
+
+#[derive(Serialize, JsonSchema, Debug)]
+#[schemars(rename = "Notice")]
+struct NoticeJson {
+    /// `gate-weakened`, `guarantee-lost` or `requirement-ignored`.
+    kind: &'static str,
+    /// The configuration file, or the file of the client.
+    path: String,
+    message: String,
+}
+
+#[derive(Serialize, JsonSchema, Debug)]
+#[schemars(rename = "Suppressed")]
+struct SuppressedJson {
+    rule: &'static str,
+    path: String,
+    line: Option<usize>,
+    message: String,
+    /// `comment` or `baseline`.
+    by: &'static str,
+    /// The reason that the comment gives.
+    reason: Option<String>,
+}
+
+impl SuppressedJson {
+    fn of(report: &Report, Suppressed { finding, by, reason }: &Suppressed, secrets: &Secrets) -> Self {
+        Self {
+            rule: finding.rule,
+            path: report.file(finding.file).source().name().into(),
+            line: report.position(finding).map(|position| position.line),
+            message: secrets.scrub(&finding.message).into_owned(),
+            by: if *by == SuppressedBy::Comment { "comment" } else { "baseline" },
+            reason: reason.as_deref().map(|reason| secrets.scrub(reason).into_owned()),
+        }
+    }
 }
 
 #[derive(Serialize, JsonSchema, Debug)]
@@ -203,11 +246,22 @@ struct SummaryJson {
     infos: usize,
     /// The number of entries in `not_checked`.
     not_checked: usize,
+    /// The number of findings that comments and baseline files accept. Omitted if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    suppressed: Option<usize>,
 }
 
 /// Writes one JSON object and a line feed.
-pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io::Result<()> {
     let mut secrets = SecretsCache::new(report);
+    let exceptions =
+        review.exceptions.iter().map(|one| SuppressedJson::of(report, one, secrets.file(one.finding.file)));
+    let suppressed = review.lists_exceptions.then(|| exceptions.collect());
+    let notices = review.notices.iter().map(|notice| NoticeJson {
+        kind: notice.kind,
+        path: notice.path.clone(),
+        message: notice.message.clone(),
+    });
     let files = report.files.iter().map(|file| CheckedFileJson {
         path: file.source().name(),
         role: file.role,
@@ -232,6 +286,7 @@ pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
         warnings: report.count(Severity::Warning),
         infos: report.count(Severity::Info),
         not_checked: report.not_checked.len(),
+        suppressed: Some(review.exceptions.len()).filter(|count| *count > 0),
     };
     let not_checked = report.not_checked.iter().map(|file| NotCheckedJson {
         path: &file.path,
@@ -244,6 +299,8 @@ pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
             files: LazySequence::new(files),
             findings: LazySequence::new(findings),
             not_checked: LazySequence::new(not_checked),
+            notices: (!review.notices.is_empty()).then(|| notices.collect()),
+            suppressed,
             summary,
         },
         out,

@@ -1,75 +1,161 @@
 //! Renders findings as a pull request comment, in Markdown that both GitHub and GitLab support.
 
 use std::{
+    cmp::Reverse,
     fmt::Write as _,
     io::{self, Write},
 };
 
 use super::{
-    display::{DisplayFinding, source_path},
+    display::{DisplayFinding, path_from_root},
+    exceptions::describe_reason,
     repeats::{OutputItem, format_omitted, truncate_repeats},
-    summary::summary,
+    summary::{format_counts, omission_clauses, release_clause},
 };
 use crate::{
     analysis::finding::Finding,
-    analysis::report::{Report, SecretsCache},
+    analysis::report::{GateNotice, Report, Review, SecretsCache},
+    analysis::suppress::Suppressed,
+    base::sort::{group_by_key, sorted_unique},
     render::{escaped, pluralize},
 };
 
-/// The maximum length of the findings tables. GitHub limits a comment to 65,536 characters, and the
-/// surrounding text needs some of those.
-const MAX_LENGTH: usize = 60_000;
+/// The maximum number of rows in a table.
+const MAX_ROWS: usize = 50;
 
-/// Writes a heading, and a table for each file with findings. The first line is an HTML comment that lets a
-/// script find its earlier post.
-pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "<!-- ackward -->\n### ackward: {}", escape_markdown(&summary(report)))?;
-    let mut secrets = SecretsCache::new(report);
-    let lines: Vec<OutputItem<&Finding>> =
-        truncate_repeats(report.findings.iter().collect(), |finding| finding).collect();
-    let file_of = |line: &OutputItem<&Finding>| match line {
-        OutputItem::Finding(finding) | OutputItem::Omitted(finding, _) => finding.file,
+/// The maximum length in bytes of each of the four tables. GitHub limits a comment to 65,536 characters.
+const MAX_TABLE_LENGTH: usize = 15_000;
+
+/// The maximum number of characters of one message or reason.
+const MAX_TEXT_LENGTH: usize = 600;
+
+/// Writes a heading, the tables and the totals. The first line is an HTML comment that lets a script find its
+/// earlier post.
+pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "<!-- ackward -->\n### ackward: {}", heading(report, review))?;
+    let mut rows = Rows { report, review, secrets: SecretsCache::new(report) };
+    let file = |path: &str| code_span(&path_from_root(report, path));
+
+    let mut findings: Vec<&Finding> = report.findings.iter().collect();
+    findings.sort_by_key(|finding| Reverse(finding.severity));
+    let findings: Vec<_> = truncate_repeats(findings, |finding| finding).collect();
+    write_table(["Where", "Severity", "Finding"], findings.iter().map(|item| rows.finding(item)), out)?;
+
+    let notices = review.notices.iter().map(|one| [file(&one.path), one.title(), prose(&one.message)]);
+    write_table(["Where", "Notice", "Details"], notices, out)?;
+
+    let (title, exceptions) = if review.lists_exceptions {
+        ("Exception", group_by_place(&review.exceptions))
+    } else {
+        ("New exception", group_by_place(&review.new_exceptions))
     };
-    let mut length = 0;
-    let mut written = 0;
-    'files: for file in lines.chunk_by(|a, b| file_of(a) == file_of(b)) {
-        let path = source_path(report, report.file(file_of(&file[0])).source());
-        let mut table = format!("\n{}\n\n| line | | |\n|-----:|---|---|\n", inline_code(&path));
-        for line in file {
-            let (row, count) = match line {
-                OutputItem::Finding(finding) => {
-                    (format_row(&DisplayFinding::of(report, finding, &mut secrets)), 1)
-                }
-                OutputItem::Omitted(finding, count) => {
-                    (format!("| | | {} |\n", escape_markdown(&format_omitted(finding, *count))), *count)
-                }
-            };
-            length += row.len();
-            if length + table.len() > MAX_LENGTH {
-                break 'files;
-            }
-            out.write_all(table.as_bytes())?;
-            out.write_all(row.as_bytes())?;
-            length += table.len();
-            table.clear();
-            written += count;
-        }
-    }
-    match report.findings.len() - written {
-        0 => Ok(()),
-        rest => writeln!(out, "\n… and {} more", pluralize(rest, "finding")),
+    write_table(["Where", title, "Reason"], exceptions.iter().map(|group| rows.exception(group)), out)?;
+
+    let improvements = review.improvements.iter().map(|(path, text)| [file(path), prose(text)]);
+    write_table(["Where", "Changed guarantees"], improvements, out)?;
+
+    let mut totals = vec![pluralize(report.files.len(), "file") + &release_clause(report)];
+    totals.extend(omission_clauses(report));
+    writeln!(out, "\n{}.", prose(&totals.join("; ")))
+}
+
+fn heading(report: &Report, review: &Review) -> String {
+    let mut parts = vec![format_counts(report.findings.iter())];
+    parts.extend(sorted_unique(review.notices.iter().map(GateNotice::title)));
+    let exceptions = group_by_place(&review.new_exceptions).len();
+    parts.extend((exceptions > 0).then(|| pluralize(exceptions, "new exception")));
+    parts.retain(|part| !part.is_empty());
+    match parts[..] {
+        [] if !report.suppressed.is_empty() => "no new findings".into(),
+        [] if report.not_checked.is_empty() && review.improvements.is_empty() => "nothing to report".into(),
+        [] => "no findings".into(),
+        _ => parts.join(", "),
     }
 }
 
-fn format_row(shown: &DisplayFinding<'_>) -> String {
-    let line = shown.start.map(|start| start.line.to_string()).unwrap_or_default();
-    let help = shown.help.as_ref().map(|help| format!("<br>{}", escape_markdown(help))).unwrap_or_default();
-    let severity = shown.finding.severity.name();
-    format!(
-        "| {line} | {severity} | {}{help}<br>{} |\n",
-        escape_markdown(&shown.message),
-        inline_code(shown.finding.rule)
-    )
+/// Groups the findings that are accepted at one place for one reason. A lost guarantee comes first.
+fn group_by_place(exceptions: &[Suppressed]) -> Vec<Vec<&Suppressed>> {
+    let mut sorted: Vec<&Suppressed> = exceptions.iter().collect();
+    sorted.sort_by_key(|one| (one.finding.rule != "guarantee-lost", Reverse(one.finding.severity)));
+    let keyed = sorted
+        .into_iter()
+        .map(|one| ((one.finding.file, one.finding.span.map(|span| span.start), &one.reason), one));
+    group_by_key(keyed).into_iter().map(|(_, group)| group).collect()
+}
+
+/// Formats the table rows of findings, with secrets hidden.
+struct Rows<'a> {
+    report: &'a Report,
+    review: &'a Review,
+    secrets: SecretsCache<'a>,
+}
+
+impl<'a> Rows<'a> {
+    fn finding(&mut self, item: &OutputItem<&'a Finding>) -> [String; 3] {
+        let (OutputItem::Finding(finding) | OutputItem::Omitted(finding, _)) = *item;
+        let shown = DisplayFinding::of(self.report, finding, &mut self.secrets);
+        let text = if let OutputItem::Omitted(_, count) = item {
+            format_omitted(finding, *count)
+        } else {
+            let help = shown.help.as_ref().map(|help| format!("<br>{}", prose(help))).unwrap_or_default();
+            format!("{}{help}<br>{}", prose(&shown.message), code_span(finding.rule))
+        };
+        [self.place(&shown), finding.severity.name().into(), text]
+    }
+
+    fn exception(&mut self, group: &[&'a Suppressed]) -> [String; 3] {
+        let shown = DisplayFinding::of(self.report, &group[0].finding, &mut self.secrets);
+        let rules = sorted_unique(group.iter().map(|one| code_span(one.finding.rule))).join(", ");
+        let reason = describe_reason(group[0], &mut self.secrets);
+        [self.place(&shown), format!("{}<br>{rules}", prose(&shown.message)), prose(&reason)]
+    }
+
+    /// Formats a finding's service, file and line.
+    fn place(&self, shown: &DisplayFinding<'_>) -> String {
+        let service = self.review.services.get(self.report.file(shown.finding.file).source().name());
+        let service = service.map(|name| prose(name) + "<br>").unwrap_or_default();
+        let line = shown.start.map(|start| format!(":{}", start.line)).unwrap_or_default();
+        service + &code_span(&format!("{}{line}", shown.path))
+    }
+}
+
+/// Writes a table unless it is empty, and counts the rows that do not fit.
+fn write_table<const N: usize>(
+    headings: [&str; N],
+    rows: impl ExactSizeIterator<Item = [String; N]>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let (mut omitted, mut length) = (rows.len(), 0);
+    if omitted > 0 {
+        writeln!(out, "\n| {} |\n|{}", headings.join(" | "), "---|".repeat(N))?;
+    }
+    for row in rows.take(MAX_ROWS).map(|cells| format!("| {} |\n", cells.join(" | "))) {
+        if length + row.len() <= MAX_TABLE_LENGTH {
+            out.write_all(row.as_bytes())?;
+            length += row.len();
+            omitted -= 1;
+        }
+    }
+    if omitted > 0 { writeln!(out, "\n… and {}", pluralize(omitted, "more row")) } else { Ok(()) }
+}
+
+/// Formats a message. The parts between pairs of backticks become code, and nothing else is markup or a link.
+fn prose(text: &str) -> String {
+    let plain = |text: &str| escape_markdown(text).replace("://", "\\://").replace("www.", "www\\.");
+    if let Some((end, _)) = text.char_indices().nth(MAX_TEXT_LENGTH) {
+        return prose(&text[..end]) + "…";
+    }
+    if text.contains("``") || text.matches('`').count() % 2 == 1 {
+        return plain(text);
+    }
+    let parts = text.split('`').enumerate();
+    parts.map(|(index, part)| if index % 2 == 1 { code_span(part) } else { plain(part) }).collect()
+}
+
+/// Formats text as code, between backticks if it has no character that could end the code or its table cell.
+fn code_span(text: &str) -> String {
+    let is_simple = text.chars().all(|c| c.is_ascii_alphanumeric() || " ._-=/:,*".contains(c));
+    if is_simple { format!("`{text}`") } else { inline_code(text) }
 }
 
 /// Escapes text so that it is not interpreted as markup, a mention or an issue reference.

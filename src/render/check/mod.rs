@@ -14,6 +14,7 @@ mod grouped_infos;
 pub(super) mod json;
 mod junit;
 pub(super) mod markdown;
+mod merge;
 mod rdjson;
 mod repeats;
 mod sarif;
@@ -41,6 +42,7 @@ pub use summary::summary;
 pub(crate) use {diff::write_patch, sarif::write_for_code_scanning, text::write_findings};
 
 use super::TextStyle;
+use crate::analysis::report::Review;
 pub use crate::analysis::report::{Report, ReportedFile, Secrets, SecretsCache};
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::render_check::*;
@@ -96,19 +98,41 @@ impl Format {
         !matches!(self, Self::Text | Self::Concise)
     }
 
+    pub(crate) const fn is_for_people(self) -> bool {
+        matches!(self, Self::Text | Self::Concise | Self::Markdown | Self::Github)
+    }
+
+    /// Returns the report with one finding for each mistake, if this format is for people and any are merged.
+    pub(crate) fn merged(self, report: &Report) -> Option<Report> {
+        self.is_for_people().then(|| merge::merge_mistakes(report)).flatten()
+    }
+
     /// Writes the report's findings in this format.
     pub fn write(self, report: &Report, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
+        let merged = self.merged(report);
+        let review = Review { exceptions: report.suppressed.clone(), ..Review::default() };
+        self.write_with_review(merged.as_ref().unwrap_or(report), &review, style, out)
+    }
+
+    /// Writes a report whose findings are already merged, and its review if the format has a place for it.
+    pub(crate) fn write_with_review(
+        self,
+        report: &Report,
+        review: &Review,
+        style: TextStyle,
+        out: &mut dyn Write,
+    ) -> io::Result<()> {
         match self {
             Self::Text => text::write(report, style, out),
             Self::Concise => concise::write(report, style, out),
-            Self::Json => json::write(report, out),
+            Self::Json => json::write(report, review, out),
             Self::Sarif => sarif::write(report, out),
-            Self::Github => github::write(report, out),
+            Self::Github => github::write(report, review, out),
             Self::Gitlab => gitlab::write(report, out),
             Self::Junit => junit::write(report, out),
             Self::Checkstyle => checkstyle::write(report, out),
             Self::Rdjson => rdjson::write(report, out),
-            Self::Markdown => markdown::write(report, out),
+            Self::Markdown => markdown::write(report, review, out),
         }
     }
 }

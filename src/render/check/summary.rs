@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use super::exceptions::suppressed_by_comments;
+use super::exceptions::count_suppressed;
 use crate::{
     analysis::finding::{Finding, Severity},
-    analysis::report::Report,
+    analysis::report::{NotChecked, Report, ReportedFile},
     analysis::suppress::SuppressedBy,
     base::version::VersionSet,
     render::{format_releases, join_and, pluralize},
@@ -14,18 +14,26 @@ use crate::{
 /// Formats the summary line, such as `2 errors and 1 warning in 2 of 5 files, checked against kafka-clients
 /// 3.9.1`.
 pub fn summary(report: &Report) -> String {
+    let has_known = report.suppressed.iter().any(|finding| finding.by == SuppressedBy::Baseline);
+    let mut clauses = vec![findings_clause(report, has_known) + &release_clause(report)];
+    clauses.extend(omission_clauses(report));
+    clauses.join("; ")
+}
+
+/// Counts the existing findings, the suppressed ones and the files that were not fully checked.
+pub(super) fn omission_clauses(report: &Report) -> Vec<String> {
     let known = report.suppressed.iter().filter(|finding| finding.by == SuppressedBy::Baseline).count();
-    let mut clauses = vec![findings_clause(report, known > 0) + &release_clause(report)];
+    let mut clauses = Vec::new();
     if known > 0 {
         clauses.push(format!("{} not shown", pluralize(known, "existing finding")));
     }
-    let excepted = suppressed_by_comments(report).count();
+    let excepted = count_suppressed(report);
     clauses.extend((excepted > 0).then(|| format!("{} suppressed", pluralize(excepted, "finding"))));
     clauses.extend(
         summarize_gaps(report)
             .map(|(files, state, kinds)| format!("{} {state}: {kinds}", pluralize(files, "file"))),
     );
-    clauses.join("; ")
+    clauses
 }
 
 fn findings_clause(report: &Report, has_known: bool) -> String {
@@ -50,10 +58,17 @@ pub(super) fn format_counts<'a>(findings: impl Iterator<Item = &'a Finding>) -> 
     join_and(&counts.collect::<Vec<_>>())
 }
 
+/// Returns the report's files, except unread ones that are listed only because a finding points at them.
+fn checked_files(report: &Report) -> impl Iterator<Item = &ReportedFile> {
+    let too_old = report.not_checked.iter().filter(|gap| gap.kind == NotChecked::OLD_CLIENT);
+    let too_old: HashSet<&str> = too_old.map(|gap| gap.path.as_str()).collect();
+    report.files.iter().filter(move |file| !file.roles.is_empty() && !too_old.contains(file.source().name()))
+}
+
 /// Returns the `checked against …` clause, or an empty string if the files have different releases.
 pub(super) fn release_clause(report: &Report) -> String {
-    let first = report.files.first().map(|file| file.clients);
-    match first.filter(|first| report.files.iter().all(|file| file.clients == *first)) {
+    let first = checked_files(report).next().map(|file| file.clients);
+    match first.filter(|first| checked_files(report).all(|file| file.clients == *first)) {
         Some(set) if set == VersionSet::ALL => format!(", checked against all {} known releases", set.len()),
         Some(set) if set != set.intersection(VersionSet::ALL) => {
             format!(", checked against {}", set.format_with_library())
@@ -66,7 +81,7 @@ pub(super) fn release_clause(report: &Report) -> String {
 /// Summarises the unchecked files and the partly checked files. Each item has the number of files, a label
 /// for that state, and the kinds of gap.
 pub(super) fn summarize_gaps(report: &Report) -> impl Iterator<Item = (usize, &'static str, String)> {
-    let checked: HashSet<&str> = report.files.iter().map(|file| file.source().name()).collect();
+    let checked: HashSet<&str> = checked_files(report).map(|file| file.source().name()).collect();
     [(false, "not checked"), (true, "partly checked")].into_iter().filter_map(move |(is_checked, state)| {
         let entries = report.not_checked.iter().filter(|entry| checked.contains(&*entry.path) == is_checked);
         let (paths, titles): (HashSet<_>, BTreeSet<_>) =

@@ -165,6 +165,12 @@ impl FindingBlock<'_> {
         let file = files.file(id);
         let spans: Vec<Span> = locations.iter().map(|location| location.span).collect();
         let excerpt = Excerpt::of(file, &spans, self.style.width);
+        if excerpt.is_all_hidden() {
+            let name = escaped(file.source.name());
+            let lines =
+                spans.iter().map(|span| format!("   ──▶ {name}:{}\n", file.source.position(span.start)));
+            return lines.collect::<Vec<_>>().concat();
+        }
         let labels = locations.iter().zip(excerpt.highlights()).map(|(location, mark)| {
             let span = &mark.span;
             // The setting is already visible, so state its relation to the finding instead of repeating it.

@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashSet};
 
 use super::{
-    exceptions::suppressed_by_comments,
+    exceptions::count_suppressed,
     summary::{format_counts, release_clause, summarize_gaps},
 };
 use crate::{
@@ -59,10 +59,10 @@ impl RunVerdict<'_> {
         let mut rows = rows_to_show(self.clients.to_vec());
         rows.retain(|client| client.role.is_some() && client.evidence != EvidenceLevel::Test);
         let clients = distinct_clients(&rows);
-        let excepted = suppressed_by_comments(self.report).count();
+        let excepted = count_suppressed(self.report);
         let sentences = [
             Some(self.format_result(&clients, known > 0)),
-            idempotence_risk_note(&clients).filter(|_| !self.fails),
+            idempotence_risk_note(&clients, self.report).filter(|_| !self.fails),
             unknown_role_note(self.report).map(|text| format!("The {text}.")),
             (known > 0).then(|| format!("{} not shown.", pluralize_with_verb(known, "existing finding"))),
             (excepted > 0).then(|| {
@@ -118,11 +118,15 @@ impl RunVerdict<'_> {
 }
 
 /// Describes the risk from non-idempotent producers in a passing run, and the flag that would make it fail.
-fn idempotence_risk_note(clients: &[&ListedClient]) -> Option<String> {
+fn idempotence_risk_note(clients: &[&ListedClient], report: &Report) -> Option<String> {
     let risk = match clients.iter().filter(|client| client.duplicates_on_retry == Some(true)).count() {
         0 => String::new(),
         count => format!("Retries can write duplicates in {}. ", pluralize(count, "producer")),
     };
+    let mut excepted = report.suppressed.iter().filter_map(|one| report.shortfall(&one.finding));
+    if excepted.any(|facts| facts.demands().contains(&DeliveryGuarantee::Idempotent.name())) {
+        return (!risk.is_empty()).then(|| risk.trim_end().to_owned());
+    }
     let is_lacking =
         clients.iter().any(|client| !client.releases_lacking(DeliveryGuarantee::Idempotent).is_empty());
     is_lacking.then(|| format!("{risk}--require idempotent would fail."))

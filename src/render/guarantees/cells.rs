@@ -14,14 +14,6 @@ pub(super) fn library_and_release(releases: VersionSet) -> Option<(String, Strin
     Some((family, release))
 }
 
-pub(super) const fn yes_no_unknown(holds: Option<bool>) -> &'static str {
-    match holds {
-        Some(true) => "yes",
-        Some(false) => "no",
-        None => "unknown",
-    }
-}
-
 /// Returns one row for each client, so that totals count clients and not environments. It is the row with the
 /// least idempotence, because a total must not promise more than every environment provides.
 pub(crate) fn distinct_clients(rows: &[ListedClient]) -> Vec<&ListedClient> {

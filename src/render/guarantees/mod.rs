@@ -6,7 +6,7 @@ mod tables;
 
 use std::io::{self, Write};
 
-pub(crate) use self::{cells::distinct_clients, json::GuaranteesJson, tables::write_changes};
+pub(crate) use self::{cells::distinct_clients, json::GuaranteesJson};
 use super::{TextStyle, write_json};
 use crate::analysis::rule::ListedClient;
 

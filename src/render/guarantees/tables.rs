@@ -7,14 +7,13 @@ use std::{
 
 use textwrap::core::display_width;
 
-use super::cells::{distinct_clients, library_and_release, yes_no_unknown};
+use super::cells::{distinct_clients, library_and_release};
 use crate::{
     analysis::rule::{ListedClient, ListedGuarantee},
     base::{
         source::escaped,
-        text::{join_and, pluralize},
+        text::{pluralize, yes_no_unknown},
     },
-    engine::lint::ChangedClient,
     input::client::EvidenceLevel,
     kafka::Role,
     model::resolve::DeliveryGuarantee,
@@ -215,36 +214,6 @@ pub(super) fn write_markdown(clients: &[ListedClient], verbose: bool, out: &mut 
         writeln!(out)?;
     }
     writeln!(out, "{}", escape_markdown(&summary(clients)))
-}
-
-/// The maximum number of changed clients to list in a pull request comment.
-const MAX_CHANGED_CLIENTS: usize = 15;
-
-/// Writes a Markdown table of the clients whose guarantees changed.
-pub(crate) fn write_changes(changed: &[ChangedClient], out: &mut dyn Write) -> io::Result<()> {
-    if changed.is_empty() {
-        return Ok(());
-    }
-    writeln!(out, "\n#### Changed guarantees\n")?;
-    write_heading(&["client", "name", "changes"], out)?;
-    for client in changed.iter().take(MAX_CHANGED_CLIENTS) {
-        let differences: Vec<String> = client
-            .changes()
-            .map(|(listed, before, now)| {
-                format!("{}: {} → {}", listed.guarantee.name(), yes_no_unknown(before), yes_no_unknown(now))
-            })
-            .collect();
-        let role = client.before.role.map(|role| role.name().to_owned());
-        let names: Vec<String> = role.into_iter().chain(client.now.title()).collect();
-        write_row(
-            [inline_code(&client.now.location()), escape_markdown(&names.join(", ")), join_and(&differences)],
-            out,
-        )?;
-    }
-    match changed.len().saturating_sub(MAX_CHANGED_CLIENTS) {
-        0 => Ok(()),
-        rest => writeln!(out, "\n… and {}", pluralize(rest, "more client")),
-    }
 }
 
 pub(super) fn write_csv(clients: &[ListedClient], out: &mut dyn Write) -> io::Result<()> {

@@ -2,6 +2,7 @@
 
 use std::{
     collections::BTreeMap,
+    env,
     ffi::OsStr,
     fs,
     io::{self, BufRead, BufReader, Read, Write},
@@ -11,23 +12,27 @@ use std::{
 
 use thiserror::Error;
 
-use super::repository::is_repository_root;
+use super::repository::{is_repository_root, repository};
 
 /// The maximum size of a file to read from the history, in bytes.
 const MAX_BLOB_BYTES: u64 = 16 << 20;
+
+/// The variables that git sets for a hook. They do not apply to other repositories, such as submodules.
+const REPOSITORY_VARIABLES: [&str; 5] =
+    ["GIT_COMMON_DIR", "GIT_DIR", "GIT_INDEX_FILE", "GIT_OBJECT_DIRECTORY", "GIT_WORK_TREE"];
 
 /// A handle to a git repository, used to compare the working tree with earlier revisions.
 ///
 /// Queries run the `git` command in the repository's root and do not modify the repository.
 #[derive(Clone, Debug)]
 pub struct Git {
-    root: PathBuf,
+    pub(super) root: PathBuf,
 }
 
 /// An error from running `git`.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 #[error("{0}")]
-pub struct GitError(String);
+pub struct GitError(pub(super) String);
 
 /// A file in a git revision.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -173,19 +178,7 @@ pub(crate) fn tracked_files(directory: &Path) -> Result<Vec<PathBuf>, GitError> 
     if !directory.canonicalize().is_ok_and(|path| path.ancestors().any(is_repository_root)) {
         return Ok(Vec::new());
     }
-    list_files(directory, &[])
-}
-
-/// Lists the untracked and ignored paths under `directory`. A fully untracked directory is listed as one
-/// entry.
-pub(super) fn untracked_paths(directory: &Path) -> Result<Vec<PathBuf>, GitError> {
-    list_files(directory, &["--others", "--directory"])
-}
-
-fn list_files(directory: &Path, options: &[&str]) -> Result<Vec<PathBuf>, GitError> {
-    // Disable the file system monitor, which would run a program chosen by the repository's configuration.
-    let listing = run_git(directory, [&["-c", "core.fsmonitor=", "ls-files", "-z"], options].concat())?;
-
+    let listing = run_git(directory, ["ls-files", "-z"])?;
     Ok(String::from_utf8_lossy(&listing).split_terminator('\0').map(|path| directory.join(path)).collect())
 }
 
@@ -217,13 +210,28 @@ fn create_symlink(_: &Path, _: &Path) -> io::Result<()> {
     Ok(())
 }
 
-fn git_command(directory: &Path) -> Command {
+pub(super) fn git_command(directory: &Path) -> Command {
     let mut command = Command::new("git");
     command.arg("-C").arg(directory).env("LC_ALL", "C").env("GIT_OPTIONAL_LOCKS", "0");
+    // Disable the file system monitor, which would run a program chosen by the repository's configuration.
+    command.args(["-c", "core.fsmonitor="]);
+    if REPOSITORY_VARIABLES.iter().any(|name| env::var_os(name).is_some()) {
+        let root_of = |path: &Path| path.canonicalize().ok().map(|path| repository(&path));
+        let root = root_of(directory).filter(|root| is_repository_root(root));
+        if root.is_some() && root != root_of(Path::new(".")) {
+            for name in REPOSITORY_VARIABLES {
+                command.env_remove(name);
+            }
+        } else if root.is_some() && env::var_os("GIT_WORK_TREE").is_none() && directory.is_absolute() {
+            // With only `GIT_DIR`, git would take `directory` for the root.
+            let root = directory.ancestors().find(|root| is_repository_root(root));
+            command.envs(root.map(|root| ("GIT_WORK_TREE", root)));
+        }
+    }
     command
 }
 
-fn run_git<I: IntoIterator<Item = S>, S: AsRef<OsStr>>(
+pub(super) fn run_git<I: IntoIterator<Item = S>, S: AsRef<OsStr>>(
     directory: &Path,
     args: I,
 ) -> Result<Vec<u8>, GitError> {

@@ -2,9 +2,13 @@
 
 #[cfg(feature = "system")]
 mod history;
+#[cfg(feature = "system")]
+mod objects;
 mod repository;
 #[cfg(feature = "system")]
-mod tracked;
+mod snapshot;
+#[cfg(feature = "system")]
+mod work_tree;
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::git::*;
@@ -15,4 +19,6 @@ pub use history::{Blob, Git, GitError};
 pub use repository::{display_path, is_repository_root, repository};
 pub(crate) use repository::{display_path_in, repository_root_in};
 #[cfg(feature = "system")]
-pub(crate) use tracked::TrackedFiles;
+pub(crate) use snapshot::Snapshot;
+#[cfg(feature = "system")]
+pub(crate) use work_tree::{Revision, WorkTree};

@@ -14,7 +14,7 @@ use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use super::{
     config::{Config, FILE_NAME, Spanned},
     error::ProjectError,
-    gate::Gate,
+    gate::{Gate, Require},
     glob_index::GlobIndex,
     preset::{Edition, Preset},
 };
@@ -91,24 +91,30 @@ pub struct Layer {
     pub overrides: Vec<Globs>,
     override_index: Option<GlobIndex>,
     /// The requirement of each `[[require]]` block, paired with its compiled `paths` globs.
-    requirements: Vec<(Globs, Arc<Requirement>)>,
+    pub(super) requirements: Vec<(Globs, Arc<Requirement>)>,
     requirement_index: Option<GlobIndex>,
+    /// The `[[require]]` blocks as they are written, parallel to `requirements`.
+    pub(super) blocks: Vec<Spanned<Require>>,
+    /// Whether any `[[require]]` block has `profiles`.
+    pub(super) requires_profiles: bool,
+    /// Whether any `[[require]]` block has `services`.
+    requires_services: bool,
     /// The project of the directory above, if the file was discovered and is not a root.
     pub(super) enclosing: Option<Arc<Project>>,
     /// The compiled `paths` and the contents of each `[[service]]` block. They never change, and the wrapper
     /// keeps the public types that contain a layer unwind safe.
-    services: AssertUnwindSafe<Vec<(Globs, Arc<DeclaredService>)>>,
+    pub(super) services: AssertUnwindSafe<Vec<(Globs, Arc<DeclaredService>)>>,
     fail_on_unchecked: Option<bool>,
     #[cfg_attr(not(feature = "system"), expect(dead_code, reason = "baselines are files"))]
     baseline: Option<PathBuf>,
-    source: Source,
+    pub(super) source: Source,
 }
 
 /// A set of globs in `.gitignore` syntax, relative to a directory.
 #[derive(Debug)]
 pub struct Globs {
     matcher: Gitignore,
-    patterns: Vec<Spanned<String>>,
+    pub(super) patterns: Vec<Spanned<String>>,
 }
 
 impl Projects {
@@ -245,7 +251,7 @@ impl Project {
     }
 
     /// Whether the preset makes requirements reach into nested projects, and pass only with proof.
-    pub(super) fn has_strict_preset(&self) -> bool {
+    pub(crate) fn has_strict_preset(&self) -> bool {
         let named = self.layers.iter().find_map(|layer| Preset::named(&layer.config.preset.as_ref()?.value));
         named.unwrap_or(Preset::DEFAULT).includes(Edition::V2026_4)
     }
@@ -255,18 +261,20 @@ impl Project {
         self.service(file).map(|service| service.name.as_str())
     }
 
-    /// Returns the first `[[service]]` that matches an absolute path.
+    /// Returns the first `[[service]]` that matches an absolute path. An enclosing project whose
+    /// requirements select services comes first.
     pub(crate) fn service(&self, file: &Path) -> Option<&Arc<DeclaredService>> {
+        let mut requiring =
+            self.binding_ancestors().filter(|outer| outer.layers.iter().any(|layer| layer.requires_services));
+        if let Some(service) = requiring.find_map(|outer| outer.service(file)) {
+            return Some(service);
+        }
         let mut all = self.layers.iter().flat_map(|layer| layer.services.iter());
         all.find(|(paths, _)| paths.matching(file, &self.here).is_some()).map(|(_, service)| service)
     }
 
     pub(crate) fn has_requirements(&self) -> bool {
         self.layers.iter().any(Layer::has_requirements)
-    }
-
-    pub(crate) fn has_services(&self) -> bool {
-        self.layers.iter().any(|layer| !layer.services.is_empty())
     }
 
     pub(crate) fn fails_on_unchecked(&self) -> bool {
@@ -279,11 +287,12 @@ impl Project {
         self.layers.iter().find_map(|layer| layer.baseline.as_deref())
     }
 
-    /// Whether overrides or pipelines can give files in the same directory different settings.
+    /// Whether overrides, pipelines or inherited requirements can give files in the same directory different settings.
     pub fn has_overrides(&self) -> bool {
         self.layers
             .iter()
             .any(|layer| !layer.config.overrides.is_empty() || !layer.config.pipelines.is_empty())
+            || self.inherits_requirements()
     }
 }
 
@@ -326,7 +335,10 @@ impl Layer {
             exclude,
             overrides: overrides?,
             override_index: GlobIndex::new(config.overrides.iter().map(|block| &*block.value.paths)),
-            requirement_index: GlobIndex::new(gate.require.iter().map(|block| &*block.value.paths)),
+            requirement_index: GlobIndex::new(gate.require.iter().map(|block| block.value.index_terms())),
+            requires_profiles: gate.require.iter().any(|block| !block.value.profiles.is_empty()),
+            requires_services: gate.require.iter().any(|block| !block.value.services.is_empty()),
+            blocks: gate.require,
             enclosing: None,
             shown: source.name().into(),
             config,
@@ -348,54 +360,26 @@ impl Layer {
     }
 
     /// Returns the requirements whose `paths` are absent or match an absolute path.
-    pub(super) fn requirements_for(&self, file: &Path, working_dir: &Path) -> Vec<Arc<Requirement>> {
-        let blocks = self.requirement_candidates(file).into_iter().map(|block| &self.requirements[block]);
+    pub(super) fn requirements_for(
+        &self,
+        file: &Path,
+        service: Option<&str>,
+        working_dir: &Path,
+    ) -> Vec<Arc<Requirement>> {
+        let blocks =
+            self.requirement_candidates(file, service).into_iter().map(|block| &self.requirements[block]);
         let matching = blocks
             .filter(|(paths, _)| paths.patterns.is_empty() || paths.matching(file, working_dir).is_some());
         matching.map(|(_, requirement)| Arc::clone(requirement)).collect()
     }
 
-    fn requirement_candidates(&self, file: &Path) -> Vec<usize> {
+    /// Returns the indexes of the `[[require]]` blocks that may apply to a file and, if it is given, a service.
+    pub(super) fn requirement_candidates(&self, file: &Path, service: Option<&str>) -> Vec<usize> {
+        let index = self.requirement_index.as_ref().filter(|_| service.is_some() || !self.requires_services);
         let all = || (0..self.requirements.len()).collect();
-        self.requirement_index.as_ref().map_or_else(all, |index| index.candidates(file))
-    }
-
-    /// Returns a warning for each `[[require]]` glob that matches none of `client_files`, and for each `[[service]]`
-    /// glob that matches none of `all_files`.
-    pub(crate) fn unmatched_globs(
-        &self,
-        client_files: &[PathBuf],
-        all_files: &[PathBuf],
-        working_dir: &Path,
-    ) -> Vec<String> {
-        let mut candidates = vec![Vec::new(); self.requirements.len()];
-        for file in client_files {
-            for block in self.requirement_candidates(file) {
-                candidates[block].push(file.clone());
-            }
-        }
-        let required = self
-            .requirements
-            .iter()
-            .zip(&candidates)
-            .map(|((paths, _), files)| (paths, &files[..], "with a Kafka client"));
-        let services = self.services.iter().map(|(paths, _)| (paths, all_files, "that ackward reads"));
-        required
-            .chain(services)
-            .flat_map(|(paths, files, kind)| self.glob_warnings(paths, files, kind, working_dir))
-            .collect()
-    }
-
-    fn glob_warnings(&self, paths: &Globs, files: &[PathBuf], kind: &str, working_dir: &Path) -> Vec<String> {
-        let matches_nothing = |glob: &&Spanned<String>| {
-            let matcher = Globs::new(&self.folder, std::slice::from_ref(*glob), &self.source);
-            matcher
-                .is_ok_and(|matcher| files.iter().all(|file| matcher.matching(file, working_dir).is_none()))
-        };
-        let globs = paths.patterns.iter();
-        let message = |glob: &Spanned<String>| format!("`{}` matches no file {kind}", glob.value);
-        let unmatched = globs.filter(|glob| !glob.value.starts_with('!')).filter(matches_nothing);
-        unmatched.map(|glob| self.error(glob, message(glob)).to_string()).collect()
+        index.map_or_else(all, |index| {
+            index.candidates(&file.join(service.unwrap_or_default().trim_start_matches('/')))
+        })
     }
 
     /// Returns the 1-based line number of a value.
@@ -426,7 +410,11 @@ impl Layer {
 }
 
 impl Globs {
-    fn new(directory: &Path, patterns: &[Spanned<String>], source: &Source) -> Result<Self, ProjectError> {
+    pub(super) fn new(
+        directory: &Path,
+        patterns: &[Spanned<String>],
+        source: &Source,
+    ) -> Result<Self, ProjectError> {
         let invalid_glob = |at: &Spanned<String>, error: &ignore::Error| {
             let text = error.to_string();
             let text = text.rsplit("': ").next().unwrap_or(&text);

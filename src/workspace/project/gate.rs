@@ -15,10 +15,10 @@ use super::{
     nearest,
 };
 use crate::{
-    analysis::rule::{Requirement, ValueConstraint},
+    analysis::rule::{PROCESSING_GUARANTEE, PROCESSING_MODES, Requirement, ValueConstraint},
     base::{
         source::{Source, Span},
-        text::join_and,
+        text::{join_and, join_or},
     },
     input::{assembly::DeclaredService, document::ParsedEntry},
     kafka::{Client, KeyId, is_secret_key},
@@ -109,12 +109,21 @@ pub(super) struct Require {
     /// Globs of the files whose clients must meet the requirement. The default is every file.
     pub(super) paths: Vec<Spanned<String>>,
     /// The application profiles that the requirement applies to. The default is all.
-    profiles: Vec<String>,
+    pub(super) profiles: Vec<Spanned<String>>,
+    /// The services that the requirement applies to, as `ackward guarantees` names them. The default is all.
+    pub(super) services: Vec<Spanned<String>>,
     /// `acks-all`, `idempotent`, `ordered` and `transactional` apply to producers, `read-committed` and
     /// `manual-commit` to consumers.
     guarantees: Vec<Spanned<String>>,
     /// The allowed effective values, by setting: one value, a list, or `{ min = …, max = … }`.
     settings: BTreeMap<Spanned<String>, RequiredValues>,
+}
+
+impl Require {
+    /// Returns the patterns under which the block is indexed: its paths, or else its services.
+    pub(super) fn index_terms(&self) -> &[Spanned<String>] {
+        if self.paths.is_empty() { &self.services } else { &self.paths }
+    }
 }
 
 /// The allowed values of a setting: one value, a list, or a range.
@@ -153,7 +162,7 @@ impl Spanned<Require> {
     /// Validates the guarantees and settings, and builds the requirement. `source` is the file that defines
     /// it.
     pub(super) fn validate(&self, source: &Source) -> Result<Arc<Requirement>, ProjectError> {
-        let Require { profiles, guarantees, settings, .. } = &self.value;
+        let Require { profiles, services, guarantees, settings, .. } = &self.value;
         if guarantees.is_empty() && settings.is_empty() {
             return Err(ProjectError::at(
                 source,
@@ -165,14 +174,22 @@ impl Spanned<Require> {
         let guarantees = guarantees
             .iter()
             .map(|name| parse_guarantee(&name.value).map_err(|message| error(name, message)));
-        let settings = settings.iter().map(|(name, values)| {
+        let names = |list: &[Spanned<String>]| list.iter().map(|name| name.value.clone()).collect();
+        let (processing, settings): (Vec<_>, Vec<_>) =
+            settings.iter().partition(|(name, _)| name.value == PROCESSING_GUARANTEE);
+        let processing = processing
+            .first()
+            .map(|(name, values)| parse_processing(values).map_err(|message| error(name, message)));
+        let settings = settings.into_iter().map(|(name, values)| {
             parse_allowed_values(&name.value, values).map_err(|message| error(name, message))
         });
         Ok(Arc::new(Requirement {
             origin: format!("{}:{}", source.name(), source.line_at(self.span().start)),
             offset: self.span().start,
-            profiles: profiles.clone(),
-            editable_profiles: profiles.clone(),
+            services: names(services),
+            processing: processing.transpose()?,
+            profiles: names(profiles),
+            editable_profiles: names(profiles),
             guarantees: guarantees.collect::<Result<_, _>>()?,
             settings: settings.collect::<Result<_, _>>()?,
         }))
@@ -198,6 +215,19 @@ fn parse_allowed_values(name: &str, values: &RequiredValues) -> Result<(KeyId, V
         let hint = suggestion.map(|suggestion| format!("; did you mean `{suggestion}`?")).unwrap_or_default();
         return Err(format!("unknown client setting `{name}`{hint}"));
     };
+    Ok((key, parse_constraint(name, values)?))
+}
+
+fn parse_processing(values: &RequiredValues) -> Result<ValueConstraint, String> {
+    match parse_constraint(PROCESSING_GUARANTEE, values)? {
+        ValueConstraint::OneOf(modes) if modes.iter().all(|mode| PROCESSING_MODES.contains(&&**mode)) => {
+            Ok(ValueConstraint::OneOf(modes))
+        }
+        _ => Err(format!("`{PROCESSING_GUARANTEE}` must be {}", join_or(&PROCESSING_MODES))),
+    }
+}
+
+fn parse_constraint(name: &str, values: &RequiredValues) -> Result<ValueConstraint, String> {
     match values {
         _ if is_secret_key(name) => Err(format!("`{name}` is a secret, so its value cannot be required")),
         RequiredValues::List(values) if values.is_empty() => Err(format!("`{name}` allows no value")),
@@ -205,10 +235,8 @@ fn parse_allowed_values(name: &str, values: &RequiredValues) -> Result<(KeyId, V
         RequiredValues::Range { min: Some(min), max: Some(max) } if min > max => {
             Err(format!("`{name}` allows no value"))
         }
-        RequiredValues::Range { min, max } => Ok((key, ValueConstraint::Range { min: *min, max: *max })),
-        RequiredValues::List(values) => {
-            Ok((key, ValueConstraint::OneOf(values.iter().map(Scalar::text).collect())))
-        }
-        RequiredValues::One(value) => Ok((key, ValueConstraint::OneOf(vec![value.text()]))),
+        RequiredValues::Range { min, max } => Ok(ValueConstraint::Range { min: *min, max: *max }),
+        RequiredValues::List(values) => Ok(ValueConstraint::OneOf(values.iter().map(Scalar::text).collect())),
+        RequiredValues::One(value) => Ok(ValueConstraint::OneOf(vec![value.text()])),
     }
 }

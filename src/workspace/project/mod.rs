@@ -12,6 +12,9 @@ pub mod preset;
 mod requirements;
 pub mod selection;
 pub mod settings;
+pub(crate) mod unmatched;
+#[cfg(feature = "system")]
+mod weakening;
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::project::*;
@@ -24,3 +27,5 @@ pub(crate) use gate::{config_schema, parse_guarantee};
 pub use pipeline::Pipeline;
 pub use selection::Selection;
 pub use settings::{SettingSource, Settings, Sourced};
+#[cfg(feature = "system")]
+pub(crate) use weakening::GovernedFile;

@@ -2,28 +2,110 @@
 
 use std::{collections::HashSet, path::Path, sync::Arc};
 
-use super::discover::Project;
-use crate::{analysis::rule::Requirement, base::source::normalize_path};
+use super::{
+    config::FailOn,
+    discover::{Layer, Project},
+    selection::Selection,
+    settings::{RuleToggle, Settings, Sourced},
+};
+use crate::{
+    analysis::{
+        finding::Severity,
+        rule::{Requirement, rule},
+    },
+    base::source::normalize_path,
+};
 
 impl Project {
     /// Returns the requirements that apply to `file`.
     pub(crate) fn requirements(&self, file: &Path) -> Vec<Arc<Requirement>> {
+        self.requirements_of(file, None)
+    }
+
+    /// Returns the requirements that apply to `file` and, if it is given, to `service`.
+    pub(crate) fn requirements_of(&self, file: &Path, service: Option<&str>) -> Vec<Arc<Requirement>> {
         let layers = [self].into_iter().chain(self.binding_ancestors()).flat_map(|project| &project.layers);
         // A nested file may also extend the enclosing one.
         let mut seen = HashSet::new();
         layers
             .filter(|layer| layer.has_requirements() && seen.insert(&layer.shown))
-            .flat_map(|layer| layer.requirements_for(&normalize_path(self.here.join(file)), &self.here))
+            .flat_map(|layer| {
+                layer.requirements_for(&normalize_path(self.here.join(file)), service, &self.here)
+            })
+            .filter(|requirement| service.is_none_or(|service| requirement.covers_service(service)))
             .collect()
     }
 
     /// Whether a requirement passes only with proof. A nested file cannot avoid that with an older preset.
     pub(crate) fn has_strict_requirements(&self) -> bool {
-        self.has_strict_preset() || self.binding_ancestors().any(Self::has_requirements)
+        self.has_strict_preset() || self.inherits_requirements()
+    }
+
+    pub(crate) fn inherits_requirements(&self) -> bool {
+        self.binding_ancestors().any(Self::has_requirements)
+    }
+
+    /// Returns the configuration files of this project and of the enclosing ones.
+    pub(crate) fn enclosing_layers(&self) -> impl Iterator<Item = (&Self, &Layer)> {
+        let all = std::iter::successors(Some(self), |project| project.layers.first()?.enclosing.as_deref());
+        all.flat_map(|project| project.layers.iter().map(move |layer| (project, layer)))
+    }
+
+    /// Returns the profiles that the requirements of `file` name, or `None` if no file's requirements name any.
+    pub(crate) fn required_profiles(&self, file: &Path) -> Option<Vec<String>> {
+        let has_any = self.enclosing_layers().any(|(_, layer)| layer.requires_profiles);
+        has_any.then(|| self.requirements(file).iter().flat_map(|one| one.profiles.clone()).collect())
+    }
+
+    /// Returns the outermost enclosing project that has a requirement for `file` and does not exclude it.
+    pub(crate) fn requiring_ancestor(&self, file: &Path) -> Option<&Self> {
+        self.binding_ancestors()
+            .filter(|outer| !outer.requirements(file).is_empty() && outer.exclusion(file).is_none())
+            .last()
+    }
+
+    /// Whether a nested `[[service]]` would take a file out of an inherited requirement on its own service.
+    pub(crate) fn renames_required_service(
+        &self,
+        file: &Path,
+        declared: &str,
+        own_name: impl Fn() -> Option<String>,
+    ) -> bool {
+        self.binding_ancestors().filter(|outer| outer.service_name(file) != Some(declared)).any(|outer| {
+            own_name().is_some_and(|name| {
+                outer.requirements_of(file, Some(&name)).iter().any(|one| !one.covers_service(declared))
+            })
+        })
+    }
+
+    /// Whether an enclosing project fails a run on its requirements for `file`.
+    pub(crate) fn is_enforced_from_above(&self, file: &Path) -> bool {
+        self.requiring_ancestor(file).is_some_and(|outer| outer.settings(file).fail_on.value != FailOn::Never)
+    }
+
+    /// Leaves exceptions to the project that has the requirements. A file that only this project excludes is
+    /// checked against requirements alone.
+    pub(super) fn protect_inherited_requirements(&self, file: &Path, settings: &mut Settings) {
+        let Some(outer) = self.requiring_ancestor(file).map(|outer| outer.settings(file)) else { return };
+        let toggle = |id: &str, applies| RuleToggle { rule: Sourced::default(id.into()), applies };
+        if self.exclusion(file).is_some() {
+            (settings.select, settings.steps) = (Some(Vec::new()), vec![toggle("not-checked", false)]);
+        }
+        let (own, enabled) = (Selection::of(settings), Selection::of(&outer).rules);
+        for rule in ["requirement-not-met", "requirement-not-proved"].into_iter().filter_map(rule) {
+            if own.rules.contains(rule) != enabled.contains(rule) {
+                settings.steps.push(toggle(rule.id, enabled.contains(rule)));
+            }
+            let restored =
+                own.rules_with_severity_override().contains(rule).then(|| Sourced::default(Severity::Error));
+            settings.severity.extend(
+                outer.severity.get(rule.id).cloned().or(restored).map(|level| (rule.id.into(), level)),
+            );
+        }
     }
 
     /// Returns the enclosing projects whose requirements reach into this one.
-    fn binding_ancestors(&self) -> impl Iterator<Item = &Self> {
+    pub(super) fn binding_ancestors(&self) -> impl Iterator<Item = &Self> {
         let all = std::iter::successors(Some(self), |project| project.layers.first()?.enclosing.as_deref());
         all.skip(1).filter(|project| project.has_strict_preset())
     }

@@ -113,6 +113,11 @@ impl Selection {
         }
     }
 
+    #[cfg(feature = "system")]
+    pub(super) fn configured_severity(&self, rule: &Rule) -> Option<Severity> {
+        self.severities.iter().find(|(id, _)| *id == rule.id).map(|(_, severity)| *severity)
+    }
+
     /// Returns the rules that have a severity override.
     pub fn rules_with_severity_override(&self) -> RuleSet {
         self.severities.iter().filter_map(|(id, _)| rule(id)).collect()

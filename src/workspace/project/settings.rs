@@ -141,12 +141,15 @@ impl Project {
                 settings.apply_severities(&overrides.severity, layer);
             }
         }
+        self.protect_inherited_requirements(&file, &mut settings);
         settings
     }
 
-    /// Returns the `exclude` glob that matches `file`, if any.
+    /// Returns the `exclude` glob that matches `file`, unless an enclosing project has requirements for the file.
     pub fn excluded(&self, file: &Path) -> Option<Sourced<String>> {
-        self.exclusion(file).map(|(layer, glob)| Sourced::from_layer(glob.value.clone(), glob, layer))
+        self.exclusion(file)
+            .filter(|_| self.requiring_ancestor(file).is_none())
+            .map(|(layer, glob)| Sourced::from_layer(glob.value.clone(), glob, layer))
     }
 }
 

@@ -34,7 +34,7 @@ fn the_newest_preset_reports_a_lost_guarantee_at_the_changed_line() {
         ["application.yml:2 the producer lost `acks-all`: acks=0"]
     );
     let markdown = project.run_line("check --diff-base HEAD --client 2.7.2 --format markdown").out;
-    assert!(markdown.contains("acks-all: yes → no"), "{markdown}");
+    assert_eq!(markdown.matches("`acks-all`").count(), 1, "{markdown}");
     project.write("ackward.toml", "preset = \"2026.2\"");
     assert!(lost_guarantees(&project, "--client 2.7.2").is_empty());
 }
@@ -137,18 +137,19 @@ fn a_submodule_is_compared_with_its_own_old_commit() {
 }
 
 #[test]
-fn a_client_that_disappears_is_reported_as_a_possible_guarantee_loss() {
+fn a_client_that_disappears_is_a_possible_loss_only_if_it_became_unreadable() {
     let consumer = "spring.kafka.consumer.group-id: g\n";
     let before = format!("spring.kafka.producer.acks: all\n{consumer}");
     let template =
         "spring:\n  kafka:\n    producer:\n      acks: 0\n{{- if .x }}\n      retries: 1\n{{- end }}\n";
-    for after in [consumer, template] {
+    for (after, is_lost) in [(consumer, false), (template, true)] {
         let lost = lost_guarantees(
             &project_with_changes(&[("application.yml", &before)], &[("application.yml", after)]),
             "--client 2.8.2",
         );
-        assert!(
+        assert_eq!(
             lost.iter().any(|text| text.contains("the producer may have lost `acks-all`")),
+            is_lost,
             "{after}: {lost:?}"
         );
     }

@@ -1,16 +1,23 @@
 //! Tests of the `guarantees` command, of requirements, and of guarantees lost since the diff base.
 
+mod base_revision;
 mod build_releases;
 mod changes;
 mod channels;
 mod code_values;
 mod constructions;
 mod environments;
+mod exceptions;
 mod file_values;
 mod inventory;
+mod losses;
 mod micronaut;
+mod one_finding;
 mod proof;
+mod required_scope;
+mod required_values;
 mod requirements;
+mod review;
 mod services;
 mod unknown_cells;
 mod wrappers;

@@ -36,7 +36,9 @@ fn paths_match_any_file_that_contributes_to_a_client() {
         ("application-prod.properties", "spring.kafka.producer.properties.enable.idempotence=false\n"),
     ];
     for (path, expected) in [("application.properties", 1), ("other/**", 0)] {
-        assert_eq!(status(&format!("client = '3.9.1'\n{REQUIRE}paths = ['{path}']\n"), &files), expected);
+        let project = Project::repository(&files);
+        project.write("ackward.toml", format!("client = '3.9.1'\n{REQUIRE}paths = ['{path}']\n"));
+        assert_eq!(findings(&project, "", "requirement-not-met").len(), expected);
     }
 }
 
@@ -45,8 +47,8 @@ fn many_blocks_select_the_same_clients_as_one() {
     let blocks: Vec<_> = (0..40).map(|number| format!("{REQUIRE}paths = ['./s{number}/**']\n")).collect();
     let config = blocks.concat() + REQUIRE;
     let project = Project::repository(&[("ackward.toml", &config), ("s7/producer.properties", OFF)]);
-    assert_eq!(findings(&project, "-v", "requirement").len(), 2);
-    assert_eq!(project.run_line("check").err.matches("matches no file").count(), 39);
+    assert_eq!(findings(&project, "-v", "requirement-not-met").len(), 2);
+    assert_eq!(findings(&project, "-v", "requirement-not-proved").len(), 39);
 }
 
 #[test]

@@ -157,7 +157,7 @@ fn an_unmatched_glob_is_reported_only_when_checking_the_whole_project() {
     let config = format!("{REQUIRE}paths = [\"paymnts/**\", \"payments/**\"]\n");
     let project =
         Project::repository(&[("ackward.toml", &config), ("payments/producer.properties", PRODUCER)]);
-    let warnings = |line: &str| project.run_line(line).err.matches("matches no file").count();
+    let warnings = |line: &str| project.json(line)["findings"].to_string().matches("matches no file").count();
     assert_eq!([warnings("check"), warnings("check payments/producer.properties")], [1, 0]);
 }
 
@@ -187,8 +187,8 @@ fn a_misspelt_profile_is_reported() {
         ("application.properties", "spring.kafka.producer.acks=all\n"),
         ("application-prod.properties", "spring.kafka.producer.acks=0\n"),
     ]);
-    let err = project.run(&[]).err;
-    assert!(err.contains("`prdo`; did you mean `prod`?") && !err.contains("staging"), "{err}");
+    let found = project.json("check")["findings"].to_string();
+    assert!(found.contains("`prdo`; did you mean `prod`?") && !found.contains("staging"), "{found}");
 }
 
 #[cfg(feature = "lsp")]

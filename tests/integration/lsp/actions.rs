@@ -40,6 +40,17 @@ fn code_actions_make_the_same_edits_as_the_cli() {
 }
 
 #[test]
+fn the_suppression_of_a_requirement_names_its_demand() {
+    let (project, mut editor) = start_editor(&[]);
+    project.write("ackward.toml", "[[require]]\nsettings = { 'linger.ms' = 0 }\n");
+    let cursor = editor.open_at_cursor(PRODUCER, "§linger.ms=5\n");
+    let edited = apply_action("linger.ms=5\n", &editor.request_at("codeAction", PRODUCER, &cursor)[1]);
+    assert_eq!(edited, "# ackward: ignore[requirement-not-met:linger.ms] not reviewed yet\nlinger.ms=5\n");
+    editor.change(PRODUCER, &edited);
+    assert_eq!(editor.diagnostic_codes(PRODUCER), NONE);
+}
+
+#[test]
 fn unsafe_fixes_are_labelled_and_left_out_of_fix_all() {
     let (_project, mut editor) = start_editor(&[]);
     let text = "acks=1\nlinger.ms=5\nlinger.ms=5\nbatch.size=20000\nbatch.size=20000\n";

@@ -84,7 +84,7 @@ impl BaselineRoot {
     }
 
     /// Returns the path of a file relative to the baseline's directory.
-    pub(super) fn relative_path(&self, name: &str) -> String {
+    pub(crate) fn relative_path(&self, name: &str) -> String {
         let file = normalize_path(self.working_dir.join(name));
         let shared = file.components().zip(self.directory.components()).take_while(|(a, b)| a == b).count();
         let up = self.directory.components().skip(shared).map(|_| Component::ParentDir);

@@ -31,6 +31,9 @@ pub(crate) struct Redaction {
     visibility: Vec<Visibility>,
 }
 
+/// The parts of an unparsed document that may be shown, such as the selectors in `ackward.toml`.
+pub(crate) struct PublicSpans(pub(crate) Vec<Span>);
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Visibility {
     Hidden,
@@ -60,6 +63,9 @@ impl Redaction {
         }
         if source.file_name().to_ascii_lowercase().ends_with(".sql") {
             redaction.reveal_statement_starts(document);
+        }
+        for span in document.backing::<PublicSpans>().into_iter().flat_map(|spans| &spans.0) {
+            redaction.reveal(*span);
         }
         redaction.reveal_settings(document);
         redaction

@@ -202,7 +202,7 @@ fn finalize_finding(
     if let Some((_, severity)) = options.severities.iter().rfind(|(rule, _)| rule.id == finding.rule) {
         finding.severity = *severity;
     }
-    Violation { finding, evidence, client: 0 }
+    Violation { finding, evidence, client: 0, shortfall: None }
 }
 
 fn apply_actions(

@@ -2,6 +2,7 @@
 
 use crate::{
     analysis::finding::{Finding, Severity},
+    analysis::rule::shortfall::Shortfall,
     base::{
         text,
         version::{Version, VersionSet},
@@ -19,6 +20,8 @@ pub(crate) struct Violation {
     pub(crate) evidence: EvidenceLevel,
     /// The index of the client among those that were checked together.
     pub(crate) client: usize,
+    /// The facts behind the finding, if it is about a requirement.
+    pub(crate) shortfall: Option<Box<Shortfall>>,
 }
 
 /// A reason to lower a violation's severity, based on context outside the client's settings.

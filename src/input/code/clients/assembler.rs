@@ -21,8 +21,8 @@ use super::{
     variation::Variations,
 };
 use crate::{
-    base::source::{Source, file_name},
-    input::application::{Application, Scenario, unconfigured_clients},
+    base::source::{Source, Span, file_name},
+    input::application::{Application, Scenario, may_use_kafka, unconfigured_clients},
     input::assembly::{Assembler, Assembly, Files, InputKind},
     input::camel::find_endpoint_uri,
     input::client::{BranchVariation, ClientLayer, Inference, LayeredClient},
@@ -38,6 +38,7 @@ use crate::{
         job_directories,
         prefixes::{SinksByPrefix, report_shared_prefixes},
     },
+    kafka::Role,
 };
 
 /// The assembler for clients that are configured in source code. It processes one module at a time.
@@ -171,6 +172,7 @@ fn assemble_module(
         branches.iter().map(move |code| (*scanned, code, variations))
     });
     let receivers = references::WriteReceivers::of(&outside_tests);
+    let evaluations = scanned;
     for (scanned, code, variations) in branches {
         if scanned.file.is_test && code.expects_failure {
             let gap = Gap::new(
@@ -190,6 +192,7 @@ fn assemble_module(
             continue;
         }
         let mut client = build_client(module, scanned, code, &documents, variations);
+        scanned.record_profiles(&mut client, code, evaluations);
         usage.resolve_injected_factory(&mut client, code);
         if !client.is_test {
             client.layers.extend(usage.external_change_reasons(code, module).map(ClientLayer::open));
@@ -220,6 +223,11 @@ fn assemble_module(
     assembly.clients.append(&mut defaults);
     report_shared_prefixes(&mut assembly.clients, &SinksByPrefix::default());
     assembly.gaps.extend(file_level_gaps(module, scanned));
+    if usage.wiring.application.is_none()
+        && assembly.clients.iter().all(|client| client.is_test || client.role == Some(Role::Producer))
+    {
+        assembly.gaps.extend(unconfigured_listener(module));
+    }
     assembly.gaps.sort_by(|a, b| (a.0.name(), &a.1).cmp(&(b.0.name(), &b.1)));
     assembly.gaps.dedup_by(|a, b| (a.0.name(), a.1.span, a.1.kind) == (b.0.name(), b.1.span, b.1.kind));
     assembly.claimed = documents.into_documents();
@@ -240,6 +248,39 @@ fn default_clients(module: &Module<'_>, usage: &FrameworkUsage) -> Option<Vec<La
         }
     }
     Some(clients)
+}
+
+/// Returns an unread consumer for a Spring listener whose application and settings are not in the repository.
+fn unconfigured_listener(module: &Module<'_>) -> Option<(Source, Gap)> {
+    const ANNOTATION: &str = "@KafkaListener";
+    let (file, at) = module.files_mentioning(&ANNOTATION[1..]).iter().find_map(|index| {
+        let file = Some(&module.sources[*index])
+            .filter(|file| !file.is_test && file.source.contains_any(&["springframework.kafka"]))?;
+        let mut all = file
+            .unit()?
+            .all_classes()
+            .flat_map(|class| class.functions.iter().map(|one| &one.modifiers).chain([&class.modifiers]));
+        all.find_map(|modifiers| modifiers.annotation(&[&ANNOTATION[1..]]))?;
+        Some((file, memchr::memmem::find(file.source.bytes(), ANNOTATION.as_bytes())?))
+    })?;
+    let is_unread = module.files.project().inputs(&file.path).contains(InputKind::WrapperLibraries)
+        && [module.root.join("main/resources"), module.root.into()]
+            .iter()
+            .all(|root| !may_use_kafka(root, module.files))
+        && ["SpringBootApplication", "org.springframework.boot.autoconfigure", "DefaultKafkaConsumerFactory"]
+            .iter()
+            .all(|name| module.build().files_importing(name).is_empty());
+    let gap = Gap::new(
+        accounting::UNRESOLVED,
+        "clients configured at run time",
+        "no application or file configures the listener's consumer",
+    );
+    is_unread.then(|| {
+        (
+            file.source.clone(),
+            Gap { role: Some(Role::Consumer), ..gap.at(Span::new(at, at + ANNOTATION.len())) },
+        )
+    })
 }
 
 /// Returns gaps for files that were skipped or exceeded a limit, and for Camel endpoints in files that have

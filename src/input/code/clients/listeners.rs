@@ -11,7 +11,7 @@ use super::{
     },
 };
 use crate::{
-    input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient},
+    input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient, Listener},
     input::code::{
         ir::{Expr, ExprKind, Function, Name, simple_name},
         jvm::SPRING,
@@ -27,8 +27,10 @@ const CREATE_CONSUMER: &str = "createConsumer";
 #[derive(Default)]
 pub(super) struct Listeners {
     overrides: Vec<Override>,
-    /// The factory of each listener or container that adds no settings. `None` may be any factory.
-    plain_users: Vec<Option<Provider>>,
+    /// Whether there are other containers or listeners, which may use any factory.
+    has_other_users: bool,
+    /// The listeners that add no settings, each with its factory.
+    plain: Vec<(Listener, Option<Provider>)>,
     has_one_factory: bool,
     /// The largest argument count among the `createConsumer` calls on a factory built elsewhere. `None` if
     /// there are no such calls.
@@ -77,12 +79,13 @@ impl Listeners {
             if !file.mentions("properties", |before| matches!(before.last(), Some(b',' | b'('))) {
                 if file.mentions("containerFactory", |_| true) {
                     let found = listener_annotations(file);
-                    listeners
-                        .plain_users
-                        .extend(found.iter().map(|(_, one)| wiring.provider(&container_factory(file, one))));
-                    listeners.plain_users.extend(found.is_empty().then_some(None));
+                    listeners.has_other_users |= found.is_empty();
+                    listeners.plain.extend(found.into_iter().map(|(name, one)| {
+                        (Listener::Named(name), wiring.provider(&container_factory(file, one)))
+                    }));
                 } else {
-                    listeners.plain_users.push(wiring.provider(DEFAULT_CONTAINER_FACTORY));
+                    let provider = wiring.provider(DEFAULT_CONTAINER_FACTORY);
+                    listeners.plain.push((Listener::AllIn(file.source.clone()), provider));
                 }
                 continue;
             }
@@ -94,7 +97,7 @@ impl Listeners {
                 match annotation.argument("properties").map(|value| parse_properties(module, file, value)) {
                     Some(Some(settings)) => listeners.overrides.push(Override { name, settings, provider }),
                     Some(None) => listeners.are_unread = true,
-                    None => listeners.plain_users.push(provider),
+                    None => listeners.plain.push((Listener::Named(name), provider)),
                 }
             }
         }
@@ -104,7 +107,7 @@ impl Listeners {
             && ["createContainer", "ConcurrentMessageListenerContainer", "KafkaMessageListenerContainer"]
                 .iter()
                 .any(|word| !jvm_files_mentioning(module, word).is_empty());
-        listeners.plain_users.extend(creates_containers.then_some(None));
+        listeners.has_other_users |= creates_containers;
         // With overrides, it matters which container factory each listener uses.
         let applies = |function: &Function| {
             listeners.overrides.is_empty()
@@ -174,6 +177,7 @@ impl Listeners {
         let listener_client = |Override { name, settings, .. }: &Override| {
             let mut client = LayeredClient {
                 name: factory.nested_name(Some(format!("listener {name}"))),
+                listeners: vec![Listener::Named(name.clone())],
                 ..factory.clone()
             };
             client.layers.push(ClientLayer::new(settings.iter().cloned()));
@@ -184,7 +188,11 @@ impl Listeners {
         };
         let mut clients: Vec<_> =
             self.overrides.iter().filter(|one| is_user(one.provider.as_ref())).map(listener_client).collect();
-        if self.plain_users.iter().map(Option::as_ref).any(is_user) || clients.is_empty() {
+        let plain: Vec<_> = self.plain.iter().filter(|(_, provider)| is_user(provider.as_ref())).collect();
+        if self.has_other_users || !plain.is_empty() || clients.is_empty() {
+            let certain =
+                plain.into_iter().filter(|(_, provider)| self.has_one_factory || provider.is_some());
+            factory.listeners = certain.map(|(listener, _)| listener.clone()).collect();
             clients.insert(0, factory);
         }
         clients

@@ -7,6 +7,7 @@ use crate::{
     base::source::Source,
     input::application::{Application, ModuleEnvironment, Scenario},
     input::assembly::{Files, InputKind},
+    input::client::LayeredClient,
     input::code::{
         eval::evaluate,
         module::Module,
@@ -31,6 +32,39 @@ pub(super) struct ScannedFile<'a> {
 }
 
 impl ScannedFile<'_> {
+    /// Records which profiles give `client` the settings of `code`. `all` omits the repeats of the first scenario.
+    pub(super) fn record_profiles(
+        &self,
+        client: &mut LayeredClient,
+        code: &CodeClient,
+        all: &[ScannedFile<'_>],
+    ) {
+        let Some((application, own)) = &self.application else { return };
+        let environments = application.scenarios.iter().map(|scenario| &scenario.environment);
+        client.profiles.unmentioned =
+            environments.clone().filter_map(|one| one.unmentioned_profile.clone()).collect();
+        if *own > 0 && client.metadata.profile.is_some() {
+            return;
+        }
+        let is_same = |other: &CodeClient| {
+            other.site == code.site
+                && other.entry_point == code.entry_point
+                && other.call_number == code.call_number
+        };
+        let versions: Vec<usize> = all
+            .iter()
+            .filter(|other| {
+                other.file.source.name() == self.file.source.name()
+                    && other.evaluation.clients.iter().any(is_same)
+            })
+            .filter_map(|other| Some(other.application.as_ref()?.1))
+            .collect();
+        for (index, environment) in environments.enumerate() {
+            let gives = *own == if versions.contains(&index) { index } else { 0 };
+            client.profiles.evaluated.extend(environment.profiles.iter().map(|name| (name.clone(), gives)));
+        }
+    }
+
     pub(super) fn scenario(&self) -> Option<&Scenario> {
         self.application.as_ref().and_then(|(application, index)| application.scenarios.get(*index))
     }

@@ -3,6 +3,7 @@
 use std::{
     collections::{BTreeSet, HashMap},
     path::{Path, PathBuf},
+    sync::Arc,
 };
 
 use super::{
@@ -18,7 +19,7 @@ use crate::input::{
     client::{FileSpan, LayerSetting, LayeredClient},
     config_source::EXTENSIONS,
     container::{Deployment, ModuleLink, report_shared_ids},
-    document::Gap,
+    document::{ContainerId, Gap},
     yaml,
 };
 
@@ -89,6 +90,25 @@ pub(super) fn assemble_module(module: &Path, files: &Files) -> Assembly {
     clients.extend(clients_in_code(module, &environments, files));
     borrowed.extend(clients.iter().flat_map(|client| client.depends_on.clone()));
     Assembly { clients, borrowed, gaps, ..Assembly::default() }
+}
+
+/// Returns the containers that run the module of a source file.
+pub(crate) fn containers_running(path: &Path, files: &Files) -> Arc<[ContainerId]> {
+    struct Containers(Arc<[ContainerId]>);
+    let Some(module) = module_of(path, files) else { return Arc::default() };
+    let find = || {
+        let mut found = Vec::new();
+        for path in manifests(&module, files).iter().filter(|path| !files.project().is_excluded_or_test(path))
+        {
+            let Some(deployment) = &*deployment(path, files) else { continue };
+            let links = deployment.modules.iter();
+            let links =
+                links.filter(|(_, link)| link.modules.contains(&module) && is_followed(link, path, files));
+            found.extend(links.filter_map(|(index, _)| deployment.clients[*index].container_id()));
+        }
+        Containers(found.into())
+    };
+    Arc::clone(&files.cached(&module, find).0)
 }
 
 /// Whether the preset of `manifest` makes a linked container an environment of its module.

@@ -86,7 +86,11 @@ fn parse_requirements(text: &str) -> Vec<Dependency> {
         let starts = std::iter::once(0).chain(line.match_indices(['"', '\'']).map(|(at, _)| at + 1));
         starts.filter_map(move |start| parse_specifier(line[start..].trim_start(), number))
     });
-    found.collect()
+    // kafka-python's former name is a common word, so it counts only as a line of its own.
+    let former = text.lines().zip(1..).filter(|(line, _)| *line == "kafka" || line.starts_with("kafka==1."));
+    found
+        .chain(former.map(|(_, line)| Dependency::new(("kafka", ClientLibrary::KafkaPython), "", line)))
+        .collect()
 }
 
 /// Parses requirement specifiers anywhere in a line, such as after `pip install` or in a conda or tox list.

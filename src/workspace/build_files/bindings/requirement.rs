@@ -35,6 +35,11 @@ pub(super) fn select_release(dependency: &Dependency) -> (Version, String) {
     {
         return (base, ", a fork of this release".into());
     }
+    if *package == "kafka"
+        && let Some(last) = parse("1.3.5")
+    {
+        return (last.nearest_release(), ", its name until 1.3.5; using the nearest measured release".into());
+    }
     if let Some(number) = exact_version(requirement) {
         let bundled =
             BUNDLED.iter().find(|(binding, numbers, _)| binding == library && numbers.contains(&number));

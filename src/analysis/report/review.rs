@@ -1,0 +1,37 @@
+//! The results of a run that a reviewer needs besides its findings. None of them fails the run.
+
+use std::collections::HashMap;
+
+use crate::analysis::suppress::Suppressed;
+
+/// The exceptions of a run, and the effects of a change that are not findings.
+#[derive(Default)]
+pub(crate) struct Review {
+    pub(crate) notices: Vec<GateNotice>,
+    /// The findings that a comment or a baseline file accepts.
+    pub(crate) exceptions: Vec<Suppressed>,
+    /// The exceptions that the base revision does not have. Empty without a base revision.
+    pub(crate) new_exceptions: Vec<Suppressed>,
+    /// Whether the output lists all exceptions.
+    pub(crate) lists_exceptions: bool,
+    /// The path and description of each client whose guarantees changed without a loss.
+    pub(crate) improvements: Vec<(String, String)>,
+    /// The name of the service that each file configures, if there is exactly one.
+    pub(crate) services: HashMap<String, String>,
+}
+
+/// A statement that the gate lets more pass than the findings show.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct GateNotice {
+    /// The category, as named in JSON output.
+    pub(crate) kind: &'static str,
+    pub(crate) path: String,
+    pub(crate) message: String,
+}
+
+impl GateNotice {
+    /// Returns the category in words, such as `gate weakened`.
+    pub(crate) fn title(&self) -> String {
+        self.kind.replace('-', " ")
+    }
+}

@@ -1,0 +1,87 @@
+//! The typed facts behind a finding about a requirement or a lost guarantee.
+
+use super::{definition::Argument, message::Details, required_value::PROCESSING_GUARANTEE};
+use crate::{input::document::Document, kafka::KeyId, model::resolve::DeliveryGuarantee};
+
+/// Describes how a client falls short of a requirement, or of its own guarantees at the base revision.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(crate) struct Shortfall {
+    /// The requirement, or `None` for a lost guarantee.
+    pub(crate) requirement: Option<UnmetRequirement>,
+    /// The setting that is responsible, or `None` if the client was not read.
+    pub(crate) key: Option<KeyId>,
+    /// Whether a file sets `key`, so that the finding points at it.
+    pub(crate) is_set: bool,
+    /// Whether the client is known to fall short.
+    pub(crate) is_certain: bool,
+    /// Whether the preset merges findings, and names demands in generated comments.
+    pub(crate) is_strict: bool,
+}
+
+/// The part of a requirement that one finding reports.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(crate) struct UnmetRequirement {
+    /// The place where the requirement is declared.
+    pub(crate) origin: String,
+    /// The names of the demanded guarantees and settings.
+    pub(crate) demands: Vec<&'static str>,
+    /// The demands as a message states them, such as `linger.ms to be at most 5`.
+    pub(crate) condition: String,
+    /// The client, such as `producer (service orders)`.
+    pub(crate) client: String,
+    /// The reason why the demands are not met, such as `acks=1`.
+    pub(crate) cause: String,
+    /// Whether the help names a value that meets the demands.
+    pub(crate) has_remedy: bool,
+}
+
+impl Shortfall {
+    /// Describes the loss of a guarantee that now has this status.
+    #[cfg(feature = "system")]
+    pub(crate) fn of_loss(status: &crate::model::resolve::GuaranteeStatus) -> Self {
+        Self {
+            key: Some(status.key),
+            is_set: status.entry.is_some(),
+            is_certain: status.holds == Some(false),
+            ..Self::default()
+        }
+    }
+
+    /// Describes unmet demands, from the arguments of their finding's message.
+    pub(super) fn of_requirement(demands: Vec<&'static str>, details: &Details) -> Self {
+        let [origin, condition, client, cause] =
+            [Argument::Owner, Argument::Accepted, Argument::Client, Argument::Fault]
+                .map(|argument| details.argument(argument).unwrap_or_default().to_owned());
+        let has_remedy = details.argument(Argument::Meant).is_some();
+        let unmet = UnmetRequirement { origin, demands, condition, client, cause, has_remedy };
+        Self { requirement: Some(unmet), ..Self::default() }
+    }
+
+    /// Adds the service and the profile to the name of the client.
+    pub(crate) fn qualify_client(&mut self, part: &Document) {
+        let profile = part.profile(None).map(|profile| format!("profile {profile}"));
+        if let (Some(unmet), Some(names)) = (&mut self.requirement, part.identity().qualify(profile)) {
+            unmet.client = format!("{} ({names})", unmet.client);
+        }
+    }
+
+    pub(crate) fn demands(&self) -> &[&'static str] {
+        self.requirement.as_ref().map_or(&[], |requirement| &requirement.demands)
+    }
+}
+
+/// Returns the demands that are not client settings.
+fn special_demands() -> impl Iterator<Item = &'static str> {
+    DeliveryGuarantee::ALL.into_iter().map(DeliveryGuarantee::name).chain([PROCESSING_GUARANTEE])
+}
+
+/// Returns the canonical name of a guarantee or a setting.
+pub(crate) fn demand_named(name: &str) -> Option<&'static str> {
+    let setting = || KeyId::named_in_any_family(name).next().map(|key| key.java_or_self().name());
+    special_demands().find(|known| *known == name).or_else(setting)
+}
+
+/// Returns the guarantee or setting that is closest to `name`, if one is similar enough.
+pub(crate) fn suggest_demand(name: &str) -> Option<&'static str> {
+    super::nearest::closest_word(special_demands().chain(KeyId::all().map(KeyId::name)), name)
+}

@@ -1,0 +1,236 @@
+//! Pairs the clients of two revisions, also those that moved to another service or can no longer be read.
+
+use std::collections::{BTreeMap, HashSet};
+
+use crate::{
+    analysis::rule::ListedClient,
+    base::sort::group_by_key,
+    input::{
+        client::{EvidenceLevel, Listener},
+        reader::is_source_code,
+    },
+    kafka::Role,
+    model::resolve::{PairedBy, PairingKey, pair_clients, take_known_matches},
+};
+
+/// The indices of two rows, and how they were paired.
+type Pair = ([usize; 2], PairedBy);
+
+/// Returns each old row with each current row that takes its place. `before` must use the current paths.
+/// Tests are paired only with tests.
+pub(super) fn pair_revisions<'a>(
+    before: &'a [ListedClient],
+    now: &'a [ListedClient],
+    renames: &BTreeMap<String, String>,
+) -> Vec<[&'a ListedClient; 2]> {
+    let pair = |is_test: bool| {
+        let sides: [Vec<_>; 2] = [before, now]
+            .map(|rows| rows.iter().filter(|row| (row.evidence == EvidenceLevel::Test) == is_test).collect());
+        let keys = sides.each_ref().map(|side| side.iter().map(|row| pairing_key(row)).collect::<Vec<_>>());
+        let mut pairs = pair_clients([&keys[0], &keys[1]]);
+        pairs.retain(|(_, by)| *by != PairedBy::Surplus);
+        pair_renamed_services(&sides, &mut pairs, renames);
+        pair_across_services(&sides, &mut pairs, PairedBy::Name, distinctive_name);
+        pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| row.settings_hash);
+        pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| Some(&row.path));
+        pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| row.group.as_ref());
+        pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| {
+            Some((row.unread_role, row.unread.as_ref()?))
+        });
+        pair_with_unread(&sides, &mut pairs);
+        pairs
+            .into_iter()
+            .map(move |([old, new], _)| [as_deployed(sides[0][old], sides[1][new], &sides[0]), sides[1][new]])
+    };
+    pair(false).chain(pair(true)).collect()
+}
+
+/// Returns the row that `old` had in the container of `new`, if that no longer runs a module. Otherwise `old`.
+fn as_deployed<'a>(
+    old: &'a ListedClient,
+    new: &ListedClient,
+    before: &[&'a ListedClient],
+) -> &'a ListedClient {
+    if !new.is_unlinked_container() || old.workload.is_some() {
+        return old;
+    }
+    let is_deployed = |row: &&ListedClient| row.is_deployment && row.path == new.path && row.id() == old.id();
+    before.iter().copied().find(is_deployed).unwrap_or(old)
+}
+
+fn pairing_key(client: &ListedClient) -> PairingKey<'_> {
+    let holds: Vec<_> = client.guarantees.iter().map(|listed| listed.answer.holds).collect();
+    // The environments of a conditional bean are the profiles that create it.
+    let is_conditional = !client.is_deployment && client.environments != ["default"];
+    let profiles = if is_conditional { &client.environments } else { &client.profiles };
+    PairingKey {
+        service: &client.identity.service,
+        location: &client.identity.location,
+        path: &client.path,
+        kind: client.role.map_or("", Role::name).into(),
+        name: client.identity.full_name(client.inner.clone()),
+        profiles: profiles.iter().map(String::as_str).collect(),
+        is_base: client.profile.is_empty()
+            && (*profiles == client.profiles || profiles.iter().any(|name| name == "default")),
+        container: client.identity.container.as_ref(),
+        runs_in: &client.identity.runs_in,
+        listeners: &client.listeners,
+        settings_hash: client.settings_hash,
+        behavior: format!("{holds:?}"),
+    }
+}
+
+/// Returns the name of a client's class, function, channel or binding. Unrelated services share other names,
+/// such as that of a container.
+fn distinctive_name(row: &ListedClient) -> Option<&str> {
+    let is_channel = |name: &str| name.starts_with("channel ") || name.starts_with("binding ");
+    row.identity.name.as_deref().filter(|name| row.call.is_some() || is_channel(name))
+}
+
+/// Returns the rows of each client on one side that is not paired by `by` or a better criterion.
+fn unpaired_clients(rows: &[&ListedClient], side: usize, pairs: &[Pair], by: PairedBy) -> Vec<Vec<usize>> {
+    let paired: HashSet<usize> =
+        pairs.iter().filter(|(_, own)| *own <= by).map(|(pair, _)| pair[side]).collect();
+    if paired.len() == rows.len() {
+        return Vec::new();
+    }
+    let clients = group_by_key(rows.iter().map(|row| row.id()).zip(0..)).into_iter().map(|(_, rows)| rows);
+    clients.filter(|rows| rows.iter().all(|row| !paired.contains(row))).collect()
+}
+
+/// Pairs the remaining clients of different services that have the same role and `mark`. This replaces their
+/// pairs by a worse criterion than `by`.
+fn pair_across_services<'a, K: Eq + std::hash::Hash>(
+    sides: &[Vec<&'a ListedClient>; 2],
+    pairs: &mut Vec<Pair>,
+    by: PairedBy,
+    mark: impl Fn(&'a ListedClient) -> Option<K>,
+) {
+    let clients = [0, 1].map(|side| unpaired_clients(&sides[side], side, pairs, by));
+    let mut unpaired =
+        [0, 1].map(|side| clients[side].iter().map(|rows| (sides[side][rows[0]], rows)).collect::<Vec<_>>());
+    let mut moved =
+        take_known_matches(&mut unpaired, |(first, _)| Some((first.role, &first.inner, mark(first)?)));
+    moved.retain(|[(old, _), (new, _)]| old.identity.service != new.identity.service);
+    let taken: [HashSet<_>; 2] = [0, 1].map(|side| moved.iter().flat_map(|pair| pair[side].1).collect());
+    pairs.retain(|([old, new], _)| !taken[0].contains(old) && !taken[1].contains(new));
+    for [(_, before), (_, now)] in moved {
+        pairs.extend(pair_as_one_service(sides, [before, now]).into_iter().map(|(rows, _)| (rows, by)));
+    }
+}
+
+fn pair_as_one_service(sides: &[Vec<&ListedClient>; 2], rows: [&[usize]; 2]) -> Vec<Pair> {
+    let keys: [Vec<_>; 2] = [0, 1].map(|side| {
+        rows[side].iter().map(|row| PairingKey { service: "", ..pairing_key(sides[side][*row]) }).collect()
+    });
+    let found = pair_clients([&keys[0], &keys[1]]).into_iter().filter(|(_, by)| *by != PairedBy::Surplus);
+    found.map(|([old, new], by)| ([rows[0][old], rows[1][new]], by)).collect()
+}
+
+/// Returns the class of a listener, or the name of its file without the extension.
+fn listener_class(listener: &Listener) -> Option<&str> {
+    listener.name().rsplit(['/', '\\']).next()?.split('.').next()
+}
+
+/// A service that only one revision has.
+#[derive(Default)]
+struct UnpairedService<'a> {
+    location: &'a str,
+    rows: Vec<usize>,
+    /// The names of its clients, listeners and consumer groups.
+    names: HashSet<&'a str>,
+    settings: HashSet<u64>,
+}
+
+impl<'a> UnpairedService<'a> {
+    fn all(rows: &[&'a ListedClient], paired: impl Iterator<Item = usize>) -> Vec<Self> {
+        let paired: HashSet<_> = paired.map(|row| &rows[row].identity.service).collect();
+        let mut services = BTreeMap::<_, Self>::new();
+        for (index, &row) in
+            rows.iter().enumerate().filter(|(_, row)| !paired.contains(&row.identity.service))
+        {
+            let service = services.entry(&row.identity.service).or_default();
+            service.location = &row.identity.location;
+            service.rows.push(index);
+            service.names.extend(
+                row.listeners
+                    .iter()
+                    .filter_map(listener_class)
+                    .chain(distinctive_name(row))
+                    .chain(row.group.as_deref()),
+            );
+            service.settings.extend(&row.distinctive_settings);
+        }
+        services.into_values().collect()
+    }
+
+    /// Whether both have names, but none in common. Unrelated services can share boilerplate files.
+    fn is_unrelated_to(&self, other: &Self) -> bool {
+        !self.names.is_empty() && !other.names.is_empty() && self.names.is_disjoint(&other.names)
+    }
+
+    /// Whether the two share a name, or several settings that make up at least half of each.
+    fn resembles(&self, other: &Self) -> bool {
+        let shared = self.settings.intersection(&other.settings).count();
+        !self.names.is_disjoint(&other.names)
+            || shared > 1 && shared * 2 >= self.settings.len().max(other.settings.len())
+    }
+
+    /// Returns the name of a source file that belongs to this service.
+    fn source_name<'p>(&self, path: &'p str) -> Option<&'p str> {
+        let below = path
+            .strip_prefix(self.location)
+            .filter(|below| below.starts_with('/') && !below.contains("/."))?;
+        below.rsplit('/').next().filter(|name| is_source_code(name))
+    }
+}
+
+/// Pairs the services whose name and location both changed: by the source files that moved from one to the other,
+/// or by their clients if only one went and one came.
+fn pair_renamed_services(
+    sides: &[Vec<&ListedClient>; 2],
+    pairs: &mut Vec<Pair>,
+    renames: &BTreeMap<String, String>,
+) {
+    let [mut gone, mut added] =
+        [0, 1].map(|side| UnpairedService::all(&sides[side], pairs.iter().map(|(rows, _)| rows[side])));
+    gone.retain(|old| {
+        let moved: Vec<_> =
+            renames.iter().filter_map(|(from, to)| Some((old.source_name(from)?, to))).collect();
+        let related = added.iter().enumerate().filter(|(_, new)| !old.is_unrelated_to(new));
+        let counts = related.map(|(index, new)| {
+            (moved.iter().filter(|(name, to)| new.source_name(to) == Some(*name)).count(), index)
+        });
+        let Some((1.., index)) = counts.max() else { return true };
+        pairs.extend(pair_as_one_service(sides, [&old.rows, &added.remove(index).rows]));
+        false
+    });
+    if let ([old], [new]) = (&gone[..], &added[..])
+        && old.resembles(new)
+        && !old.is_unrelated_to(new)
+    {
+        pairs.extend(pair_as_one_service(sides, [&old.rows, &new.rows]));
+    }
+}
+
+/// Pairs each client that vanished with a new unread client that may hide it.
+fn pair_with_unread([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Vec<Pair>) {
+    let paired: [HashSet<_>; 2] = [0, 1].map(|side| pairs.iter().map(|(pair, _)| pair[side]).collect());
+    let unread: Vec<_> = now
+        .iter()
+        .enumerate()
+        .filter(|(index, row)| row.role.is_none() && !paired[1].contains(index))
+        .collect();
+    for (index, old) in before.iter().enumerate().filter(|(index, _)| !paired[0].contains(index)) {
+        let hiding =
+            unread.iter().find(|(_, new)| match new.unread_role.filter(|role| role.client().is_some()) {
+                None => new.path == old.path,
+                role => {
+                    role == old.role
+                        && (new.path == old.path
+                            || new.identity.service == old.identity.service && !old.is_deployment)
+                }
+            });
+        pairs.extend(hiding.map(|(new, _)| ([index, *new], PairedBy::Role)));
+    }
+}

@@ -1,0 +1,81 @@
+//! Describes each finding by its mistake and its clients, which do not depend on a file's name or format.
+
+use std::{collections::HashMap, sync::Arc};
+
+use super::loaded::{ClientId, LoadedFile};
+use crate::{
+    analysis::{finding::Finding, rule::shortfall::Shortfall},
+    base::sort::sorted_unique,
+    base::source::Span,
+    input::document::{ClientIdentity, Document, Entry},
+};
+
+/// What a finding objects to.
+#[derive(PartialEq, Eq, Hash)]
+pub(super) struct Mistake {
+    rule: &'static str,
+    /// What a requirement demands.
+    demand: Option<String>,
+    /// The keys as the client receives them, with their written values.
+    settings: Vec<(String, Option<String>)>,
+}
+
+impl Mistake {
+    pub(super) fn is_about_requirement(&self) -> bool {
+        self.demand.is_some()
+    }
+
+    /// Whether it is only about keys that nobody wrote, so that there is nothing to copy.
+    pub(super) fn is_omission(&self) -> bool {
+        !self.settings.is_empty() && self.settings.iter().all(|(_, value)| value.is_none())
+    }
+}
+
+/// The mistake that a finding reports, and the clients that have it.
+pub(super) struct Subject {
+    pub(super) mistake: Mistake,
+    pub(super) clients: Vec<Arc<ClientIdentity>>,
+}
+
+/// The subjects of one file's findings.
+#[derive(Default)]
+pub(super) struct Subjects(HashMap<(&'static str, Option<Span>, String), Subject>);
+
+impl Subjects {
+    /// Records a finding of `client` and `others`, if the clients of the run have identities.
+    pub(super) fn insert(
+        &mut self,
+        finding: &Finding,
+        shortfall: Option<&Shortfall>,
+        client: ClientId,
+        others: &[ClientId],
+        files: &[LoadedFile],
+    ) {
+        let Some(unread) = files[client.file].unread_clients.get() else { return };
+        let part = |id: &ClientId| &files[id.file].parts()[id.part];
+        let unread = unread.iter().find(|(gap, _)| finding.keys.is_empty() && gap.span == finding.span);
+        let first = unread.map_or(part(&client).identity(), |(_, identity)| identity);
+        let subject =
+            self.0.entry((finding.rule, finding.span, finding.message.clone())).or_insert_with(|| {
+                let flagged =
+                    finding.span.and_then(|span| files[finding.file.0].document.entry_at(span.start));
+                let settings =
+                    sorted_unique(finding.keys.iter().map(|key| setting(key, part(&client), flagged)));
+                let demand = shortfall.and_then(|own| Some(own.requirement.as_ref()?.condition.clone()));
+                Subject { mistake: Mistake { rule: finding.rule, demand, settings }, clients: Vec::new() }
+            });
+        subject.clients.extend(others.iter().map(|id| part(id).identity()).chain([first]).cloned());
+    }
+
+    pub(super) fn get(&self, finding: &Finding) -> Option<&Subject> {
+        self.0.get(&(finding.rule, finding.span, finding.message.clone()))
+    }
+}
+
+/// Looks up a key in a client, or else in the entry that the finding points at. Case and separators are dropped,
+/// as they vary by format.
+fn setting(raw_key: &str, client: &Document, flagged: Option<Entry<'_>>) -> (String, Option<String>) {
+    let entry = client.last_by_raw_key(raw_key).or(flagged.filter(|entry| entry.raw_key() == raw_key));
+    let key = entry.map_or(raw_key, |entry| entry.key).replace(['.', '-', '_'], "").to_lowercase();
+    (key, entry.filter(|entry| !entry.span().is_empty()).map(|entry| entry.value.into()))
+}

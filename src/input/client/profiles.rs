@@ -1,0 +1,51 @@
+//! The profiles under which a client is in force.
+
+use std::sync::Arc;
+
+/// The profiles of a client's application. Empty for a client without an application framework.
+#[derive(Clone, Default)]
+pub(crate) struct Profiles {
+    /// The profiles under which the client has these settings.
+    pub(crate) active: Vec<String>,
+    /// All profiles that were checked.
+    pub(crate) known: Arc<[String]>,
+    /// The profiles under which a conditional bean creates the client. Empty if it may do so under all.
+    pub(crate) with_client: Vec<String>,
+    /// The profiles under which the conditions of its bean rule the client out.
+    pub(crate) without_client: Vec<String>,
+    /// The profiles that were checked although no file mentions them.
+    pub(crate) unmentioned: Arc<[String]>,
+    /// For a client in code that reads properties: each profile, and whether it gives these settings.
+    pub(crate) evaluated: Vec<(String, bool)>,
+}
+
+impl Profiles {
+    /// Whether the client is in force under the profile `name`. `label` lists the profiles that it is specific to.
+    /// Under a profile that was not checked, the base settings are in force.
+    pub(crate) fn include(&self, name: &String, label: Option<&str>, is_in_container: bool) -> bool {
+        let evaluated =
+            self.evaluated.iter().filter(|(profile, _)| profile == name).map(|(_, gives)| *gives).max();
+        let is_active = label.is_some_and(|names| names.split(',').any(|own| own == name))
+            || self.active.contains(name)
+            || self.with_client.contains(name);
+        let is_other_stage = is_in_container
+            && self.active.len() == self.known.len()
+            && self.active.iter().all(|own| is_before_production(own))
+            && !self.active.is_empty();
+        let is_base =
+            matches!(label, None | Some("default")) && !self.known.contains(name) && !is_other_stage;
+        !self.without_client.contains(name) && (is_active || evaluated.unwrap_or(is_base))
+    }
+
+    /// Returns the profiles that the application's files or beans name, possibly more than once.
+    pub(crate) fn mentioned(&self) -> impl Iterator<Item = &String> {
+        let all =
+            self.known.iter().chain(&self.with_client).chain(self.evaluated.iter().map(|(name, _)| name));
+        all.filter(|name| !self.unmentioned.contains(name))
+    }
+}
+
+/// Whether a profile has one of the usual names of a stage for development or testing.
+pub(crate) fn is_before_production(profile: &str) -> bool {
+    ["dev", "development", "local", "preprod", "qa", "staging", "test", "uat"].contains(&profile)
+}

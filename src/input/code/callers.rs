@@ -1,0 +1,56 @@
+//! Finds the files that get a client from a factory in another file, by searching for the factory's name.
+
+use std::path::{Path, PathBuf};
+
+use super::{
+    module::{Module, find_module_root},
+    source_file::SourceFile,
+};
+use crate::{
+    base::source::file_name,
+    input::{assembly::Files, client::LayeredClient},
+};
+
+/// Returns the files outside tests that import the file of `client` and name the function or variable that
+/// provides it.
+pub(crate) fn factory_callers(client: &LayeredClient, files: &Files) -> Vec<PathBuf> {
+    struct Importers(Vec<SourceFile>);
+    let Some(call) = &client.call else { return Vec::new() };
+    let provider = client.variable.as_ref().filter(|_| call.caller.is_empty()).unwrap_or(&call.caller);
+    // Constructors are called by the name of their class.
+    let names: Vec<_> = provider.split('.').filter(|name| name.starts_with(char::is_alphabetic)).collect();
+    if names.last().is_none_or(|name| *name == "main") {
+        return Vec::new();
+    }
+    let path = files.path(&client.file);
+    let importers = files.cached(&path, || Importers(importers(&path, files).unwrap_or_default()));
+    let callers = importers.0.iter().filter(|file| names.iter().all(|name| file.mentions(name, |_| true)));
+    callers.map(|file| file.path.clone()).collect()
+}
+
+fn importers(path: &Path, files: &Files) -> Option<Vec<SourceFile>> {
+    let (directory, stem) = (path.parent()?, path.file_stem()?.to_str()?);
+    let module = Module::read(find_module_root(directory, files), files);
+    let own = module.sources.iter().find(|file| file.path == path)?;
+    let (dialect, folder) = (&own.front_end.dialect, file_name(directory));
+    let package = if dialect.is_jvm { own.package() } else { folder.to_owned() };
+    let imports = |file: &&SourceFile| {
+        if file.path.parent() == Some(directory) {
+            return dialect.name == "go" || file.mentions(stem, |_| true);
+        }
+        // Services often have packages of the same name, and each imports its own.
+        let mut copies =
+            files.ancestors(&file.path).skip(1).map(|above| above.join(folder).join(file_name(path)));
+        file.source.contains_any(&[package.as_str()])
+            && copies.find(|copy| files.file_system().is_file(copy)).is_none_or(|copy| copy == path)
+    };
+    let outside = module.importers(path, &package, &[stem]);
+    let all =
+        module.sources.iter().chain(outside.into_iter().filter_map(|id| module.build().file(id, files)));
+    Some(
+        all.filter(|file| !file.is_test && file.path != path)
+            .filter(imports)
+            .map(SourceFile::detached_copy)
+            .collect(),
+    )
+}

@@ -1,0 +1,30 @@
+//! Finds the profiles that requirements name for an application.
+
+use std::collections::BTreeSet;
+
+use super::layout::ResourceLayout;
+use crate::{base::vfs::FileKind, input::assembly::Files};
+
+/// Returns the profiles that are required of any of an application's configuration or source files.
+pub(super) fn profiles(layout: &ResourceLayout, files: &Files) -> BTreeSet<String> {
+    let first = layout.single_file.clone().unwrap_or_else(|| layout.resources.join("application"));
+    let Some(names) = files.project().required_profiles(&first).filter(|_| layout.inherited.is_none()) else {
+        return BTreeSet::new();
+    };
+    let (mut names, sources) = (BTreeSet::from_iter(names), layout.module.join("src/main"));
+    let mut pending = Vec::new();
+    if layout.single_file.is_none() {
+        pending.extend(layout.config_directories().into_iter().filter(|path| !path.starts_with(&sources)));
+        pending.push(sources.clone());
+    }
+    while let Some(directory) = pending.pop() {
+        for entry in files.list(&directory).iter() {
+            if entry.kind != FileKind::Directory {
+                names.extend(files.project().required_profiles(&entry.path).into_iter().flatten());
+            } else if directory.starts_with(&sources) {
+                pending.push(entry.path.clone());
+            }
+        }
+    }
+    names
+}

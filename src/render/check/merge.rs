@@ -1,0 +1,314 @@
+//! Merges the findings that a rule, requirements and a lost guarantee report for one mistake, for the formats
+//! that people read.
+
+use std::{collections::HashMap, sync::Arc};
+
+use crate::{
+    analysis::{
+        finding::{Finding, Outcome},
+        report::{Report, ReportedFile},
+        rule::shortfall::{Shortfall, UnmetRequirement},
+    },
+    base::{
+        sort::{group_by_key, sorted_unique},
+        source::Span,
+        text::{join_and, pluralize},
+    },
+    kafka::key,
+    model::resolve::DeliveryGuarantee,
+};
+
+/// The maximum number of losses that one message spells out.
+const MAX_LOSSES: usize = 3;
+
+/// Returns a copy of the report with one finding for each mistake, or `None` if there is nothing to merge.
+pub(super) fn merge_mistakes(report: &Report) -> Option<Report> {
+    let mistakes = find_mistakes(report, &Vec::from_iter(&report.findings));
+    if mistakes.is_empty() {
+        return None;
+    }
+    let mut findings: Vec<Option<Finding>> = report.findings.iter().cloned().map(Some).collect();
+    for mistake in mistakes {
+        for index in &mistake.indices {
+            findings[*index] = None;
+        }
+        findings[mistake.indices[0]] = Some(mistake.to_finding());
+    }
+    let copy = |file: &ReportedFile| ReportedFile {
+        document: Arc::clone(&file.document),
+        roles: file.roles.clone(),
+        role_because: file.role_because.clone(),
+        client_because: Arc::clone(&file.client_because),
+        ..*file
+    };
+    let mut merged = Report {
+        files: report.files.iter().map(copy).collect(),
+        findings: findings.into_iter().flatten().collect(),
+        suppressed: report.suppressed.clone(),
+        not_checked: report.not_checked.clone(),
+        here: report.here.clone(),
+        links: report.links.clone(),
+    };
+    merged.sort();
+    Some(merged)
+}
+
+/// Counts findings as they would be shown, with one for each mistake.
+pub(super) fn count_merged(report: &Report, findings: &[&Finding]) -> usize {
+    findings.len()
+        - find_mistakes(report, findings).iter().map(|mistake| mistake.indices.len() - 1).sum::<usize>()
+}
+
+/// Whether a shortfall follows from a syntax error, or from a conflict of settings that prevents start-up.
+fn follows_from(failure: &Finding, finding: &Finding, facts: &Shortfall) -> bool {
+    if failure.rule == "broken-syntax" {
+        return !facts.is_certain;
+    }
+    let related = failure.related.iter().filter(|related| related.file == finding.file);
+    (facts.is_set || !facts.is_certain)
+        && demands_guarantee(facts.demands())
+        && (failure.clients, &failure.inner) == (finding.clients, &finding.inner)
+        && related
+            .map(|related| Some(related.span))
+            .chain([failure.span])
+            .any(|span| overlap(span, finding.span))
+}
+
+/// Returns the mistakes that have several findings, other than only losses.
+fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'a>> {
+    let line_of = |finding: &Finding| {
+        (finding.file, finding.span.map(|span| report.file(finding.file).source().line_at(span.start)))
+    };
+    let (mut by_line, mut others) = (HashMap::<_, Vec<Mistake<'_>>>::new(), Vec::new());
+    let (mut failures, mut by_failure) = (HashMap::<_, Vec<usize>>::new(), HashMap::new());
+    for (index, finding) in findings.iter().enumerate() {
+        if finding.rule == "broken-syntax"
+            || finding.outcome == Outcome::RefusesToStart && !finding.related.is_empty()
+        {
+            failures.entry(finding.file).or_default().push(index);
+        }
+    }
+    for (index, finding) in findings.iter().copied().enumerate() {
+        let Some(shortfall) = report.shortfall(finding) else {
+            others.push((index, finding));
+            continue;
+        };
+        let mut in_file = failures.get(&finding.file).into_iter().flatten().copied();
+        if let Some(at) = in_file.find(|at| follows_from(findings[*at], finding, &shortfall)) {
+            let mistake = by_failure.entry(at).or_insert_with(|| Mistake {
+                indices: vec![at],
+                shortfalls: Vec::new(),
+                rules: vec![findings[at]],
+            });
+            mistake.indices.push(index);
+            mistake.shortfalls.push((finding, shortfall));
+            mistake.shortfalls.sort_by_key(|(_, facts)| !facts.is_certain);
+            continue;
+        }
+        // A key that is not set has no line of its own. With one configuration, the file identifies the client.
+        let is_missing = !shortfall.is_set && shortfall.key.is_some();
+        let is_file_wide = is_missing && report.file(finding.file).document.parts().is_empty();
+        let line = if is_file_wide { (finding.file, None) } else { line_of(finding) };
+        let mistakes = by_line.entry(line).or_default();
+        let at = mistakes.iter().position(|mistake| mistake.shares_cause(finding, &shortfall));
+        let at = at.unwrap_or(mistakes.len());
+        mistakes.resize_with(mistakes.len().max(at + 1), Mistake::default);
+        mistakes[at].indices.push(index);
+        mistakes[at].shortfalls.push((finding, shortfall));
+    }
+    if by_line.is_empty() {
+        return by_failure.into_values().collect();
+    }
+    for (index, finding) in others.into_iter().filter(|(index, _)| !by_failure.contains_key(index)) {
+        for line in [line_of(finding), (finding.file, None)] {
+            let mut mistakes = by_line.get_mut(&line).into_iter().flatten();
+            if let Some(mistake) = mistakes.find(|mistake| mistake.is_explained_by(finding)) {
+                mistake.indices.push(index);
+                mistake.rules.push(finding);
+                break;
+            }
+        }
+    }
+    let mistakes = by_line.into_values().flatten().chain(by_failure.into_values());
+    mistakes.filter(|mistake| mistake.indices.len() > mistake.losses().count().max(1)).collect()
+}
+
+/// The findings that one setting causes.
+#[derive(Default)]
+struct Mistake<'a> {
+    /// The positions of all its findings in the report.
+    indices: Vec<usize>,
+    /// The findings about requirements and lost guarantees. There is at least one.
+    shortfalls: Vec<(&'a Finding, Arc<Shortfall>)>,
+    /// The findings of ordinary rules.
+    rules: Vec<&'a Finding>,
+}
+
+impl Mistake<'_> {
+    fn requirements(&self) -> impl Iterator<Item = (&Finding, &UnmetRequirement)> {
+        self.shortfalls.iter().filter_map(|(finding, facts)| Some((*finding, facts.requirement.as_ref()?)))
+    }
+
+    fn losses(&self) -> impl Iterator<Item = &Finding> {
+        self.shortfalls.iter().filter(|(_, facts)| facts.requirement.is_none()).map(|(finding, _)| *finding)
+    }
+
+    /// Whether another shortfall comes from the same setting. Requirements stay apart if they need different
+    /// edits, or fail for different releases or inner clients.
+    fn shares_cause(&self, finding: &Finding, shortfall: &Shortfall) -> bool {
+        let (first, facts) = &self.shortfalls[0];
+        let is_compatible = |new: &UnmetRequirement| {
+            self.requirements().all(|(other, known)| {
+                // No edit that provides one guarantee removes another.
+                let edits_agree = other.help == finding.help
+                    || demands_guarantee(&known.demands) && demands_guarantee(&new.demands);
+                edits_agree && (other.clients, &other.inner) == (finding.clients, &finding.inner)
+            })
+        };
+        (facts.key, facts.is_set) == (shortfall.key, shortfall.is_set)
+            && (!facts.is_set || overlap(first.span, finding.span))
+            && shortfall.requirement.as_ref().is_none_or(is_compatible)
+    }
+
+    /// Whether an ordinary rule reports this mistake: it has the same fix, or it reports the effect of the
+    /// value that costs a guarantee.
+    fn is_explained_by(&self, rule: &Finding) -> bool {
+        self.shortfalls.iter().any(|(finding, facts)| {
+            let has_same_fix =
+                rule.fix.as_ref().zip(finding.fix.as_ref()).is_some_and(|(a, b)| a.edits == b.edits);
+            let is_about_key = if facts.is_set {
+                overlap(rule.span, finding.span)
+            } else {
+                facts.key.is_some_and(|key| rule.keys.iter().any(|name| name == key.name()))
+            };
+            let reports_effect = is_about_key
+                && facts.is_certain
+                && demands_guarantee(facts.demands())
+                && matches!(rule.outcome, Outcome::WeakerGuarantee | Outcome::RefusesToStart);
+            // A failure keeps its own finding unless it has the same releases.
+            let has_same_releases = rule.clients == finding.clients
+                || rule.outcome == Outcome::WeakerGuarantee && rule.clients.overlaps(finding.clients);
+            (has_same_fix || reports_effect) && has_same_releases
+        })
+    }
+
+    fn to_finding(&self) -> Finding {
+        let required = self.requirements().map(|(finding, _)| finding);
+        let all: Vec<&Finding> = required.chain(self.losses()).chain(self.rules.iter().copied()).collect();
+        let worst =
+            all.iter().fold(all[0], |worst, next| if next.severity > worst.severity { next } else { worst });
+        // If the answer is unknown because of a rule's finding, that finding has the line to edit.
+        let cause = self.rules.first().filter(|_| self.shortfalls.iter().all(|(_, facts)| !facts.is_certain));
+        let mut merged = Finding {
+            rule: worst.rule,
+            severity: worst.severity,
+            message: self.message(all[0]),
+            ..cause.copied().unwrap_or(all[0]).clone()
+        };
+        let others = sorted_unique(all.iter().map(|finding| finding.rule).filter(|id| *id != worst.rule));
+        if !others.is_empty() {
+            merged.message = format!("{} (also {})", merged.message, others.join(", "));
+        }
+        if let Some(rule) = self.rules.iter().find(|rule| rule.label.is_some() && rule.span == merged.span) {
+            merged.label.clone_from(&rule.label);
+        }
+        for related in all.iter().flat_map(|finding| &finding.related) {
+            if (merged.file, merged.span) != (related.file, Some(related.span))
+                && merged.related.iter().all(|known| (known.file, known.span) != (related.file, related.span))
+            {
+                merged.related.push(related.clone());
+            }
+        }
+        self.choose_edit(&mut merged);
+        merged
+    }
+
+    /// Sets the help and the fix: a requirement's remedy, or else a rule's edit of the responsible setting. The
+    /// rule's own help may offer to give up the guarantee.
+    fn choose_edit(&self, merged: &mut Finding) {
+        if let Some((required, _)) = self.requirements().find(|(_, unmet)| unmet.has_remedy) {
+            (merged.help, merged.fix) = (required.help.clone(), required.fix.clone());
+        } else if let Some(fix) = self.rules.iter().filter_map(|rule| rule.fix.as_ref()).find(|fix| {
+            self.shortfalls.iter().all(|(_, facts)| facts.is_set && demands_guarantee(facts.demands()))
+                && fix
+                    .edits
+                    .iter()
+                    .all(|edit| edit.file == merged.file && overlap(Some(edit.span), merged.span))
+        }) {
+            (merged.help, merged.fix) = (Some(fix.title.clone()), Some(fix.clone()));
+        }
+        // Disabling auto-commit is harmful without the rule's advice on how to commit.
+        if self.shortfalls[0].1.key == Some(key::ENABLE_AUTO_COMMIT)
+            && let Some(rule) = self.rules.iter().find(|rule| rule.outcome == Outcome::WeakerGuarantee)
+        {
+            (merged.help, merged.fix) = (rule.help.clone(), rule.fix.clone());
+        }
+    }
+
+    /// States what was lost, what is required, and what the rules add for the releases of `first`.
+    fn message(&self, first: &Finding) -> String {
+        let losses: Vec<&Finding> = self.losses().collect();
+        let unmet: Vec<_> = self.requirements().map(|(_, unmet)| unmet).collect();
+        if let Some(error) = self.rules.iter().find(|rule| rule.rule == "broken-syntax" && losses.is_empty())
+        {
+            return format!("{}; {}, which cannot be proved", error.message, describe_policy(unmet));
+        }
+        let mut clauses: Vec<String> =
+            losses.iter().take(MAX_LOSSES).map(|loss| loss.message.clone()).collect();
+        if losses.len() > MAX_LOSSES {
+            clauses.push(format!("and {}", pluralize(losses.len() - MAX_LOSSES, "more such change")));
+        }
+        if losses.is_empty() {
+            let by_client = self.shortfalls.iter().filter_map(|(_, facts)| {
+                let unmet = facts.requirement.as_ref()?;
+                Some(((&unmet.client, facts.is_certain, &unmet.cause), unmet))
+            });
+            for ((client, is_certain, cause), unmet) in group_by_key(by_client) {
+                let policy = describe_policy(unmet);
+                clauses.push(if is_certain {
+                    format!("{policy}, which this {client} does not meet: {cause}")
+                } else {
+                    format!("{policy}, which cannot be proved for this {client}: {cause}")
+                });
+            }
+        } else if !unmet.is_empty() {
+            clauses.push(describe_policy(unmet));
+        }
+        let adds_facts = |rule: &&&Finding| {
+            rule.outcome != Outcome::WeakerGuarantee || losses.is_empty() && rule.clients == first.clients
+        };
+        let mut message = clauses.join("; ");
+        for rule in self.rules.iter().filter(adds_facts) {
+            // Write `acks=1 disables …` instead of `acks=1; acks=1 disables …`.
+            message = match rule.message.split_once(' ') {
+                Some((word, rest)) if message.ends_with(&format!(": {word}")) => format!("{message} {rest}"),
+                Some(("with", rest)) => match rest.split_once(", ") {
+                    Some((cause, effect)) if message.ends_with(&format!(": {cause}")) => {
+                        format!("{message}, so {effect}")
+                    }
+                    _ => format!("{message}; {}", rule.message),
+                },
+                _ => format!("{message}; {}", rule.message),
+            };
+        }
+        message
+    }
+}
+
+/// Formats requirements as ``ackward.toml:3 requires `idempotent` and `ordered` ``.
+fn describe_policy(requirements: Vec<&UnmetRequirement>) -> String {
+    let by_origin = group_by_key(requirements.into_iter().map(|unmet| (&unmet.origin, &unmet.condition)));
+    let clauses = by_origin
+        .into_iter()
+        .map(|(origin, conditions)| format!("{origin} requires {}", join_and(&sorted_unique(conditions))));
+    join_and(&clauses.collect::<Vec<_>>())
+}
+
+/// Whether no demand is a setting.
+fn demands_guarantee(demands: &[&str]) -> bool {
+    demands.iter().all(|name| DeliveryGuarantee::named(name).is_some())
+}
+
+fn overlap(one: Option<Span>, other: Option<Span>) -> bool {
+    one.zip(other).is_some_and(|(one, other)| one.start < other.end && other.start < one.end)
+}

@@ -1,0 +1,304 @@
+//! Finds where a work tree differs from a commit or from the tracked files, and builds snapshots of those.
+
+use std::{
+    cell::LazyCell,
+    collections::{BTreeMap, HashSet},
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::{
+    Git, GitError,
+    history::run_git,
+    is_repository_root,
+    objects::{Objects, StoredFile, read_error},
+    snapshot::{Entry, Snapshot},
+};
+use crate::base::{source::normalize_path, vfs::FileSystem};
+
+const LINK: &str = "120000";
+const SUBMODULE: &str = "160000";
+
+/// A repository with its index and its untracked paths. Paths in the fields are relative to its root.
+pub(crate) struct WorkTree {
+    pub(crate) git: Git,
+    objects: Arc<Objects>,
+    tracked: Vec<PathBuf>,
+    /// Includes ignored paths. A directory without tracked files is one entry.
+    untracked: Vec<PathBuf>,
+    links: Vec<PathBuf>,
+    /// The staged objects of files with `skip-worktree` or `assume-unchanged`, whose edits git does not report.
+    unwatched: BTreeMap<PathBuf, String>,
+    /// The submodules that are checked out, each with its staged commit.
+    submodules: Vec<(WorkTree, String)>,
+}
+
+/// The files of a commit, and how they differ from the work tree. All paths are absolute.
+pub(crate) struct Revision {
+    pub(crate) files: Snapshot,
+    /// The files and directories that may differ.
+    pub(crate) changed: Vec<PathBuf>,
+    pub(crate) has_changed_links: bool,
+    /// Maps old paths to current ones.
+    pub(crate) renames: BTreeMap<PathBuf, PathBuf>,
+    /// The submodules that lack the recorded commit, as in a shallow clone, each with that commit. They are hidden.
+    pub(crate) missing: Vec<(PathBuf, String)>,
+}
+
+impl Revision {
+    fn new(root: &Path) -> Self {
+        let (changed, renames, missing) = Default::default();
+        Self { files: Snapshot::new(root), changed, has_changed_links: false, renames, missing }
+    }
+
+    fn replace(&mut self, path: PathBuf, entry: Entry) {
+        self.has_changed_links |= matches!(entry, Entry::Link(_));
+        self.files.set(&path, entry);
+        self.changed.push(path);
+    }
+}
+
+impl WorkTree {
+    /// Opens the repository that contains `directory`, and spells its root as `directory` does.
+    pub(crate) fn at(directory: &Path) -> Result<Self, GitError> {
+        let git = Git::at(directory)?;
+        let real = git.top().canonicalize().ok();
+        let root = directory.ancestors().find(|root| root.is_absolute() && root.canonicalize().ok() == real);
+        Self::open(normalize_path(root.unwrap_or(git.top())))
+    }
+
+    fn open(root: PathBuf) -> Result<Self, GitError> {
+        let others = run_git(&root, ["ls-files", "-z", "--others", "--directory"])?;
+        let (mut tracked, mut links, mut submodules) = (Vec::new(), Vec::new(), Vec::new());
+        let mut unwatched = BTreeMap::new();
+        // The format is `<tag> <mode> <object> <stage>\t<path>`.
+        for line in fields(&run_git(&root, ["ls-files", "-z", "-v", "--stage"])?) {
+            let Some(([tag, mode, id], path)) = record(line) else { continue };
+            match mode {
+                LINK => links.push(path.clone()),
+                SUBMODULE if is_checked_out(&root.join(&path)) => {
+                    submodules.push((Self::open(root.join(&path))?, id.to_owned()));
+                }
+                _ if matches!(tag, "S" | "s" | "h") => drop(unwatched.insert(path.clone(), id.to_owned())),
+                _ => {}
+            }
+            tracked.push(path);
+        }
+        let (objects, untracked) = (Objects::new(&root, None), fields(&others).map(to_path).collect());
+        Ok(Self { git: Git { root }, objects, tracked, untracked, links, unwatched, submodules })
+    }
+
+    /// Returns the absolute paths of the tracked files with this name.
+    pub(crate) fn files_named(&self, name: &str) -> impl Iterator<Item = PathBuf> {
+        self.tracked.iter().filter(move |path| path.ends_with(name)).map(|path| self.absolute(path))
+    }
+
+    /// Returns the files without the local state that git would not commit. An untracked path stays visible if
+    /// it is, or contains, one of the `requested` paths.
+    pub(crate) fn tracked_files(
+        &self,
+        requested: impl Iterator<Item = PathBuf>,
+    ) -> Result<Snapshot, GitError> {
+        let mut revision = Revision::new(self.git.top());
+        self.undo_local_state(&mut revision);
+        for (submodule, staged) in &self.submodules {
+            submodule.restore(submodule.commit_or_head(staged), &mut revision)?;
+        }
+        for path in &revision.changed {
+            drop(revision.files.read(path));
+        }
+        revision.files.verify()?;
+        let missing = revision.missing.into_iter().map(|(path, _)| path);
+        requested.chain(missing).for_each(|path| revision.files.reveal(&path));
+        Ok(revision.files)
+    }
+
+    /// Returns the files of a commit, except those that a sparse checkout leaves out.
+    pub(crate) fn revision(&self, commit: &str) -> Result<Revision, GitError> {
+        let mut revision = Revision::new(self.git.top());
+        self.restore(commit, &mut revision)?;
+        Ok(revision)
+    }
+
+    fn absolute(&self, path: &Path) -> PathBuf {
+        self.git.top().iter().chain(path).collect()
+    }
+
+    /// Whether a sparse checkout leaves out a tracked file.
+    fn is_left_out(&self, path: &Path) -> bool {
+        self.unwatched.contains_key(path) && !self.absolute(path).exists()
+    }
+
+    fn undo_local_state(&self, revision: &mut Revision) {
+        for path in &self.untracked {
+            revision.replace(self.absolute(path), Entry::Hidden);
+        }
+        for (path, id) in self.unwatched.iter().filter(|(path, _)| self.absolute(path).is_file()) {
+            revision.replace(self.absolute(path), Entry::File(StoredFile::new(&self.objects, id, path)));
+        }
+        // An unchanged link can lead to a changed file.
+        for path in self.links.iter().map(|path| self.absolute(path)) {
+            if let Ok(target) = path.read_link() {
+                revision.files.set(&path, link(&path, &target));
+            }
+        }
+    }
+
+    fn restore(&self, commit: &str, revision: &mut Revision) -> Result<(), GitError> {
+        self.undo_local_state(revision);
+        let options = ["--raw", "-z", "--no-abbrev", "-M", "-l10000", "--no-ext-diff", "--ignore-submodules"];
+        let listing = run_git(self.git.top(), [&["diff"], &options[..], &[commit, "--"]].concat())?;
+        let mut changed = fields(&listing).map(to_path).chain(self.untracked.iter().cloned());
+        let has_other_attributes = changed.any(|path| path.ends_with(".gitattributes"));
+        let objects = Objects::new(self.git.top(), has_other_attributes.then_some(commit));
+        let (mut fields, mut added, mut restored) = (fields(&listing), HashSet::new(), Vec::new());
+        // The format is `:<old mode> <mode> <old object> <object> <status>`, then one path, or two for a rename.
+        while let (Some(header), Some(old)) = (fields.next(), fields.next().map(to_path)) {
+            let [mode, _, id, _, status] = words(&header[1..]);
+            let new = if status.starts_with('R') { fields.next().map(to_path) } else { None };
+            if self.is_left_out(new.as_ref().unwrap_or(&old)) {
+                continue;
+            }
+            let path = self.absolute(&old);
+            if let Some(new) = new {
+                revision.renames.insert(path.clone(), self.absolute(&new));
+                added.insert(new);
+            }
+            match mode {
+                "000000" | SUBMODULE => drop(added.insert(old)),
+                _ => restored.push((stored(&objects, mode, id, &old, &path)?, path)),
+            }
+        }
+        self.hide_added(&added, revision);
+        for (entry, path) in restored {
+            revision.replace(path, entry);
+        }
+        self.restore_submodules(commit, self.git.top(), revision)
+    }
+
+    /// Restores a commit of a submodule at `old_root`, from where it has moved.
+    fn restore_moved(&self, commit: &str, old_root: &Path, revision: &mut Revision) -> Result<(), GitError> {
+        let (objects, renames) = (Objects::new(self.git.top(), Some(commit)), self.revision(commit)?.renames);
+        revision.replace(self.git.top().into(), Entry::Hidden);
+        revision.files.mark_repository(old_root);
+        let listing = run_git(self.git.top(), ["ls-tree", "-r", "-z", commit])?;
+        for ([mode, _, id], path) in fields(&listing).filter_map(record) {
+            if mode != SUBMODULE && !self.is_left_out(&path) {
+                let (old, current) = (normalize_path(old_root.join(&path)), self.absolute(&path));
+                revision.replace(old.clone(), stored(&objects, mode, id, &path, &old)?);
+                let current = renames.get(&current).cloned().unwrap_or(current);
+                revision.renames.extend(current.exists().then_some((old, current)));
+            }
+        }
+        self.restore_submodules(commit, old_root, revision)
+    }
+
+    /// Hides new files, and the directories that contain only new files.
+    fn hide_added(&self, added: &HashSet<PathBuf>, revision: &mut Revision) {
+        let old_directories = LazyCell::new(|| {
+            let mut directories = HashSet::from([Path::new("")]);
+            for path in self.tracked.iter().filter(|path| !added.contains(*path)) {
+                path.ancestors().skip(1).all(|directory| directories.insert(directory));
+            }
+            directories
+        });
+        for path in
+            added.iter().flat_map(|path| path.ancestors().take_while(|path| !old_directories.contains(path)))
+        {
+            revision.replace(self.absolute(path), Entry::Hidden);
+        }
+    }
+
+    fn restore_submodules(
+        &self,
+        commit: &str,
+        old_root: &Path,
+        revision: &mut Revision,
+    ) -> Result<(), GitError> {
+        let recorded = if self.submodules.is_empty() { Vec::new() } else { self.git.submodules(commit)? };
+        let (kept, mut removed): (Vec<_>, Vec<_>) =
+            recorded.iter().partition(|(path, _)| self.tracked.iter().any(|now| now == Path::new(path)));
+        for (submodule, staged) in &self.submodules {
+            let root = submodule.git.top();
+            let in_place = kept.iter().copied().find(|(path, _)| self.git.top().join(path) == root);
+            let moved = || {
+                let same = removed.iter().position(|(_, old)| old == staged);
+                let index = same.or_else(|| removed.iter().position(|(_, old)| submodule.has_commit(old)))?;
+                Some(removed.remove(index))
+            };
+            match in_place.or_else(moved) {
+                Some((path, old)) if old == staged || submodule.has_commit(old) => {
+                    let (old, old_root) = (submodule.commit_or_head(old), old_root.join(path));
+                    if old_root == root {
+                        submodule.restore(old, revision)?;
+                    } else {
+                        submodule.restore_moved(old, &old_root, revision)?;
+                    }
+                }
+                old => {
+                    revision.replace(root.into(), Entry::Hidden);
+                    revision.missing.extend(old.map(|(_, old)| (root.into(), old.clone())));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn has_commit(&self, commit: &str) -> bool {
+        run_git(self.git.top(), ["cat-file", "-e", commit]).is_ok()
+    }
+
+    /// Returns `commit`, or `HEAD` for a submodule that has not fetched it yet.
+    fn commit_or_head<'a>(&self, commit: &'a str) -> &'a str {
+        if self.has_commit(commit) { commit } else { "HEAD" }
+    }
+}
+
+/// Whether a submodule has a valid repository. Without one, git would answer for the superproject.
+fn is_checked_out(submodule: &Path) -> bool {
+    is_repository_root(submodule) && run_git(submodule, ["rev-parse", "--resolve-git-dir", ".git"]).is_ok()
+}
+
+/// Returns the file or link that a commit has at `path`, to be shown at `absolute`.
+fn stored(
+    objects: &Arc<Objects>,
+    mode: &str,
+    id: &str,
+    path: &Path,
+    absolute: &Path,
+) -> Result<Entry, GitError> {
+    if mode != LINK {
+        return Ok(Entry::File(StoredFile::new(objects, id, path)));
+    }
+    let target = objects.read(id).map_err(|error| read_error(path, &error))?;
+    Ok(link(absolute, &to_path(&target)))
+}
+
+fn link(path: &Path, target: &Path) -> Entry {
+    Entry::Link(normalize_path(path.parent().unwrap_or(path).join(target)))
+}
+
+fn fields(listing: &[u8]) -> impl Iterator<Item = &[u8]> {
+    listing.split(|byte| *byte == 0).filter(|field| !field.is_empty())
+}
+
+/// Splits a line of `ls-files` or `ls-tree` into its first three words and its path.
+fn record(line: &[u8]) -> Option<([&str; 3], PathBuf)> {
+    let tab = line.iter().position(|byte| *byte == b'\t')?;
+    Some((words(&line[..tab]), to_path(&line[tab + 1..])))
+}
+
+fn words<const N: usize>(header: &[u8]) -> [&str; N] {
+    let mut words = std::str::from_utf8(header).unwrap_or_default().split(' ');
+    std::array::from_fn(|_| words.next().unwrap_or_default())
+}
+
+#[cfg(unix)]
+fn to_path(bytes: &[u8]) -> PathBuf {
+    <std::ffi::OsStr as std::os::unix::ffi::OsStrExt>::from_bytes(bytes).into()
+}
+
+#[cfg(not(unix))]
+fn to_path(bytes: &[u8]) -> PathBuf {
+    String::from_utf8_lossy(bytes).into_owned().into()
+}

@@ -1,0 +1,235 @@
+//! Finds the paths, services and profiles in `ackward.toml` that select nothing.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    path::{Path, PathBuf},
+};
+
+use super::{
+    config::Spanned,
+    discover::{Globs, Layer},
+    nearest::closest_name,
+};
+use crate::{
+    analysis::rule::unqualified,
+    base::{
+        source::{Source, Span, escaped},
+        spelling,
+    },
+};
+
+/// The files and clients of a run that one configuration file can select. Paths are absolute.
+#[derive(Default)]
+pub(crate) struct Candidates<'a> {
+    pub(crate) files: Vec<PathBuf>,
+    /// Each file that contributes to a client, with the client's service.
+    pub(crate) clients: Vec<(PathBuf, &'a str)>,
+}
+
+/// The profiles that each service mentions.
+pub(crate) type ServiceProfiles<'a> = BTreeMap<&'a str, BTreeSet<&'a str>>;
+
+/// A glob or name that selects nothing.
+pub(crate) struct Unmatched<'a> {
+    pub(crate) at: &'a Spanned<String>,
+    pub(crate) message: String,
+    /// Whether a requirement may miss clients because of it.
+    pub(crate) affects_requirement: bool,
+}
+
+impl Layer {
+    pub(crate) const fn contents(&self) -> &Source {
+        &self.source
+    }
+
+    /// Returns the location of a value in the file.
+    pub(crate) fn span_of(&self, at: &Spanned<String>) -> Span {
+        let bom = if self.source.bytes().starts_with("\u{feff}".as_bytes()) { 3 } else { 0 };
+        Span::new(at.span().start + bom, at.span().end + bom)
+    }
+
+    /// Returns the locations of the paths, services and profiles that select clients.
+    pub(crate) fn selector_spans(&self) -> Vec<Span> {
+        let required = self
+            .blocks
+            .iter()
+            .flat_map(|block| [&block.value.paths, &block.value.services, &block.value.profiles]);
+        required
+            .chain(self.services.iter().map(|(paths, _)| &paths.patterns))
+            .flatten()
+            .map(|at| self.span_of(at))
+            .collect()
+    }
+
+    /// Returns a warning for each required profile that `--profile` leaves out.
+    pub(crate) fn skipped_profiles(&self, chosen: &[String]) -> impl Iterator<Item = String> {
+        let required = self.blocks.iter().flat_map(|block| &block.value.profiles);
+        let mut seen = BTreeSet::new();
+        required.filter(move |name| !chosen.contains(&name.value) && seen.insert(name.value.clone())).map(
+            |name| {
+                let text = format!(
+                    "required profile `{}` was not checked, because of --profile",
+                    escaped(&name.value)
+                );
+                self.error(name, text).to_string()
+            },
+        )
+    }
+
+    /// Returns a glob as the file spells it.
+    fn spelling(&self, glob: &Spanned<String>) -> String {
+        escaped(self.source.text(self.span_of(glob)).trim_matches(['"', '\''])).into_owned()
+    }
+
+    /// Whether `[[service]]` or `[[override]]` blocks select files.
+    pub(crate) fn selects_files(&self) -> bool {
+        !self.services.is_empty() || !self.overrides.is_empty()
+    }
+
+    /// Checks the `[[require]]` blocks. Unless the candidates are complete, only profiles are checked.
+    /// `roots` are the files with `root = true`, and their candidates.
+    pub(crate) fn unmatched_in_requirements(
+        &self,
+        candidates: &Candidates<'_>,
+        profiles: &ServiceProfiles<'_>,
+        roots: &[(&Self, &Candidates<'_>)],
+        is_complete: bool,
+        working_dir: &Path,
+    ) -> Vec<Unmatched<'_>> {
+        let mut selected = vec![(Vec::new(), BTreeSet::new()); self.blocks.len()];
+        for (file, service) in &candidates.clients {
+            for block in self.requirement_candidates(file, Some(service)) {
+                let (paths, requirement) = &self.requirements[block];
+                if requirement.covers_service(service)
+                    && (paths.patterns.is_empty() || paths.matching(file, working_dir).is_some())
+                {
+                    selected[block].0.push(file);
+                    selected[block].1.insert(*service);
+                }
+            }
+        }
+        let mut found = Vec::new();
+        for ((block, (paths, requirement)), (files, services)) in
+            self.blocks.iter().zip(&self.requirements).zip(selected)
+        {
+            let mut report = |at, message| found.push(Unmatched { at, message, affects_requirement: true });
+            for name in block.value.services.iter().filter(|_| is_complete) {
+                if !services.iter().any(|service| [*service, unqualified(service)].contains(&&*name.value)) {
+                    let hint = match closest_name(&name.value, profiles.keys().copied()) {
+                        Some(similar) if similar == name.value => " in the requirement's scope".into(),
+                        Some(similar) => format!("; did you mean `{}`?", escaped(similar)),
+                        None => String::new(),
+                    };
+                    report(name, format!("no service `{}` has a Kafka client{hint}", escaped(&name.value)));
+                }
+            }
+            if is_complete && (block.value.services.is_empty() || !services.is_empty()) {
+                for glob in self.unmatched_globs(paths, &files, working_dir) {
+                    let root = roots.iter().find(|(root, below)| {
+                        let files: Vec<_> = below.clients.iter().map(|(file, _)| file).collect();
+                        !self.folder.starts_with(&root.folder)
+                            && self
+                                .unmatched_globs(paths, &files, working_dir)
+                                .iter()
+                                .all(|other| other.value != glob.value)
+                    });
+                    let matched = root.map_or_else(
+                        || "no file with a Kafka client".into(),
+                        |(root, _)| format!("only clients that `root = true` in {} exempts", root.shown),
+                    );
+                    report(glob, format!("`{}` matches {matched}", self.spelling(glob)));
+                }
+            }
+            for name in &block.value.profiles {
+                let similar = services.iter().find_map(|service| {
+                    let known = profiles.get(service).filter(|known| !known.contains(&*name.value))?;
+                    let mut unlisted =
+                        known.iter().filter(|known| requirement.profiles.iter().all(|own| own != *known));
+                    Some([
+                        *service,
+                        name.value.as_str(),
+                        *unlisted.find(|known| resembles(&name.value, known))?,
+                    ])
+                });
+                if let Some([service, written, similar]) = similar.map(|names| names.map(escaped)) {
+                    report(
+                        name,
+                        format!("service `{service}` has no profile `{written}`; did you mean `{similar}`?"),
+                    );
+                }
+            }
+        }
+        found
+    }
+
+    /// Checks the paths of the `[[service]]` blocks and, if `checks_overrides`, of the `[[override]]` blocks.
+    pub(crate) fn unmatched_paths(
+        &self,
+        files: &[PathBuf],
+        checks_overrides: bool,
+        working_dir: &Path,
+    ) -> Vec<Unmatched<'_>> {
+        let mut overridden = vec![Vec::new(); self.overrides.len()];
+        for file in files.iter().filter(|_| checks_overrides) {
+            for block in self.overrides_for(file, working_dir) {
+                overridden[block].push(file);
+            }
+        }
+        let all = Vec::from_iter(files);
+        let services = self.services.iter().map(|(paths, _)| (paths, &all, true));
+        let overrides = self
+            .overrides
+            .iter()
+            .zip(&overridden)
+            .filter(|_| checks_overrides)
+            .map(|(paths, files)| (paths, files, false));
+        let mut found = Vec::new();
+        for (index, (paths, files, is_service)) in services.chain(overrides).enumerate() {
+            found.extend(self.unmatched_globs(paths, files, working_dir).into_iter().map(|at| Unmatched {
+                at,
+                message: format!("`{}` matches no file that ackward reads", self.spelling(at)),
+                affects_requirement: is_service && self.has_requirement_on_service(index, files, working_dir),
+            }));
+        }
+        found
+    }
+
+    /// Whether a requirement names a `[[service]]`, covers every file, or covers one of its remaining files.
+    fn has_requirement_on_service(&self, index: usize, files: &[&PathBuf], working_dir: &Path) -> bool {
+        let (own, service) = &self.services[index];
+        let own: Vec<_> = files.iter().filter(|file| own.matching(file, working_dir).is_some()).collect();
+        self.requirements.iter().filter(|(_, one)| one.covers_service(&service.name)).any(|(paths, one)| {
+            !one.services.is_empty()
+                || paths.patterns.is_empty()
+                || own.iter().any(|file| paths.matching(file, working_dir).is_some())
+        })
+    }
+
+    fn unmatched_globs<'a>(
+        &self,
+        paths: &'a Globs,
+        files: &[&PathBuf],
+        working_dir: &Path,
+    ) -> Vec<&'a Spanned<String>> {
+        let matches_none =
+            |globs: &Globs| files.iter().all(|file| globs.matching(file, working_dir).is_none());
+        let positive: Vec<_> = paths.patterns.iter().filter(|glob| !glob.value.starts_with('!')).collect();
+        if positive.len() < 2 {
+            return Vec::from_iter(
+                positive.first().copied().or(paths.patterns.first()).filter(|_| matches_none(paths)),
+            );
+        }
+        let alone = |glob| Globs::new(&self.folder, std::slice::from_ref(glob), &self.source);
+        positive.into_iter().filter(|glob| alone(*glob).is_ok_and(|glob| matches_none(&glob))).collect()
+    }
+}
+
+/// Whether two profiles differ only in case, by a suffix or by a typing error. Numbered siblings are distinct.
+fn resembles(name: &str, other: &str) -> bool {
+    let (name, other) = (name.to_lowercase(), other.to_lowercase());
+    let letters = |text: &str| text.replace(char::is_numeric, "");
+    name == other
+        || name.len().min(other.len()) >= 3 && (name.starts_with(&other) || other.starts_with(&name))
+        || letters(&name) != letters(&other)
+            && spelling::distance(&name, &other) * 4 <= name.len().max(other.len())
+}

@@ -1,0 +1,191 @@
+//! Compares the policies that two revisions of a project apply to one file.
+
+use std::{collections::BTreeSet, path::Path, sync::Arc};
+
+use super::{config::FailOn, discover::Project, selection::Selection, settings::Settings};
+use crate::{
+    analysis::finding::Severity,
+    analysis::rule::{PROCESSING_GUARANTEE, Requirement, Rule, ValueConstraint, former_ids::FormerId},
+    base::text::{and_more, join_and},
+    base::version::Family,
+    kafka::Role,
+    model::resolve::DeliveryGuarantee,
+};
+
+/// The maximum number of rules that a description names.
+const MAX_NAMED_RULES: usize = 3;
+
+/// A file in one revision of a project.
+#[derive(Clone, Copy)]
+pub(crate) struct GovernedFile<'a> {
+    pub(crate) project: &'a Project,
+    pub(crate) path: &'a Path,
+    /// The service that the file configures, if it is known.
+    pub(crate) service: Option<&'a str>,
+    /// The roles of the file's clients.
+    pub(crate) roles: &'a [Role],
+}
+
+impl GovernedFile<'_> {
+    /// Describes each way in which the file's policy lets more pass than it did `before`.
+    pub(crate) fn weakenings_since(self, before: Self) -> Vec<String> {
+        if before.project.excluded(before.path).is_some() {
+            return Vec::new();
+        }
+        if let Some(glob) = self.project.excluded(self.path) {
+            return vec![format!("excluding `{}` disables all checks", glob.value)];
+        }
+        let (old, new) = (before.project.settings(before.path), self.project.settings(self.path));
+        let mut found = self.dropped_demands(before);
+        for role in
+            before.roles.iter().filter(|role| old.role.value != new.role.value && **role != Role::Shared)
+        {
+            if before.requirements(false).iter().any(|one| one.stops_checking(*role, self.roles)) {
+                found.push(format!("a changed `role` removes the {role} client from a requirement"));
+            }
+        }
+        found.extend(weaker_rules(&old, &new));
+        let (old_level, level) = (old.fail_on.value, new.fail_on.value);
+        if old_level.min_severity().is_some_and(|old| level.min_severity().is_none_or(|new| new > old)) {
+            found.push(format!("`fail-on` is `{}` instead of `{}`", level.name(), old_level.name()));
+        }
+        let (old_preset, preset) = (old.preset.value, new.preset.value);
+        if preset.edition < old_preset.edition {
+            found.push(format!("the preset is {} instead of {}", preset.name, old_preset.name));
+        }
+        if before.project.fails_on_unchecked() && !self.project.fails_on_unchecked() {
+            found.push("`fail-on-unchecked` is no longer set".into());
+        }
+        if old.complete.value && !new.complete.value {
+            found.push("`complete` is no longer set".into());
+        }
+        found
+    }
+
+    /// Returns the file's requirements. If its service is unknown, `keeps_undecided` says whether those for
+    /// named services are included.
+    fn requirements(self, keeps_undecided: bool) -> Vec<Arc<Requirement>> {
+        let mut all = self.project.requirements_of(self.path, self.service);
+        all.retain(|one| one.services.is_empty() || self.service.is_some() || keeps_undecided);
+        all
+    }
+
+    fn dropped_demands(self, before: Self) -> Vec<String> {
+        let (current, mut dropped) = (self.requirements(true), Vec::new());
+        for old in before.requirements(false) {
+            for demand in Demand::all_of(&old) {
+                let kept: Vec<_> = current.iter().filter(|new| demand.follows_from(new)).collect();
+                let is_kept = |name: &&String| kept.iter().any(|new| new.profiles.contains(name));
+                let lost: Vec<_> = old.profiles.iter().filter(|name| !is_kept(name)).collect();
+                let scope = match lost[..] {
+                    _ if kept.iter().any(|new| new.profiles.is_empty()) => continue,
+                    _ if kept.is_empty() => String::new(),
+                    [] if old.profiles.is_empty() => " in every profile".into(),
+                    [] => continue,
+                    _ => format!(" in {}", join_and(&lost)),
+                };
+                dropped.push(demand.describe_removal() + &scope);
+            }
+        }
+        dropped
+    }
+}
+
+/// The smallest part of a requirement. The bounds of a range are separate, since two blocks may set them.
+#[derive(Clone, Copy)]
+enum Demand<'a> {
+    Guarantee(DeliveryGuarantee),
+    OneOf(&'static str, &'a ValueConstraint),
+    AtLeast(&'static str, i64),
+    AtMost(&'static str, i64),
+}
+
+impl<'a> Demand<'a> {
+    fn all_of(requirement: &'a Requirement) -> impl Iterator<Item = Self> {
+        let settings = requirement.settings.iter().map(|(key, allowed)| (key.name(), allowed));
+        let processing = requirement.processing.iter().map(|allowed| (PROCESSING_GUARANTEE, allowed));
+        let settings = settings.chain(processing).flat_map(|(key, allowed)| match allowed {
+            ValueConstraint::OneOf(_) => [Some(Self::OneOf(key, allowed)), None],
+            ValueConstraint::Range { min, max } => {
+                [min.map(|min| Self::AtLeast(key, min)), max.map(|max| Self::AtMost(key, max))]
+            }
+        });
+        requirement.guarantees.iter().copied().map(Self::Guarantee).chain(settings.flatten())
+    }
+
+    /// Whether every client that meets `requirement` also meets this demand.
+    fn follows_from(self, requirement: &Requirement) -> bool {
+        use DeliveryGuarantee::{AcksAll, Idempotent, Ordered, Transactional};
+        Demand::all_of(requirement).any(|other| match (self, other) {
+            (
+                Self::Guarantee(AcksAll | Ordered | Idempotent),
+                Demand::Guarantee(Idempotent | Transactional),
+            ) => true,
+            (Self::Guarantee(old), Demand::Guarantee(new)) => old == new,
+            (Self::AtLeast(key, old), Demand::AtLeast(other, new)) => key == other && new >= old,
+            (Self::AtMost(key, old), Demand::AtMost(other, new)) => key == other && new <= old,
+            (_, Demand::OneOf(key, ValueConstraint::OneOf(values))) => {
+                values.iter().all(|value| self.is_met_by(key, value))
+            }
+            _ => false,
+        })
+    }
+
+    fn is_met_by(self, key: &'static str, value: &str) -> bool {
+        let number = value.parse::<i64>().ok();
+        match self {
+            Self::Guarantee(_) => false,
+            Self::OneOf(own, allowed) => own == key && allowed.contains(key, value, Family::Java),
+            Self::AtLeast(own, min) => own == key && number.is_some_and(|number| number >= min),
+            Self::AtMost(own, max) => own == key && number.is_some_and(|number| number <= max),
+        }
+    }
+
+    fn describe_removal(self) -> String {
+        let (name, values) = match self {
+            Self::Guarantee(guarantee) => (guarantee.name(), String::new()),
+            Self::OneOf(key, allowed) => (key, format!(" to be {allowed}")),
+            Self::AtLeast(key, min) => (key, format!(" to be at least {min}")),
+            Self::AtMost(key, max) => (key, format!(" to be at most {max}")),
+        };
+        format!("`{name}` is no longer required{values}")
+    }
+}
+
+/// Describes the rules that are disabled or less severe, except those that an older preset lacks.
+fn weaker_rules(old: &Settings, new: &Settings) -> impl Iterator<Item = String> + use<> {
+    let (before, now) = (Selection::of(old), Selection::of(new));
+    let (mut disabled, mut left_with_preset) = (before.rules, old.preset.value.set());
+    left_with_preset.remove(new.preset.value.set());
+    disabled.remove(left_with_preset);
+    disabled.remove(now.rules);
+    let mut disabled: Vec<&str> = disabled.iter().map(|rule| rule.id).collect();
+    disabled.extend(ignored_former_ids(new).difference(&ignored_former_ids(old)));
+    let is_lowered = |rule: &&Rule| {
+        // Without a configured severity, a requirement also fails a run that only errors fail.
+        let is_error = rule.id.starts_with("requirement-") && new.fail_on.value == FailOn::Error;
+        let (usual, highest) =
+            if is_error { (Severity::Error, Severity::Error) } else { (rule.severity, rule.severest) };
+        let (old, new) = (before.configured_severity(rule), now.configured_severity(rule));
+        old != new && new.unwrap_or(usual) < old.unwrap_or(highest)
+    };
+    let lowered: Vec<&str> =
+        before.rules.and(now.rules).iter().filter(is_lowered).map(|rule| rule.id).collect();
+    let verb = if disabled.len() == 1 { "is" } else { "are" };
+    let disabled = name_rules(&disabled).map(|rules| format!("{rules} {verb} disabled"));
+    disabled.into_iter().chain(name_rules(&lowered).map(|rules| format!("the severity of {rules} is lower")))
+}
+
+fn ignored_former_ids(settings: &Settings) -> BTreeSet<&str> {
+    let ignored = settings.steps.iter().filter(|step| !step.applies).map(|step| step.rule.value.as_str());
+    ignored.filter(|name| FormerId::find(name).is_some()).collect()
+}
+
+fn name_rules(ids: &[&str]) -> Option<String> {
+    let named: Vec<String> = ids.iter().take(MAX_NAMED_RULES).map(|id| format!("`{id}`")).collect();
+    match ids.len() - named.len() {
+        _ if ids.is_empty() => None,
+        0 => Some(join_and(&named)),
+        others => Some(named.join(", ") + &and_more(others)),
+    }
+}
