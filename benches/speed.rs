@@ -40,6 +40,24 @@ metrics.recording.level=INFO
 metrics.sample.window.ms=30000
 ";
 
+const SPRING_POM: &str = "\
+<project><parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId>
+<version>3.3.4</version></parent><artifactId>NAME</artifactId><dependencies><dependency>
+<groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId></dependency></dependencies></project>
+";
+
+const SPRING_SETTINGS: &str = "\
+spring.kafka:
+  bootstrap-servers: kafka:9092
+  producer.acks: all
+  consumer.group-id: orders
+";
+
+const SPRING_LISTENER: &str = r#"package app;
+import org.springframework.kafka.annotation.KafkaListener;
+class Listener { @KafkaListener(topics = "orders") void receive(String order) {} }
+"#;
+
 const EMPTY_PROGRAM: &str = "fn main() {}";
 
 const READING_PROGRAM: &str = r#"
@@ -95,11 +113,75 @@ fn main() {
     };
     compare("one file, against an empty program", (&empty, &[]), check_file, &[single], 301);
     compare("generated files, against reading them", (&reading, &[]), CHECK_DIRECTORY, &[generated], 15);
+    compare_gates(&binaries, temporary.path());
     if !directories.is_empty() {
         let search: Program<'_> = ("rg".as_ref(), &["-il", "kafka", "."]);
         compare("the directories, against rg -il kafka", search, CHECK_DIRECTORY, &directories, 3);
         compare("the directories, against reading them", (&reading, &[]), CHECK_DIRECTORY, &directories, 3);
     }
+}
+
+/// Prints the cost of the commit hook, and how the time grows with the number of requirements.
+fn compare_gates(binaries: &[PathBuf], temporary: &Path) {
+    let compare = |title: &str, [reference, args]: [&[&str]; 2], directory: &Path| {
+        let programs: Vec<_> =
+            binaries.iter().flat_map(|path| [(&**path, reference), (&**path, args)]).collect();
+        let times = sum_median_cpu_times(&programs, &[directory.into()], 7);
+        print!("{title:<48}{:>9.1} ms", times[0] * 1e3);
+        times.chunks(2).for_each(|pair| print!("{:>8.2}x", pair[1] / pair[0]));
+        println!();
+    };
+    let modules = temporary.join("modules");
+    generate_modules(&modules);
+    let hook: [&[&str]; 2] = [&["check"], &["check", "--tracked", "--diff-base", "HEAD"]];
+    write(&modules.join("README.md"), "Changed.\n");
+    compare("hook, unrelated change, against a plain run", hook, &modules);
+    write(
+        &modules.join("service-0/src/main/resources/application-prod.yml"),
+        "spring.kafka.producer.acks: 1\n",
+    );
+    compare("hook, changed client, against a plain run", hook, &modules);
+
+    let required = temporary.join("required");
+    for count in [100, 1_000] {
+        let root = required.join(count.to_string());
+        let block = |n| {
+            write(&root.join(format!("service-{n}/producer.properties")), PRODUCER);
+            format!("[[require]]\npaths = [\"service-{n}/**\"]\nguarantees = [\"idempotent\"]\n")
+        };
+        write(
+            &root.join("ackward.toml"),
+            &format!("client = \"3.9.1\"\n{}", (0..count).map(block).collect::<String>()),
+        );
+    }
+    compare("1,000 requirements and files, against 100", [&["check", "100"], &["check", "1000"]], &required);
+}
+
+/// Commits 300 Spring Boot modules, each with a profile, a listener and 30 classes unrelated to Kafka.
+fn generate_modules(root: &Path) {
+    write(&root.join("README.md"), "Services.\n");
+    for n in 0..300 {
+        let write = |path: &str, text: &str| write(&root.join(format!("service-{n}/{path}")), text);
+        write("pom.xml", &SPRING_POM.replace("NAME", &format!("service-{n}")));
+        write("src/main/resources/application.yml", SPRING_SETTINGS);
+        write(
+            "src/main/resources/application-prod.yml",
+            "spring.kafka.consumer.isolation-level: read_committed\n",
+        );
+        write("src/main/java/app/Listener.java", SPRING_LISTENER);
+        for class in 0..30 {
+            let text = format!("package app;\nrecord Item{class}(String name, int count) {{}}\n");
+            write(&format!("src/main/java/app/Item{class}.java"), &text);
+        }
+    }
+    for args in
+        ["init -q", "add .", "-c user.name=bench -c user.email=bench@example.invalid commit -qm modules"]
+    {
+        assert!(Command::new("git").args(args.split(' ')).current_dir(root).status().unwrap().success());
+    }
+    // Git compares the contents of files that are as new as its index.
+    std::thread::sleep(std::time::Duration::from_secs(1));
+    Command::new("git").arg("status").current_dir(root).output().unwrap();
 }
 
 /// Writes 4,000 files: 40 % producers, 30 % consumers, 10 % Connect workers, and the rest unrelated to Kafka.
