@@ -17,6 +17,9 @@ inputs:
   fail-on:
     description: The lowest severity that fails the step (error, warning, info, never); by default from ackward.toml
     default: ''
+  render:
+    description: Check what Helm charts and Kustomize overlays render (true, false); needs helm or kustomize on PATH
+    default: 'false'
   sarif-file:
     description: Also write SARIF to this file, for github/codeql-action/upload-sarif
     default: ''
@@ -121,6 +124,7 @@ runs:
         ACKWARD_CLIENT: ${{ inputs.client }}
         ACKWARD_DIFF_BASE: ${{ inputs.diff-base }}
         ACKWARD_FAIL_ON: ${{ inputs.fail-on }}
+        ACKWARD_RENDER: ${{ inputs.render }}
         ACKWARD_SARIF: ${{ inputs.sarif-file }}
         ACKWARD_ARGS: ${{ inputs.args }}
       run: |
@@ -129,6 +133,11 @@ runs:
         [ -z "$ACKWARD_CLIENT" ] || arguments+=(--client "$ACKWARD_CLIENT")
         [ -z "$ACKWARD_DIFF_BASE" ] || arguments+=(--diff-base "$ACKWARD_DIFF_BASE")
         [ -z "$ACKWARD_FAIL_ON" ] || arguments+=(--fail-on "$ACKWARD_FAIL_ON")
+        case $ACKWARD_RENDER in
+          true) arguments+=(--render) ;;
+          false | '') ;;
+          *) echo '::error::The render input must be true or false.' && exit 2 ;;
+        esac
         [ -z "$ACKWARD_SARIF" ] || arguments+=(--code-scanning --format "sarif=$ACKWARD_SARIF")
         # read returns 1 at the end of its input.
         read -r -d '' -a further <<< "$ACKWARD_ARGS" || true

@@ -1,6 +1,6 @@
 # Print an optspec for argparse to handle cmd's options that are independent of any subcommand.
 function __fish_ackward_global_optspecs
-    string join \n exclude= client= role= complete profile= stdin-filename= config= isolated format= o/output= fail-on= fail-on-unchecked statistics show-info show-suppressed code-scanning q/quiet v/verbose require= select= ignore= preview broker= broker-set= broker-version= fix unsafe-fixes diff add-suppressions= diff-base= tracked baseline= no-baseline write-baseline= show-settings= color= h/help V/version
+    string join \n exclude= client= role= complete profile= stdin-filename= config= isolated render format= o/output= fail-on= fail-on-unchecked statistics show-info show-suppressed code-scanning q/quiet v/verbose require= select= ignore= preview broker= broker-set= broker-version= fix unsafe-fixes diff add-suppressions= diff-base= tracked baseline= no-baseline write-baseline= show-settings= color= h/help V/version
 end
 
 function __fish_ackward_needs_command
@@ -835,6 +835,7 @@ always\t''
 never\t''"
 complete -c ackward -n "__fish_ackward_needs_command" -l complete -d 'Treat each file as the complete configuration and report missing required settings'
 complete -c ackward -n "__fish_ackward_needs_command" -l isolated -d 'Ignore ackward.toml and build files'
+complete -c ackward -n "__fish_ackward_needs_command" -l render -d 'Run helm and kustomize, and read each values file and overlay as an environment'
 complete -c ackward -n "__fish_ackward_needs_command" -l fail-on-unchecked -d 'Report each file or client that could not be checked as an error'
 complete -c ackward -n "__fish_ackward_needs_command" -l statistics -d 'Show the number of findings per rule instead of the findings'
 complete -c ackward -n "__fish_ackward_needs_command" -l show-info -d 'Show infos in the text output of a directory, instead of counting them'
@@ -1675,6 +1676,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand check" -l write-baseline
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l show-settings -d 'Show the options that apply to a file and where each is set, without checking it' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l complete -d 'Treat each file as the complete configuration and report missing required settings'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l isolated -d 'Ignore ackward.toml and build files'
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l render -d 'Run helm and kustomize, and read each values file and overlay as an environment'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l fail-on-unchecked -d 'Report each file or client that could not be checked as an error'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l statistics -d 'Show the number of findings per rule instead of the findings'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l show-info -d 'Show infos in the text output of a directory, instead of counting them'
@@ -1863,6 +1865,7 @@ csv\t''
 markdown\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand guarantees" -l complete -d 'Treat each file as the complete configuration and report missing required settings'
 complete -c ackward -n "__fish_ackward_using_subcommand guarantees" -l isolated -d 'Ignore ackward.toml and build files'
+complete -c ackward -n "__fish_ackward_using_subcommand guarantees" -l render -d 'Run helm and kustomize, and read each values file and overlay as an environment'
 complete -c ackward -n "__fish_ackward_using_subcommand guarantees" -l tests -d 'Also list the clients of tests'
 complete -c ackward -n "__fish_ackward_using_subcommand guarantees" -s v -l verbose -d 'Show the line or default responsible for each "no" and "unknown"'
 complete -c ackward -n "__fish_ackward_using_subcommand guarantees" -s h -l help -d 'Print help'

@@ -4,19 +4,25 @@ use clap::{Args, ValueEnum};
 
 use super::{
     CliError, Status, Terminal,
+    progress::render_progress,
     reading::{ReadingArgs, build_scope},
 };
 use crate::{
     base::text::pluralize,
-    engine::lint::{Notices, list_clients_in_scope},
+    engine::lint::{GateOptions, Notices, list_clients_in_scope},
     input::client::EvidenceLevel,
     render::guarantees::GuaranteesFormat,
+    workspace::rendering::Renderer,
 };
 
 #[derive(Args, Debug)]
 pub struct GuaranteesArgs {
     #[command(flatten)]
     reading: ReadingArgs,
+
+    /// Run helm and kustomize, and read each values file and overlay as an environment
+    #[arg(long)]
+    render: bool,
 
     /// Output format
     #[arg(long, value_enum, default_value_t, hide_default_value = true)]
@@ -41,8 +47,16 @@ enum FormatName {
 }
 
 pub(super) fn run(args: &GuaranteesArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
+    if args.render {
+        crate::analysis::fix::finish_writes_on_signal();
+    }
+    let gate = GateOptions {
+        renderer: args.render.then(|| Renderer::with_progress(render_progress(false)).into()),
+        finds_deciding_lines: args.verbose || matches!(args.format, FormatName::Json | FormatName::Csv),
+        ..GateOptions::default()
+    };
     let (mut clients, is_complete) =
-        list_clients_in_scope(&build_scope(&args.reading, (&args.reading).into())?, terminal)?;
+        list_clients_in_scope(&build_scope(&args.reading, (&args.reading).into())?, gate, terminal)?;
     let hidden =
         clients.extract_if(.., |client| !args.tests && client.evidence == EvidenceLevel::Test).count();
     let format = match args.format {

@@ -2,8 +2,9 @@
 
 use std::{
     io::{self, IsTerminal},
+    panic::RefUnwindSafe,
     sync::{
-        OnceLock,
+        Mutex, OnceLock, PoisonError,
         atomic::{AtomicU64, Ordering},
     },
     time::{Duration, Instant},
@@ -44,6 +45,19 @@ impl Drop for DelayedProgressBar {
     fn drop(&mut self) {
         if let Some(bar) = self.bar.get() {
             bar.finish_and_clear();
+        }
+    }
+}
+
+/// Returns a callback that shows the number of finished renders, if standard error is a terminal.
+pub(super) fn render_progress(quiet: bool) -> impl Fn(usize, usize) + Send + Sync + RefUnwindSafe {
+    let bar = Mutex::new(None);
+    move |done, total| {
+        let mut bar = bar.lock().unwrap_or_else(PoisonError::into_inner);
+        if done == total {
+            bar.take().inspect(ProgressBar::finish_and_clear);
+        } else if !quiet && io::stderr().is_terminal() {
+            bar.get_or_insert_with(|| ProgressBar::new(total as u64)).set_position(done as u64);
         }
     }
 }

@@ -16,6 +16,8 @@ pub mod json;
 pub(crate) mod librdkafka;
 pub(crate) mod log;
 pub(crate) mod micronaut;
+#[cfg(feature = "system")]
+pub(crate) mod overlays;
 pub mod properties;
 pub mod quarkus;
 pub mod reader;

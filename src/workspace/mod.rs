@@ -3,3 +3,5 @@
 pub mod build_files;
 pub mod git;
 pub mod project;
+#[cfg(feature = "system")]
+pub(crate) mod rendering;

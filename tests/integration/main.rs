@@ -10,6 +10,7 @@ mod brokers;
 mod build_tools;
 mod cli;
 mod compatibility;
+mod config_repositories;
 mod containers;
 mod diagnose;
 mod edits;

@@ -27,14 +27,19 @@ pub(crate) fn finish_writes_on_signal() {
     let _ = flag::register(signal_hook::consts::SIGHUP, Arc::default());
 }
 
+/// Whether a signal is being delayed, so that slow work under a [`WriteGuard`] should stop.
+pub(crate) fn is_interrupted() -> bool {
+    PENDING.load(SeqCst) != 0
+}
+
 /// A guard that delays termination signals while a file is being written. Dropping the last guard delivers
 /// any pending signal.
-pub(super) struct WriteGuard(());
+pub(crate) struct WriteGuard(());
 
 impl WriteGuard {
     /// Registers a write in progress. Never returns if a signal is pending, because the last running write
     /// then ends the process.
-    pub(super) fn acquire() -> Self {
+    pub(crate) fn acquire() -> Self {
         while PENDING.load(SeqCst) != 0 && !IDLE.load(SeqCst) {
             std::thread::park();
         }

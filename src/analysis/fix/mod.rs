@@ -15,7 +15,7 @@ pub(crate) use self::commits::{commits_offsets, disables_auto_commit};
 pub(crate) use self::edits::encode_edit_text;
 pub use self::edits::{FixLevel, Round, apply, apply_edits};
 #[cfg(feature = "system")]
-pub(crate) use self::interrupt::finish_writes_on_signal;
+pub(crate) use self::interrupt::{WriteGuard, finish_writes_on_signal, is_interrupted};
 pub(crate) use self::references::References;
 pub(crate) use self::verify::{SideEffect, verify, verify_fixes};
 #[cfg(feature = "system")]

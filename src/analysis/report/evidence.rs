@@ -34,6 +34,8 @@ pub(crate) struct FindingFacts {
     evidence: HashMap<FindingKey, (EvidenceLevel, Reach)>,
     /// Behind a lock, because lost guarantees are added after the table is attached.
     shortfalls: Mutex<HashMap<FindingKey, Arc<Shortfall>>>,
+    /// The values in a chart or overlay that may be shown, because they become public settings.
+    pub(crate) public: Vec<Span>,
 }
 
 impl FindingFacts {
@@ -59,7 +61,10 @@ impl FindingFacts {
     }
 
     pub(crate) fn attach_to(self, document: &mut Arc<Document>) {
-        if !self.evidence.is_empty() || self.shortfalls.lock().is_ok_and(|all| !all.is_empty()) {
+        if !self.evidence.is_empty()
+            || !self.public.is_empty()
+            || self.shortfalls.lock().is_ok_and(|all| !all.is_empty())
+        {
             *document = Arc::new(document.copy().with_backing(Arc::new(self)));
         }
     }

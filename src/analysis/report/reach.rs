@@ -5,7 +5,11 @@ use std::collections::{BTreeSet, HashSet};
 
 use serde::{Deserialize, Serialize};
 
-use crate::input::document::{Document, Host};
+use super::keys::short_digest;
+use crate::{
+    input::document::{Document, Host},
+    kafka::is_public_setting,
+};
 
 /// The scope of a finding: the clients that it affects, identified by profile and creating function. The
 /// default covers all clients, as for a baseline that records no scope.
@@ -21,6 +25,15 @@ pub(crate) struct Reach {
     /// The source code functions that create the affected clients.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     functions: BTreeSet<String>,
+    /// The rendered environments that the finding is limited to.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    environments: BTreeSet<String>,
+    /// Digests of the rendered settings, which the finding's file may not contain.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    rendered_values: BTreeSet<String>,
+    /// Digests of the unapplied patches and overrides that cause the finding.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    patches: BTreeSet<u16>,
 }
 
 impl Reach {
@@ -42,6 +55,21 @@ impl Reach {
         reach
     }
 
+    /// Limits the scope to rendered environments, if there are any, and to the values of `keys` in `client`.
+    pub(crate) fn in_environments(mut self, names: Vec<String>, keys: &[String], client: &Document) -> Self {
+        let entries = keys.iter().filter(|_| !names.is_empty()).filter_map(|key| client.last_by_raw_key(key));
+        // A chart may generate another secret each time.
+        let public = entries.filter(|entry| is_public_setting(entry.key, entry.value));
+        self.rendered_values.extend(public.map(|entry| short_digest(entry.key, entry.value)));
+        self.environments.extend(names);
+        self
+    }
+
+    /// Limits the scope to the patches with these digests, if there are any.
+    pub(crate) fn with_patches(self, patches: BTreeSet<u16>) -> Self {
+        Self { patches, ..self }
+    }
+
     /// Whether an earlier finding with this scope covers a finding with the scope `current`. `functions`
     /// lists the functions that still create clients: a finding may move to another function only if its old
     /// one was removed.
@@ -52,7 +80,13 @@ impl Reach {
             (false, needs_none) => !needs_none && current.profiles.is_subset(&self.profiles),
         };
         let is_removed = self.functions.iter().all(|name| !functions.contains(name.as_str()));
-        covers_profiles && (is_removed || !self.functions.is_disjoint(&current.functions))
+        let covers_environments = self.environments.is_empty()
+            || current.environments.is_subset(&self.environments)
+                && current.rendered_values.is_subset(&self.rendered_values);
+        covers_environments
+            && covers_profiles
+            && (self.patches.is_empty() || current.patches.is_subset(&self.patches))
+            && (is_removed || !self.functions.is_disjoint(&current.functions))
     }
 }
 

@@ -21,7 +21,7 @@ use crate::{
         version::{Family, Version, VersionSet},
     },
     input::{
-        client::EvidenceLevel,
+        client::{EvidenceLevel, is_before_production},
         config_source::is_application_file,
         document::{Document, NewEntry},
     },
@@ -195,7 +195,11 @@ impl Requirement {
             None => label.is_none_or(|names| names.split(',').any(|own| own == name)),
         };
         self.covers_service(&document.identity().service)
-            && (self.profiles.is_empty() || self.profiles.iter().any(is_active))
+            && (self.profiles.is_empty()
+                || self
+                    .profiles
+                    .iter()
+                    .any(|name| selects_rendered(name, document).unwrap_or_else(|| is_active(name))))
     }
 
     /// Whether a client may also run under profiles that the requirement does not name.
@@ -263,6 +267,34 @@ impl Requirement {
             (Argument::Fault, reason.into()),
         ])
     }
+}
+
+/// Whether a name in `profiles` selects a rendered client. `None` if its environment does not decide that.
+///
+/// `prod` also selects `prd`, `prod2`, `prod-eu` and `prod/eu`. An environment is left out only if its chart or base
+/// has another of that name, or if it is a stage before production.
+fn selects_rendered(name: &String, document: &Document) -> Option<bool> {
+    let environment = document.identity().rendered.as_ref()?;
+    let is_production = |word: &str| {
+        ["prd", "production"].contains(&word) || word.starts_with("prod") && !word.starts_with("produc")
+    };
+    let is_name = |word: &str| {
+        let stem = word.trim_end_matches(|c: char| c.is_ascii_digit()).to_ascii_lowercase();
+        word == name
+            || stem == *name
+            || ["prd", "prod", "production"].contains(&name.as_str()) && is_production(&stem)
+    };
+    if environment.name.split(['-', '_', '.']).chain([&*environment.name]).any(is_name)
+        || !is_before_production(&environment.name) && environment.path.split('/').any(is_name)
+    {
+        return Some(true);
+    }
+    let has_profile = document.client().is_some_and(|client| {
+        client.profiles.active.contains(name) && !client.profiles.unmentioned.contains(name)
+    });
+    let is_other = environment.alternatives.contains(name)
+        || is_before_production(&environment.name) && !is_before_production(name);
+    (is_other && !has_profile).then_some(false)
 }
 
 /// Returns a service's name without the path that tells equal names apart.

@@ -57,10 +57,12 @@ impl Shortfall {
         Self { requirement: Some(unmet), ..Self::default() }
     }
 
-    /// Adds the service and the profile to the name of the client.
-    pub(crate) fn qualify_client(&mut self, part: &Document) {
+    /// Adds the service, the profile and the rendered environments to the name of the client.
+    pub(crate) fn qualify_client(&mut self, part: &Document, environments: Option<String>) {
         let profile = part.profile(None).map(|profile| format!("profile {profile}"));
-        if let (Some(unmet), Some(names)) = (&mut self.requirement, part.identity().qualify(profile)) {
+        let label =
+            profile.into_iter().chain(environments).reduce(|profile, names| format!("{profile}, {names}"));
+        if let (Some(unmet), Some(names)) = (&mut self.requirement, part.identity().qualify(label)) {
             unmet.client = format!("{} ({names})", unmet.client);
         }
     }

@@ -11,6 +11,9 @@ use foldhash::HashMap;
 
 use super::interface::{DirEntry, FileKind, FileSystem};
 
+/// The longest listing that is searched for other spellings of a name. Beyond it, a system call is cheaper.
+const MAX_SCANNED: usize = 128;
+
 /// Complete, sorted directory listings, keyed by directory path.
 pub(crate) type Listings = HashMap<OsString, Vec<DirEntry>>;
 
@@ -52,6 +55,7 @@ impl ListingCache {
             // A link to a directory, or a broken one.
             Ok(FileKind::Other) => Presence::Unknown,
             Ok(kind) => Presence::Present(kind),
+            Err(_) if entries.len() > MAX_SCANNED => Presence::Unknown,
             Err(_) if entries.iter().any(|entry| entry.name().is_empty() || may_be_alias(entry)) => {
                 Presence::Unknown
             }

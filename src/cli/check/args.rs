@@ -21,6 +21,10 @@ pub struct CheckArgs {
     #[allow(missing_docs, reason = "a doc comment would become the help text")]
     pub reading: ReadingArgs,
 
+    /// Run helm and kustomize, and read each values file and overlay as an environment
+    #[arg(long)]
+    pub(crate) render: bool,
+
     /// text, concise, json, sarif, github, gitlab, junit, checkstyle, rdjson or markdown; FORMAT=FILE writes it to
     /// a file; can be repeated
     #[arg(long, value_name = "FORMAT[=FILE]", help_heading = "Output")]

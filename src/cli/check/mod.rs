@@ -16,7 +16,7 @@ pub(super) use broker::BrokerArgs;
 pub(super) use fix::FixArgs;
 pub(super) use format::FormatSpec;
 
-use super::{CliError, Status, Terminal, reading, settings};
+use super::{CliError, Status, Terminal, progress::render_progress, reading, settings};
 use crate::{
     analysis::fix::finish_writes_on_signal,
     analysis::report::MAX_FINDINGS,
@@ -25,6 +25,7 @@ use crate::{
     engine::lint::{Check, Detail, GateOptions, Notices, Overrides},
     input::document::Host,
     render::check::Format,
+    workspace::rendering::Renderer,
 };
 
 /// Checks the files and writes the findings.
@@ -39,7 +40,11 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
         return settings::run(&args.reading, overrides, file, terminal);
     }
     let targets = targets::resolve(args)?;
-    if args.mend.fix || args.mend.add_suppressions.is_some() || args.known.write_baseline.is_some() {
+    if args.render
+        || args.mend.fix
+        || args.mend.add_suppressions.is_some()
+        || args.known.write_baseline.is_some()
+    {
         finish_writes_on_signal();
     }
     let mut files = args.reading.clone();
@@ -92,6 +97,8 @@ fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
         required: (!args.require.is_empty()).then(|| required.into()),
         fails_on_unchecked: args.fail_on_unchecked,
         tracked_only: args.known.tracked,
+        renderer: args.render.then(|| Renderer::with_progress(render_progress(args.quiet)).into()),
+        finds_deciding_lines: args.known.diff_base.is_some(),
         ignores_baseline: args.known.no_baseline,
         lists_clients: targets
             .iter()

@@ -71,8 +71,10 @@ fn add_units(mut units: Vec<AssemblyUnit>, files: &Files, assemblies: &mut BTree
     let new = sorted_unique(units.into_iter().filter(|unit| !assemblies.contains_key(unit)));
     assemblies.extend(parallel::map_heavy(new, |(index, root)| {
         let assembly = ASSEMBLERS[index].assemble(&root, files);
-        #[cfg(feature = "tree-sitter")]
+        #[cfg(any(feature = "tree-sitter", feature = "system"))]
         let mut assembly = assembly;
+        #[cfg(feature = "system")]
+        crate::input::overlays::mark_overlaid_clients(&mut assembly, files);
         #[cfg(feature = "tree-sitter")]
         for client in &mut assembly.clients {
             crate::input::code::mark_overridden_placeholders(client, files);

@@ -37,6 +37,8 @@ pub(super) fn pair_revisions<'a>(
         pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| {
             Some((row.unread_role, row.unread.as_ref()?))
         });
+        pair_new_environments(&sides, &mut pairs);
+        pair_with_failed_renders(&sides, &mut pairs);
         pair_with_unread(&sides, &mut pairs);
         pairs
             .into_iter()
@@ -232,5 +234,51 @@ fn pair_with_unread([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Vec<Pai
                 }
             });
         pairs.extend(hiding.map(|(new, _)| ([index, *new], PairedBy::Role)));
+    }
+}
+
+/// Pairs the clients of each environment that no longer renders with that failure, and with nothing else.
+fn pair_with_failed_renders([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Vec<Pair>) {
+    for (new, row) in now.iter().enumerate() {
+        let Some(failed) = row.identity.rendered.as_ref().filter(|own| own.has_failed) else { continue };
+        let was_rendered =
+            |old: &usize| before[*old].identity.rendered.as_ref().is_some_and(|own| own.id == failed.id);
+        pairs.retain(|([old, _], _)| !was_rendered(old));
+        pairs.extend((0..before.len()).filter(was_rendered).map(|old| ([old, new], PairedBy::Name)));
+    }
+}
+
+/// Pairs each client of a new values file or overlay with itself in an old environment: the chart's default, or one
+/// whose name it extends, or else the one from which it loses least.
+fn pair_new_environments([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Vec<Pair>) {
+    let environment = |old: usize| before[old].identity.rendered.as_deref();
+    let known: HashSet<_> = (0..before.len()).filter_map(environment).map(|old| &old.id).collect();
+    for (new, row) in now.iter().enumerate().filter(|(_, row)| row.role.is_some()) {
+        let Some(own) = row.identity.rendered.as_ref().filter(|own| !known.contains(&own.id)) else {
+            continue;
+        };
+        let paired = || pairs.iter().filter(|(rows, _)| rows[1] == new).map(|(rows, _)| rows[0]);
+        let is_renamed = paired()
+            .filter_map(environment)
+            .any(|old| old.name == own.name || !own.alternatives.contains(&old.name));
+        let id = row.id();
+        let siblings = (0..before.len()).filter(|old| environment(*old).is_some() && before[*old].id() == id);
+        // A client in code has no row for an environment that changes none of its settings.
+        let nearest = siblings.chain(paired().filter(|_| row.call.is_some())).min_by_key(|old| {
+            let (name, old) = (environment(*old).map_or("", |old| &old.name), before[*old]);
+            let held = old.guarantees.iter().filter(|listed| listed.answer.holds == Some(true));
+            let losses = held.filter(|listed| row.has_guarantee(listed.guarantee) != Some(true)).count();
+            (
+                name != "default",
+                !own.name.starts_with(name),
+                old.profile != row.profile,
+                losses,
+                !old.has_same_guarantees(row),
+            )
+        });
+        if let Some(old) = nearest.filter(|_| !is_renamed) {
+            pairs.retain(|(rows, _)| rows[1] != new);
+            pairs.push(([old, new], PairedBy::Name));
+        }
     }
 }

@@ -1,7 +1,7 @@
 //! `--diff-base REV`: reports only findings that are new or worse since the merge base. Each revision is
 //! checked with its own configuration and build files.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
     Error, Notices,
@@ -17,8 +17,9 @@ use super::{
 };
 use crate::{
     analysis::report::Baseline,
+    analysis::rule::ListedClient,
     analysis::suppress::{Suppressed, SuppressedBy},
-    base::text::pluralize_with_verb,
+    base::text::{join_and, pluralize_with_verb},
 };
 
 /// Suppresses the findings that the base revision has too, and reports lost guarantees.
@@ -39,6 +40,7 @@ pub(super) fn apply(
     let pairs = pair_revisions(&old.pass.clients, &pass.clients, &old.renames);
     let is_old = find_old(&old, pass, &BTreeMap::new(), &pairs);
     suppress_old_findings(&old, &is_old, &mut pass.run, notices);
+    warn_of_removed_applications(&old, &pairs, request, notices);
     let mut changed = compare(&pairs, &[], &[]);
     let mut bases = Vec::new();
     // A merge commit does not introduce the changes that its other parent made since the merge base.
@@ -66,6 +68,33 @@ pub(super) fn apply(
     report_lost_guarantees(&changed, &mut pass.unread, &mut pass.run);
     bases.push(old);
     Ok(Comparison { changed, bases })
+}
+
+/// Warns of each application whose files left a config repository. The server still answers it, with the shared files.
+fn warn_of_removed_applications(
+    old: &BasePass,
+    pairs: &[[&ListedClient; 2]],
+    request: &FileRequest,
+    notices: &mut dyn Notices,
+) {
+    let kept: BTreeSet<_> = pairs.iter().map(|[_, now]| &now.identity.service).collect();
+    let exists = |name: &str| request.lookup.file_system.is_file(&request.lookup.here.join(name));
+    let mut removed = BTreeMap::<_, BTreeSet<_>>::new();
+    for part in old.pass.run.report.files.iter().flat_map(|file| file.document.parts()) {
+        let Some(client) = part.client().filter(|client| client.served_name.is_some()) else { continue };
+        let service = &part.identity().service;
+        if !kept.contains(service) && !exists(client.file.name()) {
+            for file in client.shared_files.iter().filter(|file| exists(file.name())) {
+                removed.entry(service).or_default().insert(file.name().to_owned());
+            }
+        }
+    }
+    for (service, shared) in removed {
+        notices.warning(&format!(
+            "service {service} is no longer checked, because its file was removed; if it still runs, the config server gives it only {}",
+            join_and(&Vec::from_iter(shared))
+        ));
+    }
 }
 
 /// Marks every finding, gap and exception as old, because no input differs from `commit`.

@@ -122,6 +122,10 @@ fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context
     {
         for (part, service) in clients(file) {
             let mentioned = part.client().into_iter().flat_map(|client| client.profiles.mentioned());
+            let identities = file.unread_clients.get().into_iter().flatten().map(|(_, identity)| identity);
+            let rendered =
+                identities.chain([part.identity()]).filter_map(|identity| identity.rendered.as_ref());
+            let mentioned = mentioned.chain(rendered.flat_map(|environment| &environment.alternatives));
             profiles.entry(service).or_default().extend(mentioned.map(String::as_str));
             for path in selecting_paths(file, part, inventory, lookup) {
                 let project = path.parent().and_then(|directory| lookup.project(directory).ok());
@@ -145,11 +149,7 @@ fn clients(file: &LoadedFile) -> impl Iterator<Item = (&Document, &str)> {
             && kind.roles() != [Role::Broker]
             && part.client().is_none_or(|client| !client.is_test)
     });
-    let unread = file
-        .unread_clients
-        .get()
-        .into_iter()
-        .flatten()
+    let unread = super::unread::required_unread_clients(file)
         .map(|(_, identity)| (&*file.document, &*identity.service));
     parts.map(|(part, _)| (part, &*part.identity().service)).chain(unread)
 }

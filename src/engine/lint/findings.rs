@@ -21,7 +21,9 @@ use crate::{
     analysis::report::Reach,
     analysis::rule::{Violation, with_profile_suffix},
     analysis::suppress::{self, Suppressed},
+    base::sort::sorted_unique,
     base::source::Span,
+    input::document::describe_environments,
     workspace::project::ALWAYS_ISOLATED,
 };
 
@@ -44,6 +46,8 @@ struct ClientViolation {
     is_affected: bool,
     /// The other clients with the same finding.
     also_in: Vec<ClientId>,
+    /// The places in charts and overlays that hold its values, if those may be shown.
+    public: Vec<(FileId, Span)>,
 }
 
 /// Runs all rules and returns the findings of each loaded file. File ids are indices into the inventory.
@@ -78,11 +82,23 @@ pub(super) fn collect(inventory: &Inventory, context: &Context, lookup: &Lookup)
         found
     });
     let mut by_file: Vec<Vec<ClientViolation>> = files.iter().map(|_| Vec::new()).collect();
-    for mut found in
-        merge_deployed_defaults(from_clients, files).into_iter().chain(from_groups.into_iter().flatten())
-    {
+    let mut all = merge_deployed_defaults(from_clients, files);
+    all.extend(from_groups.into_iter().flatten());
+    for found in &mut all {
         relocate(&mut found.violation.finding, inventory);
         move_to_suppressing_file(&mut found.violation, found.client.file, files);
+    }
+    #[cfg(feature = "system")]
+    if inventory.renders.is_enabled {
+        services::identify(inventory);
+        all = parallel::map_heavy(merge_inherited_from_workers(all, inventory), |mut found| {
+            found.public =
+                super::rendered_locations::move_finding(&mut found.violation, found.client, inventory);
+            found
+        });
+    }
+    let public: Vec<_> = all.iter().flat_map(|found| found.public.iter().copied()).collect();
+    for found in all {
         by_file[found.violation.finding.file.0].push(found);
     }
     if by_file.iter().flatten().any(|found| found.violation.shortfall.is_some()) {
@@ -94,12 +110,22 @@ pub(super) fn collect(inventory: &Inventory, context: &Context, lookup: &Lookup)
         for found in &mut found {
             found.mark_fix_unsafe_if_shared(files, &dependents);
             // Do this after merging, because a baseline has one entry for all such clients of a file.
-            attach_to_first_setting(
-                &mut found.violation.finding,
-                &files[found.client.file].parts()[found.client.part],
-            );
+            if rendered_environment(found.client, files).is_none() {
+                attach_to_first_setting(
+                    &mut found.violation.finding,
+                    &files[found.client.file].parts()[found.client.part],
+                );
+            }
         }
-        apply_file_settings(found, index, files, context, has_all_profiles)
+        let mut findings = apply_file_settings(found, index, files, context, has_all_profiles);
+        findings.evidence.public =
+            public.iter().filter(|(file, _)| file.0 == index).map(|(_, span)| *span).collect();
+        #[cfg(feature = "system")]
+        if inventory.renders.file(&files[index].document).is_some() {
+            // Only findings about the copies of suppression comments are left here.
+            return FileFindings::default();
+        }
+        findings
     })
 }
 
@@ -127,6 +153,35 @@ fn merge_deployed_defaults(by_file: Vec<Vec<ClientViolation>>, files: &[LoadedFi
     all
 }
 
+/// Merges a rendered connector's requirement finding into that of its worker, whose line sets the value.
+#[cfg(feature = "system")]
+fn merge_inherited_from_workers(all: Vec<ClientViolation>, inventory: &Inventory) -> Vec<ClientViolation> {
+    let suffix = format!(" ({})", crate::model::framework::BY_WORKER);
+    let (inherited, mut all): (Vec<_>, Vec<_>) = all.into_iter().partition(|found| {
+        found.violation.shortfall.is_some()
+            && found.violation.finding.message.ends_with(&suffix)
+            && rendered_environment(found.client, &inventory.files).is_some()
+    });
+    for found in inherited {
+        let is_cause = |other: &&mut ClientViolation| {
+            found.violation.finding.message.strip_suffix(&suffix) == Some(&other.violation.finding.message)
+                && inventory.links.contains(&(found.client, other.client))
+        };
+        match all.iter_mut().find(is_cause) {
+            Some(cause) => cause.merge(&found),
+            None => all.push(found),
+        }
+    }
+    all
+}
+
+/// Returns the name of the rendered environment that a read or unread client belongs to.
+fn rendered_environment(client: ClientId, files: &[LoadedFile]) -> Option<&String> {
+    let file = &files[client.file];
+    let unread = || file.unread_clients.get()?.first()?.1.rendered.as_ref();
+    Some(&file.parts()[client.part].identity().rendered.as_ref().or_else(unread)?.name)
+}
+
 fn check_file(file: &LoadedFile, index: usize, context: &Context) -> Vec<Violation> {
     if !file.is_checked() {
         return Vec::new();
@@ -144,6 +199,7 @@ fn attribute_to_clients(
         is_affected: files[index].affected[violation.client],
         violation,
         also_in: Vec::new(),
+        public: Vec::new(),
     };
     violations.into_iter().map(found).collect()
 }
@@ -156,6 +212,7 @@ fn check_group(group: &ClientGroup<'_>, files: &[LoadedFile], context: &Context)
         violation,
         is_affected,
         also_in: Vec::new(),
+        public: Vec::new(),
     };
     group.check(files, context).into_iter().map(found).collect()
 }
@@ -298,20 +355,43 @@ fn apply_file_settings(
     #[cfg(feature = "system")]
     let mut subjects = super::subjects::Subjects::default();
     let mut table = FindingFacts::default();
-    for ClientViolation { violation, client, is_affected, also_in } in found {
+    let mut patch_gaps = if found.is_empty() { Vec::new() } else { file.document.gaps() };
+    patch_gaps.retain(|gap| gap.digest.is_some());
+    for ClientViolation { violation, client, is_affected, also_in, .. } in found {
         let Violation { finding, evidence, shortfall, .. } = violation;
         if applied.selection.is_selected(&finding) {
             let mut finding = with_profile_suffix(finding, &files[client.file].parts()[client.part]);
+            let environments =
+                also_in.iter().chain([&client]).map(|id| rendered_environment(*id, files).cloned());
+            let environments = sorted_unique(environments.collect::<Option<Vec<_>>>().unwrap_or_default());
+            let described = (!environments.is_empty()).then(|| describe_environments(&environments));
+            if let Some(names) = &described {
+                let (start, end) = if finding.message.ends_with('?') { (" (", ")") } else { (", ", "") };
+                finding.message = format!("{}{start}in {names}{end}", finding.message);
+            }
             super::context::add_use_locations(&mut finding, &file.document);
             let clients = also_in.iter().chain([&client]).map(|id| &files[id.file].parts()[id.part]);
+            if shortfall.is_none() && finding.related.iter().any(|other| other.file != finding.file) {
+                finding.message.extend(services::served_suffix(&file.document, clients.clone()));
+            }
+            let gaps = patch_gaps.iter().filter(|gap| finding.keys.is_empty() && gap.span == finding.span);
+            let unproved = clients.clone().filter(|_| finding.rule == "requirement-not-proved");
+            let patches =
+                unproved.filter_map(|part| part.client()).flat_map(|client| client.patch_digests.clone());
+            let patches = patches.chain(gaps.filter_map(|gap| gap.digest)).collect();
             #[cfg(feature = "system")]
-            subjects.insert(&finding, shortfall.as_deref(), client, &also_in, files);
+            subjects.insert(&finding, shortfall.as_deref(), &patches, client, &also_in, files);
             if let Some(mut shortfall) = shortfall {
                 shortfall.is_strict = applied.project.has_strict_requirements();
-                shortfall.qualify_client(&files[client.file].parts()[client.part]);
+                shortfall.qualify_client(&files[client.file].parts()[client.part], described);
                 table.insert_shortfall(&finding, *shortfall);
             }
-            table.insert(&finding, evidence, Reach::of(clients));
+            let part = &files[client.file].parts()[client.part];
+            table.insert(
+                &finding,
+                evidence,
+                Reach::of(clients).with_patches(patches).in_environments(environments, &finding.keys, part),
+            );
             if is_affected || is_requested { &mut affected } else { &mut unaffected }.push(finding);
         }
     }

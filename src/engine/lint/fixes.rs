@@ -69,6 +69,15 @@ pub(super) fn apply(
     if !skipped.is_empty() {
         changes = apply_until_stable(first, level, &skipped, request, context)?;
     }
+    let wanted =
+        report.findings.iter().filter_map(|finding| finding.fix.as_ref()).filter(|fix| level.includes(fix));
+    let edited = sorted_unique(wanted.flat_map(|fix| &fix.edits).map(|edit| edit.file));
+    for file in edited.into_iter().filter(|file| changes.is_empty() && !first.requested.contains(file)) {
+        notices.note(&format!(
+            "a fix would edit {}; name that file to apply it",
+            report.file(file).source().name()
+        ));
+    }
     Ok(changes.into_values().collect())
 }
 

@@ -7,9 +7,9 @@ use super::{
     inventory::Inventory,
     loaded::{Interest, LoadedFile},
     lookup::Lookup,
-    nested_settings::{hidden_by_role, overruled_releases},
+    nested_settings::{hidden_by_role, is_complete_for_requirements, overruled_releases},
     parallel, services,
-    unread::gaps_outside_tests,
+    unread::{gaps_outside_tests, required_unread_clients},
 };
 use crate::{
     analysis::{
@@ -22,7 +22,11 @@ use crate::{
         },
     },
     base::{source::normalize_path, version::VersionSet},
-    input::{application::MAIN_RESOURCES, client::EvidenceLevel, document::Document},
+    input::{
+        application::MAIN_RESOURCES,
+        client::EvidenceLevel,
+        document::{ClientIdentity, Document},
+    },
 };
 
 /// Checks a file against its requirements. With `--fail-on-unchecked`, also reports each unchecked part as a
@@ -43,16 +47,18 @@ pub(super) fn check_requirements_and_gaps(
     if !has_requirements && !fails_on_gaps || is_test(file, context) {
         return Vec::new();
     }
-    let requirements_of = |part: &Document, service: &str| -> Vec<_> {
+    let requirements_of = |part: &Document, identity: &ClientIdentity| -> Vec<_> {
+        // A failed render may hide any service.
+        let has_failed = identity.rendered.as_ref().is_some_and(|own| own.has_failed);
+        let service = (!has_failed).then_some(&*identity.service);
         let paths = selecting_paths(file, part, inventory, lookup).into_iter();
-        let found = paths.filter_map(|path| {
-            Some(lookup.project(path.parent()?).ok()?.requirements_of(&path, Some(service)))
-        });
+        let found = paths
+            .filter_map(|path| Some(lookup.project(path.parent()?).ok()?.requirements_of(&path, service)));
         let (all, mut seen) = (found.flatten().chain(lookup.gate.required.clone()), BTreeSet::new());
         all.filter(|one| seen.insert((one.origin.clone(), one.offset))).collect()
     };
     let for_part = |part: &Document| {
-        let requirements = requirements_of(part, &part.identity().service);
+        let requirements = requirements_of(part, part.identity());
         let is_release_guessed = project.has_strict_requirements()
             && !requirements.is_empty()
             && file.task.applied.is_release_guessed(part);
@@ -68,12 +74,12 @@ pub(super) fn check_requirements_and_gaps(
         .into_iter()
         .map(|(finding, facts)| (finding, Some(Box::new(facts))))
         .collect();
-    for (gap, identity) in file.unread_clients.get().into_iter().flatten() {
+    for (gap, identity) in required_unread_clients(file) {
         let not_read = |requirement: &Arc<Requirement>| {
             requirement.unverified_finding(id, gap.span, gap.role, &gap.reason)
         };
         findings.extend(
-            requirements_of(&file.document, &identity.service)
+            requirements_of(&file.document, identity)
                 .iter()
                 .filter_map(not_read)
                 .map(|(finding, facts)| (finding, Some(Box::new(facts)))),
@@ -93,7 +99,9 @@ pub(super) fn check_requirements_and_gaps(
     let mut violations: Vec<Violation> = findings.into_iter().map(observed).collect();
     if by_part.iter().any(|part| !part.requirements.is_empty()) {
         let target = context.target(&file.task, &file.rule_input(index), file.task.applied.clients);
-        violations.extend(check_requirements(&target, &context.options(&file.task), &by_part));
+        let mut options = context.options(&file.task);
+        options.complete &= is_complete_for_requirements(&file.task.applied, file.task.input.shown.as_ref());
+        violations.extend(check_requirements(&target, &options, &by_part));
     }
     violations
 }
@@ -114,8 +122,19 @@ pub(super) fn selecting_paths(
     lookup: &Lookup,
 ) -> Vec<PathBuf> {
     let mut paths = vec![normalize_path(lookup.here.join(&file.task.input.shown))];
+    #[cfg(feature = "system")]
+    if let Some(rendered) = inventory.renders.of_client(part) {
+        paths.extend(contributing_paths(rendered, inventory));
+    }
     let (Some(client), project) = (part.client(), &file.task.applied.project) else { return paths };
     paths.extend(client.deployed_module.iter().map(|module| module.join(MAIN_RESOURCES)));
+    #[cfg(feature = "system")]
+    paths.extend(
+        client
+            .sources()
+            .filter_map(|source| inventory.renders.files.get(source.name())?.origin.clone())
+            .collect::<BTreeSet<_>>(),
+    );
     if project.has_strict_requirements() {
         let mut seen = BTreeSet::from([part.source().name()]);
         paths.extend(
@@ -128,6 +147,31 @@ pub(super) fn selecting_paths(
         if project.has_requirements() || project.inherits_requirements() {
             paths.extend(crate::input::code::factory_callers(client, &inventory.cache));
         }
+    }
+    paths
+}
+
+/// Returns the files of a chart or overlay that may contribute to a rendered file. For a failed render, these
+/// include the files of each service that it mentions, because it may deploy that service.
+#[cfg(feature = "system")]
+fn contributing_paths(file: &super::rendered::RenderedFile, inventory: &Inventory) -> Vec<PathBuf> {
+    let mut paths = file.render.inputs.clone();
+    paths.retain(|path| !file.unrelated.iter().any(|other| path.starts_with(other)));
+    paths.push(file.manifest().into());
+    if file.environment.has_failed {
+        let text: String = file.render.texts().map(|(_, text)| text).collect();
+        let words: BTreeSet<_> = text.split(|c: char| !c.is_alphanumeric() && !"-_".contains(c)).collect();
+        let is_mentioned = |part: &Document| {
+            part.identity().rendered.is_none()
+                && part
+                    .identity()
+                    .service
+                    .split(" (")
+                    .take(1)
+                    .any(|name| !name.is_empty() && words.contains(name))
+        };
+        let mentioned = inventory.files.iter().filter(|other| other.parts().iter().any(is_mentioned));
+        paths.extend(mentioned.map(|other| inventory.cache.path(other.document.source())));
     }
     paths
 }
@@ -158,6 +202,10 @@ pub(super) fn list_all_clients(inventory: &Inventory, context: &Context) -> Vec<
     let rows = rows.into_iter().flatten().collect();
     #[cfg(feature = "system")]
     let rows = super::redundant_rows::mark(rows, inventory);
+    #[cfg(feature = "system")]
+    if inventory.renders.is_enabled {
+        return parallel::map_heavy(rows, |row| super::rendered_locations::move_row(row, inventory));
+    }
     rows
 }
 

@@ -20,10 +20,12 @@ use crate::{
         },
         suppress,
     },
-    base::sort::group_by_key,
+    base::sort::{group_by_key, sorted_unique},
     base::text::join_and,
     input::client::EvidenceLevel,
+    input::document::describe_environments,
     kafka::Role,
+    model::resolve::DeliveryGuarantee,
     workspace::project::preset::Edition,
 };
 
@@ -34,6 +36,27 @@ pub(crate) struct ChangedClient {
 }
 
 impl ChangedClient {
+    /// Whether `other` is the same client, and changed in the same way because of the same lines.
+    fn has_same_change(&self, other: &Self) -> bool {
+        let [own, theirs] = [self, other].map(|client| {
+            client.now.guarantees.iter().map(|listed| (&listed.answer.because, &listed.location))
+        });
+        (self.before.id(), self.now.id(), &self.now.unread)
+            == (other.before.id(), other.now.id(), &other.now.unread)
+            && self.before.has_same_guarantees(&other.before)
+            && self.now.has_same_guarantees(&other.now)
+            && own.eq(theirs)
+    }
+
+    /// Whether `old` is `transactional`, no file set an id, and the change disabled idempotence, which is a loss itself.
+    fn only_rules_out_transactions(&self, old: &ListedGuarantee) -> bool {
+        old.guarantee == DeliveryGuarantee::Transactional
+            && old.location.is_none()
+            && self
+                .changes()
+                .any(|(other, _, now)| other.guarantee == DeliveryGuarantee::Idempotent && now == Some(false))
+    }
+
     /// Returns each changed guarantee with its old and new status.
     pub(crate) fn changes(&self) -> impl Iterator<Item = (&ListedGuarantee, Option<bool>, Option<bool>)> {
         let all = self
@@ -80,7 +103,15 @@ pub(super) fn compare(
         }
         ChangedClient { before, now: now.clone() }
     });
-    changed.filter(|client| client.changes().next().is_some()).collect()
+    let mut distinct: Vec<ChangedClient> = Vec::new();
+    for client in changed.filter(|client| client.changes().next().is_some()) {
+        let mut earlier = distinct.iter_mut().take_while(|_| client.now.identity.rendered.is_some());
+        match earlier.find(|known| known.now.identity.rendered.is_some() && known.has_same_change(&client)) {
+            Some(known) => known.now.environments.extend(client.now.environments),
+            None => distinct.push(client),
+        }
+    }
+    distinct
 }
 
 /// Adds a finding for the guarantees that each client has lost.
@@ -98,9 +129,11 @@ pub(super) fn report_lost_guarantees(
         let task = run.tasks.iter().find(|task| task.input.shown == client.now.path);
         let can_lose_unknown =
             task.is_some_and(|task| task.applied.settings.preset.value.includes(Edition::V2026_4));
-        let lost = client
-            .changes()
-            .filter(|(_, before, now)| before.unwrap_or(can_lose_unknown && *now == Some(false)));
+        let lost = client.changes().filter(|(old, before, now)| {
+            before.unwrap_or(
+                can_lose_unknown && *now == Some(false) && !client.only_rules_out_transactions(old),
+            )
+        });
         for (old, before, _) in lost {
             let now = client.now.guarantees.iter().find(|now| now.guarantee == old.guarantee);
             let cause = now.map(|now| {
@@ -114,7 +147,12 @@ pub(super) fn report_lost_guarantees(
             let file_named =
                 |path: &str| run.report.files.iter().position(|file| file.source().name() == path);
             let at_entry = cause.and_then(|(.., place)| place.as_ref());
-            let at_entry = at_entry.and_then(|(path, span, _)| Some((file_named(path)?, Some(*span))));
+            let at_entry = at_entry.and_then(|(path, span, _)| {
+                Some((
+                    file_named(path)?,
+                    Some(*span).filter(|span| span.end > 0 || client.now.identity.rendered.is_none()),
+                ))
+            });
             let Some((file, span)) =
                 at_entry.or_else(|| Some((file_named(&client.now.path)?, client.now.span)))
             else {
@@ -158,8 +196,14 @@ fn describe_client(ChangedClient { before, now }: &ChangedClient) -> String {
     // The settings without a profile take over from a removed profile.
     let profile =
         (now.profile.is_empty() && !before.profile.is_empty()).then(|| format!("profile {}", before.profile));
-    let title = now.title();
-    let environment = container.map(|id| id.environment.clone()).or(profile);
+    let has_failed = now.identity.rendered.as_ref().is_some_and(|own| own.has_failed);
+    let title = if has_failed { before.title() } else { now.title() };
+    let rendered = now
+        .identity
+        .rendered
+        .as_ref()
+        .map(|_| describe_environments(&sorted_unique(now.environments.clone())));
+    let environment = rendered.or_else(|| container.map(|id| id.environment.clone())).or(profile);
     let environment =
         environment.filter(|name| title.iter().flat_map(|title| title.split(", ")).all(|part| part != name));
     let names =

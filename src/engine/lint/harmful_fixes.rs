@@ -10,7 +10,8 @@ use crate::{
     },
     base::source::{Source, normalize_path},
     input::{
-        client::ExactlyOnceSink, config_source::is_application_file, document::Document, yaml::UsedAnchors,
+        application::config_repository_of, client::ExactlyOnceSink, config_source::is_application_file,
+        document::Document, yaml::UsedAnchors,
     },
     kafka::key,
 };
@@ -35,6 +36,9 @@ pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &In
             finding.fix = None;
             finding.add_help(&format!("there is no automatic fix, because {reason}"));
         }
+        if let Some(fix) = &mut finding.fix {
+            fix.safe &= fix.edits.iter().all(|edit| files.get(&edit.file).is_none_or(|file| !file.is_shared));
+        }
     }
 }
 
@@ -43,6 +47,8 @@ struct EditedFile<'a> {
     document: &'a Document,
     /// The non-test clients that read this file, each with the file that it is listed under.
     readers: Vec<(&'a Document, &'a Document)>,
+    /// Whether a config server sends the file to several services, which makes every fix in it unsafe.
+    is_shared: bool,
     anchors: UsedAnchors<'a>,
     /// The placeholders in this file and in the other files of its clients, by file name.
     references: HashMap<String, References>,
@@ -78,8 +84,11 @@ impl<'a> EditedFile<'a> {
         {
             references.entry(source.name().to_owned()).or_insert_with(|| References::of(source));
         }
+        let path = inventory.cache.path(document.source());
         Self {
             document,
+            is_shared: config_repository_of(&path, &inventory.cache)
+                .is_some_and(|repository| repository.is_shared(&path)),
             readers,
             anchors: UsedAnchors::of(document),
             references,

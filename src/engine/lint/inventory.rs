@@ -47,6 +47,11 @@ pub(super) struct Inventory {
     pub(super) errors: Vec<(Input, Error)>,
     pub(super) cache: Files,
     by_name: HashMap<String, usize>,
+    #[cfg(feature = "system")]
+    pub(super) renders: Arc<super::rendered::Renders>,
+    /// Under `--render`, the index of each file by its path.
+    #[cfg(feature = "system")]
+    pub(super) render_inputs: HashMap<PathBuf, usize>,
 }
 
 /// A requested file and the assembly units, such as applications, that it may belong to.
@@ -84,14 +89,50 @@ impl Inventory {
         partners: &[PathBuf],
         notices: &mut dyn Notices,
     ) -> Result<Self, Error> {
+        #[cfg(feature = "system")]
+        if let Some(renderer) = &request.lookup.gate.renderer {
+            let files = file_cache(request);
+            let replaced = super::render_request::with_rendered_files(request, renderer, &files, notices)?;
+            let mut inventory = Self::read(&replaced, partners, notices)?;
+            inventory.render_inputs = super::render_inputs::add(
+                &mut inventory.files,
+                &inventory.renders,
+                &inventory.cache,
+                request,
+                &files,
+            )?;
+            let names = inventory.files.iter().map(|file| file.document.source().name().to_owned());
+            inventory.by_name.extend(names.zip(0..));
+            super::render_gaps::mark_ambiguous_workers(
+                &mut inventory.files,
+                &inventory.links,
+                &inventory.renders,
+            );
+            return Ok(inventory);
+        }
+        Self::read(request, partners, notices)
+    }
+
+    fn read(request: &FileRequest, partners: &[PathBuf], notices: &mut dyn Notices) -> Result<Self, Error> {
         let cache = file_cache(request);
-        let mut inventory =
-            Self { files: Vec::new(), links: Vec::new(), errors: Vec::new(), cache, by_name: HashMap::new() };
+        let mut inventory = Self {
+            files: Vec::new(),
+            links: Vec::new(),
+            errors: Vec::new(),
+            cache,
+            by_name: HashMap::new(),
+            #[cfg(feature = "system")]
+            renders: Arc::clone(&request.lookup.renders),
+            #[cfg(feature = "system")]
+            render_inputs: HashMap::new(),
+        };
         let inputs = inventory.read_named_files(request);
         let working_dir = &request.lookup.here;
         let cache = &inventory.cache;
         let mut opened =
             parallel::map_with_progress(inputs, notices, |input| OpenedInput::new(input, cache, working_dir));
+        let bases = unrequested_bases(&opened, request, cache);
+        let partners = &[partners, &bases].concat();
         let mut units: Vec<AssemblyUnit> = opened.iter_mut().flat_map(|file| take(&mut file.units)).collect();
         units.extend(partners.iter().flat_map(|path| assembly_units_for(path, cache)));
         let paths = opened.iter().map(|file| &file.path).chain(partners).map(PathBuf::as_path);
@@ -140,7 +181,7 @@ impl Inventory {
             request.lookup.warn_if_build_differs(&task.input, &task.applied, notices);
         }
         unclaimed::add_gaps(&mut inventory.files, &inventory.cache);
-        inventory.mark_affected();
+        inventory.mark_affected(&bases);
         inventory.links = links::resolve(&links, &mut inventory.files, &inventory.by_name);
         Ok(inventory)
     }
@@ -171,6 +212,11 @@ impl Inventory {
         self.by_name.get(source.name()).copied()
     }
 
+    #[cfg(feature = "system")]
+    pub(super) fn named(&self, name: &str) -> Option<&LoadedFile> {
+        self.by_name.get(name).map(|index| &self.files[*index])
+    }
+
     /// Maps each file to the other files whose clients use its settings.
     pub(super) fn dependents(&self) -> HashMap<usize, Vec<usize>> {
         let mut dependents: HashMap<usize, Vec<usize>> = HashMap::new();
@@ -178,6 +224,16 @@ impl Inventory {
             let sources = file.document.source_map().into_iter().flat_map(SourceMap::sources).skip(1);
             for contributor in sources.filter_map(|source| self.index_of(source)) {
                 dependents.entry(contributor).or_default().push(index);
+            }
+        }
+        #[cfg(feature = "system")]
+        for (index, file) in self.files.iter().enumerate() {
+            let Some(rendered) = self.renders.file(&file.document) else { continue };
+            let readers: Vec<usize> =
+                dependents.get(&index).into_iter().flatten().copied().chain([index]).collect();
+            let inputs = rendered.render.inputs.iter().filter(|path| self.renders.replaced.contains(*path));
+            for input in inputs.filter_map(|path| self.render_inputs.get(path)) {
+                dependents.entry(*input).or_default().extend(&readers);
             }
         }
         dependents
@@ -265,16 +321,24 @@ impl Inventory {
         Ok(())
     }
 
-    /// Marks each client in a related file as affected if it takes settings from a requested file.
-    fn mark_affected(&mut self) {
+    /// Marks each client in a related file as affected if it takes settings from a requested file, or from one
+    /// of the sorted `bases`.
+    fn mark_affected(&mut self, bases: &[PathBuf]) {
         for index in 0..self.files.len() {
             if self.files[index].interest == Interest::Related {
+                let is_base =
+                    |source| !bases.is_empty() && bases.binary_search(&self.cache.path(source)).is_ok();
+                let is_in_base = is_base(self.files[index].document.source());
                 let is_requested = |source| {
-                    self.index_of(source).is_some_and(|at| self.files[at].interest == Interest::Requested)
+                    is_base(source)
+                        || self
+                            .index_of(source)
+                            .is_some_and(|at| self.files[at].interest == Interest::Requested)
                 };
                 let clients = self.files[index].parts().iter().map(Document::client);
-                let affected =
-                    clients.map(|client| client.is_some_and(|client| client.sources().any(is_requested)));
+                let affected = clients.map(|client| {
+                    is_in_base || client.is_some_and(|client| client.sources().any(is_requested))
+                });
                 self.files[index].affected = affected.collect();
             }
         }
@@ -330,9 +394,25 @@ impl PendingInput {
             || classification.kind != Kind::NotKafka
             || !document.gaps().is_empty()
             || may_configure_librdkafka(&document)
-            || !unclaimed::find_delivery_settings(document.source()).is_empty();
+            || unclaimed::may_have_gaps(document.source(), cache);
         Ok(is_kept.then(|| Box::new(ParsedInput { input, interest, is_claimed, document, classification })))
     }
+}
+
+/// Returns the other files that the requested kustomizations use, sorted.
+#[cfg(feature = "system")]
+fn unrequested_bases(opened: &[OpenedInput], request: &FileRequest, cache: &Files) -> Vec<PathBuf> {
+    let used = opened.iter().flat_map(|file| crate::input::overlays::files_used_by(&file.path, cache));
+    let mut used = crate::base::sort::sorted_unique(used);
+    used.retain(|path| {
+        !request.covers(path) && cache.project().inputs(path).contains(InputKind::UnreadTools)
+    });
+    used
+}
+
+#[cfg(not(feature = "system"))]
+fn unrequested_bases(_: &[OpenedInput], _: &FileRequest, _: &Files) -> Vec<PathBuf> {
+    Vec::new()
 }
 
 /// Returns the cache key for an input's contents. An explicitly specified file uses the path as the user

@@ -8,6 +8,7 @@ use super::{
     groups::ClientGroup,
     inventory::Inventory,
     loaded::{ClientId, Interest},
+    lookup::GateOptions,
     reading::report_unreadable,
     request::FileRequest,
     scope::Scope,
@@ -38,9 +39,10 @@ pub(crate) struct DeployedClient {
 /// Lists the clients in a scope. The returned flag is true if every file could be read.
 pub(crate) fn list_clients_in_scope(
     scope: &Scope,
+    gate: GateOptions,
     notices: &mut dyn Notices,
 ) -> Result<(Vec<ListedClient>, bool), Error> {
-    let (inventory, context, is_complete) = load(scope, &Brokers::default(), notices)?;
+    let (inventory, context, is_complete) = load(scope, &Brokers::default(), gate, notices)?;
     Ok((rows_to_show(list_all_clients(&inventory, &context)), is_complete))
 }
 
@@ -51,7 +53,8 @@ pub(crate) fn list_deployed_producers(
     brokers: &Brokers,
     notices: &mut dyn Notices,
 ) -> Result<(Vec<DeployedClient>, bool), Error> {
-    let (Inventory { files, links, .. }, context, is_complete) = load(scope, brokers, notices)?;
+    let (Inventory { files, links, .. }, context, is_complete) =
+        load(scope, brokers, GateOptions::default(), notices)?;
     let groups = ClientGroup::all(&files, &links, &context);
     let document = |id: ClientId| &files[id.file].parts()[id.part];
     let with_task = |id: ClientId| (Arc::clone(&files[id.file].task), document(id).shared_copy());
@@ -94,9 +97,11 @@ pub(crate) fn list_deployed_producers(
 fn load(
     scope: &Scope,
     brokers: &Brokers,
+    gate: GateOptions,
     notices: &mut dyn Notices,
 ) -> Result<(Inventory, Context, bool), Error> {
-    let request = FileRequest::new(Arc::new(Disk), scope, notices)?;
+    let mut request = FileRequest::new(Arc::new(Disk), scope, notices)?;
+    request.lookup.gate = gate;
     let context = Context::new(request.inputs.iter(), &request.lookup, brokers)?;
     let inventory = Inventory::load(&request, &[], notices)?;
     services::identify(&inventory);
@@ -106,7 +111,8 @@ fn load(
         .iter()
         .filter_map(|(input, error)| report_unreadable(input, error, &mut failed, notices))
         .collect();
-    for file in &inventory.files {
+    gaps.extend(super::rendered_locations::gaps(&inventory));
+    for file in inventory.files.iter().filter(|file| inventory.renders.file(&file.document).is_none()) {
         gaps.extend(file.document.gaps().into_iter().map(|gap| NotChecked::new(&file.task.input.shown, gap)));
     }
     failed |= report_limits(&gaps, notices);

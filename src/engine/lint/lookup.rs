@@ -45,6 +45,9 @@ pub struct Lookup {
     /// The patterns passed to `--exclude`.
     pub(super) exclusions: Arc<Gitignore>,
     pub(super) gate: GateOptions,
+    /// The rendered files in `file_system`.
+    #[cfg(feature = "system")]
+    pub(super) renders: Arc<super::rendered::Renders>,
     projects: Arc<Projects>,
     pub(super) detector: Arc<Mutex<Detector>>,
     /// The cached settings of the most recent directory, if they are the same for all its files.
@@ -68,6 +71,12 @@ pub(crate) struct GateOptions {
     /// Whether to resolve the guarantees of every client.
     pub(crate) lists_clients: bool,
     pub(crate) detail: Detail,
+    /// Runs Helm and Kustomize. Only `--render` sets it.
+    #[cfg(feature = "system")]
+    pub(crate) renderer: Option<Arc<crate::workspace::rendering::Renderer>>,
+    /// Whether to find the line that costs a rendered client a guarantee, which takes further renders.
+    #[cfg(feature = "system")]
+    pub(crate) finds_deciding_lines: bool,
 }
 
 /// A one-entry cache keyed by directory, which suffices because files arrive sorted by directory.
@@ -97,6 +106,8 @@ impl Lookup {
             profiles: overrides.profiles(),
             overrides,
             gate: GateOptions::default(),
+            #[cfg(feature = "system")]
+            renders: Arc::default(),
             roots: Arc::default(),
             exclusions: Arc::new(Gitignore::empty()),
             projects: Arc::new(Projects::new_in(Arc::clone(&file_system), working_dir, config, isolated)?),
@@ -155,6 +166,15 @@ impl Lookup {
 
     /// Returns the settings for a file. The result is cached if all files in its directory share it.
     pub fn settings_for(&self, input: &Input, notices: &mut dyn Notices) -> Result<Arc<FileSettings>, Error> {
+        #[cfg(feature = "system")]
+        if let Some(file) = self.renders.files.get(&input.shown) {
+            let unit = &file.render.unit;
+            let values = unit.values.last().filter(|values| values.starts_with(unit.directory()));
+            return self.settings_for(
+                &super::files::named_input(values.unwrap_or(&unit.manifest), &self.here),
+                notices,
+            );
+        }
         let path = Path::new(&input.shown);
         let mut last = self.last_settings.lock().unwrap_or_else(PoisonError::into_inner);
         let directory = path.parent().unwrap_or(path);
@@ -309,7 +329,7 @@ impl Lookup {
         detector.detect(&normalize_path(file.parent().unwrap_or(&self.here)), &project.top)
     }
 
-    fn notify_once(&self, text: &str, emit: impl FnOnce(&str)) {
+    pub(super) fn notify_once(&self, text: &str, emit: impl FnOnce(&str)) {
         if self.emitted_notices.lock().unwrap_or_else(PoisonError::into_inner).insert(text.to_owned()) {
             emit(text);
         }

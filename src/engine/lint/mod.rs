@@ -62,6 +62,18 @@ mod reading;
 mod redundant_rows;
 mod release_notices;
 mod release_spec;
+#[cfg(feature = "system")]
+mod render_gaps;
+#[cfg(feature = "system")]
+mod render_inputs;
+#[cfg(feature = "system")]
+mod render_request;
+#[cfg(feature = "system")]
+mod rendered;
+#[cfg(feature = "system")]
+mod rendered_locations;
+#[cfg(feature = "system")]
+mod rendered_resources;
 mod request;
 #[cfg(feature = "system")]
 mod review;

@@ -7,8 +7,10 @@ use std::{
 };
 
 use super::{applied::ReleaseOrigin, files, lookup::Lookup, notices::NoNotices};
+#[cfg(feature = "system")]
+use crate::base::source::Source;
 use crate::{
-    input::assembly::{DeclaredService, Files, FrameworkVersion, InputKinds, ProjectInfo},
+    input::assembly::{ConfigServer, DeclaredService, Files, FrameworkVersion, InputKinds, ProjectInfo},
     input::document::DeclaredReleases,
     workspace::build_files::{Detector, artifact_name},
     workspace::project::ALWAYS_ISOLATED,
@@ -59,6 +61,23 @@ impl ProjectInfo for Lookup {
         if ALWAYS_ISOLATED { None } else { artifact_name(module, files) }
     }
 
+    fn has_neighbours(&self) -> bool {
+        !ALWAYS_ISOLATED
+    }
+
+    fn modules(&self, directory: &Path, files: &Files) -> Vec<PathBuf> {
+        crate::input::reader::project_modules(directory, files)
+    }
+
+    fn config_server(&self, file: &Path) -> Option<Arc<ConfigServer>> {
+        self.project(file.parent().filter(|_| !ALWAYS_ISOLATED)?).ok()?.config_server(file).cloned()
+    }
+
+    fn is_complete(&self, file: &Path) -> bool {
+        let applied = self.settings_for(&files::named_input(file, &self.here), &mut NoNotices);
+        applied.is_ok_and(|applied| super::nested_settings::is_complete_for_requirements(&applied, file))
+    }
+
     fn declared_service(&self, file: &Path) -> Option<Arc<DeclaredService>> {
         self.project(file.parent().filter(|_| !ALWAYS_ISOLATED)?).ok()?.service(file).cloned()
     }
@@ -72,6 +91,26 @@ impl ProjectInfo for Lookup {
         files: &Files,
     ) -> Vec<(String, bool)> {
         crate::input::reader::linked_variables(file, line, directory, files)
+    }
+
+    #[cfg(feature = "system")]
+    fn is_rendered(&self, file: &Path) -> bool {
+        self.renders.replaced.contains(file)
+    }
+
+    #[cfg(feature = "system")]
+    fn rendered_from(&self, directory: &Path, reader: &Source) -> Vec<Source> {
+        self.renders.rendered_from(directory, reader.name())
+    }
+
+    #[cfg(feature = "system")]
+    fn origin_of(&self, rendered: &Source) -> Option<PathBuf> {
+        self.renders.files.get(rendered.name())?.origin.clone()
+    }
+
+    #[cfg(feature = "system")]
+    fn unrendered_files(&self) -> Option<Arc<dyn crate::base::vfs::FileSystem>> {
+        Some(Arc::clone(&self.renders.files.values().next()?.render.file_system))
     }
 
     fn is_excluded_or_test(&self, file: &Path) -> bool {

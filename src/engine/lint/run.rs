@@ -131,7 +131,7 @@ impl Pass {
             tasks: Vec::new(),
             mended: Vec::new(),
             piped: inventory.files.iter().rfind(is_piped).map(|file| Arc::clone(&file.document)),
-            differences: patch_differences(&inventory.files, context),
+            differences: patch_differences(&inventory, context),
             incomplete: request.failed,
         };
         let (skipped, errors) = (SkippedInputs::default(), std::mem::take(&mut inventory.errors));
@@ -184,6 +184,8 @@ impl Pass {
         let (files, dependents) = (&inventory.files, inventory.dependents());
         let mentioned = mentioned_files(findings);
         let mut order: Vec<usize> = (0..files.len()).collect();
+        #[cfg(feature = "system")]
+        order.retain(|index| inventory.renders.file(&files[*index].document).is_none());
         order.sort_by_key(|index| &files[*index].task.input.shown);
         let mut ids = vec![None; files.len()];
         for index in order {
@@ -204,7 +206,47 @@ impl Pass {
                 self.record_skipped(file);
             }
         }
+        #[cfg(feature = "system")]
+        if inventory.renders.is_enabled {
+            self.account_for_rendered_files(inventory, &ids);
+        }
         ids
+    }
+
+    /// Attributes the clients and gaps of rendered files, which the report omits, to their charts and overlays.
+    #[cfg(feature = "system")]
+    fn account_for_rendered_files(&mut self, inventory: &Inventory, ids: &[Option<FileId>]) {
+        let renders = &inventory.renders;
+        for gap in &mut self.skipped.not_checked {
+            if let Some(file) = inventory.named(&gap.path) {
+                gap.because = renders.reword(&gap.because, &file.document);
+            }
+        }
+        self.skipped.not_checked.extend(super::rendered_locations::gaps(inventory));
+        for file in &mut self.run.report.files {
+            file.role_because = renders.reword(&file.role_because, &file.document);
+            file.client_because = renders.reword(&file.client_because, &file.document).into();
+        }
+        for file in &inventory.files {
+            let manifest =
+                renders.file(&file.document).and_then(|own| inventory.render_inputs.get(own.manifest()));
+            let Some(&index) = manifest else { continue };
+            let (manifest, release) =
+                (&inventory.files[index], file.task.applied.releases_for(&file.document));
+            match ids[index] {
+                Some(id)
+                    if file.has_clients()
+                        && release.from != ReleaseOrigin::File
+                        && !self.owners.contains(&id) =>
+                {
+                    self.owners.push(id);
+                }
+                None if !self.unread.iter().any(|(task, _)| Arc::ptr_eq(task, &manifest.task)) => {
+                    self.keep_unread(manifest);
+                }
+                _ => {}
+            }
+        }
     }
 
     /// Adds a file to the report with the role and release of `owner`, whose clients read it.
@@ -246,17 +288,21 @@ impl Pass {
         id
     }
 
+    fn keep_unread(&mut self, file: &LoadedFile) {
+        let listed = ReportedFile {
+            document: Arc::clone(&file.document),
+            role: file.classification.kind.name(),
+            roles: file.classification.roles(),
+            role_because: file.classification.because.clone(),
+            clients: file.task.applied.clients,
+            client_because: Arc::clone(&file.task.applied.client_because),
+        };
+        self.unread.push((Arc::clone(&file.task), listed));
+    }
+
     fn record_skipped(&mut self, file: &LoadedFile) {
         if !self.clients.is_empty() && !file_gaps(file).is_empty() {
-            let listed = ReportedFile {
-                document: Arc::clone(&file.document),
-                role: file.classification.kind.name(),
-                roles: file.classification.roles(),
-                role_because: file.classification.because.clone(),
-                clients: file.task.applied.clients,
-                client_because: Arc::clone(&file.task.applied.client_because),
-            };
-            self.unread.push((Arc::clone(&file.task), listed));
+            self.keep_unread(file);
         }
         let gaps = not_checked_entries(&file.document, VersionSet::ALL);
         // An application may have no client under the chosen profiles.
@@ -309,15 +355,21 @@ fn mentioned_files(findings: &[FileFindings]) -> Vec<bool> {
     mentioned
 }
 
-fn patch_differences(files: &[LoadedFile], context: &Context) -> Differences {
+fn patch_differences(inventory: &Inventory, context: &Context) -> Differences {
     let is_partial = |file: &&LoadedFile| {
         !file.task.applied.partial.is_empty() && file.is_checked() && file.affected.contains(&true)
     };
-    let compared = parallel::map(files.iter().filter(is_partial).collect(), |file| {
+    let compared = parallel::map(inventory.files.iter().filter(is_partial).collect(), |file| {
         (&file.task.input.shown, context.patch_differences(&file.task, &file.rule_input(0)))
     });
     let mut differences = Differences::default();
     for (name, differing) in compared {
+        #[cfg(feature = "system")]
+        let name = &inventory
+            .renders
+            .files
+            .get(name)
+            .map_or_else(|| name.clone(), |file| super::rendered_locations::manifest_name(file, inventory));
         differences.add(name, differing);
     }
     differences

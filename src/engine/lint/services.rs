@@ -1,10 +1,11 @@
 //! Assigns each client to a service, and gives it an id and its environments.
 //!
-//! A service is a build module, a workload, a connector or a lone settings file. Ids contain neither line numbers
-//! nor the name of the checkout's directory, so they survive edits and are the same on every machine.
+//! A service is a build module, an application in a config repository, a workload, a connector or a lone
+//! settings file. Ids contain neither line numbers nor the name of the checkout's directory, so they
+//! survive edits and are the same on every machine.
 
 use std::{
-    collections::{HashMap, HashSet},
+    collections::{BTreeSet, HashMap, HashSet},
     path::{Path, PathBuf},
     sync::Arc,
 };
@@ -13,7 +14,7 @@ use super::{inventory::Inventory, loaded::LoadedFile, parallel, unread::gaps_hid
 use crate::{
     base::source::{Span, slash_path},
     input::{
-        application::{MAIN_RESOURCES, application_name},
+        application::{MAIN_RESOURCES, application_name, config_repository_of},
         assembly::{Files, is_module_root},
         client::Workload,
         config_source::{is_application_file, is_yaml},
@@ -43,6 +44,8 @@ pub(super) fn identify(inventory: &Inventory) {
     let mut files: Vec<&LoadedFile> = inventory.files.iter().collect();
     files.sort_by_key(|file| &file.task.input.shown);
     let located = parallel::map(files.clone(), |file| locate_all(file, &inventory.cache));
+    #[cfg(feature = "system")]
+    let located = in_rendered_environments(located, &files, inventory);
     let mut locations = HashMap::<String, HashSet<String>>::new();
     for Located { identity, .. } in located.iter().flatten().filter(|client| !client.roles.is_empty()) {
         locations.entry(identity.service.clone()).or_default().insert(identity.location.clone());
@@ -63,9 +66,12 @@ pub(super) fn identify(inventory: &Inventory) {
                 span,
                 call,
             ));
+            // Each render has its own copy of a manifest, but not of the code.
+            let render = identity.rendered.as_ref().filter(|_| call.is_none()).map(|own| own.id.clone());
             for role in roles {
-                let known =
-                    constructions.entry((identity.service.clone(), identity.name.clone(), role)).or_default();
+                let known = constructions
+                    .entry((identity.service.clone(), identity.name.clone(), role, render.clone()))
+                    .or_default();
                 let next = known.len() + 1;
                 identity.numbers.push((role, *known.entry(place).or_insert(next)));
             }
@@ -76,6 +82,28 @@ pub(super) fn identify(inventory: &Inventory) {
         }
         file.unread_clients.get_or_init(|| unread);
     }
+}
+
+/// Gives the clients of rendered files their environment, and the service that they have in all environments.
+#[cfg(feature = "system")]
+fn in_rendered_environments<'a>(
+    mut located: Vec<Vec<Located<'a>>>,
+    files: &[&LoadedFile],
+    inventory: &Inventory,
+) -> Vec<Vec<Located<'a>>> {
+    let renders = &inventory.renders;
+    for (clients, loaded) in located.iter_mut().zip(files).filter(|_| !renders.files.is_empty()) {
+        for Located { part, identity, .. } in clients {
+            let containers = identity.runs_in.iter().map(|id| {
+                renders.files.get(&id.manifest).map_or_else(|| id.clone(), |file| file.container_id(Some(id)))
+            });
+            identity.runs_in = containers.collect();
+            if let Some(file) = renders.of_client(part) {
+                file.adopt(identity, part, &loaded.task.applied.project);
+            }
+        }
+    }
+    located
 }
 
 /// Returns the number of each client's call. Numbers can differ between environments, so a construction that no
@@ -159,7 +187,8 @@ fn locate(
         };
     // A client in code stays under its source file in every environment.
     let deployed = deployed.filter(|_| !is_in_code);
-    let module = deployed.clone().or_else(|| owning_module(&path, root, files));
+    let served = served_service(part, &path, files);
+    let module = deployed.clone().or_else(|| owning_module(&path, root, files)).filter(|_| served.is_none());
     let declared =
         project.service_name(&deployed.map_or_else(|| path.clone(), |module| module.join(MAIN_RESOURCES)));
     if (is_in_code || active_profiles(part).is_empty()) && (module.is_some() || declared.is_some()) {
@@ -168,6 +197,9 @@ fn locate(
 
     let connector = || Some(part.last("name").filter(|_| is_connector)?.known_value()?.to_owned());
     let workload = || {
+        if let Some((name, _)) = &served {
+            return Some(name.clone());
+        }
         container
             .map(|own| own.name().to_owned())
             .or_else(|| resource_name(span?, file, files))
@@ -183,7 +215,7 @@ fn locate(
     } else if let Some(module) = &module {
         (module_name(module, files), relative(module))
     } else if let Some(name) = workload().filter(|name| is_literal(name)) {
-        (Some(name), relative(directory))
+        (Some(name), relative(served.as_ref().map_or(directory, |(_, repository)| repository)))
     } else {
         (None, relative(&path))
     };
@@ -198,7 +230,30 @@ fn locate(
         environments,
         container: client.and_then(|own| own.container.clone()),
         runs_in: if is_in_code { containers_running(&path, files) } else { Arc::default() },
+        rendered: None,
     }
+}
+
+/// Returns the end of a message that names the applications of `clients`, if a config server shares `file` among them.
+pub(super) fn served_suffix<'a>(
+    file: &Document,
+    clients: impl Iterator<Item = &'a Document>,
+) -> Option<String> {
+    let names: BTreeSet<_> = clients
+        .filter_map(Document::client)
+        .filter(|client| client.shared_files.iter().any(|shared| shared.name() == file.source().name()))
+        .filter_map(|client| client.served_name.as_ref())
+        .collect();
+    let others = if names.len() > 1 { format!(" and {} more", names.len() - 1) } else { String::new() };
+    Some(format!(" (service {}{others})", names.first()?))
+}
+
+/// Returns the application in a config repository that a part belongs to, and the repository's directory.
+fn served_service(part: &Document, path: &Path, files: &Files) -> Option<(String, PathBuf)> {
+    let repository = config_repository_of(path, files)?;
+    let name =
+        part.client().and_then(|client| client.served_name.as_ref()).or_else(|| repository.owner(path))?;
+    Some((name.clone(), repository.directory.clone()))
 }
 
 /// Qualifies a client's name with its file, unless it starts with a class of the same name.

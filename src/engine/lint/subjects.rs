@@ -1,6 +1,9 @@
 //! Describes each finding by its mistake and its clients, which do not depend on a file's name or format.
 
-use std::{collections::HashMap, sync::Arc};
+use std::{
+    collections::{BTreeSet, HashMap},
+    sync::Arc,
+};
 
 use super::loaded::{ClientId, LoadedFile};
 use crate::{
@@ -18,6 +21,8 @@ pub(super) struct Mistake {
     demand: Option<String>,
     /// The keys as the client receives them, with their written values.
     settings: Vec<(String, Option<String>)>,
+    /// Digests of the unapplied patches that cause it.
+    patches: BTreeSet<u16>,
 }
 
 impl Mistake {
@@ -47,6 +52,7 @@ impl Subjects {
         &mut self,
         finding: &Finding,
         shortfall: Option<&Shortfall>,
+        patches: &BTreeSet<u16>,
         client: ClientId,
         others: &[ClientId],
         files: &[LoadedFile],
@@ -62,7 +68,10 @@ impl Subjects {
                 let settings =
                     sorted_unique(finding.keys.iter().map(|key| setting(key, part(&client), flagged)));
                 let demand = shortfall.and_then(|own| Some(own.requirement.as_ref()?.condition.clone()));
-                Subject { mistake: Mistake { rule: finding.rule, demand, settings }, clients: Vec::new() }
+                Subject {
+                    mistake: Mistake { rule: finding.rule, demand, settings, patches: patches.clone() },
+                    clients: Vec::new(),
+                }
             });
         subject.clients.extend(others.iter().map(|id| part(id).identity()).chain([first]).cloned());
     }

@@ -1,7 +1,9 @@
 //! Selects the unchecked parts of a file that may hide a client.
 
-use super::{loaded::LoadedFile, skipped::file_gaps};
-use crate::input::document::{Document, Gap};
+use std::sync::Arc;
+
+use super::{loaded::LoadedFile, skipped::file_gaps, unclaimed::UNCLAIMED_VARIABLE};
+use crate::input::document::{ClientIdentity, Document, Gap};
 
 /// The kinds of unchecked input that cannot conceal a client, because the client is either listed with an
 /// unknown value or never created.
@@ -24,12 +26,22 @@ pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
     let open = || file.document.parts().iter().filter_map(Document::client).filter(|client| client.is_open());
     let belongs_to_listed_client = |gap: &Gap| {
         let is_in_code = crate::input::reader::is_source_code(file.document.source().file_name());
-        file.is_checked() && open().any(|client| !is_in_code || client.site == gap.span)
+        gap.title != Gap::SHIPPERS
+            && ![Gap::TOOL, Gap::GITOPS, UNCLAIMED_VARIABLE].contains(&gap.kind)
+            && file.is_checked()
+            && open().any(|client| !is_in_code || client.site == gap.span)
     };
     let mut gaps = gaps_outside_tests(file);
     gaps.retain(|gap| !NON_HIDING_GAP_KINDS.contains(&gap.kind) && !belongs_to_listed_client(gap));
     gaps.retain(|gap| gap.kind != "environment" || !configures_only_consoles(&file.document));
     gaps
+}
+
+/// Returns the unread clients of a file that requirements apply to.
+pub(super) fn required_unread_clients(
+    file: &LoadedFile,
+) -> impl Iterator<Item = &(Gap, Arc<ClientIdentity>)> {
+    file.unread_clients.get().into_iter().flatten().filter(|(gap, _)| gap.title != Gap::SHIPPERS)
 }
 
 /// Whether all Kafka variables of a manifest belong to web consoles, which are not clients of the project.

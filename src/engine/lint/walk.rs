@@ -14,7 +14,7 @@ use crate::{
     base::text::pluralize,
     base::vfs::{DirEntry, FileKind, FileSystem, Listings},
     input::assembly::is_build_output,
-    input::reader::{can_configure_client, find_client_marker, is_candidate},
+    input::reader::{ToolClients, can_configure_client, find_client_marker, is_candidate},
     input::wrappers,
 };
 
@@ -229,8 +229,9 @@ fn classify_entry(file: DirEntry, file_system: &dyn FileSystem) -> Option<WalkEn
         // A file without a reader is listed as not checked if it has client settings.
         let bytes = (file.kind == FileKind::File).then(|| file_system.read_listed(&file.path))?;
         let bytes = bytes.ok().filter(|bytes| bytes.len() <= MAX_SEARCHED_BYTES)?;
-        let has_client =
-            find_client_marker(&bytes).is_some() || wrappers::is_imported_by(file.name(), &bytes);
+        let has_client = find_client_marker(&bytes).is_some()
+            || wrappers::is_imported_by(file.name(), &bytes)
+            || ToolClients::appear_in(file.name(), &bytes);
         return has_client.then_some(WalkEntry::File(file.path));
     }
     if file.kind == FileKind::File || file_system.is_file(&file.path) {

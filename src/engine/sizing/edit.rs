@@ -125,7 +125,17 @@ impl TimeoutWriter<'_> {
                 }
                 _ => continue,
             };
-            if self.is_for_profile && profiles_at(&changed, end).is_empty() {
+            let client = owner.document.client();
+            if client.iter().flat_map(|client| &client.shared_files).any(|file| file.name() == source.name())
+            {
+                reason = "the edit would also change the other services of the config server".into();
+                continue;
+            }
+            let mut profile_files = client.iter().flat_map(|client| &client.profiles.served_files);
+            if self.is_for_profile
+                && profiles_at(&changed, end).is_empty()
+                && profile_files.all(|(name, _)| name != source.name())
+            {
                 reason = "the edit would also change the other profiles".into();
                 continue;
             }

@@ -9,6 +9,7 @@ use std::{
 use super::{
     detect,
     module::{Application, MAIN_RESOURCES, application_files},
+    served::{config_repository_of, repository_for_client, served_roots},
 };
 use crate::{
     base::sort::sorted_unique,
@@ -23,13 +24,18 @@ use crate::{
     input::yaml::is_unnamed_yaml,
 };
 
-/// Assembles Spring Boot, Quarkus, Micronaut and Camel applications. A root is a resources directory, or a file
-/// with framework properties that no application loads.
+/// Assembles Spring Boot, Quarkus, Micronaut and Camel applications. A root is a resources directory, the first
+/// file of an application in a config repository, or a file with framework properties that no application loads.
 pub(crate) struct Applications;
 
 impl Assembler for Applications {
     fn roots(&self, path: &Path, files: &Files) -> Vec<PathBuf> {
         let Some(directory) = path.parent() else { return Vec::new() };
+        let served =
+            served_roots(path, files, &|root| loads_file(&Application::for_root(root, files), path, files));
+        if !served.is_empty() {
+            return served;
+        }
         let has_standard_name =
             path.file_name().and_then(|name| name.to_str()).is_some_and(is_application_file);
         let is_importable = path
@@ -89,6 +95,11 @@ impl Applications {
                 client.is_test = true;
             }
         }
+        let has_server = application.layout.repository.is_some();
+        if !has_server && root.ends_with(MAIN_RESOURCES) {
+            // A server also loads the shared files in its `config` directory, but they are for its clients.
+            clients.retain(|client| config_repository_of(&files.path(&client.file), files).is_none());
+        }
         let used = used_lines(&clients);
         let members = application.members.iter().filter(|(_, file)| is_own(file.document.source()));
         let claimed = members
@@ -98,6 +109,8 @@ impl Applications {
             .collect();
         Assembly {
             claimed,
+            // They lead from a served file to the module's code and containers.
+            borrowed: application.own_files(files).take_while(|_| has_server).cloned().collect(),
             profiles: application.profiles.clone(),
             gaps: application.gaps(!clients.is_empty()),
             clients,
@@ -170,6 +183,7 @@ pub(crate) fn may_use_kafka(root: &Path, files: &Files) -> bool {
         };
         MayUseKafka(
             paths.iter().any(mentions)
+                || repository_for_client(root, files).is_some()
                 || !paths.is_empty() && layout.inherited.is_some_and(|main| may_use_kafka(&main, files)),
         )
     };
@@ -184,7 +198,7 @@ fn loads_file(application: &Application, path: &Path, files: &Files) -> bool {
         .is_some_and(|file| !detect::is_for_other_framework(file, application.framework))
 }
 
-/// Whether a file holds a self-contained framework configuration, such as a file on a configuration server.
+/// Whether a file holds a self-contained framework configuration.
 fn is_standalone_config(path: &Path, has_standard_name: bool, files: &Files) -> bool {
     let is_code = path
         .extension()

@@ -1,13 +1,18 @@
 //! Applications that are configured inside one file: the keys of a ConfigMap, or a list of variables.
 
-use std::{collections::HashSet, path::Path, sync::Arc};
+use std::{
+    collections::{HashMap, HashSet},
+    path::Path,
+    sync::Arc,
+};
 
 use super::{
     container::{environment_clients, unknown_properties_gap},
     detect,
     module::Application,
+    mounted::mounted_clients,
 };
-use crate::base::sort::group_by_key;
+use crate::base::{sort::group_by_key, source::Span};
 use crate::input::{
     client::{ClientLayer, LayerSetting, LayeredClient, PrefixedInsertion, attach},
     config_source::{ConfigFile, LoadedFiles, ResourceLayout, Versions, is_application_file},
@@ -17,25 +22,50 @@ use crate::input::{
 
 /// Expands each application in a deployment into its Kafka clients, and returns the deployment's document
 /// with all its clients. Containers that run a module are skipped, because they are assembled with that
-/// module.
-pub(crate) fn bind_applications(deployment: &Deployment) -> (Document, Vec<LayeredClient>) {
+/// module. `neighbours` are the other manifests whose containers may mount this one's files.
+pub(crate) fn bind_applications(
+    deployment: &Deployment,
+    neighbours: &[&Deployment],
+) -> (Document, Vec<LayeredClient>) {
     let (mut clients, mut gaps) = (Vec::new(), Vec::new());
-    let mut embedded = Vec::new();
+    let (mut embedded, mounted) = (Vec::new(), mount_usages(deployment, neighbours));
     for (index, client) in deployment.clients.iter().enumerate() {
+        let start =
+            client.embedded_file().and_then(Document::embedded_text).map(|text| text.outside(Span::at(0)));
+        let usage = start.and_then(|start| mounted.get(&start)).copied();
+        if usage == Some(MountUsage::Combined) {
+            continue;
+        }
         let is_application = client.metadata.reader == Some(ClientKind::Application);
         if client.embedded_file().is_some() && (is_application || is_application_file(&client.metadata.name))
         {
-            embedded.push((client.metadata.application, client));
+            embedded.push((client.metadata.application, (client, usage)));
         } else if !is_application {
             clients.push(client.clone());
         } else if !deployment.modules.contains_key(&index) {
-            let created = environment_clients(&as_application(client, index));
+            let container = as_application(client, index);
+            let created =
+                deployment.mounts.get(&index).and_then(|mounts| mounted_clients(&container, mounts));
+            let created = created.unwrap_or_else(|| environment_clients(&container));
             gaps.extend(unknown_properties_gap(client).filter(|_| created.is_empty()));
             clients.extend(created);
         }
     }
     for (offset, files) in group_by_key(embedded) {
-        let created = embedded_file_clients(offset, &files, &mut gaps);
+        let (files, usages): (Vec<_>, Vec<_>) = files.into_iter().unzip();
+        let mut created = embedded_file_clients(offset, &files, &mut gaps);
+        if let Some(MountUsage::Module { is_overridden }) = usages.into_iter().flatten().max() {
+            for client in &mut created {
+                client.assumes_no_other_settings |= !client.is_open();
+                let position = if is_overridden { client.layers.len() } else { 0 };
+                client.layers.insert(
+                    position,
+                    ClientLayer::open(
+                        "the container that mounts the file runs a module with further settings",
+                    ),
+                );
+            }
+        }
         let used: HashSet<usize> = created.iter().flat_map(key_offsets).collect();
         // An `application.properties` that no framework reads is checked as a plain file.
         let plain = files.into_iter().filter(|file| {
@@ -45,6 +75,43 @@ pub(crate) fn bind_applications(deployment: &Deployment) -> (Document, Vec<Layer
         clients.extend(plain.cloned().chain(created));
     }
     (deployment.document.copy().with_gaps(gaps), clients)
+}
+
+/// The way in which a container uses a mounted file. Among several containers, the greatest applies.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum MountUsage {
+    /// The file is checked with the container.
+    Combined,
+    /// The file is checked alone.
+    Separate,
+    /// The file lies over a module's files, and the container's variables may override it.
+    Module { is_overridden: bool },
+}
+
+/// Maps the start of each mounted file of `deployment` to its usage.
+fn mount_usages(deployment: &Deployment, neighbours: &[&Deployment]) -> HashMap<Span, MountUsage> {
+    let (mut usages, name) = (HashMap::new(), deployment.document.source().name());
+    for manifest in neighbours.iter().chain([&deployment]) {
+        for (index, mounts) in &manifest.mounts {
+            let (container, mut has_clients) = (&manifest.clients[*index], None);
+            for file in mounts
+                .files
+                .iter()
+                .filter(|file| file.manifest.as_ref().unwrap_or(&container.file).name() == name)
+            {
+                let is_overridden =
+                    *has_clients.get_or_insert_with(|| mounted_clients(container, mounts).is_some());
+                let usage = match (manifest.modules.contains_key(index), is_overridden) {
+                    (true, _) => MountUsage::Module { is_overridden },
+                    (false, true) => MountUsage::Combined,
+                    (false, false) => MountUsage::Separate,
+                };
+                let known = usages.entry(file.text.outer_span(Span::at(0))).or_insert(usage);
+                *known = usage.max(*known);
+            }
+        }
+    }
+    usages
 }
 
 /// Returns a copy of a container, marked as a separate application. `index` is its position among the clients

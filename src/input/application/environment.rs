@@ -30,7 +30,7 @@ pub(crate) struct ModuleEnvironment {
     pub(crate) container: LayeredClient,
     /// The application with the container's variables and profiles, if the module is for the JVM.
     pub(crate) application: Option<Arc<Application>>,
-    declared: Option<Arc<DeclaredService>>,
+    pub(super) declared: Option<Arc<DeclaredService>>,
 }
 
 impl ModuleEnvironment {
@@ -149,7 +149,7 @@ fn add_unread_sources(container: &mut LayeredClient, link: &ModuleLink, base: &A
             .settings()
             .any(|variable| has_prefix(variable, prefixes) && known_text(variable) != Some("false"))
     };
-    let is_outside_jar = base.members.values().map(|file| file.document.source()).any(|source| {
+    let is_outside_jar = base.own_files(files).any(|source| {
         !files.path(source).starts_with(&base.layout.resources)
             && mentions_any(source, &["afka", "messaging"])
     });
@@ -202,7 +202,7 @@ fn in_container(
     });
     // A key that a fix adds to the application's files also reaches the container.
     let mut template = LayeredClient { name: None, insertion: None, layers: Vec::new(), ..container.clone() };
-    let first = base.members.values().next().map(|file| files.path(file.document.source()));
+    let first = base.own_files(files).next().map(|source| files.path(source));
     template.metadata.release = files.project().release(first.as_ref().unwrap_or(&layout.resources));
     Application {
         id: container.application.clone().unwrap_or_default(),

@@ -7,7 +7,10 @@ mod detect;
 mod embedded;
 mod environment;
 mod module;
+mod mounted;
 mod name;
+mod paths;
+mod served;
 #[cfg(feature = "tree-sitter")]
 mod unconfigured;
 mod variables;
@@ -21,6 +24,7 @@ pub(crate) use self::{
     environment::ModuleEnvironment,
     module::MAIN_RESOURCES,
     name::{application_name, written_names},
+    served::config_repository_of,
 };
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::{

@@ -1,13 +1,11 @@
 //! An application: its files, its framework, and its configuration under each set of profiles.
 
-use std::{
-    collections::BTreeMap,
-    path::{Path, PathBuf},
-    sync::Arc,
-};
+use std::{collections::BTreeMap, path::Path, sync::Arc};
 
+pub(crate) use super::paths::MAIN_RESOURCES;
+pub(super) use super::paths::application_files;
 use super::{
-    custom_prefixes, detect,
+    custom_prefixes, detect, served,
     variables::{is_application_variable, launch, profile_variable},
 };
 use crate::{
@@ -17,15 +15,13 @@ use crate::{
     input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient},
     input::config_source::{
         AppFramework, BoundClients, ConfigFile, ConfigFiles, Environment, LaunchContext, ResourceLayout,
-        Versions, build_clients, build_layers, is_application_file, is_yaml,
+        Versions, build_clients, build_layers, is_yaml,
     },
     input::document::{ClientKind, Gap, Host},
     input::micronaut::{self, AnnotatedClient},
     input::quarkus::Quarkus,
     input::spring::{self, DeclaredClients, Spring},
 };
-
-pub(crate) const MAIN_RESOURCES: &str = "src/main/resources";
 
 /// A set of configuration files that one framework loads together.
 ///
@@ -79,11 +75,12 @@ impl Application {
     pub(crate) fn for_root(root: &Path, files: &Files) -> Arc<Self> {
         files.cached(root, || {
             let is_file = !root.ends_with(MAIN_RESOURCES) && !files.file_system().is_directory(root);
-            let layout = if is_file {
+            let mut layout = if is_file {
                 ResourceLayout::for_single_file(root)
             } else {
                 ResourceLayout::for_resources(root)
             };
+            served::attach_repository(&mut layout, files);
             let first = application_files(&layout, files).into_iter().next().unwrap_or_else(|| root.into());
             let project = files.project();
             let versions = versions_for(&first, files);
@@ -92,6 +89,12 @@ impl Application {
             Self { id, declared, ..Self::load(files, layout, versions, project.profiles()) }
                 .with_declared_variables(files)
         })
+    }
+
+    /// Returns the files that any profile loads, except those of a config server.
+    pub(super) fn own_files<'a>(&'a self, files: &'a Files) -> impl Iterator<Item = &'a Source> {
+        let all = self.members.values().map(|file| file.document.source());
+        all.filter(|source| !self.layout.is_served(&files.path(source)))
     }
 
     /// Puts the variables that `[[service]]` declares on top of every scenario.
@@ -150,6 +153,7 @@ impl Application {
             paths.filter_map(|path| files.load(&path, is_yaml(&path)).ok()).collect();
         let framework =
             detect::framework_from_properties(&named.iter().map(|file| &**file).collect::<Vec<_>>());
+        let framework = if layout.repository.is_some() { Some(&Spring as _) } else { framework };
         let framework = framework.unwrap_or_else(|| detect::framework_from_build_file(&versions));
         let context = LaunchContext {
             files,
@@ -298,22 +302,6 @@ pub(super) fn bind_with_code(
         bound.clients.retain(|client| matches!(client.framework, Host::Spring | Host::Quarkus));
     }
     bound
-}
-
-/// Returns the configuration files that the framework loads by naming convention, or the layout's single
-/// file.
-pub(super) fn application_files(layout: &ResourceLayout, files: &dyn ConfigFiles) -> Vec<PathBuf> {
-    if let Some(path) = &layout.single_file {
-        return vec![path.clone()];
-    }
-    let in_directory = |directory: PathBuf| {
-        files
-            .file_names(&directory)
-            .into_iter()
-            .filter(|name| is_application_file(name))
-            .map(move |name| directory.join(name))
-    };
-    layout.config_directories().into_iter().flat_map(in_directory).collect()
 }
 
 #[cfg_attr(not(feature = "tree-sitter"), allow(dead_code, reason = "only used to read source code"))]

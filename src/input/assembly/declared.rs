@@ -1,6 +1,6 @@
-//! The facts that a `[[service]]` block declares about a service.
+//! The facts that `ackward.toml` declares about services and their config server.
 
-use std::sync::Arc;
+use std::{path::PathBuf, sync::Arc};
 
 use crate::{
     base::source::{Source, Span},
@@ -8,10 +8,24 @@ use crate::{
     input::document::{Document, Draft, Grammar, ParsedEntry, Syntax},
 };
 
+/// A Spring Cloud Config server whose files are in the project.
+#[derive(Debug)]
+pub(crate) struct ConfigServer {
+    /// The `ackward.toml` or the resource directory that describes the server.
+    pub(crate) defined_in: PathBuf,
+    /// At least one absolute path, possibly with placeholders. Later ones take precedence.
+    pub(crate) search_paths: Vec<PathBuf>,
+    /// Why the server may send other properties too, as the end of "the config server …".
+    pub(crate) doubt: Option<&'static str>,
+}
+
 /// A service's name, its images, and the environment variables that it gets outside the repository.
 pub(crate) struct DeclaredService {
     pub(crate) name: String,
     pub(crate) images: Vec<String>,
+    /// The absolute paths of further values files for the service's chart.
+    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the CLI renders charts"))]
+    pub(crate) values: Vec<PathBuf>,
     /// The configuration file, with one entry for each variable.
     pub(crate) document: Arc<Document>,
 }
@@ -28,7 +42,12 @@ impl DeclaredService {
         for variable in variables {
             draft.entry(source, variable.with_lines(source));
         }
-        Self { name, images, document: Arc::new(draft.finish(source.clone(), Box::new(Declarations))) }
+        Self {
+            name,
+            images,
+            values: Vec::new(),
+            document: Arc::new(draft.finish(source.clone(), Box::new(Declarations))),
+        }
     }
 
     pub(crate) fn variables(&self) -> Vec<LayerSetting> {

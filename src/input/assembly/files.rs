@@ -11,7 +11,11 @@ use std::{
     },
 };
 
-use super::{cache::Cache, declared::DeclaredService, inputs::InputKinds};
+use super::{
+    cache::Cache,
+    declared::{ConfigServer, DeclaredService},
+    inputs::InputKinds,
+};
 use crate::{
     base::source::{Source, normalize_path, slash_path},
     base::version::Version,
@@ -69,6 +73,26 @@ pub(crate) trait ProjectInfo: Send + Sync {
         None
     }
 
+    /// Whether files have a place in a directory tree, rather than being texts supplied on their own.
+    fn has_neighbours(&self) -> bool {
+        false
+    }
+
+    /// Returns the build modules of the project that contains a directory.
+    fn modules(&self, _directory: &Path, _files: &Files) -> Vec<PathBuf> {
+        Vec::new()
+    }
+
+    /// Returns the `[config-server]` that applies to a file.
+    fn config_server(&self, _file: &Path) -> Option<Arc<ConfigServer>> {
+        None
+    }
+
+    /// Whether `complete` is set for a file, also by the project whose requirements it inherits.
+    fn is_complete(&self, _file: &Path) -> bool {
+        false
+    }
+
     /// Returns the first `[[service]]` block that matches a file.
     fn declared_service(&self, _file: &Path) -> Option<Arc<DeclaredService>> {
         None
@@ -85,6 +109,28 @@ pub(crate) trait ProjectInfo: Send + Sync {
         _files: &Files,
     ) -> Vec<(String, bool)> {
         Vec::new()
+    }
+
+    /// Whether a file is checked through the rendered output of its chart or overlay.
+    #[cfg(feature = "system")]
+    fn is_rendered(&self, _file: &Path) -> bool {
+        false
+    }
+
+    /// Returns the rendered files that stand for the files of a directory, as far as `reader` may refer to them.
+    fn rendered_from(&self, _directory: &Path, _reader: &Source) -> Vec<Source> {
+        Vec::new()
+    }
+
+    /// Returns the template or resource file that a rendered file comes from.
+    fn origin_of(&self, _rendered: &Source) -> Option<PathBuf> {
+        None
+    }
+
+    /// Returns the project's files as they were before rendering replaced some. `None` if nothing was rendered.
+    #[cfg(feature = "system")]
+    fn unrendered_files(&self) -> Option<Arc<dyn FileSystem>> {
+        None
     }
 
     /// Whether a file is excluded or belongs to tests.

@@ -28,6 +28,8 @@ pub(crate) enum InputKind {
     GoClients,
     /// The clients of libraries that wrap a Kafka client, which are listed as unread.
     WrapperLibraries,
+    /// Log shippers, Argo CD and Flux overrides and variables with an application's own prefix, which are listed as unread.
+    UnreadTools,
     /// Every container that runs a module, including those that are matched by name.
     ModuleEnvironments,
 }

@@ -4,6 +4,7 @@ mod assembler;
 mod build_output;
 mod cache;
 mod declared;
+mod directories;
 mod files;
 mod inputs;
 mod merge;
@@ -11,7 +12,8 @@ mod module_root;
 
 pub(crate) use assembler::{Assembler, Assembly, WorkerLink};
 pub(crate) use build_output::is_build_output;
-pub(crate) use declared::DeclaredService;
+pub(crate) use declared::{ConfigServer, DeclaredService};
+pub(crate) use directories::{directories, has_jvm_build_file};
 pub(crate) use files::{Files, FrameworkVersion, NoProject, ProjectInfo};
 pub(crate) use inputs::{InputKind, InputKinds};
 pub(crate) use merge::{AssembledFile, merge};

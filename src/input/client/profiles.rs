@@ -5,6 +5,8 @@ use std::sync::Arc;
 /// The profiles of a client's application. Empty for a client without an application framework.
 #[derive(Clone, Default)]
 pub(crate) struct Profiles {
+    /// The name and the profile of each file that a config server sends only under that profile.
+    pub(crate) served_files: Vec<(String, String)>,
     /// The profiles under which the client has these settings.
     pub(crate) active: Vec<String>,
     /// All profiles that were checked.

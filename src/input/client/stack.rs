@@ -56,6 +56,10 @@ pub(crate) struct LayeredClient {
     /// The id of the client's application. Clients with the same application and profile run in one process
     /// and are checked together.
     pub(crate) application: Option<String>,
+    /// The application's name in a config repository, if its module is not in the project.
+    pub(crate) served_name: Option<String>,
+    /// The files that a config server also sends to other services.
+    pub(crate) shared_files: Vec<Source>,
     pub(crate) profiles: Profiles,
     /// The Compose service or workload whose variables the client gets.
     pub(crate) environment: Option<Workload>,
@@ -70,8 +74,12 @@ pub(crate) struct LayeredClient {
     pub(crate) metadata: ClientMetadata,
     /// Whether the layers are the client's entire configuration, as `--complete` declares for a file.
     pub(crate) is_complete: bool,
-    /// Whether only the application's environment variables are known. The lowest layer is then open.
+    /// Whether only the application's variables or served files are known. The lowest layer is then open.
     pub(crate) lacks_application_files: bool,
+    /// Whether served or mounted files are known, and nothing is unread except the application's own files.
+    pub(crate) lacks_only_module: bool,
+    /// The delivery settings that differ if the application imports its served files.
+    pub(crate) if_imported: Vec<(String, String)>,
     /// Whether open layers are assumed to be empty, just as a fallback value in code is assumed to apply.
     pub(crate) assumes_no_other_settings: bool,
     /// Whether the settings are the environment variables of an image whose start script is unknown.
@@ -96,6 +104,8 @@ pub(crate) struct LayeredClient {
     /// Files that affect the client without containing any of its settings, such as a file that activates a
     /// profile.
     pub(crate) depends_on: Vec<Source>,
+    /// Digests of the unapplied patches and overrides that may change the client.
+    pub(crate) patch_digests: Vec<u16>,
     pub(crate) problems: Vec<Problem>,
     /// The parts of the configuration that could not be checked. Spans are in `file`.
     pub(crate) gaps: Vec<Gap>,
@@ -121,6 +131,8 @@ impl LayeredClient {
             call: None,
             channel: None,
             application: None,
+            served_name: None,
+            shared_files: Vec::new(),
             profiles: Profiles::default(),
             environment: None,
             deployed_module: None,
@@ -129,6 +141,8 @@ impl LayeredClient {
             metadata: ClientMetadata::default(),
             is_complete: false,
             lacks_application_files: false,
+            lacks_only_module: false,
+            if_imported: Vec::new(),
             assumes_no_other_settings: false,
             has_unknown_image: false,
             replicas: None,
@@ -140,6 +154,7 @@ impl LayeredClient {
             misnamed_classes: Vec::new(),
             insertion: None,
             depends_on: Vec::new(),
+            patch_digests: Vec::new(),
             problems: Vec::new(),
             gaps: Vec::new(),
             #[cfg(feature = "tree-sitter")]

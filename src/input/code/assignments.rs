@@ -121,14 +121,28 @@ impl SearchScope {
         })
     }
 
-    /// Finds a JSON patch that changes a container's variable by its position, without naming it.
-    pub(super) fn positional_patch(&self, files: &Files) -> Option<FileSpan> {
+    /// Finds a JSON patch that may change the variable with the normalized `name` by its position.
+    #[cfg_attr(
+        not(feature = "system"),
+        allow(unused_variables, reason = "this build reads no kustomizations")
+    )]
+    pub(super) fn positional_patch(&self, name: &str, files: &Files) -> Option<FileSpan> {
         let is_positional = |line: &str| {
             let rest = line.split_once("/containers/").and_then(|(_, rest)| rest.split_once("/env/"));
             rest.is_some_and(|(_, rest)| rest.contains("/value"))
         };
         let patches = self.settings_with(&["/containers/"], files);
-        patches.iter().find_map(|file| file.location(file.text.lines().position(is_positional)? + 1))
+        patches.iter().find_map(|file| {
+            let line = file.text.lines().position(is_positional)? + 1;
+            // A kustomization identifies the patch's target, and so the variable.
+            #[cfg(feature = "system")]
+            if let changes @ [_, ..] = &crate::input::overlays::touched_names(&file.path, files)[..] {
+                let is_name =
+                    |word: &String| normalize(word).replace('.', "").ends_with(&name.replace('.', ""));
+                return changes.iter().find(|(_, names)| names.iter().any(is_name)).map(|(at, _)| at.clone());
+            }
+            file.location(line)
+        })
     }
 }
 

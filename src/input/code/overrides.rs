@@ -62,7 +62,7 @@ pub(super) fn may_override(default: &WrittenDefault, module: &Module<'_>) -> boo
                         }
                     }
                 } else if value.as_deref() != Some(assigned) && !is_applied()
-                    || find_patch(file, &scope, files).is_some()
+                    || find_patch(&name, file, &scope, files).is_some()
                 {
                     return true;
                 }
@@ -83,9 +83,9 @@ fn read_files(scope: &SearchScope, files: &Files) -> Option<Vec<SearchedFile>> {
     within_limit.collect()
 }
 
-/// Finds a patch that may change a variable of a workload in `file`.
-fn find_patch(file: &SearchedFile, scope: &SearchScope, files: &Files) -> Option<FileSpan> {
-    file.text.contains("containers:").then(|| scope.positional_patch(files))?
+/// Finds a patch that may change the variable `name` of a workload in `file`.
+fn find_patch(name: &str, file: &SearchedFile, scope: &SearchScope, files: &Files) -> Option<FileSpan> {
+    file.text.contains("containers:").then(|| scope.positional_patch(name, files))?
 }
 
 /// Adds an open layer for each delivery setting that has a placeholder's default, if the repository may replace it.
@@ -143,7 +143,7 @@ fn find_override(name: &str, setting: &LayerSetting, files: &Files) -> Option<Fi
             (linked.is_empty() || linked.iter().any(|(_, is_own)| *is_own)).then_some(())?;
             let is_applied = linked.iter().any(|(variable, is_own)| *is_own && is_spelling(variable));
             if is_applied || has_same_effect(&setting.key, [&value, assigned]) {
-                find_patch(file, &scope, files)
+                find_patch(&normalized, file, &scope, files)
             } else {
                 Some(at)
             }

@@ -8,7 +8,7 @@ use std::{
 
 use super::{
     draft::{BoundClients, ClientDraft},
-    environment::{ConfigDialect, Environment},
+    environment::{ConfigDialect, Environment, Level},
     insertion::{Assignments, KeyAssignment, PropertyInsertion, VariableInsertion},
 };
 use crate::{
@@ -87,7 +87,16 @@ fn bind_all<'a>(
     let (mut all, mut size) = (Vec::new(), 0);
     for &environment in environments {
         let mut bound = bind(environment);
+        let imported = environment.if_imported.as_deref().map(bind).unwrap_or_default();
         for draft in &mut bound.clients {
+            let same = imported.clients.iter().filter(|other| draft_id(other) == draft_id(draft));
+            draft.if_imported = same
+                .flat_map(ClientDraft::delivery_settings)
+                .filter(|other| {
+                    draft.winning_setting(&other.key).and_then(|own| own.value.text()) != other.value.text()
+                })
+                .filter_map(|other| Some((other.key.clone(), other.value.text()?)))
+                .collect();
             draft.problems.extend(environment.problems.iter().chain(&bound.problems).cloned());
             size += draft.settings.len() + draft.problems.len();
             if size > SETTINGS.max {
@@ -149,6 +158,7 @@ fn fingerprint(draft: &ClientDraft, environment: &Environment) -> u64 {
         draft.replicas,
         draft.is_unused,
         draft.overridden_by,
+        &draft.if_imported,
         environment.unresolved.is_empty(),
     )
         .hash(&mut hasher);
@@ -163,6 +173,20 @@ fn fingerprint(draft: &ClientDraft, environment: &Environment) -> u64 {
     hasher.finish()
 }
 
+fn is_shared(level: &Level) -> bool {
+    level.served.as_ref().is_some_and(|scope| scope.is_shared)
+}
+
+/// Returns the source to list a client under in place of a served one: a file of its module, whose build gives the
+/// release, or else a file of its own service.
+fn listing_level<'a>(owner: &'a Level, environment: &'a Environment) -> &'a Level {
+    let others = environment.levels.iter().filter(|level| level.source.file.is_some());
+    let preference = |level: &&Level| {
+        (level.served.is_none(), !is_shared(level), level.is_profile_specific == owner.is_profile_specific)
+    };
+    others.filter(|_| owner.served.is_some()).chain([owner]).max_by_key(preference).unwrap_or(owner)
+}
+
 fn new_client_for_file(
     draft: &ClientDraft,
     environment: &Environment,
@@ -175,23 +199,30 @@ fn new_client_for_file(
         .chain(&environment.levels)
         .find(|level| level.source.file.is_some())
         .unwrap_or(level);
+    let home = listing_level(level, environment);
+    // A key that is added to a shared file would reach other services.
+    let can_insert =
+        !is_shared(level) || !is_shared(home) && home.is_profile_specific == level.is_profile_specific;
+    let level = if is_shared(level) { home } else { level };
     let target = Arc::clone(&level.source);
     let declared = &draft.declared.0;
-    let file = target.file.as_ref().map_or(&declared.source, |file| file.document.source()).clone();
+    let file = home.source.file.as_ref().map_or(&declared.source, |file| file.document.source()).clone();
     let nests_keys = environment.dialect == ConfigDialect::SmallRye;
     let is_properties = target.file.as_ref().is_some_and(|file| file.document.syntax() == Syntax::Properties);
     let needs_brackets =
         draft.framework == Host::Camel && (is_properties || environment.dialect == ConfigDialect::Spring);
     LayeredClient {
         site: (declared.source.name() == file.name()).then_some(declared.span),
-        insertion: Some(Arc::new(PropertyInsertion {
-            target,
-            is_profile_specific: level.is_profile_specific,
-            map: draft.map.clone(),
-            nests_keys,
-            needs_brackets,
-            assignments,
-        })),
+        insertion: can_insert.then(|| {
+            Arc::new(PropertyInsertion {
+                target,
+                is_profile_specific: level.is_profile_specific,
+                map: draft.map.clone(),
+                nests_keys,
+                needs_brackets,
+                assignments,
+            }) as _
+        }),
         ..LayeredClient::new(&file, Vec::new())
     }
 }
@@ -207,17 +238,44 @@ fn new_client_for_container(draft: &ClientDraft, container: &LayeredClient) -> L
     client
 }
 
+/// Adds an open layer for the application's own files, above the framework's defaults. Returns another for the
+/// delivery settings whose placeholders those files may define, which belongs on top.
+fn open_lower_layers(
+    client: &mut LayeredClient,
+    draft: &mut ClientDraft,
+    environment: &Environment,
+) -> Option<ClientLayer> {
+    const REASON: &str = "the application's own files may set other keys";
+    let is_default = |setting: &mut LayerSetting| !matches!(setting.origin, LayerOrigin::File(_));
+    let mut defaults: Vec<_> = draft.settings.extract_if(.., is_default).collect();
+    client.lacks_application_files = true;
+    if environment.has_only_variables() {
+        client.layers.insert(0, ClientLayer::open(REASON));
+        return None;
+    }
+    defaults.retain(|setting| !draft.is_set_in_file(&setting.key));
+    let open =
+        ClientLayer::open(format!("{REASON} (if they do not, set `complete` in the root ackward.toml)"));
+    client.layers.splice(..0, [ClientLayer::new(defaults), open.clone()]);
+    // The missing files are unlikely to define an environment variable.
+    let assumed = draft.delivery_settings().filter(|setting| {
+        setting
+            .provenance
+            .iter()
+            .flat_map(|own| &own.unset_names)
+            .any(|name| name.contains(char::is_lowercase))
+    });
+    let keys: Vec<_> = assumed.map(|setting| setting.key.clone()).collect();
+    (!keys.is_empty()).then_some(ClientLayer { open_keys: Some(keys), ..open })
+}
+
 fn finish_client(
     mut client: LayeredClient,
     mut draft: ClientDraft,
     environment: &Environment,
 ) -> LayeredClient {
-    if environment.is_fragment {
-        // The application's files rank between these defaults and the variables.
-        draft.settings.retain(|setting| matches!(setting.origin, LayerOrigin::File(_)));
-        client.layers.insert(0, ClientLayer::open("the application's own files may set other keys"));
-        client.lacks_application_files = true;
-    }
+    let placeholders =
+        environment.is_fragment.then(|| open_lower_layers(&mut client, &mut draft, environment)).flatten();
     let mut layers = build_layers(draft.settings, environment);
     if let Some(reason) = draft.open {
         // Above the framework's defaults, which come first.
@@ -225,6 +283,18 @@ fn finish_client(
     }
     client.layers.extend(layers);
     client.layers.extend(draft.overridden_by.map(ClientLayer::open));
+    client.lacks_only_module =
+        environment.is_fragment && !environment.has_only_variables() && client.open_reasons().count() == 1;
+    client.layers.extend(placeholders);
+    client.if_imported = draft.if_imported;
+    client.profiles.served_files.extend(environment.levels.iter().filter_map(|level| {
+        let profile = level.served.as_ref()?.profile.clone()?;
+        Some((level.source.file.as_ref()?.document.source().name().to_owned(), profile))
+    }));
+    let shared = environment.levels.iter().filter(|level| is_shared(level));
+    client.shared_files =
+        shared.filter_map(|level| Some(level.source.file.as_ref()?.document.source().clone())).collect();
+    client.served_name.clone_from(&environment.served_name);
     client.channel = draft.channel;
     client.is_unused = draft.is_unused;
     client.replicas = client.replicas.or(draft.replicas);

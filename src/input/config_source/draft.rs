@@ -6,7 +6,7 @@ use crate::{
     base::version::VersionSet,
     input::client::{FileSpan, LayerOrigin, LayerSetting, LayerValue, Problem},
     input::document::{ClientKind, Host},
-    kafka::{Client, KeyId},
+    kafka::{Client, DELIVERY_KEYS, KeyId},
 };
 
 /// The clients and problems that result from binding one environment.
@@ -30,6 +30,8 @@ pub(crate) struct ClientDraft {
     pub(crate) channel: Option<String>,
     /// The client's settings. Later ones override earlier ones.
     pub(crate) settings: Vec<LayerSetting>,
+    /// The delivery settings that differ in `Environment::if_imported`.
+    pub(crate) if_imported: Vec<(String, String)>,
     /// The reason why the client may have additional, unknown settings, if any.
     pub(crate) open: Option<String>,
     /// The reason why any of the client's settings may be overridden.
@@ -59,6 +61,7 @@ impl ClientDraft {
             role,
             name: None,
             channel: None,
+            if_imported: Vec::new(),
             open: None,
             is_unused: false,
             overridden_by: None,
@@ -74,6 +77,12 @@ impl ClientDraft {
     /// Returns the highest-priority setting for `key`.
     pub(crate) fn winning_setting(&self, key: &str) -> Option<&LayerSetting> {
         self.settings.iter().rfind(|setting| setting.key == key && setting.releases != Some(VersionSet::NONE))
+    }
+
+    /// Returns the winning setting of each key about delivery, possibly more than once.
+    pub(super) fn delivery_settings(&self) -> impl Iterator<Item = &LayerSetting> {
+        let all = self.settings.iter().filter(|one| DELIVERY_KEYS.iter().any(|key| one.key.ends_with(key)));
+        all.filter_map(|one| self.winning_setting(&one.key))
     }
 
     /// Whether `key` is set explicitly in a configuration file.

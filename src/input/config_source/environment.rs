@@ -10,6 +10,7 @@ use super::{
     names::split_list,
     placeholder::{Expansion, PlaceholderLookup},
     property::{Property, PropertySource},
+    repository::ServedScope,
 };
 use crate::{
     base::source::Source,
@@ -38,11 +39,13 @@ pub(crate) struct Level {
     pub(crate) prefix_priority: Option<usize>,
     /// The index of the original level, if this level is a copy with renamed properties.
     pub(crate) copy_of: Option<usize>,
+    /// The scope of the source's file, if a config server supplies it.
+    pub(crate) served: Option<ServedScope>,
 }
 
 impl Level {
     pub(crate) fn new(source: Arc<PropertySource>, is_profile_specific: bool) -> Self {
-        Self { source, is_profile_specific, prefix_priority: None, copy_of: None }
+        Self { source, is_profile_specific, prefix_priority: None, copy_of: None, served: None }
     }
 }
 
@@ -74,6 +77,10 @@ pub(crate) struct Environment {
     pub(crate) problems: Vec<Problem>,
     /// Whether the application's own files are unknown, as for the variables of a container.
     pub(crate) is_fragment: bool,
+    /// The application's name in a config repository, if its module is not in the project.
+    pub(crate) served_name: Option<String>,
+    /// The stack that such an application gets through `spring.config.import`, if it differs from this one.
+    pub(crate) if_imported: Option<Arc<Self>>,
     /// The first limit that was exceeded.
     pub(crate) exceeded: Arc<OnceLock<(Source, Gap)>>,
 }
@@ -203,7 +210,10 @@ impl Environment {
                 references.push(definition);
                 PlaceholderLookup::Found(&definition.property.text)
             }
-            None if self.is_fragment => PlaceholderLookup::Unknown,
+            None if name == "spring.application.name" && self.served_name.is_some() => {
+                self.served_name.as_deref().map_or(PlaceholderLookup::Absent, PlaceholderLookup::Found)
+            }
+            None if self.has_only_variables() => PlaceholderLookup::Unknown,
             None => PlaceholderLookup::Absent,
         };
         let mut expansion = Expansion::new(&mut lookup, self.dialect == ConfigDialect::Micronaut);
@@ -219,6 +229,11 @@ impl Environment {
             let matches = is_canonical || property.name == name || self.levels[*rank].source.file.is_none();
             matches && !(self.dialect == ConfigDialect::Spring && property.is_list())
         })
+    }
+
+    /// Whether none of the application's files is known, not even a served or mounted one.
+    pub(crate) fn has_only_variables(&self) -> bool {
+        self.is_fragment && self.sources().next().is_none()
     }
 
     /// Iterates over the loaded files. A file may appear more than once.

@@ -59,7 +59,11 @@ impl LaunchContext<'_> {
                 .flat_map(|directory| self.files.file_names(directory))
                 .collect(),
         };
-        names.iter().filter_map(|name| profile_of(name)).map(str::to_owned).collect()
+        let served = self.layout.repository.iter().flat_map(|repository| {
+            let module = repository.clients.iter().find(|(resources, _)| *resources == self.layout.resources);
+            repository.profiles(module.map_or(self.layout.served_name.as_slice(), |(_, names)| names))
+        });
+        names.iter().filter_map(|name| profile_of(name)).map(str::to_owned).chain(served).collect()
     }
 
     /// Adds an environment for each required or `implied` profile that `environments` lack. None is needed if the
@@ -126,9 +130,12 @@ impl LaunchContext<'_> {
 }
 
 impl Environment {
-    /// Records gaps for unreadable files, attributing them to the first file that was loaded.
+    /// Records gaps for unreadable files, attributing them to the application's first file.
     pub(crate) fn with_unreadable_files(mut self, unreadable: Vec<Gap>) -> Self {
-        let first = self.sources().next().cloned();
+        let files = self.levels.iter().filter_map(|level| Some((level.source.file.as_ref()?, &level.served)));
+        let first = files
+            .min_by_key(|(_, served)| served.as_ref().map(|scope| scope.is_shared))
+            .map(|(file, _)| file.document.source().clone());
         self.unresolved.extend(unreadable.into_iter().filter_map(|gap| Some((first.clone()?, gap))));
         self
     }

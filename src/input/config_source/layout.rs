@@ -1,12 +1,17 @@
 //! The locations and names of an application's configuration files.
 
-use std::path::{Path, PathBuf};
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::repository::ConfigRepository;
 
 /// The extensions of configuration files, from Spring Boot's lowest priority to its highest.
 pub(crate) const EXTENSIONS: [&str; 3] = ["yaml", "yml", "properties"];
 
 /// The directories in which a framework looks for files.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct ResourceLayout {
     /// The application's resource directory.
     pub(crate) resources: PathBuf,
@@ -16,6 +21,12 @@ pub(crate) struct ResourceLayout {
     pub(crate) module: PathBuf,
     /// A file that is loaded in place of the files named `application`.
     pub(crate) single_file: Option<PathBuf>,
+    /// The files of the application's config server.
+    pub(crate) repository: Option<Arc<ConfigRepository>>,
+    /// The application's name in `repository`, if it has no other files. `single_file` is then its first file.
+    pub(crate) served_name: Option<String>,
+    /// Whether the application has files of its own that are not in the project.
+    pub(crate) lacks_module: bool,
 }
 
 impl ResourceLayout {
@@ -28,7 +39,7 @@ impl ResourceLayout {
             resources: resources.into(),
             inherited: module.filter(|_| is_test).map(|module| module.join("src/main/resources")),
             module: module.unwrap_or(resources).into(),
-            single_file: None,
+            ..Self::default()
         }
     }
 
@@ -36,10 +47,15 @@ impl ResourceLayout {
         let directory = path.parent().unwrap_or(path);
         Self {
             resources: directory.into(),
-            inherited: None,
             module: directory.into(),
             single_file: Some(path.into()),
+            ..Self::default()
         }
+    }
+
+    /// Whether a file is in the repository of the application's config server.
+    pub(crate) fn is_served(&self, path: &Path) -> bool {
+        self.repository.as_ref().is_some_and(|repository| repository.files.contains_key(path))
     }
 
     /// Iterates over the class path directories in search order.

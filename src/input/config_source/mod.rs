@@ -13,6 +13,7 @@ mod layout;
 mod names;
 mod placeholder;
 mod property;
+mod repository;
 mod required;
 mod siblings;
 
@@ -27,3 +28,4 @@ pub(crate) use layout::{
 };
 pub(crate) use names::{relaxed_name, split_list, variable_name};
 pub(crate) use property::{Property, PropertySource};
+pub(crate) use repository::{ConfigRepository, SearchLocation, ServedScope, file_stem};

@@ -12,6 +12,12 @@ pub(super) fn profiles(layout: &ResourceLayout, files: &Files) -> BTreeSet<Strin
         return BTreeSet::new();
     };
     let (mut names, sources) = (BTreeSet::from_iter(names), layout.module.join("src/main"));
+    if let Some(repository) = &layout.repository {
+        let served = repository.files.iter().filter(|(_, owner)| {
+            layout.served_name.is_none() || owner.is_none() || **owner == layout.served_name
+        });
+        names.extend(served.filter_map(|(path, _)| files.project().required_profiles(path)).flatten());
+    }
     let mut pending = Vec::new();
     if layout.single_file.is_none() {
         pending.extend(layout.config_directories().into_iter().filter(|path| !path.starts_with(&sources)));

@@ -6,7 +6,7 @@ use std::{
 };
 
 use super::{
-    Contents, GrammarContext, ModuleLink, Part,
+    Contents, GrammarContext, LoadedMounts, ModuleLink, Part,
     clients::{MAX_LINKED_BROKERS, brokers_by_host},
     env_var::EnvVar,
 };
@@ -34,6 +34,8 @@ pub(crate) struct Deployment {
     pub(crate) clients: Vec<LayeredClient>,
     /// The module run by each container, keyed by the container's index in `clients`.
     pub(crate) modules: BTreeMap<usize, ModuleLink>,
+    /// The application files that each container mounts, keyed by its index in `clients`.
+    pub(crate) mounts: BTreeMap<usize, LoadedMounts>,
     /// Maps each host name to the indices of its brokers in `clients`.
     broker_hosts: HashMap<String, Vec<usize>>,
     /// The environment files that the clients load, each with the entries that its container receives.
@@ -53,6 +55,7 @@ impl Deployment {
             document,
             clients: Vec::new(),
             modules: BTreeMap::new(),
+            mounts: BTreeMap::new(),
             broker_hosts: HashMap::new(),
             env_files: Vec::new(),
             clusters: Vec::new(),
@@ -97,7 +100,7 @@ impl Contents<'_> {
             self.parts.into_iter().enumerate().filter(|(_, part)| !part.is_checked_elsewhere).collect();
         parts.sort_by_key(|(_, part)| part.metadata.reader != Some(ClientKind::Broker));
         let new_indices: HashMap<usize, usize> = parts.iter().map(|(index, _)| *index).zip(0..).collect();
-        let mut modules = BTreeMap::new();
+        let (mut modules, mut mounts) = (BTreeMap::new(), BTreeMap::new());
         let broker_hosts = brokers_by_host(parts.iter().map(|(_, part)| part));
         let clusters = parts.iter_mut().map(|(_, part)| part.worker.take()).collect();
         for (_, mut part) in parts {
@@ -112,12 +115,13 @@ impl Contents<'_> {
                 }
             }
             modules.extend(part.module.take().map(|module| (clients.len(), module)));
+            mounts.extend(part.mounts.take().map(|files| (clients.len(), files)));
             clients.push(build_client(part, source, grammars));
         }
         gaps.sort_unstable();
         gaps.dedup();
         let document = whole.with_gaps(gaps);
-        Deployment { document, clients, modules, broker_hosts, env_files, clusters }
+        Deployment { document, clients, modules, mounts, broker_hosts, env_files, clusters }
     }
 }
 

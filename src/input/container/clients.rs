@@ -47,6 +47,7 @@ pub(crate) fn find_clients_with_neighbours<'a>(
         parts.extend(found.chain(others.into_iter().flatten()).inspect(|part| settings += part.count()));
     }
     report_shared_groups(&mut parts, || neighbours.earlier_connect_clusters());
+    copy_releases_to_mounted_files(&mut parts);
     drop_loaded_config_maps(&mut parts);
     drop_duplicate_parts(&mut parts);
     // Applications go last: each expands to several clients, which would shift the indices of brokers.
@@ -59,6 +60,20 @@ pub(crate) fn find_clients_with_neighbours<'a>(
         part.metadata.container.has_port_of_service &= has_service;
     }
     parts
+}
+
+/// Gives a mounted worker file the release of the image that runs it.
+fn copy_releases_to_mounted_files(parts: &mut [Part<'_>]) {
+    let release = |part: &Part<'_>| {
+        let file = part.mounts.as_ref()?.files.first().filter(|file| file.manifest.is_none())?;
+        Some((file.text.span(), part.metadata.release.clone()?))
+    };
+    let releases: HashMap<_, _> = parts.iter().filter_map(release).collect();
+    for part in parts {
+        if let Some(release) = part.text.as_ref().and_then(|text| releases.get(&text.span())) {
+            part.metadata.release = Some(release.clone());
+        }
+    }
 }
 
 /// Copies the number of brokers in each cluster to the clients that connect to it.
@@ -100,6 +115,7 @@ fn drop_duplicate_parts(parts: &mut Vec<Part<'_>>) {
         part.metadata.reader == Some(ClientKind::Broker)
             || part.settings.is_empty()
             || part.is_checked_elsewhere
+            || part.mounts.is_some()
             || known.insert((
                 spans,
                 foreign,

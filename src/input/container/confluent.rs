@@ -1,10 +1,14 @@
 //! Reads Confluent for Kubernetes resources: connectors, and the `configOverrides` of workers and brokers.
 
-use super::{Node, Part, environment::release_in_image, part::split_assignment};
+use super::{Neighbours, Node, Part, environment::release_in_image, part::split_assignment};
 use crate::input::document::ClientKind;
 
 /// Reads the worker, connector or brokers that a Confluent resource defines.
-pub(super) fn read_confluent_resource<'a>(kind: &str, root: &'a Node<'_>) -> Option<Part<'a>> {
+pub(super) fn read_confluent_resource<'a>(
+    kind: &str,
+    root: &'a Node<'_>,
+    neighbours: &dyn Neighbours,
+) -> Option<Part<'a>> {
     let spec = root.get("spec")?;
     let name = root.metadata("name");
     let mut part = match kind {
@@ -24,6 +28,12 @@ pub(super) fn read_confluent_resource<'a>(kind: &str, root: &'a Node<'_>) -> Opt
     }
     let image = spec.get("image").and_then(|image| image.get("application")).and_then(Node::text);
     part.metadata.release = image.and_then(release_in_image);
+    if kind == "Connect" && part.count() == 0 && neighbours.defines_resources() {
+        part.add_operator_address(root);
+        if spec.get("image").is_none() {
+            part = part.with_unseen_settings("the resource has no image, so another file completes it");
+        }
+    }
     (part.count() > 0).then_some(part)
 }
 

@@ -38,7 +38,7 @@ impl ConnectCluster {
             .iter()
             .flat_map(resources)
             .filter(is_connect)
-            .flat_map(|root| read_strimzi_resource("KafkaConnect", root, false));
+            .flat_map(|root| read_strimzi_resource("KafkaConnect", root, false, false));
         workers
             .filter_map(|worker| Some(Self { source: Some(source.clone()), ..Self::of(&worker)? }))
             .collect()

@@ -1,8 +1,11 @@
 //! The environment variables of a container, in layers that may come from several files.
 
-use std::collections::HashSet;
+use std::{collections::HashSet, sync::Arc};
 
-use super::node::{Member, Node};
+use super::{
+    embedded::Embedded,
+    node::{Content, Member, Node},
+};
 use crate::{
     base::source::{Source, Span},
     input::client::{FileSpan, Problem},
@@ -25,6 +28,8 @@ pub(crate) struct EnvVar {
     pub(crate) is_computed: bool,
     /// The definition that a computed value was taken from.
     pub(crate) via: Option<FileSpan>,
+    /// The value as a file, if it has several lines.
+    pub(crate) embedded: Option<Arc<Embedded>>,
 }
 
 impl EnvVar {
@@ -39,13 +44,19 @@ impl EnvVar {
             file: None,
             is_computed: false,
             via: None,
+            embedded: None,
         }
     }
 
     /// Parses a map member of the form `NAME: value`.
     pub(super) fn from_member(member: &Member<'_>) -> Self {
         let (value, span) = member.value.whole_text().unzip();
-        Self::new(&member.name, member.name_span, value, span.unwrap_or(Span::at(member.name_span.end)))
+        let embedded =
+            if let Content::Lines(text) = &*member.value.content { Some(Arc::clone(text)) } else { None };
+        Self {
+            embedded,
+            ..Self::new(&member.name, member.name_span, value, span.unwrap_or(Span::at(member.name_span.end)))
+        }
     }
 
     /// Parses the Kubernetes form `{name: NAME, value: value}`.

@@ -92,10 +92,15 @@ fn read_resource<'a>(root: &'a Node<'_>, context: &ManifestContext<'_>) -> Vec<P
     let (api_version, kind) = (string_field(root, "apiVersion"), string_field(root, "kind"));
     // IBM ships the same operator under its own name.
     if ["kafka.strimzi.io/", "eventstreams.ibm.com/"].iter().any(|known| api_version.starts_with(known)) {
-        return read_strimzi_resource(kind, root, context.has_node_pools);
+        return read_strimzi_resource(
+            kind,
+            root,
+            context.has_node_pools,
+            context.neighbours.defines_resources(),
+        );
     }
     if api_version.starts_with("platform.confluent.io/") {
-        return read_confluent_resource(kind, root).into_iter().collect();
+        return read_confluent_resource(kind, root, context.neighbours).into_iter().collect();
     }
     match kind {
         "ConfigMap" => read_data_map(root, "data", "configmap", context),
@@ -137,7 +142,7 @@ fn read_data_map<'a>(
                 }
                 parts.push(part);
             }
-            Content::Lines(text) if is_yaml(&member.name) => {
+            Content::Lines(text) if is_yaml(&member.name) && !is_jmx_exporter_config(text.text()) => {
                 let part = Part::from_embedded(&member.name, source_kind, text)
                     .with_client_kind(ClientKind::Application);
                 parts.push(part.with_application(data.span.start));
@@ -151,6 +156,14 @@ fn read_data_map<'a>(
     parts.extend((variables.is_empty() && keys.count() > 0).then_some(keys));
     parts.extend(variables);
     parts
+}
+
+/// Whether YAML configures the Prometheus JMX exporter, whose rules name Kafka's metrics.
+pub(crate) fn is_jmx_exporter_config(text: &str) -> bool {
+    ["lowercaseOutputName:", "whitelistObjectNames:", "includeObjectNames:"]
+        .iter()
+        .any(|key| text.contains(key))
+        && !text.contains("spring")
 }
 
 /// Whether a file name has a YAML extension, so that it may contain an application's settings.

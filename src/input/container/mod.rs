@@ -12,6 +12,7 @@ mod env_var;
 mod environment;
 mod kubernetes;
 mod module_link;
+mod mounts;
 mod neighbours;
 mod node;
 mod part;
@@ -33,9 +34,12 @@ pub use connector::connectors;
 pub use embedded::Embedded;
 pub(crate) use env_var::EnvVar;
 pub use environment::{Image, Variable, release_in_image, variables};
+#[cfg(feature = "system")]
+pub(crate) use kubernetes::is_jmx_exporter_config;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use module_link::is_address_name;
-pub(crate) use module_link::{ModuleLink, ModuleQuery};
+pub(crate) use module_link::{ModuleLink, ModuleQuery, is_setting_name};
+pub(crate) use mounts::{LoadedMounts, MountedFile};
 pub(crate) use neighbours::{Companion, Neighbours, NoNeighbours};
 pub use node::{Content, Member, Node, is_properties};
 pub use part::Part;

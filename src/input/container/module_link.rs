@@ -57,9 +57,7 @@ pub(crate) struct ModuleLink {
 impl ModuleLink {
     /// Records the `-Dname=value` and `--name=value` arguments in a command or a variable.
     pub(super) fn read_arguments(&mut self, text: &str) {
-        for argument in
-            words(text).filter_map(|word| word.strip_prefix("-D").or_else(|| word.strip_prefix("--")))
-        {
+        for argument in arguments(text) {
             read_assignment(argument, &mut self.argument_profiles, &mut self.has_setting_arguments);
         }
     }
@@ -102,18 +100,32 @@ pub(crate) fn is_address_name(name: &str) -> bool {
 
 fn read_assignment(word: &str, profiles: &mut Option<String>, has_settings: &mut bool) {
     let Some((name, value)) = word.split_once('=') else { return };
-    let dotted = format!(".{}.", name.to_ascii_lowercase().replace(['_', '-'], "."));
-    if PROFILE_PROPERTIES.contains(&&*dotted) {
+    if PROFILE_PROPERTIES.contains(&&*dotted(name)) {
         let is_literal = value.chars().all(|next| next.is_ascii_alphanumeric() || ",-_.".contains(next));
         // An argument often just passes the variable on.
         if !value.contains("SPRING_PROFILES_ACTIVE") {
             *profiles = Some(if is_literal { value.into() } else { String::new() });
         }
     }
-    *has_settings |= SETTING_MARKERS.iter().any(|marker| dotted.contains(marker)) && !is_address_name(name);
+    *has_settings |= is_setting_name(name);
 }
 
-fn is_application_file(path: &str) -> bool {
+/// Whether a property or variable may change a client's guarantees.
+pub(crate) fn is_setting_name(name: &str) -> bool {
+    let dotted = dotted(name);
+    SETTING_MARKERS.iter().any(|marker| dotted.contains(marker)) && !is_address_name(name)
+}
+
+fn dotted(name: &str) -> String {
+    format!(".{}.", name.to_ascii_lowercase().replace(['_', '-'], "."))
+}
+
+/// Returns the words that start with `-D` or `--`, without that prefix.
+pub(super) fn arguments(text: &str) -> impl Iterator<Item = &str> {
+    words(text).filter_map(|word| word.strip_prefix("-D").or_else(|| word.strip_prefix("--")))
+}
+
+pub(super) fn is_application_file(path: &str) -> bool {
     path.rsplit('/').next().is_some_and(|name| name.starts_with("application"))
         && [".properties", ".yml", ".yaml"].iter().any(|end| path.ends_with(end))
 }

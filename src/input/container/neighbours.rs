@@ -65,6 +65,11 @@ pub(crate) trait Neighbours {
         false
     }
 
+    /// Whether the file is known to define its resources, because no kustomization applies it as a patch.
+    fn defines_resources(&self) -> bool {
+        false
+    }
+
     /// Returns the build modules that a container may run.
     fn modules(&self, _container: &ModuleQuery<'_>) -> Vec<PathBuf> {
         Vec::new()

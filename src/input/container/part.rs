@@ -4,7 +4,7 @@
 use std::{borrow::Cow, sync::Arc};
 
 use super::{
-    Content, Embedded, Image, Member, ModuleLink, Node,
+    Content, Embedded, Image, LoadedMounts, Member, ModuleLink, Node,
     env_var::{ContainerEnv, EnvVar},
 };
 use crate::{
@@ -12,7 +12,7 @@ use crate::{
     input::client::{Inference, Problem, Workload},
     input::document::{
         ClientKind, ClientMetadata, Entry, FrameworkSetting, Gap, Host, Nested, ParsedEntry, SyntaxKind,
-        SyntaxProblem,
+        SyntaxProblem, UNKNOWN,
     },
 };
 
@@ -59,6 +59,7 @@ pub struct Part<'a> {
     pub(super) workload: Option<Workload>,
     /// The module that this container runs.
     pub(super) module: Option<ModuleLink>,
+    pub(super) mounts: Option<LoadedMounts>,
     pub(crate) inference: Option<Inference>,
     pub(super) replicas: Option<usize>,
     pub(super) depends_on: Vec<Source>,
@@ -248,6 +249,15 @@ impl<'a> Part<'a> {
                 self.set(key, member.name_span, text, member.value.span);
                 self.outer_keys.push(member.name_span);
             }
+        }
+    }
+
+    /// Adds the address that an operator supplies, so that a client without settings has a place in the file.
+    pub(super) fn add_operator_address(&mut self, resource: &Node<'_>) {
+        if let Some(kind) = resource.members().iter().find(|member| member.name == "kind") {
+            self.set("bootstrap.servers", kind.name_span, UNKNOWN, kind.value.span);
+            self.outer_keys.push(kind.name_span);
+            self.metadata.is_completed = true;
         }
     }
 

@@ -11,7 +11,11 @@ use crate::{
 impl Contents<'_> {
     /// Assembles the clients of a file in which nothing is fixed automatically.
     pub(crate) fn assemble_read_only(self, source: &Source, syntax: Syntax) -> Deployment {
-        self.assemble(source, &|_, context| Box::new(ReadOnlyGrammar { syntax, context }))
+        let mut deployment =
+            self.assemble(source, &|_, context| Box::new(ReadOnlyGrammar { syntax, context }));
+        // A template may mount something else.
+        deployment.mounts.clear();
+        deployment
     }
 }
 

@@ -30,7 +30,8 @@ impl ResourceRef {
     /// Identifies the resource in the `name` field of `reference`, within the namespace of `referrer`.
     pub(super) fn from_reference(kind: &str, reference: &Node<'_>, referrer: &Node<'_>) -> Option<Self> {
         let namespace = referrer.metadata("namespace").and_then(Node::text).map(str::to_owned);
-        Some(Self { id: format!("{kind} {}", reference.get("name")?.text()?), namespace })
+        let name = reference.get("name").or_else(|| reference.get("secretName"))?.text()?;
+        Some(Self { id: format!("{kind} {name}"), namespace })
     }
 
     /// Whether two resources may be in the same namespace. An unset namespace matches any, because it is

@@ -18,15 +18,23 @@ pub(crate) struct Gap {
     pub(crate) releases: Option<&'static [Version]>,
     /// The role of the unread client, if the gap is about one client and its role is clear.
     pub(crate) role: Option<Role>,
+    /// A digest of the unread values, if an edit to them makes the gap new.
+    pub(crate) digest: Option<u16>,
 }
 
 impl Gap {
     /// The kind of gap that makes the command exit with status 2.
     pub(crate) const LIMIT: &'static str = "limit";
+    /// The title of the gap for a log shipper's client, to which requirements do not apply.
+    pub(crate) const SHIPPERS: &'static str = "log shippers";
+    /// The kind of gap for the client of any other tool whose configuration is not read.
+    pub(crate) const TOOL: &'static str = "other-tool";
+    /// The kind of gap for the values and patches of Argo CD and Flux.
+    pub(crate) const GITOPS: &'static str = "gitops";
 
     /// Creates a gap for an unsupported construct or an unknown value. It does not change the exit status.
     pub(crate) fn new(kind: &'static str, title: &'static str, reason: impl Into<String>) -> Self {
-        Self { span: None, kind, title, reason: reason.into(), releases: None, role: None }
+        Self { span: None, kind, title, reason: reason.into(), releases: None, role: None, digest: None }
     }
 
     /// Creates a gap for a setting whose value is only known at run time.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::kafka::Role;
+use crate::{base::text::join_and, kafka::Role};
 
 /// Identifies a container that runs a module. The manifests of two stages often use one workload name.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -13,6 +13,24 @@ pub(crate) struct ContainerId {
     pub(crate) name: Option<String>,
     /// The path of the file that declares it.
     pub(crate) manifest: String,
+}
+
+/// A chart with one set of values, or an overlay, under `--render`.
+#[derive(Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct RenderedEnvironment {
+    /// Tells apart the environments of a run. It is never shown.
+    pub(crate) id: String,
+    pub(crate) name: String,
+    /// The values file or the directory, relative to the project.
+    pub(crate) path: String,
+    /// The names of all environments of the same chart or base.
+    pub(crate) alternatives: Vec<String>,
+    pub(crate) has_failed: bool,
+}
+
+/// Formats names as in `environments dev and prod`.
+pub(crate) fn describe_environments(names: &[String]) -> String {
+    format!("environment{} {}", if names.len() == 1 { "" } else { "s" }, join_and(names))
 }
 
 /// The service and name that identify a client configuration across edits, revisions and machines.
@@ -34,6 +52,8 @@ pub(crate) struct ClientIdentity {
     pub(crate) container: Option<ContainerId>,
     /// For a client in code, all containers that run its module, even if they change none of its settings.
     pub(crate) runs_in: Arc<[ContainerId]>,
+    /// The chart or overlay in whose output the client has these settings.
+    pub(crate) rendered: Option<Arc<RenderedEnvironment>>,
 }
 
 impl ClientIdentity {

@@ -14,6 +14,8 @@
 //! - decline any edit that it cannot make reliably, in which case no fix is offered;
 //! - report syntax problems ([`Grammar::problems`]) and the edits that fix them.
 
+#[cfg(feature = "system")]
+mod by_line;
 mod change;
 mod draft;
 mod embedded;
@@ -34,12 +36,16 @@ mod tests;
 mod types;
 mod unparsed;
 
+#[cfg(feature = "system")]
+pub(crate) use self::by_line::read_by_line;
 pub use self::change::{Change, EmbeddedText, NewEntry};
 pub use self::draft::{Draft, ParsedEntry};
 pub use self::embedded::{EmbeddedDocument, embed};
 pub(crate) use self::gap::{Gap, Limit};
 pub(crate) use self::host::Host;
-pub(crate) use self::identity::{ClientIdentity, ContainerId};
+#[cfg(feature = "system")]
+pub(crate) use self::identity::RenderedEnvironment;
+pub(crate) use self::identity::{ClientIdentity, ContainerId, describe_environments};
 pub(crate) use self::joined_lines::JoinedLines;
 pub use self::metadata::{ClientKind, ClientMetadata, Container, DeclaredReleases, FrameworkSetting};
 pub use self::problem::{SyntaxKind, SyntaxProblem};

@@ -23,6 +23,12 @@ impl Document {
         self
     }
 
+    /// Removes the document's own gaps of the given kinds.
+    pub(crate) fn without_gap_kinds(mut self, kinds: &[&str]) -> Self {
+        self.gaps.retain(|gap| !kinds.contains(&gap.kind));
+        self
+    }
+
     /// The gaps of the document and its parts, in file order and without duplicates.
     pub(crate) fn gaps(&self) -> Vec<Gap> {
         sorted_unique(self.gaps.iter().cloned().chain(self.parts.iter().flat_map(Self::gaps)))

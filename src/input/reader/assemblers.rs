@@ -24,6 +24,8 @@ pub(crate) const ASSEMBLERS: &[&dyn Assembler] = &[
     &crate::input::librdkafka::DotnetEnvironments,
     &crate::input::flink::SqlScripts,
     &crate::input::wrappers::DotnetWrappers,
+    #[cfg(feature = "system")]
+    &crate::input::overlays::Overlays,
 ];
 
 /// Parses a file and assembles its clients, treating `neighbours` as the only other files that exist.

@@ -5,6 +5,8 @@ mod assemblers;
 mod deployment;
 mod encoding;
 mod names;
+mod patches;
+mod tools;
 mod unsupported;
 
 use std::sync::Arc;
@@ -13,11 +15,16 @@ pub(crate) use self::assemblers::{ASSEMBLERS, assemble_in_memory};
 pub(crate) use self::deployment::containers_running;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::deployment::linked_variables;
+#[cfg(feature = "system")]
+pub(crate) use self::deployment::{linked_modules, may_name_module, module_of};
 use self::encoding::read_properties;
 #[cfg(feature = "lsp")]
 pub(crate) use self::names::is_properties;
 pub(crate) use self::names::is_source_code;
 pub(crate) use self::names::{STDIN, can_configure_client, is_candidate};
+pub(crate) use self::tools::{
+    ToolClients, find_client_resources, find_delivery_variables, find_nested_connector,
+};
 pub(crate) use self::unsupported::find_client_marker;
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::reader::*;
@@ -33,6 +40,7 @@ use crate::{
     input::json,
     input::yaml,
 };
+pub(crate) use deployment::project_modules;
 
 /// Parses a file and assembles its clients. Accepts any bytes and runs in linear time.
 #[must_use]
@@ -83,7 +91,7 @@ pub(crate) fn parse_with_neighbours(
         } else {
             yaml::read_standalone(&source, neighbours)
         };
-        let (document, clients) = bind_applications(&deployment);
+        let (document, clients) = bind_applications(&deployment, &[]);
         return attach(document, clients);
     }
     if env::is_env_file_name(source.file_name()) || source.name() == STDIN && has_only_variables(&source) {

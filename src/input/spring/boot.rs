@@ -172,15 +172,15 @@ pub(super) fn client(binder: &Binder<'_>, role: ClientKind, declared: PropertyDe
         draft.settings.insert(0, commits.with_releases(binder.boot_releases(releases!("2.3.0"..))));
         draft.settings.extend(binder.environment.property("spring.kafka.listener.ack-mode"));
     } else if role == ClientKind::Streams
-        && let Some(name) = binder.environment.property("spring.application.name")
+        && let Some(name) = binder
+            .environment
+            .property("spring.application.name")
+            .map(|name| name.value)
+            .or_else(|| binder.environment.served_name.clone().map(LayerValue::Known))
     {
         draft.settings.insert(
             0,
-            LayerSetting::from_framework(
-                "application.id",
-                name.value,
-                "Spring Boot uses spring.application.name",
-            ),
+            LayerSetting::from_framework("application.id", name, "Spring Boot uses spring.application.name"),
         );
     }
     draft

@@ -11,13 +11,16 @@ use std::{
     sync::Arc,
 };
 
-use super::{expression, sources};
+use super::{
+    config_server::{self, IMPORT_PREFIX, Request},
+    expression, sources,
+};
 use crate::{
-    base::source::normalize_path,
+    base::source::{file_name, normalize_path},
     input::client::LayerValue,
     input::config_source::{
-        EXTENSIONS, Environment, LaunchContext, Level, Property, PropertySource, is_yaml, path_for_profile,
-        profile_of, split_list,
+        ConfigRepository, EXTENSIONS, Environment, LaunchContext, Level, Property, PropertySource,
+        ServedScope, is_yaml, path_for_profile, profile_of, split_list,
     },
     input::document::{Gap, Limit},
 };
@@ -77,6 +80,8 @@ pub(super) struct ImportNode {
     /// Whether the document's location has a slash. If not, its relative imports start at the working
     /// directory.
     has_directory: bool,
+    /// The scope of the document's file, if a config server sent it. The server sends only active documents.
+    served: Option<ServedScope>,
     imports: Imports,
 }
 
@@ -143,6 +148,12 @@ pub(super) struct ConfigData<'a> {
     loaded: HashSet<PathBuf>,
     /// The files whose imports are being loaded.
     importers: Vec<PathBuf>,
+    /// On a config server, the directories to search and the application names, both in increasing priority.
+    search: Option<(Vec<PathBuf>, Vec<String>)>,
+    /// The config server's documents until an import takes them.
+    answer: Imports,
+    /// Whether the server's documents rank above environment variables, as in a bootstrap context.
+    overrides_variables: bool,
     unreadable: Vec<Gap>,
     /// The environment variables, and the problems found so far.
     environment: Environment,
@@ -151,24 +162,132 @@ pub(super) struct ConfigData<'a> {
 impl<'a> ConfigData<'a> {
     /// Runs the first pass, which loads the documents that do not depend on the active profiles.
     pub(super) fn load(context: &'a LaunchContext<'a>, cache: &'a SectionCache) -> Self {
+        let data = Self::new(context, cache);
+        match (&context.layout.repository, context.layout.served_name.as_slice()) {
+            (Some(repository), names @ [_]) => data.on_server(repository, names, &[]).run_pass(),
+            _ => data.run_pass(),
+        }
+    }
+
+    fn on_server(self, repository: &ConfigRepository, names: &[String], profiles: &[String]) -> Self {
+        let directories = repository.search(names, profiles).into_iter().map(|at| at.directory.clone());
+        let names = ["application".to_owned()].into_iter().chain(names.iter().cloned());
+        Self { search: Some((directories.collect(), names.collect())), ..self }
+    }
+
+    fn new(context: &'a LaunchContext<'a>, cache: &'a SectionCache) -> Self {
         let levels =
             sources::from_variables(context.variables).into_iter().map(|source| Level::new(source, false));
-        let data = Self {
+        Self {
             context,
             cache,
             profiles: None,
             roots: Vec::new(),
             loaded: HashSet::new(),
             importers: Vec::new(),
+            search: None,
+            answer: Imports::default(),
+            overrides_variables: false,
             unreadable: Vec::new(),
-            environment: Environment { levels: levels.collect(), ..Environment::default() },
-        };
-        data.run_pass()
+            environment: Environment {
+                levels: levels.collect(),
+                is_fragment: context.layout.lacks_module,
+                served_name: context.layout.served_name.clone(),
+                ..Environment::default()
+            },
+        }
     }
 
     /// Runs the second pass on a copy, loading the documents for `profiles`.
     pub(super) fn activate(&self, profiles: Vec<String>) -> Self {
-        Self { profiles: Some(profiles), ..self.clone() }.run_pass()
+        let layout = self.context.layout;
+        let mut own = match layout.served_name {
+            Some(_) => Self { profiles: Some(profiles), ..Self::new(self.context, self.cache) },
+            None => Self { profiles: Some(profiles), ..self.clone() }.run_pass(),
+        };
+        let environment = own.environment();
+        if let Some(repository) = &layout.repository
+            && let Some(request) = Request::of(&environment, repository, self.context)
+        {
+            return self.with_answer(own, repository, &request);
+        }
+        let import = layout.repository.as_ref().and_then(|_| config_server::import(&environment));
+        if let Some(found) = import.or_else(|| config_server::bootstrap_address(&environment)) {
+            own.environment
+                .record_unresolved_import(found.property, "loads properties from a configuration server");
+        }
+        own
+    }
+
+    /// Adds a config server's documents to `own`, which is the result of the second pass without them.
+    fn with_answer(&self, mut own: Self, repository: &ConfigRepository, request: &Request) -> Self {
+        let Request { names, profiles, .. } = request;
+        let mut unreadable = Vec::new();
+        let mut ask = |profiles: &[String]| self.served_nodes(repository, names, profiles, &mut unreadable);
+        let mut answer = Imports { second_pass: ask(profiles), ..Imports::default() };
+        // Without the module, it is unknown whether the client asks once or twice.
+        let single = (self.context.layout.served_name.is_some() && profiles[..] != ["default"])
+            .then(|| answer.clone());
+        if request.asks_for_default_first || single.is_some() {
+            let Imports { first_pass, second_pass } = &mut answer;
+            *first_pass = ask(&["default".into()]);
+            first_pass.retain(|node| node.section.is_active(Some(profiles)));
+            second_pass
+                .retain(|node| first_pass.iter().all(|first| !Rc::ptr_eq(&first.section, &node.section)));
+        }
+        if let Some(single) = single {
+            let both = std::mem::replace(&mut answer, single);
+            let section = |node: &ImportNode| Rc::as_ptr(&node.section);
+            if both
+                .second_pass
+                .iter()
+                .chain(&both.first_pass)
+                .map(section)
+                .ne(answer.second_pass.iter().map(section))
+            {
+                own.environment.if_imported =
+                    Some(Arc::new(Self { roots: vec![both], ..own.clone() }.environment()));
+            }
+        }
+        if request.is_imported {
+            own = Self { profiles: own.profiles, answer, ..self.clone() }.run_pass();
+        } else {
+            own.roots.insert(0, answer);
+            own.overrides_variables = self.context.layout.served_name.is_none();
+        }
+        let doubt = request.doubt(&own.environment(), self.context.layout.served_name.is_none());
+        unreadable.extend(doubt.map(|doubt| Gap::unresolved_import("the config server", doubt)));
+        if repository.files.is_empty() {
+            let subject = format!("the config server's directory `{}`", file_name(&repository.directory));
+            unreadable.push(Gap::unresolved_import(&subject, "is missing or has no Spring files"));
+        }
+        own.unreadable.append(&mut unreadable);
+        own
+    }
+
+    /// Returns the documents with which the server answers one request, highest priority first.
+    fn served_nodes(
+        &self,
+        repository: &ConfigRepository,
+        names: &[String],
+        profiles: &[String],
+        unreadable: &mut Vec<Gap>,
+    ) -> Vec<ImportNode> {
+        let server = Self::new(self.context, self.cache).on_server(repository, names, profiles).run_pass();
+        let mut server = Self { profiles: Some(profiles.into()), ..server }.run_pass();
+        unreadable.append(&mut server.unreadable);
+        let active = server.nodes().into_iter().filter(|node| node.section.is_active(Some(profiles)));
+        let nodes = active.map(|node| {
+            let scope = repository.scope(&node.section.path, names);
+            ImportNode {
+                is_conditional: node.is_conditional || scope.profile.is_some(),
+                can_hoist: node.is_profile_file && scope.profile.as_deref() != Some("default"),
+                served: Some(scope),
+                imports: Imports::default(),
+                ..node.clone()
+            }
+        });
+        nodes.collect()
     }
 
     /// Returns all nodes of the import tree, including inactive ones, highest priority first.
@@ -184,12 +303,19 @@ impl<'a> ConfigData<'a> {
     }
 
     pub(super) fn filtered_environment(&self, is_active: impl Fn(&ConfigDocument) -> bool) -> Environment {
-        let active = self.nodes().into_iter().rev().filter(|node| is_active(&node.section));
+        let active =
+            self.nodes().into_iter().rev().filter(|node| node.served.is_some() || is_active(&node.section));
         let mut environment = self.environment.clone();
         environment.levels.splice(
             ..0,
-            active.map(|node| Level::new(Arc::clone(&node.section.source), node.is_conditional)),
+            active.map(|node| Level {
+                served: node.served.clone(),
+                ..Level::new(Arc::clone(&node.section.source), node.is_conditional)
+            }),
         );
+        if self.overrides_variables {
+            environment.levels.sort_by_key(|level| level.served.is_some());
+        }
         environment.profiles = self.profiles.clone().unwrap_or_default();
         environment.with_unreadable_files(self.unreadable.clone())
     }
@@ -206,6 +332,14 @@ impl<'a> ConfigData<'a> {
 
     fn default_locations(&self) -> Vec<ConfigLocation> {
         let layout = self.context.layout;
+        if let Some((directories, names)) = &self.search {
+            let location = |directory| {
+                names
+                    .iter()
+                    .flat_map(move |name| FileReference::in_directory(std::slice::from_ref(directory), name))
+            };
+            return vec![directories.iter().flat_map(location).collect()];
+        }
         if let Some(path) = &layout.single_file {
             return vec![vec![FileReference {
                 paths: vec![path.clone()],
@@ -231,7 +365,8 @@ impl<'a> ConfigData<'a> {
     fn import(&mut self, imports: &mut Imports, locations: &[ConfigLocation], is_conditional: bool) {
         imports.first_pass.iter_mut().for_each(|node| self.follow_imports(node));
         let mut nodes = Vec::new();
-        let is_single_file = self.context.layout.single_file.is_some() && self.importers.is_empty();
+        let is_single_file =
+            self.context.layout.single_file.is_some() && self.search.is_none() && self.importers.is_empty();
         let profiles = self.profiles.clone().filter(|_| !is_single_file).unwrap_or_default();
         for location in locations.iter().rev() {
             for profile in profiles.iter().rev() {
@@ -282,6 +417,7 @@ impl<'a> ConfigData<'a> {
                 is_conditional: is_for_profile || section.condition.is_some(),
                 can_hoist: is_profile_file,
                 has_directory: reference.has_directory,
+                served: None,
                 imports: Imports::default(),
             };
             return self
@@ -311,8 +447,12 @@ impl<'a> ConfigData<'a> {
         self.importers.push(section.path.clone());
         let mut scope = self.environment.clone();
         scope.levels.insert(0, Level::new(Arc::clone(&section.source), false));
-        let mut locations = Vec::new();
+        let (mut locations, mut answer) = (Vec::new(), None);
         for name in split_list(&import.text.replace(';', ",")) {
+            if name.contains(IMPORT_PREFIX) && self.context.layout.repository.is_some() {
+                answer.get_or_insert_with(|| std::mem::take(&mut self.answer));
+                continue;
+            }
             let location = match scope.resolve(&name) {
                 LayerValue::Known(name) => self.locate(&name, node),
                 _ => Err("names a location that is only known at run time"),
@@ -330,6 +470,14 @@ impl<'a> ConfigData<'a> {
             locations.extend(location);
         }
         self.import(&mut node.imports, &locations, node.is_conditional);
+        if let Some(Imports { first_pass, second_pass }) = answer {
+            let inherit = |served: ImportNode| ImportNode {
+                is_conditional: served.is_conditional || node.is_conditional,
+                ..served
+            };
+            node.imports.first_pass.splice(..0, first_pass);
+            node.imports.second_pass.splice(..0, second_pass.into_iter().map(inherit));
+        }
         self.importers.pop();
     }
 

@@ -1,31 +1,159 @@
-//! Recognises a client of Spring Cloud Config that does not use `spring.config.import`.
+//! Finds out whether an application is a client of Spring Cloud Config, and what it asks the server for.
 
-use crate::input::config_source::{Environment, PropertyDefinition};
+use crate::input::config_source::{
+    ConfigRepository, Environment, LaunchContext, PropertyDefinition, split_list,
+};
 
+pub(super) const IMPORT_PREFIX: &str = "configserver:";
 const URI: &str = "spring.cloud.config.uri";
 const DISCOVERY: &str = "spring.cloud.config.discovery.enabled";
 const ENABLED: &str = "spring.cloud.config.enabled";
+const NAME: &str = "spring.cloud.config.name";
+const PROFILE: &str = "spring.cloud.config.profile";
+const LABEL: &str = "spring.cloud.config.label";
 
-/// Records the configuration server as an unresolved import, if the application uses one.
-pub(super) fn record_as_import(environment: &mut Environment) {
-    let is_false = |found: &PropertyDefinition<'_>| found.property.text.trim().eq_ignore_ascii_case("false");
-    let discovery = environment.get(DISCOVERY).pop().filter(|found| !is_false(found));
-    let mut addresses = environment.get(URI);
-    addresses.extend(discovery);
-    let Some(address) = addresses.iter().min_by_key(|found| found.rank) else { return };
-    // The bootstrap context contacts the server before any `application` file is loaded.
-    let is_read_early = |found: &PropertyDefinition<'_>| {
-        let file = environment.levels[found.rank].source.file.as_ref();
-        file.is_none_or(|file| file.document.source().file_name().starts_with("bootstrap"))
-    };
-    let switch =
-        environment.get(ENABLED).into_iter().rfind(|found| is_read_early(found) || !is_read_early(address));
-    let is_imported = environment
-        .get("spring.config.import")
-        .iter()
-        .any(|found| found.property.text.contains("configserver:"));
-    if !is_imported && !switch.as_ref().is_some_and(is_false) {
-        let property = address.property.clone();
-        environment.record_unresolved_import(&property, "loads properties from a configuration server");
+/// An application's request to its config server.
+pub(super) struct Request {
+    pub(super) names: Vec<String>,
+    pub(super) profiles: Vec<String>,
+    /// Whether `spring.config.import` makes the request. Otherwise the answer overrides files and variables.
+    pub(super) is_imported: bool,
+    /// Whether the client also asks before its profiles are known. It keeps that answer, below the second.
+    pub(super) asks_for_default_first: bool,
+    /// Why the application may get other properties, as the end of "the config server …".
+    doubt: Option<&'static str>,
+}
+
+impl Request {
+    /// Returns the request of an application whose own files give `own`, if it is known.
+    pub(super) fn of(
+        own: &Environment,
+        repository: &ConfigRepository,
+        context: &LaunchContext<'_>,
+    ) -> Option<Self> {
+        let profiles = own.profiles.clone();
+        if let Some(name) = &context.layout.served_name {
+            return Some(Self {
+                names: vec![name.clone()],
+                profiles,
+                is_imported: false,
+                asks_for_default_first: false,
+                doubt: repository.doubt,
+            });
+        }
+        let (names, is_imported) = (requested_names(own, true)?, import(own).is_some());
+        // A placeholder lets a deployment ask for any of the profiles that are checked.
+        let follows_active = |text: &str| {
+            text.contains("spring.profiles.active")
+                || text.contains("${")
+                    && !context.is_deployed
+                    && repository.profiles(&names).iter().any(|one| profiles.contains(one))
+        };
+        let chosen = own
+            .get(PROFILE)
+            .pop()
+            .filter(|found| !follows_active(&found.property.text))
+            .map(|_| literal_list(own, PROFILE));
+        let is_read_late = |name| own.get(name).last().is_some_and(|found| !is_read_early(found, own));
+        let has_early_name = [NAME, "spring.application.name"]
+            .iter()
+            .flat_map(|name| own.get(name))
+            .any(|found| is_read_early(&found, own));
+        let doubt = if chosen == Some(None) {
+            Some("is asked for a profile that is only known at run time")
+        } else if !own.get(LABEL).is_empty() && !matches!(own.text(LABEL).as_deref(), Some("main" | "master"))
+        {
+            Some("is asked for a label that may have other files")
+        } else if !is_imported && (!has_early_name || [NAME, PROFILE].into_iter().any(is_read_late)) {
+            Some("is not imported, and no bootstrap file has the whole request")
+        } else {
+            repository.doubt
+        };
+        let asks_for_default_first = own.get(PROFILE).is_empty()
+            && import(own).is_some_and(|found| !own.levels[found.rank].is_profile_specific);
+        Some(Self {
+            profiles: chosen.flatten().unwrap_or(profiles),
+            names,
+            is_imported,
+            asks_for_default_first,
+            doubt,
+        })
     }
+
+    /// Returns why `stacked`, which includes the server's answer, may not be what the application gets.
+    pub(super) fn doubt(&self, stacked: &Environment, has_module: bool) -> Option<&'static str> {
+        let is_served = |found: &PropertyDefinition<'_>| stacked.levels[found.rank].served.is_some();
+        let serves = |name: &str| stacked.get(name).iter().any(is_served);
+        let adds_profile = |found: &PropertyDefinition<'_>| {
+            let group = found.property.name.strip_prefix("spring.profiles.group.");
+            is_served(found)
+                && group.is_none_or(|group| self.profiles.iter().any(|one| one == group))
+                && split_list(&found.property.text).iter().any(|one| !self.profiles.contains(one))
+        };
+        let switches = ["allow-override", "override-none", "override-system-properties"];
+        // The order of the two answers and the files above the import is only known for a plain import.
+        let has_unclear_order = import(stacked).is_some_and(|found| {
+            let above = stacked.levels[found.rank + 1..]
+                .iter()
+                .filter(|level| level.served.is_none() && level.source.file.is_some());
+            (found.property.text.contains([',', ';']) || !stacked.get(PROFILE).is_empty())
+                && above.flat_map(|level| level.source.properties()).any(|own| serves(&own.name))
+        });
+        if has_unclear_order {
+            Some("sets a property that a file of the application may override")
+        } else if serves("spring.config.import") {
+            Some("serves a file that imports others")
+        } else if has_module && stacked.definitions_under("spring.profiles").iter().any(adds_profile) {
+            Some("may activate other profiles")
+        } else if has_module && switches.iter().any(|name| serves(&format!("spring.cloud.config.{name}"))) {
+            Some("may let the application override its properties")
+        } else {
+            self.doubt
+        }
+    }
+}
+
+/// Returns the application names that a client of a config server asks for, if they are known.
+/// If it `has_library`, a name in a bootstrap file is enough, because the address has a default.
+pub(crate) fn requested_names(own: &Environment, has_library: bool) -> Option<Vec<String>> {
+    let is_enabled = own.get(ENABLED).is_empty()
+        || own.text(ENABLED).is_some_and(|text| text.eq_ignore_ascii_case("true"));
+    let early_name = || {
+        own.get("spring.application.name").into_iter().find(|found| has_library && is_read_early(found, own))
+    };
+    import(own).or_else(early_name).filter(|_| is_enabled).or_else(|| bootstrap_address(own))?;
+    literal_list(own, if own.get(NAME).is_empty() { "spring.application.name" } else { NAME })
+}
+
+/// Returns a list of names, unless the build or the deployment supplies part of it.
+fn literal_list(environment: &Environment, name: &str) -> Option<Vec<String>> {
+    environment
+        .text(name)
+        .filter(|text| !text.is_empty() && !text.contains(['@', '#', '/']))
+        .map(|text| split_list(&text))
+}
+
+/// Returns the `spring.config.import` that names a config server.
+pub(super) fn import(environment: &Environment) -> Option<PropertyDefinition<'_>> {
+    environment
+        .get("spring.config.import")
+        .into_iter()
+        .find(|found| found.property.text.contains(IMPORT_PREFIX))
+}
+
+/// Whether the bootstrap context has a property. It contacts the server before any `application` file is loaded.
+fn is_read_early(found: &PropertyDefinition<'_>, environment: &Environment) -> bool {
+    let file = environment.levels[found.rank].source.file.as_ref();
+    file.is_none_or(|file| file.document.source().file_name().starts_with("bootstrap"))
+}
+
+/// Returns the property that shows a config server to be used without an import.
+pub(super) fn bootstrap_address(environment: &Environment) -> Option<PropertyDefinition<'_>> {
+    let is_false = |found: &PropertyDefinition<'_>| found.property.text.trim().eq_ignore_ascii_case("false");
+    let is_early = |found: &PropertyDefinition<'_>| is_read_early(found, environment);
+    let discovery = environment.get(DISCOVERY).pop().filter(|found| !is_false(found));
+    let address = environment.get(URI).into_iter().chain(discovery).min_by_key(|found| found.rank);
+    let address = address.or_else(|| environment.get(NAME).into_iter().find(is_early))?;
+    let switch = environment.get(ENABLED).into_iter().rfind(|found| is_early(found) || !is_early(&address));
+    (import(environment).is_none() && !switch.as_ref().is_some_and(is_false)).then_some(address)
 }

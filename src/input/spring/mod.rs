@@ -21,6 +21,7 @@ mod variables;
 
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::boot::TRANSACTION_PREFIX;
+pub(crate) use self::config_server::requested_names;
 pub(crate) use self::declared::DeclaredClients;
 pub(crate) use self::framework::{Spring, kafka_properties};
 #[cfg(feature = "lsp")]

@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashSet, VecDeque};
 
 use super::{
     config_data::{ConfigData, SectionCache},
-    config_server, expression,
+    expression,
     sources::APPLICATION_JSON,
 };
 use crate::{
@@ -77,7 +77,6 @@ impl ProfileActivator<'_> {
             environment.problems = self.problems.iter().cloned().chain(problems).collect();
             environment.problems.retain(|found| found.releases != Some(VersionSet::NONE));
         }
-        config_server::record_as_import(&mut environment);
         let gaps = self.cross_module_profile_gaps(&environment, active);
         environment.with_unreadable_files(gaps)
     }
@@ -126,6 +125,10 @@ impl ProfileActivator<'_> {
         let configured = self.environment_for(&self.base.list_value(ACTIVE));
         let mut covered: HashSet<String> = configured.profiles.iter().cloned().collect();
         let mut environments = vec![configured];
+        if self.context.layout.served_name.is_some() && !self.base.get(ACTIVE).is_empty() {
+            // The profiles in a request replace those that a served file activates.
+            environments.push(self.environment_for(&[]));
+        }
         let groups = self
             .base
             .definitions_under(GROUP)
@@ -181,7 +184,7 @@ impl ProfileActivator<'_> {
             cache.iter().filter(|(path, _)| layout.inherited.is_none() || path.starts_with(&layout.resources))
         {
             found.extend(sections.iter().filter_map(|section| section.condition.clone()));
-            if layout.single_file.is_none() {
+            if layout.single_file.is_none() && !layout.is_served(path) {
                 found.extend(self.context.profile_variants(path));
             }
         }

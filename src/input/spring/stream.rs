@@ -185,7 +185,7 @@ fn check_default_acks(binder: &Binder<'_>, binding: &Binding<'_>, draft: &Client
     let environment = binder.environment;
     if draft.is_set_in_file("acks")
         || draft.is_set_in_file("enable.idempotence")
-        || environment.is_fragment
+        || environment.has_only_variables()
         || !environment.unresolved.is_empty()
     {
         return None;
@@ -218,7 +218,7 @@ fn flag_double_encoding(binder: &Binder<'_>, binding: &Binding<'_>, draft: &mut 
         binder.environment.property(&format!("{STREAM}.{scope}.producer.use-native-encoding"))
     });
     let is_converted = binding.name.is_some()
-        && !binder.environment.is_fragment
+        && !binder.environment.has_only_variables()
         && native.is_none_or(|flag| known_text(&flag) == Some("false"));
     let serializer = draft.settings.iter_mut().rfind(|setting| setting.key == "value.serializer");
     if let Some(serializer) = serializer

@@ -146,7 +146,10 @@ fn read_template(source: &Source) -> Option<Deployment> {
     if parts.is_empty() {
         return None;
     }
-    let gap = Gap::new("template", "templates", "only literal, unconditional settings are checked");
+    let is_helm = source.contains_any(&[".Values", ".Release", ".Chart", "include \""]);
+    let condition = if is_helm { " without --render" } else { "" };
+    let reason = format!("only literal, unconditional settings are checked{condition}");
+    let gap = Gap::new("template", "templates", reason);
     let contents = Contents { parts, whole: Part::default(), comments: parsed.comments };
     Some(contents.assemble_read_only(source, Syntax::Yaml).with_gaps([gap]))
 }

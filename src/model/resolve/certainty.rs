@@ -48,6 +48,24 @@ pub(super) fn apply_optional_transactional_id(
     current.duplicates_on_retry.take_if(|current| other.duplicates_on_retry != Some(*current));
 }
 
+/// Makes each guarantee unknown that holds, but not in `other`, which is the same client with its files in another
+/// order.
+pub(super) fn keep_common_guarantees(effective: &mut Effective<'_>, other: &Effective<'_>) {
+    let fails = other.refusals.iter().any(|refusal| refusal.certain);
+    let (own, other) = (&mut effective.guarantees, other.guarantees);
+    for (own, other, wanted) in [
+        (&mut own.idempotent, other.idempotent, true),
+        (&mut own.transactional, other.transactional, true),
+        (&mut own.ordered, other.ordered, true),
+        (&mut own.duplicates_on_retry, other.duplicates_on_retry, false),
+        (&mut own.auto_commit, other.auto_commit, false),
+    ] {
+        own.take_if(|own| *own == wanted && (fails || other != Some(wanted)));
+    }
+    own.acknowledged_by.take_if(|by| *by == Acknowledged::All && other.acknowledged_by != Some(*by));
+    own.reads.take_if(|reads| other.reads != Some(*reads));
+}
+
 /// Marks the failure of an empty address as uncertain if it is a placeholder's default, as in `${BROKERS:}`.
 /// The deployment is expected to supply the address.
 pub(super) fn apply_deployed_address(client: &mut ResolvedClient<'_>) {

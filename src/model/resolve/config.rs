@@ -175,6 +175,12 @@ impl<'a> ClientConfig<'a> {
                 &prefixes,
             );
         }
+        if let Some(client) = document.client().filter(|client| !client.if_imported.is_empty()) {
+            let imported = self.with_changes(&client.if_imported, &[], "");
+            for other in imported.resolve_known_settings(resolved.inner, resolved.effective.version) {
+                certainty::keep_common_guarantees(&mut resolved.effective, &other.effective);
+            }
+        }
     }
 
     /// Returns the key prefix for a client, such as `producer.`, that has the highest priority on all of

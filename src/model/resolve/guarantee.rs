@@ -174,6 +174,10 @@ impl ResolvedClient<'_> {
             let last_open = layers.rfind(|layer| layer.is_open_for(key.name()));
             because.extend(last_open.and_then(|layer| layer.opened_at.as_ref()).map(reference_to));
         }
+        let imported = self.document.client().and_then(|client| client.if_imported.first());
+        because.extend(imported.filter(|_| holds.is_none()).map(|(key, _)| {
+            format!("; {key} differs if the service imports its files, because it first asks for the profile `default`")
+        }));
         because.extend(
             entry.and_then(|at| self.document.entries_from(at).next()?.setting()?.declaration_note()),
         );

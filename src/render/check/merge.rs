@@ -184,7 +184,8 @@ impl Mistake<'_> {
             let reports_effect = is_about_key
                 && facts.is_certain
                 && demands_guarantee(facts.demands())
-                && matches!(rule.outcome, Outcome::WeakerGuarantee | Outcome::RefusesToStart);
+                && (matches!(rule.outcome, Outcome::WeakerGuarantee | Outcome::RefusesToStart)
+                    || rule.outcome == Outcome::FailsLater && rule.inner.iter().any(|client| client.is_late));
             // A failure keeps its own finding unless it has the same releases.
             let has_same_releases = rule.clients == finding.clients
                 || rule.outcome == Outcome::WeakerGuarantee && rule.clients.overlaps(finding.clients);
@@ -279,16 +280,21 @@ impl Mistake<'_> {
         };
         let mut message = clauses.join("; ");
         for rule in self.rules.iter().filter(adds_facts) {
+            let named = rule
+                .message
+                .rsplit_once(", in environment")
+                .filter(|(_, names)| message.contains(&format!("environment{names})")));
+            let added = named.map_or(&*rule.message, |(start, _)| start);
             // Write `acks=1 disables …` instead of `acks=1; acks=1 disables …`.
-            message = match rule.message.split_once(' ') {
+            message = match added.split_once(' ') {
                 Some((word, rest)) if message.ends_with(&format!(": {word}")) => format!("{message} {rest}"),
                 Some(("with", rest)) => match rest.split_once(", ") {
                     Some((cause, effect)) if message.ends_with(&format!(": {cause}")) => {
                         format!("{message}, so {effect}")
                     }
-                    _ => format!("{message}; {}", rule.message),
+                    _ => format!("{message}; {added}"),
                 },
-                _ => format!("{message}; {}", rule.message),
+                _ => format!("{message}; {added}"),
             };
         }
         message

@@ -55,7 +55,8 @@ impl RunVerdict<'_> {
         let mut omissions = gap_clauses(self.report);
         let hidden = self.report.findings.len() - self.displayed.len();
         omissions.extend((hidden > 0).then(|| format!("{} hidden", pluralize_with_verb(hidden, "info"))));
-        let hint = if self.is_verbose { "" } else { " Use -v for details." };
+        let hint =
+            if self.is_verbose { String::new() } else { format!(" Use {}.", gap_options(self.report)) };
         let mut rows = rows_to_show(self.clients.to_vec());
         rows.retain(|client| client.role.is_some() && client.evidence != EvidenceLevel::Test);
         let clients = distinct_clients(&rows);
@@ -161,13 +162,23 @@ fn gap_clauses(report: &Report) -> Vec<String> {
     summarize_gaps(report).map(clause).collect()
 }
 
+/// Names the options that help with a report's gaps.
+fn gap_options(report: &Report) -> &'static str {
+    let needs_rendering = report.not_checked.iter().any(|gap| gap.because.contains("pass --render"));
+    if needs_rendering {
+        "--render to check charts and overlays, or -v for details"
+    } else {
+        "-v for details"
+    }
+}
+
 /// Summarises everything that was not checked in one note, for runs without a closing summary. Exceeded
 /// limits are already reported as errors.
 pub(crate) fn gap_note(report: &Report) -> Option<String> {
     match &report.not_checked[..] {
         all if all.iter().all(NotChecked::is_limit) => None,
         [only] => Some(only.describe()),
-        _ => Some(format!("{}; use -v for details", join_and(&gap_clauses(report)))),
+        _ => Some(format!("{}; use {}", join_and(&gap_clauses(report)), gap_options(report))),
     }
 }
 

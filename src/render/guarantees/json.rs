@@ -24,7 +24,7 @@ struct ClientJson<'a> {
     service: &'a str,
     /// The service, role and name of the client. Rows for different environments of one client share it.
     id: String,
-    /// The profiles and Compose services in which the client has these guarantees.
+    /// The profiles, containers and rendered environments in which the client has these guarantees.
     environments: &'a [String],
     /// The file that the client is listed under.
     path: &'a str,

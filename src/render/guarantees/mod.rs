@@ -8,7 +8,7 @@ use std::io::{self, Write};
 
 pub(crate) use self::{cells::distinct_clients, json::GuaranteesJson};
 use super::{TextStyle, write_json};
-use crate::analysis::rule::ListedClient;
+use crate::{analysis::rule::ListedClient, base::sort::group_by_key};
 
 /// The output format of `ackward guarantees`.
 #[derive(Clone, Copy)]
@@ -58,6 +58,7 @@ fn merge_profiles(mut clients: Vec<ListedClient>) -> Vec<ListedClient> {
         }
     }
     merge_deployments(&mut rows);
+    merge_rendered(&mut rows);
     rows.sort_by(|a, b| (&a.path, a.line).cmp(&(&b.path, b.line)));
     rows
 }
@@ -78,6 +79,21 @@ fn merge_deployments(rows: &mut Vec<ListedClient>) {
     }
 }
 
+/// Merges the rendered environments in which a client has equal guarantees.
+fn merge_rendered(rows: &mut Vec<ListedClient>) {
+    let rendered = rows.extract_if(.., |row| row.identity.rendered.is_some()).map(|row| (row.id(), row));
+    for (_, mut environments) in group_by_key(rendered) {
+        environments.sort_by(|a, b| a.environments.cmp(&b.environments));
+        let first = rows.len();
+        for client in environments {
+            match rows[first..].iter_mut().find(|row| has_same_cells(row, &client)) {
+                Some(row) => absorb(row, client),
+                None => rows.push(client),
+            }
+        }
+    }
+}
+
 fn absorb(row: &mut ListedClient, client: ListedClient) {
     for (known, mut added) in
         [(&mut row.profiles, client.profiles), (&mut row.environments, client.environments)]
@@ -93,6 +109,8 @@ fn is_same_row(a: &ListedClient, b: &ListedClient) -> bool {
     let is_same_place = (&a.path, a.span) == (&b.path, b.span);
     (are_profiles && a.application == b.application || is_same_place)
         && (&a.identity.service, &a.name) == (&b.identity.service, &b.name)
+        && a.identity.rendered.is_none()
+        && b.identity.rendered.is_none()
         && has_same_cells(a, b)
 }
 

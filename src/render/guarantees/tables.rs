@@ -128,7 +128,11 @@ fn format_release(client: &ListedClient) -> Option<String> {
 }
 
 fn format_profiles(client: &ListedClient) -> Option<String> {
-    let names = if client.is_deployment { &client.profiles } else { &client.environments };
+    let names = if client.is_deployment && client.identity.rendered.is_none() {
+        &client.profiles
+    } else {
+        &client.environments
+    };
     Some(names.join(", ")).filter(|profiles| !matches!(profiles.as_str(), "" | "default"))
 }
 

@@ -202,7 +202,7 @@ impl Config {
 }
 
 /// The top-level keys that are parsed separately, because [`Config`] has no fields for them.
-const GATE_KEYS: [&str; 4] = ["baseline", "fail-on-unchecked", "require", "service"];
+const GATE_KEYS: [&str; 5] = ["baseline", "config-server", "fail-on-unchecked", "require", "service"];
 
 /// Deserialises part of an `ackward.toml`: the [`GATE_KEYS`] if `gate_keys` is true, or else all the other
 /// keys.

@@ -22,7 +22,7 @@ use crate::{
     analysis::rule::Requirement,
     base::source::{Source, normalize_path},
     base::vfs::{Disk, FileSystem, read_unrestricted},
-    input::assembly::DeclaredService,
+    input::assembly::{ConfigServer, DeclaredService},
     workspace::git::{display_path_in, repository_root_in},
 };
 
@@ -104,6 +104,7 @@ pub struct Layer {
     /// The compiled `paths` and the contents of each `[[service]]` block. They never change, and the wrapper
     /// keeps the public types that contain a layer unwind safe.
     pub(super) services: AssertUnwindSafe<Vec<(Globs, Arc<DeclaredService>)>>,
+    config_server: Option<Arc<ConfigServer>>,
     fail_on_unchecked: Option<bool>,
     #[cfg_attr(not(feature = "system"), expect(dead_code, reason = "baselines are files"))]
     baseline: Option<PathBuf>,
@@ -273,6 +274,13 @@ impl Project {
         all.find(|(paths, _)| paths.matching(file, &self.here).is_some()).map(|(_, service)| service)
     }
 
+    /// Returns the nearest `[config-server]` for a file. A nested one cannot prove an inherited requirement.
+    pub(crate) fn config_server(&self, file: &Path) -> Option<&Arc<ConfigServer>> {
+        self.enclosing_layers().find(|(_, layer)| layer.config_server.is_some())?;
+        let project = self.requiring_ancestor(file).unwrap_or(self);
+        project.enclosing_layers().find_map(|(_, layer)| layer.config_server.as_ref())
+    }
+
     pub(crate) fn has_requirements(&self) -> bool {
         self.layers.iter().any(Layer::has_requirements)
     }
@@ -325,11 +333,15 @@ impl Layer {
             Ok((Globs::new(&directory, &block.value.paths, &source)?, block.validate(&source)?))
         });
         let services = gate.service.iter().map(|block| {
-            Ok((Globs::new(&directory, &block.paths, &source)?, Arc::new(block.validate(&source)?)))
+            Ok((
+                Globs::new(&directory, &block.paths, &source)?,
+                Arc::new(block.validate(&directory, &source)?),
+            ))
         });
         Ok(Self {
             services: AssertUnwindSafe(services.collect::<Result<_, ProjectError>>()?),
             requirements: requirements.collect::<Result<_, ProjectError>>()?,
+            config_server: gate.config_server.map(|table| table.validate(path, &source)).transpose()?,
             fail_on_unchecked: gate.fail_on_unchecked,
             baseline: gate.baseline.as_ref().map(|path| normalize_path(directory.join(path))),
             exclude,

@@ -1,10 +1,15 @@
 //! Parses the `ackward.toml` keys that define when a run passes: `[[require]]`, `fail-on-unchecked` and
-//! `baseline`, and the `[[service]]` blocks.
+//! `baseline`, and the `[[service]]` and `[config-server]` blocks.
 //!
 //! They are read separately because all fields of [`Config`](super::Config) are public, so adding one would
 //! be a breaking change.
 
-use std::{collections::BTreeMap, ops::Range, path::PathBuf, sync::Arc};
+use std::{
+    collections::BTreeMap,
+    ops::Range,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -17,10 +22,13 @@ use super::{
 use crate::{
     analysis::rule::{PROCESSING_GUARANTEE, PROCESSING_MODES, Requirement, ValueConstraint},
     base::{
-        source::{Source, Span},
+        source::{Source, Span, normalize_path},
         text::{join_and, join_or},
     },
-    input::{assembly::DeclaredService, document::ParsedEntry},
+    input::{
+        assembly::{ConfigServer, DeclaredService},
+        document::ParsedEntry,
+    },
     kafka::{Client, KeyId, is_secret_key},
     model::resolve::DeliveryGuarantee,
 };
@@ -36,6 +44,38 @@ pub(super) struct Gate {
     pub(super) require: Vec<Spanned<Require>>,
     /// The names, images and variables of services. The first block that matches a file applies.
     pub(super) service: Vec<NamedService>,
+    /// The files of the project that a Spring Cloud Config server serves.
+    pub(super) config_server: Option<ServedDirectory>,
+}
+
+/// The repository of a Spring Cloud Config server.
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub(super) struct ServedDirectory {
+    /// The root of the served files, relative to this file.
+    directory: Spanned<String>,
+    /// The directories below it that the server also searches, with `{application}`, `{profile}` or `*`. Later
+    /// ones take precedence.
+    #[serde(default)]
+    search_paths: Vec<Spanned<String>>,
+}
+
+impl ServedDirectory {
+    /// Resolves the paths. `file` is the path of `source`.
+    pub(super) fn validate(&self, file: &Path, source: &Source) -> Result<Arc<ConfigServer>, ProjectError> {
+        let directory = normalize_path(file.with_file_name("").join(&self.directory.value));
+        let mut search_paths = vec![directory.clone()];
+        for pattern in &self.search_paths {
+            let path = normalize_path(directory.join(pattern.value.trim_start_matches('/')));
+            let literal = pattern.value.replace("{application}", "").replace("{profile}", "");
+            if literal.contains(['{', '}', ',']) || !path.starts_with(&directory) {
+                let message = "expected one path below `directory`, with no placeholder but `{application}` and `{profile}`";
+                return Err(ProjectError::at(source, pattern.span().start, message.into()));
+            }
+            search_paths.push(path);
+        }
+        Ok(Arc::new(ConfigServer { defined_in: file.into(), search_paths, doubt: None }))
+    }
 }
 
 /// A service and its files.
@@ -49,6 +89,9 @@ pub(super) struct NamedService {
     /// The images that run the service, without a tag. The registry may be left out.
     #[serde(default)]
     images: Vec<Spanned<String>>,
+    /// Further values files for the service's Helm chart, relative to this file. Each is an environment.
+    #[serde(default)]
+    values: Vec<PathBuf>,
     /// Environment variables that are set outside the repository. A value in a manifest takes precedence.
     #[serde(default)]
     #[schemars(with = "BTreeMap<String, String>")]
@@ -56,7 +99,11 @@ pub(super) struct NamedService {
 }
 
 impl NamedService {
-    pub(super) fn validate(&self, source: &Source) -> Result<DeclaredService, ProjectError> {
+    pub(super) fn validate(
+        &self,
+        directory: &Path,
+        source: &Source,
+    ) -> Result<DeclaredService, ProjectError> {
         let bom = if source.bytes().starts_with("\u{feff}".as_bytes()) { 3 } else { 0 };
         let span = |range: Range<usize>| Span::new(range.start + bom, range.end + bom);
         let error = |at, message: &str| Err(ProjectError::at(source, span(at).start, message.into()));
@@ -77,7 +124,11 @@ impl NamedService {
             ParsedEntry::new(name.get_ref(), span(name.span()), &value.value, span(value.span()))
         });
         let images = self.images.iter().map(|image| image.value.clone()).collect();
-        Ok(DeclaredService::new(self.name.value.clone(), images, source, variables.collect()))
+        let values = self.values.iter().map(|path| normalize_path(directory.join(path))).collect();
+        Ok(DeclaredService {
+            values,
+            ..DeclaredService::new(self.name.value.clone(), images, source, variables.collect())
+        })
     }
 }
 

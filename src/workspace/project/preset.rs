@@ -66,11 +66,14 @@ impl Preset {
                 InputKind::UnclaimedSettings,
                 InputKind::GoClients,
                 InputKind::WrapperLibraries,
+                InputKind::UnreadTools,
                 InputKind::ModuleEnvironments,
             ]),
-            Edition::V2026_3 => {
-                InputKinds::without(&[InputKind::WrapperLibraries, InputKind::ModuleEnvironments])
-            }
+            Edition::V2026_3 => InputKinds::without(&[
+                InputKind::WrapperLibraries,
+                InputKind::UnreadTools,
+                InputKind::ModuleEnvironments,
+            ]),
             Edition::V2026_4 => InputKinds::default(),
         }
     }

@@ -333,7 +333,7 @@ spring:
   kafka:
     consumer: {auto-offset-reset: smallest}
 ";
-    let project = Project::with(&[("application.yml", application), ("other.yml", application)]);
+    let project = Project::with(&[("a/application.yml", application), ("b/other.yml", application)]);
     assert_eq!(
         findings(&project, &["."]),
         [

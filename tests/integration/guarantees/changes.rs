@@ -165,7 +165,7 @@ fn neighbouring_applications_are_each_compared_with_their_old_version() {
     };
     // Each layout has a function that generates one application, and the file of each application.
     let layouts = [
-        (&settings as &dyn Fn(&str) -> String, ["application.yml", "billing.yml", "orders.yml"]),
+        (&settings as &dyn Fn(&str) -> String, ["audit.yml", "billing.yml", "orders.yml"]),
         (&config_map, ["a.yml", "b.yml", "c.yml"]),
         (&config_map, ["all.yml"; 3]),
     ];
@@ -195,7 +195,9 @@ fn neighbouring_applications_are_each_compared_with_their_old_version() {
             write(&project, before);
             project.commit();
             write(&project, after);
-            let lost = lost_guarantees(&project, "--client 2.8.2");
+            // In a config repository, defaults count only if the files are complete.
+            let complete = if names[0] == "audit.yml" { " --complete" } else { "" };
+            let lost = lost_guarantees(&project, &format!("--client 2.8.2{complete}"));
             assert_eq!(lost.len(), losses, "{before:?} to {after:?} in {names:?}: {lost:?}");
         }
     }

@@ -12,6 +12,7 @@ use std::collections::{HashMap, HashSet};
 
 use super::{
     Report,
+    evidence::FindingFacts,
     secrets::{MAX_CACHED_FILES, Secrets, all_entries, has_setting_name, placeholder_names},
 };
 use crate::{
@@ -64,7 +65,8 @@ impl Redaction {
         if source.file_name().to_ascii_lowercase().ends_with(".sql") {
             redaction.reveal_statement_starts(document);
         }
-        for span in document.backing::<PublicSpans>().into_iter().flat_map(|spans| &spans.0) {
+        let rendered = document.backing::<FindingFacts>().into_iter().flat_map(|facts| &facts.public);
+        for span in document.backing::<PublicSpans>().into_iter().flat_map(|spans| &spans.0).chain(rendered) {
             redaction.reveal(*span);
         }
         redaction.reveal_settings(document);

@@ -1,11 +1,12 @@
 //! Determines the evidence for a violation, and the highest severity that this evidence supports.
 
-use super::keys::{absent_keys, entries, tested_keys};
+use super::keys::{absent_keys, entries, keys_assumed_absent, tested_keys};
 use crate::{
     analysis::{
         finding::{Finding, Severity},
         rule::{definition::PolicyFlag, input::RuleInput, native::intended_key},
     },
+    base::text::join_and,
     input::{
         client::{ClientLibrary, EvidenceLevel, Inference},
         document::Entry,
@@ -50,6 +51,25 @@ pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &
     };
     absent_keys(finding, input.document).filter(is_client_key).any(|key| client.may_override(key))
         || tested_keys(finding).any(|key| !input.sets_key(key) && client.may_override(key.name()))
+}
+
+/// Names the keys that a finding assumes a missing module not to set. Its fix may override them, so it is unsafe.
+pub(super) fn add_module_condition(finding: &mut Finding, input: &RuleInput<'_>) {
+    let lacks_module = input.document.client().is_some_and(|client| client.lacks_only_module);
+    if !lacks_module
+        || finding.rule.starts_with("requirement-")
+        || !assumes_overridable_key_is_unset(input, finding)
+    {
+        return;
+    }
+    let keys: Vec<_> = keys_assumed_absent(finding, input.document).map(str::to_owned).collect();
+    if !keys.is_empty() {
+        finding
+            .add_help(&format!("the application's own files were not read, and may set {}", join_and(&keys)));
+        if let Some(fix) = &mut finding.fix {
+            fix.safe = false;
+        }
+    }
 }
 
 /// Determines how certain it is that a file's settings as a whole reach a client.

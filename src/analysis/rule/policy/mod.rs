@@ -195,6 +195,7 @@ fn finalize_finding(
     if let Some(advice) = advice {
         finding.add_help(&advice);
     }
+    evidence::add_module_condition(&mut finding, input);
     if finding.file == input.id && profiles::fix_affects_other_profiles(&finding, input.document) {
         finding.fix = None;
     }

@@ -11,11 +11,11 @@ use crate::{
 pub(in crate::analysis::rule) fn edited_profiles(edit: &Edit, client: &Document) -> Vec<String> {
     let (source, span) = client.locate(edit.span);
     if !span.is_empty() {
-        return profiles_at(source, span.end);
+        return profiles_in(client, source, span.end);
     }
     let (before, after) = source.bytes().split_at(span.start);
     let edited = Source::new(source.name(), [before, edit.text.as_bytes(), after].concat());
-    profiles_at(&edited, span.start + edit.text.len())
+    profiles_in(client, &edited, span.start + edit.text.len())
 }
 
 /// Whether a finding involves a profile-specific setting, while its fix edits a setting that all profiles
@@ -26,7 +26,15 @@ pub(super) fn fix_affects_other_profiles(finding: &Finding, client: &Document) -
     ranks().min() != ranks().max()
         && entries(finding, client).any(|entry| {
             let (source, span) = client.locate(entry.key_span);
-            !profiles_at(source, span.end).is_empty()
+            !profiles_in(client, source, span.end).is_empty()
         })
         && fix.edits.iter().any(|edit| edit.file == finding.file && edited_profiles(edit, client).is_empty())
+}
+
+/// Returns the profiles that activate the property before `offset` in one of a client's files.
+fn profiles_in(client: &Document, source: &Source, offset: usize) -> Vec<String> {
+    let mut served = client.client().into_iter().flat_map(|client| &client.profiles.served_files);
+    served
+        .find(|(name, _)| name == source.name())
+        .map_or_else(|| profiles_at(source, offset), |(_, profile)| vec![profile.clone()])
 }

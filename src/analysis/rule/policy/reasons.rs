@@ -330,7 +330,9 @@ pub(super) fn setting_may_be_absent(input: &RuleInput<'_>, finding: &Finding) ->
 /// are wrong on their own are still reported, with inferred evidence.
 pub(super) fn unread_config_may_set_absent_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let is_set = || finding.keys.first().is_some_and(|key| entry(input.document, key).is_some());
+    let is_written = || finding.span.is_some() || entries(finding, input.document).next().is_some();
     assumes_overridable_key_is_unset(input, finding)
+        && !(input.document.client().is_some_and(|client| client.lacks_only_module) && is_written())
         && !(PolicyFlag::SingleCause.applies_to(finding) && is_set() && !is_replaced_factory(input))
 }
 
@@ -342,10 +344,9 @@ fn is_replaced_factory(input: &RuleInput<'_>) -> bool {
 }
 
 pub(super) fn unread_config_may_set_intended_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    input
-        .document
-        .client()
-        .is_some_and(|client| client.is_open() && PolicyFlag::MisnamedKey.applies_to(finding))
+    input.document.client().is_some_and(|client| {
+        client.is_open() && !client.lacks_only_module && PolicyFlag::MisnamedKey.applies_to(finding)
+    })
 }
 
 /// Whether the start script of an unknown image may interpret the environment variable, or replace a broker's

@@ -8,8 +8,10 @@ use crate::{
     base::version::VersionSet,
     input::client::{Problem, Workload},
     input::container::{
-        ModuleLink, ModuleQuery, Neighbours, Part,
+        LoadedMounts, ModuleLink, ModuleQuery, MountedFile, Neighbours, Part,
         env_var::{ContainerEnv, EnvVar},
+        is_properties,
+        module_link::{arguments, is_application_file},
         resources::overridden_keys,
     },
     input::document::{ClientKind, FrameworkSetting, Gap, UNKNOWN},
@@ -52,6 +54,7 @@ pub(crate) struct ContainerSpec {
     pub(crate) environment: ContainerEnv,
     pub(crate) command: String,
     pub(crate) volumes: String,
+    pub(crate) mounted: Vec<MountedFile>,
     pub(crate) replicas: Option<usize>,
     /// Whether unknown files may add more variables.
     pub(crate) is_partial: bool,
@@ -68,7 +71,7 @@ impl ContainerSpec {
     /// directly.
     pub(crate) fn parts<'a>(&self) -> Vec<Part<'a>> {
         let parts = self.image_part().into_iter().chain(self.application_part());
-        parts.filter(|part| part.count() > 0 || part.module.is_some()).collect()
+        parts.filter(|part| part.count() > 0 || part.module.is_some() || part.mounts.is_some()).collect()
     }
 
     /// Links the container to the module that it runs, unless it configures nothing.
@@ -76,6 +79,7 @@ impl ContainerSpec {
         let mut link = ModuleLink::default();
         link.read_dockerfile(&self.dockerfile);
         link.read_volumes(&self.volumes);
+        link.has_other_files |= self.mounted.iter().any(|file| is_application_file(&file.path));
         for text in self.environment.variables().map(EnvVar::text).chain([&*self.command]) {
             link.read_arguments(text);
         }
@@ -129,22 +133,60 @@ impl ContainerSpec {
             image.rejects_port_variables() && !self.command.contains("unset KAFKA_PORT");
         if !has_custom_command {
             entrypoint::apply_start_script(image, &self.environment, &mut part);
+        } else if image.reader != ClientKind::Broker {
+            part.mounts = self.worker_file();
+            part.is_checked_elsewhere = part.mounts.is_some();
         }
         Some(part)
+    }
+
+    /// Returns the mounted file with which the command starts a worker. The worker then ignores the variables.
+    fn worker_file(&self) -> Option<LoadedMounts> {
+        let is_script = |word: &str| {
+            ["connect-distributed", "connect-standalone"]
+                .iter()
+                .any(|name| word.trim_end_matches(".sh").ends_with(name))
+        };
+        let path = self.command.split_whitespace().skip_while(|word| !is_script(word)).nth(1)?;
+        let file = self.mounted.iter().find(|file| file.path == path && is_properties(file.name()))?;
+        Some(LoadedMounts { files: vec![file.clone()], site: self.site, arguments: Vec::new() })
+    }
+
+    /// Returns the mounted files that a framework loads, if they may configure a client.
+    fn application_files(&self) -> Option<LoadedMounts> {
+        if self.mounted.is_empty() || self.is_partial {
+            return None;
+        }
+        let texts = || self.environment.variables().map(EnvVar::text).chain([&*self.command]);
+        let has =
+            |file: &MountedFile, words: &[&str]| words.iter().any(|word| file.text.text().contains(word));
+        let is_for_framework =
+            |file: &MountedFile| has(file, &["spring", "mp.", "mp:", "quarkus", "micronaut", "camel"]);
+        let is_loaded = |file: &&MountedFile| {
+            is_application_file(&file.path)
+                || is_for_framework(file) && texts().any(|text| text.contains(&file.path))
+        };
+        let files: Vec<MountedFile> = self.mounted.iter().filter(is_loaded).cloned().collect();
+        let arguments = texts().flat_map(arguments).filter_map(|argument| argument.split_once('='));
+        let arguments = arguments.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+        let has_client =
+            files.iter().any(|file| is_for_framework(file) && has(file, &["kafka", "messaging"]));
+        has_client.then_some(LoadedMounts { files, site: self.site, arguments })
     }
 
     fn application_part<'a>(&self) -> Option<Part<'a>> {
         let has_prefix =
             |variable: &EnvVar| APPLICATION_PREFIXES.iter().any(|prefix| variable.name.starts_with(prefix));
-        let runs_module = self.module.is_some();
+        let mounts = self.application_files();
+        let has_files = self.module.is_some() || mounts.is_some();
         let has_client_settings = self.environment.variables().any(has_prefix);
-        if !runs_module && !has_client_settings {
+        if !has_files && !has_client_settings {
             return None;
         }
         let has_channels = self.environment.variables().any(|variable| variable.name.starts_with("MP_"));
         let settings = self.environment.filter_map(|variable| {
-            // Any variable may fill a placeholder in the files of the module.
-            (runs_module || has_prefix(variable) || has_channels && variable.name.starts_with("KAFKA_"))
+            // Any variable may fill a placeholder in the application's files.
+            (has_files || has_prefix(variable) || has_channels && variable.name.starts_with("KAFKA_"))
                 .then(|| variable.clone())
         });
         let names =
@@ -157,6 +199,7 @@ impl ContainerSpec {
         Some(Part {
             address: address.into(),
             module: self.module.clone(),
+            mounts,
             ..part.with_application(self.site.map_or(0, |site| site.start))
         })
     }

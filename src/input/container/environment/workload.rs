@@ -8,6 +8,7 @@ use crate::{
     input::container::{
         ModuleLink, Neighbours, Node, Part,
         env_var::{ContainerEnv, EnvLayer, EnvVar},
+        mounts::mounted_files,
         resources::{ResourceRef, containers, pod_spec},
     },
     input::document::{Host, UNKNOWN},
@@ -31,7 +32,8 @@ pub(in crate::input::container) fn read_workload<'a>(
     let (mut specs, has_sidecars) = (Vec::new(), containers(root).nth(1).is_some());
     let name = root.metadata("name").and_then(Node::text).unwrap_or_default();
     for container in containers(root) {
-        let own_name = container.get("name").and_then(Node::text);
+        // A name that a template fills in is only a placeholder here.
+        let own_name = container.get("name").and_then(Node::text).filter(|name| !name.contains("$("));
         let image = container.get("image").and_then(Node::text).unwrap_or_default();
         let environment = build_environment(container, root, lookup);
         let sources = environment
@@ -43,6 +45,7 @@ pub(in crate::input::container) fn read_workload<'a>(
             site: container.members().first().map(|member| member.name_span),
             command: container.join_fields(&["command", "args"]),
             volumes: container.join_fields(&["volumeMounts"]),
+            mounted: mounted_files(container, root, lookup),
             replicas: root.get("spec").and_then(|spec| spec.get("replicas")?.text()?.parse().ok()),
             // A container without an image is a patch.
             is_partial: image.is_empty(),

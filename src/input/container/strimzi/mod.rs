@@ -20,6 +20,7 @@ pub(super) fn read_strimzi_resource<'a>(
     kind: &str,
     root: &'a Node<'_>,
     has_node_pools: bool,
+    defines_resources: bool,
 ) -> Vec<Part<'a>> {
     let Some(spec) = root.get("spec") else { return Vec::new() };
     let is_v1 = root.get("apiVersion").and_then(Node::text).is_some_and(|api| api.ends_with("/v1"));
@@ -29,7 +30,7 @@ pub(super) fn read_strimzi_resource<'a>(
             .map(|kafka| read_brokers(root, kafka, has_node_pools || is_v1))
             .into_iter()
             .collect(),
-        "KafkaBridge" => read_bridge(spec),
+        "KafkaBridge" => read_bridge(root, spec, defines_resources),
         "KafkaConnect" => {
             let mut part = read_worker(spec).with_worker(root, root.metadata("name"));
             worker::apply_operator_defaults(&mut part, spec, is_v1);
@@ -143,18 +144,27 @@ fn read_connector<'a>(spec: &'a Node<'_>, is_v1: bool) -> Part<'a> {
 
 /// Reads the producer, consumer and admin client of a `KafkaBridge`. The operator supplies their broker
 /// addresses and security settings.
-fn read_bridge<'a>(spec: &'a Node<'_>) -> Vec<Part<'a>> {
+fn read_bridge<'a>(root: &Node<'_>, spec: &'a Node<'_>, defines_resources: bool) -> Vec<Part<'a>> {
     let clients = [
         ("producer", ClientKind::Producer, BRIDGE_PRODUCER_RESERVED),
         ("consumer", ClientKind::Consumer, BRIDGE_CONSUMER_RESERVED),
         ("adminClient", ClientKind::Admin, BRIDGE_PRODUCER_RESERVED),
     ];
     let read_client = |(name, reader, reserved): (&str, ClientKind, ReservedKeys)| {
-        let mut part = read_config(Some(reader), spec.get(name)?, &reserved, &[]);
+        let client = spec.get(name);
+        let mut part = client.map_or_else(
+            || Part::new(Host::Strimzi.name(), Some(reader)),
+            |client| read_config(Some(reader), client, &reserved, &[]),
+        );
+        let is_enabled = client.and_then(|client| client.get("enabled")?.text()) != Some("false");
+        let has_defaults = part.count() == 0 && is_enabled && reader != ClientKind::Admin;
+        if has_defaults && spec.get("bootstrapServers").is_some() && defines_resources {
+            part.add_operator_address(root);
+        }
         worker::apply_security(&mut part, spec, &[""]);
-        Some(part.with_broker_address(bootstrap_servers(spec)))
+        part.with_broker_address(bootstrap_servers(spec))
     };
-    clients.into_iter().filter_map(read_client).collect()
+    clients.into_iter().map(read_client).collect()
 }
 
 /// Reads the consumer and producer of MirrorMaker 1, which have separate broker addresses.

@@ -9,7 +9,8 @@ use std::{
 use super::{
     directory::{
         Directory, VARIABLE_MARKERS, compose_files_containing, contains_any, defines_variables, extension,
-        file_name, has_connect_cluster, has_containers, imports_variables, is_compose, is_yaml, parent, scan,
+        file_name, has_client_file, has_connect_cluster, has_containers, imports_variables, is_compose,
+        is_yaml, mounts_files, parent, scan,
     },
     environments::{assemble_module, linked_modules, module_of, unaccounted_clients, unread_neighbour},
     neighbours::DeploymentNeighbours,
@@ -21,12 +22,13 @@ use crate::{
     base::source::Source,
     input::application::{self, bind_applications},
     input::assembly::{Assembler, Assembly, Files},
-    input::client::LayeredClient,
-    input::container::{EnvVar, report_shared_ids},
-    input::document::Document,
+    input::client::{ClientLayer, LayeredClient},
+    input::container::{Deployment, EnvVar, report_shared_ids},
+    input::document::{ClientKind, Document},
     input::env,
     input::hocon,
     input::reader::names::{FileType, is_candidate},
+    input::reader::patches::is_patch,
     input::yaml,
 };
 
@@ -64,7 +66,15 @@ impl Assembler for Deployments {
         }
         let deployment = deployment(root, files);
         let Some(deployment) = &*deployment else { return Assembly::default() };
-        let (document, mut clients) = bind_applications(deployment);
+        let workloads = mounting_workloads(root, deployment.document.source(), files);
+        let (document, mut clients) =
+            bind_applications(deployment, &workloads.iter().flat_map(|one| &**one).collect::<Vec<_>>());
+        for client in clients.iter_mut().filter(|client| lacks_class(client) && !is_patch(root, files)) {
+            client.assumes_no_other_settings |= !client.is_open();
+            client
+                .layers
+                .insert(0, ClientLayer::open("the connector has no class, so another file completes it"));
+        }
         clients.extend(unaccounted_clients(deployment, root, files));
         let document = document.with_gaps(clients.is_empty().then(|| unread_neighbour(deployment)).flatten());
         if file_name(root).contains("compose") && is_yaml(root) {
@@ -81,6 +91,20 @@ impl Assembler for Deployments {
             ..Assembly::default()
         }
     }
+}
+
+/// Whether a client is only a fragment of a connector.
+fn lacks_class(client: &LayeredClient) -> bool {
+    client.metadata.reader == Some(ClientKind::Connector)
+        && client.settings().all(|setting| setting.key != "connector.class")
+}
+
+/// Returns the other manifests in the directory whose containers may mount a file of `source`.
+fn mounting_workloads(path: &Path, source: &Source, files: &Files) -> Vec<Arc<Option<Deployment>>> {
+    let directory = has_client_file(source).then(|| Directory::of(parent(path), files));
+    let workloads = directory.iter().flat_map(|directory| &directory.workloads);
+    let others = workloads.filter(|other| *other != path && !files.project().is_excluded_or_test(other));
+    others.map(|other| deployment(other, files)).collect()
 }
 
 fn dependencies(clients: &[LayeredClient]) -> Vec<Source> {
@@ -147,6 +171,7 @@ fn yaml_roots(path: &Path, source: &Source, files: &Files) -> Vec<PathBuf> {
     let is_root = contains_any(source, YAML_MARKERS)
         || contains_any(source, VARIABLE_MARKERS)
         || imports_variables(source) && !directory().workloads.is_empty()
+        || mounts_files(source) && directory().workloads.iter().any(|workload| workload == path)
         || has_containers(source)
             && has_modules(parent(path), files)
             && !linked_modules(path, files).is_empty();

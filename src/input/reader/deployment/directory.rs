@@ -48,7 +48,7 @@ type Mount = (ResourceRef, Arc<HashSet<String>>);
 #[derive(Default)]
 pub(super) struct Directory {
     pub(super) compose_files: Vec<(PathBuf, Source)>,
-    /// The files with containers that take variables from a ConfigMap or Secret.
+    /// The files with containers that take variables or files from a ConfigMap or Secret.
     pub(super) workloads: Vec<PathBuf>,
     /// The containers that load each ConfigMap or Secret, with their images.
     pub(super) consumers: HashMap<String, Vec<(ResourceRef, String)>>,
@@ -85,21 +85,26 @@ impl Directory {
             }
             if is_compose(&source) {
                 directory.compose_files.push((entry.path.clone(), source));
-            } else if imports_variables(&source) || defines_variables(&source) {
+            } else if imports_variables(&source) || defines_variables(&source) || mounts_files(&source) {
                 manifests.push((entry.path.clone(), source));
             }
         }
+        let has_files = manifests.iter().any(|(_, source)| has_client_file(source));
+        let is_workload = |source: &Source| imports_variables(source) || has_files && mounts_files(source);
+        manifests.retain(|(_, source)| is_workload(source) || defines_variables(source));
         let sources = || manifests.iter().map(|(_, source)| source);
         // A variable of any name may fill a placeholder of a module.
-        if sources().any(imports_variables)
-            && (sources().any(|source| contains_any(source, VARIABLE_MARKERS)) || has_modules(path, files))
+        if sources().any(is_workload)
+            && (has_files
+                || sources().any(|source| contains_any(source, VARIABLE_MARKERS))
+                || has_modules(path, files))
         {
-            directory.index(manifests);
+            directory.index(manifests, is_workload);
         }
         directory
     }
 
-    fn index(&mut self, manifests: Vec<(PathBuf, Source)>) {
+    fn index(&mut self, manifests: Vec<(PathBuf, Source)>, is_workload: impl Fn(&Source) -> bool) {
         let mut sources = VariableSources::default();
         for (path, source) in manifests {
             yaml::inspect(&source, |documents, _| {
@@ -107,7 +112,7 @@ impl Directory {
                 for (resource, image) in env_from_references(documents) {
                     self.consumers.entry(resource.id.clone()).or_default().push((resource, image));
                 }
-                self.workloads.extend(imports_variables(&source).then_some(path));
+                self.workloads.extend(is_workload(&source).then_some(path));
             });
         }
         self.variable_sources = Arc::new(sources);
@@ -183,6 +188,20 @@ pub(super) fn has_connect_cluster(source: &Source) -> bool {
 
 pub(super) fn imports_variables(source: &Source) -> bool {
     contains_any(source, &["envFrom", "configMapKeyRef"])
+}
+
+pub(super) fn mounts_files(source: &Source) -> bool {
+    contains_any(source, &["volumeMounts"]) && contains_any(source, &["configMap:", "secret:"])
+}
+
+/// Whether a ConfigMap or Secret may hold the file of an application or a worker.
+pub(super) fn has_client_file(source: &Source) -> bool {
+    defines_variables(source)
+        && contains_any(source, &["kafka", "messaging", "bootstrap.servers"])
+        && contains_any(
+            source,
+            &["application.", "application-", "spring", "mp.messaging", "offset.storage."],
+        )
 }
 
 pub(super) fn defines_variables(source: &Source) -> bool {

@@ -24,7 +24,7 @@ use crate::input::{
 };
 
 /// Returns the module whose clients a source file or a main resource may configure.
-pub(super) fn module_of(path: &Path, files: &Files) -> Option<PathBuf> {
+pub(crate) fn module_of(path: &Path, files: &Files) -> Option<PathBuf> {
     let directory = path.parent()?;
     #[cfg(feature = "tree-sitter")]
     let is_code = code::SourceCode::supports_file(file_name(path));
@@ -125,7 +125,7 @@ fn clients_in_code(module: &Path, environments: &[ModuleEnvironment], files: &Fi
     let roots = match environments.first() {
         None => Vec::new(),
         Some(first) if first.application.is_some() => vec![module.join("src")],
-        Some(_) => super::project_tree::directories(module, files, |below| !is_runnable(below, files)),
+        Some(_) => crate::input::assembly::directories(module, files, |below| !is_runnable(below, files)),
     };
     roots.iter().flat_map(|root| code::clients_in_environments(root, &environments, files)).collect()
 }
@@ -181,7 +181,7 @@ fn manifests(module: &Path, files: &Files) -> BTreeSet<PathBuf> {
 }
 
 /// Returns the modules that the containers of a file may run.
-pub(super) fn linked_modules(manifest: &Path, files: &Files) -> Vec<PathBuf> {
+pub(crate) fn linked_modules(manifest: &Path, files: &Files) -> Vec<PathBuf> {
     let deployment = deployment(manifest, files);
     let links = deployment.iter().flat_map(|found| found.modules.values());
     let mut modules: Vec<_> = links.flat_map(|link| link.modules.clone()).collect();

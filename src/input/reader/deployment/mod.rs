@@ -13,4 +13,10 @@ pub(super) use assembler::Deployments;
 pub(crate) use environments::containers_running;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use environments::linked_variables;
+pub(crate) use project_tree::project_modules;
 pub(super) use workers::Workers;
+#[cfg(feature = "system")]
+pub(crate) use {
+    environments::{linked_modules, module_of},
+    modules::may_name_module,
+};

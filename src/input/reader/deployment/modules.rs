@@ -74,6 +74,15 @@ pub(super) fn find_modules(container: &ModuleQuery<'_>, manifest: &Path, files: 
     modules
 }
 
+/// Whether a text contains a name or an image by which a container is linked to `module`.
+#[cfg(feature = "system")]
+pub(crate) fn may_name_module(text: &str, module: &Path, files: &Files) -> bool {
+    let (tree, text) = (ProjectTree::around(module, files), relaxed_name(text));
+    let index = files.cached(&tree.root, || ModuleNames::of(&tree, files));
+    let mut names = index.names.iter().chain(&index.images);
+    names.any(|(name, modules)| modules.iter().any(|one| one == module) && text.contains(&relaxed_name(name)))
+}
+
 fn without_tag(image: &str) -> &str {
     let name = image.rfind('/').unwrap_or(0);
     image[name..].find([':', '@']).map_or(image, |end| &image[..name + end])

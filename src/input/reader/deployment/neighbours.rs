@@ -18,6 +18,7 @@ use crate::{
         Companion, ComposeFile, ConnectCluster, EnvVar, ModuleQuery, Neighbours, ResourceRef, VariableSources,
     },
     input::env,
+    input::reader::patches::is_patch,
     input::yaml,
 };
 
@@ -132,6 +133,10 @@ impl Neighbours for DeploymentNeighbours<'_> {
             BASE_FILES.contains(&file_name(self.path)) && other.starts_with(self.directory())
         };
         self.includers().iter().any(|other| !is_variant(other)) && self.compose_file(self.path).is_some()
+    }
+
+    fn defines_resources(&self) -> bool {
+        !is_patch(self.path, self.files)
     }
 
     fn modules(&self, container: &ModuleQuery<'_>) -> Vec<PathBuf> {

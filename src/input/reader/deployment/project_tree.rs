@@ -6,30 +6,10 @@ use std::{
 };
 
 use crate::{
-    base::vfs::{DirEntry, FileKind},
-    input::assembly::{Files, SOURCE_CODE, is_module_root},
+    base::vfs::DirEntry,
+    input::assembly::{Files, SOURCE_CODE, directories, has_jvm_build_file, is_module_root},
     input::config_source::{is_application_file, is_yaml},
 };
-
-/// The number of directories to search outside a repository, where the root may be a home directory.
-const MAX_DIRECTORIES_WITHOUT_REPOSITORY: usize = 5000;
-
-/// Directories that contain third-party code, build output or the data of tools.
-const SKIPPED_DIRECTORIES: [&str; 13] = [
-    ".cache",
-    ".git",
-    ".github",
-    ".gradle",
-    ".idea",
-    ".terraform",
-    ".tox",
-    ".venv",
-    "__pycache__",
-    "node_modules",
-    "site-packages",
-    "target",
-    "vendor",
-];
 
 pub(super) struct ProjectTree {
     pub(super) root: PathBuf,
@@ -56,26 +36,6 @@ impl ProjectTree {
     }
 }
 
-/// Lists `root` and the directories below it that `enters` accepts, the nearest first. JVM packages are left out.
-pub(super) fn directories(root: &Path, files: &Files, enters: impl Fn(&Path) -> bool) -> Vec<PathBuf> {
-    let is_bounded = files.ancestors(root).last().is_some_and(|top| files.file_system().is_repository(top));
-    let (mut found, mut next) = (vec![root.to_owned()], 0);
-    while next < found.len() && (is_bounded || found.len() < MAX_DIRECTORIES_WITHOUT_REPOSITORY) {
-        let entries = files.list(&found[next]);
-        let is_source_set = found[next].parent().is_some_and(|parent| parent.ends_with("src"));
-        let is_skipped = |name: &str| match name {
-            "java" | "kotlin" | "scala" => is_source_set,
-            "build" => has_jvm_build_file(&entries),
-            _ => SKIPPED_DIRECTORIES.contains(&name),
-        };
-        let children =
-            entries.iter().filter(|entry| entry.kind == FileKind::Directory && !is_skipped(entry.name()));
-        found.extend(children.map(|entry| entry.path.clone()).filter(|path| enters(path)));
-        next += 1;
-    }
-    found
-}
-
 /// Whether a directory holds a program that an image can run. The parent of a JVM build does not.
 pub(super) fn is_runnable(directory: &Path, files: &Files) -> bool {
     struct IsRunnable(bool);
@@ -99,13 +59,12 @@ fn may_be_manifest(entry: &DirEntry) -> bool {
         && !(is_application_file(entry.name()) && entry.path.iter().any(|name| name == "resources"))
 }
 
-fn has_jvm_build_file(entries: &[DirEntry]) -> bool {
-    entries
-        .iter()
-        .any(|entry| matches!(entry.name(), "pom.xml" | "build.gradle" | "build.gradle.kts" | "build.sbt"))
-}
-
 /// Whether the project that contains `directory` has a module that a container could run.
 pub(super) fn has_modules(directory: &Path, files: &Files) -> bool {
     !ProjectTree::around(directory, files).modules.is_empty()
+}
+
+/// Returns the modules of the project that contains `directory`.
+pub(crate) fn project_modules(directory: &Path, files: &Files) -> Vec<PathBuf> {
+    ProjectTree::around(directory, files).modules.clone()
 }

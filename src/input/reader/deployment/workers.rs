@@ -62,7 +62,13 @@ impl Assembler for Workers {
             .into_iter()
             .filter(|member| !member.is_worker);
         let link = |connector: ConnectMember| {
-            Some(WorkerLink { worker: worker_of(&connector, root, files)?, connector: connector.anchor })
+            let near_origin = || {
+                worker_of(&connector, parent(&files.project().origin_of(&connector.anchor.source)?), files)
+            };
+            Some(WorkerLink {
+                worker: worker_of(&connector, root, files).or_else(near_origin)?,
+                connector: connector.anchor,
+            })
         };
         Assembly { links: connectors.filter_map(link).collect(), ..Assembly::default() }
     }
@@ -118,15 +124,29 @@ impl ConnectMember {
 fn worker_of(connector: &ConnectMember, directory: &Path, files: &Files) -> Option<FileSpan> {
     for group in nearby_directories(directory, files).0.iter().take(2 * MAX_LEVELS) {
         let found: Vec<_> = group.iter().map(|directory| workers_in(directory, files)).collect();
-        let candidates =
-            found.iter().flat_map(|workers| &workers.0).filter(|worker| worker.can_run(connector));
+        let rendered = group
+            .iter()
+            .flat_map(|directory| files.project().rendered_from(directory, &connector.anchor.source));
+        let rendered = rendered.filter(|source| contains_any(source, WORKER_MARKERS));
+        let rendered: Vec<_> =
+            rendered.flat_map(|source| members_in_file(&files.path(&source), files).to_vec()).collect();
+        let candidates = found
+            .iter()
+            .flat_map(|workers| &workers.0)
+            .chain(&rendered)
+            .filter(|worker| worker.is_worker && worker.can_run(connector));
         let distance = |worker: &ConnectMember| {
             (worker.anchor.source.name() != connector.anchor.source.name(), worker.is_env_file)
         };
         let Some(least) = candidates.clone().map(distance).min() else { continue };
         let mut nearest = candidates.filter(|worker| distance(worker) == least);
         let newest = nearest.clone().max_by_key(|worker| worker.release)?;
-        return nearest.all(|worker| worker.policies == newest.policies).then(|| newest.anchor.clone());
+        // The engine compares the environments of one rendered worker.
+        let origin = |worker: &ConnectMember| files.project().origin_of(&worker.anchor.source);
+        let agrees = |worker: &ConnectMember| {
+            worker.policies == newest.policies || origin(worker).is_some() && origin(worker) == origin(newest)
+        };
+        return nearest.all(agrees).then(|| newest.anchor.clone());
     }
     None
 }

@@ -1,0 +1,59 @@
+//! Tells the Spring files of a directory from the other YAML and properties files in it.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use crate::{
+    base::{source::file_name, vfs::FileKind},
+    input::{
+        application::detect,
+        assembly::Files,
+        config_source::{ConfigFile, ConfigFiles, EXTENSIONS, is_application_file, is_yaml},
+        document::Host,
+    },
+};
+
+/// Whether a config server could serve a file with this name.
+pub(super) fn has_served_name(path: &Path) -> bool {
+    let name = file_name(path);
+    name.rsplit_once('.').is_some_and(|(_, extension)| EXTENSIONS.contains(&extension))
+        && !name.starts_with('.')
+        && !(name.starts_with("bootstrap") && is_application_file(name))
+}
+
+/// Loads a file, unless it is a manifest, a plain client's file or a file of another framework.
+pub(super) fn load(path: &Path, files: &Files) -> Option<Arc<ConfigFile>> {
+    load_with_client_keys(path, files).filter(|file| !detect::is_plain_client(file))
+}
+
+/// Loads a file, unless it is a manifest or a file of another framework.
+pub(super) fn load_with_client_keys(path: &Path, files: &Files) -> Option<Arc<ConfigFile>> {
+    let file = files.load(path, is_yaml(path)).ok()?;
+    let is_foreign = match detect::framework_from_properties(&[&file]) {
+        Some(framework) => framework.host() != Host::Spring,
+        None => detect::has_prefix(&file, &["apiversion"]) || file_name(path).contains("compose"),
+    };
+    (!is_foreign).then_some(file)
+}
+
+pub(super) fn is_spring_file(path: &Path, files: &Files) -> bool {
+    files.scan(path).is_ok_and(|source| source.contains_any(&["spring.", "spring:"]))
+        && load(path, files).is_some_and(|file| detect::has_prefix(&file, &["spring."]))
+}
+
+/// Lists the files of a directory that have the name of a served file.
+pub(super) fn candidates(directory: &Path, files: &Files) -> Vec<PathBuf> {
+    let entries = files.list(directory);
+    let named = entries.iter().filter(|entry| entry.kind == FileKind::File && has_served_name(&entry.path));
+    named.map(|entry| entry.path.clone()).collect()
+}
+
+/// Lists the directories in a directory, except hidden ones.
+pub(super) fn subdirectories(directory: &Path, files: &Files) -> Vec<PathBuf> {
+    let entries = files.list(directory);
+    let visible =
+        entries.iter().filter(|entry| entry.kind == FileKind::Directory && !entry.name().starts_with('.'));
+    visible.map(|entry| entry.path.clone()).collect()
+}

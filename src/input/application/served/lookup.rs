@@ -1,0 +1,88 @@
+//! Maps a file to its config repository, and to the applications that get it.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::{contents, inferred, servers};
+use crate::input::{
+    assembly::Files,
+    config_source::{ConfigRepository, EXTENSIONS, ResourceLayout, file_stem},
+};
+
+/// Returns the config repository that serves a file.
+pub(crate) fn config_repository_of(path: &Path, files: &Files) -> Option<Arc<ConfigRepository>> {
+    if cfg!(ackward_isolated) || !contents::has_served_name(path) || !files.project().has_neighbours() {
+        return None;
+    }
+    let directory = path.parent()?;
+    let serves = |repository: &Arc<ConfigRepository>| repository.files.contains_key(path);
+    if let Some(declared) = servers::declared_repository(path, files).filter(serves) {
+        return Some(declared);
+    }
+    // Searching the project for servers is slow, so most files must be ruled out first.
+    let source_set = directory.ancestors().find(|set| set.ends_with("src/main") || set.ends_with("src/test"));
+    if let Some(set) = source_set {
+        return servers::repository_of_server(&set.with_file_name("main").join("resources"), files)
+            .filter(serves);
+    }
+    let top = inferred::top_directory(directory, files);
+    if top.is_none() && !is_spring_file_or_variant(path, files) {
+        return None;
+    }
+    let named = servers::named_repositories(directory, files).into_iter().find(serves);
+    named.or_else(|| inferred::repository(top.as_deref().unwrap_or(directory), files).filter(serves))
+}
+
+/// Whether a file has Spring properties, or may be a profile of a file that has.
+fn is_spring_file_or_variant(path: &Path, files: &Files) -> bool {
+    let stem = file_stem(path);
+    let mut bases = stem.match_indices('-').flat_map(|(end, _)| {
+        EXTENSIONS.map(|extension| path.with_file_name(format!("{}.{extension}", &stem[..end])))
+    });
+    let is_listed = |base: &Path| {
+        let entries = files.list(path.parent().unwrap_or(path));
+        entries.binary_search_by(|entry| entry.path.file_name().cmp(&base.file_name())).is_ok()
+    };
+    contents::is_spring_file(path, files)
+        || bases.any(|base| is_listed(&base) && contents::is_spring_file(&base, files))
+}
+
+/// Returns the roots of the applications that get a file from a config server. `loads` confirms a root.
+pub(in crate::input::application) fn served_roots(
+    path: &Path,
+    files: &Files,
+    loads: &dyn Fn(&Path) -> bool,
+) -> Vec<PathBuf> {
+    let Some(repository) = config_repository_of(path, files) else { return Vec::new() };
+    let ConfigRepository { clients, applications, .. } = &*repository;
+    let owner = repository.owner(path);
+    let may_get =
+        |name: &String| owner.is_none_or(|owner| owner == name || file_stem(path).starts_with(name));
+    let modules = clients.iter().filter(|(_, names)| names.iter().any(may_get)).map(|(root, _)| root);
+    let others = applications
+        .iter()
+        .filter(|(name, _)| may_get(name) && clients.iter().all(|(_, names)| !names.contains(name)))
+        .map(|(_, root)| root);
+    let mut roots: Vec<PathBuf> = modules.chain(others).filter(|root| loads(root)).cloned().collect();
+    if roots.is_empty() {
+        // The module never asks for this profile, but another deployment may.
+        roots.extend(owner.and_then(|name| applications.get(name)).filter(|root| loads(root)).cloned());
+    }
+    roots
+}
+
+/// Adds the config repository of an application to its layout, if it has one.
+pub(in crate::input::application) fn attach_repository(layout: &mut ResourceLayout, files: &Files) {
+    let Some(path) = &layout.single_file else {
+        layout.repository = servers::repository_for_client(&layout.resources, files);
+        return;
+    };
+    let Some(repository) = config_repository_of(path, files) else { return };
+    layout.lacks_module = !files.project().is_complete(path);
+    if let Some((name, _)) = repository.applications.iter().find(|(_, first)| *first == path) {
+        layout.served_name = Some(name.clone());
+        layout.repository = Some(repository);
+    }
+}

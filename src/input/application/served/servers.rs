@@ -1,0 +1,253 @@
+//! Finds the config servers that `ackward.toml` or a module defines, and the modules that use them.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::{contents, names, search_paths};
+use crate::{
+    base::{
+        sort::sorted_unique,
+        source::{file_name, normalize_path},
+    },
+    input::{
+        application::paths::{MAIN_RESOURCES, application_files},
+        assembly::{ConfigServer, Files},
+        config_source::{
+            AppFramework, ConfigRepository, Environment, LaunchContext, ResourceLayout, Versions, file_stem,
+        },
+        spring::{Spring, requested_names},
+    },
+};
+
+const SERVER: &str = "spring.cloud.config.server";
+const LOCATIONS: &str = "spring.cloud.config.server.native.search-locations";
+const CLIENT_LIBRARIES: [&str; 3] = ["cloud-starter-config", "cloud.starter.config", "cloud-config-client"];
+const SERVER_LIBRARIES: [&str; 2] = ["cloud-config-server", "cloud.config.server"];
+
+/// What a module's own files say about Spring Cloud Config.
+#[derive(Default)]
+struct ConfigUse {
+    /// The server that the module is, if it serves files of the project.
+    server: Option<Arc<ConfigServer>>,
+    /// The application names that the module asks a server for.
+    names: Vec<String>,
+}
+
+impl ConfigUse {
+    fn of(resources: &Path, files: &Files) -> Arc<Self> {
+        files.cached(resources, || {
+            let layout = ResourceLayout::for_resources(resources);
+            let paths = application_files(&layout, files);
+            let has_client = paths.iter().any(|path| file_name(path).starts_with("bootstrap"))
+                && depends_on(&CLIENT_LIBRARIES, &layout.module, files);
+            let mentions_server = paths.iter().filter_map(|path| files.scan(path).ok()).any(|source| {
+                source.contains_any(&["configserver:", "cloud.config"])
+                    || source.contains_any(&["cloud:"]) && source.contains_any(&[" config:", " config."])
+                    || source.contains_any(&["native"])
+                        && depends_on(&SERVER_LIBRARIES, &layout.module, files)
+            });
+            if !mentions_server && !has_client {
+                return Self::default();
+            }
+            let all = Spring.environments(&LaunchContext {
+                files,
+                layout: &layout,
+                versions: &Versions::default(),
+                profiles: None,
+                variables: &[],
+                is_deployed: false,
+            });
+            let is_client = |one: &Environment| has_client && one.definitions_under(SERVER).is_empty();
+            Self {
+                server: native_server(&all, &layout, files).map(Arc::new),
+                names: sorted_unique(
+                    all.iter().filter_map(|one| requested_names(one, is_client(one))).flatten(),
+                ),
+            }
+        })
+    }
+}
+
+/// Whether the build file of a module, or one above it, names one of `libraries`.
+fn depends_on(libraries: &[&str], module: &Path, files: &Files) -> bool {
+    let builds = files
+        .ancestors(module)
+        .flat_map(|above| ["pom.xml", "build.gradle", "build.gradle.kts"].map(|name| above.join(name)));
+    builds.filter_map(|path| files.scan(&path).ok()).any(|source| source.contains_any(libraries))
+}
+
+fn native_server(
+    environments: &[Environment],
+    layout: &ResourceLayout,
+    files: &Files,
+) -> Option<ConfigServer> {
+    let named = environments.iter().map(|one| one.list_value(LOCATIONS)).find_map(|written| {
+        let paths: Vec<_> = written.iter().filter_map(|location| locate(location, layout, files)).collect();
+        (!paths.is_empty()).then_some((written, paths))
+    });
+    let (written, paths) =
+        named.or_else(|| Some((Vec::new(), default_locations(environments, layout, files)?)))?;
+    let uses_kafka = |one: &Environment| {
+        one.profiles.iter().any(|profile| profile == "native")
+            && ["spring.kafka", "spring.cloud.stream"]
+                .iter()
+                .any(|prefix| !one.definitions_under(prefix).is_empty())
+    };
+    let has = |one: &Environment, name: &str| !one.definitions_under(&format!("{SERVER}.{name}")).is_empty();
+    let has_other_source = |one: &Environment| {
+        let is_active = |name: &str| one.profiles.iter().any(|profile| profile == name);
+        !one.get(LOCATIONS).is_empty() && one.list_value(LOCATIONS) != written
+            || has(one, "git") && !is_active("native")
+            || ["awss3", "composite", "credhub", "git", "jdbc", "redis", "vault"].into_iter().any(is_active)
+    };
+    let doubt = if paths.len() < written.len() || environments.iter().any(has_other_source) {
+        Some("may also read files outside the project")
+    } else if written.is_empty() && environments.iter().any(uses_kafka) {
+        Some("has no `search-locations`, and may withhold the files that it loads itself")
+    } else {
+        environments.iter().any(|one| has(one, "overrides")).then_some("has `overrides`")
+    };
+    Some(ConfigServer { defined_in: layout.resources.clone(), search_paths: paths, doubt })
+}
+
+/// Returns the directories that a native server searches by default, except those with only its own main file.
+fn default_locations(
+    environments: &[Environment],
+    layout: &ResourceLayout,
+    files: &Files,
+) -> Option<Vec<PathBuf>> {
+    environments.iter().find(|one| {
+        one.profiles.iter().any(|profile| profile == "native")
+            && one.get(LOCATIONS).is_empty()
+            && depends_on(&SERVER_LIBRARIES, &layout.module, files)
+    })?;
+    let mut directories = layout.config_directories();
+    directories.retain(|directory| {
+        contents::candidates(directory, files).iter().any(|path| {
+            directory.ends_with("config")
+                || file_stem(path) != "application" && contents::is_spring_file(path, files)
+        })
+    });
+    (!directories.is_empty()).then_some(directories)
+}
+
+/// Resolves a search location in the project. A server is started in its module or in a directory above it.
+fn locate(location: &str, layout: &ResourceLayout, files: &Files) -> Option<PathBuf> {
+    let location = location.strip_prefix("optional:").unwrap_or(location);
+    if let Some(path) = location.strip_prefix("classpath:") {
+        return Some(normalize_path(layout.resources.join(path.trim_start_matches('/'))));
+    }
+    let path = Some(location.strip_prefix("file:").unwrap_or(location))
+        .filter(|path| !path.starts_with('/') && !path.contains(':'))?;
+    let root = files.project().root(&layout.module)?;
+    let mut candidates = files.ancestors(&layout.module).map(|start| normalize_path(start.join(path)));
+    candidates.find(|path| {
+        path.starts_with(&root) && files.file_system().is_directory(&search_paths::fixed_part(path))
+    })
+}
+
+/// The config servers of a project, and their clients.
+struct Servers {
+    all: Vec<Arc<ConfigServer>>,
+    /// The resource directory of each client, and its server.
+    clients: Vec<(PathBuf, Arc<ConfigServer>)>,
+}
+
+impl Servers {
+    fn around(directory: &Path, files: &Files) -> Arc<Self> {
+        let project = files.project();
+        files.cached(&project.root(directory).unwrap_or_default(), || {
+            let modules: Vec<_> =
+                project.modules(directory, files).iter().map(|one| one.join(MAIN_RESOURCES)).collect();
+            let mut all: Vec<_> =
+                modules.iter().filter_map(|one| ConfigUse::of(one, files).server.clone()).collect();
+            let clients = modules.into_iter().filter(|one| !ConfigUse::of(one, files).names.is_empty());
+            let clients: Vec<_> = clients
+                .filter_map(|resources| {
+                    let declared = project.config_server(&resources.join("application.yml"));
+                    declared.or_else(|| nearest(&all, &resources)).map(|server| (resources, server))
+                })
+                .collect();
+            all.splice(..0, clients.iter().map(|(_, server)| Arc::clone(server)));
+            all.dedup_by(|a, b| a.defined_in == b.defined_in);
+            Self { all, clients }
+        })
+    }
+}
+
+/// Returns the server that shares the longest path with a module, unless there is a tie.
+fn nearest(servers: &[Arc<ConfigServer>], module: &Path) -> Option<Arc<ConfigServer>> {
+    let below =
+        |above: &Path| -> Vec<_> { servers.iter().filter(|one| one.defined_in.starts_with(above)).collect() };
+    let found = module.ancestors().map(below).find(|found| !found.is_empty())?;
+    (found.len() == 1).then(|| Arc::clone(found[0]))
+}
+
+fn repository(server: &ConfigServer, files: &Files) -> Arc<ConfigRepository> {
+    let ConfigServer { defined_in, search_paths: patterns, doubt } = server;
+    files.cached(defined_in, || {
+        let directory = search_paths::fixed_part(&patterns[0]);
+        let servers = Servers::around(&directory, files);
+        let clients = servers.clients.iter().filter(|(_, own)| own.defined_in == *defined_in);
+        let is_supported = patterns.iter().all(|pattern| search_paths::is_supported(pattern));
+        let mut repository = ConfigRepository {
+            directory,
+            locations: patterns
+                .iter()
+                .zip(0..)
+                .flat_map(|(one, order)| search_paths::expand(one, order, files))
+                .collect(),
+            clients: clients
+                .map(|(root, _)| (root.clone(), ConfigUse::of(root, files).names.clone()))
+                .collect(),
+            doubt: doubt.or((!is_supported).then_some("has a search path that cannot be resolved")),
+            ..ConfigRepository::default()
+        };
+        names::add_files(&mut repository, true, files);
+        names::add_applications(&mut repository);
+        if let Some(first) = repository.files.keys().next()
+            && repository.applications.is_empty()
+            && repository.clients.is_empty()
+        {
+            repository.applications.insert("application".into(), first.clone());
+        }
+        repository
+    })
+}
+
+/// Returns the repository that `ackward.toml` declares, if `path` may be in it.
+pub(super) fn declared_repository(path: &Path, files: &Files) -> Option<Arc<ConfigRepository>> {
+    let server = files.project().config_server(path)?;
+    path.starts_with(&server.search_paths[0]).then(|| repository(&server, files))
+}
+
+/// Returns the repository that the module with these resources serves.
+pub(super) fn repository_of_server(resources: &Path, files: &Files) -> Option<Arc<ConfigRepository>> {
+    ConfigUse::of(resources, files).server.as_ref().map(|server| repository(server, files))
+}
+
+/// Returns the repositories of the servers in the project that contains `directory`.
+pub(super) fn named_repositories(directory: &Path, files: &Files) -> Vec<Arc<ConfigRepository>> {
+    Servers::around(directory, files).all.iter().map(|server| repository(server, files)).collect()
+}
+
+/// Returns the repository from which the module with these resources gets its configuration.
+pub(in crate::input::application) fn repository_for_client(
+    resources: &Path,
+    files: &Files,
+) -> Option<Arc<ConfigRepository>> {
+    if cfg!(ackward_isolated)
+        || !resources.ends_with(MAIN_RESOURCES)
+        || ConfigUse::of(resources, files).names.is_empty()
+    {
+        return None;
+    }
+    let servers = Servers::around(resources, files);
+    servers
+        .clients
+        .iter()
+        .find(|(client, _)| client == resources)
+        .map(|(_, server)| repository(server, files))
+}

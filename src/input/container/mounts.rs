@@ -1,0 +1,91 @@
+//! Finds the files that a container mounts from ConfigMaps and Secrets.
+
+use std::sync::Arc;
+
+use super::{
+    embedded::Embedded,
+    env_var::EnvVar,
+    node::Node,
+    resources::{ResourceRef, pod_spec},
+};
+use crate::base::source::{Source, Span};
+
+/// A value of a ConfigMap or Secret, as a file in a container.
+#[derive(Clone)]
+pub(crate) struct MountedFile {
+    /// The path in the container.
+    pub(crate) path: String,
+    /// The manifest that defines it, or `None` for the container's own.
+    pub(crate) manifest: Option<Source>,
+    pub(crate) text: Arc<Embedded>,
+}
+
+impl MountedFile {
+    pub(crate) fn name(&self) -> &str {
+        self.path.rsplit('/').next().unwrap_or_default()
+    }
+
+    pub(crate) fn directory(&self) -> &str {
+        self.path.rsplit_once('/').map_or("", |(directory, _)| directory)
+    }
+}
+
+/// The mounted files that a container's program loads.
+#[derive(Clone)]
+pub(crate) struct LoadedMounts {
+    pub(crate) files: Vec<MountedFile>,
+    /// The start of the container's definition.
+    pub(crate) site: Option<Span>,
+    /// The `-Dname=value` and `--name=value` arguments in the container's command and variables.
+    pub(crate) arguments: Vec<(String, String)>,
+}
+
+/// Returns the files that a container mounts. `lookup` finds the contents of a ConfigMap or Secret.
+pub(super) fn mounted_files(
+    container: &Node<'_>,
+    workload: &Node<'_>,
+    lookup: &dyn Fn(&ResourceRef) -> Option<Vec<EnvVar>>,
+) -> Vec<MountedFile> {
+    let volumes = pod_spec(workload).map_or(&[][..], |pod| items(pod, "volumes"));
+    let mut files = Vec::new();
+    for mount in items(container, "volumeMounts") {
+        let volume = volumes.iter().find(|volume| text(volume, "name") == text(mount, "name"));
+        let Some((volume, target)) = volume.zip(text(mount, "mountPath")) else { continue };
+        let projected = volume.get("projected").map_or(&[][..], |projected| items(projected, "sources"));
+        for source in projected.iter().chain([volume]) {
+            let of_kind = |kind, field| {
+                let reference = source.get(field)?;
+                Some((
+                    items(reference, "items"),
+                    lookup(&ResourceRef::from_reference(kind, reference, workload)?)?,
+                ))
+            };
+            let found = of_kind("ConfigMap", "configMap").or_else(|| of_kind("Secret", "secret"));
+            let (selected, values) = found.unwrap_or_default();
+            files.extend(values.into_iter().filter_map(|value| {
+                let relative = match selected {
+                    [] => &value.name,
+                    _ => text(selected.iter().find(|item| text(item, "key") == Some(&value.name))?, "path")?,
+                };
+                let path = match text(mount, "subPath").filter(|path| !path.is_empty()) {
+                    Some(only) => (only == relative).then(|| target.to_owned())?,
+                    None => format!("{}/{relative}", target.trim_end_matches('/')),
+                };
+                Some(MountedFile {
+                    path,
+                    manifest: value.file.map(|(source, _)| source),
+                    text: value.embedded?,
+                })
+            }));
+        }
+    }
+    files
+}
+
+fn items<'a, 't>(node: &'a Node<'t>, field: &str) -> &'a [Node<'t>] {
+    node.get(field).map_or(&[], Node::items)
+}
+
+fn text<'a>(node: &'a Node<'_>, field: &str) -> Option<&'a str> {
+    node.get(field)?.text()
+}

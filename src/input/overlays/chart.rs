@@ -1,0 +1,80 @@
+//! The layout of a Helm chart.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::strict_yaml::{Tree, parse};
+use crate::{
+    base::source::{Source, file_name},
+    input::assembly::{Files, directories},
+};
+
+pub(super) const MANIFEST: &str = "Chart.yaml";
+pub(super) const OWN_VALUES: &str = "values.yaml";
+
+/// Whether Helm itself reads an entry of a chart's directory.
+pub(super) fn is_standard_entry(name: &str) -> bool {
+    [MANIFEST, OWN_VALUES, ".helmignore", "Chart.lock", "charts", "crds", "templates", "values.schema.json"]
+        .contains(&name)
+        || matches!(name, "requirements.yaml" | "requirements.lock")
+}
+
+/// Returns the `NAME` of `values-NAME.yaml`.
+pub(super) fn environment_of(file_name: &str) -> Option<&str> {
+    let name = file_name.strip_prefix("values-")?;
+    name.strip_suffix(".yaml").or_else(|| name.strip_suffix(".yml")).filter(|name| !name.is_empty())
+}
+
+pub(super) fn is_chart(directory: &Path, files: &Files) -> bool {
+    struct IsChart(bool);
+    files.cached(directory, || IsChart(files.file_system().is_file(&directory.join(MANIFEST)))).0
+}
+
+/// Returns the directory of the chart that contains a file, followed by the charts of which it is a subchart.
+pub(super) fn charts_around<'p>(file: &'p Path, files: &Files) -> impl Iterator<Item = &'p Path> {
+    let nearest = file.parent().and_then(|start| files.ancestors(start).find(|above| is_chart(above, files)));
+    std::iter::successors(nearest, |chart| {
+        chart
+            .parent()
+            .filter(|parent| parent.ends_with("charts"))?
+            .parent()
+            .filter(|above| is_chart(above, files))
+    })
+}
+
+/// Returns the chart whose directory holds a values file.
+pub(super) fn chart_of_values<'p>(file: &'p Path, files: &Files) -> Option<&'p Path> {
+    let name = file_name(file);
+    file.parent()
+        .filter(|chart| (name == OWN_VALUES || environment_of(name).is_some()) && is_chart(chart, files))
+}
+
+/// Returns the values files that can be applied over a chart's own.
+pub(super) fn override_files(chart: &Path, files: &Files) -> Vec<PathBuf> {
+    let entries = files.list(chart);
+    let named =
+        entries.iter().filter(|entry| environment_of(entry.name()).is_some()).map(|entry| &entry.path);
+    let service = files.project().declared_service(&chart.join(MANIFEST));
+    let declared = service.iter().flat_map(|service| &service.values);
+    crate::base::sort::sorted_unique(
+        named.chain(declared).filter(|path| **path != chart.join(OWN_VALUES)).cloned(),
+    )
+}
+
+/// Reads all files below a directory.
+pub(super) fn sources_below(directory: &Path, files: &Files) -> impl Iterator<Item = Source> {
+    let entries =
+        directories(directory, files, |_| true).into_iter().flat_map(|below| files.list(&below).to_vec());
+    entries.filter_map(|entry| files.scan(&entry.path).ok())
+}
+
+/// Parses and caches a YAML file. `None` if that fails.
+pub(super) fn documents(path: &Path, files: &Files) -> Arc<Option<Vec<Arc<Tree>>>> {
+    files.cached(path, || parse(files.scan(path).ok()?.bytes()))
+}
+
+pub(super) fn first_document(path: &Path, files: &Files) -> Option<Arc<Tree>> {
+    documents(path, files).as_deref()?.first().cloned()
+}

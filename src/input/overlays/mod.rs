@@ -1,0 +1,32 @@
+//! Helm charts and kustomizations: the units that can be rendered, the files that they read, and what they leave
+//! unknown if they are not rendered. Nothing here starts a program.
+
+mod assembler;
+mod change;
+mod changes;
+mod chart;
+mod dependencies;
+mod digest;
+mod edits;
+mod graph;
+mod inputs;
+mod kustomization;
+mod mentions;
+mod strict_yaml;
+mod templates;
+mod units;
+mod values;
+mod varying;
+
+pub(crate) use self::assembler::{NEXT_STEP, Overlays, mark_overlaid_clients};
+pub(crate) use self::changes::is_patch;
+#[cfg(feature = "tree-sitter")]
+pub(crate) use self::changes::touched_names;
+pub(crate) use self::dependencies::chart_copies;
+pub(crate) use self::graph::files_used_by;
+pub(crate) use self::templates::output_suggests_client;
+pub(crate) use self::units::{RenderUnit, Tool, units_of};
+pub(crate) use self::varying::mask_varying_values;
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,116 @@
+//! Decides whether a template that is not rendered can hold a client.
+
+use std::{path::Path, sync::Arc};
+
+use super::{
+    chart::{OWN_VALUES, charts_around, first_document, override_files, sources_below},
+    kustomization::is_listed,
+    mentions::{has_client_settings, mentions, words},
+    strict_yaml::Tree,
+};
+use crate::{base::source::Source, input::assembly::Files, input::container::is_jmx_exporter_config};
+
+/// The kinds of resource that configure no client.
+const KINDS_WITHOUT_CLIENTS: &str = "AuthorizationPolicy Certificate ClusterIssuer ClusterRole ClusterRoleBinding \
+    CustomResourceDefinition DestinationRule Endpoints Gateway HTTPRoute HorizontalPodAutoscaler Ingress Issuer \
+    KafkaRebalance KafkaTopic KafkaUser LimitRange Namespace NetworkPolicy PeerAuthentication PersistentVolume \
+    PersistentVolumeClaim PodDisruptionBudget PodMonitor PodSecurityPolicy PriorityClass PrometheusRule \
+    ResourceQuota Role RoleBinding Route ScaledObject Service ServiceAccount ServiceEntry ServiceMonitor \
+    StorageClass TriggerAuthentication VerticalPodAutoscaler VirtualService";
+
+/// Whether a template only has resources of kinds that configure no client.
+pub(super) fn has_only_unrelated_kinds(text: &str) -> bool {
+    let is_unrelated = |document: &str| {
+        let mut kinds = document.lines().filter_map(|line| line.strip_prefix("kind:")).peekable();
+        let inserts_resource = |line: &str| {
+            line.starts_with("{{") && inserts_text(line) && !mentions(line, "indent := if range with")
+        };
+        let is_blank = |line: &str| {
+            line.trim().is_empty() || line.trim_start().starts_with(['#', '{']) && !line.contains("indent")
+        };
+        has_only_unrelated_data(document)
+            || (kinds.peek().is_some() || document.lines().all(is_blank))
+                && kinds.all(|kind| is_listed(kind.trim().trim_matches(['"', '\'']), KINDS_WITHOUT_CLIENTS))
+                && !document.lines().any(inserts_resource)
+    };
+    text.contains("kind:") && text.trim_start_matches("---").split("\n---").all(is_unrelated)
+}
+
+/// Whether a resource only fetches secrets, or only holds the rules of a JMX exporter.
+fn has_only_unrelated_data(document: &str) -> bool {
+    let is_rules = |(_, data): (&str, &str)| {
+        let keys = data.lines().filter_map(|line| line.strip_prefix("  "));
+        is_jmx_exporter_config(data)
+            && !inserts_text(data)
+            && keys.filter(|key| !key.starts_with([' ', '#'])).count() == 1
+    };
+    document.contains("\nkind: ExternalSecret")
+        && !document.contains("template:")
+        && !mentions(document, "producer consumer acks")
+        || document.split_once("\ndata:").is_some_and(is_rules)
+}
+
+fn inserts_text(text: &str) -> bool {
+    ["toYaml", "toJson", "tpl ", "range ", "include ", "template ", "indent", ".Files"]
+        .iter()
+        .any(|call| text.contains(call))
+}
+
+/// Whether a text suggests a connection to Kafka.
+fn may_use_kafka(text: &str) -> bool {
+    has_client_settings(text)
+        || ["KAFKA", "CONNECT_", "kind: Kafka", "platform.confluent.io"]
+            .iter()
+            .any(|word| text.contains(word))
+        || mentions(text, "kafka")
+            && mentions(
+                text,
+                "kafka: broker bootstrap producer consumer connect topic :909 properties kafkahost kafkaurl kafkaserver",
+            )
+}
+
+/// Whether a template of `chart` may configure a client, by itself or with text from the rest of the chart.
+pub(super) fn may_hold_client(text: &str, chart: &Path, files: &Files) -> bool {
+    struct UsesKafka(bool);
+    let probe = || {
+        let declared = override_files(chart, files).into_iter().filter_map(|path| files.scan(&path).ok());
+        let mut sources = sources_below(chart, files).chain(declared);
+        UsesKafka(sources.any(|source| may_use_kafka(&String::from_utf8_lossy(source.bytes()))))
+    };
+    let mut lines = text.lines().filter(|line| !mentions(line, "name: chart: app: label annotation"));
+    may_use_kafka(text) || lines.any(inserts_text) && files.cached(chart, probe).0
+}
+
+/// Whether a template inserts a whole block of values that has client settings.
+pub(super) fn inserts_client_settings(path: &Path, text: &str, files: &Files) -> bool {
+    let Some(chart) = charts_around(path, files).next() else { return false };
+    values_with_clients(chart, files).iter().any(|(source, root)| {
+        let lines = text.lines().filter(|line| inserts_text(line) || line.contains("with "));
+        let paths = lines.flat_map(words).filter_map(|word| Some(word.split_once(".Values.")?.1));
+        let mut blocks =
+            paths.filter_map(|path| path.split('.').try_fold(&**root, |node, key| node.get(key)));
+        blocks.any(|block| {
+            (!block.is_scalar() || block.text.contains('\n'))
+                && has_client_settings(&source.text(block.span()))
+        })
+    })
+}
+
+/// Returns the values files of a chart that have client settings.
+pub(super) fn values_with_clients(chart: &Path, files: &Files) -> Arc<Vec<(Source, Arc<Tree>)>> {
+    files.cached(chart, || {
+        let paths = override_files(chart, files).into_iter().chain([chart.join(OWN_VALUES)]);
+        let read = paths.filter_map(|path| {
+            let source = files.scan(&path).ok()?;
+            has_client_settings(&String::from_utf8_lossy(source.bytes())).then_some(())?;
+            Some((source, first_document(&path, files)?))
+        });
+        read.collect()
+    })
+}
+
+/// Whether the output of a template has the settings of a client. If the template is listed as not checked, any
+/// Kafka variable counts.
+pub(crate) fn output_suggests_client(text: &str, is_listed: impl FnOnce() -> bool) -> bool {
+    !has_only_unrelated_kinds(text) && (has_client_settings(text) || text.contains("KAFKA_") && is_listed())
+}

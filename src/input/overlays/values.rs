@@ -1,0 +1,207 @@
+//! Finds what values files change in a chart.
+
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::{
+    change::{Change, names_client, place, text_of},
+    chart::{OWN_VALUES, charts_around, first_document, is_chart, is_standard_entry, override_files},
+    dependencies::chart_copies,
+    digest::{digest, flatten},
+    edits::Touched,
+    mentions::{guarantee_key, has_client_settings, mentions, words},
+    strict_yaml::{Tree, parse},
+};
+use crate::{
+    base::source::{Source, file_name},
+    input::{
+        assembly::{Files, directories},
+        config_source::is_application_file,
+    },
+};
+
+/// Returns a change for each top-level key that a values file or a parent chart sets over a chart's own values.
+pub(super) fn values_changes(chart: &Path, files: &Files) -> Vec<Arc<Change>> {
+    let own_path = chart.join(OWN_VALUES);
+    let parent = charts_around(&own_path, files).nth(1).into_iter();
+    let inherited =
+        parent.flat_map(|parent| override_files(parent, files).into_iter().chain([parent.join(OWN_VALUES)]));
+    let overrides = override_files(chart, files).into_iter().map(|path| (path, false));
+    let mut changes = Vec::new();
+    for (path, is_nested) in overrides.chain(inherited.map(|path| (path, true))) {
+        let Some((source, root)) = files.scan(&path).ok().zip(first_document(&path, files)) else { continue };
+        let values = if is_nested { root.get(file_name(chart)) } else { Some(&*root) };
+        if let Some(values) = values.filter(|_| !files.project().is_excluded_or_test(&path)) {
+            changes.extend(ChartValues::of(chart, files).changes(&source, values).into_iter().map(Arc::new));
+        }
+    }
+    changes
+}
+
+/// Returns the changes of a YAML file that looks like values for a chart, but is not rendered with it.
+pub(super) fn undeclared_changes(path: &Path, files: &Files) -> Vec<Change> {
+    let is_named = path.ancestors().take(2).any(|part| file_name(part).contains("values"));
+    let around = charts_around(path, files).next();
+    let charts = match around {
+        Some(chart)
+            if path
+                .ancestors()
+                .any(|entry| entry.parent() == Some(chart) && is_standard_entry(file_name(entry))) =>
+        {
+            Vec::new()
+        }
+        Some(chart) => vec![chart.to_owned()],
+        None if is_named => charts_beside(path, files),
+        None => Vec::new(),
+    };
+    let is_declared = |chart: &PathBuf| override_files(chart, files).iter().any(|one| one == path);
+    if charts.is_empty() || is_application_file(file_name(path)) || charts.iter().any(is_declared) {
+        return Vec::new();
+    }
+    let root =
+        first_document(path, files).filter(|root| root.get("apiVersion").and(root.get("kind")).is_none());
+    let Some((source, root)) = files.scan(path).ok().zip(root) else { return Vec::new() };
+    let fits = |chart: &Arc<ChartValues>| {
+        let known =
+            root.fields().filter(|(key, _)| chart.own.get(key).is_some() || chart.used.contains(*key));
+        is_named && around.is_some() || known.count() * 2 >= root.members.len()
+    };
+    let charts = charts.iter().map(|chart| ChartValues::of(chart, files)).filter(fits);
+    charts.flat_map(|chart| chart.changes(&source, &root)).collect()
+}
+
+/// Returns the nearest charts that are beside a file or one of the two directories above it.
+fn charts_beside(path: &Path, files: &Files) -> Vec<PathBuf> {
+    let mut levels = files.ancestors(path.parent().unwrap_or(path)).take(3).map(|above| {
+        let entries = ["", "charts", "helm"].iter().flat_map(|name| files.list(&above.join(name)).to_vec());
+        entries.map(|entry| entry.path).filter(|entry| is_chart(entry, files)).collect::<Vec<_>>()
+    });
+    levels.find(|charts| !charts.is_empty()).unwrap_or_default()
+}
+
+/// A chart's own values, and how its templates use values.
+struct ChartValues {
+    source: Source,
+    own: Arc<Tree>,
+    /// The keys that templates refer to, and the names of subcharts.
+    used: BTreeSet<String>,
+    /// The keys on the path of each value that may decide a guarantee.
+    deciding: Vec<BTreeSet<String>>,
+}
+
+impl ChartValues {
+    fn of(chart: &Path, files: &Files) -> Arc<Self> {
+        files.cached(chart, || {
+            let file_system =
+                files.project().unrendered_files().unwrap_or_else(|| Arc::clone(files.file_system()));
+            let read = |path: &Path| file_system.read(path).unwrap_or_default();
+            let path = chart.join(OWN_VALUES);
+            let source = Source::new(files.name(&path), read(&path));
+            let own = parse(source.bytes()).and_then(|roots| roots.into_iter().next()).unwrap_or_default();
+            let (mut used, mut templates) = (BTreeSet::new(), Vec::new());
+            for (chart, _) in chart_copies(chart, &*file_system) {
+                used.insert(file_name(&chart).to_owned());
+                used.extend(files.list(&chart.join("charts")).iter().map(|entry| entry.name().to_owned()));
+                for directory in ["templates", "charts"]
+                    .iter()
+                    .flat_map(|name| directories(&chart.join(name), files, |_| true))
+                {
+                    templates.extend(
+                        files
+                            .list(&directory)
+                            .iter()
+                            .filter_map(|entry| String::from_utf8(read(&entry.path)).ok()),
+                    );
+                }
+            }
+            used.extend(templates.iter().flat_map(|text| value_paths(text)).flatten());
+            Self { source, own, used, deciding: deciding_paths(&templates) }
+        })
+    }
+
+    fn changes(&self, source: &Source, values: &Tree) -> Vec<Change> {
+        let change = |(key, value): &(Arc<Tree>, Arc<Tree>)| {
+            let (mut touched, old) = (Touched::default(), self.own.get(&key.text));
+            touched.add_merge(value, old, false).then(|| touched.add_text(&key.text))?;
+            let old = Vec::from_iter(old.map(|old| place(&self.source, old.span())));
+            let deciding: Vec<_> = self.deciding.iter().filter(|path| path.is_subset(&touched.0)).collect();
+            let is_opaque = deciding.iter().any(|path| path.iter().all(|name| guarantee_key(name).is_none()));
+            let adds_connector = touched.0.iter().any(|name| mentions(name, "connectorclass"))
+                || mentions(&key.text, "connector") && touched.0.contains("class");
+            let is_opaque = is_opaque || adds_connector;
+            Some(Change {
+                at: place(source, key.span().cover(value.span())),
+                noun: "values override",
+                is_near_client: adds_connector
+                    || !deciding.is_empty()
+                    || names_client(&touched)
+                    || key.text == "acks"
+                    || has_client_settings(&text_of(&old)),
+                names: touched.0,
+                is_opaque,
+                places: old.into_iter().map(|at| (at, String::new())).collect(),
+                digest: digest(flatten(value, &key.text), is_opaque),
+            })
+        };
+        values.members.iter().filter_map(change).collect()
+    }
+}
+
+fn actions(text: &str) -> impl Iterator<Item = &str> {
+    text.split("{{")
+        .skip(1)
+        .filter_map(|rest| rest.split("}}").next())
+        .map(|action| action.trim_matches(['-', ' ']))
+}
+
+/// Returns the keys of each path in a template's actions, such as `kafka` and `mode` for `.Values.kafka.mode`.
+fn value_paths(text: &str) -> impl Iterator<Item = BTreeSet<String>> {
+    let paths = actions(text).flat_map(|action| {
+        let indexed = action.split('"').skip(1).step_by(2).filter(|_| mentions(action, "index dig get"));
+        words(action).filter_map(|word| Some(word.split_once('.')?.1)).chain(indexed)
+    });
+    let keys = paths.map(|path| {
+        let mut keys = Touched::default();
+        keys.add_text(&path.trim_start_matches("Values").replace('.', " "));
+        keys.0
+    });
+    keys.filter(|keys| !keys.is_empty())
+}
+
+/// Returns the paths that templates use in the value of a guarantee's setting, or in a condition or loop around a client.
+fn deciding_paths(templates: &[String]) -> Vec<BTreeSet<String>> {
+    let (mut deciding, mut is_indirect) = (BTreeSet::new(), false);
+    for template in templates.iter().filter(|text| text.contains("{{") && has_client_settings(text)) {
+        let (mut conditions, mut awaits_value) = (Vec::new(), false);
+        for line in template.lines() {
+            let has_key = words(line).any(|word| guarantee_key(word).is_some());
+            if has_key || awaits_value {
+                deciding.insert(line);
+                is_indirect |= actions(line).any(|action| mentions(action, "include template $"));
+            }
+            if has_key || awaits_value || has_client_settings(line) {
+                deciding.extend(conditions.iter().flatten());
+            }
+            awaits_value =
+                if line.contains("name:") { has_key } else { awaits_value && !line.contains("value") };
+            for keyword in actions(line).filter_map(|action| words(action).next()) {
+                match keyword {
+                    "if" | "range" => conditions.push(vec![line]),
+                    "with" | "define" | "block" => conditions.push(Vec::new()),
+                    "else" => conditions.last_mut().into_iter().for_each(|lines| lines.push(line)),
+                    "end" => drop(conditions.pop()),
+                    _ => {}
+                }
+            }
+        }
+    }
+    // A variable or a named template may pass on any value that it reads.
+    for template in templates.iter().filter(|_| is_indirect) {
+        let has_definitions = template.contains("define ");
+        deciding.extend(template.lines().filter(|line| has_definitions || line.contains("= ")));
+    }
+    deciding.into_iter().flat_map(value_paths).collect()
+}

@@ -1,0 +1,13 @@
+//! Configuration repositories: config servers, Helm charts and Kustomize overlays.
+
+mod mounted_files;
+#[cfg(unix)]
+mod programs;
+mod recorded_server;
+#[cfg(unix)]
+mod render_programs;
+#[cfg(unix)]
+mod rendered_environments;
+mod served_files;
+mod unread_tools;
+mod unrendered;
