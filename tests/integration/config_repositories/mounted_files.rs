@@ -152,3 +152,23 @@ fn a_templated_container_name_is_not_part_of_an_id() {
     let report = Project::with(&[("templates/a.yaml", &text)]).run_line("guarantees --format json").json();
     assert_eq!(report["clients"][0]["id"], "templates/a.yaml/producer");
 }
+
+#[test]
+fn an_argument_may_override_the_variables_of_a_container_without_files() {
+    for (variable, argument, expected) in [
+        ("-Xmx1g", "--spring.kafka.bootstrap-servers=k:1", "orders true"),
+        ("-Xmx1g", "--spring.kafka.producer.acks=0", "orders null"),
+        ("-Dspring.kafka.producer.acks=0", "--debug", "orders null"),
+    ] {
+        let pod = format!(
+            "apiVersion: v1\nkind: Pod\nmetadata: {{name: orders}}\nspec:\n  containers:
+  - name: app
+    image: orders
+    args: ['{argument}']
+    env:
+    - {{name: SPRING_KAFKA_PRODUCER_ACKS, value: all}}
+    - {{name: JAVA_TOOL_OPTIONS, value: '{variable}'}}\n"
+        );
+        assert_eq!(cells(&Project::with(&[("pod.yaml", &pod)]), "acks-all"), [expected], "{pod}");
+    }
+}

@@ -9,9 +9,9 @@ use crate::{
     input::client::{Problem, Workload},
     input::container::{
         LoadedMounts, ModuleLink, ModuleQuery, MountedFile, Neighbours, Part,
-        env_var::{ContainerEnv, EnvVar},
+        env_var::{ContainerEnv, EnvLayer, EnvVar},
         is_properties,
-        module_link::{arguments, is_application_file},
+        module_link::{arguments, is_application_file, is_setting_name},
         resources::overridden_keys,
     },
     input::document::{ClientKind, FrameworkSetting, Gap, UNKNOWN},
@@ -80,7 +80,7 @@ impl ContainerSpec {
         link.read_dockerfile(&self.dockerfile);
         link.read_volumes(&self.volumes);
         link.has_other_files |= self.mounted.iter().any(|file| is_application_file(&file.path));
-        for text in self.environment.variables().map(EnvVar::text).chain([&*self.command]) {
+        for text in self.texts() {
             link.read_arguments(text);
         }
         let has_variables = self.environment.is_open() || self.environment.variables().next().is_some();
@@ -97,6 +97,15 @@ impl ContainerSpec {
         // A container without an image is a patch for another one.
         link.is_certain = link.modules.len() == 1 && !(self.image.is_empty() && self.build.is_empty());
         self.module = Some(link).filter(|link| !link.modules.is_empty());
+    }
+
+    /// Returns the command and the values of the variables, any of which may hold arguments.
+    fn texts(&self) -> impl Iterator<Item = &str> {
+        self.environment.variables().map(EnvVar::text).chain([&*self.command])
+    }
+
+    fn arguments(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.texts().flat_map(arguments).filter_map(|argument| argument.split_once('='))
     }
 
     fn image_part<'a>(&self) -> Option<Part<'a>> {
@@ -157,18 +166,16 @@ impl ContainerSpec {
         if self.mounted.is_empty() || self.is_partial {
             return None;
         }
-        let texts = || self.environment.variables().map(EnvVar::text).chain([&*self.command]);
         let has =
             |file: &MountedFile, words: &[&str]| words.iter().any(|word| file.text.text().contains(word));
         let is_for_framework =
             |file: &MountedFile| has(file, &["spring", "mp.", "mp:", "quarkus", "micronaut", "camel"]);
         let is_loaded = |file: &&MountedFile| {
             is_application_file(&file.path)
-                || is_for_framework(file) && texts().any(|text| text.contains(&file.path))
+                || is_for_framework(file) && self.texts().any(|text| text.contains(&file.path))
         };
         let files: Vec<MountedFile> = self.mounted.iter().filter(is_loaded).cloned().collect();
-        let arguments = texts().flat_map(arguments).filter_map(|argument| argument.split_once('='));
-        let arguments = arguments.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+        let arguments = self.arguments().map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
         let has_client =
             files.iter().any(|file| is_for_framework(file) && has(file, &["kafka", "messaging"]));
         has_client.then_some(LoadedMounts { files, site: self.site, arguments })
@@ -196,6 +203,10 @@ impl ContainerSpec {
         let mut part = self.build_part(ClientKind::Application, settings).with_external_settings();
         // The module may have no client.
         part.gaps.retain(|_| has_client_settings);
+        // With files, the arguments are applied together with them.
+        if !has_files && self.arguments().any(|(name, _)| is_setting_name(name)) {
+            part.environment.layers.push(EnvLayer::open("an argument sets properties".into()));
+        }
         Some(Part {
             address: address.into(),
             module: self.module.clone(),
