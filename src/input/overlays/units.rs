@@ -22,7 +22,7 @@ use crate::{
 
 const DEFAULT_ENVIRONMENT: &str = "default";
 /// The words that mark a directory as an environment.
-const STAGES: &str =
+pub(super) const STAGES: &str =
     "dev development local preprod prd prod production qa sandbox stage staging stg test uat";
 
 /// The words that mark a directory as a base.

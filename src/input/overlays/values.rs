@@ -12,8 +12,10 @@ use super::{
     dependencies::chart_copies,
     digest::{digest, flatten},
     edits::Touched,
+    kustomization::is_listed,
     mentions::{guarantee_key, has_client_settings, mentions, words},
     strict_yaml::{Tree, parse},
+    units::STAGES,
 };
 use crate::{
     base::source::{Source, file_name},
@@ -54,7 +56,7 @@ pub(super) fn undeclared_changes(path: &Path, files: &Files) -> Vec<Change> {
             Vec::new()
         }
         Some(chart) => vec![chart.to_owned()],
-        None if is_named => charts_beside(path, files),
+        None if is_named || names_environment(path, files) => charts_beside(path, files),
         None => Vec::new(),
     };
     let is_declared = |chart: &PathBuf| override_files(chart, files).iter().any(|one| one == path);
@@ -71,6 +73,14 @@ pub(super) fn undeclared_changes(path: &Path, files: &Files) -> Vec<Change> {
     };
     let charts = charts.iter().map(|chart| ChartValues::of(chart, files)).filter(fits);
     charts.flat_map(|chart| chart.changes(&source, &root)).collect()
+}
+
+/// Whether a path ends like `prod.yaml`, `prod/orders.yaml` or `envs/eu/orders.yaml`.
+fn names_environment(path: &Path, files: &Files) -> bool {
+    let root = path.parent().and_then(|directory| files.project().root(directory));
+    let path = root.and_then(|root| path.strip_prefix(root).ok()).unwrap_or(path);
+    let mut stems = path.ancestors().take(3).filter_map(|part| part.file_stem()?.to_str());
+    stems.any(|stem| is_listed(stem, STAGES) || is_listed(stem, "env envs environments"))
 }
 
 /// Returns the nearest charts that are beside a file or one of the two directories above it.

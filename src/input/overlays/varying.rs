@@ -16,6 +16,8 @@ use crate::{input::document::UNKNOWN, kafka::is_secret_key};
 const FUNCTIONS: &str =
     "ago lookup now randAlpha randAlphaNum randAscii randBytes randInt randNumeric shuffle uuidv4";
 const FIELDS: [&str; 3] = [".Release.IsInstall", ".Release.IsUpgrade", ".Release.Revision"];
+/// The functions that make a choice. Without one, the namespace is only a part of a name or an address.
+const COMPARISONS: &str = "contains dig eq get has hasKey hasPrefix hasSuffix index ne pluck regexMatch";
 const SETTING_WORDS: &str = "applicationid client consumer group kafka producer topic transaction";
 /// The longest chain of named templates that a value is followed through.
 const MAX_CALL_DEPTH: usize = 16;
@@ -102,6 +104,9 @@ impl<'a> Template<'a> {
             }
             let varies = |name: &str| {
                 is_listed(name, FUNCTIONS)
+                    || name.contains(".Capabilities.")
+                    || name.ends_with(".Release.Namespace")
+                        && action.names().any(|other| is_listed(other, COMPARISONS))
                     || FIELDS.iter().any(|field| name.ends_with(field))
                     || name.split('.').next().is_some_and(|variable| variables.contains(variable))
             };

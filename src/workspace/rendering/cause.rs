@@ -65,6 +65,10 @@ fn error_message(errors: &str) -> String {
 
 /// Hides the patches, lists, maps and anchors that a message quotes.
 fn hide_dumps(message: &mut String) {
+    // Kustomize quotes the line that it cannot decode.
+    if let Some((start, marker)) = message.match_indices("invalid utf8 bytes").next() {
+        message.truncate(start + marker.len());
+    }
     // An unquoted password that starts with `*` is read as an alias.
     let mut parts = message.split("anchor '");
     let first = parts.next().unwrap_or_default().to_owned();
@@ -125,7 +129,8 @@ fn private_values<'a>(file: &'a InputFile<'_>) -> Vec<&'a str> {
     }
     let is_template = file.path.iter().any(|part| part == "templates") && file.text().contains("{{");
     let (mut values, mut follows_secret) = (Vec::new(), false);
-    for line in file.text().lines() {
+    let is_binary = file.text().is_empty() && file.bytes.contains(&0);
+    for line in file.bytes.utf8_chunks().take_while(|_| !is_binary).flat_map(|chunk| chunk.valid().lines()) {
         let line = line.split(" #").next().unwrap_or(line);
         let mut announces_secret = false;
         for piece in line.split([',', '{', '}', '[', ']']).chain([line]) {

@@ -163,7 +163,10 @@ fn causes_have_no_secrets_or_scratch_paths() {
     dependent
         .write("chart/Chart.yaml", format!("{CHART}dependencies: [{{name: postgresql, version: 1.0.0}}]\n"));
     named.write("chart/templates/kafka-1-secret.yaml", "{{ .Values.a.b }}");
+    let latin1 = overlay("all", "secretGenerator: [{name: a, envs: [a.env]}]\n");
+    latin1.write("k8s/prod/a.env", b"X=hunter\xe9\n");
     for (project, cause) in [
+        (latin1, "invalid utf8 bytes"),
         (dependent, "`helm dependency build` to get the charts postgresql"),
         (named, "templates/kafka-1-secret.yaml:1"),
         (chart("all", "password: *hunter2@x\n"), "unknown anchor"),
@@ -287,6 +290,8 @@ fn a_varying_setting_never_passes() {
         (r#"{{ index (list "all" "1") (randInt 0 2) | quote }}"#, false),
         (r#"{{ ternary "1" "all" $.Release.IsUpgrade }}"#, false),
         (r#"{{ include "outer" . }}"#, false),
+        (r#"{{ ternary "1" "all" (eq .Release.Namespace "prod") }}"#, false),
+        (r#"{{ if .Capabilities.APIVersions.Has "a/v1" }}1{{ else }}all{{ end }}"#, true),
         (r#"{{ if eq (now | date "2006") "2000" }}1{{ else }}all{{ end }}"#, true),
         (
             "all\n{{ $old := lookup `v1` `Secret` `a` `b` }}\n{{ if $old.data }}{{ toYaml .Values.extra }}{{ end }}",

@@ -438,7 +438,8 @@ fn disabling_idempotence_loses_no_transactions_that_were_never_set() {
 
 #[test]
 fn other_values_files_are_listed_if_they_may_change_a_client() {
-    for file in ["chart/values.eu.yaml", "chart/eu-values.yaml", "chart/examples/eu.yaml", "values/eu.yaml"] {
+    let inside = ["chart/values.eu.yaml", "chart/eu-values.yaml", "chart/examples/eu.yaml"];
+    for file in inside.into_iter().chain(["values/eu.yaml", "staging.yaml", "envs/eu/orders.yaml"]) {
         let (chart, gate) = (Repository::chart(".Values.level"), format!("{GATE} --format concise"));
         chart.0.write("chart/values-prod.yaml", "level: all\n");
         chart.0.write(file, "level: all\nreplicas: 2\n");
