@@ -32,7 +32,7 @@ fn severity_depends_on_the_evidence_level() {
         ["error observed idempotence-without-acks-all fix", "error observed value-not-accepted fix"];
     let inferred = ["warning inferred idempotence-without-acks-all", "info inferred value-not-accepted"];
     let test = ["info test idempotence-without-acks-all", "info test value-not-accepted"];
-    for preset in ["2026.1", "2026.2", "2026.3", "2026.4"] {
+    for preset in ["2026.1", "2026.2", "2026.3", "2026.4", "2026.5"] {
         let config = format!("preset = \"{preset}\"\nclient = \"3.9.1\"\n");
         for (path, prefix, flags, expected) in [
             ("producer.properties", "", "", observed),

@@ -7,4 +7,5 @@ pub(crate) enum Edition {
     V2026_2,
     V2026_3,
     V2026_4,
+    V2026_5,
 }

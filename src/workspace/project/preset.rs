@@ -41,13 +41,15 @@ impl Preset {
         Self { name: "2026.3", edition: Edition::V2026_3, frozen: Some(include_str!("presets/2026.3.txt")) };
     const V2026_4: Self =
         Self { name: "2026.4", edition: Edition::V2026_4, frozen: Some(include_str!("presets/2026.4.txt")) };
+    const V2026_5: Self = Self { name: "2026.5", edition: Edition::V2026_5, frozen: None };
 
     /// Every preset, oldest first.
-    pub const ALL: &'static [Self] = &[Self::V2026_1, Self::V2026_2, Self::V2026_3, Self::V2026_4];
+    pub const ALL: &'static [Self] =
+        &[Self::V2026_1, Self::V2026_2, Self::V2026_3, Self::V2026_4, Self::V2026_5];
 
     /// The preset used if a project does not specify one. It changes only with a major version (before 1.0,
     /// with a minor version).
-    pub const DEFAULT: &'static Self = &Self::V2026_4;
+    pub const DEFAULT: &'static Self = &Self::V2026_5;
 
     /// Whether the preset is unreleased and still gains every stable rule.
     pub const fn is_open(&self) -> bool {
@@ -75,7 +77,7 @@ impl Preset {
                 InputKind::UnreadTools,
                 InputKind::ModuleEnvironments,
             ]),
-            Edition::V2026_4 => InputKinds::default(),
+            Edition::V2026_4 | Edition::V2026_5 => InputKinds::default(),
         }
     }
 
