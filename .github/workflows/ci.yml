@@ -29,6 +29,8 @@ jobs:
         with:
           persist-credentials: false
       - run: cargo test --locked
+        env:
+          ALL_CASES: 1
 
   lint:
     name: Format, lint, and the oldest compiler

@@ -11,7 +11,7 @@ use ackward::{
 };
 use serde_json::{Value, json};
 
-use crate::project::Project;
+use crate::{project::Project, sample::one_in};
 
 const BASELINE: &str = "ackward-baseline.json";
 
@@ -84,50 +84,54 @@ fn effective_clients(project: &Project) -> Vec<String> {
 
 #[test]
 fn every_command_finds_the_recorded_clients_under_every_preset() {
-    for (commit, _) in RELEASES {
+    let pairs: Vec<_> = RELEASES
+        .iter()
+        .flat_map(|(commit, _)| Preset::ALL.iter().map(move |preset| (*commit, preset)))
+        .collect();
+    // The sample is the oldest release under its preset, and the newest under the newest.
+    for &(commit, preset) in one_in(pairs.len() - 1, &pairs) {
         // Corrected result: `role = "producer"` used to turn this file's incoming channel into a second producer.
         let recorded = fixture(commit, "clients.tsv").replace(
             "both-ways-0/producer.properties\tproducer\t3.9.1\tstarts\tacks=-1 enable.idempotence=true",
             "both-ways-0/producer.properties\tconsumer\t3.9.1\tstarts\tenable.auto.commit=false \
              isolation.level=read_uncommitted",
         );
-        for preset in Preset::ALL {
-            let project = unpack_fixture_project(commit, "project.json");
-            let config = project.read("ackward.toml");
-            let overrides = &config[config.find("[[").unwrap()..];
-            project.write("ackward.toml", format!("preset = '{}'\n{overrides}", preset.name));
-            if commit == "c000bdc" && preset.name >= "2026.4" {
-                unlink_containers(&project);
-            }
-            let context = format!("{commit} under {}", preset.name);
-            // The first preset reads only the Java client, does not check Spring's conversion of values, and does not
-            // link a Compose service to its module.
-            let newer = ["\tlibrdkafka-", "/spring-value-invalid-", "/required/compose.yaml"];
-            let is_newer = |row: &str| newer.iter().any(|part| row.contains(part));
-            let is_compared = |row: &&str| preset.name != "2026.1" || !is_newer(row);
-            let (found, expected) =
-                (effective_clients(&project), recorded.lines().filter(is_compared).collect::<Vec<_>>());
-            assert_eq!(
-                found.iter().map(String::as_str).filter(is_compared).collect::<Vec<_>>(),
-                expected,
-                "{context}"
-            );
+        let project = unpack_fixture_project(commit, "project.json");
+        let config = project.read("ackward.toml");
+        let overrides = &config[config.find("[[").unwrap()..];
+        project.write("ackward.toml", format!("preset = '{}'\n{overrides}", preset.name));
+        if commit == "c000bdc" && preset.name >= "2026.4" {
+            unlink_containers(&project);
+        }
+        let context = format!("{commit} under {}", preset.name);
+        // The first preset reads only the Java client, does not check Spring's conversion of values, and does not
+        // link a Compose service to its module.
+        let newer = ["\tlibrdkafka-", "/spring-value-invalid-", "/required/compose.yaml"];
+        let is_newer = |row: &str| newer.iter().any(|part| row.contains(part));
+        let is_compared = |row: &&str| preset.name != "2026.1" || !is_newer(row);
+        let (found, expected) =
+            (effective_clients(&project), recorded.lines().filter(is_compared).collect::<Vec<_>>());
+        assert_eq!(
+            found.iter().map(String::as_str).filter(is_compared).collect::<Vec<_>>(),
+            expected,
+            "{context}"
+        );
 
-            let paths = |report: &Value| -> BTreeSet<String> {
-                items(report, "files").map(|file| file["path"].as_str().unwrap().to_owned()).collect()
-            };
-            let upgrade = project.json("upgrade --from 2.8.2 --to 3.0.0");
-            let simulate = project.run(&["simulate", "--fault", "lost-ack"]).completed().out;
-            let (checked, upgraded) = (paths(&project.json("check")), paths(&upgrade));
-            for row in expected.iter().filter(|row| {
-                row.contains("/producer.properties\tproducer\t") && !row.contains("\tlibrdkafka-")
-            }) {
-                let path = row.split('\t').next().unwrap();
-                assert!(
-                    checked.contains(path) && upgraded.contains(path) && simulate.contains(path),
-                    "{context}: {path}"
-                );
-            }
+        let paths = |report: &Value| -> BTreeSet<String> {
+            items(report, "files").map(|file| file["path"].as_str().unwrap().to_owned()).collect()
+        };
+        let upgrade = project.json("upgrade --from 2.8.2 --to 3.0.0");
+        let simulate = project.run(&["simulate", "--fault", "lost-ack"]).completed().out;
+        let (checked, upgraded) = (paths(&project.json("check")), paths(&upgrade));
+        for row in expected
+            .iter()
+            .filter(|row| row.contains("/producer.properties\tproducer\t") && !row.contains("\tlibrdkafka-"))
+        {
+            let path = row.split('\t').next().unwrap();
+            assert!(
+                checked.contains(path) && upgraded.contains(path) && simulate.contains(path),
+                "{context}: {path}"
+            );
         }
     }
 }

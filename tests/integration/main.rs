@@ -4,6 +4,7 @@
 // Shared helpers.
 mod generated;
 mod project;
+mod sample;
 
 mod applications;
 mod brokers;

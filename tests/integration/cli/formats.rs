@@ -3,7 +3,10 @@
 use std::{collections::BTreeSet, io::Read as _, process::Stdio};
 
 use super::FORMATS;
-use crate::project::{MISSPELT, PRODUCER, Project, Run};
+use crate::{
+    project::{MISSPELT, PRODUCER, Project, Run},
+    sample::one_in,
+};
 
 #[test]
 fn gitlab_fingerprints_are_unique_and_survive_moved_lines() {
@@ -72,7 +75,7 @@ fn a_broken_pipe_is_not_a_failure_in_any_format() {
     }
     // Close the pipe both mid-output and before any output, because a short report fits into the pipe's
     // buffer.
-    for (format, read) in FORMATS.into_iter().flat_map(|format| [(format, 0), (format, 1)]) {
+    for (format, read) in one_in(5, FORMATS.into_iter().flat_map(|format| [(format, 0), (format, 1)])) {
         let mut command = project.command(&["--client", "3.9.1", "--format", format]);
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
         let mut out = child.stdout.take().unwrap();

@@ -1,6 +1,9 @@
 //! Directory traversal: which files are checked, in which order, and which are skipped.
 
-use crate::project::{MISSPELT, PRODUCER, Project};
+use crate::{
+    project::{MISSPELT, PRODUCER, Project},
+    sample::one_in,
+};
 
 #[test]
 fn ignored_files_are_skipped_unless_named() {
@@ -113,7 +116,7 @@ fn output_is_the_same_whatever_the_number_of_threads() {
             format!("{MISSPELT}client.id=c{n}\nacks={}\n", n % 3).as_bytes(),
         );
     }
-    for format in ["text", "concise", "json"] {
+    for format in one_in(3, ["json", "text", "concise"]) {
         let outs: Vec<String> = ["1", "2", "8"]
             .into_iter()
             .map(|threads| {

@@ -1,12 +1,16 @@
 //! Replays what Spring Cloud Config's server and client made of generated repositories.
 //! `tests/harness/config_server/run record` records them.
 
-use std::{collections::BTreeMap, fs, path::Path};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fs,
+    path::Path,
+};
 
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::project::Project;
+use crate::{project::Project, sample::one_in};
 
 type Texts = BTreeMap<String, String>;
 
@@ -50,14 +54,15 @@ fn replay(name: &str, count: usize, batch_size: usize) {
     let text = fs::read_to_string(path).unwrap();
     assert_eq!(text.lines().count(), count);
     let recordings: Vec<_> =
-        (1..).zip(text.lines().map(|line| serde_json::from_str(line).unwrap())).collect();
+        one_in(5, (1..).zip(text.lines().map(|line| serde_json::from_str(line).unwrap()))).collect();
     let differences = recordings.chunks(batch_size).flat_map(first_differences);
     let disagreements: Vec<_> =
         differences.map(|(line, difference)| format!("{name}:{line}: {difference}")).collect();
     assert!(
         disagreements.is_empty(),
-        "{} of {count} projects disagree\n{}",
+        "{} of {} projects disagree\n{}",
         disagreements.len(),
+        recordings.len(),
         disagreements.join("\n")
     );
 }
@@ -76,8 +81,10 @@ fn first_differences(recordings: &[(usize, Recording)]) -> BTreeMap<usize, Strin
     }
     let mut differences = BTreeMap::new();
     for (profiles, requests) in runs {
-        let report =
-            project.json(&format!("effective --client 3.9.1 --complete --keys {KEYS} --profile {profiles}"));
+        let directories: BTreeSet<_> = requests.iter().map(|(number, ..)| number.to_string()).collect();
+        let paths = Vec::from_iter(directories).join(" ");
+        let report = project
+            .json(&format!("effective {paths} --client 3.9.1 --complete --keys {KEYS} --profile {profiles}"));
         let mut clients: BTreeMap<usize, Vec<Value>> = BTreeMap::new();
         for client in report["files"].as_array().unwrap() {
             let (number, _) = client["path"].as_str().unwrap().split_once('/').unwrap();

@@ -5,6 +5,7 @@ use std::{collections::BTreeMap, fs};
 use serde_json::Value;
 
 use super::{format_properties, json_str, read_fixture, recorded_rows, run_ackward};
+use crate::sample::one_in;
 
 /// Returns the id of the symptom that `explain` selects for `error`.
 fn symptom_id(error: &str) -> String {
@@ -44,7 +45,7 @@ fn recorded_runtime_errors_map_to_the_expected_symptom() {
 #[test]
 fn recorded_start_up_failures_are_traced_to_their_configuration() {
     let mut wrong = Vec::new();
-    for line in read_fixture("errors/start-up.jsonl").lines() {
+    for line in one_in(5, read_fixture("errors/start-up.jsonl").lines()) {
         let row: Value = serde_json::from_str(line).unwrap();
         let role =
             json_str(row.get("role").unwrap_or(&row["framework"])).replace("distributed", "connect-worker");

@@ -16,7 +16,7 @@ use ackward::{
 use serde::Deserialize;
 use serde_json::json;
 
-use crate::project::Project;
+use crate::{project::Project, sample::sample_size};
 
 const RECORDING: &str = include_str!("../../../fixtures/families/go.jsonl");
 const TABLES: [(&str, &str); 3] = [
@@ -202,7 +202,7 @@ fn go_source(real: &Observation) -> (&'static str, String) {
 fn check_reports_exactly_the_go_clients_that_fail_to_start() {
     let mut files = Vec::new();
     let mut expected = BTreeMap::new();
-    for (index, real) in recorded_observations().enumerate().step_by(3) {
+    for (index, real) in recorded_observations().enumerate().step_by(sample_size(13, 3)) {
         let (module, body) = go_source(&real);
         let release = real.release.rsplit('-').next().unwrap();
         let package = if module == "twmb/franz-go" { "/pkg/kgo" } else { "" };

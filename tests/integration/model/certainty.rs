@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use proptest::{collection::vec, prelude::*, sample::select, test_runner::RngSeed};
 use serde_json::Value;
 
-use crate::{lsp::editor::Editor, project::Project};
+use crate::{lsp::editor::Editor, project::Project, sample::sample_size};
 
 const SETTINGS: [(&str, &str); 11] = [
     ("acks", "all"),
@@ -73,7 +73,7 @@ fn guarantee_changes(client: &Value, ends: [&str; 2]) -> Vec<(String, Value, Val
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2, rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 0, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: sample_size(1, 2), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 0, ..ProptestConfig::default() })]
 
     #[test]
     fn commands_agree_on_guarantees_that_hold_for_any_unread_settings(producers in arbitrary_producers()) {

@@ -12,7 +12,7 @@ use ackward::{
 use proptest::{prelude::*, sample::select, test_runner::RngSeed};
 
 use super::support::{SINK, WORKER, output};
-use crate::project::Project;
+use crate::{project::Project, sample::sample_size};
 
 type Settings = Vec<(&'static str, &'static str)>;
 type Files = Vec<(&'static str, String)>;
@@ -147,7 +147,7 @@ fn scope_for_file(file: &str) -> Scope {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 8, rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 16, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: sample_size(1, 8), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 16, ..ProptestConfig::default() })]
 
     #[test]
     fn findings_do_not_depend_on_how_the_client_is_reached(

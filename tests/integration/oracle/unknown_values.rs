@@ -15,6 +15,7 @@ use super::{
     recorded_lines,
     truth::{fixture, recorded::FrameworkRecordings, scenario::Scenario},
 };
+use crate::sample::one_in;
 
 /// The map key under which `known_facts` records a start-up failure.
 const FAILS: &str = "start-up failure";
@@ -131,7 +132,7 @@ fn unknown_values_cause_no_contradictions_for_other_libraries() {
 #[test]
 fn unknown_values_cause_no_contradictions_for_frameworks() {
     let recorded = FrameworkRecordings::read();
-    let found = recorded.lines.par_iter().flat_map_iter(|line| {
+    let found = Vec::from_iter(one_in(4, &recorded.lines)).into_par_iter().flat_map_iter(|line| {
         let (releases, _) = line.runs.last().unwrap();
         find_contradictions(line.setup.role(), releases.newest().unwrap(), &line.setup.raw_settings())
     });

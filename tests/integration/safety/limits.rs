@@ -3,7 +3,7 @@
 use std::{fs, path::Path};
 
 use super::{INVALID, check, field_values};
-use crate::project::Project;
+use crate::{project::Project, sample::one_in};
 
 #[test]
 fn an_oversized_file_fails_the_run_only_if_it_has_settings() {
@@ -81,7 +81,7 @@ fn every_limit_is_documented() {
 
 #[test]
 fn large_source_code_fails_the_run_only_if_it_imports_a_client_library() {
-    for (name, text, status) in [
+    let cases = [
         ("A.java", "// KafkaSource, see org.apache.kafka.clients\nclass BigtableTableAdminClient {}", 0),
         (
             "A.java",
@@ -96,7 +96,8 @@ fn large_source_code_fails_the_run_only_if_it_imports_a_client_library() {
         ("a.py", "def send():\n    from kafka.producer import KafkaProducer", 2),
         ("a.py", "import os, aiokafka as client", 2),
         ("a.go", "import (\n\tck \"github.com/confluentinc/confluent-kafka-go/v2/kafka\"\n)", 2),
-    ] {
+    ];
+    for (name, text, status) in one_in(7, cases) {
         let project = Project::with(&[(name, &format!("{text}\n{}", " ".repeat(1 << 20)))]);
         assert_eq!(check(&project, &[]).status, status, "{text}");
         let file = fs::File::options().write(true).open(project.path().join(name)).unwrap();

@@ -10,7 +10,10 @@ use ackward::render::check::Format;
 use sha2::{Digest, Sha256};
 
 use super::{check, field_values};
-use crate::project::Project;
+use crate::{
+    project::Project,
+    sample::{one_in, sample_size},
+};
 
 /// Lines that contain a secret. Each may be inserted into any fixture, even if that causes a syntax error.
 const SECRET_LINES: &[&str] = &[
@@ -137,7 +140,7 @@ fn no_output_contains_a_planted_secret() {
     let number = |name, default| env::var(name).map_or(default, |text| text.parse().unwrap());
     let (project, mut planter) =
         (Project::new(), Planter { seed: number("SECRETS_SEED", 1), draws: 0, planted: Vec::new() });
-    let forms = planter.write_fixtures(&project, number("SECRETS_VARIANTS", 4));
+    let forms = planter.write_fixtures(&project, number("SECRETS_VARIANTS", sample_size(1, 4)));
     // Unlike --client, this leaves the files of other libraries to their own readers.
     project.write("ackward.toml", b"client = \"3.9.1\"\n");
     // Pass each file explicitly, because a directory run does not read every format.
@@ -154,7 +157,7 @@ fn no_output_contains_a_planted_secret() {
     project.write("clean/producer.properties", b"bootstrap.servers=kafka:9092\nacks=all\n");
     for command in SINGLE_FILE_COMMANDS {
         let mut output = String::new();
-        for path in paths.iter().filter(|path| path.starts_with("0/")) {
+        for path in one_in(8, paths.iter().filter(|path| path.starts_with("0/"))) {
             let run = project.run(&command.split(' ').chain([*path]).collect::<Vec<_>>());
             assert!(run.status <= 2, "{command} {path}: {}", run.err);
             output += &(run.out + &run.err);

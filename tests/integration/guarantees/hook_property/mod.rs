@@ -19,7 +19,7 @@ use self::{
     render::files,
     shrink::shrink,
 };
-use crate::project::Project;
+use crate::{project::Project, sample::sample_size};
 
 const CASES: usize = 6 * Edit::ALL.len();
 const HOOK: &str = "check --tracked --diff-base HEAD";
@@ -80,7 +80,8 @@ fn describe(seed: usize) -> String {
 fn the_hook_blocks_exactly_losses_and_new_findings() {
     let number = |name, default| env::var(name).map_or(default, |text| text.parse().unwrap());
     let first = number("PROPTEST_RNG_SEED", 0);
-    let seeds = (first..first + number("PROPTEST_CASES", CASES)).into_par_iter();
+    let seeds =
+        (first..first + number("PROPTEST_CASES", sample_size(Edit::ALL.len(), CASES))).into_par_iter();
     let failed: Vec<_> = seeds.filter(|seed| hook_is_wrong(&Case::new(*seed).revisions)).collect();
     assert!(failed.is_empty(), "failing seeds: {failed:?}\n{}", describe(failed[0]));
 }
