@@ -17,7 +17,7 @@ const BASELINE: &str = "ackward-baseline.json";
 
 /// The commit hash of each past ackward release, paired with the fixture findings that the release did not
 /// report.
-const RELEASES: [(&str, &[&str]); 4] = [
+const RELEASES: [(&str, &[&str]); 5] = [
     (
         "f210034",
         &[
@@ -28,6 +28,7 @@ const RELEASES: [(&str, &[&str]); 4] = [
     ("cc7fb8a", &[]),
     ("a4be2af", &[]),
     ("c000bdc", &[]),
+    ("a7bde36", &[]),
 ];
 
 /// Gives the containers that run the module `orders` an unrelated image. From preset 2026.4 they
@@ -200,22 +201,34 @@ fn assert_extends(now: &Value, released: &Value, path: &str) {
 
 #[test]
 fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
-    let (project, command) =
-        (unpack_fixture_project("c000bdc", "project.json"), "guarantees 3.9.1/required 3.1.0");
-    let (config, csv) = (project.read("ackward.toml"), fixture("c000bdc", "guarantees.csv"));
-    let json = serde_json::from_str(&fixture("c000bdc", "guarantees.json")).unwrap();
-    for preset in ["2026.3", Preset::DEFAULT.name] {
-        project.write("ackward.toml", config.replace("2026.3", preset));
-        if preset != "2026.3" {
-            unlink_containers(&project);
-        }
-        assert_extends(&project.json(command), &json, preset);
-        let now = project.run_line(&format!("{command} --format csv")).completed().out;
-        assert_eq!(now.lines().count(), csv.lines().count(), "{preset}");
-        for (now, released) in now.lines().zip(csv.lines()) {
-            assert!(format!("{now},").starts_with(&format!("{released},")), "{preset}:\n{now}\n{released}");
+    let command = "guarantees 3.9.1/required 3.1.0";
+    for (commit, released_preset) in [("c000bdc", "2026.3"), ("a7bde36", "2026.4")] {
+        let project = unpack_fixture_project(commit, "project.json");
+        let (config, csv) = (project.read("ackward.toml"), fixture(commit, "guarantees.csv"));
+        let json = serde_json::from_str(&fixture(commit, "guarantees.json")).unwrap();
+        for preset in [released_preset, Preset::DEFAULT.name] {
+            project.write("ackward.toml", config.replace(released_preset, preset));
+            if commit == "c000bdc" && preset != released_preset {
+                unlink_containers(&project);
+            }
+            assert_extends(&project.json(command), &json, &format!("{commit} under {preset}"));
+            let now = project.run_line(&format!("{command} --format csv")).completed().out;
+            assert_eq!(now.lines().count(), csv.lines().count(), "{commit} under {preset}");
+            for (now, released) in now.lines().zip(csv.lines()) {
+                assert!(
+                    format!("{now},").starts_with(&format!("{released},")),
+                    "{preset}:\n{now}\n{released}"
+                );
+            }
         }
     }
+}
+
+#[test]
+fn a_released_pipeline_gives_the_same_window() {
+    let released = serde_json::from_str(&fixture("a7bde36", "txn-window.json")).unwrap();
+    let project = unpack_fixture_project("a7bde36", "project.json");
+    assert_extends(&project.json("txn-window --pipeline ledger --check"), &released, "txn-window");
 }
 
 #[test]
