@@ -101,6 +101,7 @@ mod test_paths;
 mod unclaimed;
 mod unread;
 mod walk;
+pub(crate) mod window;
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::lint::*;

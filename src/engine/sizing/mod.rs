@@ -6,31 +6,22 @@
 mod brokers;
 #[cfg(feature = "system")]
 mod edit;
-mod error;
 mod files;
-mod findings;
-mod flink;
-mod job_limits;
-mod librdkafka;
 mod options;
 #[cfg(feature = "system")]
 mod overview;
-mod participant;
 mod pipelines;
 mod project_brokers;
-#[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the command gives advice about files"))]
-mod query;
 mod requests;
-mod requirements;
 #[cfg(feature = "system")]
 mod survey;
-mod values;
 #[cfg(feature = "system")]
 mod windows;
 
 #[cfg(test)]
 mod tests;
 
+use super::lint::window::{error, findings, flink, librdkafka, participant, query, values};
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::sizing::*;
 pub use error::SizingError;

@@ -26,9 +26,9 @@ use crate::{input::document::Host, kafka::Role};
 #[derive(Clone)]
 pub(crate) struct Query {
     pub(crate) request: Request,
-    pub(super) participants: Vec<Participant>,
+    pub(crate) participants: Vec<Participant>,
     /// Minimum values of inputs, which apply even if a flag specifies less.
-    pub(super) lower_bounds: Vec<(InputName, Millis, Origin)>,
+    pub(crate) lower_bounds: Vec<(InputName, Millis, Origin)>,
 }
 
 impl From<Request> for Query {
@@ -47,7 +47,7 @@ pub fn answer(request: Request) -> Result<Answer, SolveError> {
 
 impl Query {
     /// Returns the client or framework whose configuration sets the timeout.
-    pub(super) fn owner(&self) -> Option<&Participant> {
+    pub(crate) fn owner(&self) -> Option<&Participant> {
         timeout_owner(&self.participants)
     }
 
@@ -148,13 +148,13 @@ impl Query {
     }
 
     /// Returns the highest lower bound recorded for `input`, with its origin.
-    pub(super) fn lower_bound(&self, input: InputName) -> Option<(Millis, &Origin)> {
+    pub(crate) fn lower_bound(&self, input: InputName) -> Option<(Millis, &Origin)> {
         let bounds = self.lower_bounds.iter().filter(|(name, ..)| *name == input);
         bounds.map(|(_, value, origin)| (*value, origin)).max_by_key(|(value, _)| *value)
     }
 
     /// Returns the request with each input raised to its lower bound, or `None` if none needs raising.
-    pub(super) fn request_with_lower_bounds(&self) -> Option<Request> {
+    pub(crate) fn request_with_lower_bounds(&self) -> Option<Request> {
         let mut raised = None;
         for input in InputName::FLOOR {
             let supplied = self.request.sources.get(input).zip(self.request.sources.time(input));

@@ -23,17 +23,17 @@ use crate::{
 
 /// A client, a framework or a broker of a transactional pipeline.
 #[derive(Clone)]
-pub(super) struct Participant {
-    pub(super) role: Role,
+pub(crate) struct Participant {
+    pub(crate) role: Role,
     /// The project's settings, with the release of this client.
-    pub(super) applied: Arc<FileSettings>,
+    pub(crate) applied: Arc<FileSettings>,
     /// The input file through which this participant was found.
-    pub(super) input: Input,
-    pub(super) document: Arc<Document>,
+    pub(crate) input: Input,
+    pub(crate) document: Arc<Document>,
 }
 
 impl Participant {
-    pub(super) fn new(role: Role, task: &Task, input: &Input, document: Arc<Document>) -> Self {
+    pub(crate) fn new(role: Role, task: &Task, input: &Input, document: Arc<Document>) -> Self {
         let release = task.applied.releases_for(&document);
         let applied = Arc::new(FileSettings {
             clients: release.clients,
@@ -45,7 +45,7 @@ impl Participant {
     }
 
     /// Loads every participant that a file contributes to, starting with those listed under the file itself.
-    pub(super) fn load(
+    pub(crate) fn load(
         input: &Input,
         source: &Source,
         lookup: &Lookup,
@@ -70,36 +70,36 @@ impl Participant {
 
     /// Sets the client releases to check. If `has_one_role` is true, also assigns this participant's role to
     /// the whole file.
-    pub(super) fn set_releases(&mut self, clients: VersionSet, has_one_role: bool) {
+    pub(crate) fn set_releases(&mut self, clients: VersionSet, has_one_role: bool) {
         let role = has_one_role.then(|| (self.role, "its role in the pipeline".to_owned()));
         self.applied = Arc::new(FileSettings { clients, role, ..FileSettings::clone(&self.applied) });
     }
 
-    pub(super) fn is_flink(&self) -> bool {
+    pub(crate) fn is_flink(&self) -> bool {
         Host::of(&self.document) == Some(Host::Flink)
     }
 
     /// Whether configuration that could not be read may override `key`.
-    pub(super) fn may_override(&self, key: &str) -> bool {
+    pub(crate) fn may_override(&self, key: &str) -> bool {
         let document = &self.document;
         let is_unread = || is_source_code(document.source().file_name()) || !document.gaps().is_empty();
         document.client().map_or_else(is_unread, |client| client.may_override(key))
     }
 
-    pub(super) fn is_transactional(&self) -> bool {
+    pub(crate) fn is_transactional(&self) -> bool {
         let name = key::TRANSACTIONAL_ID.counterpart(self.document.family()).map_or("", KeyId::name);
         self.document.last(name).is_some()
             || self.document.framework_settings().iter().any(|given| given.key == name)
     }
 
     /// Whether the client may be transactional. False only if it certainly has no transactional id.
-    pub(super) fn may_use_transactions(&self, release: Version) -> bool {
+    pub(crate) fn may_use_transactions(&self, release: Version) -> bool {
         self.resolve(release, |_, client| client.effective.guarantees.transactional).flatten() != Some(false)
     }
 
     /// Resolves the client on `release` and passes it to `read`. For a framework, resolves the producer that
     /// writes its records.
-    pub(super) fn resolve<T>(
+    pub(crate) fn resolve<T>(
         &self,
         release: Version,
         read: impl FnOnce(&ClientConfig<'_>, &ResolvedClient<'_>) -> T,
@@ -117,7 +117,7 @@ impl Participant {
     }
 
     /// Returns the `max.poll.interval.ms` of a framework's input consumer.
-    pub(super) fn poll_interval(&self, release: Version) -> Option<Millis> {
+    pub(crate) fn poll_interval(&self, release: Version) -> Option<Millis> {
         let configs = ClientConfig::all(&self.document, &classify_as(&self.document, self.role, ""), false);
         let clients = configs.first()?.resolve(release);
         let consumer = clients
@@ -134,14 +134,14 @@ impl Participant {
     }
 
     /// Returns the entry that sets the transaction timeout.
-    pub(super) fn timeout_entry(&self, release: Version) -> Option<Entry<'_>> {
+    pub(crate) fn timeout_entry(&self, release: Version) -> Option<Entry<'_>> {
         let index =
             self.resolve(release, |_, client| client.entry(key::TRANSACTION_TIMEOUT_MS).map(|at| at.index));
         Some(self.document.entry(index??))
     }
 
     /// Returns the key, including any client prefix, under which a new timeout takes effect.
-    pub(super) fn new_timeout_key(&self, release: Version) -> Option<String> {
+    pub(crate) fn new_timeout_key(&self, release: Version) -> Option<String> {
         let name = key::TRANSACTION_TIMEOUT_MS.counterpart(release.family())?.name();
         self.resolve(release, |config, client| config.prefix(client.inner, &[release]) + name)
     }
@@ -159,7 +159,7 @@ impl Participant {
 
     /// Finds the lowest timeout in `from..=to` that the client's other settings allow. A binary search works
     /// because they only impose lower limits.
-    pub(super) fn lowest_accepted_timeout(
+    pub(crate) fn lowest_accepted_timeout(
         &self,
         release: Version,
         from: Millis,
@@ -181,7 +181,7 @@ impl Participant {
 }
 
 /// Returns the participant whose timeout setting takes precedence.
-pub(super) fn timeout_owner(all: &[Participant]) -> Option<&Participant> {
+pub(crate) fn timeout_owner(all: &[Participant]) -> Option<&Participant> {
     let roles = [Role::Streams, Role::Connector, Role::ConnectWorker, Role::MirrorMaker, Role::Producer];
     let may_set = |role: &Role| *role != Role::Connector || !all.iter().any(Participant::forbids_override);
     roles.into_iter().filter(may_set).find_map(|role| all.iter().find(|one| one.role == role))
@@ -193,7 +193,7 @@ fn transactional_producer(all: &[Participant]) -> Option<&Participant> {
 
 /// Returns the roles that take part in the transaction window: the broker, and either the plain clients or
 /// the frameworks.
-pub(super) fn roles_in_window(all: &[Participant]) -> Vec<Role> {
+pub(crate) fn roles_in_window(all: &[Participant]) -> Vec<Role> {
     let present = |roles: &[Role]| -> Vec<Role> {
         roles.iter().copied().filter(|role| all.iter().any(|one| one.role == *role)).collect()
     };
@@ -205,7 +205,7 @@ pub(super) fn roles_in_window(all: &[Participant]) -> Vec<Role> {
 
 /// Selects the participant for a role, preferring a transactional one and then the one closest to the
 /// transactional producer. Emits a note if there were several candidates.
-pub(super) fn select_for_role(
+pub(crate) fn select_for_role(
     all: &[Participant],
     role: Role,
     notices: &mut dyn Notices,
