@@ -139,6 +139,11 @@ impl Lookup {
         Self { file_system: Arc::new(overlay), ..self.clone() }
     }
 
+    /// Sets the requested paths, which are relative to the working directory.
+    pub(crate) fn with_roots(self, paths: &[PathBuf]) -> Self {
+        Self { roots: paths.iter().map(|path| normalize_path(self.here.join(path))).collect(), ..self }
+    }
+
     /// Returns a copy with a separate record of notices, so that using it does not suppress them in the
     /// original.
     pub(super) fn with_separate_notices(&self) -> Self {

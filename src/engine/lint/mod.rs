@@ -123,7 +123,6 @@ pub use lookup::Lookup;
 #[cfg(feature = "system")]
 pub(crate) use notices::Detail;
 pub use notices::{NoNotices, Notices, Progress};
-pub(crate) use only_broker::sole_broker_facts;
 pub use patches::{Differences, PatchDifference, Patches};
 pub(crate) use pipelines::Pipelines;
 pub use reading::Reading;

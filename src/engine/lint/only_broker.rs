@@ -1,11 +1,10 @@
 //! Finds the one file that defines a project's brokers.
 
-use std::sync::Arc;
+use std::path::{Path, PathBuf};
 
-use super::{NoNotices, files, request::FileRequest, scope::Scope, test_paths::is_test_path};
+use super::{files, lookup::Lookup, parallel, scope::Scope, test_paths::is_test_path};
 use crate::{
     analysis::rule::BrokerFacts,
-    base::vfs::Disk,
     input::{
         document::{ClientKind, Document},
         reader,
@@ -14,15 +13,20 @@ use crate::{
     model::classify::classify,
 };
 
-/// Returns the settings common to all brokers in a scope, provided that exactly one non-test file defines
+/// Returns the settings common to all brokers under `roots`, provided that exactly one non-test file defines
 /// brokers.
-pub(crate) fn sole_broker_facts(scope: &Scope) -> Option<BrokerFacts> {
-    let request = FileRequest::new(Arc::new(Disk), scope, &mut NoNotices).ok()?;
-    let inputs = request
-        .inputs
-        .iter()
-        .filter(|input| !reader::is_source_code(&input.shown) && !is_test_path(input.shown.as_ref()));
-    let mut brokers = inputs.filter_map(|input| shared_settings(&reader::read(files::read(input).ok()?)));
+pub(super) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<BrokerFacts> {
+    let (file_system, here) = (&*lookup.file_system, &lookup.here);
+    let mut inputs =
+        files::find_in(file_system, &Scope { here: here.clone(), ..Scope::default() }, roots).0.inputs;
+    inputs.retain(|input| {
+        let path = Path::new(&input.shown);
+        !reader::is_source_code(&input.shown)
+            && !is_test_path(path)
+            && lookup.project_of(input).is_ok_and(|project| project.excluded(path).is_none())
+    });
+    let read = |input| shared_settings(&reader::read(files::read_in(file_system, &input, here).ok()?));
+    let mut brokers = parallel::map(inputs, read).into_iter().flatten();
     brokers.next().filter(|_| brokers.next().is_none())
 }
 

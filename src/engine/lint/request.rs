@@ -95,7 +95,7 @@ impl FileRequest {
         let mut lookup =
             Lookup::new_in(file_system, working_dir, config.as_deref(), *isolated, overrides.clone())?;
         add_dependents(scope, &named, &lookup, &mut roots, &mut found);
-        lookup.roots = roots.iter().map(|root| normalize_path(working_dir.join(root))).collect();
+        lookup = lookup.with_roots(&roots);
         lookup.exclusions = Arc::new(scope.exclusions().unwrap_or_else(|_| Gitignore::empty()));
         found.errors.retain(|error| !is_excluded_directory(error, &lookup));
         found.errors.iter().for_each(|error| notices.error(error));

@@ -3,15 +3,12 @@
 //! Roles, releases, broker facts and findings come from the same code as in `check`. Nothing here prints: notes go to
 //! [`Notices`](crate::lint::Notices).
 
-mod brokers;
 #[cfg(feature = "system")]
-mod edit;
-mod files;
+mod fix;
 mod options;
 #[cfg(feature = "system")]
 mod overview;
 mod pipelines;
-mod project_brokers;
 mod requests;
 #[cfg(feature = "system")]
 mod survey;
@@ -21,17 +18,15 @@ mod windows;
 #[cfg(test)]
 mod tests;
 
-use super::lint::window::{error, findings, flink, librdkafka, participant, query, values};
+#[cfg(any(feature = "system", feature = "web"))]
+pub(crate) use super::lint::window::Query;
+pub use super::lint::window::{SizingError, answer};
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::sizing::*;
-pub use error::SizingError;
 pub use options::Sizing;
-#[cfg(any(feature = "system", feature = "web"))]
-pub(crate) use query::Query;
-pub use query::answer;
 #[cfg(feature = "system")]
 pub(crate) use {
-    edit::write_timeouts,
+    fix::write_timeouts,
     overview::{Acceptance, Overview},
     survey::Survey,
     windows::{ClientWindow, client_windows},

@@ -4,7 +4,11 @@ use std::path::{Path, PathBuf};
 
 use crate::{
     base::source::Source,
-    engine::lint::files::{self, Input, InputSource},
+    engine::lint::{
+        Lookup, Overrides,
+        files::Input,
+        window::{Sizer, SizingError, input_for},
+    },
     workspace::project::pipeline::Pipeline,
 };
 
@@ -40,14 +44,17 @@ impl Sizing {
 
     /// Returns the input for a path, treating `-` as standard input.
     pub fn input(&self, path: &Path) -> Input {
-        let stdin = self.given.as_ref().filter(|_| path.as_os_str() == "-");
-        stdin.map_or_else(
-            || files::named_input(path, &self.here),
-            |stdin| Input {
-                place: InputSource::Given(stdin.bytes().into()),
-                shown: stdin.name().to_owned(),
-                named: true,
-            },
-        )
+        input_for(path, &self.here, self.given.as_ref())
+    }
+
+    pub(super) fn overrides(&self, profiles: &[String]) -> Overrides {
+        Overrides { client: self.said.client.clone(), ..Overrides::default() }.with_profiles(profiles)
+    }
+
+    pub(super) fn sizer(&self, profiles: &[String]) -> Result<Sizer<'_>, SizingError> {
+        let lookup =
+            Lookup::new(&self.here, self.config.as_deref(), self.isolated, self.overrides(profiles))?
+                .with_roots(&self.paths);
+        Ok(Sizer::new(lookup, &self.said, self.given.as_ref()))
     }
 }

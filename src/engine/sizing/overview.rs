@@ -1,6 +1,6 @@
 //! Summarises a client's transaction timeout from its files when inputs of the window are missing.
 
-use super::query::Query;
+use super::Query;
 use crate::{
     analysis::{finding::Severity, rule::ListedClient},
     txn_window::{

@@ -1,37 +1,13 @@
 //! Finds the pipelines of `ackward.toml` that have transaction inputs, one for each producer.
 
-use std::path::{Path, PathBuf};
-
-use super::{error::SizingError, options::Sizing};
+use super::options::Sizing;
 use crate::{
-    base::source::slash_path,
-    engine::lint::Lookup,
-    workspace::project::{Layer, Pipeline},
+    engine::lint::{
+        Lookup,
+        window::{LocatedPipeline, SizingError, split_by_producer},
+    },
+    workspace::project::Layer,
 };
-
-/// A pipeline with the file that declares it.
-pub(super) struct LocatedPipeline {
-    /// The path of the declaring `ackward.toml`, or `None` for the placeholder used when there is no
-    /// pipeline.
-    pub config_path: Option<String>,
-    /// The directory that the pipeline's paths are relative to.
-    pub directory: PathBuf,
-    pub pipeline: Pipeline,
-}
-
-impl LocatedPipeline {
-    pub(super) fn in_layer(layer: &Layer, pipeline: &Pipeline) -> Self {
-        Self {
-            config_path: Some(layer.shown.to_string()),
-            directory: layer.folder.clone(),
-            pipeline: pipeline.clone(),
-        }
-    }
-
-    pub(super) fn empty(working_dir: &Path) -> Self {
-        Self { config_path: None, directory: working_dir.to_owned(), pipeline: Pipeline::default() }
-    }
-}
 
 impl Sizing {
     /// Returns the pipelines to solve, sorted by name. The nearest `ackward.toml` is used only if a pipeline
@@ -74,25 +50,4 @@ impl Sizing {
             .flat_map(|located| if should_split { split_by_producer(located) } else { vec![located] })
             .collect())
     }
-}
-
-pub(super) fn split_by_producer(
-    LocatedPipeline { config_path, directory, mut pipeline }: LocatedPipeline,
-) -> Vec<LocatedPipeline> {
-    if let (None, [only]) = (&pipeline.consumer, pipeline.consumers.as_slice()) {
-        pipeline.consumer = Some(only.clone());
-    }
-    let producers: Vec<PathBuf> = pipeline.producer.iter().chain(&pipeline.producers).cloned().collect();
-    if producers.is_empty() {
-        return vec![LocatedPipeline { config_path, directory, pipeline }];
-    }
-    let for_producer = |producer: &PathBuf| {
-        let name = match producers.len() {
-            1 => pipeline.name.clone(),
-            _ => format!("{} ({})", pipeline.name, slash_path(producer)),
-        };
-        let pipeline = Pipeline { name, producer: Some(producer.clone()), ..pipeline.clone() };
-        LocatedPipeline { config_path: config_path.clone(), directory: directory.clone(), pipeline }
-    };
-    producers.iter().map(for_producer).collect()
 }

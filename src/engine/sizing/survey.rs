@@ -2,15 +2,15 @@
 
 use std::{path::Path, sync::Arc};
 
-use super::{
-    error::SizingError, options::Sizing, participant::Participant, pipelines::LocatedPipeline,
-    project_brokers::ProjectBrokers, query::Query,
-};
+use super::options::Sizing;
 use crate::{
     analysis::rule::{BrokerFacts, ListedClient},
     base::source::normalize_path,
     base::version::{Version, VersionSet},
-    engine::lint::{Brokers, DeployedClient, Notices, Scope, list_deployed_producers, note_releases},
+    engine::lint::{
+        Brokers, DeployedClient, Notices, Scope, list_deployed_producers, note_releases,
+        window::{LocatedPipeline, Participant, Query, SizingError},
+    },
     input::client::EvidenceLevel,
     kafka::{Role, Value, key},
     model::resolve::DeliveryGuarantee,
@@ -34,7 +34,7 @@ impl Sizing {
     pub(crate) fn fails_on_unchecked(&self, path: &Path) -> Result<bool, SizingError> {
         let path = normalize_path(self.here.join(path));
         let directory = path.parent().filter(|_| !path.is_dir()).unwrap_or(&path);
-        let project = self.lookup(&[])?.project(directory)?;
+        let project = self.sizer(&[])?.lookup.project(directory)?;
         Ok(project.fails_on_unchecked() && project.settings(&path).preset.value.includes(Edition::V2026_4))
     }
 
@@ -42,9 +42,8 @@ impl Sizing {
     /// restart time.
     pub(crate) fn has_measured_inputs(&self) -> Result<bool, SizingError> {
         let pipeline = LocatedPipeline::empty(&self.here);
-        let (measured, releases) = (self.read_latency_file(&pipeline)?, VersionSet::one(Version::NEWEST));
-        let queries =
-            self.pipeline_queries(&pipeline, Vec::new(), releases, BrokerFacts::NONE, measured.as_ref());
+        let releases = VersionSet::one(Version::NEWEST);
+        let queries = self.sizer(&[])?.queries(&pipeline, Vec::new(), releases, BrokerFacts::default())?;
         Ok(queries.iter().flat_map(Query::missing_inputs).all(|input| input == InputName::CommitInterval))
     }
 
@@ -70,24 +69,15 @@ impl Sizing {
         };
         let (deployed, is_complete) = list_deployed_producers(&scope, &brokers, notices)?;
         let pipeline = LocatedPipeline::empty(here);
-        let measured = self.read_latency_file(&pipeline)?;
         let mut survey = Survey { clients: Vec::new(), undecided: Vec::new(), is_complete };
-        let (mut applied, mut project_brokers) = (Vec::new(), ProjectBrokers::new(self));
-        for mut client in deployed.into_iter().filter(|client| client.listed.evidence != EvidenceLevel::Test)
-        {
+        let (mut applied, mut sizer) = (Vec::new(), self.sizer(profiles)?);
+        for client in deployed.into_iter().filter(|client| client.listed.evidence != EvidenceLevel::Test) {
             let participants = participants(&client);
             match is_transactional(&client.listed, &participants) {
                 Some(true) => {
                     applied.push(Arc::clone(&participants[0].applied));
-                    project_brokers.fill_missing_limits(&mut client.brokers, &participants);
                     let releases = client.listed.releases.newest().into_iter().collect();
-                    let mut queries = self.pipeline_queries(
-                        &pipeline,
-                        participants,
-                        releases,
-                        &client.brokers,
-                        measured.as_ref(),
-                    );
+                    let mut queries = sizer.queries(&pipeline, participants, releases, client.brokers)?;
                     survey.clients.extend(queries.pop().map(|query| (client.listed, query)));
                 }
                 Some(false) => {}

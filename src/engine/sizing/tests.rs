@@ -1,7 +1,7 @@
-use super::{Sizing, answer, brokers};
+use super::{Sizing, answer};
 use crate::analysis::finding::Severity;
 use crate::base::version::Version;
-use crate::engine::lint::NoNotices;
+use crate::engine::lint::{NoNotices, window::brokers};
 use crate::txn_window::answer::Answer;
 use crate::txn_window::driver::Driver;
 use crate::txn_window::inputs::InputName;

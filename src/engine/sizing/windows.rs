@@ -3,14 +3,15 @@
 use super::{
     options::Sizing,
     overview::Overview,
-    pipelines::{LocatedPipeline, split_by_producer},
-    project_brokers::ProjectBrokers,
     survey::{is_transactional, participants},
 };
 use crate::{
     analysis::rule::{BrokerFacts, ListedClient},
     base::source::normalize_path,
-    engine::lint::{self, Brokers, DeployedClient, DocumentCache, NoNotices, Scope, list_deployed_producers},
+    engine::lint::{
+        Brokers, DeployedClient, NoNotices, Scope, list_deployed_producers,
+        window::{LocatedPipeline, Sizer, SizingError, split_by_producer},
+    },
     input::client::LayeredClient,
 };
 
@@ -21,18 +22,18 @@ pub(crate) struct ClientWindow {
 }
 
 /// Returns a window for each transactional client and each of its pipelines.
-pub(crate) fn client_windows(scope: &Scope, profiles: &[String]) -> Result<Vec<ClientWindow>, lint::Error> {
+pub(crate) fn client_windows(scope: &Scope, profiles: &[String]) -> Result<Vec<ClientWindow>, SizingError> {
     let sizing = Sizing {
         here: scope.here.clone(),
         config: scope.config.clone(),
         isolated: scope.isolated,
         ..Sizing::default()
     };
-    let (mut windows, mut brokers) = (Vec::new(), ProjectBrokers::new(&sizing));
+    let (mut windows, mut sizer) = (Vec::new(), sizing.sizer(profiles)?);
     for client in list_deployed_producers(scope, &Brokers::default(), &mut NoNotices)?.0 {
         if is_transactional(&client.listed, &participants(&client)) == Some(true) {
             for pipeline in sizing.pipelines_of(&client) {
-                let overview = sizing.size(&client, &pipeline, profiles, &mut brokers);
+                let overview = Sizing::size(&client, &pipeline, &mut sizer);
                 let overview = overview.map_err(|error| error.to_string()).transpose();
                 windows.extend(
                     overview.map(|overview| ClientWindow { client: client.listed.clone(), overview }),
@@ -66,28 +67,19 @@ impl Sizing {
 
     /// Sizes a client on its newest release. The pipeline supplies the other participants.
     fn size(
-        &self,
         client: &DeployedClient,
         located: &LocatedPipeline,
-        profiles: &[String],
-        brokers: &mut ProjectBrokers<'_>,
+        sizer: &mut Sizer<'_>,
     ) -> Result<Option<Overview>, Box<dyn std::error::Error>> {
-        let (mut all, mut documents) = (participants(client), DocumentCache::default());
-        let mut others =
-            self.participants(located, &self.lookup(profiles)?, &mut documents, &mut NoNotices)?;
+        let (mut all, mut others) = (participants(client), sizer.participants(located, &[], &mut NoNotices)?);
         others.retain(|other| all.iter().all(|own| own.role != other.role));
         all.append(&mut others);
-        let mut facts = self.broker_facts(located, &all, &mut documents)?;
+        let mut facts = sizer.broker_facts(located, &all)?;
         if facts == *BrokerFacts::NONE {
             facts.clone_from(&client.brokers);
         }
-        brokers.fill_missing_limits(&mut facts, &all);
-        let (releases, measured) =
-            (client.listed.releases.newest().into_iter().collect(), self.read_latency_file(located)?);
-        let Some(query) = self.pipeline_queries(located, all, releases, &facts, measured.as_ref()).pop()
-        else {
-            return Ok(None);
-        };
+        let releases = client.listed.releases.newest().into_iter().collect();
+        let Some(query) = sizer.queries(located, all, releases, facts)?.pop() else { return Ok(None) };
         let solution = query.missing_inputs().is_empty().then(|| query.solve()).transpose()?;
         Ok(Some(Overview::of(client.listed.clone(), &query, solution)))
     }

@@ -47,7 +47,7 @@ const KEYS: [WindowKey; 12] = [
 
 /// Lints the participants' files, and converts the findings about the transaction window to notes. Each note
 /// is paired with the releases that it applies to.
-pub(crate) fn check_files(
+pub(super) fn check_files(
     participants: &[Participant],
     facts: BrokerFacts,
     driver: Option<Driver>,
@@ -148,7 +148,7 @@ pub(super) fn drop_suggested_values(answer: &mut Answer) {
 }
 
 /// Overrides `transaction.max.timeout.ms` in `facts`, if `maximum` is set.
-pub(crate) fn with_broker_max(mut facts: BrokerFacts, maximum: Option<Millis>) -> BrokerFacts {
+pub(super) fn with_broker_max(mut facts: BrokerFacts, maximum: Option<Millis>) -> BrokerFacts {
     let fact = |maximum: Millis| Fact { value: maximum.get().to_string(), origin: "--broker-max".to_owned() };
     facts.settings.extend(maximum.map(|maximum| (BROKER_MAX_KEY.to_owned(), fact(maximum))));
     facts

@@ -12,7 +12,7 @@ const DEFAULT_CHECKPOINT_TIMEOUT: i64 = 600_000;
 
 /// Adds a Flink job's checkpoint interval as a candidate commit interval, and its restart delay as a lower
 /// bound.
-pub(crate) fn add_inputs(query: &mut Query, participants: &[Participant]) {
+pub(super) fn add_inputs(query: &mut Query, participants: &[Participant]) {
     let Some(producer) = participants.iter().find(|one| one.role == Role::Producer && one.is_flink()) else {
         return;
     };

@@ -17,7 +17,7 @@ fn raw_setting(entry: Entry<'_>) -> RawSetting<'_> {
 
 /// Sets the timeout key for the client family, and adds notes on how the current and the advised timeout
 /// affect librdkafka.
-pub(crate) fn add_key_and_notes(request: &mut Request, participants: &[Participant]) {
+pub(super) fn add_key_and_notes(request: &mut Request, participants: &[Participant]) {
     let (release, family) = (request.client, request.client.family());
     if family != Family::Java {
         request.timeout_key =

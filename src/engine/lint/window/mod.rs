@@ -1,12 +1,33 @@
-//! Derives the inputs of a client's transaction window from its files, and solves it.
+//! Derives the inputs of a client's transaction window from flags, `ackward.toml` and its files, and solves it.
 
-pub(crate) mod error;
-pub(crate) mod findings;
-pub(crate) mod flink;
+#![cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the command gives advice about files"))]
+
+pub(crate) mod brokers;
+mod edit;
+mod error;
+mod files;
+mod findings;
+mod flink;
+mod inputs;
 mod job_limits;
-pub(crate) mod librdkafka;
-pub(crate) mod participant;
-#[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the command gives advice about files"))]
-pub(crate) mod query;
+mod librdkafka;
+mod participant;
+mod pipeline;
+mod project_brokers;
+mod query;
 mod requirements;
-pub(crate) mod values;
+mod sizer;
+mod values;
+
+pub use error::SizingError;
+pub use query::answer;
+#[cfg(feature = "system")]
+pub(crate) use {
+    edit::{TimeoutEdits, write_timeouts},
+    participant::Participant,
+};
+pub(crate) use {
+    pipeline::{LocatedPipeline, split_by_producer},
+    query::Query,
+    sizer::{Sizer, input_for},
+};

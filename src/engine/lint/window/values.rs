@@ -36,7 +36,7 @@ const CONNECT_INTERVAL_KEYS: &KeyCandidates = &[
 ];
 
 /// Adds the commit interval, timeout and poll interval from the participants' files as candidate inputs.
-pub(crate) fn add_inputs(request: &mut Request, parts: &[Participant]) {
+pub(super) fn add_inputs(request: &mut Request, parts: &[Participant]) {
     let has = |role| parts.iter().any(|part| part.role == role);
     let chosen_driver = request.driver;
     request.timeout_key = timeout_owner(parts).and_then(|owner| timeout_key(owner, request.client));

@@ -7,14 +7,12 @@ use std::{
 
 use super::{
     error::SizingError,
-    options::Sizing,
     participant::{Participant, roles_in_window, select_for_role},
-    pipelines::LocatedPipeline,
+    pipeline::LocatedPipeline,
+    sizer::Sizer,
 };
 use crate::{
-    engine::lint::{DocumentCache, Lookup, Notices},
-    kafka::Role,
-    model::classify::classify,
+    engine::lint::Notices, input::reader, kafka::Role, model::classify::classify,
     workspace::project::pipeline::Pipeline,
 };
 
@@ -30,20 +28,19 @@ pub(super) fn files_by_role(pipeline: &Pipeline) -> [(Role, Option<&PathBuf>); 6
     ]
 }
 
-impl Sizing {
-    /// Loads the participants from the files on the command line, and from the pipeline's files for the
+impl Sizer<'_> {
+    /// Loads the participants from the files of the flags and `paths`, and from the pipeline's files for the
     /// remaining roles.
-    pub(super) fn participants(
+    pub(crate) fn participants(
         &self,
         located: &LocatedPipeline,
-        lookup: &Lookup,
-        documents: &mut DocumentCache,
+        paths: &[PathBuf],
         notices: &mut dyn Notices,
     ) -> Result<Vec<Participant>, SizingError> {
-        let mut participants: Vec<Participant> = Vec::new();
+        let (lookup, mut participants) = (&self.lookup, Vec::<Participant>::new());
         let mut add = |role: Option<Role>, path: &Path, participants: &mut Vec<Participant>| {
             let input = self.input(path);
-            let file = documents.load_and_cache(&input)?;
+            let file = Arc::new(reader::read(self.read(&input)?));
             let candidates = Participant::load(&input, file.source(), lookup, notices)?;
             let roles = role.map_or_else(|| roles_in_window(&candidates), |role| vec![role]);
             if roles.is_empty() {
@@ -66,12 +63,12 @@ impl Sizing {
             }
             Ok(())
         };
-        for (role, path) in files_by_role(&self.said) {
+        for (role, path) in files_by_role(self.flags) {
             if let Some(path) = path {
                 add(Some(role), path, &mut participants)?;
             }
         }
-        for path in &self.paths {
+        for path in paths {
             add(None, path, &mut participants)?;
         }
         for (role, path) in files_by_role(&located.pipeline) {

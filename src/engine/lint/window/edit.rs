@@ -1,26 +1,24 @@
 //! Edits a client's configuration to set its transaction timeout, choosing a key and location that take
 //! effect.
 //!
-//! Each candidate edit is tried in memory. It is kept only if the reloaded client has the new value and
-//! `check` reports no new error.
+//! Each candidate edit is tried in memory. It is kept only if the reloaded client has the new value.
 
 use std::{
     collections::{BTreeMap, HashMap},
     sync::Arc,
 };
 
-use super::{error::SizingError, options::Sizing, participant::Participant, query::Query};
+use super::{error::SizingError, participant::Participant, query::Query, sizer::Sizer};
 use crate::{
     analysis::{
         finding::{Edit, FileId},
         fix::{SideEffect, apply_edits, verify},
-        report::Report,
     },
     base::{
         source::{Source, Span},
         version::Version,
     },
-    engine::lint::{Lookup, NoNotices, Scope, check_with_overlay, files, new_errors},
+    engine::lint::NoNotices,
     input::{
         client::{ExactlyOnceSink, FileSpan},
         config_source::profiles_at,
@@ -42,13 +40,18 @@ pub(crate) struct TimeoutEdits {
     pub(crate) failures: Vec<String>,
 }
 
+/// Finds the id of an error that a change to one file would cause. It gets the client, the earlier edits, and the
+/// file before and after the change.
+pub(crate) type NewError<'a> =
+    &'a dyn Fn(&Query, &TimeoutEdits, [&Source; 2]) -> Result<Option<&'static str>, SizingError>;
+
 /// Computes the edits that set each query's timeout in its client's configuration.
 pub(crate) fn write_timeouts(
-    sizing: &Sizing,
-    profiles: &[String],
+    sizer: &Sizer<'_>,
     timeouts: &[(&Query, Millis)],
+    new_error: NewError<'_>,
 ) -> Result<TimeoutEdits, SizingError> {
-    let (lookup, mut edits) = (sizing.lookup(profiles)?, TimeoutEdits::default());
+    let mut edits = TimeoutEdits::default();
     // If clients share a setting, the longest timeout is written last.
     let mut timeouts = timeouts.to_vec();
     timeouts.sort_by_key(|(_, timeout)| *timeout);
@@ -60,12 +63,12 @@ pub(crate) fn write_timeouts(
             continue;
         };
         let writer = TimeoutWriter {
-            sizing,
-            participants: &query.participants,
-            lookup: &lookup,
+            sizer,
+            query,
+            new_error,
             owner,
             owners: &owners,
-            is_for_profile: !profiles.is_empty() && owner.document.profile(None).is_some(),
+            is_for_profile: sizer.lookup.profiles.is_some() && owner.document.profile(None).is_some(),
             release: query.request.client,
             timeout: *timeout,
         };
@@ -85,9 +88,9 @@ pub(crate) fn write_timeouts(
 }
 
 struct TimeoutWriter<'a> {
-    sizing: &'a Sizing,
-    participants: &'a [Participant],
-    lookup: &'a Lookup,
+    sizer: &'a Sizer<'a>,
+    query: &'a Query,
+    new_error: NewError<'a>,
     owner: &'a Participant,
     /// All clients whose timeout is set in this run, with their new values.
     owners: &'a [(&'a Participant, Millis)],
@@ -109,7 +112,7 @@ impl TimeoutWriter<'_> {
             return Ok(Ok(()));
         }
         let is_for_connector = owner.role == Role::ConnectWorker
-            && self.participants.iter().any(|one| one.role == Role::Connector);
+            && self.query.participants.iter().any(|one| one.role == Role::Connector);
         if is_for_connector && self.timeout_of(owner) > Some(self.timeout.get()) {
             return Ok(Err("the edit would shorten the timeout of all connectors of this worker".into()));
         }
@@ -163,8 +166,7 @@ impl TimeoutWriter<'_> {
                 reason = "the edit would also shorten the timeout of another client or profile".into();
                 continue;
             }
-            let (known, report) = (self.check(edits, &source)?, self.check(edits, &changed)?);
-            if let Some(rule) = new_errors(&known, &report).into_values().min() {
+            if let Some(rule) = (self.new_error)(self.query, edits, [&source, &changed])? {
                 reason = format!("the edit would cause the error {rule}");
                 continue;
             }
@@ -180,12 +182,13 @@ impl TimeoutWriter<'_> {
             edits.files.iter().map(|(name, [_, new])| (&**name, new)).collect();
         texts.extend(changed.map(|source| (source.name(), source)));
         let input = &self.owner.input;
-        let owner_source =
-            texts.get(&*input.shown).map_or_else(|| files::read(input), |source| Ok((*source).clone()))?;
+        let owner_source = texts
+            .get(&*input.shown)
+            .map_or_else(|| self.sizer.read(input), |source| Ok((*source).clone()))?;
         let mut clients = Participant::load(
             input,
             &owner_source,
-            &self.lookup.with_overlay(texts.into_values()),
+            &self.sizer.lookup.with_overlay(texts.into_values()),
             &mut NoNotices,
         )?;
         // A flag may have given the file a role that its content does not show.
@@ -194,24 +197,6 @@ impl TimeoutWriter<'_> {
                 .push(Participant { document: Arc::new(reader::read(owner_source)), ..self.owner.clone() });
         }
         Ok(clients)
-    }
-
-    /// Checks the pipeline's files with `edits` applied and `file` overlaid.
-    fn check(&self, edits: &TimeoutEdits, file: &Source) -> Result<Report, SizingError> {
-        let Sizing { here, config, isolated, given, .. } = self.sizing;
-        let names = self.participants.iter().map(|one| &*one.input.shown).chain([file.name()]);
-        let scope = Scope {
-            here: here.clone(),
-            paths: names.map(Into::into).collect(),
-            given: Vec::new(),
-            config: config.clone(),
-            isolated: *isolated,
-            overrides: self.sizing.overrides(&[]),
-        };
-        Ok(check_with_overlay(
-            scope,
-            given.iter().chain(edits.files.values().map(|[_, new]| new)).chain([file]),
-        )?)
     }
 
     fn timeout_of(&self, client: &Participant) -> Option<i64> {

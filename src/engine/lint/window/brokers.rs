@@ -1,9 +1,9 @@
 //! Reads the sweep interval and the maximum timeout from the broker settings.
 
-use super::{error::SizingError, options::Sizing, participant::Participant, pipelines::LocatedPipeline};
+use super::{error::SizingError, participant::Participant, pipeline::LocatedPipeline, sizer::Sizer};
 use crate::analysis::rule::{BrokerFacts, Fact};
 use crate::base::version::{Version, release};
-use crate::engine::lint::{Brokers, DocumentCache};
+use crate::engine::lint::Brokers;
 use crate::kafka::{BrokerSetting, Default, Role};
 use crate::model::effective::is_placeholder;
 use crate::txn_window::inputs::{BROKER_MAX_KEY, InputName, SWEEP_KEY};
@@ -16,29 +16,25 @@ use crate::workspace::project::pipeline::Pipeline;
 /// The last broker release that ignores the sweep setting and uses 60 s.
 const LAST_WITH_FIXED_SWEEP: Version = release!("0.11.0.1");
 
-impl Sizing {
+impl Sizer<'_> {
     /// Collects the broker settings. Flags override the pipeline, which overrides the broker file.
-    pub(super) fn broker_facts(
+    pub(crate) fn broker_facts(
         &self,
         located: &LocatedPipeline,
         participants: &[Participant],
-        documents: &mut DocumentCache,
     ) -> Result<BrokerFacts, SizingError> {
         let settings = |pipeline: &Pipeline| {
             let settings = pipeline.broker_set.iter().map(|(key, value)| (key.clone(), value.0.clone()));
             settings.collect::<Vec<_>>()
         };
-        let version = self.said.broker_version.as_ref().or(located.pipeline.broker_version.as_ref());
-        let file = participants
-            .iter()
-            .find(|part| part.role == Role::Broker)
-            .map(|part| part.input.shown.clone().into());
+        let version = self.flags.broker_version.as_ref().or(located.pipeline.broker_version.as_ref());
+        let file = participants.iter().find(|part| part.role == Role::Broker);
+        let given = file.map(|part| part.document.source().clone());
         let brokers =
-            Brokers { given: None, file, settings: settings(&located.pipeline), version: version.cloned() };
-        let mut facts = brokers
-            .facts(located.config_path.as_deref().unwrap_or_default(), &self.here, documents)?
-            .unwrap_or_default();
-        let from_flags = settings(&self.said)
+            Brokers { given, file: None, settings: settings(&located.pipeline), version: version.cloned() };
+        let origin = located.config_path.as_deref().unwrap_or_default();
+        let mut facts = brokers.load_facts(origin, &self.lookup)?.unwrap_or_default();
+        let from_flags = settings(self.flags)
             .into_iter()
             .map(|(key, value)| (key, Fact { value, origin: "--broker-set".to_owned() }));
         facts.settings.extend(from_flags);
@@ -47,7 +43,7 @@ impl Sizing {
 }
 
 /// Adds the broker's sweep interval and maximum timeout to `request` as candidate inputs, if they are known.
-pub(super) fn add_inputs(request: &mut Request, facts: &BrokerFacts) {
+pub(crate) fn add_inputs(request: &mut Request, facts: &BrokerFacts) {
     for (input, key) in [(InputName::BrokerMax, BROKER_MAX_KEY), (InputName::Sweep, SWEEP_KEY)] {
         let default =
             facts.version.and_then(|version| Some((version, BrokerSetting::of(key, version)?.default)));

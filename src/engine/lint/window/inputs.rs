@@ -1,0 +1,125 @@
+//! Merges flags, saved inputs, measurements and the values of files into the queries of a client.
+
+use super::{
+    brokers, error::SizingError, findings, flink, librdkafka, participant::Participant,
+    pipeline::LocatedPipeline, query::Query, sizer::Sizer, values,
+};
+use crate::{
+    analysis::rule::BrokerFacts,
+    base::version::VersionSet,
+    engine::lint::files::Input,
+    txn_window::{
+        inputs::InputName,
+        measurements::Measurements,
+        millis::group_thousands,
+        note::Note,
+        request::{Request, Sample},
+        sources::Origin,
+    },
+    workspace::project::pipeline::{Duration, Transaction},
+};
+
+/// The contents of the file given with `--latencies`.
+struct LatencyFile {
+    sample: Sample,
+    measurements: Measurements,
+}
+
+impl Sizer<'_> {
+    /// Builds one query for each release of a pipeline.
+    pub(crate) fn queries(
+        &mut self,
+        located: &LocatedPipeline,
+        mut participants: Vec<Participant>,
+        releases: VersionSet,
+        mut facts: BrokerFacts,
+    ) -> Result<Vec<Query>, SizingError> {
+        if self.flags.broker.is_none() {
+            self.project_brokers.fill_missing_limits(&mut facts, &participants, &self.lookup);
+        }
+        let measured = self.read_latency_file(located)?;
+        let inputs: Vec<Input> = participants.iter().map(|one| one.input.clone()).collect();
+        for participant in &mut participants {
+            let has_one_role = inputs.iter().filter(|input| **input == participant.input).count() == 1;
+            participant.set_releases(releases, has_one_role);
+        }
+        let (flags, configured) = (self.flags.transaction.as_ref(), located.pipeline.transaction.as_ref());
+        let driver = flags.and_then(|flags| flags.driver).or_else(|| configured?.driver);
+        let maximum = flags.and_then(|flags| flags.broker_max).or_else(|| configured?.broker_max);
+        let known =
+            findings::with_broker_max(facts.clone(), maximum.map(|Duration(duration)| duration.millis));
+        let found = findings::check_files(&participants, known, driver, &self.lookup.here);
+        let query = |release| {
+            let mut request = Request::new(release);
+            request.driver = driver;
+            request.pipeline = located.config_path.as_ref().map(|_| located.pipeline.name.clone());
+            let on_release = found.iter().filter(|(releases, _)| releases.contains(release));
+            request.notes = on_release.map(|(_, note)| note.clone()).collect();
+            if let Some(flags) = flags {
+                flags.offer(&mut request, |input| Origin::Flag(input.name().to_owned()));
+            }
+            if let (Some(configured), Some(path)) = (configured, &located.config_path) {
+                let origin = Origin::Project { path: path.clone(), pipeline: located.pipeline.name.clone() };
+                configured.offer(&mut request, |_| origin.clone());
+            }
+            let mut query = Query { participants: participants.clone(), ..request.into() };
+            flink::add_inputs(&mut query, &participants);
+            values::add_inputs(&mut query.request, &participants);
+            measured.iter().for_each(|measured| measured.add_inputs(&mut query));
+            brokers::add_inputs(&mut query.request, &facts);
+            librdkafka::add_key_and_notes(&mut query.request, &participants);
+            query
+        };
+        Ok(releases.iter().map(query).collect())
+    }
+
+    fn read_latency_file(&self, located: &LocatedPipeline) -> Result<Option<LatencyFile>, SizingError> {
+        let both = [self.flags.transaction.as_ref(), located.pipeline.transaction.as_ref()];
+        let [flag, configured] = both.map(|inputs: Option<&Transaction>| inputs?.latencies.clone());
+        let Some(path) = flag.or_else(|| configured.map(|path| located.directory.join(path))) else {
+            return Ok(None);
+        };
+        let both = || both.iter().flatten();
+        let column = both().find_map(|inputs| inputs.latency_column.as_deref());
+        let percentile = both().find_map(|inputs| inputs.latency_percentile).unwrap_or_default();
+        let unit = both().find_map(|inputs| inputs.latency_unit);
+        let source = self.read(&self.input(&path))?;
+        let path = source.name().to_owned();
+        match Measurements::read(source.decoded().as_str(), column, unit) {
+            Ok(measurements) => {
+                let sample = Sample { latencies: measurements.latencies.clone(), percentile, path };
+                Ok(Some(LatencyFile { sample, measurements }))
+            }
+            Err(error) => Err(SizingError::Latencies { path, error }),
+        }
+    }
+}
+
+impl LatencyFile {
+    fn add_inputs(&self, query: &mut Query) {
+        let Self { sample, measurements } = self;
+        let (Sample { latencies, percentile, path }, request) = (sample, &mut query.request);
+        let count = group_thousands(i64::try_from(latencies.samples()).unwrap_or(i64::MAX));
+        let origin = Origin::Measured(format!("{} of {count} in {path}", percentile.name()));
+        request.sources.offer_time(InputName::CommitLatency, latencies.at(*percentile), origin);
+        request.sample = Some(sample.clone());
+        request
+            .notes
+            .extend(measurements.warnings.iter().map(|text| Note::warning(format!("{path}: {text}"))));
+        request.driver = request.driver.or(measurements.driver);
+        for (input, value, label) in [
+            (InputName::CommitInterval, measurements.longest_interval, "time between checkpoints"),
+            (InputName::Restart, measurements.longest_restart, "restart"),
+        ] {
+            let Some(value) = value else { continue };
+            let origin = Origin::Measured(format!("the longest {label} in {path}"));
+            match query.request.sources.time(input) {
+                None => query.request.sources.offer_time(input, value, origin),
+                // Allow 10% for timers firing late.
+                Some(supplied)
+                    if input == InputName::CommitInterval && value.wide() * 10 <= supplied.wide() * 11 => {}
+                Some(_) => query.lower_bounds.push((input, value, origin)),
+            }
+        }
+    }
+}
