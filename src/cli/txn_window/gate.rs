@@ -1,16 +1,18 @@
 //! Reports what `--check` could not check, and decides whether that fails the run.
 
-use std::path::Path;
+use std::{collections::HashSet, path::Path};
 
 use super::args::WindowArgs;
 use crate::{
     analysis::rule::ListedClient,
     cli::{CliError, Status, Terminal},
     engine::{
-        lint::Notices,
-        sizing::{Query, Sizing},
+        lint::{NoNotices, Notices},
+        sizing::{Query, SizedClient, Sizing, Survey},
     },
-    render::{escaped, join_and, txn_window::overview},
+    render::{escaped, join_and, pluralize, txn_window::overview},
+    txn_window::advice::Solution,
+    workspace::project::preset::Edition,
 };
 
 pub(super) const NO_CLIENT: &str = "the window was not checked: no transactional client was found";
@@ -18,7 +20,7 @@ pub(super) const NO_CLIENT: &str = "the window was not checked: no transactional
 /// The discovered clients whose transaction timeout could not be checked.
 pub(super) struct Unchecked<'a> {
     /// The transactional clients with missing inputs for the timeout calculation.
-    pub(super) incomplete: &'a [&'a (ListedClient, Query)],
+    pub(super) incomplete: &'a [&'a SizedClient],
     /// The clients that may be transactional.
     pub(super) undecided: &'a [ListedClient],
     pub(super) has_clients: bool,
@@ -36,7 +38,8 @@ impl Unchecked<'_> {
     ) -> Result<Status, CliError> {
         terminal.flush()?;
         let mut paths: Vec<&Path> = self.undecided.iter().map(|client| client.path.as_ref()).collect();
-        for (client, query) in self.incomplete {
+        for sized in self.incomplete {
+            let (client, query) = (&sized.listed, sized.newest());
             let flags: Vec<String> =
                 query.missing_inputs().iter().map(|input| format!("--{input}")).collect();
             let title = overview::title(client);
@@ -55,10 +58,91 @@ impl Unchecked<'_> {
             paths.extend(sizing.paths.iter().map(Path::new));
         }
         for path in paths {
-            if args.fail_on_unchecked || sizing.fails_on_unchecked(path)? {
+            let (has_key, edition) = sizing.gate_of(path)?;
+            if args.fail_on_unchecked || has_key && edition >= Edition::V2026_4 {
                 return Ok(Status::Failed);
             }
         }
         Ok(status)
     }
+}
+
+/// Completes a `--check` without paths, which starts from the pipelines of the nearest `ackward.toml`. Adds the saved
+/// windows of the project's other files to `pipelines`, and warns of each transactional client without one.
+/// Returns whether such a client fails the run.
+pub(super) fn cover_project(
+    args: &WindowArgs,
+    sizing: &Sizing,
+    pipelines: &mut Vec<Vec<Query>>,
+    terminal: &mut Terminal,
+) -> Result<bool, CliError> {
+    let here = || may_search_working_dir(sizing).then(|| ".".into());
+    let Some(directory) = sizing.project_directory()?.or_else(here) else { return Ok(false) };
+    let Survey { clients, failures, undecided, is_complete } =
+        sizing.with_paths(vec![directory]).survey(&args.files.profile, &mut NoNotices)?;
+    if let Some((_, error)) = failures.into_iter().next() {
+        return Err(error.into());
+    }
+    let config_of = |query: &Query| query.pipeline.as_ref()?.config_file();
+    let known: HashSet<_> = pipelines.iter().flatten().filter_map(config_of).collect();
+    let (saved, unsaved): (Vec<_>, Vec<_>) =
+        clients.into_iter().partition(|client| client.newest().pipeline.is_some());
+    if known.is_empty() && !saved.is_empty() {
+        pipelines.clear();
+    }
+    let others = saved
+        .into_iter()
+        .filter(|client| config_of(client.newest()).is_none_or(|path| !known.contains(&path)));
+    pipelines.extend(others.map(|client| client.queries));
+    note_undecided(args, &undecided, terminal);
+    for SizedClient { listed, .. } in &unsaved {
+        terminal.warning(&format!(
+            "{}: the window was not checked, because no inputs are saved; see `ackward txn-window {}`",
+            overview::title(listed),
+            listed.path
+        ));
+    }
+    let mut unchecked: Vec<&str> =
+        unsaved.iter().map(|client| &client.listed).chain(&undecided).map(|client| &*client.path).collect();
+    if !is_complete {
+        terminal.warning(
+            "some files could not be read, and may have transactional clients; `ackward check` names them",
+        );
+        unchecked.push(".");
+    }
+    for path in unchecked {
+        let (has_key, edition) = sizing.gate_of(path.as_ref())?;
+        if (args.fail_on_unchecked || has_key) && edition >= Edition::V2026_5 {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Whether to search the current directory when there is no path argument.
+pub(super) fn may_search_working_dir(sizing: &Sizing) -> bool {
+    let contains_home = std::env::home_dir().is_some_and(|home| home.starts_with(&sizing.here));
+    !sizing.isolated && (!contains_home || sizing.here.join(".git").exists())
+}
+
+pub(super) fn note_undecided(args: &WindowArgs, undecided: &[ListedClient], terminal: &mut Terminal) {
+    if !undecided.is_empty() {
+        let shown = if args.verbose { undecided.len() } else { 3 };
+        let mut places: Vec<String> = undecided.iter().take(shown).map(ListedClient::location).collect();
+        places.extend((undecided.len() > shown).then(|| "more (-v lists all)".into()));
+        let count = pluralize(undecided.len(), "client");
+        terminal.note(&format!(
+            "{count} not fully read, and may be transactional: {}",
+            escaped(&join_and(&places))
+        ));
+    }
+}
+
+/// Fails `--check` if a result depends on a setting that could not be read.
+pub(super) fn require_certainty<'a>(
+    args: &WindowArgs,
+    mut solutions: impl Iterator<Item = &'a Solution>,
+) -> Result<Status, CliError> {
+    let unread = solutions.find_map(|solution| solution.answer().unread.first()).filter(|_| args.check);
+    unread.map_or(Ok(Status::Clean), |(_, place)| Err(CliError::Unread(place.line())))
 }

@@ -16,10 +16,10 @@ use crate::{
     analysis::rule::ListedClient,
     engine::{
         lint::Notices,
-        sizing::{self, Overview, Query, Sizing, Survey},
+        sizing::{self, Overview, Query, SizedClient, Sizing, Survey},
     },
     render::{
-        escaped, join_and, pluralize,
+        escaped,
         txn_window::{exactly_once, overview},
     },
     txn_window::{
@@ -42,10 +42,19 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
             return solve_discovered_clients(args, &sizing, survey, terminal);
         }
     }
-    let pipelines = sizing.queries(profiles, terminal)?;
+    let mut pipelines = sizing.queries(profiles, terminal)?;
+    if args.check && sizing.is_empty() && sizing.pipeline.is_none() {
+        let fails = gate::cover_project(args, &sizing, &mut pipelines, terminal)?;
+        let status = solve_all(args, &sizing, pipelines, terminal)?;
+        return Ok(if fails { Status::Failed } else { status });
+    }
     let has_pipeline = pipelines.iter().flatten().any(|query| query.request.pipeline.is_some());
-    if sizing.is_empty() && !has_pipeline && should_offer_prompt(args) && should_search_working_dir(&sizing) {
-        let project = Sizing { paths: vec![".".into()], ..self::build_sizing(args)? };
+    if sizing.is_empty()
+        && !has_pipeline
+        && should_offer_prompt(args)
+        && gate::may_search_working_dir(&sizing)
+    {
+        let project = sizing.with_paths(vec![".".into()]);
         let survey = project.survey(profiles, terminal)?;
         if !survey.clients.is_empty() {
             return solve_discovered_clients(args, &project, survey, terminal);
@@ -62,12 +71,6 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
         return Ok(Status::Findings);
     }
     Ok(status)
-}
-
-/// Whether to search the current directory when there is no path argument.
-fn should_search_working_dir(sizing: &Sizing) -> bool {
-    let contains_home = std::env::home_dir().is_some_and(|home| home.starts_with(&sizing.here));
-    !sizing.isolated && (!contains_home || sizing.here.join(".git").exists())
 }
 
 fn build_sizing(args: &WindowArgs) -> Result<Sizing, CliError> {
@@ -107,33 +110,27 @@ fn solve_discovered_clients(
     survey: Survey,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
-    let Survey { mut clients, undecided, is_complete } = survey;
-    if !undecided.is_empty() {
-        let shown = if args.verbose { undecided.len() } else { 3 };
-        let mut places: Vec<String> = undecided.iter().take(shown).map(ListedClient::location).collect();
-        places.extend((undecided.len() > shown).then(|| "more (-v lists all)".into()));
-        let count = pluralize(undecided.len(), "client");
-        terminal.note(&format!(
-            "{count} not fully read, and may be transactional: {}",
-            escaped(&join_and(&places))
-        ));
+    let Survey { mut clients, failures, undecided, is_complete } = survey;
+    if let Some((_, error)) = failures.into_iter().next() {
+        return Err(error.into());
     }
-    for (client, query) in &mut clients {
-        query.request.pipeline = Some(overview::title(client));
+    gate::note_undecided(args, &undecided, terminal);
+    for SizedClient { listed, queries, .. } in &mut clients {
+        for query in queries {
+            let name = query.pipeline.as_ref().map(|located| format!(", pipeline {}", located.name));
+            query.request.pipeline = Some(overview::title(listed) + &name.unwrap_or_default());
+        }
     }
-    let has_inputs = |query: &Query| query.missing_inputs().is_empty() || !args.vary.is_empty();
-    let (complete, incomplete): (Vec<_>, Vec<_>) = clients.iter().partition(|(_, query)| has_inputs(query));
+    let has_inputs =
+        |client: &&SizedClient| client.newest().missing_inputs().is_empty() || !args.vary.is_empty();
+    let (complete, incomplete): (Vec<_>, Vec<_>) = clients.iter().partition(has_inputs);
     let needs_window = args.fix || args.diff || args.format == WindowFormat::Svg;
     let status = if !clients.is_empty() && (needs_window || incomplete.is_empty()) {
         let queries = if complete.is_empty() { &incomplete } else { &complete };
-        let status = solve_all(
-            args,
-            sizing,
-            queries.iter().map(|(_, query)| vec![query.clone()]).collect(),
-            terminal,
-        )?;
+        let status =
+            solve_all(args, sizing, queries.iter().map(|client| client.queries.clone()).collect(), terminal)?;
         // Print the complete clients' results first, then fail for a client with missing inputs.
-        incomplete.iter().try_for_each(|(_, query)| solve(query).map(drop))?;
+        incomplete.iter().try_for_each(|client| solve(client.newest()).map(drop))?;
         status
     } else {
         list_clients(args, &clients, &undecided, terminal)?
@@ -147,24 +144,27 @@ fn solve_discovered_clients(
 /// Prints each client's window or overview, and offers to prompt for one client's missing inputs.
 fn list_clients(
     args: &WindowArgs,
-    clients: &[(ListedClient, Query)],
+    clients: &[SizedClient],
     undecided: &[ListedClient],
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let mut overviews = Vec::new();
-    for (client, query) in clients {
-        let solution = query.missing_inputs().is_empty().then(|| solve(query)).transpose()?;
-        overviews.push(Overview::of(client.clone(), query, solution));
+    for client in clients {
+        overviews.push(Overview::of(client).map_err(|error| query_error(client.newest(), error))?);
     }
     output::print_overviews(args, &overviews, undecided, terminal)?;
     if should_offer_prompt(args) && !clients.is_empty() {
         terminal.flush()?;
-        if let Some(index) = prompt::choose_client(clients.iter().map(|(client, _)| overview::title(client)))?
+        if let Some(index) =
+            prompt::choose_client(clients.iter().map(|client| overview::title(&client.listed)))?
         {
-            prompt::run_interactive(clients[index].1.clone(), false, args.verbose, terminal)?;
+            prompt::run_interactive(clients[index].newest().clone(), false, args.verbose, terminal)?;
         }
     }
-    Ok(if args.check && !overviews.iter().all(Overview::passes) { Status::Findings } else { Status::Clean })
+    if args.check && !overviews.iter().all(Overview::passes) {
+        return Ok(Status::Findings);
+    }
+    gate::require_certainty(args, overviews.iter().filter_map(|overview| overview.solution.as_ref()))
 }
 
 /// Solves the timeout queries of all pipelines. Each pipeline has one query per release.
@@ -228,12 +228,7 @@ fn solve_all(
     if args.check && !solutions.iter().all(Solution::passes) {
         return Ok(Status::Findings);
     }
-    solutions
-        .iter()
-        .map(Solution::answer)
-        .filter(|_| args.check)
-        .find_map(|answer| answer.unread.first())
-        .map_or(Ok(Status::Clean), |(_, place)| Err(CliError::Unread(place.line())))
+    gate::require_certainty(args, solutions.iter())
 }
 
 /// Solves the queries assuming the shortest commit interval. Returns an empty list unless the interval is the

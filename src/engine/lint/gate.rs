@@ -241,7 +241,16 @@ pub(super) fn list_all_clients(inventory: &Inventory, context: &Context) -> Vec<
     rows
 }
 
+/// Lists the clients of a file that the requested files affect, and its unreadable ones.
 pub(super) fn list_file_clients(file: &LoadedFile, context: &Context) -> Vec<ListedClient> {
+    list_parts(file, context, |part| file.affected[part])
+}
+
+pub(super) fn list_every_client(file: &LoadedFile, context: &Context) -> Vec<ListedClient> {
+    list_parts(file, context, |_| true)
+}
+
+fn list_parts(file: &LoadedFile, context: &Context, is_listed: impl Fn(usize) -> bool) -> Vec<ListedClient> {
     let target = context.target(&file.task, &file.rule_input(0), file.task.applied.clients);
     let mut clients = Vec::new();
     if file.is_checked() {
@@ -251,7 +260,7 @@ pub(super) fn list_file_clients(file: &LoadedFile, context: &Context) -> Vec<Lis
             client.is_release_assumed = applied.is_release_guessed(part);
             client.release_reason = applied.releases_for(part).because;
         }
-        clients.retain(|client| file.affected[client.part]);
+        clients.retain(|client| is_listed(client.part));
     }
     let evidence = if target.is_test { EvidenceLevel::Test } else { EvidenceLevel::Observed };
     clients.extend(file.unread_clients.get().into_iter().flatten().map(|(gap, identity)| ListedClient {

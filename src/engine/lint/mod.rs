@@ -24,6 +24,7 @@ mod client_pairs;
 #[cfg(feature = "system")]
 mod compliance;
 mod context;
+mod deployed;
 #[cfg(feature = "system")]
 mod diff_base;
 mod documents;
@@ -47,7 +48,6 @@ mod ignore_rules;
 mod inspection;
 mod inventory;
 mod links;
-#[cfg(feature = "system")]
 mod listing;
 mod loaded;
 pub(crate) mod logs;
@@ -118,6 +118,7 @@ pub use documents::DocumentCache;
 pub use error::{Error, describe_io_error, did_you_mean};
 pub use fixed_file::{FixOptions, FixedFile, write as replace};
 pub(crate) use groups::ClientGroup;
+pub(crate) use listing::Listing;
 pub(crate) use loaded::LoadedFile;
 pub use lookup::Lookup;
 #[cfg(feature = "system")]
@@ -140,7 +141,6 @@ pub(crate) use {
     check::{GateResult, check_with_overlay},
     compliance::{PolicyStatus, Standing},
     inspection::inspect_clients,
-    listing::{DeployedClient, list_deployed_producers},
     lookup::{GateOptions, Purpose},
     new_errors::new_errors,
 };

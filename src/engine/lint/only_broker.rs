@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use super::{files, lookup::Lookup, parallel, scope::Scope, test_paths::is_test_path};
 use crate::{
     analysis::rule::BrokerFacts,
+    base::source::Source,
     input::{
         document::{ClientKind, Document},
         reader,
@@ -28,6 +29,16 @@ pub(super) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<Br
     let read = |input| shared_settings(&reader::read(files::read_in(file_system, &input, here).ok()?));
     let mut brokers = parallel::map(inputs, read).into_iter().flatten();
     brokers.next().filter(|_| brokers.next().is_none())
+}
+
+/// Whether a file defines brokers.
+pub(super) fn defines_brokers(input: &files::Input, lookup: &Lookup) -> bool {
+    // `read_in` would consume a named pipe.
+    let read = || lookup.file_system.read(&input.path(&lookup.here)).ok();
+    let bytes = (!reader::is_source_code(&input.shown)).then(read).flatten();
+    bytes.is_some_and(|bytes| {
+        shared_settings(&reader::read(Source::new(input.shown.clone(), bytes))).is_some()
+    })
 }
 
 fn shared_settings(file: &Document) -> Option<BrokerFacts> {

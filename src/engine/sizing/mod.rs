@@ -26,6 +26,7 @@ pub use crate::compat::renamed::sizing::*;
 pub use options::Sizing;
 #[cfg(feature = "system")]
 pub(crate) use {
+    super::lint::window::SizedClient,
     fix::write_timeouts,
     overview::{Acceptance, Overview},
     survey::Survey,

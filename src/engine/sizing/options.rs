@@ -47,6 +47,21 @@ impl Sizing {
         input_for(path, &self.here, self.given.as_ref())
     }
 
+    /// Returns the same options for other paths.
+    #[cfg(feature = "system")]
+    pub(crate) fn with_paths(&self, paths: Vec<PathBuf>) -> Self {
+        let Self { here, given, said, pipeline, config, isolated, .. } = self;
+        Self {
+            here: here.clone(),
+            paths,
+            given: given.clone(),
+            said: said.clone(),
+            pipeline: pipeline.clone(),
+            config: config.clone(),
+            isolated: *isolated,
+        }
+    }
+
     pub(super) fn overrides(&self, profiles: &[String]) -> Overrides {
         Overrides { client: self.said.client.clone(), ..Overrides::default() }.with_profiles(profiles)
     }

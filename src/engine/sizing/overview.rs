@@ -1,10 +1,11 @@
 //! Summarises a client's transaction timeout from its files when inputs of the window are missing.
 
-use super::Query;
+use super::{Query, SizedClient};
 use crate::{
     analysis::{finding::Severity, rule::ListedClient},
     txn_window::{
         advice::Solution,
+        answer::SolveError,
         driver::Driver,
         inputs::{DEFAULT_BROKER_MAX, DEFAULT_SWEEP, InputName},
         millis::Millis,
@@ -50,7 +51,17 @@ pub(crate) enum Acceptance {
 }
 
 impl Overview {
-    pub(crate) fn of(client: ListedClient, query: &Query, solution: Option<Solution>) -> Self {
+    /// Summarises a client on the newest release that `--check` rejects, or else on its newest one.
+    pub(crate) fn of(client: &SizedClient) -> Result<Self, SolveError> {
+        let on_release = |query: &Query| {
+            let solution = query.missing_inputs().is_empty().then(|| query.solve()).transpose()?;
+            Ok(Self::of_query(client.listed.clone(), query, solution))
+        };
+        let mut all = client.queries.iter().map(on_release).collect::<Result<Vec<_>, _>>()?;
+        Ok(all.swap_remove(all.iter().rposition(|one| !one.passes()).unwrap_or(all.len() - 1)))
+    }
+
+    fn of_query(client: ListedClient, query: &Query, solution: Option<Solution>) -> Self {
         let mut request = query.request_with_lower_bounds().unwrap_or_else(|| query.request.clone());
         let has_maximum = request.sources.get(InputName::BrokerMax).is_some();
         let is_unread = |input| request.unread.iter().any(|(name, _)| *name == input);

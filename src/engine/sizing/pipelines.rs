@@ -1,12 +1,9 @@
-//! Finds the pipelines of `ackward.toml` that have transaction inputs, one for each producer.
+//! Finds the pipelines of `ackward.toml` that have transaction inputs, one for each writer.
 
 use super::options::Sizing;
-use crate::{
-    engine::lint::{
-        Lookup,
-        window::{LocatedPipeline, SizingError, split_by_producer},
-    },
-    workspace::project::Layer,
+use crate::engine::lint::{
+    Lookup,
+    window::{LocatedPipeline, SizingError},
 };
 
 impl Sizing {
@@ -21,15 +18,7 @@ impl Sizing {
         let Some(nearest) = project.layers.first() else {
             return if is_requested { Err(SizingError::NoProject) } else { Ok(Vec::new()) };
         };
-        let layer_pipelines = |layer: &Layer| -> Vec<LocatedPipeline> {
-            layer
-                .config
-                .pipelines
-                .iter()
-                .map(|pipeline| LocatedPipeline::in_layer(layer, &pipeline.value))
-                .collect()
-        };
-        let mut all: Vec<LocatedPipeline> = project.layers.iter().flat_map(layer_pipelines).collect();
+        let mut all: Vec<LocatedPipeline> = project.layers.iter().flat_map(LocatedPipeline::all_in).collect();
         let known: Vec<String> = all.iter().map(|located| located.pipeline.name.clone()).collect();
         all.retain(|located| {
             self.pipeline
@@ -44,10 +33,10 @@ impl Sizing {
             });
         }
         all.sort_by(|one, other| one.pipeline.name.cmp(&other.pipeline.name));
-        let should_split = self.said.producer.is_none();
+        let should_split = self.said.writers().next().is_none();
         Ok(all
             .into_iter()
-            .flat_map(|located| if should_split { split_by_producer(located) } else { vec![located] })
+            .flat_map(|located| if should_split { located.split_by_writer() } else { vec![located] })
             .collect())
     }
 }

@@ -1,20 +1,20 @@
 //! Builds the requests for each pipeline and release.
 
-use std::sync::Arc;
+use std::{path::PathBuf, sync::Arc};
 
 use super::options::Sizing;
 use crate::{
-    base::version::VersionSet,
+    base::{source::normalize_path, version::VersionSet},
     engine::lint::{
-        FileSettings, Notices, ReleaseSpec, note_releases,
-        window::{LocatedPipeline, Query, SizingError},
+        Listing, Notices, ReleaseSpec, note_releases,
+        window::{LocatedPipeline, Query, SizedClient, Sizer, SizingError},
     },
     kafka::Role,
     txn_window::request::Request,
 };
 
 impl Sizing {
-    /// Builds one list of requests for each pipeline, or a single list if there is none. Each list has one
+    /// Builds one list of requests for each client of a pipeline, or a single list if there is none. Each list has one
     /// request per release, oldest first.
     pub fn requests(&self, notices: &mut dyn Notices) -> Result<Vec<Vec<Request>>, SizingError> {
         self.requests_with_profiles(&[], notices)
@@ -37,24 +37,92 @@ impl Sizing {
         notices: &mut dyn Notices,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
         let mut sizer = self.sizer(profiles)?;
-        let mut pipelines = self.pipelines(&sizer.lookup)?;
-        if pipelines.is_empty() {
+        let mut all = self.saved_for_named_files(&mut sizer, notices)?;
+        let mut pipelines = if all.is_empty() { self.pipelines(&sizer.lookup)? } else { Vec::new() };
+        if all.is_empty() && pipelines.is_empty() {
             pipelines.push(LocatedPipeline::empty(&self.here));
         }
-        let (mut applied, mut queries) = (Vec::<Arc<FileSettings>>::new(), Vec::new());
-        for located in &pipelines {
-            let participants = sizer.participants(located, &self.paths, notices)?;
-            let client = participants.iter().find(|one| one.role != Role::Broker);
-            applied.extend(client.map(|client| Arc::clone(&client.applied)));
-            let releases = match client {
-                Some(client) => client.applied.clients,
-                None => self.requested_or_newest_releases(located, notices)?,
-            };
-            let facts = sizer.broker_facts(located, &participants)?;
-            queries.push(sizer.queries(located, participants, releases, facts)?);
+        for located in pipelines {
+            all.extend(self.pipeline_queries(&Arc::new(located), &mut sizer, notices)?);
         }
-        note_releases(applied.iter().map(|applied| applied.default_releases()), notices);
-        Ok(queries)
+        let clients = all
+            .iter()
+            .filter_map(|queries| queries.first()?.participants.iter().find(|one| one.role != Role::Broker));
+        note_releases(clients.map(|client| client.applied.default_releases()), notices);
+        Ok(all)
+    }
+
+    /// Sizes the clients of the files on the command line with their saved inputs, if they have any.
+    fn saved_for_named_files(
+        &self,
+        sizer: &mut Sizer<'_>,
+        notices: &mut dyn Notices,
+    ) -> Result<Vec<Vec<Query>>, SizingError> {
+        let flagged = self.said.writers().map(|(_, path)| path.to_owned());
+        let named: Vec<PathBuf> = self.paths.iter().cloned().chain(flagged).collect();
+        if named.is_empty() {
+            return Ok(Vec::new());
+        }
+        let Some(listing) = Listing::with_saved_windows(&named, &sizer.lookup, notices)? else {
+            return Ok(Vec::new());
+        };
+        let named: Vec<PathBuf> = named.iter().map(|path| normalize_path(self.here.join(path))).collect();
+        let is_named = |(_, writer): (Role, PathBuf)| {
+            let mut clients = listing.producers.reading(&writer);
+            named.contains(&writer) || clients.any(|client| named.iter().any(|path| client.reads(path)))
+        };
+        let is_selected =
+            |located: &LocatedPipeline| self.pipeline.as_ref().is_none_or(|name| *name == located.name);
+        self.size_saved(&listing, sizer, |located| {
+            is_selected(located) && located.writer().is_some_and(is_named)
+        })
+    }
+
+    /// Sizes each client of a pipeline. Files on the command line replace the pipeline's files of the same role.
+    fn pipeline_queries(
+        &self,
+        located: &Arc<LocatedPipeline>,
+        sizer: &mut Sizer<'_>,
+        notices: &mut dyn Notices,
+    ) -> Result<Vec<Vec<Query>>, SizingError> {
+        let names_writer = !self.paths.is_empty() || self.said.writers().next().is_some();
+        if let Some((_, writer)) =
+            located.writer().filter(|_| located.pipeline.transaction.is_some() && !names_writer)
+            && let Some(listing) = Listing::with_saved_windows(&[writer], &sizer.lookup, notices)?
+        {
+            return self.size_saved(&listing, sizer, |other| {
+                (&other.config_path, &other.pipeline.name) == (&located.config_path, &located.pipeline.name)
+            });
+        }
+        let participants = sizer.participants(located, &self.paths, None, notices)?;
+        let releases = match participants.iter().find(|one| one.role != Role::Broker) {
+            Some(client) => client.applied.clients,
+            None => self.requested_or_newest_releases(located, notices)?,
+        };
+        let facts = sizer.broker_facts(located, &participants)?;
+        Ok(vec![sizer.queries(located, participants, releases, facts)?])
+    }
+
+    /// Sizes the clients of the wanted windows. Several clients of one window are told apart by their titles.
+    fn size_saved(
+        &self,
+        listing: &Listing,
+        sizer: &mut Sizer<'_>,
+        is_wanted: impl Fn(&LocatedPipeline) -> bool,
+    ) -> Result<Vec<Vec<Query>>, SizingError> {
+        let mut all = Vec::new();
+        for (located, clients) in listing.saved.size(sizer, &listing.producers, &self.paths, is_wanted) {
+            let clients = clients?;
+            let has_several = clients.len() > 1;
+            for SizedClient { listed, mut queries, .. } in clients {
+                let title = listed.title().unwrap_or_else(|| listed.location());
+                for query in queries.iter_mut().filter(|_| has_several) {
+                    query.request.pipeline = Some(format!("{} ({title})", located.name));
+                }
+                all.push(queries);
+            }
+        }
+        Ok(all)
     }
 
     fn requested_or_newest_releases(

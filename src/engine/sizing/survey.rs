@@ -1,6 +1,10 @@
 //! Finds every transactional client under the requested paths.
 
-use std::{path::Path, sync::Arc};
+use std::{
+    collections::HashSet,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use super::options::Sizing;
 use crate::{
@@ -8,20 +12,21 @@ use crate::{
     base::source::normalize_path,
     base::version::{Version, VersionSet},
     engine::lint::{
-        Brokers, DeployedClient, Notices, Scope, list_deployed_producers, note_releases,
-        window::{LocatedPipeline, Participant, Query, SizingError},
+        Brokers, Listing, Notices, Scope, note_releases,
+        window::{LocatedPipeline, Query, SizedClient, SizingError, is_transactional, participants},
     },
     input::client::EvidenceLevel,
-    kafka::{Role, Value, key},
-    model::resolve::DeliveryGuarantee,
     txn_window::inputs::InputName,
-    workspace::project::preset::Edition,
+    workspace::{git::display_path, project::preset::Edition},
 };
 
 /// The transactional clients found under the requested paths.
 pub(crate) struct Survey {
-    /// The transactional clients, each with a query for its newest release.
-    pub(crate) clients: Vec<(ListedClient, Query)>,
+    /// The transactional clients, once for each of their saved windows. A client without one has a query only for
+    /// its newest release.
+    pub(crate) clients: Vec<SizedClient>,
+    /// The saved windows that could not be applied, with the clients of their files.
+    pub(crate) failures: Vec<(Vec<ListedClient>, SizingError)>,
     /// The clients that could not be read fully enough to determine whether they are transactional.
     pub(crate) undecided: Vec<ListedClient>,
     /// Whether every file could be read.
@@ -29,19 +34,25 @@ pub(crate) struct Survey {
 }
 
 impl Sizing {
-    /// Whether the project settings for `path` make `--check` fail when a transaction window could not be
-    /// checked.
-    pub(crate) fn fails_on_unchecked(&self, path: &Path) -> Result<bool, SizingError> {
+    /// Returns the `fail-on-unchecked` key and the preset of the project that `path` belongs to.
+    pub(crate) fn gate_of(&self, path: &Path) -> Result<(bool, Edition), SizingError> {
         let path = normalize_path(self.here.join(path));
         let directory = path.parent().filter(|_| !path.is_dir()).unwrap_or(&path);
         let project = self.sizer(&[])?.lookup.project(directory)?;
-        Ok(project.fails_on_unchecked() && project.settings(&path).preset.value.includes(Edition::V2026_4))
+        Ok((project.fails_on_unchecked(), project.settings(&path).preset.value.edition))
+    }
+
+    /// Returns the directory of the nearest `ackward.toml`, unless `--config` replaces it.
+    pub(crate) fn project_directory(&self) -> Result<Option<PathBuf>, SizingError> {
+        let project = self.sizer(&[])?.lookup.project(&self.here)?;
+        let nearest = project.layers.first().filter(|_| self.config.is_none());
+        Ok(nearest.map(|layer| Path::new(".").join(display_path(&layer.folder, &self.here))))
     }
 
     /// Whether the user supplied the inputs that client files cannot provide: the commit latency and the
     /// restart time.
     pub(crate) fn has_measured_inputs(&self) -> Result<bool, SizingError> {
-        let pipeline = LocatedPipeline::empty(&self.here);
+        let pipeline = Arc::new(LocatedPipeline::empty(&self.here));
         let releases = VersionSet::one(Version::NEWEST);
         let queries = self.sizer(&[])?.queries(&pipeline, Vec::new(), releases, BrokerFacts::default())?;
         Ok(queries.iter().flat_map(Query::missing_inputs).all(|input| input == InputName::CommitInterval))
@@ -67,73 +78,62 @@ impl Sizing {
             settings: flags.broker_set.iter().map(|(key, value)| (key.clone(), value.0.clone())).collect(),
             version: flags.broker_version.clone(),
         };
-        let (deployed, is_complete) = list_deployed_producers(&scope, &brokers, notices)?;
-        let pipeline = LocatedPipeline::empty(here);
-        let mut survey = Survey { clients: Vec::new(), undecided: Vec::new(), is_complete };
-        let (mut applied, mut sizer) = (Vec::new(), self.sizer(profiles)?);
-        for client in deployed.into_iter().filter(|client| client.listed.evidence != EvidenceLevel::Test) {
-            let participants = participants(&client);
-            match is_transactional(&client.listed, &participants) {
+        self.survey_scope(&scope, &brokers, profiles, notices)
+    }
+
+    pub(super) fn survey_scope(
+        &self,
+        scope: &Scope,
+        brokers: &Brokers,
+        profiles: &[String],
+        notices: &mut dyn Notices,
+    ) -> Result<Survey, SizingError> {
+        let Listing { producers, saved, is_complete } = Listing::of_scope(scope, brokers, notices)?;
+        let mut survey =
+            Survey { clients: Vec::new(), failures: Vec::new(), undecided: Vec::new(), is_complete };
+        let (mut sizer, mut covered) = (self.sizer(profiles)?, HashSet::new());
+        let is_selected =
+            |located: &LocatedPipeline| self.pipeline.as_ref().is_none_or(|name| *name == located.name);
+        for (located, clients) in saved.size(&mut sizer, &producers, &[], is_selected) {
+            match clients {
+                Ok(clients) => {
+                    covered.extend(clients.iter().filter_map(|client| client.id));
+                    survey.clients.extend(clients);
+                }
+                Err(error) => {
+                    let clients = located
+                        .writer()
+                        .map(|(_, path)| Vec::from_iter(producers.reading(&path)))
+                        .unwrap_or_default();
+                    covered.extend(clients.iter().map(|client| client.id));
+                    survey
+                        .failures
+                        .push((clients.iter().map(|client| client.listed.clone()).collect(), error));
+                }
+            }
+        }
+        // `--pipeline` selects its clients, if it has any under the paths.
+        let lists_others = self.pipeline.is_none() || survey.clients.is_empty();
+        let no_pipeline = Arc::new(LocatedPipeline::empty(&self.here));
+        for client in producers.all.into_iter().filter(|_| lists_others) {
+            let is_covered = client.listed.role.is_some() && covered.contains(&client.id);
+            if is_covered || !client.is_affected || client.listed.evidence == EvidenceLevel::Test {
+                continue;
+            }
+            match is_transactional(&client) {
                 Some(true) => {
-                    applied.push(Arc::clone(&participants[0].applied));
                     let releases = client.listed.releases.newest().into_iter().collect();
-                    let mut queries = sizer.queries(&pipeline, participants, releases, client.brokers)?;
-                    survey.clients.extend(queries.pop().map(|query| (client.listed, query)));
+                    let queries =
+                        sizer.queries(&no_pipeline, participants(&client), releases, client.brokers)?;
+                    survey.clients.push(SizedClient { listed: client.listed, id: Some(client.id), queries });
                 }
                 Some(false) => {}
                 None => survey.undecided.push(client.listed),
             }
         }
-        note_releases(applied.iter().map(|applied| applied.default_releases()), notices);
+        survey.clients.sort_by(|a, b| (&a.listed.path, a.listed.part).cmp(&(&b.listed.path, b.listed.part)));
+        let applied = survey.clients.iter().map(|client| &client.newest().participants[0].applied);
+        note_releases(applied.map(|applied| applied.default_releases()), notices);
         Ok(survey)
-    }
-}
-
-/// Returns a client's participants: the producer or its framework and, for a connector, its worker.
-pub(super) fn participants(client: &DeployedClient) -> Vec<Participant> {
-    let frameworks = [Role::Streams, Role::Connector, Role::ConnectWorker, Role::MirrorMaker];
-    let role = frameworks.into_iter().find(|role| client.roles.contains(role)).unwrap_or(Role::Producer);
-    let worker = client.worker.iter().map(|worker| (Role::ConnectWorker, worker));
-    let all = std::iter::once((role, &client.config)).chain(worker);
-    all.map(|(role, (task, document))| Participant::new(role, task, &task.input, Arc::clone(document)))
-        .collect()
-}
-
-/// Whether a client is configured for transactions, or `None` if that is unknown.
-pub(super) fn is_transactional(listed: &ListedClient, participants: &[Participant]) -> Option<bool> {
-    let (primary, release) =
-        (&participants[0], listed.releases.newest().filter(|_| listed.unread.is_none())?);
-    // A client that fails to start has no guarantees, but its settings show the intent.
-    let intends = |one: &Participant| {
-        one.resolve(release, |_, client| {
-            let id = client.effective.setting(key::TRANSACTIONAL_ID);
-            let has_id = id.is_some_and(|id| id.by.is_some() && id.value != Value::Null);
-            has_id.then_some(true).or(client.effective.guarantees.transactional)
-        })?
-    };
-    match (primary.role, participants.get(1)) {
-        (Role::Connector, Some(worker)) => intends(worker),
-        (Role::Connector, None) => {
-            let support = primary.document.last("exactly.once.support");
-            let is_required =
-                support.is_some_and(|entry| entry.value.trim().eq_ignore_ascii_case("required"));
-            Some(
-                is_required
-                    || primary.document.last("transaction.boundary").is_some()
-                    || primary.timeout_entry(release).is_some(),
-            )
-        }
-        // The job may choose its delivery guarantee at run time.
-        _ if primary.is_flink()
-            && primary
-                .document
-                .client()
-                .is_some_and(|client| client.sink.is_none() && !client.gaps.is_empty()) =>
-        {
-            None
-        }
-        _ => intends(primary)
-            .filter(|is_intended| *is_intended)
-            .or(listed.has_guarantee(DeliveryGuarantee::Transactional)),
     }
 }

@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, ops::Range};
 
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Deserializer, de::DeserializeOwned};
-use toml::de::DeTable;
+use toml::de::{DeTable, DeValue};
 
 use super::{error::ProjectError, pipeline::Pipeline};
 #[cfg_attr(not(ackward_semver), doc(hidden))]
@@ -204,8 +204,8 @@ impl Config {
 /// The top-level keys that are parsed separately, because [`Config`] has no fields for them.
 const GATE_KEYS: [&str; 5] = ["baseline", "config-server", "fail-on-unchecked", "require", "service"];
 
-/// Deserialises part of an `ackward.toml`: the [`GATE_KEYS`] if `gate_keys` is true, or else all the other
-/// keys.
+/// Deserialises part of an `ackward.toml`: all of it for the type that has the [`GATE_KEYS`] if `gate_keys` is
+/// true, or else the keys that [`Config`] has.
 pub(super) fn read_table<T: DeserializeOwned>(source: &Source, gate_keys: bool) -> Result<T, ProjectError> {
     let text = std::str::from_utf8(source.bytes()).map_err(|error| {
         ProjectError::at(source, error.valid_up_to(), "invalid UTF-8 in a TOML file".into())
@@ -213,20 +213,32 @@ pub(super) fn read_table<T: DeserializeOwned>(source: &Source, gate_keys: bool) 
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let bom_len = source.bytes().len() - text.len();
     let read = DeTable::parse(text).and_then(|mut table| {
-        let entries = std::mem::take(table.get_mut()).into_iter();
-        *table.get_mut() =
-            entries.filter(|(key, _)| GATE_KEYS.contains(&&**key.get_ref()) == gate_keys).collect();
+        if !gate_keys {
+            remove_gate_keys(table.get_mut());
+        }
         T::deserialize(toml::Deserializer::from(table))
     });
     read.map_err(|error| {
         let offset = error.span().map_or(0, |span| span.start) + bom_len;
         let all_keys = format!("`pipeline`, `{}`", GATE_KEYS.join("`, `"));
-        ProjectError::at(
-            source,
-            offset,
-            super::error::reword_toml_error(&error.message().replace("`pipeline`", &all_keys)),
-        )
+        let message = error.message().replace("`pipeline`", &all_keys);
+        let message = message.replace("`broker-set`, `transaction`", "`broker-set`, `transaction`, `id`");
+        ProjectError::at(source, offset, super::error::reword_toml_error(&message))
     })
+}
+
+/// Removes the [`GATE_KEYS`], and the `id` of each pipeline, for which [`Pipeline`] has no field.
+fn remove_gate_keys(table: &mut DeTable<'_>) {
+    for key in GATE_KEYS {
+        table.remove(key);
+    }
+    if let Some(DeValue::Array(pipelines)) = table.get_mut("pipeline").map(toml::Spanned::get_mut) {
+        for pipeline in pipelines.iter_mut() {
+            if let DeValue::Table(keys) = pipeline.get_mut() {
+                keys.remove("id");
+            }
+        }
+    }
 }
 
 #[cfg(test)]

@@ -16,6 +16,7 @@ use super::{
     error::ProjectError,
     gate::{Gate, Require},
     glob_index::GlobIndex,
+    pipeline::Pipeline,
     preset::{Edition, Preset},
 };
 use crate::{
@@ -106,6 +107,8 @@ pub struct Layer {
     pub(super) services: AssertUnwindSafe<Vec<(Globs, Arc<DeclaredService>)>>,
     config_server: Option<Arc<ConfigServer>>,
     fail_on_unchecked: Option<bool>,
+    /// The `id` of each `[[pipeline]]`, in order.
+    pipeline_ids: Vec<Option<String>>,
     #[cfg_attr(not(feature = "system"), expect(dead_code, reason = "baselines are files"))]
     baseline: Option<PathBuf>,
     pub(super) source: Source,
@@ -343,6 +346,7 @@ impl Layer {
             requirements: requirements.collect::<Result<_, ProjectError>>()?,
             config_server: gate.config_server.map(|table| table.validate(path, &source)).transpose()?,
             fail_on_unchecked: gate.fail_on_unchecked,
+            pipeline_ids: gate.pipeline.into_iter().map(|pipeline| pipeline.id).collect(),
             baseline: gate.baseline.as_ref().map(|path| normalize_path(directory.join(path))),
             exclude,
             overrides: overrides?,
@@ -357,6 +361,11 @@ impl Layer {
             folder: directory,
             source,
         })
+    }
+
+    /// Returns each pipeline, with the id of the one client that it names.
+    pub(crate) fn pipelines(&self) -> impl Iterator<Item = (&Spanned<Pipeline>, Option<&str>)> {
+        self.config.pipelines.iter().zip(self.pipeline_ids.iter().map(Option::as_deref))
     }
 
     /// Returns the indexes of the `[[override]]` blocks that match `file`, in order.

@@ -46,6 +46,16 @@ pub(super) struct Gate {
     pub(super) service: Vec<NamedService>,
     /// The files of the project that a Spring Cloud Config server serves.
     pub(super) config_server: Option<ServedDirectory>,
+    #[schemars(skip)]
+    pub(super) pipeline: Vec<PipelineClient>,
+}
+
+/// The key of a `[[pipeline]]` that selects one client.
+#[derive(Debug, Deserialize, JsonSchema)]
+pub(super) struct PipelineClient {
+    /// The id of the only client that the transaction inputs apply to, as in the JSON of `ackward guarantees`. A
+    /// pipeline with an id does not set the roles of its files.
+    pub(super) id: Option<String>,
 }
 
 /// The repository of a Spring Cloud Config server.
@@ -149,6 +159,10 @@ pub(crate) fn config_schema() -> schemars::Schema {
             .and_then(|existing| existing.as_object_mut())
             .into_iter()
             .for_each(|existing| existing.extend(added.clone()));
+    }
+    let id = schemars::schema_for!(PipelineClient).pointer("/properties/id").cloned();
+    if let Some((pipeline, id)) = schema.pointer_mut("/$defs/Pipeline/properties").zip(id) {
+        pipeline["id"] = id;
     }
     schema
 }

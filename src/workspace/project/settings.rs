@@ -125,8 +125,8 @@ impl Project {
         let file = normalize_path(self.here.join(file));
         for layer in self.layers.iter().rev() {
             settings.apply_layer(layer);
-            for pipeline in &layer.config.pipelines {
-                settings.apply_pipeline(pipeline, &file, layer);
+            for (pipeline, id) in layer.pipelines() {
+                settings.apply_pipeline(pipeline, id.is_none(), &file, layer);
             }
             for block in layer.overrides_for(&file, &self.here) {
                 let overrides = &layer.config.overrides[block].value;
@@ -176,7 +176,7 @@ impl Settings {
 
     /// Applies a pipeline's name, release and role if `file` is a member. The role is skipped if the pipeline
     /// lists the file under several roles.
-    fn apply_pipeline(&mut self, pipeline: &Spanned<Pipeline>, file: &Path, layer: &Layer) {
+    fn apply_pipeline(&mut self, pipeline: &Spanned<Pipeline>, sets_role: bool, file: &Path, layer: &Layer) {
         let is_file = |path: &Path| normalize_path(layer.folder.join(path)) == file;
         let mut roles: Vec<Role> =
             pipeline.value.members().filter(|(_, path)| is_file(path)).map(|(role, _)| role).collect();
@@ -184,7 +184,7 @@ impl Settings {
         let [first, others @ ..] = roles.as_slice() else { return };
         let sourced = |pipeline| Sourced::from_layer(pipeline, pipeline, layer);
         self.pipelines.push(sourced(pipeline).map(|pipeline| pipeline.value.name.clone()));
-        if others.iter().all(|role| role == first) {
+        if sets_role && others.iter().all(|role| role == first) {
             self.role = sourced(pipeline).map(|_| Some(*first));
         }
         if let Some(client) = &pipeline.value.client {

@@ -13,6 +13,7 @@ mod measurements;
 mod overview;
 #[cfg(unix)]
 mod prompt;
+mod saved;
 mod summary;
 mod trials;
 
@@ -20,6 +21,23 @@ use crate::project::{Project, Run};
 
 /// The flags of the ledger example that most of these tests start from.
 const LEDGER: &str = "--commit-interval 30s --commit-latency 12s --restart 180s --visibility 480s";
+
+/// The same inputs, saved for `producer.properties`.
+const LEDGER_PIPELINE: &str = "[[pipeline]]\nname = \"ledger\"\nproducer = \"producer.properties\"\n\n\
+    [pipeline.transaction]\ncommit-interval = \"30s\"\ncommit-latency = \"12s\"\nrestart = \"180s\"\n\
+    visibility = \"480s\"\n";
+
+fn ledger_producer(timeout: u32) -> String {
+    format!("bootstrap.servers=kafka:9092\ntransactional.id=ledger-1\ntransaction.timeout.ms={timeout}\n")
+}
+
+/// Creates a project with the ledger's producer and its saved inputs.
+fn ledger(timeout: u32) -> Project {
+    Project::repository(&[
+        ("ackward.toml", LEDGER_PIPELINE),
+        ("producer.properties", &ledger_producer(timeout)),
+    ])
+}
 
 /// Runs `txn-window` in an empty directory with the space-separated `flags`.
 fn run(flags: &str) -> Run {

@@ -10,9 +10,14 @@ use super::{
     participant::{Participant, roles_in_window, select_for_role},
     pipeline::LocatedPipeline,
     sizer::Sizer,
+    transactional,
 };
 use crate::{
-    engine::lint::Notices, input::reader, kafka::Role, model::classify::classify,
+    base::source::normalize_path,
+    engine::lint::{Notices, deployed::DeployedClient},
+    input::reader,
+    kafka::Role,
+    model::classify::classify,
     workspace::project::pipeline::Pipeline,
 };
 
@@ -30,15 +35,28 @@ pub(super) fn files_by_role(pipeline: &Pipeline) -> [(Role, Option<&PathBuf>); 6
 
 impl Sizer<'_> {
     /// Loads the participants from the files of the flags and `paths`, and from the pipeline's files for the
-    /// remaining roles.
+    /// remaining roles. `client` supplies the writer, if it is known already.
     pub(crate) fn participants(
         &self,
         located: &LocatedPipeline,
         paths: &[PathBuf],
+        client: Option<&DeployedClient>,
         notices: &mut dyn Notices,
     ) -> Result<Vec<Participant>, SizingError> {
-        let (lookup, mut participants) = (&self.lookup, Vec::<Participant>::new());
+        let (lookup, mut participants) =
+            (&self.lookup, client.map(transactional::participants).unwrap_or_default());
+        // `--worker` replaces the worker that was found for a connector.
+        participants.truncate(if self.flags.worker.is_some() { 1 } else { 2 });
         let mut add = |role: Option<Role>, path: &Path, participants: &mut Vec<Participant>| {
+            let is_known = client.is_some_and(|client| client.reads(&normalize_path(lookup.here.join(path))));
+            let is_missing = |role| participants.iter().all(|part| part.role != role);
+            if is_known
+                && !role.is_some_and(|role| {
+                    matches!(role, Role::Consumer | Role::ConnectWorker) && is_missing(role)
+                })
+            {
+                return Ok(());
+            }
             let input = self.input(path);
             let file = Arc::new(reader::read(self.read(&input)?));
             let candidates = Participant::load(&input, file.source(), lookup, notices)?;

@@ -1,5 +1,7 @@
 //! Merges flags, saved inputs, measurements and the values of files into the queries of a client.
 
+use std::sync::Arc;
+
 use super::{
     brokers, error::SizingError, findings, flink, librdkafka, participant::Participant,
     pipeline::LocatedPipeline, query::Query, sizer::Sizer, values,
@@ -29,13 +31,13 @@ impl Sizer<'_> {
     /// Builds one query for each release of a pipeline.
     pub(crate) fn queries(
         &mut self,
-        located: &LocatedPipeline,
+        located: &Arc<LocatedPipeline>,
         mut participants: Vec<Participant>,
         releases: VersionSet,
         mut facts: BrokerFacts,
     ) -> Result<Vec<Query>, SizingError> {
         if self.flags.broker.is_none() {
-            self.project_brokers.fill_missing_limits(&mut facts, &participants, &self.lookup);
+            self.project_brokers.fill_missing_limits(&mut facts, &participants, located, &self.lookup);
         }
         let measured = self.read_latency_file(located)?;
         let inputs: Vec<Input> = participants.iter().map(|one| one.input.clone()).collect();
@@ -62,7 +64,11 @@ impl Sizer<'_> {
                 let origin = Origin::Project { path: path.clone(), pipeline: located.pipeline.name.clone() };
                 configured.offer(&mut request, |_| origin.clone());
             }
-            let mut query = Query { participants: participants.clone(), ..request.into() };
+            let mut query = Query {
+                participants: participants.clone(),
+                pipeline: located.config_path.is_some().then(|| Arc::clone(located)),
+                ..request.into()
+            };
             flink::add_inputs(&mut query, &participants);
             values::add_inputs(&mut query.request, &participants);
             measured.iter().for_each(|measured| measured.add_inputs(&mut query));

@@ -16,7 +16,9 @@ mod pipeline;
 mod project_brokers;
 mod query;
 mod requirements;
+mod saved;
 mod sizer;
+mod transactional;
 mod values;
 
 pub use error::SizingError;
@@ -24,10 +26,11 @@ pub use query::answer;
 #[cfg(feature = "system")]
 pub(crate) use {
     edit::{TimeoutEdits, write_timeouts},
-    participant::Participant,
+    transactional::{is_transactional, participants},
 };
 pub(crate) use {
-    pipeline::{LocatedPipeline, split_by_producer},
+    pipeline::LocatedPipeline,
     query::Query,
+    saved::{SavedWindows, SizedClient},
     sizer::{Sizer, input_for},
 };

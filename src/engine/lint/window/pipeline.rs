@@ -3,51 +3,94 @@
 use std::path::{Path, PathBuf};
 
 use crate::{
-    base::source::slash_path,
-    workspace::project::{Layer, Pipeline},
+    base::source::{normalize_path, slash_path},
+    kafka::Role,
+    workspace::project::{Layer, Pipeline, ProjectError},
 };
 
 /// A pipeline with the file that declares it.
+#[derive(Clone, Default)]
 pub(crate) struct LocatedPipeline {
-    /// The path of the declaring `ackward.toml`, or `None` for the placeholder used when there is no
+    /// The display path of the declaring `ackward.toml`, or `None` for the placeholder used when there is no
     /// pipeline.
     pub(crate) config_path: Option<String>,
+    line: usize,
     /// The directory that the pipeline's paths are relative to.
     pub(crate) directory: PathBuf,
+    /// The pipeline. If it was split, its name ends with the path of this part's writer.
     pub(crate) pipeline: Pipeline,
+    /// The name in `ackward.toml`.
+    pub(crate) name: String,
+    /// The id of the only client that the inputs apply to.
+    pub(crate) client_id: Option<String>,
+    /// Whether the pipeline also has a framework, which this writer may only feed. It is then not presumed to use
+    /// transactions.
+    pub(super) may_only_feed: bool,
 }
 
 impl LocatedPipeline {
-    pub(crate) fn in_layer(layer: &Layer, pipeline: &Pipeline) -> Self {
-        Self {
+    pub(crate) fn all_in(layer: &Layer) -> impl Iterator<Item = Self> {
+        layer.pipelines().map(|(pipeline, id)| Self {
             config_path: Some(layer.shown.to_string()),
+            line: layer.line(pipeline),
             directory: layer.folder.clone(),
-            pipeline: pipeline.clone(),
-        }
+            pipeline: pipeline.value.clone(),
+            name: pipeline.value.name.clone(),
+            client_id: id.map(str::to_owned),
+            may_only_feed: false,
+        })
     }
 
     pub(crate) fn empty(working_dir: &Path) -> Self {
-        Self { config_path: None, directory: working_dir.to_owned(), pipeline: Pipeline::default() }
+        Self { directory: working_dir.to_owned(), ..Self::default() }
     }
-}
 
-pub(crate) fn split_by_producer(
-    LocatedPipeline { config_path, directory, mut pipeline }: LocatedPipeline,
-) -> Vec<LocatedPipeline> {
-    if let (None, [only]) = (&pipeline.consumer, pipeline.consumers.as_slice()) {
-        pipeline.consumer = Some(only.clone());
+    pub(crate) fn absolute(&self, path: &Path) -> PathBuf {
+        normalize_path(self.directory.join(path))
     }
-    let producers: Vec<PathBuf> = pipeline.producer.iter().chain(&pipeline.producers).cloned().collect();
-    if producers.is_empty() {
-        return vec![LocatedPipeline { config_path, directory, pipeline }];
+
+    /// Returns the absolute path of the declaring file.
+    pub(crate) fn config_file(&self) -> Option<PathBuf> {
+        Some(self.directory.join(Path::new(self.config_path.as_ref()?).file_name()?))
     }
-    let for_producer = |producer: &PathBuf| {
-        let name = match producers.len() {
-            1 => pipeline.name.clone(),
-            _ => format!("{} ({})", pipeline.name, slash_path(producer)),
+
+    /// Returns the role and the absolute path of the first file whose clients write in transactions.
+    pub(crate) fn writer(&self) -> Option<(Role, PathBuf)> {
+        self.pipeline.writers().next().map(|(role, path)| (role, self.absolute(path)))
+    }
+
+    pub(crate) fn error(&self, cause: &str) -> ProjectError {
+        let place = format!("{}:{}", self.config_path.as_deref().unwrap_or_default(), self.line);
+        ProjectError { place, message: format!("pipeline {}: {cause}", self.name) }
+    }
+
+    /// Returns a copy of the pipeline for each of its writers, without the other writers.
+    pub(crate) fn split_by_writer(mut self) -> Vec<Self> {
+        if let (None, [only]) = (&self.pipeline.consumer, self.pipeline.consumers.as_slice()) {
+            self.pipeline.consumer = Some(only.clone());
+        }
+        let writers: Vec<(Role, &Path)> = self.pipeline.writers().collect();
+        let Some(&(first, _)) = writers.first() else { return vec![self] };
+        let presumed = writers.iter().filter(|(role, _)| *role == first).count();
+        let for_writer = |&(role, path): &(Role, &Path)| {
+            let only_as = |wanted: Role| (role == wanted).then(|| path.to_owned());
+            let is_connect = matches!(role, Role::Connector | Role::ConnectWorker);
+            let is_only = role == first && presumed == 1;
+            let pipeline = Pipeline {
+                name: if is_only {
+                    self.name.clone()
+                } else {
+                    format!("{} ({})", self.name, slash_path(path))
+                },
+                producer: only_as(Role::Producer),
+                producers: Vec::new(),
+                streams: only_as(Role::Streams),
+                connector: only_as(Role::Connector),
+                worker: self.pipeline.worker.clone().filter(|_| is_connect),
+                ..self.pipeline.clone()
+            };
+            Self { pipeline, may_only_feed: role != first, ..self.clone() }
         };
-        let pipeline = Pipeline { name, producer: Some(producer.clone()), ..pipeline.clone() };
-        LocatedPipeline { config_path: config_path.clone(), directory: directory.clone(), pipeline }
-    };
-    producers.iter().map(for_producer).collect()
+        writers.iter().map(for_writer).collect()
+    }
 }

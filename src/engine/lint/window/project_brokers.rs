@@ -2,7 +2,7 @@
 
 use std::{collections::HashMap, path::PathBuf};
 
-use super::participant::Participant;
+use super::{participant::Participant, pipeline::LocatedPipeline};
 use crate::{
     analysis::rule::BrokerFacts,
     base::vfs::FileKind,
@@ -20,6 +20,7 @@ impl ProjectBrokers {
         &mut self,
         facts: &mut BrokerFacts,
         participants: &[Participant],
+        located: &LocatedPipeline,
         lookup: &Lookup,
     ) {
         let is_specified = facts.whole_file
@@ -28,7 +29,7 @@ impl ProjectBrokers {
         let Some(client) = participants.first().filter(|_| !is_specified) else { return };
         let broker = self
             .0
-            .entry(search_roots(client, lookup))
+            .entry(search_roots(client, located, lookup))
             .or_insert_with_key(|roots| sole_broker_facts(roots, lookup));
         for key in [BROKER_MAX_KEY, SWEEP_KEY] {
             if let Some(fact) = broker.as_ref().and_then(|broker| broker.settings.get(key)) {
@@ -38,9 +39,11 @@ impl ProjectBrokers {
     }
 }
 
-/// Returns the paths to search for a broker: the client's repository, or else the requested directories.
-fn search_roots(client: &Participant, lookup: &Lookup) -> Vec<PathBuf> {
+/// Returns the paths to search for a broker: the client's repository, or else the directory of its pipeline, or else
+/// the requested directories.
+fn search_roots(client: &Participant, located: &LocatedPipeline, lookup: &Lookup) -> Vec<PathBuf> {
     let top = &client.applied.project.top;
+    let top = if top.parent().is_none() && located.config_path.is_some() { &located.directory } else { top };
     if lookup.isolated || top.parent().is_none() {
         let is_directory = |path: &&PathBuf| lookup.file_system.kind(path) == Some(FileKind::Directory);
         return lookup.roots.iter().filter(is_directory).cloned().collect();

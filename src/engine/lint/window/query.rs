@@ -1,8 +1,11 @@
 //! Solves a request, and adapts the advice to the constraints in the client's files.
 
+use std::sync::Arc;
+
 use super::{
     findings, job_limits,
     participant::{Participant, timeout_owner},
+    pipeline::LocatedPipeline,
     requirements,
 };
 use crate::txn_window::{
@@ -27,13 +30,15 @@ use crate::{input::document::Host, kafka::Role};
 pub(crate) struct Query {
     pub(crate) request: Request,
     pub(crate) participants: Vec<Participant>,
+    /// The pipeline of `ackward.toml` that supplies inputs.
+    pub(crate) pipeline: Option<Arc<LocatedPipeline>>,
     /// Minimum values of inputs, which apply even if a flag specifies less.
     pub(crate) lower_bounds: Vec<(InputName, Millis, Origin)>,
 }
 
 impl From<Request> for Query {
     fn from(request: Request) -> Self {
-        Self { request, participants: Vec::new(), lower_bounds: Vec::new() }
+        Self { request, participants: Vec::new(), pipeline: None, lower_bounds: Vec::new() }
     }
 }
 

@@ -110,6 +110,14 @@ impl Pipeline {
         let producers = self.producers.iter().map(|path| (Role::Producer, path.as_path()));
         single.chain(producers).chain(self.consumers.iter().map(|path| (Role::Consumer, path.as_path())))
     }
+
+    /// Returns the files whose clients the transaction inputs apply to, frameworks first. A worker is one only if
+    /// the pipeline has no connector.
+    pub(crate) fn writers(&self) -> impl Iterator<Item = (Role, &Path)> {
+        let connect = if self.connector.is_some() { Role::Connector } else { Role::ConnectWorker };
+        let with_role = |role| self.members().filter(move |(own, _)| *own == role);
+        [Role::Streams, connect, Role::Producer].into_iter().flat_map(with_role)
+    }
 }
 
 impl Transaction {

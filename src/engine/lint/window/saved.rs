@@ -1,0 +1,201 @@
+//! Finds the pipelines that have saved transaction inputs, and sizes the clients that those apply to.
+
+use std::{
+    collections::{BTreeMap, HashSet},
+    path::PathBuf,
+    sync::Arc,
+};
+
+use super::{
+    error::SizingError, participant::timeout_owner, pipeline::LocatedPipeline, query::Query, sizer::Sizer,
+    transactional::is_transactional,
+};
+use crate::{
+    analysis::rule::{BrokerFacts, ListedClient},
+    base::{sort::sorted_unique, text::join_and},
+    engine::lint::{
+        Error, NoNotices,
+        deployed::{DeployedClient, DeployedClients},
+        loaded::ClientId,
+        only_broker::defines_brokers,
+        request::FileRequest,
+    },
+    input::client::EvidenceLevel,
+    workspace::{git::display_path_in, project::ALWAYS_ISOLATED},
+};
+
+/// The `[pipeline.transaction]` tables of a run's projects, one for each writer.
+#[derive(Default)]
+pub(crate) struct SavedWindows(Vec<SavedWindow>);
+
+struct SavedWindow {
+    located: Arc<LocatedPipeline>,
+    writer: PathBuf,
+    /// Whether the run includes `ackward.toml`, or a file that the pipeline takes an input from.
+    is_requested: bool,
+}
+
+/// A client with a query for each of its releases, oldest first.
+pub(crate) struct SizedClient {
+    pub(crate) listed: ListedClient,
+    /// The client's place in the inventory, or `None` if only its pipeline says that the file is a client.
+    pub(crate) id: Option<ClientId>,
+    pub(crate) queries: Vec<Query>,
+}
+
+impl SizedClient {
+    pub(crate) fn newest(&self) -> &Query {
+        self.queries.last().expect("a client is sized only if it has a release")
+    }
+}
+
+impl SavedWindows {
+    pub(in crate::engine::lint) fn of(request: &FileRequest) -> Self {
+        if ALWAYS_ISOLATED {
+            return Self::default();
+        }
+        let lookup = &request.lookup;
+        let projects = request.inputs.iter().map(|input| lookup.project_of(input));
+        let roots = lookup.roots.iter().chain([&lookup.here]).map(|root| lookup.project(root));
+        let (mut seen, mut declared) = (HashSet::new(), BTreeMap::new());
+        for project in projects.chain(roots).flatten().filter(|project| seen.insert(Arc::as_ptr(project))) {
+            for (_, layer) in project.enclosing_layers() {
+                declared
+                    .entry(Arc::clone(&layer.shown))
+                    .or_insert_with(|| Vec::from_iter(LocatedPipeline::all_in(layer)));
+            }
+        }
+        let names_broker = std::cell::LazyCell::new(|| {
+            request.inputs.iter().any(|input| input.named && defines_brokers(input, lookup))
+        });
+        let saved = declared.into_values().flatten().filter(|located| located.pipeline.transaction.is_some());
+        let windows = saved.flat_map(LocatedPipeline::split_by_writer).filter_map(|located| {
+            let (pipeline, (_, writer)) = (&located.pipeline, located.writer()?);
+            let latencies = pipeline.transaction.as_ref()?.latencies.as_deref();
+            let files =
+                pipeline.members().map(|(_, path)| path).chain(pipeline.broker.as_deref()).chain(latencies);
+            let is_requested = files
+                .map(|path| located.absolute(path))
+                .chain(located.config_file())
+                .any(|path| request.covers(&path))
+                || pipeline.broker.is_none() && *names_broker;
+            Some(SavedWindow { located: located.into(), writer, is_requested })
+        });
+        Self(windows.collect())
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Returns the files that a run must load, because one of their window's inputs was requested.
+    pub(crate) fn requested_writers(&self) -> Vec<PathBuf> {
+        let requested = self.0.iter().filter(|window| window.is_requested);
+        sorted_unique(requested.map(|window| window.writer.clone()))
+    }
+
+    /// Sizes the clients that the requested files affect, and returns them by pipeline. `paths` are further files
+    /// of each window.
+    pub(crate) fn size(
+        &self,
+        sizer: &mut Sizer<'_>,
+        producers: &DeployedClients,
+        paths: &[PathBuf],
+        is_wanted: impl Fn(&LocatedPipeline) -> bool,
+    ) -> Vec<(Arc<LocatedPipeline>, Result<Vec<SizedClient>, SizingError>)> {
+        let windows = self.0.iter().filter(|window| {
+            (window.is_requested || producers.reading(&window.writer).any(|client| client.is_affected))
+                && is_wanted(&window.located)
+        });
+        windows.map(|window| (Arc::clone(&window.located), window.size(sizer, producers, paths))).collect()
+    }
+}
+
+impl SavedWindow {
+    fn size(
+        &self,
+        sizer: &mut Sizer<'_>,
+        producers: &DeployedClients,
+        paths: &[PathBuf],
+    ) -> Result<Vec<SizedClient>, SizingError> {
+        let Self { located, writer, is_requested } = self;
+        let invalid = |cause: &str| Error::from(located.error(cause));
+        let shown = display_path_in(&*sizer.lookup.file_system, writer, &sizer.lookup.here);
+        if !sizer.lookup.file_system.is_file(writer) {
+            return Err(invalid(&format!("{shown}: no such file")).into());
+        }
+        let mut clients: Vec<_> =
+            producers.reading(writer).filter(|client| client.listed.role.is_some()).collect();
+        if let Some(id) = &located.client_id {
+            let known = sorted_unique(clients.iter().map(|client| stable_id(&client.listed)));
+            clients.retain(|client| has_id(&client.listed, id));
+            // `--profile` leaves out the clients of other profiles.
+            if clients.is_empty() && sizer.lookup.profiles.is_none() {
+                let others =
+                    if known.is_empty() { String::new() } else { format!("; it has {}", join_and(&known)) };
+                return Err(invalid(&format!("{shown} has no producer with the id {id}{others}")).into());
+            }
+        } else if clients.is_empty() && !located.may_only_feed {
+            return Ok(Vec::from_iter(self.size_client(sizer, None, paths)?));
+        }
+        let mut clients = most_likely_transactional(clients, !located.may_only_feed);
+        clients.retain(|client| *is_requested || client.is_affected);
+        let sized = clients.into_iter().map(|client| self.size_client(sizer, Some(client), paths));
+        sized.filter_map(Result::transpose).collect()
+    }
+
+    /// Sizes a client on each of its releases. Without `client`, the writer's file is read in its pipeline role.
+    fn size_client(
+        &self,
+        sizer: &mut Sizer<'_>,
+        client: Option<&DeployedClient>,
+        paths: &[PathBuf],
+    ) -> Result<Option<SizedClient>, SizingError> {
+        let participants = sizer.participants(&self.located, paths, client, &mut NoNotices)?;
+        let Some(owner) = timeout_owner(&participants) else { return Ok(None) };
+        let listed = client.map_or_else(
+            || ListedClient {
+                releases: owner.applied.clients,
+                ..ListedClient::unresolved(
+                    &owner.document,
+                    None,
+                    "it has no producer".into(),
+                    EvidenceLevel::Observed,
+                )
+            },
+            |client| client.listed.clone(),
+        );
+        let mut facts = sizer.broker_facts(&self.located, &participants)?;
+        if let Some(client) = client.filter(|_| facts == *BrokerFacts::NONE) {
+            facts.clone_from(&client.brokers);
+        }
+        let queries = sizer.queries(&self.located, participants, listed.releases, facts)?;
+        Ok((!queries.is_empty()).then(|| SizedClient { listed, id: client.map(|client| client.id), queries }))
+    }
+}
+
+/// Keeps the transactional clients outside tests. If there is none and `presumes_one` is set, keeps those that may
+/// be transactional, or else the first, because code often adds the transactional id.
+fn most_likely_transactional(clients: Vec<&DeployedClient>, presumes_one: bool) -> Vec<&DeployedClient> {
+    let rank = |client: &DeployedClient| {
+        let answer = is_transactional(client);
+        (client.listed.evidence != EvidenceLevel::Test, answer == Some(true), answer.is_none())
+    };
+    let ranked: Vec<_> = clients.into_iter().map(|client| (rank(client), client)).collect();
+    let Some(best) = ranked.iter().map(|(rank, _)| *rank).max() else { return Vec::new() };
+    let limit = match best {
+        (_, false, _) if !presumes_one => 0,
+        (_, false, false) => 1,
+        _ => usize::MAX,
+    };
+    ranked.into_iter().filter(|(rank, _)| *rank == best).map(|(_, client)| client).take(limit).collect()
+}
+
+/// Returns a client's id without the path of its service, which the id has only if a run includes a namesake.
+pub(crate) fn stable_id(client: &ListedClient) -> String {
+    client.id().replacen(&format!(" ({})", client.identity.location), "", 1)
+}
+
+fn has_id(client: &ListedClient, id: &str) -> bool {
+    id.replacen(&format!(" ({})", client.identity.location), "", 1) == stable_id(client)
+}

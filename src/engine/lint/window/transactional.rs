@@ -1,0 +1,60 @@
+//! Decides whether a deployed client uses transactions.
+
+use std::sync::Arc;
+
+use super::participant::Participant;
+use crate::{
+    engine::lint::deployed::DeployedClient,
+    kafka::{Role, Value, key},
+    model::resolve::DeliveryGuarantee,
+};
+
+/// Returns a client's participants: the producer or its framework and, for a connector, its worker.
+pub(crate) fn participants(client: &DeployedClient) -> Vec<Participant> {
+    let frameworks = [Role::Streams, Role::Connector, Role::ConnectWorker, Role::MirrorMaker];
+    let role = frameworks.into_iter().find(|role| client.roles.contains(role)).unwrap_or(Role::Producer);
+    let worker = client.worker.iter().map(|worker| (Role::ConnectWorker, worker));
+    let all = std::iter::once((role, &client.config)).chain(worker);
+    all.map(|(role, (task, document))| Participant::new(role, task, &task.input, Arc::clone(document)))
+        .collect()
+}
+
+/// Whether a client is configured for transactions, or `None` if that is unknown.
+pub(crate) fn is_transactional(client: &DeployedClient) -> Option<bool> {
+    let (listed, participants) = (&client.listed, participants(client));
+    let (primary, release) =
+        (&participants[0], listed.releases.newest().filter(|_| listed.unread.is_none())?);
+    // A client that fails to start has no guarantees, but its settings show the intent.
+    let intends = |one: &Participant| {
+        one.resolve(release, |_, client| {
+            let id = client.effective.setting(key::TRANSACTIONAL_ID);
+            let has_id = id.is_some_and(|id| id.by.is_some() && id.value != Value::Null);
+            has_id.then_some(true).or(client.effective.guarantees.transactional)
+        })?
+    };
+    match (primary.role, participants.get(1)) {
+        (Role::Connector, Some(worker)) => intends(worker),
+        (Role::Connector, None) => {
+            let support = primary.document.last("exactly.once.support");
+            let is_required =
+                support.is_some_and(|entry| entry.value.trim().eq_ignore_ascii_case("required"));
+            Some(
+                is_required
+                    || primary.document.last("transaction.boundary").is_some()
+                    || primary.timeout_entry(release).is_some(),
+            )
+        }
+        // The job may choose its delivery guarantee at run time.
+        _ if primary.is_flink()
+            && primary
+                .document
+                .client()
+                .is_some_and(|client| client.sink.is_none() && !client.gaps.is_empty()) =>
+        {
+            None
+        }
+        _ => intends(primary)
+            .filter(|is_intended| *is_intended)
+            .or(listed.has_guarantee(DeliveryGuarantee::Transactional)),
+    }
+}

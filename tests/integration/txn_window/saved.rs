@@ -1,0 +1,107 @@
+//! Saved inputs apply to every transactional client of their file, however the command line names it.
+
+use super::{LEDGER_PIPELINE, RESTART_AFTER_3_MIN, flink_job, ledger, ledger_producer, run_in};
+use crate::project::Project;
+
+const SPRING_PROFILES: &str = "spring.kafka.producer.transaction-id-prefix: tx-\n\
+    spring.kafka.producer.properties.transaction.timeout.ms: 450000\n---\n\
+    spring.config.activate.on-profile: prod\nspring.kafka.producer.properties.transaction.timeout.ms: 60000\n";
+
+#[test]
+fn every_way_to_name_the_file_finds_its_saved_inputs() {
+    for (timeout, status) in [(60_000, 1), (450_000, 0)] {
+        for preset in ["", "preset = '2026.1'\n"] {
+            let project = ledger(timeout);
+            project.write("ackward.toml", format!("{preset}{LEDGER_PIPELINE}"));
+            for paths in [
+                "",
+                ".",
+                "producer.properties",
+                "./producer.properties --headroom 2 --restart 3m",
+                "--producer producer.properties",
+                "--config ackward.toml producer.properties",
+                "--pipeline ledger .",
+            ] {
+                let run = run_in(&project, &format!("{paths} --check"));
+                assert_eq!(run.status, status, "{paths}: {}{}", run.out, run.err);
+                assert!(run.out.contains("window: 222 s to 470 s"), "{paths}: {}", run.out);
+            }
+        }
+    }
+    assert_eq!(run_in(&ledger(60_000), "producer.properties --check --isolated").status, 0);
+}
+
+#[test]
+fn a_flag_overrides_a_saved_input() {
+    let report = ledger(450_000).json("txn-window producer.properties --restart 1m");
+    assert_eq!((&report["floor_ms"], &report["ceiling_ms"]), (&102_000.into(), &470_000.into()));
+}
+
+#[test]
+fn every_profile_of_the_file_is_checked() {
+    let config = LEDGER_PIPELINE.replace("producer.properties", "application.yml");
+    let project = Project::repository(&[("ackward.toml", &config), ("application.yml", SPRING_PROFILES)]);
+    for paths in ["", ".", "application.yml"] {
+        let report = project.json(&format!("txn-window {paths}"));
+        let timeouts: Vec<_> =
+            report["answers"].as_array().unwrap().iter().map(|one| &one["inputs"]["timeout_ms"]).collect();
+        assert_eq!(timeouts, [450_000, 60_000], "{paths}");
+    }
+}
+
+#[test]
+fn an_id_limits_a_pipeline_to_one_client() {
+    let job = flink_job(RESTART_AFTER_3_MIN, 450_000);
+    let second = flink_job("", 60_000).replace("payouts", "refunds");
+    let project = Project::repository(&[("job.sql", &(job + &second))]);
+    let rows = project.json("guarantees");
+    let ids: Vec<_> =
+        rows["clients"].as_array().unwrap().iter().map(|row| row["id"].as_str().unwrap()).collect();
+    let with_id = |id: &str| {
+        let config = LEDGER_PIPELINE.replace("producer.properties\"", &format!("job.sql\"\nid = {id:?}"));
+        project.write("ackward.toml", config);
+        run_in(&project, "--check")
+    };
+    assert_eq!(ids.iter().map(|id| with_id(id).status).collect::<Vec<_>>(), [0, 1]);
+    assert!(with_id(ids[0]).err.contains("refunds): the window was not checked"), "{}", with_id(ids[0]).err);
+    let unknown = with_id("job.sql/producer/gone");
+    assert_eq!(unknown.status, 2);
+    assert!(unknown.err.contains("ackward.toml:1: pipeline ledger: job.sql has no producer with the id"));
+    assert!(unknown.err.contains(ids[1]), "{}", unknown.err);
+}
+
+#[test]
+fn a_producer_that_only_feeds_streams_is_not_sized() {
+    let project = ledger(450_000);
+    project.write(
+        "ackward.toml",
+        LEDGER_PIPELINE.replace("producer =", "streams = 'app.properties'\nproducer ="),
+    );
+    project.write("producer.properties", "bootstrap.servers=kafka:9092\nacks=all\n");
+    project.write(
+        "app.properties",
+        "application.id=a\nprocessing.guarantee=exactly_once_v2\nproducer.transaction.timeout.ms=450000\n",
+    );
+    assert_eq!(project.json("txn-window")["pipeline"], "ledger");
+    assert_eq!(run_in(&project, "--check").status, 0);
+    project.write("producer.properties", ledger_producer(60_000));
+    assert_eq!(run_in(&project, "--check").status, 1);
+}
+
+#[test]
+fn a_check_without_paths_names_the_clients_without_saved_inputs() {
+    let project = ledger(450_000);
+    project.write("pay/producer.properties", ledger_producer(1_000));
+    let run = run_in(&project, "--check");
+    assert!(
+        run.status == 0 && run.err.contains("pay/producer.properties:2: the window was not checked"),
+        "{}",
+        run.err
+    );
+    assert_eq!(run_in(&project, "--check --fail-on-unchecked").status, 2);
+    assert_eq!(run_in(&project, "--check --fail-on-unchecked --pipeline ledger").status, 0);
+    project.write("ackward.toml", format!("preset = '2026.4'\n{LEDGER_PIPELINE}"));
+    assert_eq!(run_in(&project, "--check --fail-on-unchecked").status, 0);
+    project.write("pay/ackward.toml", LEDGER_PIPELINE);
+    assert_eq!(run_in(&project, "--check").status, 1, "a nested project's window counts");
+}
