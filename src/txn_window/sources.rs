@@ -225,6 +225,11 @@ impl Sources {
         notes
     }
 
+    /// Returns every candidate, by input and then by precedence.
+    pub(crate) fn candidates(&self) -> impl Iterator<Item = (InputName, &Candidate)> {
+        self.candidates.iter().flat_map(|(input, all)| all.iter().map(|candidate| (*input, candidate)))
+    }
+
     /// Returns the selected candidate for each input, in `InputName` order.
     pub fn winners(&self) -> impl Iterator<Item = (InputName, &Candidate)> {
         self.candidates.iter().filter_map(|(input, candidates)| Some((*input, candidates.first()?)))

@@ -32,8 +32,8 @@ use crate::{
      critical commit interval  ceiling ÷ headroom − latency − restart\n\n\
      The critical commit interval is the longest that keeps the headroom. Text and Markdown give it without \
      --commit-interval.\n\n\
-     A DURATION is 30s, 7m30s, 450000ms, or a number of milliseconds. Flags override ackward.toml, which \
-     overrides configuration files, which override the release's defaults.\n\nExit status: 0 for any \
+     A DURATION is 30s, 7m30s, 450000ms, or a number of milliseconds. Flags override everything else. The \
+     timeout in a client's files counts before a saved one; of other inputs, the stricter counts.\n\nExit status: 0 for any \
      answer, 2 for a missing or invalid input or an unreadable file. With --check, 1 if the timeout is \
      invalid or lacks the requested headroom, if no timeout fits, or if the paths have no transactional client; while inputs are missing, only if the files prove it.\n\n  ackward txn-window .\n  ackward txn-window \
      --commit-interval 30s --commit-latency 12s --restart 180s --visibility 480s\n  ackward txn-window \

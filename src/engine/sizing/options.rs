@@ -15,7 +15,7 @@ use crate::{
 /// The files and values that a transaction window is computed from.
 ///
 /// This is the library equivalent of the arguments of `ackward txn-window`. `requests` merges them into one
-/// solver request for each pipeline and release. Flags override `ackward.toml`, which overrides the client
+/// solver request for each pipeline and release. Flags override `ackward.toml` and the client
 /// files.
 #[derive(Debug, Default)]
 pub struct Sizing {

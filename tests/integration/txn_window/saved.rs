@@ -105,3 +105,42 @@ fn a_check_without_paths_names_the_clients_without_saved_inputs() {
     project.write("pay/ackward.toml", LEDGER_PIPELINE);
     assert_eq!(run_in(&project, "--check").status, 1, "a nested project's window counts");
 }
+
+#[test]
+fn a_saved_value_never_hides_a_weaker_one_in_the_files() {
+    let streams = "application.id=a\nprocessing.guarantee=exactly_once_v2\ncommit.interval.ms=100000\n\
+                   producer.transaction.timeout.ms=450000\n";
+    let short_maximum = "process.roles=broker\ntransaction.max.timeout.ms=400000\n";
+    for (saved, file, text) in [
+        ("timeout = '450s'", "producer.properties", &*ledger_producer(60_000)),
+        ("timeout = '450s'", "producer.properties", "transactional.id=a\n"),
+        ("broker-max = '1h'", "ops/server.properties", short_maximum),
+        ("", "producer.properties", streams),
+    ] {
+        let project = ledger(450_000);
+        project.write(file, text);
+        let role = if text == streams { "streams =" } else { "producer =" };
+        let config = format!("{}{saved}\n", LEDGER_PIPELINE.replace("producer =", role));
+        project.write("ackward.toml", &config);
+        let run = run_in(&project, "--check");
+        assert!(
+            run.status == 1 && run.out.contains("warning: the saved "),
+            "{saved}: {}{}",
+            run.out,
+            run.err
+        );
+        project.write("ackward.toml", format!("preset = '2026.4'\n{config}"));
+        assert_eq!(run_in(&project, "--check").status, 0, "{saved}: the released order");
+    }
+}
+
+#[test]
+fn a_saved_value_counts_if_it_is_stricter_or_the_files_do_not_know() {
+    let project = ledger(450_000);
+    project.write("server.properties", "process.roles=broker\ntransaction.max.timeout.ms=900000\n");
+    project.write("ackward.toml", format!("{LEDGER_PIPELINE}broker-max = '400s'\n"));
+    assert_eq!(project.json("txn-window")["ceiling_ms"], 400_000);
+    project.write("producer.properties", "transactional.id=a\ntransaction.timeout.ms=${env:T}\n");
+    project.write("ackward.toml", format!("{LEDGER_PIPELINE}timeout = '450s'\n"));
+    assert_eq!(run_in(&project, "--check").status, 0);
+}

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::{
     brokers, error::SizingError, findings, flink, librdkafka, participant::Participant,
-    pipeline::LocatedPipeline, query::Query, sizer::Sizer, values,
+    pipeline::LocatedPipeline, query::Query, sizer::Sizer, supplied, values,
 };
 use crate::{
     analysis::rule::BrokerFacts,
@@ -73,6 +73,7 @@ impl Sizer<'_> {
             values::add_inputs(&mut query.request, &participants);
             measured.iter().for_each(|measured| measured.add_inputs(&mut query));
             brokers::add_inputs(&mut query.request, &facts);
+            supplied::apply(&mut query, &facts);
             librdkafka::add_key_and_notes(&mut query.request, &participants);
             query
         };

@@ -18,6 +18,7 @@ mod query;
 mod requirements;
 mod saved;
 mod sizer;
+mod supplied;
 mod transactional;
 mod values;
 

@@ -18,7 +18,7 @@ use crate::txn_window::{
     poll::PollGap,
     quantity::Quantity,
     request::Request,
-    sources::Origin,
+    sources::{Candidate, Origin},
 };
 use crate::{input::document::Host, kafka::Role};
 
@@ -32,13 +32,21 @@ pub(crate) struct Query {
     pub(crate) participants: Vec<Participant>,
     /// The pipeline of `ackward.toml` that supplies inputs.
     pub(crate) pipeline: Option<Arc<LocatedPipeline>>,
+    /// The values that the files supply, even if another source overrides them.
+    pub(crate) supplied: Vec<(InputName, Candidate)>,
     /// Minimum values of inputs, which apply even if a flag specifies less.
     pub(crate) lower_bounds: Vec<(InputName, Millis, Origin)>,
 }
 
 impl From<Request> for Query {
     fn from(request: Request) -> Self {
-        Self { request, participants: Vec::new(), pipeline: None, lower_bounds: Vec::new() }
+        Self {
+            request,
+            participants: Vec::new(),
+            pipeline: None,
+            supplied: Vec::new(),
+            lower_bounds: Vec::new(),
+        }
     }
 }
 

@@ -1,0 +1,71 @@
+//! Finds the inputs that a client's files supply, and keeps saved inputs from hiding them.
+
+use super::{participant::Participant, query::Query};
+use crate::{
+    analysis::rule::BrokerFacts,
+    kafka::Role,
+    txn_window::{
+        inputs::{BROKER_MAX_KEY, DEFAULT_BROKER_MAX, InputName},
+        note::Note,
+        quantity::Quantity,
+        sources::{Candidate, Origin},
+    },
+    workspace::project::preset::Edition,
+};
+
+/// Records the values that the files supply. From preset 2026.5, each replaces a saved value that would hide it.
+pub(super) fn apply(query: &mut Query, facts: &BrokerFacts) {
+    query.supplied = supplied_values(query, facts);
+    let is_strict = |owner: &Participant| owner.applied.settings.preset.value.includes(Edition::V2026_5);
+    if !query.owner().is_some_and(is_strict) {
+        return;
+    }
+    let request = &mut query.request;
+    for (input, supplied) in &query.supplied {
+        let saved =
+            request.sources.get(*input).filter(|winner| matches!(winner.origin, Origin::Project { .. }));
+        if let Some(saved) = saved.filter(|saved| takes_precedence(*input, supplied.value, saved.value)) {
+            request.notes.push(Note::warning(format!(
+                "the saved {} of {} is ignored, because it is {} from {}",
+                input.description(),
+                saved.value,
+                supplied.value,
+                supplied.origin
+            )));
+            request.sources.replace(*input, supplied.value, supplied.origin.clone());
+        }
+    }
+}
+
+/// Whether a value from the files counts instead of a different saved one. The timeout always does, and another
+/// input does if it leaves less room.
+pub(crate) fn takes_precedence(input: InputName, supplied: Quantity, saved: Quantity) -> bool {
+    let (Quantity::Time(supplied), Quantity::Time(saved)) = (supplied, saved) else { return false };
+    match input {
+        InputName::Timeout => supplied != saved,
+        InputName::BrokerMax | InputName::MaxPollInterval | InputName::Visibility => supplied < saved,
+        _ => supplied > saved,
+    }
+}
+
+/// Returns the values that the files set or measure, and the defaults of the keys that they do not set.
+fn supplied_values(query: &Query, facts: &BrokerFacts) -> Vec<(InputName, Candidate)> {
+    let has = |role| query.participants.iter().any(|one| one.role == role);
+    // A worker that is not in view may replace its connector's defaults.
+    let has_all_files = !has(Role::Connector) || has(Role::ConnectWorker);
+    let is_supplied = |(input, candidate): &(InputName, &Candidate)| match candidate.origin {
+        Origin::File { .. } | Origin::Measured(_) => true,
+        // A broker's default comes from its release, which says nothing about its file.
+        Origin::Release(_) => has_all_files && !matches!(input, InputName::BrokerMax | InputName::Sweep),
+        _ => false,
+    };
+    let all = query.request.sources.candidates().filter(is_supplied);
+    let mut supplied: Vec<_> = all.map(|(input, candidate)| (input, candidate.clone())).collect();
+    supplied.dedup_by_key(|(input, _)| *input);
+    if facts.whole_file && !facts.settings.contains_key(BROKER_MAX_KEY) {
+        let origin = Origin::Release("the default, as the broker's file does not set it".into());
+        supplied
+            .push((InputName::BrokerMax, Candidate { value: Quantity::Time(DEFAULT_BROKER_MAX), origin }));
+    }
+    supplied
+}
