@@ -27,6 +27,15 @@ impl Advice {
         }
     }
 
+    /// Orders the advice for several releases. One value has to suit them all, so the greatest counts.
+    pub(crate) const fn length(self) -> i64 {
+        match self {
+            Self::Keep(_) => 0,
+            Self::Set(timeout) => timeout.get(),
+            Self::None => i64::MAX,
+        }
+    }
+
     pub(crate) const fn timeout(self) -> Option<Millis> {
         match self {
             Self::Keep(timeout) | Self::Set(timeout) => Some(timeout),

@@ -13,7 +13,10 @@ mod secrets;
 
 use std::{collections::HashMap, path::PathBuf, sync::Arc};
 
-pub(crate) use self::{evidence::FindingFacts, reach::Reach};
+pub(crate) use self::{
+    evidence::FindingFacts,
+    reach::{Causes, Reach},
+};
 pub use baseline::{Baseline, BaselineError, BaselineRoot, DEFAULT_FILE, Known};
 pub use json::{LazySequence, write_json};
 pub use keys::Values;

@@ -31,9 +31,27 @@ pub(crate) struct Reach {
     /// Digests of the rendered settings, which the finding's file may not contain.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     rendered_values: BTreeSet<String>,
+    #[serde(flatten)]
+    causes: Causes,
+}
+
+/// The causes of a finding that its keys and values do not show. A finding is new if it gains one.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Causes {
     /// Digests of the unapplied patches and overrides that cause the finding.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    patches: BTreeSet<u16>,
+    pub(crate) patches: BTreeSet<u16>,
+    /// The reasons why a timeout does not fit its saved window, such as `below-floor`.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) problems: BTreeSet<String>,
+}
+
+impl Causes {
+    fn covers(&self, current: &Self) -> bool {
+        (self.patches.is_empty() || current.patches.is_subset(&self.patches))
+            && current.problems.is_subset(&self.problems)
+    }
 }
 
 impl Reach {
@@ -65,9 +83,9 @@ impl Reach {
         self
     }
 
-    /// Limits the scope to the patches with these digests, if there are any.
-    pub(crate) fn with_patches(self, patches: BTreeSet<u16>) -> Self {
-        Self { patches, ..self }
+    /// Limits the scope to these causes, if there are any.
+    pub(crate) fn with_causes(self, causes: Causes) -> Self {
+        Self { causes, ..self }
     }
 
     /// Whether an earlier finding with this scope covers a finding with the scope `current`. `functions`
@@ -85,7 +103,7 @@ impl Reach {
                 && current.rendered_values.is_subset(&self.rendered_values);
         covers_environments
             && covers_profiles
-            && (self.patches.is_empty() || current.patches.is_subset(&self.patches))
+            && self.causes.covers(&current.causes)
             && (is_removed || !self.functions.is_disjoint(&current.functions))
     }
 }

@@ -23,7 +23,7 @@ use crate::{
         txn_window::{exactly_once, overview},
     },
     txn_window::{
-        advice::{Advice, Solution},
+        advice::Solution,
         answer::{Answer, SolveError},
         inputs::InputName,
         sources::Origin,
@@ -206,12 +206,7 @@ fn solve_all(
                 "--fix and --diff need the client's own timeout, but another is given".into(),
             ));
         }
-        // One value has to suit every release.
-        let longest = solved.iter().max_by_key(|one| match one.advice {
-            Advice::Keep(_) => 0,
-            Advice::Set(timeout) => timeout.get(),
-            Advice::None => i64::MAX,
-        });
+        let longest = solved.iter().max_by_key(|one| one.advice.length());
         advice.extend(longest.map(|longest| (newest.clone(), longest.clone())));
         solutions.extend(solved);
     }

@@ -1,29 +1,30 @@
 //! Runs the rules on all loaded clients, and assigns each finding to the file that contains the value.
 
 use std::{
-    collections::{HashMap, hash_map::Entry},
+    collections::{BTreeSet, HashMap, hash_map::Entry},
     path::Path,
 };
 
 use super::{
     assumptions::Assumptions,
     context::Context,
-    gate::{attach_to_first_setting, check_requirements_and_gaps, has_requirements},
+    gate::{attach_to_first_setting, check_requirements_and_gaps, has_requirements, window_gap_violation},
     groups::ClientGroup,
     inventory::Inventory,
     loaded::{ClientId, Interest, LoadedFile},
     lookup::{Lookup, Purpose},
     parallel, services,
+    window::WindowViolation,
 };
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
     analysis::report::FindingFacts,
-    analysis::report::Reach,
+    analysis::report::{Causes, Reach},
     analysis::rule::{Evaluation, Violation, with_profile_suffix},
     analysis::suppress::{self, Suppressed},
     base::sort::sorted_unique,
     base::source::Span,
-    input::document::describe_environments,
+    input::document::{Gap, describe_environments},
     workspace::project::ALWAYS_ISOLATED,
 };
 
@@ -48,14 +49,18 @@ struct ClientViolation {
     also_in: Vec<ClientId>,
     /// The places in charts and overlays that hold its values, if those may be shown.
     public: Vec<(FileId, Span)>,
+    /// The reasons why a timeout does not fit its saved window.
+    problems: BTreeSet<String>,
 }
 
-/// Runs all rules and returns the findings and the evaluation of each loaded file.
-/// File ids are indices into the inventory.
+/// Runs all rules, adds the results of the saved windows, and returns the findings and the evaluation of each
+/// loaded file. File ids are indices into the inventory.
 pub(super) fn collect(
     inventory: &Inventory,
     context: &Context,
     lookup: &Lookup,
+    misfits: Vec<WindowViolation>,
+    window_gaps: &[(ClientId, Gap)],
 ) -> (Vec<FileFindings>, Vec<Evaluation>) {
     let (files, has_all_profiles) = (&inventory.files, lookup.profiles.is_none());
     let runs_rules = lookup.gate.purpose != Purpose::Standings;
@@ -100,6 +105,13 @@ pub(super) fn collect(
     let mut by_file: Vec<Vec<ClientViolation>> = files.iter().map(|_| Vec::new()).collect();
     let mut all = merge_deployed_defaults(from_clients, files);
     all.extend(from_groups.into_iter().flatten());
+    all.extend(misfits.into_iter().map(|WindowViolation { client, violation, problems }| ClientViolation {
+        problems,
+        ..ClientViolation::new(violation, client, true)
+    }));
+    all.extend(window_gaps.iter().filter_map(|(client, gap)| {
+        Some(ClientViolation::new(window_gap_violation(*client, gap, inventory, lookup)?, *client, true))
+    }));
     for found in &mut all {
         relocate(&mut found.violation.finding, inventory);
         move_to_suppressing_file(&mut found.violation, found.client.file, files);
@@ -211,12 +223,9 @@ fn attribute_to_clients(
     index: usize,
     files: &[LoadedFile],
 ) -> Vec<ClientViolation> {
-    let found = |violation: Violation| ClientViolation {
-        client: ClientId { file: index, part: violation.client },
-        is_affected: files[index].affected[violation.client],
-        violation,
-        also_in: Vec::new(),
-        public: Vec::new(),
+    let found = |violation: Violation| {
+        let part = violation.client;
+        ClientViolation::new(violation, ClientId { file: index, part }, files[index].affected[part])
     };
     violations.into_iter().map(found).collect()
 }
@@ -224,12 +233,9 @@ fn attribute_to_clients(
 fn check_group(group: &ClientGroup<'_>, files: &[LoadedFile], context: &Context) -> Vec<ClientViolation> {
     let clients = group.clients(files);
     let is_affected = clients.iter().any(|id| files[id.file].affected[id.part]);
-    let found = |violation: Violation| ClientViolation {
-        client: clients[violation.client],
-        violation,
-        is_affected,
-        also_in: Vec::new(),
-        public: Vec::new(),
+    let found = |violation: Violation| {
+        let client = clients[violation.client];
+        ClientViolation::new(violation, client, is_affected)
     };
     group.check(files, context).into_iter().map(found).collect()
 }
@@ -315,6 +321,17 @@ fn merge_duplicates(mut all: Vec<ClientViolation>, files: &[LoadedFile]) -> Vec<
 }
 
 impl ClientViolation {
+    fn new(violation: Violation, client: ClientId, is_affected: bool) -> Self {
+        Self {
+            violation,
+            client,
+            is_affected,
+            also_in: Vec::new(),
+            public: Vec::new(),
+            problems: BTreeSet::new(),
+        }
+    }
+
     /// Whether this violation duplicates `first`. One client's findings for different roles or releases are
     /// not duplicates, even with the same message.
     fn is_duplicate_of(&self, first: &Self) -> bool {
@@ -329,6 +346,7 @@ impl ClientViolation {
 
     fn merge(&mut self, repeat: &Self) {
         self.is_affected |= repeat.is_affected;
+        self.problems.extend(repeat.problems.iter().cloned());
         if let (Some(own), Some(other)) = (&mut self.violation.shortfall, &repeat.violation.shortfall) {
             own.clients.extend_from_slice(&other.clients);
         }
@@ -377,7 +395,7 @@ fn apply_file_settings(
     let mut table = FindingFacts::default();
     let mut patch_gaps = if found.is_empty() { Vec::new() } else { file.document.gaps() };
     patch_gaps.retain(|gap| gap.digest.is_some());
-    for ClientViolation { violation, client, is_affected, also_in, .. } in found {
+    for ClientViolation { violation, client, is_affected, also_in, problems, .. } in found {
         let Violation { finding, evidence, shortfall, .. } = violation;
         if applied.selection.is_selected(&finding) {
             let mut finding = with_profile_suffix(finding, &files[client.file].parts()[client.part]);
@@ -399,8 +417,9 @@ fn apply_file_settings(
             let patches =
                 unproved.filter_map(|part| part.client()).flat_map(|client| client.patch_digests.clone());
             let patches = patches.chain(gaps.filter_map(|gap| gap.digest)).collect();
+            let causes = Causes { patches, problems };
             #[cfg(feature = "system")]
-            subjects.insert(&finding, shortfall.as_deref(), &patches, client, &also_in, files);
+            subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
             if let Some(mut shortfall) = shortfall {
                 shortfall.is_strict = applied.project.has_strict_requirements();
                 shortfall.qualify_client(&files[client.file].parts()[client.part], described);
@@ -410,7 +429,7 @@ fn apply_file_settings(
             table.insert(
                 &finding,
                 evidence,
-                Reach::of(clients).with_patches(patches).in_environments(environments, &finding.keys, part),
+                Reach::of(clients).with_causes(causes).in_environments(environments, &finding.keys, part),
             );
             if is_affected || is_requested { &mut affected } else { &mut unaffected }.push(finding);
         }

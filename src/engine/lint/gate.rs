@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, path::PathBuf, sync::Arc};
 use super::{
     context::Context,
     inventory::Inventory,
-    loaded::{Interest, LoadedFile},
+    loaded::{ClientId, Interest, LoadedFile},
     lookup::{Lookup, Purpose},
     nested_settings::{hidden_by_role, is_complete_for_requirements, overruled_releases},
     parallel, services,
@@ -132,6 +132,27 @@ pub(super) fn check_requirements_and_gaps(
         }
     }
     if is_excluded { Vec::new() } else { violations }
+}
+
+/// Reports a saved window that could not be checked, if `--fail-on-unchecked` applies to its client.
+pub(super) fn window_gap_violation(
+    client: ClientId,
+    gap: &Gap,
+    inventory: &Inventory,
+    lookup: &Lookup,
+) -> Option<Violation> {
+    let LoadedFile { task, document, .. } = &inventory.files[client.file];
+    let details = Details::new([(Argument::Fault, gap.reason.clone())]);
+    let finding = Finding {
+        clients: task.applied.releases_for(document).clients,
+        ..engine_finding(FileRule::NotChecked, FileId(client.file), None, &details)
+    };
+    (lookup.gate.fails_on_unchecked || task.applied.project.fails_on_unchecked()).then_some(Violation {
+        finding,
+        evidence: EvidenceLevel::Observed,
+        client: client.part,
+        shortfall: None,
+    })
 }
 
 fn unread_key(file: &LoadedFile, gap: &Gap) -> ClientKey {

@@ -7,6 +7,7 @@ use crate::{
     analysis::{
         finding::{Edit, Finding},
         fix::{References, commits_offsets, disables_auto_commit},
+        rule::{Rule, definition::FileRule},
     },
     base::source::{Source, normalize_path},
     input::{
@@ -131,7 +132,7 @@ impl<'a> EditedFile<'a> {
         })
     }
 
-    /// Whether an edit may shorten the transaction timeout of a Flink sink. Only `txn-window` has the outage
+    /// Whether an edit may shorten the transaction timeout of a Flink sink. Only a window has the outage
     /// duration that is needed to assess the cost.
     fn may_lower_flink_timeout(&self, finding: &Finding, edit: &Edit) -> bool {
         let name = key::TRANSACTION_TIMEOUT_MS.name();
@@ -140,7 +141,8 @@ impl<'a> EditedFile<'a> {
             let old = number(&self.document.source().text(edit.span));
             old.is_some() && old <= number(&edit.text)
         };
-        finding.keys.iter().chain([&edit.text]).any(|text| text.contains(name))
+        finding.rule != Rule::of(FileRule::TransactionTimeoutDoesNotFit).id
+            && finding.keys.iter().chain([&edit.text]).any(|text| text.contains(name))
             && self.readers.iter().any(|(part, _)| ExactlyOnceSink::of(part).is_some())
             && !is_not_lower()
     }

@@ -209,7 +209,11 @@ impl Inventory {
     }
 
     pub(super) fn index_of(&self, source: &Source) -> Option<usize> {
-        self.by_name.get(source.name()).copied()
+        self.index_named(source.name())
+    }
+
+    pub(super) fn index_named(&self, name: &str) -> Option<usize> {
+        self.by_name.get(name).copied()
     }
 
     #[cfg(feature = "system")]

@@ -144,6 +144,11 @@ impl Lookup {
         Self { roots: paths.iter().map(|path| normalize_path(self.here.join(path))).collect(), ..self }
     }
 
+    /// Returns a copy for loading single clients again, which renders nothing and keeps its notices to itself.
+    pub(super) fn without_gate(&self) -> Self {
+        Self { gate: GateOptions::default(), ..self.with_separate_notices() }
+    }
+
     /// Returns a copy with a separate record of notices, so that using it does not suppress them in the
     /// original.
     pub(super) fn with_separate_notices(&self) -> Self {

@@ -12,7 +12,7 @@ use super::{
     fixed_file::FixedFile,
     gate, harmful_fixes,
     inventory::Inventory,
-    loaded::{Interest, LoadedFile},
+    loaded::{ClientId, Interest, LoadedFile},
     lookup::Lookup,
     parallel,
     patches::Differences,
@@ -22,6 +22,7 @@ use super::{
     siblings::{load_siblings, unpaired_producer_notes},
     skipped::{SkippedInputs, file_gaps, not_checked_entries, report_limits},
     task::Task,
+    window::{SavedWindows, WindowResults},
 };
 use crate::{
     analysis::finding::{FileId, Finding, Severity},
@@ -116,7 +117,9 @@ impl Pass {
         context: &Context,
         notices: &mut dyn Notices,
     ) -> Result<Self, Error> {
-        let mut inventory = Inventory::load(request, &context.pipelines.members(), notices)?;
+        let saved = SavedWindows::to_check(request);
+        let partners = [context.pipelines.members(), saved.requested_writers()].concat();
+        let mut inventory = Inventory::load(request, &partners, notices)?;
         load_siblings(&mut inventory, request, notices)?;
         for file in inventory.files.iter_mut().filter(|file| file.interest == Interest::Related) {
             if context.pipelines.has_requested_broker(&absolute_path(&file.task.input, &context.here)) {
@@ -126,7 +129,9 @@ impl Pass {
         if request.lookup.gate.lists_clients {
             super::services::identify(&inventory);
         }
-        let (mut findings, evaluations) = findings::collect(&inventory, context, &request.lookup);
+        let WindowResults { violations, gaps, mut errors } = saved.check(&inventory, request, context);
+        let (mut findings, evaluations) =
+            findings::collect(&inventory, context, &request.lookup, violations, &gaps);
         harmful_fixes::remove_harmful_fixes(&mut findings, &inventory, &context.here);
         let is_piped = |file: &&LoadedFile| matches!(file.task.input.place, InputSource::Given(_));
         let run = Run {
@@ -137,7 +142,10 @@ impl Pass {
             differences: patch_differences(&inventory, context),
             incomplete: request.failed,
         };
-        let (skipped, errors) = (SkippedInputs::default(), std::mem::take(&mut inventory.errors));
+        errors.splice(0..0, std::mem::take(&mut inventory.errors));
+        let mut skipped = SkippedInputs::default();
+        let name = |client: ClientId| &inventory.files[client.file].task.input.shown;
+        skipped.not_checked.extend(gaps.into_iter().map(|(client, gap)| NotChecked::new(name(client), gap)));
         let mut pass = Self {
             run,
             requested: HashSet::new(),

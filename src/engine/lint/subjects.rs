@@ -1,13 +1,10 @@
 //! Describes each finding by its mistake and its clients, which do not depend on a file's name or format.
 
-use std::{
-    collections::{BTreeSet, HashMap},
-    sync::Arc,
-};
+use std::{collections::HashMap, sync::Arc};
 
 use super::loaded::{ClientId, LoadedFile};
 use crate::{
-    analysis::{finding::Finding, rule::shortfall::Shortfall},
+    analysis::{finding::Finding, report::Causes, rule::shortfall::Shortfall},
     base::sort::sorted_unique,
     base::source::Span,
     input::document::{ClientIdentity, Document, Entry},
@@ -21,8 +18,7 @@ pub(super) struct Mistake {
     demand: Option<String>,
     /// The keys as the client receives them, with their written values.
     settings: Vec<(String, Option<String>)>,
-    /// Digests of the unapplied patches that cause it.
-    patches: BTreeSet<u16>,
+    causes: Causes,
 }
 
 impl Mistake {
@@ -52,7 +48,7 @@ impl Subjects {
         &mut self,
         finding: &Finding,
         shortfall: Option<&Shortfall>,
-        patches: &BTreeSet<u16>,
+        causes: &Causes,
         client: ClientId,
         others: &[ClientId],
         files: &[LoadedFile],
@@ -69,7 +65,7 @@ impl Subjects {
                     sorted_unique(finding.keys.iter().map(|key| setting(key, part(&client), flagged)));
                 let demand = shortfall.and_then(|own| Some(own.requirement.as_ref()?.condition.clone()));
                 Subject {
-                    mistake: Mistake { rule: finding.rule, demand, settings, patches: patches.clone() },
+                    mistake: Mistake { rule: finding.rule, demand, settings, causes: causes.clone() },
                     clients: Vec::new(),
                 }
             });

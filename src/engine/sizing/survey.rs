@@ -16,6 +16,7 @@ use crate::{
         window::{LocatedPipeline, Query, SizedClient, SizingError, is_transactional, participants},
     },
     input::client::EvidenceLevel,
+    kafka::Role,
     txn_window::inputs::InputName,
     workspace::{git::display_path, project::preset::Edition},
 };
@@ -114,9 +115,16 @@ impl Sizing {
         }
         // `--pipeline` selects its clients, if it has any under the paths.
         let lists_others = self.pipeline.is_none() || survey.clients.is_empty();
+        // As with a linked worker, the tasks of a pipeline's worker are listed under its connector.
+        let in_pipelines = survey.clients.iter().flat_map(|client| &client.newest().participants);
+        let workers: HashSet<_> = in_pipelines
+            .filter(|one| one.role == Role::ConnectWorker)
+            .map(|one| one.input.shown.clone())
+            .collect();
         let no_pipeline = Arc::new(LocatedPipeline::empty(&self.here));
         for client in producers.all.into_iter().filter(|_| lists_others) {
-            let is_covered = client.listed.role.is_some() && covered.contains(&client.id);
+            let is_covered = client.listed.role.is_some() && covered.contains(&client.id)
+                || client.roles.contains(&Role::ConnectWorker) && workers.contains(&client.listed.path);
             if is_covered || !client.is_affected || client.listed.evidence == EvidenceLevel::Test {
                 continue;
             }

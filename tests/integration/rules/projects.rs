@@ -22,7 +22,7 @@ struct Example {
     args: Vec<String>,
     says: Option<String>,
     severity: Option<String>,
-    /// The expected contents of the example's only file after fixing.
+    /// The expected contents of the example's only client file after fixing.
     fixed: Option<String>,
 }
 
@@ -55,7 +55,9 @@ fn first_finding(rule: &Rule, project: &Example) -> Option<Value> {
     let mut command = directory.command(&["check", "--preview", "--format", "json", "--fail-on", "never"]);
     let run = Run::of(command.args(&project.args), b"");
     assert_eq!(run.status, 0, "{}: {}", rule.id, run.err);
-    if let Some((fixed, path)) = project.fixed.as_ref().zip(project.files.keys().next()) {
+    if let Some((fixed, path)) =
+        project.fixed.as_ref().zip(project.files.keys().find(|path| *path != "ackward.toml"))
+    {
         Run::of(command.args(["--fix", "--unsafe-fixes"]), b"");
         assert_eq!(directory.read(path), *fixed, "{}", rule.id);
     }

@@ -2,6 +2,7 @@
 //! interactive prompt.
 
 mod advice;
+mod agreement;
 mod answers;
 mod bad_input;
 mod clients;
@@ -9,6 +10,7 @@ mod files;
 mod fix;
 mod flink;
 mod gate;
+mod hook;
 mod measurements;
 mod overview;
 #[cfg(unix)]

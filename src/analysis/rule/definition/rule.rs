@@ -222,7 +222,7 @@ impl Rule {
     }
 
     /// Returns the rule for a native rule identifier.
-    pub(in crate::analysis::rule) fn of(native: impl Into<NativeRule>) -> &'static Self {
+    pub(crate) fn of(native: impl Into<NativeRule>) -> &'static Self {
         &RULES[native.into().index()]
     }
 

@@ -38,6 +38,12 @@ impl Sizer<'_> {
             .into_iter()
             .map(|(key, value)| (key, Fact { value, origin: "--broker-set".to_owned() }));
         facts.settings.extend(from_flags);
+        if let Some(given) = self.brokers {
+            facts.settings.retain(|_, _| !given.whole_file);
+            facts.settings.extend(given.settings.clone());
+            (facts.version, facts.whole_file) =
+                (given.version.or(facts.version), facts.whole_file || given.whole_file);
+        }
         Ok(facts)
     }
 }

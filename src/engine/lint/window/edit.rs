@@ -55,23 +55,12 @@ pub(crate) fn write_timeouts(
     // If clients share a setting, the longest timeout is written last.
     let mut timeouts = timeouts.to_vec();
     timeouts.sort_by_key(|(_, timeout)| *timeout);
-    let owners: Vec<_> =
-        timeouts.iter().filter_map(|(query, timeout)| Some((query.owner()?, *timeout))).collect();
     for (query, timeout) in &timeouts {
-        let Some(owner) = query.owner() else {
+        let Some(writer) = TimeoutWriter::new(sizer, query, *timeout, &timeouts, new_error) else {
             edits.failures.push("there is no client file to write the timeout to".into());
             continue;
         };
-        let writer = TimeoutWriter {
-            sizer,
-            query,
-            new_error,
-            owner,
-            owners: &owners,
-            is_for_profile: sizer.lookup.profiles.is_some() && owner.document.profile(None).is_some(),
-            release: query.request.client,
-            timeout: *timeout,
-        };
+        let owner = writer.owner;
         if let Err(reason) = writer.write(&mut edits)? {
             let (document, key) =
                 (&owner.document, owner.new_timeout_key(writer.release).unwrap_or_default());
@@ -87,29 +76,65 @@ pub(crate) fn write_timeouts(
     Ok(edits)
 }
 
+/// Returns the edit that sets one query's timeout, if there is one. `timeouts` has the new value of every client.
+/// The caller must reject an edit that causes an error.
+pub(super) fn find_edit(
+    sizer: &Sizer<'_>,
+    query: &Query,
+    timeout: Millis,
+    timeouts: &[(&Query, Millis)],
+) -> Option<(Source, Change)> {
+    let writer = TimeoutWriter::new(sizer, query, timeout, timeouts, &|_, _, _| Ok(None))?;
+    writer.write(&mut TimeoutEdits::default()).ok()?.ok()?
+}
+
 struct TimeoutWriter<'a> {
     sizer: &'a Sizer<'a>,
     query: &'a Query,
     new_error: NewError<'a>,
     owner: &'a Participant,
     /// All clients whose timeout is set in this run, with their new values.
-    owners: &'a [(&'a Participant, Millis)],
+    timeouts: &'a [(&'a Query, Millis)],
     /// Whether the user selected a profile, in which case the clients of other profiles are not loaded.
     is_for_profile: bool,
     release: Version,
     timeout: Millis,
 }
 
-impl TimeoutWriter<'_> {
-    /// Adds the first acceptable edit to `edits`. If there is none, the inner error is the reason.
-    fn write(&self, edits: &mut TimeoutEdits) -> Result<Result<(), String>, SizingError> {
+/// The edit that was made, `None` if none was needed, or else the reason why none is acceptable.
+type Written = Result<Option<(Source, Change)>, String>;
+
+impl<'a> TimeoutWriter<'a> {
+    fn new(
+        sizer: &'a Sizer<'a>,
+        query: &'a Query,
+        timeout: Millis,
+        timeouts: &'a [(&'a Query, Millis)],
+        new_error: NewError<'a>,
+    ) -> Option<Self> {
+        let owner = query.owner()?;
+        let is_for_profile = sizer.lookup.profiles.is_some() && owner.document.profile(None).is_some();
+        Some(Self {
+            sizer,
+            query,
+            new_error,
+            owner,
+            timeouts,
+            is_for_profile,
+            release: query.request.client,
+            timeout,
+        })
+    }
+
+    /// Adds the first acceptable edit to `edits`.
+    fn write(&self, edits: &mut TimeoutEdits) -> Result<Written, SizingError> {
         let before = self.load(edits, None)?;
         let mut same = before.iter().filter(|one| is_same_client(one, self.owner));
         let (Some(owner), None) = (same.next(), same.next()) else {
             return Ok(Err("several clients share this configuration".into()));
         };
         if self.timeout_of(owner) == Some(self.timeout.get()) {
-            return Ok(Ok(()));
+            return Ok(Ok(None));
         }
         let is_for_connector = owner.role == Role::ConnectWorker
             && self.query.participants.iter().any(|one| one.role == Role::Connector);
@@ -120,7 +145,7 @@ impl TimeoutWriter<'_> {
             "no edit is known to take effect and to change nothing else; set it yourself".to_owned();
         for (source, change) in self.possible_edits(owner) {
             let end = change.span.start + change.text.len();
-            let changed = match apply(&source, change) {
+            let changed = match apply(&source, change.clone()) {
                 Some(Ok(changed)) => changed,
                 Some(Err(SideEffect::Reference(_))) => {
                     reason = REFERENCED.into();
@@ -145,9 +170,11 @@ impl TimeoutWriter<'_> {
             let after = self.load(edits, Some(&changed))?;
             let timeout_after = |one| self.timeout_of(after.iter().find(|other| is_same_client(one, other))?);
             let is_shortened = |one| {
-                let advised = self.owners.iter().rfind(|(owner, _)| is_same_client(one, owner));
+                let is_own = |query: &Query| query.owner().is_some_and(|owner| is_same_client(one, owner));
+                let advised =
+                    self.timeouts.iter().filter(|(query, _)| is_own(query)).map(|(_, timeout)| timeout).max();
                 timeout_after(one) < self.timeout_of(one)
-                    && advised.is_none_or(|(_, advised)| timeout_after(one) < Some(advised.get()))
+                    && advised.is_none_or(|advised| timeout_after(one) < Some(advised.get()))
             };
             let Some(edited) =
                 after.iter().find(|one| is_same_client(one, owner) && self.has_new_timeout(one))
@@ -170,8 +197,9 @@ impl TimeoutWriter<'_> {
                 reason = format!("the edit would cause the error {rule}");
                 continue;
             }
-            edits.files.entry(source.name().into()).or_insert_with(|| [source.clone(), source])[1] = changed;
-            return Ok(Ok(()));
+            edits.files.entry(source.name().into()).or_insert_with(|| [source.clone(), source.clone()])[1] =
+                changed;
+            return Ok(Ok(Some((source, change))));
         }
         Ok(Err(reason))
     }

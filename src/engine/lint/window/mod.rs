@@ -3,6 +3,7 @@
 #![cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the command gives advice about files"))]
 
 pub(crate) mod brokers;
+mod check;
 mod edit;
 mod error;
 mod files;
@@ -11,6 +12,7 @@ mod flink;
 mod inputs;
 mod job_limits;
 mod librdkafka;
+mod misfit;
 mod participant;
 mod pipeline;
 mod project_brokers;
@@ -24,14 +26,15 @@ mod values;
 
 pub use error::SizingError;
 pub use query::answer;
-#[cfg(feature = "system")]
 pub(crate) use {
-    edit::{TimeoutEdits, write_timeouts},
-    transactional::{is_transactional, participants},
-};
-pub(crate) use {
+    check::{WindowResults, WindowViolation},
     pipeline::LocatedPipeline,
     query::Query,
     saved::{SavedWindows, SizedClient},
     sizer::{Sizer, input_for},
+};
+#[cfg(feature = "system")]
+pub(crate) use {
+    edit::{TimeoutEdits, write_timeouts},
+    transactional::{is_transactional, participants},
 };

@@ -2,7 +2,7 @@
 
 use std::{
     collections::{BTreeMap, HashSet},
-    path::PathBuf,
+    path::{Path, PathBuf},
     sync::Arc,
 };
 
@@ -86,6 +86,16 @@ impl SavedWindows {
 
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
+    }
+
+    /// Keeps the windows whose writer's file passes a test.
+    pub(super) fn filter(mut self, is_kept: impl Fn(&Path) -> bool) -> Self {
+        self.0.retain(|window| is_kept(&window.writer));
+        self
+    }
+
+    pub(super) fn writers(&self) -> impl Iterator<Item = &PathBuf> {
+        self.0.iter().map(|window| &window.writer)
     }
 
     /// Returns the files that a run must load, because one of their window's inputs was requested.

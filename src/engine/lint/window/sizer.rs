@@ -4,6 +4,7 @@ use std::path::Path;
 
 use super::project_brokers::ProjectBrokers;
 use crate::{
+    analysis::rule::BrokerFacts,
     base::source::Source,
     engine::lint::{
         Error, Lookup,
@@ -20,12 +21,18 @@ pub(crate) struct Sizer<'a> {
     /// The flags of `txn-window`, which override every pipeline.
     pub(super) flags: &'a Pipeline,
     stdin: Option<&'a Source>,
+    /// The broker flags of `check`, which override every pipeline.
+    pub(super) brokers: Option<&'a BrokerFacts>,
     pub(super) project_brokers: ProjectBrokers,
 }
 
 impl<'a> Sizer<'a> {
     pub(crate) fn new(lookup: Lookup, flags: &'a Pipeline, stdin: Option<&'a Source>) -> Self {
-        Self { lookup, flags, stdin, project_brokers: ProjectBrokers::default() }
+        Self { lookup, flags, stdin, brokers: None, project_brokers: ProjectBrokers::default() }
+    }
+
+    pub(super) fn with_brokers(self, brokers: Option<&'a BrokerFacts>) -> Self {
+        Self { brokers, ..self }
     }
 
     pub(super) fn input(&self, path: &Path) -> Input {

@@ -24,14 +24,18 @@ pub(super) fn apply(query: &mut Query, facts: &BrokerFacts) {
     for (input, supplied) in &query.supplied {
         let saved =
             request.sources.get(*input).filter(|winner| matches!(winner.origin, Origin::Project { .. }));
-        if let Some(saved) = saved.filter(|saved| takes_precedence(*input, supplied.value, saved.value)) {
+        let Some(saved) = saved.map(|saved| saved.value) else { continue };
+        let is_ignored = takes_precedence(*input, supplied.value, saved);
+        if is_ignored {
             request.notes.push(Note::warning(format!(
-                "the saved {} of {} is ignored, because it is {} from {}",
+                "the saved {} of {saved} is ignored, because it is {} from {}",
                 input.description(),
-                saved.value,
                 supplied.value,
                 supplied.origin
             )));
+        }
+        // An equal value stays only to confirm one that unread settings may override.
+        if is_ignored || saved == supplied.value && request.unread.iter().all(|(unread, _)| unread != input) {
             request.sources.replace(*input, supplied.value, supplied.origin.clone());
         }
     }

@@ -1,0 +1,114 @@
+//! Describes why `--check` rejects a client's timeout, and what to change.
+
+use crate::{
+    analysis::finding::Severity,
+    txn_window::{
+        advice::{Advice, Solution},
+        answer::Answer,
+        assessment::{Assessment, TimeoutProblem},
+        inputs::InputName,
+        millis::Millis,
+        sources::Origin,
+        window::Verdict,
+    },
+};
+
+/// One reason why `--check` rejects a solution.
+pub(super) struct Misfit {
+    /// The reason's name in baselines. A finding is new if it gains one.
+    pub(super) name: &'static str,
+    pub(super) description: String,
+}
+
+impl Misfit {
+    /// Returns the reasons, the most direct first. There is at least one unless the solution passes.
+    pub(super) fn all(solution: &Solution) -> Vec<Self> {
+        let (answer, mut all) = (solution.answer(), Vec::new());
+        let mut add = |name, description| all.push(Self { name, description });
+        let (window, inputs) = (&answer.window, &answer.inputs);
+        if window.verdict == Verdict::NoLegalValue {
+            add(
+                "no-value",
+                format!("the floor of {} is above the ceiling of {}", window.floor, window.ceiling),
+            );
+        }
+        for problem in answer.judgement.iter().flat_map(|present| &present.flaws) {
+            match problem {
+                TimeoutProblem::NotPositive | TimeoutProblem::BeyondKey => {
+                    add("invalid", "it is invalid".into())
+                }
+                TimeoutProblem::AboveBrokerMax(by) => {
+                    let which = if answer.is_maximum_assumed() { "default " } else { "" };
+                    add("above-broker-max", format!("it is {by} above the broker's {which}maximum"));
+                }
+                TimeoutProblem::BelowFloor(by) => add("below-floor", format!("it is {by} below the floor")),
+                TimeoutProblem::StallTooLong(by) => {
+                    add("stall-too-long", format!("its stall is {by} above the visibility limit"));
+                }
+            }
+        }
+        if answer
+            .judgement
+            .as_ref()
+            .map_or(window.verdict != Verdict::Fits, |present| !present.enough_headroom)
+        {
+            add("headroom", format!("{}× headroom needs {}", inputs.headroom, window.required));
+        }
+        if let Some(poll) = answer.poll.filter(|poll| !poll.is_within_limit()) {
+            let (taken, allowed) = (poll.taken, poll.allowed);
+            add(
+                "poll-interval",
+                format!("a commit cycle of {taken} exceeds max.poll.interval.ms ({allowed})"),
+            );
+        }
+        if !answer.transactions_work() {
+            let error = answer.notes.iter().find(|note| note.severity == Severity::Error);
+            let no_support = || format!("{} has no transactions", answer.clients.format_with_library());
+            add("will-not-work", error.map_or_else(no_support, |note| note.message.clone()));
+        }
+        if solution.breaks_requirement {
+            add("requirement", "[[require]] does not allow it".into());
+        }
+        all
+    }
+}
+
+/// Names the present timeout, as in `the default timeout of 60 s`.
+pub(super) fn describe_timeout(answer: &Answer) -> String {
+    match (&answer.judgement, answer.origin(InputName::Timeout)) {
+        (Some(present), Some(Origin::Release(_))) => format!("the default timeout of {}", present.timeout),
+        (Some(present), _) => format!("the timeout of {}", present.timeout),
+        (None, _) => "the timeout".into(),
+    }
+}
+
+pub(super) fn describe_window(answer: &Answer) -> String {
+    match answer.window.verdict {
+        Verdict::NoLegalValue => "which has no window".into(),
+        _ => format!("whose window is {} to {}", answer.window.floor, answer.window.ceiling),
+    }
+}
+
+/// Returns the help for a rejected solution. `advised` is the value to set, which may suit further releases.
+pub(super) fn describe_remedy(solution: &Solution, advised: Option<Millis>, pipeline: &str) -> String {
+    let answer = solution.answer();
+    let name = if pipeline.contains(' ') { format!("'{pipeline}'") } else { pipeline.into() };
+    let details = format!("`ackward txn-window --pipeline {name}` shows what else to change");
+    let fits = |timeout| Assessment::of(timeout, &answer.inputs).passes();
+    let timeout = match (advised, solution.advice) {
+        (Some(timeout), _) if fits(timeout) => {
+            Some(format!("set {}", timeout.format_assignment(answer.timeout_key)))
+        }
+        (Some(timeout), _) => Some(format!(
+            "set {}, the best available; {details}",
+            timeout.format_assignment(answer.timeout_key)
+        )),
+        (None, Advice::Keep(timeout)) if !fits(timeout) => {
+            Some(format!("{timeout} is the best available; {details}"))
+        }
+        (None, _) => None,
+    };
+    let poll = answer.poll.filter(|poll| !poll.is_within_limit());
+    let poll = poll.map(|poll| format!("set max.poll.interval.ms={}", poll.recommended.get()));
+    timeout.into_iter().chain(poll).reduce(|timeout, poll| format!("{timeout}; {poll}")).unwrap_or(details)
+}

@@ -1,0 +1,203 @@
+//! `check` reports exactly the saved windows that `txn-window --check` rejects, and its fix gives the same files.
+
+use std::fmt::Write as _;
+
+use proptest::{option, prelude::*, sample::select, test_runner::RngSeed};
+
+use super::{flink_job, hook::misfits, run_in};
+use crate::{project::Project, sample::sample_size};
+
+#[derive(Clone, Copy, Debug)]
+enum Application {
+    Plain,
+    Loop,
+    Spring,
+    Streams,
+    Connect,
+    Flink,
+    Java,
+}
+
+/// A project with one saved window. Durations are in seconds.
+#[derive(Debug)]
+struct Case {
+    application: Application,
+    releases: &'static str,
+    timeout: Option<u32>,
+    interval: u32,
+    broker_max: Option<u32>,
+    saved: String,
+    is_repository: bool,
+}
+
+impl Case {
+    /// Returns the keys of the pipeline that name files, and the files. The first file sets the timeout.
+    fn files(&self) -> (&'static str, Vec<(&'static str, String)>) {
+        let timeout = |prefix: &str| {
+            self.timeout
+                .map(|seconds| format!("{prefix}transaction.timeout.ms={seconds}000\n"))
+                .unwrap_or_default()
+        };
+        let (interval, plain) = (self.interval * 1000, format!("transactional.id=a\n{}", timeout("")));
+        match self.application {
+            Application::Plain => ("producer = 'a/p.properties'", vec![("a/p.properties", plain)]),
+            Application::Loop => (
+                "producer = 'a/p.properties'\nconsumer = 'a/c.properties'",
+                vec![
+                    ("a/p.properties", plain),
+                    ("a/c.properties", format!("group.id=g\nmax.poll.interval.ms={interval}\n")),
+                ],
+            ),
+            Application::Spring => (
+                "producer = 'a/application.properties'",
+                vec![
+                    ("a/application-prod.properties", timeout("spring.kafka.producer.properties.")),
+                    (
+                        "a/application.properties",
+                        "spring.kafka.producer.transaction-id-prefix=a\n\
+                         spring.kafka.producer.properties.transaction.timeout.ms=450000\n"
+                            .into(),
+                    ),
+                ],
+            ),
+            Application::Streams => {
+                let start = "application.id=a\nprocessing.guarantee=exactly_once_v2";
+                let text = format!("{start}\ncommit.interval.ms={interval}\n{}", timeout("producer."));
+                ("streams = 'a/s.properties'", vec![("a/s.properties", text)])
+            }
+            Application::Connect => {
+                let connector =
+                    "name=c\nconnector.class=x.Source\ntransaction.boundary=interval\n".to_owned();
+                let worker = format!(
+                    "group.id=c\nconfig.storage.topic=t\nexactly.once.source.support=enabled\noffset.flush.interval.ms={interval}\n"
+                );
+                (
+                    "connector = 'a/source.properties'\nworker = 'w/worker.properties'",
+                    vec![
+                        ("a/source.properties", connector + &timeout("producer.override.")),
+                        ("w/worker.properties", worker),
+                    ],
+                )
+            }
+            Application::Flink => {
+                let job = flink_job("", self.timeout.unwrap_or(3_600) * 1000)
+                    .replace("'10s'", &format!("'{interval}ms'"));
+                ("producer = 'a/job.sql'", vec![("a/job.sql", job)])
+            }
+            Application::Java => {
+                let put = self
+                    .timeout
+                    .map(|seconds| format!("    p.put(\"transaction.timeout.ms\", \"{seconds}000\");\n"));
+                let code = format!(
+                    "import java.util.Properties;\nimport org.apache.kafka.clients.producer.KafkaProducer;\n\
+                     class A {{\n  void run() {{\n    Properties p = new Properties();\n    \
+                     p.put(\"transactional.id\", \"a\");\n{}    new KafkaProducer<>(p);\n  }}\n}}\n",
+                    put.unwrap_or_default()
+                );
+                ("producer = 'a/A.java'", vec![("a/A.java", code)])
+            }
+        }
+    }
+
+    fn project(&self) -> Project {
+        let project = if self.is_repository { Project::repository(&[]) } else { Project::new() };
+        let (keys, files) = self.files();
+        for (name, text) in files {
+            project.write(name, text);
+        }
+        let Self { releases, saved, .. } = self;
+        project.write(
+            "ackward.toml",
+            format!(
+                "client = '{releases}'\n[[pipeline]]\nname = 'a'\n{keys}\n[pipeline.transaction]\n{saved}"
+            ),
+        );
+        if let Some(maximum) = self.broker_max {
+            project.write(
+                "ops/server.properties",
+                format!("process.roles=broker\ntransaction.max.timeout.ms={maximum}000\n"),
+            );
+        }
+        project
+    }
+}
+
+fn saved_inputs() -> impl Strategy<Value = String> {
+    let seconds = |values: &'static [u32]| select(values).prop_map(Some);
+    let optional = |values: &'static [u32]| option::weighted(0.3, select(values));
+    let values = (
+        seconds(&[1, 30]),
+        seconds(&[2, 12]),
+        seconds(&[5, 180, 180, 360]),
+        option::of(select(&[480, 1_200][..])),
+        optional(&[400, 3_600]),
+        optional(&[450]),
+    );
+    values.prop_map(|values| {
+        let keys = ["commit-interval", "commit-latency", "restart", "visibility", "broker-max", "timeout"];
+        let mut text = String::new();
+        for (key, value) in keys.into_iter().zip(<[Option<u32>; 6]>::from(values)) {
+            value.inspect(|seconds| writeln!(text, "{key} = '{seconds}s'").unwrap());
+        }
+        text
+    })
+}
+
+fn case(application: Application) -> impl Strategy<Value = Case> {
+    let releases = select(&["3.9.1", "3.3.1,4.1.2", "auto"][..]);
+    let timeout = option::weighted(0.8, select(&[60, 300, 450, 450, 470, 900, 1_000][..]));
+    let broker_max = option::weighted(0.4, select(&[300, 900, 3_600][..]));
+    (releases, timeout, select(&[10, 30, 100][..]), broker_max, saved_inputs(), any::<bool>()).prop_map(
+        move |(releases, timeout, interval, broker_max, saved, is_repository)| Case {
+            application,
+            releases,
+            timeout,
+            interval,
+            broker_max,
+            saved,
+            is_repository,
+        },
+    )
+}
+
+#[test]
+fn check_and_txn_window_agree() {
+    use Application::{Connect, Flink, Java, Loop, Plain, Spring, Streams};
+    let cases = sample_size(3, 24);
+    let config = ProptestConfig {
+        cases,
+        rng_seed: RngSeed::Fixed(5),
+        failure_persistence: None,
+        max_shrink_iters: 16,
+        ..ProptestConfig::default()
+    };
+    let verdicts = std::cell::RefCell::new(std::collections::BTreeSet::new());
+    let mut runner = proptest::test_runner::TestRunner::new(config);
+    for application in [Plain, Loop, Spring, Streams, Connect, Flink, Java] {
+        runner = proptest::test_runner::TestRunner::new_with_rng(runner.config().clone(), runner.new_rng());
+        let agree = |case: Case| {
+            let (project, files) = (case.project(), case.files().1);
+            let is_reported = !misfits(&project.json("check")).is_empty();
+            verdicts.borrow_mut().insert(is_reported);
+            let writer = files
+                .iter()
+                .map(|(name, _)| *name)
+                .rfind(|name| case.files().0.lines().next().unwrap().contains(name))
+                .unwrap();
+            prop_assert_eq!(!misfits(&project.json(&format!("check {writer}"))).is_empty(), is_reported);
+            for path in ["", ".", writer] {
+                let run = run_in(&project, &format!("{path} --check"));
+                prop_assert_eq!(run.status, i32::from(is_reported), "{}: {}{}", path, run.out, run.err);
+            }
+            let other = case.project();
+            project.run_line("check --select transaction-timeout-does-not-fit --fix").completed();
+            run_in(&other, "--fix").completed();
+            for (name, _) in files {
+                prop_assert_eq!(project.read(name), other.read(name), "{}", name);
+            }
+            Ok(())
+        };
+        runner.run(&case(application), agree).unwrap_or_else(|error| panic!("{error}"));
+    }
+    assert_eq!(verdicts.into_inner().len(), 2, "the cases must include both verdicts");
+}

@@ -1,0 +1,158 @@
+//! `check` reports the saved windows, so the hook blocks a commit that breaks one.
+
+use serde_json::Value;
+
+use super::{LEDGER_PIPELINE, RESTART_AFTER_3_MIN, flink_job, ledger, ledger_producer};
+use crate::project::Project;
+
+const RULE: &str = "transaction-timeout-does-not-fit";
+const HOOK: &str = "check --tracked --diff-base HEAD";
+const STREAMS: &str =
+    "application.id=a\nbootstrap.servers=kafka:9092\nprocessing.guarantee=exactly_once_v2\n";
+const BROKER: &str = "process.roles=broker\nnode.id=1\n";
+
+/// Returns the findings of the saved windows in a JSON report.
+pub(super) fn misfits(report: &Value) -> Vec<&Value> {
+    report["findings"].as_array().unwrap().iter().filter(|finding| finding["rule"] == RULE).collect()
+}
+
+fn with_file(role: &str, name: &str, text: &str) -> Project {
+    let config = LEDGER_PIPELINE.replace("producer = \"producer.properties\"", &format!("{role} = {name:?}"));
+    Project::repository(&[("ackward.toml", &config), (name, text)])
+}
+
+/// Commits the project, stages a change and returns the number of window findings that block it.
+fn blocked_by(project: &Project, name: &str, text: &str) -> usize {
+    project.commit();
+    project.write(name, text);
+    project.git(&["add", "."]);
+    misfits(&project.json(HOOK)).len()
+}
+
+#[test]
+fn the_finding_gives_the_window_and_the_value_to_set() {
+    let project = ledger(60_000);
+    let run = project.run_line("--client 3.9.1 --format json");
+    assert_eq!((run.status, run.findings()), (1, vec![format!("{RULE}:3")]));
+    let finding = &run.json()["findings"][0];
+    assert!(
+        finding["message"]
+            .as_str()
+            .unwrap()
+            .contains("window is 222 s to 470 s: it is 162 s below the floor")
+    );
+    assert_eq!(finding["help"], "set transaction.timeout.ms=450000");
+    assert_eq!(project.run_line("--fix").status, 0);
+    assert_eq!(project.read("producer.properties"), ledger_producer(450_000));
+}
+
+#[test]
+fn without_a_timeout_the_finding_is_at_the_line_that_makes_the_client_transactional() {
+    let spring = "spring:\n  kafka:\n    producer:\n      acks: all\n      transaction-id-prefix: tx-\n";
+    let flink = flink_job("", 1).replace(",\n  'properties.transaction.timeout.ms' = '1'", "");
+    for (role, name, text, line) in [
+        ("producer", "p.properties", "bootstrap.servers=kafka:9092\ntransactional.id=a\n", 2),
+        ("streams", "s.properties", STREAMS, 3),
+        ("producer", "application.yml", spring, 5),
+        ("producer", "job.sql", &flink, 5),
+    ] {
+        let report = with_file(role, name, text).json("check");
+        let places: Vec<_> =
+            misfits(&report).iter().map(|one| format!("{}:{}", one["path"], one["line"])).collect();
+        assert_eq!(places, [format!("\"{name}\":{line}")]);
+    }
+}
+
+#[test]
+fn a_commit_that_breaks_the_window_is_blocked() {
+    assert_eq!(blocked_by(&ledger(450_000), "producer.properties", &ledger_producer(60_000)), 1);
+    assert_eq!(blocked_by(&ledger(450_000), "producer.properties", &ledger_producer(460_000)), 0);
+    assert_eq!(blocked_by(&ledger(450_000), "ackward.toml", &LEDGER_PIPELINE.replace("180s", "200s")), 1);
+    let broker = format!("{BROKER}transaction.max.timeout.ms=300000\n");
+    assert_eq!(blocked_by(&ledger(450_000), "ops/server.properties", &broker), 1);
+    let streams = format!("{STREAMS}producer.transaction.timeout.ms=450000\n");
+    let project = with_file("streams", "s.properties", &streams);
+    assert_eq!(blocked_by(&project, "s.properties", &format!("{streams}commit.interval.ms=60000\n")), 1);
+}
+
+#[test]
+fn an_old_finding_blocks_only_if_it_gets_worse() {
+    assert_eq!(
+        blocked_by(
+            &ledger(60_000),
+            "producer.properties",
+            &format!("# Payouts\n{}", ledger_producer(60_000))
+        ),
+        0
+    );
+    assert_eq!(blocked_by(&ledger(60_000), "producer.properties", &ledger_producer(30_000)), 1);
+    // 300 s lacks only the headroom, until the restart lifts the floor above it.
+    assert_eq!(blocked_by(&ledger(300_000), "ackward.toml", &LEDGER_PIPELINE.replace("180s", "190s")), 0);
+    assert_eq!(blocked_by(&ledger(300_000), "ackward.toml", &LEDGER_PIPELINE.replace("180s", "280s")), 1);
+}
+
+#[test]
+fn a_hook_that_names_only_the_changed_file_finds_the_window() {
+    let project = ledger(450_000);
+    project.write("ops/server.properties", format!("{BROKER}transaction.max.timeout.ms=300000\n"));
+    project.write("other/producer.properties", "acks=all\n");
+    for (path, count) in [("ops/server.properties", 1), ("ackward.toml", 1), ("other/producer.properties", 0)]
+    {
+        assert_eq!(misfits(&project.json(&format!("check {path}"))).len(), count, "{path}");
+    }
+}
+
+#[test]
+fn only_an_unsafe_fix_lowers_a_flink_timeout() {
+    let project = with_file("producer", "job.sql", &flink_job(RESTART_AFTER_3_MIN, 900_000));
+    assert_eq!(project.run_line("--fix").status, 1);
+    assert_eq!(project.read("job.sql"), flink_job(RESTART_AFTER_3_MIN, 900_000));
+    assert_eq!(project.run_line("--fix --unsafe-fixes").status, 0);
+    assert_eq!(project.read("job.sql"), flink_job(RESTART_AFTER_3_MIN, 470_000));
+}
+
+#[test]
+fn a_window_that_cannot_be_checked_is_a_gap() {
+    let (unknown, incomplete) = (ledger(450_000), ledger(60_000));
+    unknown.write("producer.properties", "transactional.id=a\ntransaction.timeout.ms=${env:T}\n");
+    incomplete.write("ackward.toml", LEDGER_PIPELINE.replace("restart = \"180s\"\n", ""));
+    for (project, reason) in [(unknown, "the timeout is not certain"), (incomplete, "lacks `restart`")] {
+        let run = project.run_line("--format json");
+        assert_eq!((run.status, &run.json()["not_checked"][0]["kind"]), (0, &"saved-window".into()));
+        assert!(run.out.contains(reason), "{}", run.out);
+        assert_eq!(project.run_line("--fail-on-unchecked").status, 1);
+    }
+}
+
+#[test]
+fn an_invalid_pipeline_exits_with_2() {
+    for (from, to, cause) in [
+        ("\"producer.properties", "\"renamed.properties", "renamed.properties: no such file"),
+        ("commit-latency = \"12s\"", "latencies = \"gone.csv\"", "gone.csv"),
+        ("\"180s\"", "\"-1s\"", "cannot be negative"),
+    ] {
+        let project = ledger(450_000);
+        project.write("ackward.toml", LEDGER_PIPELINE.replace(from, to));
+        let run = project.run_line("check");
+        assert!(
+            run.status == 2
+                && run.err.contains("ackward.toml:1: pipeline ledger: ")
+                && run.err.contains(cause),
+            "{}",
+            run.err
+        );
+    }
+}
+
+#[test]
+fn comments_baselines_and_presets_apply_to_the_finding() {
+    let project = ledger(60_000);
+    project.run_line("--write-baseline known.json").completed();
+    assert_eq!(project.run_line("--baseline known.json").status, 0);
+    project.write("ackward.toml", format!("preset = '2026.4'\n{LEDGER_PIPELINE}"));
+    assert_eq!(project.run_line("check").status, 0);
+    assert_eq!(project.run_line(&format!("--select {RULE}")).status, 1);
+    let project = ledger(60_000);
+    project.run_line("--add-suppressions=accepted").completed();
+    assert_eq!(project.json("check --client 3.9.1")["findings"], serde_json::json!([]));
+}
