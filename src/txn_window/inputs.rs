@@ -106,6 +106,15 @@ impl InputName {
     /// The required inputs, whose sum is the floor of the window.
     pub const FLOOR: [Self; 3] = [Self::CommitInterval, Self::CommitLatency, Self::Restart];
 
+    /// Whether `one` lets fewer timeouts pass than `other`, as a value of this input.
+    pub(crate) fn is_stricter(self, one: Millis, other: Millis) -> bool {
+        match self {
+            Self::CommitInterval | Self::CommitLatency | Self::Restart | Self::Sweep => one > other,
+            Self::Visibility | Self::BrokerMax | Self::MaxPollInterval => one < other,
+            Self::Headroom | Self::Timeout => false,
+        }
+    }
+
     /// Returns the name of the input's flag, without the leading dashes.
     #[must_use]
     pub fn name(self) -> &'static str {

@@ -156,3 +156,31 @@ fn comments_baselines_and_presets_apply_to_the_finding() {
     project.run_line("--add-suppressions=accepted").completed();
     assert_eq!(project.json("check --client 3.9.1")["findings"], serde_json::json!([]));
 }
+
+#[test]
+fn removed_or_looser_inputs_get_the_notice_for_a_weakened_gate() {
+    for (config, expected) in [
+        (String::new(), Some("no longer has saved inputs")),
+        (LEDGER_PIPELINE.replace("visibility = \"480s\"\n", ""), Some("no longer has `visibility`")),
+        (LEDGER_PIPELINE.replace("180s", "60s"), Some("has a `restart` of 60 s instead of 180 s")),
+        (format!("{LEDGER_PIPELINE}headroom = 1.5\n"), Some("has a `headroom` of 1.5 instead of 2")),
+        (LEDGER_PIPELINE.replace("180s", "181s"), None),
+        (LEDGER_PIPELINE.replace("\"ledger\"", "\"payouts\""), None),
+    ] {
+        let project = ledger(450_000);
+        project.commit();
+        project.write("ackward.toml", &config);
+        let report = project.json(HOOK);
+        let notices = report["notices"].as_array().into_iter().flatten();
+        let weakened: Vec<_> = notices
+            .filter(|notice| notice["kind"] == "gate-weakened")
+            .map(|notice| &notice["message"])
+            .collect();
+        let expected = expected.map(|text| format!("pipeline `ledger` {text}"));
+        assert_eq!(weakened.len(), usize::from(expected.is_some()), "{config}: {weakened:?}");
+        assert!(
+            weakened.iter().zip(expected).all(|(message, text)| message.as_str().unwrap().starts_with(&text)),
+            "{weakened:?}"
+        );
+    }
+}

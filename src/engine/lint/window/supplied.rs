@@ -45,11 +45,7 @@ pub(super) fn apply(query: &mut Query, facts: &BrokerFacts) {
 /// input does if it leaves less room.
 pub(crate) fn takes_precedence(input: InputName, supplied: Quantity, saved: Quantity) -> bool {
     let (Quantity::Time(supplied), Quantity::Time(saved)) = (supplied, saved) else { return false };
-    match input {
-        InputName::Timeout => supplied != saved,
-        InputName::BrokerMax | InputName::MaxPollInterval | InputName::Visibility => supplied < saved,
-        _ => supplied > saved,
-    }
+    if input == InputName::Timeout { supplied != saved } else { input.is_stricter(supplied, saved) }
 }
 
 /// Returns the values that the files set or measure, and the defaults of the keys that they do not set.

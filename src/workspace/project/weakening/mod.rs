@@ -1,11 +1,15 @@
 //! Compares the policies that two revisions of a project apply to one file.
 
+mod saved_inputs;
+
 use std::{collections::BTreeSet, path::Path, sync::Arc};
 
 use super::{config::FailOn, discover::Project, selection::Selection, settings::Settings};
 use crate::{
     analysis::finding::Severity,
-    analysis::rule::{PROCESSING_GUARANTEE, Requirement, Rule, ValueConstraint, former_ids::FormerId},
+    analysis::rule::{
+        PROCESSING_GUARANTEE, Requirement, Rule, ValueConstraint, definition::FileRule, former_ids::FormerId,
+    },
     base::text::{and_more, join_and},
     base::version::Family,
     kafka::Role,
@@ -45,6 +49,9 @@ impl GovernedFile<'_> {
             }
         }
         found.extend(weaker_rules(&old, &new));
+        if Selection::of(&old).rules.contains(Rule::of(FileRule::TransactionTimeoutDoesNotFit)) {
+            found.extend(saved_inputs::weakenings((before.project, before.path), (self.project, self.path)));
+        }
         let (old_level, level) = (old.fail_on.value, new.fail_on.value);
         if old_level.min_severity().is_some_and(|old| level.min_severity().is_none_or(|new| new > old)) {
             found.push(format!("`fail-on` is `{}` instead of `{}`", level.name(), old_level.name()));

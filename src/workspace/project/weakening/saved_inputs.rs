@@ -1,0 +1,90 @@
+//! Compares the transaction inputs that two revisions of a project save for one file.
+
+use std::path::Path;
+
+use crate::{
+    base::source::normalize_path,
+    txn_window::{
+        headroom::Headroom,
+        inputs::{DEFAULT_BROKER_MAX, DEFAULT_SWEEP, InputName, times},
+        millis::Millis,
+    },
+    workspace::project::{
+        Project,
+        pipeline::{Duration, Factor, Pipeline, Transaction},
+    },
+};
+
+/// The saved inputs of a pipeline, with the id of the only client that they apply to.
+struct Saved<'a> {
+    name: &'a str,
+    id: Option<&'a str>,
+    inputs: &'a Transaction,
+}
+
+/// Describes the saved inputs of a file that were removed, or changed so that more timeouts pass. Each revision is a
+/// project and the file's absolute path in it.
+pub(super) fn weakenings(before: (&Project, &Path), now: (&Project, &Path)) -> Vec<String> {
+    let (current, mut found) = (saved_for(now), Vec::new());
+    for old in saved_for(before) {
+        // The id of a pipeline changes with the name of its client.
+        let successors = current
+            .iter()
+            .filter(|new| new.id.is_none() || new.id == old.id || new.name == old.name && old.id.is_some());
+        match successors.map(|new| looser_inputs(old.inputs, new.inputs)).min_by_key(Vec::len) {
+            Some(changes) => {
+                found.extend(changes.iter().map(|change| format!("pipeline `{}` {change}", old.name)))
+            }
+            None if current.iter().any(|new| new.name == old.name) => {
+                found.push(format!("pipeline `{}` now checks only one client's timeout", old.name));
+            }
+            None => {
+                found.push(format!("pipeline `{}` no longer has saved inputs to check the timeout", old.name))
+            }
+        }
+    }
+    found
+}
+
+fn saved_for<'a>((project, file): (&'a Project, &Path)) -> Vec<Saved<'a>> {
+    let all = project.enclosing_layers().flat_map(|(_, layer)| {
+        layer.pipelines().filter_map(|(pipeline, id)| {
+            let Pipeline { name, transaction, .. } = &pipeline.value;
+            let is_own =
+                pipeline.value.writers().any(|(_, path)| normalize_path(layer.folder.join(path)) == file);
+            Some(Saved { name, id, inputs: transaction.as_ref().filter(|_| is_own)? })
+        })
+    });
+    all.collect()
+}
+
+fn looser_inputs(old: &Transaction, new: &Transaction) -> Vec<String> {
+    let mut changes = Vec::new();
+    for ((input, before), (_, now)) in times!(old).into_iter().zip(times!(new)) {
+        let default = match input {
+            InputName::Timeout => continue,
+            InputName::Sweep => Some(DEFAULT_SWEEP),
+            InputName::BrokerMax => Some(DEFAULT_BROKER_MAX),
+            _ => None,
+        };
+        let millis =
+            |value: Option<Duration>| -> Option<Millis> { value.map(|Duration(own)| own.millis).or(default) };
+        match (millis(before), millis(now)) {
+            (Some(_), None) if input == InputName::CommitLatency && new.latencies.is_some() => {}
+            (Some(_), None) => changes.push(format!("no longer has `{input}`")),
+            (Some(before), Some(now)) if input.is_stricter(before, now) => {
+                changes.push(format!("has a `{input}` of {now} instead of {before}"));
+            }
+            _ => {}
+        }
+    }
+    if old.latencies.is_some() && new.latencies.is_none() && new.commit_latency.is_none() {
+        changes.push("no longer has `latencies`".into());
+    }
+    let [before, now] =
+        [old, new].map(|inputs| inputs.headroom.map_or(Headroom::DEFAULT, |Factor(headroom)| headroom));
+    if now < before {
+        changes.push(format!("has a `headroom` of {now} instead of {before}"));
+    }
+    changes
+}
