@@ -59,7 +59,7 @@ pub(super) fn rows(answer: &Answer, advice: Advice) -> Vec<SummaryRow> {
         let reason = reason.replace(&format!("{} is ", present.timeout), "");
         rows.push(
             current_timeout_row(present, reason)
-                .with_verdict(messages::headline(answer), verdict_colour(answer)),
+                .with_verdict(messages::headline_with_advice(answer, advice), verdict_colour(answer, advice)),
         );
     }
     if let Some(([setting, verdict, instead], poll)) =
@@ -122,8 +122,11 @@ fn advised_timeout_row(answer: &Answer, advice: Advice) -> SummaryRow {
         // The verdict is about the present value, which has its own row.
         (Advice::Set(value), Some(present)) => {
             let mut row = row("set ", value);
-            if value < present.timeout {
-                row.reason += ": the smallest change that fits";
+            if answer.window.verdict != Verdict::Fits {
+                return row;
+            }
+            if value < present.timeout && value >= answer.window.required {
+                row.reason += ": the smallest change";
             } else if answer.abort_loses_records() {
                 row.reason += ": as long as possible, because Flink loses records if it is too short";
             }
@@ -145,13 +148,16 @@ fn advised_timeout_row(answer: &Answer, advice: Advice) -> SummaryRow {
             return SummaryRow::new(key.into(), "").with_verdict(verdict, AnsiColor::Red);
         }
     };
-    row.with_verdict(messages::headline(answer), verdict_colour(answer))
+    row.with_verdict(messages::headline(answer), verdict_colour(answer, advice))
 }
 
 /// Describes a timeout as a multiple of the floor.
 fn describe_headroom(timeout: Millis, answer: &Answer) -> String {
     let (Window { floor, ceiling, required, recommended, .. }, requested) =
         (answer.window, answer.inputs.headroom);
+    if timeout == ceiling && ceiling < required {
+        return format!("{timeout} is the best available; {}", messages::describe_lost_headroom(answer));
+    }
     if timeout == required {
         return format!("{requested} × {floor}");
     }
@@ -163,7 +169,7 @@ fn describe_headroom(timeout: Millis, answer: &Answer) -> String {
         .unwrap_or_default();
     let at_ceiling = if timeout == ceiling { "the ceiling, " } else { "" };
     let shortfall =
-        if timeout < required { format!(" instead of {requested} × {floor}") } else { String::new() };
+        if timeout < required { format!("; {requested}× headroom needs {required}") } else { String::new() };
     format!("{at_ceiling}{factor} × {floor}{shortfall}")
 }
 
@@ -217,14 +223,16 @@ fn latency_and_restart(inputs: &Inputs) -> Millis {
     Millis::from_wide(inputs.commit_latency.wide() + inputs.restart.wide())
 }
 
-fn verdict_colour(answer: &Answer) -> AnsiColor {
+fn verdict_colour(answer: &Answer, advice: Advice) -> AnsiColor {
     let inside = answer
         .judgement
         .as_ref()
         .map_or(answer.window.verdict == Verdict::HeadroomLost, Assessment::is_in_window);
     match inside {
         _ if answer.transactions_work() && answer.is_timeout_unknown() => AnsiColor::Yellow,
-        _ if answer.transactions_work() && answer.fits() => AnsiColor::Green,
+        _ if messages::headline_with_advice(answer, advice) == Verdict::Fits.description() => {
+            AnsiColor::Green
+        }
         true if answer.transactions_work() => AnsiColor::Yellow,
         _ => AnsiColor::Red,
     }

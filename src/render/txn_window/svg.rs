@@ -13,7 +13,7 @@ use super::{
     draw::{Anchor, MARGIN, WIDTH, line, text},
     labels::{Label, arrange},
     line::{Mark, Scale, points_with_advice},
-    messages,
+    messages, summary,
 };
 use crate::{
     analysis::finding::Severity,
@@ -87,7 +87,7 @@ pub(crate) fn write(solutions: &[Solution], out: &mut dyn Write) -> io::Result<(
 
 /// Returns the figure's text alternative for screen readers.
 fn alt_text(answer: &Answer, advice: Advice) -> String {
-    let mut parts = vec![format!("{}: {}", heading(answer), messages::headline(answer))];
+    let mut parts = vec![format!("{}: {}", heading(answer), messages::headline_with_advice(answer, advice))];
     parts.extend(
         points_with_advice(answer, advice).iter().map(|point| format!("{} {}", point.name(), point.value)),
     );
@@ -104,7 +104,8 @@ fn heading(answer: &Answer) -> String {
 /// Draws the figure for one pipeline. Returns its SVG markup and its height.
 fn draw_figure(answer: &Answer, advice: Advice) -> (String, i64) {
     let mut out = String::new();
-    let class = if answer.passes() {
+    let (heading, headline) = (heading(answer), messages::headline_with_advice(answer, advice));
+    let class = if headline == Verdict::Fits.description() {
         "good"
     } else if answer.window.verdict == Verdict::NoLegalValue
         || answer.judgement.as_ref().is_some_and(|assessment| !assessment.is_in_window())
@@ -113,7 +114,6 @@ fn draw_figure(answer: &Answer, advice: Advice) -> (String, i64) {
     } else {
         "warn"
     };
-    let (heading, headline) = (heading(answer), messages::headline(answer));
     text(&mut out, MARGIN, 36, "title", Anchor::Start, &heading);
     let characters = heading.chars().count() + headline.chars().count() + 2;
     let fits_one_line =
@@ -167,7 +167,8 @@ fn detail_rows(answer: &Answer, advice: Advice) -> Vec<(&'static str, String)> {
             }),
         );
     }
-    rows.extend(messages::critical_interval(answer).map(|message| ("", message)));
+    let [_, critical] = summary::limit_rows(&answer.inputs, true);
+    rows.push(("interval", format!("{}, {}", critical.statement, critical.reason)));
     rows.extend(
         messages::constraints(answer)
             .into_iter()
@@ -177,7 +178,7 @@ fn detail_rows(answer: &Answer, advice: Advice) -> Vec<(&'static str, String)> {
     rows.extend(messages::poll_interval_problem(answer).map(|[_, _, instead]| ("set", instead)));
     let errors = answer.notes.iter().filter(|note| note.severity == Severity::Error);
     rows.extend(errors.map(|note| ("error", note.line())));
-    rows.extend(messages::describe_shortfall(answer).map(|message| ("", message)));
+    rows.extend(messages::describe_shortfall(answer).map(|message| ("window", message)));
     rows.extend(answer.mends.iter().map(|remedy| ("fix", messages::describe_remedy(remedy, answer))));
     rows
 }
@@ -270,6 +271,8 @@ mod tests {
             "recommended",
             "broker maximum",
             "470 s",
+            ">interval</text>",
+            "critical commit interval: 43 s",
             "a &lt;b&gt; &amp; c",
             "prefers-color-scheme: dark",
         ] {
@@ -287,9 +290,10 @@ mod tests {
             let mut out = Vec::new();
             svg(&[Answer::of(request).unwrap()], &mut out).unwrap();
             let figure = String::from_utf8(out).unwrap();
-            figure.lines().find(|line| line.contains(">fits, with less")).unwrap().to_owned()
+            figure.lines().find(|line| line.contains(">too little headroom")).unwrap().to_owned()
         };
-        assert!(title(Some("ledger")).starts_with("<text x=\"24\" y=\"60\""), "{}", title(Some("ledger")));
+        let long = "ledger of all the payouts";
+        assert!(title(Some(long)).starts_with("<text x=\"24\" y=\"60\""), "{}", title(Some(long)));
         assert!(title(None).starts_with("<text x=\"736\" y=\"36\""), "{}", title(None));
     }
 

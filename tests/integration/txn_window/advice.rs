@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::{LEDGER, RESTART_AFTER_3_MIN, flink_job, run, run_in};
+use super::{LEDGER, RESTART_AFTER_3_MIN, flink_job, ledger_producer, run, run_in};
 use crate::project::Project;
 
 const TOO_OPTIMISTIC: &str = "--commit-latency 2s --restart 30s";
@@ -209,4 +209,37 @@ fn the_verdict_and_the_advice_come_first() {
         brief.lines().count() <= 12 && !brief.contains("target") && verbose.contains("target"),
         "{brief}"
     );
+}
+
+#[test]
+fn lost_headroom_is_explained_and_never_called_a_fit() {
+    let project = Project::repository(&[("producer.properties", &ledger_producer(600_000))]);
+    let flags = format!("producer.properties {}", LEDGER.replace("180s", "360s"));
+    for more in ["", "--timeout 470s", "--format markdown"] {
+        let words =
+            run_in(&project, &format!("{flags} {more}")).out.split_whitespace().collect::<Vec<_>>().join(" ");
+        let expected = "470 s is the best available; 2× headroom needs 804 s, whose stall is 334 s too long";
+        assert!(words.contains(expected), "{words}");
+    }
+}
+
+#[test]
+fn the_output_says_fits_only_if_the_check_passes() {
+    let requirement = "[[require]]\nsettings = { 'transaction.timeout.ms' = { min = 460000 } }\n";
+    for (timeout, config, more) in [
+        (450_000, "", ""),
+        (300_000, "", ""),
+        (600_000, "", "--headroom 3"),
+        (450_000, "", "--max-poll-interval 10s"),
+        (450_000, "", "--client 0.10.2.2"),
+        (450_000, requirement, ""),
+    ] {
+        let project =
+            Project::repository(&[("p.properties", &ledger_producer(timeout)), ("ackward.toml", config)]);
+        for format in ["text", "markdown", "svg"] {
+            let run = run_in(&project, &format!("p.properties {} {more} --check --format {format}", LEDGER));
+            let says_fits = run.out.split(|c: char| !c.is_alphabetic()).any(|word| word == "fits");
+            assert_eq!(says_fits, run.status == 0, "{timeout} {more}: {}", run.out);
+        }
+    }
 }

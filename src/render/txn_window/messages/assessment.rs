@@ -1,6 +1,7 @@
 //! Messages about a checked timeout and the problems that prevent it from working.
 
 use crate::txn_window::{
+    advice::Advice,
     answer::Answer,
     assessment::{Assessment, TimeoutProblem},
     driver::Driver,
@@ -9,26 +10,33 @@ use crate::txn_window::{
     poll::PollGap,
 };
 
-/// Returns a short verdict on the checked timeout, or on the window if no timeout was checked.
+/// Returns a short verdict on the checked timeout, or on the window if no timeout was checked. It is `fits` only if
+/// `--check` passes.
 #[must_use]
 pub fn headline(answer: &Answer) -> String {
     let name = |problem: &TimeoutProblem| match problem {
         TimeoutProblem::AboveBrokerMax(_) if answer.is_maximum_assumed() => "above the default maximum",
         _ => problem.name(),
     };
-    let verdict = match &answer.judgement {
-        Some(assessment) if assessment.passes() => "fits".to_owned(),
-        Some(assessment) if assessment.is_in_window() => "fits, with less headroom than wanted".to_owned(),
-        Some(assessment) => assessment.flaws.iter().map(name).collect::<Vec<_>>().join(", "),
-        None if answer.is_timeout_unknown() => "unknown".to_owned(),
-        None => answer.window.verdict.description().to_owned(),
-    };
     match &answer.judgement {
-        _ if answer.transactions_work() => verdict,
-        Some(assessment) if assessment.is_in_window() => "will not work".to_owned(),
-        Some(_) => verdict,
-        None => format!("{verdict}, but the configuration will not work"),
+        Some(present) if !present.is_in_window() => {
+            present.flaws.iter().map(name).collect::<Vec<_>>().join(", ")
+        }
+        _ if !answer.transactions_work() => "will not work".into(),
+        None if answer.is_timeout_unknown() => "unknown".into(),
+        Some(present) if !present.passes() => "too little headroom".into(),
+        None if !answer.fits() => answer.window.verdict.description().into(),
+        _ if !answer.passes() => "poll interval too short".into(),
+        _ if !answer.unread.is_empty() => "not confirmed".into(),
+        _ => "fits".into(),
     }
+}
+
+/// Like [`headline`], but also covers `[[require]]`, which is the only reason to advise against a timeout that
+/// passes.
+pub(crate) fn headline_with_advice(answer: &Answer, advice: Advice) -> String {
+    let is_replaced = answer.judgement.is_some() && answer.passes() && !matches!(advice, Advice::Keep(_));
+    if is_replaced { "fails the policy".into() } else { headline(answer) }
 }
 
 /// If `max.poll.interval.ms` is so short that the consumer leaves its group, returns the current setting, the
@@ -148,7 +156,7 @@ pub fn describe_abort_rate(assessment: &Assessment, answer: &Answer) -> Option<S
         )
     } else {
         format!(
-            "a transaction exceeds the timeout by {by} with a full restart, but fits without a pause ({})",
+            "a transaction exceeds the timeout by {by} with a full restart, but not without a pause ({})",
             commit_cycle_time(answer)
         )
     };
@@ -181,7 +189,7 @@ mod tests {
             answer.add_notes([Note::error("refused")]);
             headline(&answer)
         };
-        assert_eq!(headline_with_error(&[]), "fits, but the configuration will not work");
+        assert_eq!(headline_with_error(&[]), "will not work");
         assert_eq!(headline_with_error(&[(InputName::Timeout, 450)]), "will not work");
         assert_eq!(
             headline_with_error(&[(InputName::Timeout, 1_524)]),

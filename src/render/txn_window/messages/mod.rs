@@ -2,11 +2,11 @@
 
 mod assessment;
 
-pub(crate) use assessment::poll_constraint;
 pub use assessment::{
     constraints, describe_abort_rate, describe_longest_pause, describe_problem, headline, headroom,
     poll_interval_problem,
 };
+pub(crate) use assessment::{headline_with_advice, poll_constraint};
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::render_txn_window_messages::*;
@@ -67,6 +67,16 @@ pub fn excess(answer: &Answer) -> String {
         parts.push(format!("above the setting's maximum ({})", group_thousands(KEY_LIMIT.get())));
     }
     parts.join("; ")
+}
+
+/// Explains what the requested headroom needs if that is above the ceiling, and which limits it would exceed.
+pub(super) fn describe_lost_headroom(answer: &Answer) -> String {
+    let (window, headroom) = (&answer.window, answer.inputs.headroom);
+    let stall = window.exceeds.visibility.map(|over| format!("whose stall is {over} too long"));
+    let broker = window.exceeds.broker_max.map(|over| format!("which is {over} above the broker's maximum"));
+    let limits: Vec<String> = stall.into_iter().chain(broker).collect();
+    let needs = format!("{headroom}× headroom needs {}", window.required);
+    if limits.is_empty() { needs } else { format!("{needs}, {}", limits.join(" and ")) }
 }
 
 /// Describes which limit determines the ceiling, and mentions the other limit.
@@ -133,9 +143,11 @@ pub fn default_value(answer: &Answer) -> Option<String> {
     } else if default > answer.window.ceiling {
         "is above the ceiling"
     } else if !assessment.enough_headroom {
-        "fits, with less headroom than wanted"
-    } else {
+        "has too little headroom"
+    } else if answer.passes() {
         "also fits"
+    } else {
+        "has enough headroom"
     };
     Some(format!("the default of {default} {what}"))
 }
@@ -158,7 +170,7 @@ pub fn describe_shortfall(answer: &Answer) -> Option<String> {
             let largest =
                 window.largest_headroom.map_or_else(String::new, |headroom| headroom.format_truncated(3));
             Some(format!(
-                "{} to {} is valid, but lacks the requested headroom: at most ×{largest} fits",
+                "{} to {} is valid, but lacks the requested headroom: at most ×{largest} is available",
                 window.floor, window.ceiling
             ))
         }
@@ -210,7 +222,7 @@ pub fn crossing(crossing: &Crossing, input: InputName, base: Headroom) -> String
     let verdict = match crossing.verdict {
         Verdict::Fits if input == InputName::Headroom => "fits".to_owned(),
         Verdict::Fits => format!("fits with headroom ×{base}"),
-        Verdict::HeadroomLost | Verdict::NoLegalValue => "some value fits".to_owned(),
+        Verdict::HeadroomLost | Verdict::NoLegalValue => "has a valid value".to_owned(),
     };
     let at = crossing.at.format_with_unit(6);
     let to = if crossing.more_is_worse { "up to" } else { "from" };
@@ -255,7 +267,7 @@ mod tests {
         );
         assert_eq!(
             describe_shortfall(&lost_headroom).unwrap(),
-            "402 s to 470 s is valid, but lacks the requested headroom: at most ×1.169 fits"
+            "402 s to 470 s is valid, but lacks the requested headroom: at most ×1.169 is available"
         );
         let none = solve_example(&[(InputName::Restart, 720)]);
         assert_eq!(headline(&none), "no value fits");
