@@ -65,6 +65,20 @@ impl Note {
             && ["without a unit", "--latency-unit"].iter().any(|text| self.message.contains(text))
     }
 
+    /// Returns the help to show next to the advice. The rules about the broker's maximum suggest a timeout without
+    /// knowing the window, so theirs is shown without that value.
+    pub(crate) fn help_without_timeout(&self) -> Option<&str> {
+        match self.rule {
+            Some("transaction-timeout-above-default-maximum") => {
+                Some("lower the timeout, or specify the broker's limit with --broker or --broker-max")
+            }
+            Some("transaction-timeout-above-broker-maximum") => {
+                Some("lower the timeout, or raise the broker's maximum (requires a rolling restart)")
+            }
+            _ => self.help.as_deref(),
+        }
+    }
+
     /// Formats the location and the message as a single line.
     #[must_use]
     pub fn line(&self) -> String {

@@ -105,7 +105,7 @@ fn note_rows(answer: &Answer) -> Vec<(&'static str, String)> {
     notes.push(Note::info(answer.restart_explanation()));
     notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
     let row = |note: &Note| {
-        let help = note.help.as_ref().map(|help| format!("; {help}")).unwrap_or_default();
+        let help = note.help_without_timeout().map(|help| format!("; {help}")).unwrap_or_default();
         (note.severity.name(), note.line() + &help)
     };
     notes.iter().map(row).collect()

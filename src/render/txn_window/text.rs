@@ -305,7 +305,7 @@ impl<'a> Page<'a> {
                 &format!("{style}{word}{style:#}: {}{rule}", escaped(&note.line())),
                 Style::new(),
             )?;
-            if let Some(help) = &note.help {
+            if let Some(help) = note.help_without_timeout() {
                 self.fill(MARGIN, MARGIN, &format!("help: {}", escaped(help)), Style::new())?;
             }
         }

@@ -243,3 +243,22 @@ fn the_output_says_fits_only_if_the_check_passes() {
         }
     }
 }
+
+#[test]
+fn the_notes_about_the_broker_maximum_keep_their_released_help_in_json() {
+    for (more, help) in [
+        (
+            "",
+            "use 900000 or less, or specify the broker's limit with --broker or --broker-set transaction.max.timeout.ms=…",
+        ),
+        (
+            "--broker-max 900s",
+            "set transaction.timeout.ms=900000 or less, or raise the broker's maximum (requires a rolling restart)",
+        ),
+    ] {
+        let flags = format!("{LEDGER} --timeout 1h {more}");
+        assert_eq!(run(&format!("{flags} --format json")).json()["notes"][0]["help"], help);
+        let text = run(&flags).out;
+        assert!(text.contains("help: lower the timeout, or ") && !text.contains("900000 or less"), "{text}");
+    }
+}

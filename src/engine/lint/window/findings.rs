@@ -133,20 +133,6 @@ pub(super) fn check_values(answer: &Answer) -> Vec<Note> {
         .collect()
 }
 
-/// Removes suggested timeout values from the notes' help texts, because the rules suggest them without
-/// considering the transaction window.
-pub(super) fn drop_suggested_values(answer: &mut Answer) {
-    for note in &mut answer.notes {
-        match note.rule {
-            Some("transaction-timeout-above-default-maximum") => {
-                note.help = Some("specify the broker's maximum with --broker or --broker-max".into());
-            }
-            Some("transaction-timeout-above-broker-maximum") => note.help = None,
-            _ => {}
-        }
-    }
-}
-
 /// Overrides `transaction.max.timeout.ms` in `facts`, if `maximum` is set.
 pub(super) fn with_broker_max(mut facts: BrokerFacts, maximum: Option<Millis>) -> BrokerFacts {
     let fact = |maximum: Millis| Fact { value: maximum.get().to_string(), origin: "--broker-max".to_owned() };

@@ -138,7 +138,6 @@ impl Query {
             self.eviction_warning(solution.answer()),
         ];
         notes.iter().flatten().for_each(|note| solution.add_note(note));
-        solution.answers_mut().for_each(findings::drop_suggested_values);
         Ok(solution)
     }
 
