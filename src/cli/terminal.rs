@@ -66,10 +66,16 @@ impl Terminal {
         &mut self.err
     }
 
+    /// The colour setting and width of standard error.
+    pub(crate) fn error_style(&self) -> TextStyle {
+        TextStyle { color: self.err_color, width: self.err_width.unwrap_or(self.look.width) }
+    }
+
     /// Prints an error to standard error.
     pub fn print_error(&mut self, error: &CliError) {
         match error {
             CliError::Lint(error) => Notices::error(self, error),
+            CliError::Cancelled => self.note("cancelled"),
             error => self.print_message("error", AnsiColor::Red, &error.to_string()),
         }
     }

@@ -5,6 +5,7 @@ mod gate;
 mod hints;
 mod output;
 mod prompt;
+mod terminal_input;
 
 use std::io::{self, IsTerminal};
 
@@ -156,7 +157,7 @@ fn list_clients(
     if should_offer_prompt(args) && !clients.is_empty() {
         terminal.flush()?;
         if let Some(index) =
-            prompt::choose_client(clients.iter().map(|client| overview::title(&client.listed)))?
+            prompt::choose_client(clients.iter().map(|client| overview::title(&client.listed)), terminal)?
         {
             prompt::run_interactive(clients[index].newest().clone(), false, args.verbose, terminal)?;
         }

@@ -3,12 +3,12 @@
 
 use std::fmt;
 
-use inquire::ui::RenderConfig;
-use inquire::validator::Validation;
-use inquire::{InquireError, Select, Text};
 use strum::VariantArray as _;
 
-use super::hints::input_hint;
+use super::{
+    hints::input_hint,
+    terminal_input::{ask, choose, explain},
+};
 use crate::{
     cli::{CliError, Terminal},
     engine::sizing::{self, Query},
@@ -42,25 +42,20 @@ pub(super) fn run_interactive(
     verbose: bool,
     terminal: &mut Terminal,
 ) -> Result<Option<Solution>, CliError> {
-    inquire::set_global_render_config(if terminal.look.color {
-        RenderConfig::default_colored()
-    } else {
-        RenderConfig::empty()
-    });
     let request = &mut query.request;
     let needs_driver = all && request.driver.is_none();
     if needs_driver {
-        request.driver = Some(prompt_driver()?);
+        request.driver = Some(prompt_driver(terminal)?);
     }
     let optional = [InputName::Headroom, InputName::Timeout].into_iter().filter(|_| all);
     let pending = InputName::FLOOR.into_iter().chain([InputName::Visibility]).chain(optional);
     let pending: Vec<InputName> = pending.filter(|input| request.sources.get(*input).is_none()).collect();
     let mut at = 0;
     while let Some(input) = pending.get(at) {
-        match prompt_input(request, *input)? {
+        match prompt_input(request, *input, terminal)? {
             Reply::Answered | Reply::Unknown => at += 1,
             Reply::Back if at > 0 => at -= 1,
-            Reply::Back if needs_driver => request.driver = Some(prompt_driver()?),
+            Reply::Back if needs_driver => request.driver = Some(prompt_driver(terminal)?),
             Reply::Back => return Err(CliError::Cancelled),
         }
     }
@@ -69,9 +64,9 @@ pub(super) fn run_interactive(
     }
     let mut solution = solve_or_reprompt(&mut query, terminal)?.ok_or(CliError::Cancelled)?;
     show_solution(&solution, verbose, terminal)?;
-    while let Some(input) = prompt_next_change(solution.answer())? {
+    while let Some(input) = prompt_next_change(solution.answer(), terminal)? {
         let before = query.clone();
-        let changed = match prompt_input(&mut query.request, input)? {
+        let changed = match prompt_input(&mut query.request, input, terminal)? {
             Reply::Answered => solve_or_reprompt(&mut query, terminal)?,
             Reply::Back | Reply::Unknown => None,
         };
@@ -105,18 +100,20 @@ fn show_missing_inputs(mut query: Query, terminal: &mut Terminal) -> Result<(), 
 }
 
 /// Asks the user which client to enter missing inputs for, and returns its index.
-pub(super) fn choose_client(titles: impl Iterator<Item = String>) -> Result<Option<usize>, CliError> {
-    let titles: Vec<String> = titles.map(|title| escaped(&title).into_owned()).collect();
-    let count = titles.len();
-    let yes = titles.iter().map(|title| if count == 1 { "yes".into() } else { format!("yes, {title}") });
-    match Select::new("go on with one client?", yes.chain(["no".to_owned()]).collect())
-        .with_render_config(RenderConfig::empty())
-        .raw_prompt()
-    {
-        Ok(choice) => Ok(Some(choice.index).filter(|index| *index < count)),
-        Err(InquireError::OperationCanceled) => Ok(None),
-        Err(error) => Err(prompt_error(&error)),
-    }
+pub(super) fn choose_client(
+    titles: impl Iterator<Item = String>,
+    terminal: &mut Terminal,
+) -> Result<Option<usize>, CliError> {
+    let mut items: Vec<String> = titles.map(|title| escaped(&title).into_owned()).collect();
+    let count = items.len();
+    let question = if count == 1 {
+        items = vec!["yes, ask for the missing inputs".into(), "no".into()];
+        "size this client's timeout now?"
+    } else {
+        items.push("none".into());
+        "size which client's timeout?"
+    };
+    Ok(choose(question, items, terminal)?.filter(|index| *index < count))
 }
 
 /// Solves the query, prompting again for each invalid input. Returns `None` if the user skips such a prompt.
@@ -134,7 +131,7 @@ fn solve_or_reprompt(query: &mut Query, terminal: &mut Terminal) -> Result<Optio
         writeln!(terminal.out(), "{error}")?;
         terminal.flush()?;
         if let Reply::Back | Reply::Unknown =
-            prompt_input(&mut query.request, input.input().unwrap_or(InputName::CommitInterval))?
+            prompt_input(&mut query.request, input.input().unwrap_or(InputName::CommitInterval), terminal)?
         {
             return Ok(None);
         }
@@ -160,7 +157,7 @@ impl fmt::Display for DriverChoice {
 /// The user's response to a prompt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Reply {
-    /// The user entered a value, or left an optional input empty.
+    /// The user entered a value, or left out an optional input.
     Answered,
     /// The user answered "unknown" for an input needed to compute the minimum timeout.
     Unknown,
@@ -168,43 +165,34 @@ enum Reply {
     Back,
 }
 
-fn prompt_driver() -> Result<Driver, CliError> {
+fn prompt_driver(terminal: &mut Terminal) -> Result<Driver, CliError> {
+    explain(
+        "The kind of application decides what each input means. In later questions, Esc goes back.",
+        terminal,
+    )?;
     let choices = Driver::VARIANTS.iter().copied().map(DriverChoice).collect();
-    let chosen = Select::new("what kind of application is it?", choices)
-        .with_help_message("determines the meaning of each input; in later questions, esc goes back")
-        .prompt();
-    chosen.map(|choice| choice.0).map_err(|error| prompt_error(&error))
+    let index = choose("what kind of application is it?", choices, terminal)?;
+    index.map(|index| Driver::VARIANTS[index]).ok_or(CliError::Cancelled)
 }
 
-/// Prompts for one input and replaces its value in `request`. An empty answer removes an optional input.
-fn prompt_input(request: &mut Request, input: InputName) -> Result<Reply, CliError> {
-    let driver_help = request.driver.and_then(|driver| driver.meaning_of(input));
-    let help = driver_help.unwrap_or(input.help_text());
-    let optional = matches!(input, InputName::Visibility | InputName::Timeout);
-    let otherwise = if optional { "empty for none" } else { "or type \"unknown\"" };
-    let help = format!("{help}; {}; {otherwise}", input_hint(input, request.driver));
-    let proposed = initial_value(request, input);
+/// Prompts for one input and replaces its value in `request`.
+fn prompt_input(request: &mut Request, input: InputName, terminal: &mut Terminal) -> Result<Reply, CliError> {
+    let meaning = request.driver.and_then(|driver| driver.meaning_of(input)).unwrap_or(input.help_text());
+    let otherwise = if is_optional(input) { "or type \"none\"" } else { "or type \"unknown\"" };
+    writeln!(terminal.err())?;
+    explain(&format!("{meaning}; {}; {otherwise}", input_hint(input, request.driver)), terminal)?;
+    let proposed = initial_value(request, input).or_else(|| is_optional(input).then(|| "none".into()));
     let question = match input {
         InputName::Timeout => "current timeout?".to_owned(),
         _ => format!("{}?", input.description()),
     };
-    let mut text = Text::new(&question).with_help_message(&help).with_validator(move |typed: &str| {
-        Ok(match parse_reply(input, typed) {
-            Ok(_) => Validation::Valid,
-            Err(why) => Validation::Invalid(why.into()),
-        })
-    });
-    if let Some(proposed) = &proposed {
-        text = if request.sources.get(input).is_some() {
-            text.with_initial_value(proposed)
-        } else {
-            text.with_default(proposed)
-        };
-    }
-    let Some(typed) = text.prompt_skippable().map_err(|error| prompt_error(&error))? else {
+    let Some(parsed) = ask(&question, proposed.as_deref(), |typed| parse_reply(input, typed), terminal)?
+    else {
         return Ok(Reply::Back);
     };
-    let parsed = parse_reply(input, &typed).map_err(CliError::Prompt)?;
+    if parsed.is_some() && parsed == request.sources.get(input).map(|present| present.value) {
+        return Ok(Reply::Answered);
+    }
     request.notes.retain(|note| note.rule.is_some() || note.about != Some(input));
     match parsed {
         Some(value) => request.sources.replace(input, value, Origin::Prompt),
@@ -213,7 +201,11 @@ fn prompt_input(request: &mut Request, input: InputName) -> Result<Reply, CliErr
     Ok(if parsed.is_none() && InputName::FLOOR.contains(&input) { Reply::Unknown } else { Reply::Answered })
 }
 
-/// Returns the value to prefill: the current one, or else a documented default. Measured inputs have no
+const fn is_optional(input: InputName) -> bool {
+    matches!(input, InputName::Visibility | InputName::Timeout)
+}
+
+/// Returns the value to propose: the current one, or else a documented default. Measured inputs have no
 /// default.
 fn initial_value(request: &Request, input: InputName) -> Option<String> {
     if let Some(candidate) = request.sources.get(input) {
@@ -235,13 +227,13 @@ fn initial_value(request: &Request, input: InputName) -> Option<String> {
     }
 }
 
-/// Parses an answer; `None` if it is unknown, or optional and empty. Unlike flags, durations require a unit.
+/// Parses an answer; `None` if it is unknown, or optional and "none". Unlike flags, durations require a unit.
 fn parse_reply(input: InputName, typed: &str) -> Result<Option<Quantity>, String> {
     let lacks_unit = parse_duration(typed).is_ok_and(|duration| duration.bare && duration.millis.get() > 0);
     if lacks_unit && input != InputName::Headroom {
         return Err(format!("add a unit: {0}s or {0}ms", typed.trim()));
     }
-    let left_out = typed.trim().is_empty() && matches!(input, InputName::Visibility | InputName::Timeout);
+    let left_out = typed.trim().eq_ignore_ascii_case("none") && is_optional(input);
     let is_unknown =
         ["unknown", "?", "don't know"].iter().any(|word| typed.trim().eq_ignore_ascii_case(word));
     if left_out || is_unknown { Ok(None) } else { Quantity::read(input, typed).map(|(value, _)| Some(value)) }
@@ -256,29 +248,22 @@ enum MenuAction {
 impl fmt::Display for MenuAction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Done => f.write_str("done: print the command"),
+            Self::Done => f.write_str("done"),
             Self::Change(input, Some(value)) => write!(f, "change the {} ({value})", input.description()),
             Self::Change(input, None) => write!(f, "set the {}", input.description()),
         }
     }
 }
 
-fn prompt_next_change(answer: &Answer) -> Result<Option<InputName>, CliError> {
+fn prompt_next_change(answer: &Answer, terminal: &mut Terminal) -> Result<Option<InputName>, CliError> {
     let value =
         |input| answer.origins.iter().find(|(name, _)| *name == input).map(|(_, candidate)| candidate.value);
-    let inputs = InputName::FLOOR
-        .into_iter()
-        .chain(EXTRA_INPUTS)
-        .chain([InputName::MaxPollInterval].into_iter().filter(|input| value(*input).is_some()));
-    let steps = std::iter::once(MenuAction::Done)
-        .chain(inputs.map(|input| MenuAction::Change(input, value(input))))
-        .collect();
-    let help = "arrows to move, enter to select, type to filter, esc when done";
-    match Select::new("what next?", steps).with_page_size(12).with_help_message(help).prompt_skippable() {
-        Ok(None | Some(MenuAction::Done)) => Ok(None),
-        Ok(Some(MenuAction::Change(input, _))) => Ok(Some(input)),
-        Err(error) => Err(prompt_error(&error)),
-    }
+    let poll = [InputName::MaxPollInterval].into_iter().filter(|input| value(*input).is_some());
+    let inputs: Vec<InputName> = InputName::FLOOR.into_iter().chain(EXTRA_INPUTS).chain(poll).collect();
+    let changes = inputs.iter().map(|input| MenuAction::Change(*input, value(*input)));
+    writeln!(terminal.out())?;
+    let index = choose("what next?", [MenuAction::Done].into_iter().chain(changes).collect(), terminal)?;
+    Ok(index.and_then(|index| Some(inputs[index.checked_sub(1)?])))
 }
 
 /// Summarises the differences between two solutions in one line.
@@ -303,13 +288,6 @@ fn describe_changes(before: &Solution, after: &Solution) -> String {
         .map(|((name, old), (_, new))| format!("{name} {old} → {new}"))
         .collect();
     if changes.is_empty() { "nothing changed".to_owned() } else { format!("changed: {}", changes.join(", ")) }
-}
-
-fn prompt_error(error: &InquireError) -> CliError {
-    match error {
-        InquireError::OperationCanceled | InquireError::OperationInterrupted => CliError::Cancelled,
-        other => CliError::Prompt(other.to_string()),
-    }
 }
 
 #[cfg(test)]
@@ -360,9 +338,9 @@ mod tests {
     }
 
     #[test]
-    fn only_optional_inputs_may_be_empty() {
+    fn only_optional_inputs_may_be_left_out() {
         assert_eq!(parse_reply(InputName::Restart, "2m"), Ok(Some(Quantity::Time(Millis::seconds(120)))));
-        assert_eq!(parse_reply(InputName::Visibility, " "), Ok(None));
-        assert!(parse_reply(InputName::Restart, "").is_err());
+        assert_eq!(parse_reply(InputName::Visibility, "none"), Ok(None));
+        assert!(parse_reply(InputName::Restart, "none").is_err());
     }
 }

@@ -9,8 +9,10 @@ use crate::project::Project;
 const TIMEOUT_MS: Option<u64> = Some(20_000);
 const DOWN: &str = "\u{1b}[B";
 const ESCAPE: &str = "\u{1b}";
-/// Enough backspaces to erase any pre-filled answer.
-const CLEAR: &str = "\u{7f}\u{7f}\u{7f}\u{7f}\u{7f}\u{7f}\u{7f}\u{7f}";
+const UP: &str = "\u{1b}[A";
+const CTRL_A: &str = "\u{1}";
+const CTRL_U: &str = "\u{15}";
+const CTRL_W: &str = "\u{17}";
 
 fn start_session(project: &Project, flags: &[&str]) -> PtySession {
     let mut command = Command::new(env!("CARGO_BIN_EXE_ackward"));
@@ -19,6 +21,7 @@ fn start_session(project: &Project, flags: &[&str]) -> PtySession {
         .args(flags)
         .env("NO_COLOR", "1")
         .env("TERM", "xterm")
+        .env("COLUMNS", "120")
         .current_dir(project.path());
     spawn_command(command, TIMEOUT_MS).unwrap()
 }
@@ -35,11 +38,12 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     let mut session = start_session(&project, &[]);
     session.exp_string("what kind of application is it?").unwrap();
     send_line(&mut session, "");
-    session.exp_string("commit interval?").unwrap();
     session.exp_string("longest time from the first send to the start of the commit").unwrap();
+    session.exp_string("commit interval?").unwrap();
     send_line(&mut session, "30x");
     session.exp_string("unknown unit").unwrap();
-    send_line(&mut session, &format!("{CLEAR}30s"));
+    session.exp_string("commit interval?").unwrap();
+    send_line(&mut session, &format!("{CTRL_U}30s"));
     session.exp_string("commit latency?").unwrap();
     send_line(&mut session, "12s");
     session.exp_string("restart?").unwrap();
@@ -47,6 +51,7 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     session.exp_string("visibility limit?").unwrap();
     send_line(&mut session, "480000");
     session.exp_string("add a unit").unwrap();
+    session.exp_string("visibility limit?").unwrap();
     send_line(&mut session, "ms");
     for question in ["headroom?", "current timeout?"] {
         session.exp_string(question).unwrap();
@@ -56,7 +61,7 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     session.exp_string("what next?").unwrap();
     send_line(&mut session, &DOWN.repeat(3));
     session.exp_string("restart?").unwrap();
-    send_line(&mut session, &format!("{CLEAR}360s"));
+    send_line(&mut session, "360s");
     // Match around the arrows between the numbers, because the session reads only ASCII.
     for moved in ["changed: floor 222 s ", " 402 s, recommended 450 s ", " 470 s, stall 460 s "] {
         session.exp_string(moved).unwrap();
@@ -77,19 +82,19 @@ fn escape_goes_back_and_invalid_input_repeats_the_prompt() {
     let project = Project::repository(&[]);
     let mut session = start_session(&project, &["--isolated", "--visibility", "480s"]);
     session.exp_string("commit interval?").unwrap();
-    send_line(&mut session, &format!("{CLEAR}5s"));
+    send_line(&mut session, "5s");
     session.exp_string("commit latency?").unwrap();
     session.send(ESCAPE).unwrap();
     session.flush().unwrap();
     session.exp_string("commit interval?").unwrap();
-    send_line(&mut session, &format!("{CLEAR}0"));
+    send_line(&mut session, "0");
     for question in ["commit latency?", "restart?"] {
         session.exp_string(question).unwrap();
         send_line(&mut session, "0");
     }
     session.exp_string("at least one must be positive").unwrap();
     session.exp_string("commit interval?").unwrap();
-    send_line(&mut session, &format!("{CLEAR}30s"));
+    send_line(&mut session, "30s");
     session.exp_string("transaction.timeout.ms=60000").unwrap();
     session.exp_string("what next?").unwrap();
     send_line(&mut session, DOWN);
@@ -105,6 +110,44 @@ fn escape_goes_back_and_invalid_input_repeats_the_prompt() {
         )
         .unwrap();
     session.exp_eof().unwrap();
+}
+
+#[test]
+fn an_answer_is_edited_as_in_a_shell() {
+    let project = Project::repository(&[]);
+    let flags = ["--isolated", "--commit-interval", "30s", "--commit-latency", "12s", "--visibility", "2h"];
+    let mut session = start_session(&project, &flags);
+    session.exp_string("restart?").unwrap();
+    send_line(&mut session, &format!("oops{CTRL_U}1 h{CTRL_W}{CTRL_W}180s"));
+    for (proposed, keys, floor) in
+        [("180s", "20s".to_owned(), " 62 s"), ("20s", format!("{UP}{CTRL_A}7"), " 762 s")]
+    {
+        session.exp_string("what next?").unwrap();
+        send_line(&mut session, &DOWN.repeat(3));
+        session.exp_string(&format!("restart? [{proposed}]")).unwrap();
+        send_line(&mut session, &keys);
+        session.exp_string("changed: floor").unwrap();
+        session.exp_string(floor).unwrap();
+    }
+    session.exp_string("what next?").unwrap();
+    send_line(&mut session, "");
+    session.exp_string("--restart 720s").unwrap();
+}
+
+#[test]
+fn a_hint_is_wrapped_between_words() {
+    let project = Project::repository(&[]);
+    let mut command =
+        project.command(&["txn-window", "--isolated", "--for", "flink", "--commit-interval", "1s"]);
+    command.stdin(std::process::Stdio::inherit()).env("TERM", "xterm").env("COLUMNS", "40");
+    let mut session = spawn_command(command, TIMEOUT_MS).unwrap();
+    let hint = session.exp_string("commit latency?").unwrap();
+    assert!(
+        hint.lines().filter(|line| line.starts_with("  ")).all(|line| line.trim_end().len() <= 40),
+        "{hint}"
+    );
+    let words = hint.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(words.contains("see End to End Duration under Checkpoints in Flink's web UI"), "{hint}");
 }
 
 #[test]
@@ -130,8 +173,8 @@ fn ctrl_c_cancels_the_prompt() {
     session.exp_string("what kind of application is it?").unwrap();
     session.send("\u{3}").unwrap();
     session.flush().unwrap();
-    session.exp_string("cancelled").unwrap();
-    session.exp_eof().unwrap();
+    let output = session.exp_eof().unwrap();
+    assert!(output.contains("cancelled") && !output.contains("error"), "{output}");
 }
 
 #[test]
@@ -146,10 +189,11 @@ fn the_check_flag_disables_the_prompt() {
 fn the_prompt_selects_a_client_and_has_no_defaults_for_measurements() {
     let project = Project::repository(&[("job.sql", &super::flink_job("", 900_000))]);
     let mut session = start_session(&project, &["."]);
-    session.exp_string("go on with one client?").unwrap();
+    session.exp_string("size this client's timeout now?").unwrap();
     send_line(&mut session, "");
     session.exp_string("commit latency?").unwrap();
     send_line(&mut session, "");
+    session.exp_string("commit latency?").unwrap();
     send_line(&mut session, "2s");
     session.exp_string("restart?").unwrap();
     send_line(&mut session, "1m");
@@ -167,7 +211,7 @@ fn the_prompt_discovers_the_flink_job_and_accepts_unknown_as_an_answer() {
     let project = Project::repository(&[("job.sql", &super::flink_job("", 900_000))]);
     let mut session = start_session(&project, &[]);
     for (question, reply) in [
-        ("go on with one client?", ""),
+        ("size this client's timeout now?", ""),
         ("commit latency?", "2s"),
         ("restart?", "unknown"),
         ("visibility limit?", "unknown"),
