@@ -17,6 +17,7 @@ pub use crate::compat::renamed::source::*;
 pub use decoded::DecodedText;
 pub use escape::{escaped, is_unsafe, push_escaped};
 pub(crate) use path::file_name;
+pub(crate) use path::relative_path;
 pub use path::{normalize_path, slash_path};
 pub use span::{Position, Span};
 pub(crate) use utf16::{Utf16, to_utf8};

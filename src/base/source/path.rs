@@ -72,6 +72,13 @@ fn starts_with_empty_component(rest: &[u8]) -> bool {
     rest.first().is_none_or(|byte| *byte == b'/' || char::from(*byte) == MAIN_SEPARATOR)
 }
 
+/// Formats the path from `directory` to `path`. Both are absolute and normalised.
+pub(crate) fn relative_path(path: &Path, directory: &Path) -> String {
+    let shared = path.components().zip(directory.components()).take_while(|(a, b)| a == b).count();
+    let up = directory.components().skip(shared).map(|_| Component::ParentDir);
+    slash_path(&up.chain(path.components().skip(shared)).collect::<PathBuf>())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

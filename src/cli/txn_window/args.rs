@@ -37,6 +37,7 @@ use crate::{
      answer, 2 for a missing or invalid input or an unreadable file. With --check, 1 if the timeout is \
      invalid or lacks the requested headroom, if no timeout fits, or if the paths have no transactional client; while inputs are missing, only if the files prove it.\n\n  ackward txn-window .\n  ackward txn-window \
      --commit-interval 30s --commit-latency 12s --restart 180s --visibility 480s\n  ackward txn-window \
+     producer.properties --commit-interval 30s --commit-latency 12s --restart 3m --save\n  ackward txn-window \
      --for streams --streams app.properties --commit-latency 2s --restart 5s --check")]
 #[expect(clippy::struct_excessive_bools, reason = "independent flags")]
 pub struct WindowArgs {
@@ -64,6 +65,10 @@ pub struct WindowArgs {
     /// Write the advised timeout to the client's configuration
     #[arg(long, conflicts_with_all = ["check", "timeout"], help_heading = "Answer")]
     pub fix: bool,
+
+    /// Save the inputs in ackward.toml, so that `ackward check` and its hook keep the timeout in its window
+    #[arg(long, conflicts_with_all = ["check", "diff", "vary", "isolated"], help_heading = "Answer")]
+    pub save: bool,
 
     /// Let --fix and --diff lower a Flink timeout, which can lose records, or raise it to a broker file's maximum
     #[arg(long, help_heading = "Answer")]
@@ -184,7 +189,7 @@ pub struct FileArgs {
     #[arg(long, value_name = "NAME", value_delimiter = ',')]
     pub profile: Vec<String>,
 
-    /// Use only this pipeline from ackward.toml
+    /// Use only this pipeline from ackward.toml; with --save, also the name of a new one
     #[arg(long, value_name = "NAME", conflicts_with = "isolated", help_heading = "Project")]
     pub pipeline: Option<String>,
 

@@ -5,6 +5,7 @@ mod gate;
 mod hints;
 mod output;
 mod prompt;
+mod save;
 mod terminal_input;
 
 use std::io::{self, IsTerminal};
@@ -17,7 +18,7 @@ use crate::{
     analysis::rule::ListedClient,
     engine::{
         lint::Notices,
-        sizing::{self, Overview, Query, SizedClient, Sizing, Survey},
+        sizing::{self, Overview, Query, SizedClient, Sizing, Survey, ToSave},
     },
     render::{
         escaped,
@@ -32,7 +33,10 @@ use crate::{
 };
 
 pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
-    let (sizing, profiles) = (build_sizing(args)?, &args.files.profile);
+    let (mut sizing, profiles) = (build_sizing(args)?, &args.files.profile);
+    if args.save {
+        save::prepare(args, &mut sizing)?;
+    }
     let has_directory = sizing.paths.iter().any(|path| path.is_dir());
     if has_directory || lacks_measured_inputs(args, &sizing) {
         if let Some(flag) = args.files.role_flag() {
@@ -125,6 +129,13 @@ fn solve_discovered_clients(
     let has_inputs =
         |client: &&SizedClient| client.newest().missing_inputs().is_empty() || !args.vary.is_empty();
     let (complete, incomplete): (Vec<_>, Vec<_>) = clients.iter().partition(has_inputs);
+    if args.save && !(should_offer_prompt(args) && !incomplete.is_empty()) {
+        save::require_one_client(args, sizing, &clients)?;
+        incomplete.iter().try_for_each(|client| solve(client.newest()).map(drop))?;
+        if clients.is_empty() {
+            save::write(args, sizing, &[], terminal)?;
+        }
+    }
     let needs_window = args.fix || args.diff || args.format == WindowFormat::Svg;
     let status = if !clients.is_empty() && (needs_window || incomplete.is_empty()) {
         let queries = if complete.is_empty() { &incomplete } else { &complete };
@@ -134,7 +145,7 @@ fn solve_discovered_clients(
         incomplete.iter().try_for_each(|client| solve(client.newest()).map(drop))?;
         status
     } else {
-        list_clients(args, &clients, &undecided, terminal)?
+        list_clients(args, sizing, &clients, &undecided, terminal)?
     };
     let unchecked =
         gate::Unchecked { incomplete: &incomplete, undecided: &undecided, has_clients: !clients.is_empty() };
@@ -145,6 +156,7 @@ fn solve_discovered_clients(
 /// Prints each client's window or overview, and offers to prompt for one client's missing inputs.
 fn list_clients(
     args: &WindowArgs,
+    sizing: &Sizing,
     clients: &[SizedClient],
     undecided: &[ListedClient],
     terminal: &mut Terminal,
@@ -159,7 +171,13 @@ fn list_clients(
         if let Some(index) =
             prompt::choose_client(clients.iter().map(|client| overview::title(&client.listed)), terminal)?
         {
-            prompt::run_interactive(clients[index].newest().clone(), false, args.verbose, terminal)?;
+            let (chosen, mut query) = (&clients[index].listed, clients[index].newest().clone());
+            let shares_file =
+                |other: &SizedClient| other.listed.id() != chosen.id() && other.newest().reads(&chosen.path);
+            if prompt::run_interactive(&mut query, false, args.verbose, terminal)?.is_some() {
+                let client = ToSave { query: &query, is_one_of_several: clients.iter().any(shares_file) };
+                save::offer(args, sizing, client, terminal)?;
+            }
         }
     }
     if args.check && !overviews.iter().all(Overview::passes) {
@@ -176,7 +194,7 @@ fn solve_all(
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let (mut solutions, mut advice, mut is_printed) = (Vec::new(), Vec::new(), args.diff);
-    let mut partial = Vec::new();
+    let (mut partial, mut unsaved, is_only) = (Vec::new(), Vec::new(), pipelines.len() == 1);
     for mut queries in pipelines {
         for query in &mut queries {
             query.request.vary.clone_from(&args.vary);
@@ -184,17 +202,25 @@ fn solve_all(
         let Some(newest) = queries.last() else { continue };
         let is_incomplete = || matches!(newest.solve(), Err(SolveError::Missing(..) | SolveError::Unread(_)));
         let without_interval = solve_without_interval(args, &queries)?;
-        let solved = if is_interactive(args) && newest.request.pipeline.is_none() && is_incomplete() {
+        let solved = if is_interactive(args) && is_only && is_incomplete() {
             is_printed |= prints_text(args);
             if prints_text(args) {
                 output::print_solutions(args, &[], &without_interval, terminal)?;
                 terminal.flush()?;
             }
-            match prompt::run_interactive(newest.clone(), sizing.is_empty(), args.verbose, terminal)? {
-                Some(solution) => vec![solution],
-                None => return Ok(if should_offer_prompt(args) { Status::Clean } else { Status::Failed }),
-            }
+            let (mut query, asks_all) = (newest.clone(), sizing.is_empty() && newest.pipeline.is_none());
+            let Some(solution) = prompt::run_interactive(&mut query, asks_all, args.verbose, terminal)?
+            else {
+                return Ok(if should_offer_prompt(args) && !args.save {
+                    Status::Clean
+                } else {
+                    Status::Failed
+                });
+            };
+            save::offer(args, sizing, ToSave { query: &query, is_one_of_several: false }, terminal)?;
+            vec![solution]
         } else if without_interval.is_empty() {
+            unsaved.extend(args.save.then(|| newest.clone()));
             solve_by_release(&queries, Query::solve)?
         } else {
             partial.extend(without_interval);
@@ -214,6 +240,11 @@ fn solve_all(
     if !is_printed {
         output::print_solutions(args, &solutions, &partial, terminal)?;
     }
+    if !unsaved.is_empty() {
+        let clients: Vec<_> =
+            unsaved.iter().map(|query| ToSave { query, is_one_of_several: false }).collect();
+        save::write(args, sizing, &clients, terminal)?;
+    }
     if args.fix || args.diff {
         for note in solutions.iter().flat_map(|solution| &solution.requested.notes).filter(|_| args.diff) {
             terminal.note(&escaped(&note.line()));
@@ -231,6 +262,7 @@ fn solve_all(
 /// only missing input and no flag requires it.
 fn solve_without_interval(args: &WindowArgs, queries: &[Query]) -> Result<Vec<Answer>, sizing::SizingError> {
     let needs_interval = args.check
+        || args.save
         || args.fix
         || args.diff
         || !args.vary.is_empty()

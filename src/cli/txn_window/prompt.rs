@@ -33,11 +33,11 @@ use crate::{
 const EXTRA_INPUTS: [InputName; 5] =
     [InputName::Visibility, InputName::Sweep, InputName::BrokerMax, InputName::Headroom, InputName::Timeout];
 
-/// Prompts for the missing inputs, shows the solution and lets the user adjust it. With `all`, also prompts
+/// Prompts for the missing inputs, shows the solution and lets the user adjust it in `query`. With `all`, also prompts
 /// for the application type, headroom and timeout. Returns `None` if an input required for the floor stays
 /// unknown.
 pub(super) fn run_interactive(
-    mut query: Query,
+    query: &mut Query,
     all: bool,
     verbose: bool,
     terminal: &mut Terminal,
@@ -60,18 +60,18 @@ pub(super) fn run_interactive(
         }
     }
     if !query.missing_inputs().is_empty() {
-        return show_missing_inputs(query, terminal).map(|()| None);
+        return show_missing_inputs(query.clone(), terminal).map(|()| None);
     }
-    let mut solution = solve_or_reprompt(&mut query, terminal)?.ok_or(CliError::Cancelled)?;
+    let mut solution = solve_or_reprompt(query, terminal)?.ok_or(CliError::Cancelled)?;
     show_solution(&solution, verbose, terminal)?;
     while let Some(input) = prompt_next_change(solution.answer(), terminal)? {
         let before = query.clone();
         let changed = match prompt_input(&mut query.request, input, terminal)? {
-            Reply::Answered => solve_or_reprompt(&mut query, terminal)?,
+            Reply::Answered => solve_or_reprompt(query, terminal)?,
             Reply::Back | Reply::Unknown => None,
         };
         let Some(changed) = changed else {
-            query = before;
+            *query = before;
             continue;
         };
         show_solution(&changed, verbose, terminal)?;
@@ -107,7 +107,7 @@ pub(super) fn choose_client(
     let mut items: Vec<String> = titles.map(|title| escaped(&title).into_owned()).collect();
     let count = items.len();
     let question = if count == 1 {
-        items = vec!["yes, ask for the missing inputs".into(), "no".into()];
+        items = vec!["yes".into(), "no".into()];
         "size this client's timeout now?"
     } else {
         items.push("none".into());

@@ -11,6 +11,8 @@ mod overview;
 mod pipelines;
 mod requests;
 #[cfg(feature = "system")]
+mod save;
+#[cfg(feature = "system")]
 mod survey;
 #[cfg(feature = "system")]
 mod windows;
@@ -26,9 +28,10 @@ pub use crate::compat::renamed::sizing::*;
 pub use options::Sizing;
 #[cfg(feature = "system")]
 pub(crate) use {
-    super::lint::window::SizedClient,
+    super::lint::window::{SizedClient, takes_precedence},
     fix::write_timeouts,
     overview::{Acceptance, Overview},
+    save::ToSave,
     survey::Survey,
     windows::{ClientWindow, client_windows},
 };

@@ -7,6 +7,14 @@ use crate::engine::lint::{
 };
 
 impl Sizing {
+    /// Whether the project has the pipeline that `--pipeline` names.
+    #[cfg(feature = "system")]
+    pub(crate) fn has_selected_pipeline(&self) -> Result<bool, SizingError> {
+        let project = self.sizer(&[])?.lookup.project(&self.here)?;
+        let mut all = project.layers.iter().flat_map(|layer| &layer.config.pipelines);
+        Ok(all.any(|pipeline| self.pipeline.as_ref() == Some(&pipeline.value.name)))
+    }
+
     /// Returns the pipelines to solve, sorted by name. The nearest `ackward.toml` is used only if a pipeline
     /// is requested or there are no other inputs.
     pub(super) fn pipelines(&self, lookup: &Lookup) -> Result<Vec<LocatedPipeline>, SizingError> {

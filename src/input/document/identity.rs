@@ -76,6 +76,11 @@ impl ClientIdentity {
         }
     }
 
+    /// Removes the service's path from an id or name. It is there only if a run includes a service of the same name.
+    pub(crate) fn without_location(&self, text: &str) -> String {
+        text.replacen(&format!(" ({})", self.location), "", 1)
+    }
+
     /// Puts the service before a client's label, as in `service orders, profile prod`. A service that is only
     /// a path is left out, because the output shows the client's file.
     pub(crate) fn qualify(&self, label: Option<String>) -> Option<String> {

@@ -111,7 +111,7 @@ impl Corpus {
 }
 
 /// Reads every file under a directory of the repository, normalising line endings to LF.
-pub(super) fn read_directory(directory: &str) -> Files {
+pub(crate) fn read_directory(directory: &str) -> Files {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join(directory);
     let entries = ignore::WalkBuilder::new(&root).standard_filters(false).build().map(Result::unwrap);
     entries

@@ -15,6 +15,7 @@ mod measurements;
 mod overview;
 #[cfg(unix)]
 mod prompt;
+mod save;
 mod saved;
 mod summary;
 mod trials;

@@ -203,7 +203,33 @@ fn the_prompt_selects_a_client_and_has_no_defaults_for_measurements() {
     session.exp_string("what next?").unwrap();
     send_line(&mut session, "");
     session.exp_string("--commit-latency 2s --restart 60s").unwrap();
+    session.exp_string("save these inputs in ackward.toml?").unwrap();
+    send_line(&mut session, DOWN);
     session.exp_eof().unwrap();
+    assert!(!project.path().join("ackward.toml").exists());
+}
+
+#[test]
+fn the_prompt_saves_the_inputs_of_the_chosen_client() {
+    let job = super::flink_job("", 60_000) + &super::flink_job("", 60_000).replace("payouts", "refunds");
+    let project = Project::repository(&[("job.sql", &job)]);
+    let mut session = start_session(&project, &[]);
+    for (question, reply) in [
+        ("size which client's timeout?", DOWN),
+        ("commit latency?", "12s"),
+        ("restart?", "3m"),
+        ("visibility limit?", "8m"),
+        ("what next?", ""),
+        ("save these inputs in ackward.toml?", ""),
+    ] {
+        session.exp_string(question).unwrap();
+        send_line(&mut session, reply);
+    }
+    session.exp_string("saved pipeline job in ackward.toml").unwrap();
+    session.exp_eof().unwrap();
+    let report = project.json("check");
+    let lines: Vec<_> = super::hook::misfits(&report).iter().map(|finding| &finding["line"]).collect();
+    assert_eq!(lines, [16], "{}", project.read("ackward.toml"));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     fmt,
-    path::{Component, Path, PathBuf},
+    path::{Path, PathBuf},
     sync::Arc,
 };
 
@@ -16,7 +16,7 @@ use crate::{
         Report, SecretsCache,
         keys::{Values, short_digest},
     },
-    base::source::{normalize_path, slash_path},
+    base::source::{normalize_path, relative_path},
     base::vfs::{Disk, FileSystem},
     kafka::{HIDDEN, is_public_setting, redacted},
 };
@@ -85,10 +85,7 @@ impl BaselineRoot {
 
     /// Returns the path of a file relative to the baseline's directory.
     pub(crate) fn relative_path(&self, name: &str) -> String {
-        let file = normalize_path(self.working_dir.join(name));
-        let shared = file.components().zip(self.directory.components()).take_while(|(a, b)| a == b).count();
-        let up = self.directory.components().skip(shared).map(|_| Component::ParentDir);
-        slash_path(&up.chain(file.components().skip(shared)).collect::<PathBuf>())
+        relative_path(&normalize_path(self.working_dir.join(name)), &self.directory)
     }
 
     /// Returns the paths of a report's files, relative to the baseline's directory.

@@ -36,5 +36,7 @@ pub(crate) use {
 #[cfg(feature = "system")]
 pub(crate) use {
     edit::{TimeoutEdits, write_timeouts},
+    participant::Participant,
+    supplied::takes_precedence,
     transactional::{is_transactional, participants},
 };

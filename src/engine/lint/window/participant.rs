@@ -10,6 +10,7 @@ use crate::{
     },
     engine::lint::{FileSettings, Lookup, Notices, Task, files::Input, load_clients},
     input::{
+        client::LayeredClient,
         document::{Document, Entry, Host},
         reader::is_source_code,
     },
@@ -73,6 +74,11 @@ impl Participant {
     pub(crate) fn set_releases(&mut self, clients: VersionSet, has_one_role: bool) {
         let role = has_one_role.then(|| (self.role, "its role in the pipeline".to_owned()));
         self.applied = Arc::new(FileSettings { clients, role, ..FileSettings::clone(&self.applied) });
+    }
+
+    /// Returns the files that configure the participant, some of them more than once.
+    pub(crate) fn sources(&self) -> impl Iterator<Item = &Source> {
+        self.document.client().into_iter().flat_map(LayeredClient::sources).chain([self.document.source()])
     }
 
     pub(crate) fn is_flink(&self) -> bool {

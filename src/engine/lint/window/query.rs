@@ -64,6 +64,25 @@ impl Query {
         timeout_owner(&self.participants)
     }
 
+    /// Returns the client or framework that writes in transactions. Its worker may own the timeout.
+    pub(crate) fn writer(&self) -> Option<&Participant> {
+        self.participants.iter().find(|one| one.role == Role::Connector).or_else(|| self.owner())
+    }
+
+    /// Whether the writer takes settings from the file with this display path.
+    pub(crate) fn reads(&self, name: &str) -> bool {
+        self.writer().is_some_and(|writer| writer.sources().any(|source| source.name() == name))
+    }
+
+    /// Returns the writer's id, as a pipeline's `id` names it.
+    pub(crate) fn client_id(&self) -> Option<String> {
+        let writer = self.writer()?;
+        let inner = writer
+            .resolve(self.request.client, |_, client| client.inner.map(|inner| inner.qualified_name()))?;
+        let identity = writer.document.identity();
+        Some(identity.without_location(&identity.id(Some(Role::Producer), inner)))
+    }
+
     /// Whether the advice lowers the timeout of a Flink sink, even if `--for` names another application.
     fn lowers_flink_timeout(&self, solution: &Solution) -> bool {
         solution.lowers_timeout()

@@ -138,7 +138,7 @@ impl SavedWindow {
             producers.reading(writer).filter(|client| client.listed.role.is_some()).collect();
         if let Some(id) = &located.client_id {
             let known = sorted_unique(clients.iter().map(|client| stable_id(&client.listed)));
-            clients.retain(|client| has_id(&client.listed, id));
+            clients.retain(|client| stable_id(&client.listed) == client.listed.identity.without_location(id));
             // `--profile` leaves out the clients of other profiles.
             if clients.is_empty() && sizer.lookup.profiles.is_none() {
                 let others =
@@ -201,11 +201,6 @@ fn most_likely_transactional(clients: Vec<&DeployedClient>, presumes_one: bool) 
     ranked.into_iter().filter(|(rank, _)| *rank == best).map(|(_, client)| client).take(limit).collect()
 }
 
-/// Returns a client's id without the path of its service, which the id has only if a run includes a namesake.
-pub(crate) fn stable_id(client: &ListedClient) -> String {
-    client.id().replacen(&format!(" ({})", client.identity.location), "", 1)
-}
-
-fn has_id(client: &ListedClient, id: &str) -> bool {
-    id.replacen(&format!(" ({})", client.identity.location), "", 1) == stable_id(client)
+fn stable_id(client: &ListedClient) -> String {
+    client.identity.without_location(&client.id())
 }

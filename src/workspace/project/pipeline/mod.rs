@@ -1,6 +1,8 @@
 //! The `[[pipeline]]` table of `ackward.toml`: clients that work together, and the inputs for their
 //! transaction timeout.
 
+#[cfg(feature = "system")]
+pub(crate) mod edit;
 mod values;
 
 use std::{

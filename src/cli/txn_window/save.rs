@@ -1,0 +1,122 @@
+//! Saves the inputs of sized clients, for `--save` and at the end of the prompt.
+
+use super::{
+    args::WindowArgs,
+    terminal_input::{choose, explain},
+};
+use crate::{
+    base::sort::sorted_unique,
+    cli::{CliError, Terminal},
+    engine::{
+        lint::Notices,
+        sizing::{Query, SizedClient, Sizing, ToSave, takes_precedence},
+    },
+    render::join_and,
+    txn_window::inputs::InputName,
+};
+
+/// Adjusts the options for `--save`: a new pipeline's name selects nothing, and without a file the project's only
+/// transactional one is meant.
+pub(super) fn prepare(args: &WindowArgs, sizing: &mut Sizing) -> Result<(), CliError> {
+    if sizing.given.is_some() {
+        return Err(CliError::Unread(
+            "--save needs files, because ackward.toml cannot name standard input".into(),
+        ));
+    }
+    if !sizing.has_selected_pipeline()? {
+        sizing.pipeline = None;
+        if sizing.paths.is_empty() && args.files.role_flag().is_none() {
+            sizing.paths.push(".".into());
+        }
+    }
+    Ok(())
+}
+
+/// Fails if `--save` found several clients although the user named none.
+pub(super) fn require_one_client(
+    args: &WindowArgs,
+    sizing: &Sizing,
+    clients: &[SizedClient],
+) -> Result<(), CliError> {
+    let ids = sorted_unique(clients.iter().map(|client| client.listed.id()));
+    if ids.len() > 1 && args.files.paths.is_empty() && sizing.pipeline.is_none() {
+        let paths = sorted_unique(clients.iter().map(|client| &client.listed.path));
+        return Err(CliError::Unread(format!(
+            "--save found several transactional clients, in {}; name a file, a directory or a --pipeline",
+            join_and(&paths)
+        )));
+    }
+    Ok(())
+}
+
+/// Writes the inputs of the clients to `ackward.toml`, and says what was written.
+pub(super) fn write(
+    args: &WindowArgs,
+    sizing: &Sizing,
+    clients: &[ToSave<'_>],
+    terminal: &mut Terminal,
+) -> Result<(), CliError> {
+    if clients.is_empty() || !clients.iter().all(|client| can_save(client.query)) {
+        return Err(CliError::Unread(
+            "nothing was saved: --save needs the file of a transactional client".into(),
+        ));
+    }
+    for saved in sizing.save(clients, args.files.pipeline.as_deref())? {
+        terminal.note(&format!(
+            "saved pipeline {} in {}; `ackward check` now checks its window",
+            saved.name, saved.path
+        ));
+    }
+    for ToSave { query, .. } in clients {
+        for (input, own) in &query.supplied {
+            let typed = query.request.sources.get(*input).filter(|typed| typed.origin.is_override());
+            if let Some(typed) = typed.filter(|typed| takes_precedence(*input, own.value, typed.value)) {
+                let remedy = if *input == InputName::Timeout {
+                    "; `ackward txn-window --fix` writes the advised one"
+                } else {
+                    ""
+                };
+                terminal.warning(&format!(
+                    "the {} of {} was not saved, because it is {} from {}{remedy}",
+                    input.description(),
+                    typed.value,
+                    own.value,
+                    own.origin
+                ));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Ends the prompt: saves the client's inputs if `--save` is set or the user agrees.
+pub(super) fn offer(
+    args: &WindowArgs,
+    sizing: &Sizing,
+    client: ToSave<'_>,
+    terminal: &mut Terminal,
+) -> Result<(), CliError> {
+    if !args.save {
+        if sizing.isolated || sizing.given.is_some() {
+            return Ok(());
+        }
+        if !can_save(client.query) {
+            terminal.note(
+                "to check this window on every commit, add the client's file and --save to that command",
+            );
+            return Ok(());
+        }
+        explain(
+            "With saved inputs, `ackward check` and its hook report a timeout that leaves the window.",
+            terminal,
+        )?;
+        if choose("save these inputs in ackward.toml?", vec!["yes", "no"], terminal)? != Some(0) {
+            return Ok(());
+        }
+    }
+    write(args, sizing, &[client], terminal)
+}
+
+fn can_save(query: &Query) -> bool {
+    query.pipeline.is_some() || query.may_have_transactions()
+}

@@ -1,0 +1,258 @@
+//! Saves the typed inputs of clients as pipelines in `ackward.toml`.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fs, io,
+    path::{Path, PathBuf},
+};
+
+use strum::VariantArray as _;
+
+use super::options::Sizing;
+use crate::{
+    analysis::fix::write_new,
+    base::source::{Source, normalize_path, relative_path, slash_path},
+    engine::lint::{
+        Error, NoNotices, files, load_clients,
+        window::{LocatedPipeline, Participant, Query, SizingError, takes_precedence},
+    },
+    input::document::Document,
+    kafka::Role,
+    model::classify::{classify, classify_as},
+    txn_window::{inputs::InputName, sources::Origin},
+    workspace::{
+        git::display_path,
+        project::{Config, FILE_NAME, pipeline::edit::PipelineEdit},
+    },
+};
+
+/// A client whose inputs are to be saved.
+pub(crate) struct ToSave<'a> {
+    pub(crate) query: &'a Query,
+    /// Whether the client's file has other transactional clients, which must not get these inputs.
+    pub(crate) is_one_of_several: bool,
+}
+
+/// A pipeline that was written.
+pub(crate) struct SavedPipeline {
+    /// The display path of its `ackward.toml`.
+    pub(crate) path: String,
+    pub(crate) name: String,
+}
+
+/// A pipeline to create or update.
+struct Target {
+    config: PathBuf,
+    writer: PathBuf,
+    id: Option<String>,
+    edit: PipelineEdit,
+}
+
+impl Sizing {
+    /// Writes the inputs that came from flags or the prompt. `name` names the first new pipeline.
+    pub(crate) fn save(
+        &self,
+        clients: &[ToSave<'_>],
+        name: Option<&str>,
+    ) -> Result<Vec<SavedPipeline>, SizingError> {
+        let mut clients: Vec<_> = clients.iter().collect();
+        // A base file comes before its profiles, so that one pipeline covers them all.
+        clients.sort_by_key(|client| client.query.writer().map_or(0, |writer| self.files_of(writer).len()));
+        let mut targets: Vec<Target> = Vec::new();
+        for client in clients {
+            let (query, target) = (client.query, self.target(client, name, &targets)?);
+            let files = query.writer().map(|writer| self.files_of(writer)).unwrap_or_default();
+            let is_covered = targets.iter().any(|known| match &query.pipeline {
+                Some(_) => (&known.config, &known.edit.name) == (&target.config, &target.edit.name),
+                None => {
+                    files.contains(&known.writer)
+                        && known.id.as_ref().is_none_or(|id| query.client_id().as_ref() == Some(id))
+                }
+            });
+            targets.extend((!is_covered).then_some(target));
+        }
+        let mut texts = BTreeMap::new();
+        for Target { config, edit, .. } in &targets {
+            let path = display_path(config, &self.here);
+            let text = texts.remove(config).map_or_else(|| read_config(config, &path), Ok)?;
+            let text = edit.apply(&text).map_err(|cause| Error::Write {
+                path: path.clone().into(),
+                error: io::Error::other(cause),
+            })?;
+            Config::parse(&Source::new(path, text.clone().into())).map_err(Error::from)?;
+            texts.insert(config, text);
+        }
+        for (config, text) in texts {
+            write_new(config, text.as_bytes())
+                .map_err(|error| Error::Mend { path: display_path(config, &self.here), error })?;
+        }
+        let saved = |target: Target| SavedPipeline {
+            path: display_path(&target.config, &self.here),
+            name: target.edit.name,
+        };
+        Ok(targets.into_iter().map(saved).collect())
+    }
+
+    /// Returns the absolute paths of the files that configure a participant.
+    fn files_of(&self, participant: &Participant) -> BTreeSet<PathBuf> {
+        participant.sources().map(|source| self.absolute(source.name())).collect()
+    }
+
+    fn absolute(&self, path: impl AsRef<Path>) -> PathBuf {
+        normalize_path(self.here.join(path))
+    }
+
+    /// Finds the client's pipeline, or plans a new one whose name differs from those in `planned`.
+    fn target(
+        &self,
+        client: &ToSave<'_>,
+        name: Option<&str>,
+        planned: &[Target],
+    ) -> Result<Target, SizingError> {
+        let (query, sizer) = (client.query, self.sizer(&[])?);
+        let writer = query.writer();
+        let file = writer.map_or_else(
+            || self.here.join(FILE_NAME),
+            |writer| self.absolute(writer.document.source().name()),
+        );
+        let directory = file.parent().unwrap_or(&self.here);
+        let project = sizer.lookup.project(directory)?;
+        let declared: Vec<_> = project.layers.iter().flat_map(LocatedPipeline::all_in).collect();
+        let is_reusable = |located: &&LocatedPipeline| {
+            !client.is_one_of_several
+                && located.pipeline.transaction.is_none()
+                && located.pipeline.writers().map(|(_, path)| located.absolute(path)).eq([file.clone()])
+                && name.is_none_or(|name| name == located.name)
+        };
+        let existing = query.pipeline.as_deref().or_else(|| declared.iter().find(is_reusable));
+        let config =
+            existing.and_then(LocatedPipeline::config_file).unwrap_or_else(|| match project.layers.first() {
+                Some(nearest) => {
+                    nearest.folder.join(Path::new(&*nearest.shown).file_name().unwrap_or_default())
+                }
+                None if project.top.parent().is_some() => project.top.join(FILE_NAME),
+                None => if file.starts_with(&self.here) { &self.here } else { directory }.join(FILE_NAME),
+            });
+        let relative =
+            |path: &Path| relative_path(&self.absolute(path), config.parent().unwrap_or(&self.here));
+        let mut edit =
+            PipelineEdit { inputs: self.typed_inputs(query, &relative), ..PipelineEdit::default() };
+        let mut id = None;
+        if let Some(existing) = existing {
+            edit.name.clone_from(&existing.name);
+        } else if let Some(writer) = writer {
+            let is_taken = |name: &String| {
+                declared.iter().any(|one| one.name == *name)
+                    || planned.iter().any(|one| one.edit.name == *name)
+            };
+            let base = name.map_or_else(|| default_name(writer), str::to_owned);
+            let numbered = (2..=usize::MAX).map(|number| format!("{base}-{number}"));
+            edit.name =
+                [base.clone()].into_iter().chain(numbered).find(|name| !is_taken(name)).unwrap_or(base);
+            id = (client.is_one_of_several || self.role_would_change(writer, &file)?)
+                .then(|| query.client_id())
+                .flatten();
+        }
+        for participant in &query.participants {
+            let path = Path::new(&participant.input.shown);
+            let is_writer = writer.is_some_and(|writer| std::ptr::eq(writer, participant));
+            let is_named = self
+                .paths
+                .iter()
+                .map(PathBuf::as_path)
+                .chain(self.said.members().map(|(_, path)| path))
+                .chain(self.said.broker.as_deref())
+                .any(|named| self.absolute(named) == self.absolute(path));
+            if is_writer && existing.is_none_or(|existing| existing.writer().is_none()) {
+                edit.keys.insert(0, (role_key(participant.role), relative(&file)));
+            } else if is_named && !is_writer {
+                edit.keys.push((role_key(participant.role), relative(path)));
+            }
+        }
+        edit.keys.extend(id.clone().map(|id| ("id", id)));
+        edit.keys.extend(self.said.broker_version.clone().map(|version| ("broker-version", version)));
+        Ok(Target { config, writer: file, id, edit })
+    }
+
+    /// Returns the keys of `[pipeline.transaction]` for the typed inputs. An input that the files supply, or that
+    /// was withdrawn at the prompt, has no value.
+    fn typed_inputs(
+        &self,
+        query: &Query,
+        relative: &dyn Fn(&Path) -> String,
+    ) -> Vec<(&'static str, Option<String>)> {
+        let flags = self.said.transaction.clone().unwrap_or_default();
+        let mut keys = Vec::from_iter(flags.driver.map(|driver| ("for", Some(driver.name().to_owned()))));
+        for &input in InputName::VARIANTS {
+            let supplied = query.supplied.iter().find(|(name, _)| *name == input).map(|(_, own)| own.value);
+            match query.request.sources.get(input) {
+                Some(typed) if matches!(typed.origin, Origin::Flag(_) | Origin::Prompt) => {
+                    let is_supplied = supplied
+                        .is_some_and(|own| own == typed.value || takes_precedence(input, own, typed.value));
+                    keys.push((input.name(), (!is_supplied).then(|| typed.value.as_flag())));
+                }
+                Some(_) => {}
+                None => keys.push((input.name(), None)),
+            }
+        }
+        let measured = [
+            ("latencies", flags.latencies.as_deref().map(relative)),
+            ("latency-column", flags.latency_column),
+            (
+                "latency-percentile",
+                flags.latency_percentile.map(|percentile| <&str>::from(percentile).into()),
+            ),
+            ("latency-unit", flags.latency_unit.map(|unit| <&str>::from(unit).into())),
+        ];
+        keys.extend(measured.into_iter().filter(|(_, value)| value.is_some()));
+        keys
+    }
+
+    /// Whether naming `file` under the writer's role would change which clients `check` finds in it, or how sure it
+    /// is of them. A pipeline with an `id` avoids that.
+    fn role_would_change(&self, writer: &Participant, file: &Path) -> Result<bool, SizingError> {
+        if self.said.writers().any(|(_, path)| self.absolute(path) == file) {
+            return Ok(false);
+        }
+        let input = files::named_input(display_path(file, &self.here).as_ref(), &self.here);
+        let (loaded, _) = load_clients(self.sizer(&[])?.lookup, vec![input.clone()], &mut NoNotices)?;
+        let is_inferred = |part: &Document| part.client().is_some_and(|client| client.inference.is_some());
+        let changes = |document: &Document| {
+            let detected = classify(document);
+            detected.roles() != classify_as(document, writer.role, "").roles()
+                || detected.is_prefixed
+                || document.parts().iter().any(is_inferred)
+        };
+        Ok(writer.role == Role::MirrorMaker
+            || loaded.iter().any(|(task, document)| task.input.shown == input.shown && changes(document)))
+    }
+}
+
+fn read_config(path: &Path, shown: &str) -> Result<String, Error> {
+    match fs::read_to_string(path) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(String::new()),
+        read => read.map_err(|error| Error::Read { path: shown.into(), error }),
+    }
+}
+
+const fn role_key(role: Role) -> &'static str {
+    match role {
+        Role::Consumer => "consumer",
+        Role::Streams => "streams",
+        Role::ConnectWorker => "worker",
+        Role::Connector => "connector",
+        Role::Broker => "broker",
+        _ => "producer",
+    }
+}
+
+/// Names a pipeline after its service. A service that is only a path loses its extension.
+fn default_name(writer: &Participant) -> String {
+    let (identity, file) = (writer.document.identity(), writer.document.source().file_name());
+    let service = identity.without_location(&identity.service);
+    match &*service {
+        "" | "." => slash_path(&Path::new(file).with_extension("")),
+        path if path.ends_with(file) => slash_path(&Path::new(path).with_extension("")),
+        _ => service,
+    }
+}

@@ -1,0 +1,86 @@
+//! Writes pipelines to the text of an `ackward.toml`, keeping its comments and order.
+
+use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, Table, TableLike, Value};
+
+/// New values for some keys of one pipeline.
+#[derive(Default)]
+pub(crate) struct PipelineEdit {
+    pub(crate) name: String,
+    /// The keys of `[[pipeline]]` to set.
+    pub(crate) keys: Vec<(&'static str, String)>,
+    /// The keys of `[pipeline.transaction]` to set, or to remove if they have no value.
+    pub(crate) inputs: Vec<(&'static str, Option<String>)>,
+}
+
+impl PipelineEdit {
+    /// Returns `text` with the pipeline updated, or added at the end.
+    pub(crate) fn apply(&self, text: &str) -> Result<String, String> {
+        let body = text.trim_start_matches('\u{feff}');
+        let mut document: DocumentMut =
+            body.parse().map_err(|error: toml_edit::TomlError| error.message().to_owned())?;
+        let is_own = |table: &dyn TableLike| table.get("name").and_then(Item::as_str) == Some(&self.name);
+        let is_updated = match document.get_mut("pipeline") {
+            Some(Item::ArrayOfTables(tables)) => tables
+                .iter_mut()
+                .find(|table| is_own(*table))
+                .map(|table| self.update(table, false))
+                .is_some(),
+            Some(Item::Value(Value::Array(values))) => {
+                if !values.iter().filter_map(Value::as_inline_table).any(|table| is_own(table)) {
+                    values.push(InlineTable::from_iter([("name", &self.name)]));
+                }
+                let mut tables = values.iter_mut().filter_map(Value::as_inline_table_mut);
+                tables.find(|table| is_own(*table)).map(|table| self.update(table, true)).is_some()
+            }
+            _ => false,
+        };
+        let edited = if is_updated { document.to_string() } else { self.append_to(body) };
+        // toml_edit writes only line feeds.
+        let edited =
+            if body.contains("\r\n") { edited.replace("\r\n", "\n").replace('\n', "\r\n") } else { edited };
+        Ok(text[..text.len() - body.len()].to_owned() + &edited)
+    }
+
+    /// Appends the pipeline as text, because toml_edit would put it above the file's last comments.
+    fn append_to(&self, text: &str) -> String {
+        let mut table = Table::from_iter([("name", &self.name)]);
+        self.update(&mut table, false);
+        let mut added = DocumentMut::new();
+        added.insert("pipeline", Item::ArrayOfTables(ArrayOfTables::from_iter([table])));
+        let separator = match text {
+            "" => "",
+            _ if text.ends_with('\n') => "\n",
+            _ => "\n\n",
+        };
+        format!("{text}{separator}{added}")
+    }
+
+    fn update(&self, pipeline: &mut dyn TableLike, is_inline: bool) {
+        for (key, value) in &self.keys {
+            set(pipeline, key, value.into());
+        }
+        let empty =
+            if is_inline { Item::Value(InlineTable::new().into()) } else { Item::Table(Table::new()) };
+        let Some(inputs) = pipeline.entry("transaction").or_insert(empty).as_table_like_mut() else { return };
+        for (key, value) in &self.inputs {
+            match value {
+                // A factor is a number in TOML.
+                Some(value) if *key == "headroom" => {
+                    set(inputs, key, value.parse().unwrap_or_else(|_| value.into()))
+                }
+                Some(value) => set(inputs, key, value.into()),
+                None => drop(inputs.remove(key)),
+            }
+        }
+    }
+}
+
+/// Sets a key, and keeps the comments around its old value.
+fn set(table: &mut dyn TableLike, key: &str, mut value: Value) {
+    if let Some(old) = table.get_mut(key).and_then(Item::as_value_mut) {
+        value.decor_mut().clone_from(old.decor());
+        *old = value;
+    } else {
+        table.insert(key, Item::Value(value));
+    }
+}

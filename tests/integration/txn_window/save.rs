@@ -1,0 +1,148 @@
+//! `--save` writes the typed inputs to `ackward.toml`, where `check` finds them.
+
+use std::fs;
+
+use serde_json::Value;
+
+use super::{
+    LEDGER, LEDGER_PIPELINE, RESTART_AFTER_3_MIN, flink_job, hook::misfits, ledger, ledger_producer, run_in,
+};
+use crate::{project::Project, snapshots::corpus::read_directory};
+
+/// Inputs that no default timeout fits.
+const MEASURED: &str = "--commit-latency 12s --restart 180s --visibility 480s";
+
+#[track_caller]
+fn save(project: &Project, flags: &str) -> String {
+    let run = run_in(project, &format!("{flags} --save"));
+    assert!(run.status == 0 && run.err.contains("saved pipeline "), "{flags}: {}", run.err);
+    project.read("ackward.toml")
+}
+
+#[test]
+fn a_new_pipeline_is_written_however_the_file_is_named() {
+    for path in ["", ".", "producer.properties", "--producer producer.properties"] {
+        let project = Project::repository(&[("producer.properties", &ledger_producer(60_000))]);
+        assert_eq!(save(&project, &format!("{path} {LEDGER} --pipeline ledger")), LEDGER_PIPELINE, "{path}");
+        assert_eq!(project.read("producer.properties"), ledger_producer(60_000));
+    }
+}
+
+#[test]
+fn comments_order_and_line_endings_are_kept() {
+    let before = "\u{feff}# Ours\r\nclient = '3.9.1'  # pinned\r\n\r\n[[pipeline]]\r\nproducer = 'producer.properties'\r\n\
+                  name = 'ledger'\r\n[pipeline.transaction]\r\n# From the incident\r\nrestart = '3m' # at most\r\n\
+                  commit-latency = '12s'\r\ncommit-interval = '30s'\r\n\r\n[severity]\r\n# The end\r\n";
+    let project = ledger(450_000);
+    project.write("ackward.toml", before);
+    let after = before.replace("'3m'", "\"190s\"").replace("'30s'\r\n", "'30s'\r\nheadroom = 1.5\r\n");
+    assert_eq!(save(&project, "--restart 190s --headroom 1.5"), after);
+    project.write("pay/producer.properties", ledger_producer(450_000));
+    let added = save(&project, &format!("pay {LEDGER}"));
+    assert!(added.starts_with(&format!("{after}\r\n[[pipeline]]\r\nname = \"pay/producer\"\r\n")), "{added}");
+}
+
+#[test]
+fn every_form_of_an_existing_pipeline_is_updated() {
+    for config in [
+        "[[pipeline]]\nname = 'a'\nproducer = 'producer.properties'\n[[pipeline]]\nname = 'b'\n",
+        "[[pipeline]]\nname = 'a'\nproducers = ['producer.properties']\ntransaction = { restart = '1s' }\n",
+        "[[pipeline]]\nname = 'a'\nproducer = './producer.properties'\ntransaction.restart = '1s'\n",
+        "pipeline = [{ name = 'a', producer = 'producer.properties' }]\n",
+    ] {
+        let project = ledger(450_000);
+        project.write("ackward.toml", config);
+        let text = save(&project, &format!("producer.properties {LEDGER}"));
+        let report = project.json("txn-window");
+        assert_eq!((&report["pipeline"], &report["floor_ms"]), (&"a".into(), &222_000.into()), "{text}");
+    }
+}
+
+#[test]
+fn what_the_files_supply_is_not_written() {
+    let project = Project::repository(&[("job.sql", &flink_job(RESTART_AFTER_3_MIN, 450_000))]);
+    let text =
+        save(&project, &format!(". {MEASURED} --commit-interval 10s --timeout 460s --broker-max 900s"));
+    assert!(!text.contains("interval") && !text.contains("timeout") && text.contains("broker-max"), "{text}");
+}
+
+#[test]
+fn files_on_the_command_line_are_saved_relative_to_the_project() {
+    let project = Project::repository(&[
+        ("a/producer.properties", &ledger_producer(450_000)),
+        ("a/consumer.properties", "group.id=g\n"),
+        ("a/commits.csv", "12s\n"),
+        ("ops/server.properties", "process.roles=broker\ntransaction.max.timeout.ms=460000\n"),
+    ]);
+    let flags = "txn-window producer.properties consumer.properties --broker ../ops/server.properties \
+                 --latencies commits.csv --commit-interval 30s --restart 3m --save --format json";
+    let mut command = project.command(&flags.split_whitespace().collect::<Vec<_>>());
+    let typed = crate::project::Run::of(command.current_dir(project.path().join("a")), b"").json();
+    let text = project.read("ackward.toml");
+    for line in [
+        "consumer = \"a/consumer.properties\"",
+        "broker = \"ops/server.properties\"",
+        "latencies = \"a/commits.csv\"",
+    ] {
+        assert!(text.contains(line), "{text}");
+    }
+    assert_eq!(project.json("txn-window")["inputs"], typed["inputs"]);
+}
+
+/// Returns what `check` and `guarantees` say, apart from the saved windows.
+fn other_results(project: &Project) -> (Vec<Value>, Vec<Value>) {
+    let (report, rows) = (project.json("check"), project.json("guarantees"));
+    let findings =
+        report["findings"].as_array().unwrap().iter().filter(|one| !misfits(&report).contains(one));
+    let row = |row: &Value| serde_json::json!([row["id"], row["evidence"], row["guarantees"]]);
+    (findings.cloned().collect(), rows["clients"].as_array().unwrap().iter().map(row).collect())
+}
+
+#[test]
+fn every_listed_client_can_be_saved_without_changing_other_results() {
+    let mirror = "clusters=a,b\na.bootstrap.servers=a:9092\nb.bootstrap.servers=b:9092\na->b.enabled=true\n\
+                  b.exactly.once.source.support=enabled\ndedicated.mode.enable.internal.rest=true\n";
+    let spring = "spring.kafka.consumer.group-id: g\nspring.kafka.producer.transaction-id-prefix: tx-\n---\n\
+                  spring.config.activate.on-profile: prod\nspring.kafka.producer.properties.linger.ms: 5\n";
+    let single = [
+        (
+            "kafka.properties",
+            "bootstrap.servers=k:9092\ntransactional.id=a\ngroup.id=g\nisolation.level=read_committed\n",
+        ),
+        (
+            "app.properties",
+            "bootstrap.servers=k:9092\napplication.id=a\nprocessing.guarantee=exactly_once_v2\n",
+        ),
+        ("application.yml", spring),
+        ("mm2.properties", mirror),
+        ("worker.properties", "group.id=c\nconfig.storage.topic=t\nexactly.once.source.support=enabled\n"),
+    ];
+    let flink = Project::repository(&[]);
+    read_directory("fixtures/flink").into_iter().for_each(|(name, text)| flink.write(&name, text));
+    for project in single.map(|file| Project::repository(&[file])).into_iter().chain([flink]) {
+        let before = other_results(&project);
+        let text = save(&project, &format!(". --commit-interval 30s {MEASURED}"));
+        assert_eq!(other_results(&project), before, "{text}");
+        assert!(!misfits(&project.json("check")).is_empty(), "{text}");
+        let run = run_in(&project, "--check");
+        assert!(run.status == 1 && !run.err.contains("no inputs are saved"), "{text}{}", run.err);
+        assert_eq!(save(&project, ". --restart 180s"), text, "saving again adds nothing");
+    }
+}
+
+#[test]
+fn nothing_is_written_without_one_client_and_complete_inputs() {
+    let producer = ledger_producer(450_000);
+    let two = [("a/producer.properties", &*producer), ("b/producer.properties", &*producer)];
+    for (files, flags, cause) in [
+        (&two[..0], LEDGER, "needs the file of a transactional client"),
+        (&two[..], LEDGER, "several transactional clients"),
+        (&two[..1], "--restart 3m", "are missing"),
+        (&two[..1], "a/producer.properties --commit-latency 1s --restart 3m", "is missing"),
+    ] {
+        let project = Project::repository(files);
+        let run = run_in(&project, &format!("{flags} --save"));
+        assert!(run.status == 2 && run.err.contains(cause), "{flags}: {}", run.err);
+        assert!(!fs::exists(project.path().join("ackward.toml")).unwrap());
+    }
+}
