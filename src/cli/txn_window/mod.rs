@@ -129,7 +129,7 @@ fn solve_discovered_clients(
     let has_inputs =
         |client: &&SizedClient| client.newest().missing_inputs().is_empty() || !args.vary.is_empty();
     let (complete, incomplete): (Vec<_>, Vec<_>) = clients.iter().partition(has_inputs);
-    if args.save && !(should_offer_prompt(args) && !incomplete.is_empty()) {
+    if args.save && (incomplete.is_empty() || !should_offer_prompt(args)) {
         save::require_one_client(args, sizing, &clients)?;
         incomplete.iter().try_for_each(|client| solve(client.newest()).map(drop))?;
         if clients.is_empty() {

@@ -104,7 +104,7 @@ impl Sizing {
                 Err(error) => {
                     let clients = located
                         .writer()
-                        .map(|(_, path)| Vec::from_iter(producers.reading(&path)))
+                        .map(|(_, path)| producers.reading(&path).collect::<Vec<_>>())
                         .unwrap_or_default();
                     covered.extend(clients.iter().map(|client| client.id));
                     survey

@@ -109,19 +109,19 @@ impl SavedWindows {
         let no_flags = Pipeline::default();
         let mut sizer =
             Sizer::new(request.lookup.without_gate(), &no_flags, None).with_brokers(context.facts.as_ref());
-        let (mut sized, mut rejected) = (Vec::new(), Vec::new());
+        let (mut all, mut rejected) = (Vec::new(), Vec::new());
         for (located, clients) in self.size(&mut sizer, &producers, &[], |_| true) {
             let Some((_, writer)) = located.writer() else { continue };
             let input = input_at(&writer, request);
             match clients {
                 Ok(clients) => {
-                    sized.extend(clients.into_iter().map(|client| (located.clone(), input.clone(), client)))
+                    all.extend(clients.into_iter().map(|client| (located.clone(), input.clone(), client)));
                 }
                 Err(SizingError::Lint(error @ Error::Project(_))) => results.errors.push((input, error)),
                 Err(error) => results.errors.push((input, located.error(&error.to_string()).into())),
             }
         }
-        for (located, input, client) in &sized {
+        for (located, input, client) in &all {
             let in_writer = || {
                 Some(ClientId {
                     file: inventory.index_of(client.newest().owner()?.document.source())?,

@@ -71,7 +71,9 @@ impl Sizer<'_> {
             };
             flink::add_inputs(&mut query, &participants);
             values::add_inputs(&mut query.request, &participants);
-            measured.iter().for_each(|measured| measured.add_inputs(&mut query));
+            if let Some(measured) = &measured {
+                measured.add_inputs(&mut query);
+            }
             brokers::add_inputs(&mut query.request, &facts);
             supplied::apply(&mut query, &facts);
             librdkafka::add_key_and_notes(&mut query.request, &participants);

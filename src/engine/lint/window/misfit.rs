@@ -35,7 +35,7 @@ impl Misfit {
         for problem in answer.judgement.iter().flat_map(|present| &present.flaws) {
             match problem {
                 TimeoutProblem::NotPositive | TimeoutProblem::BeyondKey => {
-                    add("invalid", "it is invalid".into())
+                    add("invalid", "it is invalid".into());
                 }
                 TimeoutProblem::AboveBrokerMax(by) => {
                     let which = if answer.is_maximum_assumed() { "default " } else { "" };

@@ -43,6 +43,9 @@ pub(crate) struct SizedClient {
     pub(crate) queries: Vec<Query>,
 }
 
+/// A pipeline with its clients, or with the reason why it is invalid.
+type SizedPipeline = (Arc<LocatedPipeline>, Result<Vec<SizedClient>, SizingError>);
+
 impl SizedClient {
     pub(crate) fn newest(&self) -> &Query {
         self.queries.last().expect("a client is sized only if it has a release")
@@ -62,7 +65,7 @@ impl SavedWindows {
             for (_, layer) in project.enclosing_layers() {
                 declared
                     .entry(Arc::clone(&layer.shown))
-                    .or_insert_with(|| Vec::from_iter(LocatedPipeline::all_in(layer)));
+                    .or_insert_with(|| LocatedPipeline::all_in(layer).collect::<Vec<_>>());
             }
         }
         let names_broker = std::cell::LazyCell::new(|| {
@@ -112,7 +115,7 @@ impl SavedWindows {
         producers: &DeployedClients,
         paths: &[PathBuf],
         is_wanted: impl Fn(&LocatedPipeline) -> bool,
-    ) -> Vec<(Arc<LocatedPipeline>, Result<Vec<SizedClient>, SizingError>)> {
+    ) -> Vec<SizedPipeline> {
         let windows = self.0.iter().filter(|window| {
             (window.is_requested || producers.reading(&window.writer).any(|client| client.is_affected))
                 && is_wanted(&window.located)
@@ -150,8 +153,8 @@ impl SavedWindow {
         }
         let mut clients = most_likely_transactional(clients, !located.may_only_feed);
         clients.retain(|client| *is_requested || client.is_affected);
-        let sized = clients.into_iter().map(|client| self.size_client(sizer, Some(client), paths));
-        sized.filter_map(Result::transpose).collect()
+        let results = clients.into_iter().map(|client| self.size_client(sizer, Some(client), paths));
+        results.filter_map(Result::transpose).collect()
     }
 
     /// Sizes a client on each of its releases. Without `client`, the writer's file is read in its pipeline role.

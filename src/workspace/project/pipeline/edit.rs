@@ -66,7 +66,7 @@ impl PipelineEdit {
             match value {
                 // A factor is a number in TOML.
                 Some(value) if *key == "headroom" => {
-                    set(inputs, key, value.parse().unwrap_or_else(|_| value.into()))
+                    set(inputs, key, value.parse().unwrap_or_else(|_| value.into()));
                 }
                 Some(value) => set(inputs, key, value.into()),
                 None => drop(inputs.remove(key)),

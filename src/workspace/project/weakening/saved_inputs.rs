@@ -33,13 +33,14 @@ pub(super) fn weakenings(before: (&Project, &Path), now: (&Project, &Path)) -> V
             .filter(|new| new.id.is_none() || new.id == old.id || new.name == old.name && old.id.is_some());
         match successors.map(|new| looser_inputs(old.inputs, new.inputs)).min_by_key(Vec::len) {
             Some(changes) => {
-                found.extend(changes.iter().map(|change| format!("pipeline `{}` {change}", old.name)))
+                found.extend(changes.iter().map(|change| format!("pipeline `{}` {change}", old.name)));
             }
             None if current.iter().any(|new| new.name == old.name) => {
                 found.push(format!("pipeline `{}` now checks only one client's timeout", old.name));
             }
             None => {
-                found.push(format!("pipeline `{}` no longer has saved inputs to check the timeout", old.name))
+                found
+                    .push(format!("pipeline `{}` no longer has saved inputs to check the timeout", old.name));
             }
         }
     }
