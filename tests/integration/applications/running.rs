@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{items, text};
-use crate::{generated::assert_generated, project::Project, sample::one_in};
+use crate::{generated::assert_generated, project::Project};
 
 #[derive(Deserialize)]
 struct Recording {
@@ -31,7 +31,7 @@ fn every_real_client_has_a_row_without_a_wrong_cell() {
     for file in fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/wiring")).unwrap() {
         let path = file.unwrap().path();
         if path.extension().is_some_and(|extension| extension == "jsonl") {
-            for line in one_in(4, fs::read_to_string(path).unwrap().lines()) {
+            for line in fs::read_to_string(path).unwrap().lines() {
                 let recording: Recording = serde_json::from_str(line).unwrap();
                 by_profile
                     .entry(recording.profile.as_deref().unwrap_or("default").into())
