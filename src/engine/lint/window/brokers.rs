@@ -29,7 +29,7 @@ impl Sizer<'_> {
         };
         let version = self.flags.broker_version.as_ref().or(located.pipeline.broker_version.as_ref());
         let file = participants.iter().find(|part| part.role == Role::Broker);
-        let given = file.map(|part| part.document.source().clone());
+        let given = file.map(|part| self.read(&part.input)).transpose()?;
         let brokers =
             Brokers { given, file: None, settings: settings(&located.pipeline), version: version.cloned() };
         let origin = located.config_path.as_deref().unwrap_or_default();
