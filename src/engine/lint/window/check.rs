@@ -45,7 +45,10 @@ use crate::{
         millis::Millis,
         sources::Origin,
     },
-    workspace::{git::display_path_in, project::Pipeline},
+    workspace::{
+        git::display_path_in,
+        project::{ALWAYS_ISOLATED, Pipeline},
+    },
 };
 
 /// The results of the saved windows in one pass. File ids are indices into the inventory.
@@ -79,7 +82,7 @@ struct Rejected<'a> {
 impl SavedWindows {
     /// Returns the saved windows that a check reports.
     pub(in crate::engine::lint) fn to_check(request: &FileRequest) -> Self {
-        if request.lookup.gate.purpose == Purpose::Standings {
+        if ALWAYS_ISOLATED || request.lookup.gate.purpose == Purpose::Standings {
             return Self::default();
         }
         let (rule, lookup) =
@@ -100,7 +103,7 @@ impl SavedWindows {
         context: &Context,
     ) -> WindowResults {
         let mut results = WindowResults::default();
-        if self.is_empty() {
+        if ALWAYS_ISOLATED || self.is_empty() {
             return results;
         }
         services::identify(inventory);
@@ -122,18 +125,14 @@ impl SavedWindows {
             }
         }
         for (located, input, client) in &all {
-            let in_writer = || {
-                Some(ClientId {
-                    file: inventory.index_of(client.newest().owner()?.document.source())?,
-                    part: 0,
-                })
+            // A gap is listed under the pipeline's file, because the client's own may be a rendered one.
+            let in_writer = inventory.index_named(&input.shown).map(|file| ClientId { file, part: 0 });
+            let Some((id, in_writer)) = client.id.or(in_writer).zip(in_writer.or(client.id)) else {
+                continue;
             };
-            let Some(id) = client.id.or_else(in_writer) else { continue };
             let gap = |reason: &str| {
-                (
-                    id,
-                    Gap::new("saved-window", "saved windows", format!("pipeline {}: {reason}", located.name)),
-                )
+                let reason = format!("pipeline {}: {reason}", located.name);
+                (in_writer, Gap::new("saved-window", "saved windows", reason))
             };
             match client
                 .queries

@@ -59,7 +59,13 @@ impl SavedWindows {
         }
         let lookup = &request.lookup;
         let projects = request.inputs.iter().map(|input| lookup.project_of(input));
-        let roots = lookup.roots.iter().chain([&lookup.here]).map(|root| lookup.project(root));
+        // A directory without any candidate file may still have an `ackward.toml`.
+        let roots = lookup
+            .roots
+            .iter()
+            .filter(|_| request.inputs.is_empty())
+            .chain([&lookup.here])
+            .map(|root| lookup.project(root));
         let (mut seen, mut declared) = (HashSet::new(), BTreeMap::new());
         for project in projects.chain(roots).flatten().filter(|project| seen.insert(Arc::as_ptr(project))) {
             for (_, layer) in project.enclosing_layers() {
