@@ -3,7 +3,8 @@
 use std::ffi::OsString;
 
 use clap::{
-    ColorChoice, CommandFactory, FromArgMatches, Parser, Subcommand, error::ErrorKind, parser::ValueSource,
+    Arg, ArgAction, ColorChoice, CommandFactory, FromArgMatches, Parser, Subcommand, error::ErrorKind,
+    parser::ValueSource,
 };
 
 use super::{
@@ -65,6 +66,13 @@ impl Cli {
             Err(error) if error.kind() == ErrorKind::DisplayHelp => {
                 Self::top_level_help().try_get_matches_from(&args)?
             }
+            Err(error)
+                if error.kind() == ErrorKind::DisplayVersion && !Self::asks_only_for_version(&args) =>
+            {
+                let message = "--version prints ackward's own version and checks nothing\n\n  \
+                               tip: to choose the Kafka release, use '--client RELEASE'";
+                return Err(command.error(ErrorKind::ArgumentConflict, message));
+            }
             Err(error) if error.kind() == ErrorKind::UnknownArgument => {
                 return Err(suggestions::with_flag_tip(error, Self::command(), &args));
             }
@@ -82,6 +90,14 @@ impl Cli {
             }
         }
         Self::from_arg_matches(&matches)
+    }
+
+    /// Whether a command line with `--version` has no path, release or subcommand. With one, the user expects a
+    /// check, and exit status 0 would look like a pass.
+    fn asks_only_for_version(args: &[OsString]) -> bool {
+        let flag = Arg::new("version").long("version").short('V').action(ArgAction::Count);
+        let matches = Self::command().disable_version_flag(true).arg(flag).try_get_matches_from(args);
+        matches.is_ok_and(|matches| !matches.contains_id("paths") && matches.subcommand().is_none())
     }
 
     /// Builds the command for the top-level help, which hides the options listed by `check --help`.

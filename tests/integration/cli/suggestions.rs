@@ -69,3 +69,23 @@ fn unsafe_fixes_alone_warns_and_keeps_the_exit_status() {
     assert!(run.err.contains("it needs --fix or --diff"), "{}", run.err);
     assert!(!project().run_line("--unsafe-fixes --diff").err.contains("it needs"));
 }
+
+#[test]
+fn version_flag_fails_if_a_check_was_expected() {
+    let project = project();
+    for line in [
+        "producer.properties --version 3.0.0",
+        "producer.properties --version",
+        "--version 3.0.0",
+        "-V 3.0.0 producer.properties",
+        "--version check",
+    ] {
+        let run = project.run_line(line);
+        assert_eq!((run.status, run.out.as_str()), (2, ""), "{line}");
+        assert!(run.err.contains("--client"), "{line}: {}", run.err);
+    }
+    for line in ["--version", "-V", "--color never --version", "--version --verbose"] {
+        let run = project.run_line(line);
+        assert_eq!((run.status, run.out.trim()), (0, concat!("ackward ", env!("CARGO_PKG_VERSION"))), "{line}");
+    }
+}
