@@ -7,10 +7,11 @@ use clap::{
     error::{ContextKind, ContextValue},
 };
 
+use super::check::FormatSpec;
 use crate::{kafka::Role, txn_window::millis::parse_duration, workspace::project::nearest};
 
-/// Maps each flag to the alternative names that users commonly try.
-const FLAG_SYNONYMS: [(&str, &[&str]); 9] = [
+/// Maps each flag, with its value if that is fixed, to the names that users try or know from other linters.
+const FLAG_SYNONYMS: &[(&str, &[&str])] = &[
     ("commit-interval", &["tc", "interval"]),
     ("commit-latency", &["l", "latency"]),
     ("restart", &["r", "pause", "downtime", "outage", "recovery"]),
@@ -20,6 +21,23 @@ const FLAG_SYNONYMS: [(&str, &[&str]); 9] = [
     ("broker-max", &["max", "maximum", "max-timeout", "transaction-max-timeout"]),
     ("sweep", &["cleanup-interval"]),
     ("for", &["driver", "preset", "framework"]),
+    ("format", &["output-format", "out-format", "formatter", "reporter"]),
+    ("output", &["output-file", "out-file"]),
+    ("fail-on never", &["exit-zero", "no-fail", "soft-fail"]),
+    ("fail-on", &["strict", "max-warnings", "severity", "fail-level", "failure-threshold", "exit-code"]),
+    ("select", &["rule", "rules", "enable", "only"]),
+    ("ignore", &["disable", "skip", "extend-ignore"]),
+    ("exclude", &["extend-exclude", "ignore-pattern"]),
+    ("config", &["config-file", "rcfile"]),
+    ("isolated", &["no-config"]),
+    ("color never", &["no-color", "no-colour"]),
+    ("quiet", &["silent"]),
+    ("fix", &["write", "autofix", "autocorrect"]),
+    ("diff", &["dry-run", "fix-dry-run"]),
+    ("diff-base", &["new-from-rev", "since"]),
+    ("add-suppressions", &["add-noqa"]),
+    ("stdin-filename", &["stdin-path", "stdin-filepath"]),
+    ("client", &["target-version"]),
 ];
 
 /// Maps each command to the alternative names that users commonly try.
@@ -27,7 +45,7 @@ const COMMAND_SYNONYMS: [(&str, &[&str]); 5] = [
     ("check", &["lint", "validate", "verify", "scan", "audit", "analyze", "analyse", "run"]),
     ("check --fix", &["fix"]),
     ("txn-window", &["window", "txn", "timeout", "solve"]),
-    ("rules", &["list"]),
+    ("rules", &["list", "list-rules"]),
     ("ackward --version", &["version"]),
 ];
 
@@ -42,27 +60,53 @@ pub(super) fn suggest_command(root: &Command, typed: &str) -> Option<String> {
     resolve_synonym(&COMMAND_SYNONYMS, typed).map(str::to_owned).or_else(similar)
 }
 
-/// Replaces clap's spelling-based tip for an unknown flag if the flag is a known synonym.
+/// Replaces clap's tip for an unknown flag. clap suggests flags that merely share some letters, and otherwise
+/// advises passing the flag as a path.
 pub(super) fn with_flag_tip(mut error: clap::Error, mut root: Command, args: &[OsString]) -> clap::Error {
     root.build();
     let command = args.iter().skip(1).find_map(|arg| root.find_subcommand(arg)).unwrap_or(&root);
     let typed = error.get(ContextKind::InvalidArg).map(ToString::to_string).unwrap_or_default();
-    if let Some(suggestion) = typed.strip_prefix("--").and_then(|name| suggest_flag(command, name)) {
-        // The usage line repeats clap's suggestion.
-        error.remove(ContextKind::Usage);
-        error.remove(ContextKind::SuggestedArg);
+    if !typed.starts_with('-') || Path::new(&typed).exists() {
+        return error;
+    }
+    // The usage line repeats clap's suggestion.
+    error.remove(ContextKind::Usage);
+    error.remove(ContextKind::Suggested);
+    let similar = error.remove(ContextKind::SuggestedArg).map(|flag| flag.to_string());
+    let suggestion = typed.strip_prefix("--").and_then(|name| {
+        let subcommand = root.find_subcommand(name).map(Command::get_name);
+        let subcommand = subcommand.or_else(|| resolve_synonym(&COMMAND_SYNONYMS, name));
+        let subcommand = subcommand.filter(|other| other.split(' ').next() != Some(command.get_name()));
+        suggest_flag(command, name)
+            .or_else(|| subcommand.map(|other| format!("ackward {}", other.trim_start_matches("ackward "))))
+            .or_else(|| similar.filter(|flag| is_misspelling(name, flag.trim_start_matches('-'))))
+    });
+    if let Some(suggestion) = suggestion {
         let tip = format!("did you mean '{suggestion}'?");
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
     }
     error
 }
 
+/// Whether `typed` is a part of the flag's name, or differs from it by a typo.
+fn is_misspelling(typed: &str, flag: &str) -> bool {
+    flag.contains(typed) || strsim::damerau_levenshtein(typed, flag) <= 1 + typed.len() / 8
+}
+
 fn suggest_flag(command: &Command, typed: &str) -> Option<String> {
     let name = typed.to_lowercase().replace(['.', '_'], "-");
     let name = name.trim_end_matches("-ms");
-    let has = |long: &&str| command.get_arguments().any(|arg| arg.get_long() == Some(long));
-    if let Some(long) = resolve_synonym(&FLAG_SYNONYMS, name).into_iter().chain([name]).find(has) {
-        return Some(format!("--{long}"));
+    let find = |flag: &str| command.get_arguments().find(|arg| arg.get_long() == flag.split(' ').next());
+    let has = |flag: &&str| find(flag).is_some();
+    if let Some(flag) = resolve_synonym(FLAG_SYNONYMS, name).into_iter().chain([name]).find(has) {
+        return Some(format!("--{flag}"));
+    }
+    let is_format = find("format").is_some_and(|format| match &format.get_possible_values()[..] {
+        [] => name.parse::<FormatSpec>().is_ok(),
+        values => values.iter().any(|value| value.matches(name, false)),
+    });
+    if is_format {
+        return Some(format!("--format {name}"));
     }
     let role = name.trim_end_matches("-config").trim_end_matches("-file");
     let role = if role == "worker" { "connect-worker" } else { role };

@@ -45,12 +45,35 @@ fn a_usage_error_suggests_the_intended_argument() {
         ("effective --streams producer.properties", "'FILE --role streams'?"),
         ("check --kafka-clients-version 3.0.0", "'--client'?"),
         ("upgrade --kafka-version 3.0.0", "'--from'?"),
+        ("--output-format json", "'--format'?"),
+        ("--output-file report.txt", "'--output'?"),
+        ("--json", "'--format json'?"),
+        ("check --sarif", "'--format sarif'?"),
+        ("guarantees --csv", "'--format csv'?"),
+        ("--exit-zero", "'--fail-on never'?"),
+        ("--no-color", "'--color never'?"),
+        ("--rule duplicate-key", "'--select'?"),
+        ("--explain duplicate-key", "'ackward explain'?"),
+        ("--list-rules", "'ackward rules'?"),
+        ("--unsafe", "'--unsafe-fixes'?"),
         ("lint .", "`check`?"),
         ("version", "`ackward --version`?"),
     ] {
         let run = project.run_line(line);
         assert_eq!(run.status, 2, "{line}");
         assert!(run.err.contains(suggestion) && !run.err.contains("--broker-version"), "{line}: {}", run.err);
+    }
+}
+
+#[test]
+fn a_flag_without_a_counterpart_gets_no_tip() {
+    let project = project();
+    for line in
+        ["txn-window --interactive", "--no-cache", "--watch", "--show-fixes", "effective --sarif", "-x"]
+    {
+        let run = project.run_line(line);
+        assert_eq!(run.status, 2, "{line}");
+        assert!(!run.err.contains("tip:"), "{line}: {}", run.err);
     }
 }
 
@@ -86,6 +109,10 @@ fn version_flag_fails_if_a_check_was_expected() {
     }
     for line in ["--version", "-V", "--color never --version", "--version --verbose"] {
         let run = project.run_line(line);
-        assert_eq!((run.status, run.out.trim()), (0, concat!("ackward ", env!("CARGO_PKG_VERSION"))), "{line}");
+        assert_eq!(
+            (run.status, run.out.trim()),
+            (0, concat!("ackward ", env!("CARGO_PKG_VERSION"))),
+            "{line}"
+        );
     }
 }
