@@ -212,6 +212,7 @@ fn refusal_details(refusal: &Refusal, cx: &ClientContext<'_>) -> Details {
         Reason::JaasInvalid | Reason::NullPointerBug if subject == key::SASL_JAAS_CONFIG => {
             Some(diagnose_jaas(&text))
         }
+        Reason::NotInEnum if subject == key::ISOLATION_LEVEL => diagnose_isolation_level(&text, &details),
         Reason::BadPort => Some(Variant::Port),
         Reason::KerberosServiceNameMissing if !cx.own.effective.is_set(key::SASL_MECHANISM) => {
             Some(diagnose_default_mechanism(&mut details, cx))
@@ -292,6 +293,13 @@ fn diagnose_default_mechanism(details: &mut Details, cx: &ClientContext<'_>) -> 
         }
         _ => Variant::ByDefault,
     }
+}
+
+/// Selects the message variant that describes how an `isolation.level` differs from the suggested value.
+fn diagnose_isolation_level(text: &str, details: &Details) -> Option<Variant> {
+    let (text, meant) = (java_trim(text), details.argument(Argument::Meant)?);
+    let variant = if text.contains('-') { Variant::Hyphen } else { Variant::UpperCase };
+    text.replace('-', "_").eq_ignore_ascii_case(meant).then_some(variant)
 }
 
 /// Selects the message variant that describes the syntax error in a JAAS value.
