@@ -121,7 +121,7 @@ fn main() {
     }
 }
 
-/// Prints the cost of the commit hook, and how the time grows with the number of requirements.
+/// Prints the cost of the commit hook, and how the time grows with the number of requirements and of lines.
 fn compare_gates(binaries: &[PathBuf], temporary: &Path) {
     let compare = |title: &str, [reference, args]: [&[&str]; 2], directory: &Path| {
         let programs: Vec<_> =
@@ -155,6 +155,10 @@ fn compare_gates(binaries: &[PathBuf], temporary: &Path) {
         );
     }
     compare("1,000 requirements and files, against 100", [&["check", "100"], &["check", "1000"]], &required);
+
+    let continued = temporary.join("continued");
+    write(&continued.join("producer.properties"), &"acks=\\\n".repeat(20_000));
+    compare("20,000 continued lines, text against JSON", [&["--format", "json"], &["check"]], &continued);
 }
 
 /// Commits 300 Spring Boot modules, each with a profile, a listener and 30 classes unrelated to Kafka.

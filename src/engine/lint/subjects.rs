@@ -1,6 +1,8 @@
 //! Describes each finding by its mistake and its clients, which do not depend on a file's name or format.
 
-use std::{collections::HashMap, sync::Arc};
+use std::{collections::HashMap, hash::BuildHasher, sync::Arc};
+
+use foldhash::quality::FixedState;
 
 use super::loaded::{ClientId, LoadedFile};
 use crate::{
@@ -16,8 +18,8 @@ pub(super) struct Mistake {
     rule: &'static str,
     /// The guarantee or setting that a requirement demands.
     demand: Option<String>,
-    /// The keys as the client receives them, with their written values.
-    settings: Vec<(String, Option<String>)>,
+    /// The keys as the client receives them, with digests of their written values.
+    settings: Vec<(String, Option<u64>)>,
     causes: Causes,
 }
 
@@ -40,7 +42,12 @@ pub(super) struct Subject {
 
 /// The subjects of one file's findings.
 #[derive(Default)]
-pub(super) struct Subjects(HashMap<(&'static str, Option<Span>, String), Subject>);
+pub(super) struct Subjects {
+    by_finding: HashMap<(&'static str, Option<Span>, String), Subject>,
+    /// The digest of each value, by its address and length. A value that spans many lines can have a finding
+    /// on each, so copying or hashing it for every finding would take quadratic time.
+    digests: HashMap<(usize, usize), u64>,
+}
 
 impl Subjects {
     /// Records a finding of `client` and `others`, if the clients of the run have identities.
@@ -57,12 +64,18 @@ impl Subjects {
         let part = |id: &ClientId| &files[id.file].parts()[id.part];
         let unread = unread.iter().find(|(gap, _)| finding.keys.is_empty() && gap.span == finding.span);
         let first = unread.map_or(part(&client).identity(), |(_, identity)| identity);
-        let subject =
-            self.0.entry((finding.rule, finding.span, finding.message.clone())).or_insert_with(|| {
+        let subject = self
+            .by_finding
+            .entry((finding.rule, finding.span, finding.message.clone()))
+            .or_insert_with(|| {
                 let flagged =
                     finding.span.and_then(|span| files[finding.file.0].document.entry_at(span.start));
-                let settings =
-                    sorted_unique(finding.keys.iter().map(|key| setting(key, part(&client), flagged)));
+                let mut digest = |value: &str| {
+                    let known = self.digests.entry((value.as_ptr().addr(), value.len()));
+                    *known.or_insert_with(|| FixedState::default().hash_one(value))
+                };
+                let settings = finding.keys.iter().map(|key| setting(key, part(&client), flagged));
+                let settings = sorted_unique(settings.map(|(key, value)| (key, value.map(&mut digest))));
                 let demand = shortfall.and_then(|own| Some(own.requirement.as_ref()?.condition.clone()));
                 Subject {
                     mistake: Mistake { rule: finding.rule, demand, settings, causes: causes.clone() },
@@ -73,14 +86,14 @@ impl Subjects {
     }
 
     pub(super) fn get(&self, finding: &Finding) -> Option<&Subject> {
-        self.0.get(&(finding.rule, finding.span, finding.message.clone()))
+        self.by_finding.get(&(finding.rule, finding.span, finding.message.clone()))
     }
 }
 
 /// Looks up a key in a client, or else in the entry that the finding points at. Case and separators are dropped,
 /// as they vary by format.
-fn setting(raw_key: &str, client: &Document, flagged: Option<Entry<'_>>) -> (String, Option<String>) {
+fn setting<'a>(raw_key: &str, client: &'a Document, flagged: Option<Entry<'a>>) -> (String, Option<&'a str>) {
     let entry = client.last_by_raw_key(raw_key).or(flagged.filter(|entry| entry.raw_key() == raw_key));
     let key = entry.map_or(raw_key, |entry| entry.key).replace(['.', '-', '_'], "").to_lowercase();
-    (key, entry.filter(|entry| !entry.span().is_empty()).map(|entry| entry.value.into()))
+    (key, entry.filter(|entry| !entry.span().is_empty()).map(|entry| entry.value))
 }

@@ -6,8 +6,8 @@ use super::{Format, diff, shapes::SHAPES};
 use crate::{
     analysis::fix::FixLevel,
     analysis::report::{BaselineRoot, retain_regressions},
-    base::source::steps,
-    engine::lint::{Baselines, Check, FixOptions, NoNotices, Run, Scope},
+    base::source::{Source, steps},
+    engine::lint::{Baselines, Check, FixOptions, GateOptions, NoNotices, Run, Scope},
     render::TextStyle,
 };
 
@@ -31,6 +31,22 @@ fn work_scales_linearly_with_file_size() {
         }
     }
     assert!(found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn listing_clients_does_not_copy_a_value_for_each_of_its_findings() {
+    let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().unwrap();
+    let check_lines = |lines: usize| {
+        let given = vec![Source::new("producer.properties", "acks=\\\n".repeat(lines).into_bytes())];
+        let check = Check { scope: Scope { given, isolated: true, ..Scope::default() }, ..Check::default() };
+        // The text output lists the clients for its verdict.
+        let gate = GateOptions { lists_clients: true, ..GateOptions::default() };
+        let (run, _) = check.run_with_gate_options(gate, &mut NoNotices).unwrap();
+        Format::Text.write(&run.report, TextStyle::default(), &mut io::sink()).unwrap();
+    };
+    let [_, once, twice] = [10, 2000, 4000]
+        .map(|lines| pool.install(|| allocation_counter::measure(|| check_lines(lines)).bytes_total));
+    assert!(twice * 100 <= once * MAX_PERCENT, "{once} bytes, then {twice}");
 }
 
 /// Runs every operation on a file, and returns the number of steps and allocated bytes.
