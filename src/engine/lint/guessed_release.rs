@@ -1,6 +1,9 @@
 //! Downgrades findings that depend on a guessed release.
 
-use std::collections::HashMap;
+use std::{
+    cell::LazyCell,
+    collections::{HashMap, HashSet},
+};
 
 use crate::{
     analysis::finding::{Finding, Outcome, Severity},
@@ -10,6 +13,7 @@ use crate::{
     base::source::Span,
     base::version::{Version, VersionSet, release},
     input::document::Document,
+    kafka::Role,
     model::effective::exists,
     workspace::project::preset::{Edition, Preset},
 };
@@ -23,7 +27,7 @@ const LEGACY_RELEASE: Version = release!("2.8.2");
 const LAST_WITH_SCALA_CLIENTS: Version = release!("1.1.1");
 
 /// Downgrades findings in a file whose release is unknown. A finding becomes an info if a likely release
-/// accepts its settings, and an error remains an error only if it occurs on every compared release.
+/// accepts its settings, and an error remains an error only if the client fails on every compared release.
 pub(super) fn downgrade_for_guessed_release(
     target: &CheckTarget<'_>,
     options: &Options,
@@ -34,39 +38,64 @@ pub(super) fn downgrade_for_guessed_release(
     let likely: VersionSet =
         LIKELY_RELEASES.into_iter().chain(is_scala.then_some(LAST_WITH_SCALA_CLIENTS)).collect();
     let compared = likely.union(VersionSet::one(LEGACY_RELEASE));
-    let mut problems = None;
-    for violation in violations.iter_mut().filter(|violation| violation.finding.severity > Severity::Info) {
+    let problems = LazyCell::new(|| OtherProblems::new(check_file(&target.with_releases(compared), options)));
+    let reported = LazyCell::new(|| {
+        violations.iter().map(|one| (one.client, one.finding.rule, one.finding.span)).collect::<HashSet<_>>()
+    });
+    let (mut downgrades, mut still_failing) = (Vec::new(), HashSet::new());
+    let reason_to_downgrade = |violation: &Violation| {
         let finding = &violation.finding;
         let is_removed = PolicyFlag::RemovedSetting.applies_to(finding);
-        if !(is_removed || is_scala || may_vary_by_release(finding))
+        if finding.severity == Severity::Info
+            || !(is_removed || is_scala || may_vary_by_release(finding))
             || declares_release(target.file.document, finding)
         {
-            continue;
+            return None;
         }
-        if is_removed {
-            violation.downgrade(DowngradeReason::RemovedSetting);
-        } else if finding.clients.contains(Version::NEWEST) {
-            let problems = problems.get_or_insert_with(|| {
-                ProblemReleases::new(&check_file(&target.with_releases(compared), options))
+        if is_removed || !finding.clients.contains(Version::NEWEST) {
+            return is_removed.then_some(DowngradeReason::RemovedSetting);
+        }
+        let is_error = finding.severity == Severity::Error;
+        let accepting = likely.difference(problems.releases_with_setting_problems(finding));
+        let starting = compared.difference(problems.releases_with_error(violation));
+        let instead = |release| {
+            let others = problems.about_same_settings(violation).filter(|other| {
+                other.span.is_some()
+                    && other.clients.contains(release)
+                    && !reported.contains(&(violation.client, other.rule, other.span))
             });
-            let is_error = finding.severity == Severity::Error;
-            let accepting = newest_release_supporting_role(
-                likely.difference(problems.releases_with_setting_problems(finding)),
-                finding,
-            );
-            let starting = newest_release_supporting_role(
-                compared.difference(problems.releases_with_error(finding)),
-                finding,
-            );
-            match (accepting, starting) {
-                (Some(release), _) if !is_error || preset.includes(Edition::V2026_2) => {
-                    violation.downgrade(DowngradeReason::AcceptedBy(release));
-                }
-                (_, Some(release)) if is_error => violation.downgrade(DowngradeReason::NoErrorOn(release)),
-                _ => {}
+            others.max_by_key(|other| other.severity).map(|other| other.message.as_str())
+        };
+        match [accepting, starting].map(|releases| newest_release_supporting_role(releases, finding)) {
+            [_, None] => None,
+            [Some(release), _] if !is_error || preset.includes(Edition::V2026_2) => {
+                Some(DowngradeReason::AcceptedBy(release))
             }
+            [_, Some(release)] => is_error.then(|| DowngradeReason::NoErrorOn(release, instead(release))),
+        }
+    };
+    for (index, violation) in violations.iter().enumerate() {
+        match reason_to_downgrade(violation) {
+            Some(reason) => downgrades.push((index, reason)),
+            None => still_failing.extend(is_failure(&violation.finding).then_some(violation.client)),
         }
     }
+    for (index, reason) in downgrades {
+        let violation = &mut violations[index];
+        // Unrelated mistakes can together stop the client on every release.
+        let fails_everywhere =
+            is_failure(&violation.finding) && !still_failing.contains(&violation.client) && {
+                let starting = compared.difference(problems.releases_with_failure(violation));
+                newest_release_supporting_role(starting, &violation.finding).is_none()
+            };
+        if !fails_everywhere {
+            violation.downgrade(reason);
+        }
+    }
+}
+
+fn is_failure(finding: &Finding) -> bool {
+    finding.severity == Severity::Error && finding.outcome == Outcome::RefusesToStart
 }
 
 /// Whether a finding is worth the cost of checking the file on other releases.
@@ -85,46 +114,71 @@ fn newest_release_supporting_role(releases: VersionSet, finding: &Finding) -> Op
     releases.iter().rev().find(has_client)
 }
 
-/// Identifies an error across releases.
-type ErrorId = (&'static str, Option<Span>, Option<String>);
-
-/// The releases on which a file has errors and warnings.
-#[derive(Default)]
-struct ProblemReleases {
-    errors: HashMap<ErrorId, VersionSet>,
-    by_span: HashMap<Option<Span>, VersionSet>,
+/// The errors and warnings of a file on the compared releases.
+struct OtherProblems {
+    all: Vec<Violation>,
+    /// The indices of the problems at each span, including those for which it is a related location.
+    by_span: HashMap<Option<Span>, Vec<usize>>,
+    /// The releases on which each client fails to start, by its index and role.
+    failing: HashMap<(usize, Role), VersionSet>,
 }
 
-impl ProblemReleases {
-    fn new(violations: &[Violation]) -> Self {
-        let mut problems = Self::default();
-        for finding in violations
-            .iter()
-            .map(|violation| &violation.finding)
-            .filter(|finding| finding.severity > Severity::Info)
-        {
-            let add = |releases: &mut VersionSet| *releases = releases.union(finding.clients);
-            add(problems.by_span.entry(finding.span).or_insert(VersionSet::NONE));
-            if finding.severity == Severity::Error {
-                add(problems.errors.entry(error_id(finding)).or_insert(VersionSet::NONE));
+impl OtherProblems {
+    fn new(mut all: Vec<Violation>) -> Self {
+        all.retain(|violation| violation.finding.severity > Severity::Info);
+        let (mut by_span, mut failing) = (HashMap::<_, Vec<_>>::new(), HashMap::new());
+        for (index, Violation { finding, client, .. }) in all.iter().enumerate() {
+            spans(finding).for_each(|span| by_span.entry(span).or_default().push(index));
+            for role in finding.roles.iter().filter(|_| is_failure(finding)) {
+                let releases = failing.entry((*client, *role)).or_insert(VersionSet::NONE);
+                *releases = releases.union(finding.clients);
             }
         }
-        problems
+        Self { all, by_span, failing }
     }
 
-    fn releases_with_error(&self, finding: &Finding) -> VersionSet {
-        self.errors.get(&error_id(finding)).copied().unwrap_or(VersionSet::NONE)
+    fn at(&self, span: Option<Span>) -> impl Iterator<Item = &Violation> {
+        self.by_span.get(&span).into_iter().flatten().map(|index| &self.all[*index])
+    }
+
+    /// Returns the problems of the same client that involve one of the violation's settings.
+    fn about_same_settings<'a>(&'a self, own: &Violation) -> impl Iterator<Item = &'a Finding> {
+        let is_same_client = |other: &&Violation| {
+            other.client == own.client
+                && other.finding.roles.iter().any(|role| own.finding.roles.contains(role))
+        };
+        spans(&own.finding).flat_map(|span| self.at(span)).filter(is_same_client).map(|other| &other.finding)
+    }
+
+    /// Returns the releases that have this error, or on which the same settings stop the client under another
+    /// rule.
+    fn releases_with_error(&self, violation: &Violation) -> VersionSet {
+        let own = &violation.finding;
+        let same = self.at(own.span).map(|other| &other.finding).filter(|other| {
+            other.severity == Severity::Error
+                && (other.rule, other.span, other.keys.first()) == (own.rule, own.span, own.keys.first())
+        });
+        let failures =
+            self.about_same_settings(violation).filter(|other| is_failure(own) && is_failure(other));
+        same.chain(failures).map(|other| other.clients).fold(VersionSet::NONE, VersionSet::union)
+    }
+
+    /// Returns the releases on which the violation's client fails to start for any reason.
+    fn releases_with_failure(&self, Violation { finding, client, .. }: &Violation) -> VersionSet {
+        let by_role = finding.roles.iter().filter_map(|role| self.failing.get(&(*client, *role)));
+        by_role.copied().fold(VersionSet::NONE, VersionSet::union)
     }
 
     /// Returns the releases on which any of the finding's settings has an error or warning.
     fn releases_with_setting_problems(&self, finding: &Finding) -> VersionSet {
-        let places = finding.related.iter().map(|related| Some(related.span)).chain([finding.span]);
-        places.filter_map(|place| self.by_span.get(&place).copied()).fold(VersionSet::NONE, VersionSet::union)
+        let problems =
+            spans(finding).flat_map(|span| self.at(span).filter(move |one| one.finding.span == span));
+        problems.map(|other| other.finding.clients).fold(VersionSet::NONE, VersionSet::union)
     }
 }
 
-fn error_id(finding: &Finding) -> ErrorId {
-    (finding.rule, finding.span, finding.keys.first().cloned())
+fn spans(finding: &Finding) -> impl Iterator<Item = Option<Span>> {
+    finding.related.iter().map(|related| Some(related.span)).chain([finding.span])
 }
 
 /// Whether the part of the file that contains a finding declares its release.

@@ -33,8 +33,9 @@ pub(crate) enum DowngradeReason<'a> {
     RemovedSetting,
     /// The release is a guess, and this equally likely release accepts the settings.
     AcceptedBy(Version),
-    /// The release is a guess, and this other release does not have the error.
-    NoErrorOn(Version),
+    /// The release is a guess, and this other release does not have the error. The message describes the problem
+    /// that the settings cause there instead, if any.
+    NoErrorOn(Version, Option<&'a str>),
     /// A source file may set the missing key.
     SetInCode { key: &'a str, path: &'a str },
     /// A source file reads the key itself.
@@ -46,16 +47,19 @@ impl Violation {
     pub(crate) fn downgrade(&mut self, reason: DowngradeReason<'_>) {
         let finding = &mut self.finding;
         finding.severity = finding.severity.min(match reason {
-            DowngradeReason::OtherBrokers | DowngradeReason::NoErrorOn(_) => Severity::Warning,
+            DowngradeReason::OtherBrokers | DowngradeReason::NoErrorOn(..) => Severity::Warning,
             DowngradeReason::RemovedSetting
             | DowngradeReason::AcceptedBy(_)
             | DowngradeReason::SetInCode { .. }
             | DowngradeReason::ReadInCode { .. } => Severity::Info,
         });
+        let affected = || text::format_releases(finding.clients, VersionSet::ALL);
         match reason {
-            DowngradeReason::AcceptedBy(unaffected) | DowngradeReason::NoErrorOn(unaffected) => {
-                let affected = text::format_releases(finding.clients, VersionSet::ALL);
-                finding.message = format!("{} (on {affected}, not on {unaffected})", finding.message);
+            DowngradeReason::AcceptedBy(other) | DowngradeReason::NoErrorOn(other, None) => {
+                finding.message = format!("{} (on {}, not on {other})", finding.message, affected());
+            }
+            DowngradeReason::NoErrorOn(other, Some(instead)) => {
+                finding.message = format!("{} (on {}); on {other}, {instead}", finding.message, affected());
             }
             DowngradeReason::SetInCode { key, path } => {
                 finding.help = Some(format!("check that {path} sets {key} for this client").into());
