@@ -8,6 +8,7 @@ use std::{
 use super::{
     assumptions::Assumptions,
     context::Context,
+    failed_start::FailedStarts,
     gate::{attach_to_first_setting, check_requirements_and_gaps, has_requirements, window_gap_violation},
     groups::ClientGroup,
     inventory::Inventory,
@@ -126,6 +127,10 @@ pub(super) fn collect(
         });
     }
     let public: Vec<_> = all.iter().flat_map(|found| found.public.iter().copied()).collect();
+    let selected = all.iter().map(|found| (found.client, &found.violation.finding));
+    let failed_starts = FailedStarts::of(
+        selected.filter(|(_, finding)| files[finding.file.0].task.applied.selection.is_selected(finding)),
+    );
     for found in all {
         by_file[found.violation.finding.file.0].push(found);
     }
@@ -135,6 +140,9 @@ pub(super) fn collect(
     let dependents = inventory.dependents();
     let findings = parallel::map(by_file.into_iter().enumerate().collect(), |(index, found)| {
         let mut found = merge_duplicates(found, files);
+        found.retain_mut(|ClientViolation { violation, client, also_in, .. }| {
+            failed_starts.adjust(&mut violation.finding, *client, also_in)
+        });
         for found in &mut found {
             found.mark_fix_unsafe_if_shared(files, &dependents);
             // Do this after merging, because a baseline has one entry for all such clients of a file.

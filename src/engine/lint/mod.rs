@@ -30,6 +30,7 @@ mod diff_base;
 mod documents;
 mod empty_selections;
 mod error;
+mod failed_start;
 mod families;
 pub mod files;
 mod findings;
