@@ -15,7 +15,7 @@ use crate::{
         document::{ClientIdentity, Document},
     },
     kafka::{Role, Value, key},
-    model::effective::Setting,
+    model::effective::{Setting, StartupVerdict},
     model::resolve::{ClientConfig, DeliveryGuarantee, GuaranteeStatus, ResolvedClient},
 };
 
@@ -66,6 +66,8 @@ pub(crate) struct ListedClient {
     pub(crate) unread_role: Option<Role>,
     /// The releases that the client was resolved for. Empty if it could not be analysed.
     pub(crate) releases: VersionSet,
+    /// The releases on which the client is certain to fail to start.
+    pub(crate) failing_on: VersionSet,
     /// The source of the client's release: a line in a file, or a flag.
     pub(crate) release_reason: Arc<str>,
     pub(crate) is_release_assumed: bool,
@@ -145,6 +147,7 @@ impl ListedClient {
             role: None,
             unread_role: None,
             releases: VersionSet::NONE,
+            failing_on: VersionSet::NONE,
             evidence,
             group: None,
             guarantees: Vec::new(),
@@ -177,6 +180,20 @@ impl ListedClient {
         self.identity.qualify(self.name.iter().cloned().chain(profile).reduce(join_names))
     }
 
+    /// Returns `fails to start`, followed by the releases unless it applies to all. `None` if the client may start.
+    #[cfg(feature = "system")]
+    pub(crate) fn describe_failure(&self) -> Option<String> {
+        let scope = match self.failing_on {
+            releases if releases.is_empty() => return None,
+            releases if releases != self.releases => {
+                format!(" on {}", crate::base::text::format_releases(releases, self.releases))
+            }
+            _ if self.is_release_assumed => " on the assumed release".into(),
+            _ => String::new(),
+        };
+        Some(format!("fails to start{scope}"))
+    }
+
     pub(crate) fn has_guarantee(&self, guarantee: DeliveryGuarantee) -> Option<bool> {
         self.guarantees.iter().find(|listed| listed.guarantee == guarantee)?.answer.holds
     }
@@ -201,6 +218,7 @@ impl ListedClient {
     fn add_release(&mut self, client: &ResolvedClient<'_>) {
         let version = client.effective.version;
         self.releases = self.releases.union(VersionSet::one(version));
+        self.failing_on = self.failing_on.union(release_if_failing(client));
         self.duplicates_on_retry
             .take_if(|known| Some(*known) != client.effective.guarantees.duplicates_on_retry);
         for ListedGuarantee { guarantee, answer, lacking_on, .. } in &mut self.guarantees {
@@ -213,6 +231,11 @@ impl ListedClient {
             }
         }
     }
+}
+
+fn release_if_failing(client: &ResolvedClient<'_>) -> VersionSet {
+    let fails = client.effective.construction().verdict == StartupVerdict::Refuses;
+    fails.then_some(client.effective.version).into_iter().collect()
 }
 
 fn release_title(version: Version) -> String {
@@ -332,6 +355,7 @@ impl<'a> ResolvablePart<'a> {
             new.keys.push(self.key(Some(client)));
             new.placeholder_defaults = placeholder_defaults(document);
             new.settings_hash = Some(sum);
+            new.failing_on = release_if_failing(client);
             new.group = group.map(Setting::display_value);
             new.duplicates_on_retry = client.effective.guarantees.duplicates_on_retry;
             (new.role, new.releases) = (Some(role), VersionSet::one(client.effective.version));

@@ -65,6 +65,7 @@ fn is_compatible(a: &super::clients::ListedGuarantee, b: &super::clients::Listed
 /// Keeps in `client` only what is also true of `other`.
 fn absorb(client: &mut ListedClient, mut other: ListedClient, scope: &str) {
     client.keys.append(&mut other.keys);
+    client.failing_on = client.failing_on.intersection(other.failing_on);
     client.placeholder_defaults.append(&mut other.placeholder_defaults);
     client.group.take_if(|group| other.group.as_ref() != Some(group));
     client.duplicates_on_retry.take_if(|known| other.duplicates_on_retry != Some(*known));

@@ -14,6 +14,7 @@ use crate::{
         suppress::SuppressedBy,
     },
     base::{
+        sort::group_by_key,
         text::{self, and_more, pluralize_with_verb},
         version::VersionSet,
     },
@@ -120,6 +121,7 @@ impl RunVerdict<'_> {
 
 /// Describes the risk from non-idempotent producers in a passing run, and the flag that would make it fail.
 fn idempotence_risk_note(clients: &[&ListedClient], report: &Report) -> Option<String> {
+    let clients: Vec<_> = clients.iter().filter(|client| client.failing_on != client.releases).collect();
     let at_risk: Vec<_> = clients.iter().filter(|client| client.duplicates_on_retry == Some(true)).collect();
     let causes: BTreeSet<&str> = at_risk
         .iter()
@@ -226,46 +228,38 @@ fn describe_roles(clients: &[&ListedClient]) -> String {
     let roles = [Role::Producer, Role::Consumer, Role::ShareConsumer].into_iter().filter_map(|role| {
         let matching: Vec<&ListedClient> =
             clients.iter().copied().filter(|client| client.role == Some(role)).collect();
-        let detail = if role == Role::Producer { describe_idempotence(&matching) } else { String::new() };
-        (!matching.is_empty()).then(|| pluralize(matching.len(), &role_name(role)) + &detail)
+        (!matching.is_empty())
+            .then(|| pluralize(matching.len(), &role_name(role)) + &describe_states(&matching))
     });
     roles.collect::<Vec<_>>().join("; ")
 }
 
-/// Summarises the producers' idempotence, such as `, idempotent` or `, 2 idempotent and 1 not idempotent`.
-fn describe_idempotence(producers: &[&ListedClient]) -> String {
-    let undecided =
-        producers.iter().filter(|client| client.has_guarantee(DeliveryGuarantee::Idempotent).is_none());
-    let mut lacking: Vec<VersionSet> = undecided
-        .map(|client| client.releases_lacking(DeliveryGuarantee::Idempotent))
-        .filter(|set| !set.is_empty())
-        .collect();
-    lacking.dedup();
-    let on_some_releases = match lacking[..] {
-        [releases] if releases.overlaps(VersionSet::ALL) => {
-            format!("not idempotent on {}", text::format_releases(releases, VersionSet::ALL))
-        }
-        _ => "not idempotent on some releases".into(),
-    };
-    let states = [
-        "idempotent",
-        "idempotent on the assumed release",
-        "not idempotent",
-        &on_some_releases,
-        "with unknown idempotence",
-    ];
-    let state = |client: &ListedClient| match client.has_guarantee(DeliveryGuarantee::Idempotent) {
-        Some(true) => states[usize::from(client.is_release_assumed)],
-        Some(false) => states[2],
-        None if !client.releases_lacking(DeliveryGuarantee::Idempotent).is_empty() => states[3],
-        None => states[4],
-    };
-    let counts = states.into_iter().filter_map(|name| {
-        match producers.iter().filter(|one| state(one) == name).count() {
-            0 => None,
-            all if all == producers.len() => Some(name.to_owned()),
-            some => Some(format!("{some} {name}")),
-        }
+/// Summarises the clients of one role, such as `, idempotent` or `, 2 idempotent and 1 fails to start`.
+fn describe_states(clients: &[&ListedClient]) -> String {
+    let states = group_by_key(clients.iter().filter_map(|client| Some((client_state(client)?, ()))));
+    let counts = states.into_iter().map(|((_, state), all)| {
+        let state = if all.len() > 1 { state.replace("fails", "fail") } else { state };
+        if all.len() == clients.len() { state } else { format!("{} {state}", all.len()) }
     });
-    format!(", {}", join_and(&counts.collect::<Vec<_>>()))
+    let counts: Vec<String> = counts.collect();
+    if counts.is_empty() { String::new() } else { format!(", {}", join_and(&counts)) }
+}
+
+/// Describes a client's failure to start, or else a producer's idempotence. The number orders the states.
+fn client_state(client: &ListedClient) -> Option<(u8, String)> {
+    if let Some(failure) = client.describe_failure() {
+        return Some((5, failure));
+    }
+    let lacking = client.releases_lacking(DeliveryGuarantee::Idempotent);
+    Some(match client.has_guarantee(DeliveryGuarantee::Idempotent) {
+        _ if client.role != Some(Role::Producer) => return None,
+        Some(true) if client.is_release_assumed => (1, "idempotent on the assumed release".into()),
+        Some(true) => (0, "idempotent".into()),
+        Some(false) => (2, "not idempotent".into()),
+        None if lacking.overlaps(VersionSet::ALL) => {
+            (3, format!("not idempotent on {}", text::format_releases(lacking, VersionSet::ALL)))
+        }
+        None if !lacking.is_empty() => (3, "not idempotent on some releases".into()),
+        None => (4, "with unknown idempotence".into()),
+    })
 }

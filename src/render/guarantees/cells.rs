@@ -58,13 +58,17 @@ pub(super) fn library_and_release(releases: VersionSet) -> Option<(String, Strin
     Some((family, release))
 }
 
-/// Returns one row for each client, so that totals count clients and not environments. It is the row with the
-/// least idempotence, because a total must not promise more than every environment provides.
+/// Returns one row for each client, so that totals count clients and not environments. It is a row that fails to
+/// start, or else the one with the least idempotence, because a total must not promise more than every environment
+/// provides.
 pub(crate) fn distinct_clients(rows: &[ListedClient]) -> Vec<&ListedClient> {
-    let rank = |row: &&ListedClient| match row.has_guarantee(DeliveryGuarantee::Idempotent) {
-        Some(false) => u8::from(row.duplicates_on_retry != Some(true)),
-        None => 2,
-        Some(true) => 3,
+    let rank = |row: &&ListedClient| {
+        let idempotence = match row.has_guarantee(DeliveryGuarantee::Idempotent) {
+            Some(false) => u8::from(row.duplicates_on_retry != Some(true)),
+            None => 2,
+            Some(true) => 3,
+        };
+        (row.failing_on.is_empty(), idempotence)
     };
     let clients = group_by_key(rows.iter().map(|row| (row.id(), row))).into_iter();
     clients.filter_map(|(_, rows)| rows.into_iter().min_by_key(rank)).collect()

@@ -32,6 +32,7 @@ pub(super) fn write(report: &ClientReport, out: &mut dyn Write) -> io::Result<()
         "environments",
         "policy",
         "assumed",
+        "fails-to-start",
     ]))?;
     for row @ Row { client, standing, .. } in report.shown() {
         let (library, release) = library_and_release(client.releases).unzip();
@@ -61,6 +62,7 @@ pub(super) fn write(report: &ClientReport, out: &mut dyn Write) -> io::Result<()
                 row.environments(),
                 standing.status.name().into(),
                 assumed.join(", "),
+                yes_no_unknown(Some(!client.failing_on.is_empty())).into(),
             ]
             .map(Some),
         );

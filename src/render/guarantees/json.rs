@@ -80,6 +80,8 @@ struct ClientJson<'a> {
     group: Option<&'a str>,
     /// The guarantees of the client's role. Null means unknown.
     guarantees: BTreeMap<&'static str, Option<bool>>,
+    /// Whether the client is certain to fail to start on one of its releases.
+    fails_to_start: bool,
     /// The setting that decides each guarantee.
     decided_by: BTreeMap<&'static str, CauseJson<'a>>,
     /// Why the client was not read, and so has no guarantees.
@@ -148,6 +150,7 @@ impl<'a> ClientJson<'a> {
                 .iter()
                 .map(|one| (one.guarantee.name(), one.answer.holds))
                 .collect(),
+            fails_to_start: !client.failing_on.is_empty(),
             decided_by: causes.collect(),
             not_read: client.unread.as_deref(),
             assumed: standing.assumed.iter().map(|one| one.name()).collect(),

@@ -82,6 +82,7 @@ fn is_same_row(a: &ListedClient, b: &ListedClient) -> bool {
 
 fn has_same_cells(a: &ListedClient, b: &ListedClient) -> bool {
     (a.role, a.releases, a.evidence, &a.unread) == (b.role, b.releases, b.evidence, &b.unread)
+        && a.failing_on == b.failing_on
         && a.has_same_guarantees(b)
 }
 

@@ -113,7 +113,8 @@ fn grid(
     headings.extend(report.has_policy.then_some("Policy"));
     let cells = |row: &&Row| {
         let kind = row.release().or_else(|| row.client.unread_role.map(Role::name).map(str::to_owned));
-        let client = [Prose(row.name())].into_iter().chain(kind.map(Note)).collect();
+        let failure = row.client.describe_failure().map(|failure| Mark(Tone::Bad, failure));
+        let client = [Prose(row.name())].into_iter().chain(kind.map(Note)).chain(failure).collect();
         let mut cells = vec![vec![Name(row.service().into())], client, vec![Prose(row.environments())]];
         cells
             .extend(guarantees.iter().map(|one| vec![Mark(report.tone(row, *one), row.answer(*one).into())]));

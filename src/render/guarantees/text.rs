@@ -118,6 +118,7 @@ fn summary(report: &ClientReport) -> Vec<String> {
 fn details(row: &Row, verbose: bool, shows_findings: bool) -> Vec<String> {
     let place = row.client.location();
     let mut lines = Vec::from_iter(row.client.unread.as_ref().map(|reason| format!("{place}: {reason}")));
+    lines.extend(row.client.describe_failure().map(|failure| format!("{place}: {failure}")));
     if verbose {
         lines.extend(row.release().map(|release| format!("{place}, {release}")));
         lines.extend(row.describe_causes());
