@@ -64,7 +64,8 @@ impl RunVerdict<'_> {
         let excepted = count_suppressed(self.report);
         let sentences = [
             Some(self.format_result(&clients, known > 0)),
-            idempotence_risk_note(&clients, self.report).filter(|_| !self.fails),
+            risk_note(DeliveryGuarantee::Idempotent, &rows, self.report).filter(|_| !self.fails),
+            risk_note(DeliveryGuarantee::ManualCommit, &rows, self.report).filter(|_| !self.fails),
             unknown_role_note(self.report).map(|text| format!("The {text}.")),
             (known > 0).then(|| format!("{} not shown.", pluralize_with_verb(known, "existing finding"))),
             (excepted > 0).then(|| {
@@ -119,31 +120,35 @@ impl RunVerdict<'_> {
     }
 }
 
-/// Describes the risk from non-idempotent producers in a passing run, and the flag that would make it fail.
-fn idempotence_risk_note(clients: &[&ListedClient], report: &Report) -> Option<String> {
-    let clients: Vec<_> = clients.iter().filter(|client| client.failing_on != client.releases).collect();
-    let at_risk: Vec<_> = clients.iter().filter(|client| client.duplicates_on_retry == Some(true)).collect();
-    let causes: BTreeSet<&str> = at_risk
-        .iter()
-        .flat_map(|client| &client.guarantees)
-        .filter(|listed| listed.guarantee == DeliveryGuarantee::Idempotent)
-        .map(|listed| listed.answer.because.as_str())
-        .collect();
+/// Describes the risk from the clients of a passing run that lack `guarantee`, which is `Idempotent` or
+/// `ManualCommit`, and names the flag that would make the run fail.
+fn risk_note(guarantee: DeliveryGuarantee, rows: &[ListedClient], report: &Report) -> Option<String> {
+    let is_producer = guarantee.role() == Role::Producer;
+    let running = rows.iter().filter(|row| row.failing_on != row.releases);
+    let lacking: Vec<_> = running.filter(|row| !row.releases_lacking(guarantee).is_empty()).collect();
+    let at_risk = lacking.iter().filter(|row| {
+        if is_producer {
+            row.duplicates_on_retry == Some(true)
+        } else {
+            row.has_guarantee(guarantee).is_some()
+        }
+    });
+    let cells = at_risk.clone().flat_map(|row| &row.guarantees).filter(|cell| cell.guarantee == guarantee);
+    let causes: BTreeSet<&str> = cells.map(|cell| cell.answer.because.as_str()).collect();
     let cause = match causes.first() {
         Some(only) if causes.len() == 1 => format!(": {}", escaped(only)),
         _ => String::new(),
     };
-    let risk = match at_risk.len() {
-        0 => String::new(),
-        count => format!("Retries can write duplicates in {}{cause}. ", pluralize(count, "producer")),
-    };
+    let effect =
+        if is_producer { "Retries can write duplicates" } else { "Offsets are committed automatically" };
+    let count = at_risk.map(|row| row.id()).collect::<HashSet<_>>().len();
+    let risk =
+        (count > 0).then(|| format!("{effect} in {}{cause}.", pluralize(count, guarantee.role().name())));
     let mut excepted = report.suppressed.iter().filter_map(|one| report.shortfall(&one.finding));
-    if excepted.any(|facts| facts.demands().contains(&DeliveryGuarantee::Idempotent.name())) {
-        return (!risk.is_empty()).then(|| risk.trim_end().to_owned());
-    }
-    let is_lacking =
-        clients.iter().any(|client| !client.releases_lacking(DeliveryGuarantee::Idempotent).is_empty());
-    is_lacking.then(|| format!("{risk}--require idempotent would fail."))
+    let would_fail =
+        !lacking.is_empty() && !excepted.any(|facts| facts.demands().contains(&guarantee.name()));
+    let advice = would_fail.then(|| format!("--require {} would fail.", guarantee.name()));
+    risk.into_iter().chain(advice).reduce(|risk, advice| format!("{risk} {advice}"))
 }
 
 /// Returns a note about plain configuration files whose client role is unknown, since rules about defaults
