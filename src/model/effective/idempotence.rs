@@ -1,13 +1,16 @@
 //! Resolves producer idempotence, the defaults that depend on it and the settings that conflict with it.
 
-use std::borrow::Cow;
+use std::{borrow::Cow, sync::OnceLock};
 
 use super::{
     Era, Reason,
     problem::Impact,
     resolution::{LoggedValue, Resolution},
 };
-use crate::kafka::{KeyId, Value, key};
+use crate::{
+    base::text::join_and,
+    kafka::{KeyId, Value, key},
+};
 
 /// Returns whether the producer is idempotent on releases that enable this by default
 /// (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`, from 3.0.1).
@@ -21,15 +24,10 @@ pub(super) fn resolve_default_idempotence(config: &mut Resolution<'_>, era: Era)
         let in_flight_over =
             config.integer(key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION).map(|in_flight| in_flight > 5);
         let over = Reason::IdempotenceNeedsInFlight5;
-        for (conflicts, key, reason, because) in [
-            (retries_none, key::RETRIES, Reason::IdempotenceNeedsRetries, "disabled by retries=0"),
-            (acks_weaker, key::ACKS, Reason::IdempotenceNeedsAcksAll, "disabled because acks is not all"),
-            (
-                in_flight_over,
-                key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION,
-                over,
-                "disabled by more than 5 requests in flight",
-            ),
+        for (conflicts, key, reason) in [
+            (retries_none, key::RETRIES, Reason::IdempotenceNeedsRetries),
+            (acks_weaker, key::ACKS, Reason::IdempotenceNeedsAcksAll),
+            (in_flight_over, key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, over),
         ] {
             let is_enforced = is_explicit || (reason == over && era == Era::StrictInFlight);
             match conflicts {
@@ -37,14 +35,15 @@ pub(super) fn resolve_default_idempotence(config: &mut Resolution<'_>, era: Era)
                 Some(true) if is_enforced => {
                     config.reject(reason, key, &[key::ENABLE_IDEMPOTENCE], Impact::CONFIG);
                 }
-                Some(true) => disabled_by.push((key, because)),
+                Some(true) => disabled_by.push(key),
                 // A conflicting value would stop the producer, so one that runs is idempotent.
                 None if is_enforced && config.is_unknown(key) => {}
                 // The placeholder may resolve to a conflicting value.
                 None => idempotent = None,
             }
         }
-        if let Some((_, because)) = disabled_by.first().copied() {
+        if !disabled_by.is_empty() {
+            let because = DisablingCauses::of(config).describe();
             config.override_with(key::ENABLE_IDEMPOTENCE, Value::Boolean(false), because, LoggedValue::After);
             idempotent = Some(false);
         } else if may_be_silently_disabled(config, era) {
@@ -53,12 +52,58 @@ pub(super) fn resolve_default_idempotence(config: &mut Resolution<'_>, era: Era)
         }
     }
     if idempotent == Some(false) && config.is_set(key::TRANSACTIONAL_ID) {
-        let with: Vec<_> = std::iter::once(key::ENABLE_IDEMPOTENCE)
-            .chain(disabled_by.into_iter().map(|(key, _)| key))
-            .collect();
+        let with: Vec<_> = std::iter::once(key::ENABLE_IDEMPOTENCE).chain(disabled_by).collect();
         config.reject(Reason::TransactionalNeedsIdempotence, key::TRANSACTIONAL_ID, &with, Impact::CONFIG);
     }
     idempotent
+}
+
+/// The reasons why a producer's default idempotence is disabled. Removing only one of them changes nothing.
+#[derive(Clone, Copy)]
+pub(super) struct DisablingCauses {
+    /// The value of `acks`, if it is 0 or 1.
+    pub(super) acks: Option<usize>,
+    pub(super) never_retries: bool,
+    pub(super) exceeds_in_flight: bool,
+    /// Whether the release does not apply the default (KAFKA-13598).
+    pub(super) has_bug: bool,
+}
+
+impl DisablingCauses {
+    /// Returns the causes in a Java producer.
+    pub(super) fn of(config: &Resolution<'_>) -> Self {
+        Self {
+            acks: ["0", "1"].into_iter().position(|acks| config.text(key::ACKS) == Some(acks)),
+            never_retries: config.integer(key::RETRIES) == Some(0),
+            exceeds_in_flight: config.integer(key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION) > Some(5),
+            has_bug: Era::of(config.version) == Era::DefaultNotApplied,
+        }
+    }
+
+    /// Names every cause, as in `disabled by acks=1 and retries=0`.
+    pub(super) fn describe(self) -> &'static str {
+        // A setting's reason is a static string, so each combination is formatted once and kept.
+        static TEXTS: [OnceLock<String>; 32] = [const { OnceLock::new() }; 32];
+        let causes = [
+            (self.acks == Some(0), "acks=0"),
+            (self.acks == Some(1), "acks=1"),
+            (self.never_retries, "retries=0"),
+            (self.exceeds_in_flight, "more than 5 requests in flight"),
+            (self.has_bug, "a bug in 3.0.0 and 3.1.0 (KAFKA-13598); the start-up log says true"),
+        ];
+        let index = causes.iter().fold(0, |bits, (applies, _)| bits * 2 + usize::from(*applies));
+        TEXTS[index].get_or_init(|| {
+            let names: Vec<_> = causes.iter().filter(|(applies, _)| *applies).map(|(_, name)| name).collect();
+            match names.len() {
+                0 => "disabled by a conflicting setting".into(),
+                1 if self.has_bug => {
+                    "default true, not applied by 3.0.0 and 3.1.0 (KAFKA-13598); the start-up log says true"
+                        .into()
+                }
+                _ => format!("disabled by {}", join_and(&names)),
+            }
+        })
+    }
 }
 
 /// Whether a value that is only known at run time could disable idempotence without stopping the producer.

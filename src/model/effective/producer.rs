@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::{
     Era, Guarantees, Reason,
     idempotence::{
-        BY_TRANSACTIONAL_ID, resolve_acks, resolve_default_idempotence, resolve_in_flight,
+        BY_TRANSACTIONAL_ID, DisablingCauses, resolve_acks, resolve_default_idempotence, resolve_in_flight,
         resolve_requested_idempotence, resolve_retries,
     },
     problem::Impact,
@@ -118,11 +118,8 @@ fn construct_producer_v2_5(config: &mut Resolution<'_>, era: Era) -> Option<bool
         );
     }
     if era == Era::DefaultNotApplied && idempotent == Some(false) && !config.is_set(key::ENABLE_IDEMPOTENCE) {
-        config.set_actual_default(
-            key::ENABLE_IDEMPOTENCE,
-            Value::Boolean(false),
-            "default true, not applied by 3.0.0 and 3.1.0 (KAFKA-13598); the start-up log says true",
-        );
+        let because = DisablingCauses::of(config).describe();
+        config.set_actual_default(key::ENABLE_IDEMPOTENCE, Value::Boolean(false), because);
     }
     generate_client_id(config);
     instantiate_plugins(config);

@@ -155,7 +155,8 @@ fn producer_guarantees(effective: &Effective<'_>) -> Vec<GuaranteeLine> {
         lines.push([what.into(), answer.unwrap_or("?").into(), answer.map(|_| reason).unwrap_or_default()]);
     };
     let idempotence = effective.setting(key::ENABLE_IDEMPOTENCE);
-    let off = || idempotence.and_then(|setting| setting.because).unwrap_or("no idempotence").to_owned();
+    let cause = idempotence.and_then(|setting| setting.because);
+    let off = || cause.map_or_else(|| "no idempotence".into(), |cause| format!("no idempotence: {cause}"));
     let reason = match (duplicates_on_retry, idempotent) {
         (Some(true), _) => off(),
         (Some(false), Some(true)) => "idempotence discards duplicates".into(),

@@ -26,8 +26,9 @@ fn text_output_lists_producer_guarantees_and_settings() {
 producer.properties: a producer on kafka-clients 3.0.0. It starts (if broker-1
   resolves).
 
-  duplicates on retry       yes  default true, not applied by 3.0.0 and 3.1.0
-                                 (KAFKA-13598); the start-up log says true
+  duplicates on retry       yes  no idempotence: disabled by acks=1 and a bug in
+                                 3.0.0 and 3.1.0 (KAFKA-13598); the start-up log
+                                 says true
   order within a partition  no   5 requests in flight, no idempotence
   acknowledged by           the leader
   exactly once              no   no transactional.id
@@ -37,11 +38,12 @@ producer.properties: a producer on kafka-clients 3.0.0. It starts (if broker-1
  bootstrap.servers                      [broker-1:9092]    line 1
  client.id                              producer-N         generated because it
                                                            is not set
- enable.idempotence                     false              default true, not
-                                                           applied by 3.0.0 and
-                                                           3.1.0 (KAFKA-13598);
-                                                           the start-up log
-                                                           says true
+ enable.idempotence                     false              disabled by acks=1
+                                                           and a bug in 3.0.0
+                                                           and 3.1.0
+                                                           (KAFKA-13598); the
+                                                           start-up log says
+                                                           true
  key.serializer                         …StringSerializer  line 2
  linger.ms                              20                 line 4
  max.in.flight.requests.per.connection  5                  default
@@ -622,8 +624,7 @@ src/application.properties: a producer on kafka-clients 3.9.1. Whether it starts
                                                            default
  client.id                              producer-N         generated because it
                                                            is not set
- enable.idempotence                     false              disabled because
-                                                           acks is not all
+ enable.idempotence                     false              disabled by acks=1
  key.serializer                         …StringSerializer  Spring Boot's
                                                            default
  max.in.flight.requests.per.connection  5                  default

@@ -1,7 +1,7 @@
 //! Models `kafka.KafkaProducer.__init__`.
 
 use super::{
-    super::resolution::Resolution,
+    super::{idempotence::DisablingCauses, resolution::Resolution},
     arguments::{
         ASSERTION_ERROR, CONFIGURATION_ERROR, acks_is_none_of, api_version_is_below, check_acks,
         check_compression, check_dns_lookup, key_enabling_idempotence, producer_validation_error,
@@ -95,11 +95,17 @@ fn resolve_idempotence_since_v3(config: &mut Resolution<'_>, is_requested: bool)
     if !is_requested && checks.iter().any(|(key, ..)| *config.value(*key) == Value::Unknown) {
         config.replace(ENABLE_IDEMPOTENCE, Value::Unknown, "a value that is not known may disable it");
     }
+    let causes = DisablingCauses {
+        acks: [0, 1].into_iter().position(|acks| config.integer(ACKS) == Some(acks)),
+        never_retries: checks[1].1,
+        exceeds_in_flight: checks[2].1,
+        has_bug: false,
+    };
     for (key, _, cause) in checks.into_iter().filter(|(_, conflicts, _)| *conflicts) {
         if is_requested {
             config.report(CONFIGURATION_ERROR, cause, &[key, key_enabling_idempotence(config)]);
         } else {
-            config.replace(ENABLE_IDEMPOTENCE, Value::Boolean(false), "disabled by a conflicting setting");
+            config.replace(ENABLE_IDEMPOTENCE, Value::Boolean(false), causes.describe());
         }
     }
 }
