@@ -70,7 +70,6 @@ fn report_refusal(cx: &mut FileContext<'_>, file: &FrameworkConfig<'_>, refusal:
         _ => "worker",
     };
     match (refusal.reason, file.entry(name).map(|index| document.entry(index))) {
-        (Reason::CommitIntervalAboveTransactionTimeout, _) => streams::settings::report_commit_interval(cx),
         // Another rule names the transformation or predicate that lacks its type.
         (Reason::Missing, _) if matches!(refusal.framework_key, Some("transforms" | "predicates")) => {}
         (Reason::Missing, _) => {

@@ -1,6 +1,7 @@
 //! Settings that `StreamsConfig` overrides, or rejects in combination.
 
 use crate::{
+    analysis::finding::{Outcome, Severity},
     analysis::rule::{
         definition::{Argument, FileRule, Variant},
         file_context::FileContext,
@@ -10,12 +11,14 @@ use crate::{
     },
     base::version::Version,
     input::document::Entry,
-    kafka::{KeyId, Type},
+    kafka::{KeyId, Role, Type, key},
     model::{
-        effective::{RawSetting, Refusal, SetBy},
+        effective::{RawSetting, Reason, Refusal, SetBy},
         framework::{Framework, FrameworkClient, FrameworkInstance, Ignored},
     },
 };
+
+const PREFIXED_TIMEOUT: &str = "producer.transaction.timeout.ms";
 
 /// Checks the clients that an application creates on one release.
 pub(in crate::analysis::rule) fn check_clients(
@@ -28,6 +31,7 @@ pub(in crate::analysis::rule) fn check_clients(
             report_conflict(cx, refusal);
         }
     }
+    check_commit_interval(cx, resolved);
     let is_read = |entry: usize| {
         resolved.clients.iter().any(|client| {
             let is_supported = |key| {
@@ -69,14 +73,33 @@ fn forced_setting<'a>(client: &'a FrameworkClient<'_>, key: &str) -> Option<&'a 
     newest.is_none_or(|definition| definition.kind != Type::Class).then_some(forced)
 }
 
-/// Reports a commit interval above the transaction timeout.
+/// Reports a commit interval above the transaction timeout, whether or not Streams rejects it.
 /// `StreamsConfig.verifyEOSTransactionTimeoutCompatibility` (3.0.0) reads only the prefixed timeout.
-pub(in crate::analysis::rule) fn report_commit_interval(cx: &mut FileContext<'_>) {
-    let Some(interval) = cx.file.get("commit.interval.ms") else { return };
-    let timeout = cx.file.get("producer.transaction.timeout.ms");
-    cx.report_at(FileRule::StreamsCommitIntervalTooLong, interval)
-        .variant(Variant::explicit_or_default(timeout.is_some()))
-        .arg(Argument::Limit, timeout.map_or(Some(10_000), Entry::parse_long).unwrap_or_default());
+fn check_commit_interval(cx: &mut FileContext<'_>, resolved: &FrameworkInstance<'_>) -> Option<()> {
+    let (interval, prefixed) = (cx.file.get("commit.interval.ms"), cx.file.get(PREFIXED_TIMEOUT));
+    let timeout = prefixed.or_else(|| cx.file.get(key::TRANSACTION_TIMEOUT_MS.name()));
+    let entry = interval.or(timeout)?;
+    let millis = interval.map_or(Some(100), Entry::parse_long)?;
+    let rule = FileRule::StreamsCommitIntervalTooLong;
+    if resolved.refusals.iter().any(|refusal| refusal.reason == Reason::CommitIntervalAboveTransactionTimeout)
+    {
+        cx.report_at(rule, entry)
+            .variant(Variant::explicit_or_default(prefixed.is_some()))
+            .arg(Argument::Given, millis)
+            .arg(Argument::Limit, prefixed.map_or(Some(10_000), Entry::parse_long).unwrap_or_default());
+        return None;
+    }
+    let producer = resolved.clients.iter().find(|client| client.role == Role::Producer)?;
+    let producer = resolved.resolve_in_isolation(producer)?;
+    let limit = producer.value(key::TRANSACTION_TIMEOUT_MS)?.as_number()?;
+    // A timeout that is not positive has its own rule.
+    (producer.guarantees.transactional? && (1..millis).contains(&limit)).then(|| {
+        cx.report_at(rule, entry)
+            .grade(Severity::Warning, Outcome::FailsLater)
+            .variant(Variant::Unchecked)
+            .arg(Argument::Given, millis)
+            .arg(Argument::Limit, limit);
+    })
 }
 
 /// Reports a value that Streams rejects only because of other settings. Returns whether that is the cause.
