@@ -117,6 +117,12 @@ pub(super) fn collect(
         relocate(&mut found.violation.finding, inventory);
         move_to_suppressing_file(&mut found.violation, found.client.file, files);
     }
+    #[cfg(all(feature = "system", feature = "tree-sitter"))]
+    {
+        let findings: Vec<_> = all.iter().map(|found| (found.client, &found.violation.finding)).collect();
+        let mut is_superseded = super::settings_files::superseded_findings(&findings, inventory).into_iter();
+        all.retain(|_| is_superseded.next() != Some(true));
+    }
     #[cfg(feature = "system")]
     if inventory.renders.is_enabled {
         services::identify(inventory);

@@ -8,7 +8,8 @@ use std::collections::HashMap;
 use super::{inventory::Inventory, loaded::ClientId};
 use crate::{analysis::rule::ListedClient, input::client::EvidenceLevel};
 
-/// Marks the rows that other rows account for. A file that the user named keeps its rows.
+/// Marks the rows that other rows account for. A file that the user named keeps its rows, unless a listed
+/// client is known to load it.
 pub(super) fn mark(rows: Vec<ListedClient>, inventory: &Inventory) -> Vec<ListedClient> {
     let by_path: HashMap<&str, usize> =
         inventory.files.iter().map(|file| file.document.source().name()).zip(0..).collect();
@@ -23,12 +24,13 @@ pub(super) fn mark(rows: Vec<ListedClient>, inventory: &Inventory) -> Vec<Listed
     #[cfg(feature = "tree-sitter")]
     let in_code = super::settings_files::ClientsInCode::new(&real, inventory);
     let is_redundant = |row: &ListedClient| {
-        let Some(id) = id(row).filter(|id| !inventory.files[id.file].task.input.named) else { return false };
+        let Some(id) = id(row) else { return false };
+        let is_named = inventory.files[id.file].task.input.named;
         #[cfg(feature = "tree-sitter")]
-        if in_code.account_for(id, row) {
+        if (!is_named || in_code.load(row)) && in_code.account_for(id, row) {
             return true;
         }
-        connectors.get(&id).into_iter().flatten().any(|connector| repeats(row, connector))
+        !is_named && connectors.get(&id).into_iter().flatten().any(|connector| repeats(row, connector))
     };
     let redundant: Vec<bool> = rows.iter().map(is_redundant).collect();
     rows.into_iter().zip(redundant).map(|(row, is_redundant)| ListedClient { is_redundant, ..row }).collect()

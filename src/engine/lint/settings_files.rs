@@ -1,13 +1,17 @@
 //! Recognises the settings files and HOCON blocks that only feed a client in code, or that nothing loads.
 
 use std::{
-    collections::HashMap,
+    collections::{HashMap, HashSet},
     path::{Path, PathBuf},
 };
 
-use super::{inventory::Inventory, loaded::ClientId};
+use super::{
+    inventory::Inventory,
+    loaded::{ClientId, LoadedFile},
+};
 use crate::{
-    analysis::rule::ListedClient,
+    analysis::finding::{Finding, Outcome},
+    analysis::rule::{ListedClient, rule},
     base::source::{file_name, slash_path},
     input::{
         application::MAIN_RESOURCES,
@@ -70,13 +74,6 @@ impl SettingsRow<'_> {
     fn is_resource(&self) -> bool {
         self.path.starts_with(self.module.join(MAIN_RESOURCES))
     }
-
-    /// Whether the row says nothing true that the row of a client which receives these settings lacks.
-    fn adds_nothing_to(&self, (row, client): CodeRow<'_>) -> bool {
-        let mut held = self.row.guarantees.iter().filter(|own| own.answer.holds == Some(true));
-        self.delivery_keys().all(|key| !client.may_override(key))
-            || held.any(|own| row.has_guarantee(own.guarantee) == Some(false))
-    }
 }
 
 impl<'a> ClientsInCode<'a> {
@@ -114,6 +111,11 @@ impl<'a> ClientsInCode<'a> {
             }
             _ => false,
         }
+    }
+
+    /// Whether the code of a listed client was followed to the file of `row`.
+    pub(super) fn load(&self, row: &ListedClient) -> bool {
+        self.by_module.values().flatten().any(|(_, client)| loads(client, &row.path))
     }
 
     /// Returns the clients of a module that are of the kind which the settings describe.
@@ -155,7 +157,8 @@ impl<'a> ClientsInCode<'a> {
         let references = FileReferences::around(file.module, files);
         let mut loaders: Vec<&Path> =
             references.to(file.path).map(|reference| module_of(&reference.from, files)).collect();
-        loaders.extend(is_named_in_configuration(file, files).then_some(file.module));
+        loaders
+            .extend((self.load(file.row) || is_named_in_configuration(file, files)).then_some(file.module));
         loaders.retain(|module| !has_own_copy(module, file.path, files));
         if !loaders.is_empty() {
             return loaders.iter().all(|module| self.is_fed_by(module, file));
@@ -167,19 +170,83 @@ impl<'a> ClientsInCode<'a> {
             && !main_code_contains(file.module, &[&stem, file_name(file.path)], files)
     }
 
-    /// Whether a module that names a file has a client whose row covers it.
+    /// Whether a module that names a file has a client that may receive it.
     fn is_fed_by(&self, module: &Path, file: &SettingsRow<'_>) -> bool {
         let may_receive = |client: &LayeredClient| {
             file.row.role.is_none()
                 || client.is_open()
                 || client.sources().any(|source| source.name() == file.row.path)
         };
-        let mut receivers = self.peers(module, file);
-        receivers.retain(|(_, client)| may_receive(client));
         module.starts_with(file.module)
-            && !receivers.is_empty()
-            && receivers.into_iter().all(|receiver| file.adds_nothing_to(receiver))
+            && self.peers(module, file).into_iter().any(|(_, client)| may_receive(client))
     }
+}
+
+/// Whether the whole file `name` is a layer of a client.
+fn loads(client: &LayeredClient, name: &str) -> bool {
+    client.layers.iter().filter_map(|layer| layer.document.as_ref()).any(|file| file.source().name() == name)
+}
+
+/// Returns, for each finding, whether it treats a settings file as a client although code loads the file and
+/// completes it. The findings of the clients in code then describe the real settings.
+pub(super) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: &Inventory) -> Vec<bool> {
+    let (files, dependents) = (&inventory.files, inventory.dependents());
+    let mut in_code = HashMap::<_, Vec<&Finding>>::new();
+    for (id, finding) in findings.iter().filter(|(id, finding)| id.file != finding.file.0) {
+        if client_in_code(&files[id.file].parts()[id.part]).is_some() {
+            in_code.entry((finding.file, finding.rule, finding.span)).or_default().push(finding);
+        }
+    }
+    let failures = findings.iter().filter(|(_, finding)| finding.outcome == Outcome::RefusesToStart);
+    let failing: HashSet<usize> = failures.map(|(id, _)| id.file).collect();
+    let mut is_private = HashMap::new();
+    let is_superseded = |(id, own): &(ClientId, &Finding)| {
+        let file = &files[id.file];
+        let applied = &file.task.applied;
+        let is_fragment = file.document.parts().is_empty() && applied.role.is_none() && !applied.complete;
+        let Some(readers) = dependents.get(&id.file).filter(|_| is_fragment) else { return false };
+        // The file alone may start although its real client does not.
+        let may_be_moot =
+            own.outcome == Outcome::WeakerGuarantee && readers.iter().any(|reader| failing.contains(reader));
+        if let Some(others) = in_code.get(&(own.file, own.rule, own.span)).filter(|_| !may_be_moot) {
+            // Equal findings are merged later, which keeps the better help and fix.
+            return others.iter().all(|other| other.message != own.message)
+                && others.iter().any(|other| other.severity >= own.severity && other.roles == own.roles);
+        }
+        matches!(own.outcome, Outcome::WeakerGuarantee | Outcome::RefusesToStart | Outcome::FailsLater)
+            && rule(own.rule).is_some_and(|rule| rule.category() != "syntax")
+            && own.roles.iter().all(|role| {
+                *is_private
+                    .entry((id.file, *role))
+                    .or_insert_with(|| has_only_known_uses(file, *role, inventory))
+            })
+    };
+    findings.iter().map(is_superseded).collect()
+}
+
+/// Returns the client that a part describes, if production code constructs it.
+fn client_in_code(part: &Document) -> Option<&LayeredClient> {
+    part.client().filter(|client| client.call.is_some() && !client.is_test)
+}
+
+/// Whether clients with `role` load a file, all their settings are known, and nothing else may load it.
+fn has_only_known_uses(file: &LoadedFile, role: Role, inventory: &Inventory) -> bool {
+    let (files, source) = (&inventory.cache, file.document.source());
+    let path = files.path(source);
+    let module = module_of(&path, files);
+    let clients = inventory.files.iter().flat_map(LoadedFile::parts).filter_map(client_in_code);
+    let clients: Vec<_> = clients.filter(|client| files.path(&client.file).starts_with(module)).collect();
+    let loaders = || clients.iter().filter(|client| loads(client, source.name()));
+    let is_followed =
+        |from: &Path| loaders().flat_map(|client| client.sources()).any(|code| files.path(code) == from);
+    loaders().any(|client| client.role == Some(role))
+        && clients
+            .iter()
+            .all(|client| client.role != Some(role) || !client.is_open() && client.inference.is_none())
+        && FileReferences::around(module, files)
+            .to(&path)
+            .map(|reference| &reference.from)
+            .all(|from| is_followed(from) || has_own_copy(module_of(from, files), &path, files))
 }
 
 /// Returns the nearest directory above a file that has a build, or else the file's own directory.

@@ -7,6 +7,7 @@ const CODE: &str = "src/main/java/A.java";
 const RESOURCE: &str = "src/main/resources/producer.properties";
 const LOAD: &str = "p.load(new java.io.FileInputStream(\"./producer.properties\"));";
 const LOAD_ANY: &str = "p.load(new java.io.FileInputStream(a[0]));";
+const SERIALIZERS: &str = "p.put(\"key.serializer\", \"a.B\"); p.put(\"value.serializer\", \"a.B\");";
 
 fn producer(statements: &str) -> String {
     format!(
@@ -31,7 +32,7 @@ fn file_has_no_row_if_nothing_loads_it_or_it_only_feeds_a_listed_client() {
         ("src/main/resources/consumer.properties", "group.id=a", "", 1),
         ("deploy/producer.properties", "linger.ms=5", "", 1),
         ("deploy/producer.properties", "linger.ms=5", LOAD, 0),
-        ("deploy/producer.properties", "acks=1", LOAD, 1),
+        ("deploy/producer.properties", "acks=1", LOAD, 0),
         ("deploy/producer.properties", "acks=all", &overridden, 0),
         ("other/src/main/resources/producer.properties", "linger.ms=5", LOAD, 1),
     ] {
@@ -52,6 +53,44 @@ fn file_without_a_row_is_still_checked() {
         for rule in ["idempotence-silently-off", "requirement-not-met"] {
             assert!(items(&report["findings"]).iter().any(|found| found["rule"] == rule), "{rule}");
         }
+    }
+}
+
+#[test]
+fn loaded_file_and_its_code_are_one_client_with_one_finding() {
+    let load = "p.load(A.class.getResourceAsStream(\"/producer.properties\"));";
+    for (key, value, expected) in [
+        ("linger.ms", "5", Some("idempotence-silently-off:2")),
+        ("retries", "0", Some("idempotence-silently-off:2")),
+        ("enable.idempotence", "true", Some("idempotence-without-acks-all:2")),
+        ("acks", "all", None),
+    ] {
+        let code = producer(&format!("{load} p.put(\"{key}\", \"{value}\"); {SERIALIZERS}"));
+        let project = Project::repository(&[(CODE, &code), (RESOURCE, "bootstrap.servers=k:9092\nacks=1\n")]);
+        for scope in [".", CODE, RESOURCE] {
+            let findings = project.run_line(&format!("{scope} --client 3.9.1 --format json")).findings();
+            assert_eq!(findings, Vec::from_iter(expected), "{key} {scope}");
+            assert!(
+                project.run_line(&format!("{scope} --client 3.9.1")).out.contains(" 1 client"),
+                "{key} {scope}"
+            );
+        }
+        let status = project.run_line("--client 3.9.1 --require idempotent").status;
+        assert_eq!(status, i32::from(expected.is_some()), "{key}");
+    }
+}
+
+#[test]
+fn loaded_file_keeps_its_findings_if_other_code_may_use_it_unchanged() {
+    let load = "p.load(A.class.getResourceAsStream(\"/producer.properties\"));";
+    let code = producer(&format!("{load} p.put(\"acks\", \"all\"); {SERIALIZERS}"));
+    let library = "class B { void run() { Library.start(\"producer.properties\"); } }";
+    for other in [library, &producer(LOAD_ANY).replace("class A", "class B")] {
+        let settings = "bootstrap.servers=k:9092\nacks=1\n";
+        let project =
+            Project::repository(&[(CODE, &code), ("src/main/java/B.java", other), (RESOURCE, settings)]);
+        let findings = project.run_line("--client 3.9.1 --format json").findings();
+        assert_eq!(findings, ["idempotence-silently-off:2"], "{other}");
     }
 }
 
