@@ -158,3 +158,46 @@ fn a_consumer_file_that_sets_acks_is_not_a_producer() {
     project.write("producer.properties", format!("bootstrap.servers=b:9092\n{TRANSACTIONAL}"));
     assert_prints(&project, "--client 3.0.0", 1, &["read-uncommitted-behind-transactions"]);
 }
+
+#[test]
+fn every_command_says_that_a_producer_fails_to_start() {
+    let project = project_with_clients(&[("producer", "acks=1\nmax.in.flight.requests.per.connection=6")]);
+    assert_eq!(findings(&project, "--client 4.4.0"), ["idempotence-above-five-in-flight:3"]);
+    assert_prints(&project, "--client 4.4.0", 1, &["1 producer, fails to start."]);
+    assert_prints(&project, "--client 3.9.2,4.4.0", 1, &["idempotence, as does", "fails to start on 4.4.0."]);
+    assert!(project.run_line("guarantees --client 4.4.0 --format csv").out.trim_end().ends_with(",yes"));
+    for format in ["text", "markdown", "html"] {
+        assert_prints(
+            &project,
+            &format!("guarantees --client 4.4.0 --format {format}"),
+            0,
+            &["fails to start"],
+        );
+    }
+}
+
+#[test]
+fn an_unrelated_failure_does_not_hide_a_weaker_guarantee() {
+    let project = project_with_clients(&[("producer", "acks=1\nlinger.ms=soon")]);
+    assert_prints(&project, "--client 3.9.1", 1, &["if the producer starts, acks=1 disables idempotence"]);
+}
+
+#[test]
+fn without_a_release_a_finding_says_what_happens_on_each() {
+    let project = project_with_clients(&[("producer", "max.in.flight.requests.per.connection=6")]);
+    let both = "fails to start (ConfigException) (on 4.4.0); on 3.9.2, max.in.flight.requests.per.connection=6 \
+                disables idempotence";
+    assert_prints(&project, "--fail-on error", 0, &[both, "fails to start on the assumed release"]);
+    let project = project_with_clients(&[("producer", "transactional.id=t\nacks=1")]);
+    assert_prints(&project, "--fail-on error", 1, &["error[transactional-without-idempotence]"]);
+}
+
+#[test]
+fn a_passing_run_says_that_a_consumer_commits_automatically() {
+    let project = project_with_clients(&[("consumer", "group.id=g")]);
+    let note = ["Offsets are committed automatically in 1 consumer", "--require manual-commit would fail."];
+    assert_prints(&project, "--client 3.9.1", 0, &note);
+    assert_prints(&project, "--client 3.9.1 --require manual-commit", 1, &[]);
+    let project = project_with_clients(&[("consumer", "group.id=g\nenable.auto.commit=false")]);
+    assert!(!project.run_line("--client 3.9.1").out.contains("manual-commit"));
+}

@@ -1,22 +1,33 @@
-//! Checks the idempotence warning against the recordings. From 3.0.0 on, a producer that runs without
-//! idempotence, and does not set `enable.idempotence=false`, gets one warning that lists every cause. Both
-//! the help and the fix make the producer idempotent.
+//! The law of the verdict: what ackward says about a recorded configuration agrees with the real client, and
+//! every command tells the same story.
+//!
+//! From 3.0.0 on, a producer that runs without idempotence, and does not set `enable.idempotence=false`, gets one
+//! warning that lists every cause. Both the help and the fix make the producer idempotent. A client that fails to
+//! start is reported as that, and not as running with weaker guarantees.
 
 use std::{collections::HashMap, fmt::Write as _};
 
 use ackward::{
-    finding::{Finding, Severity},
+    effective::{RawSetting, resolve},
+    finding::{Finding, Outcome, Severity},
     fix::{FixLevel, apply},
-    kafka::Role,
-    lint::lint,
+    kafka::{Role, key},
+    lint::{Overrides, lint},
     source::Source,
-    version::Version,
+    version::{Version, VersionSet},
 };
 use rayon::prelude::*;
 
 use super::{
     RecordedDefaults, recorded_lines, release_range, sample_releases,
-    truth::{ClientOutcome, Values, fixture::RecordedScenario, scenario::Scenario},
+    truth::{
+        ClientOutcome, Values, fixture::RecordedScenario, framework::FrameworkOutcome,
+        recorded::FrameworkRecordings, scenario::Scenario,
+    },
+};
+use crate::{
+    project::Project,
+    sample::{one_in, sample_size},
 };
 
 const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
@@ -175,6 +186,15 @@ fn the_warning_lists_every_cause_and_its_remedies_restore_idempotence() {
             for (cause, is_present) in real.causes(release) {
                 assert_eq!(finding.message.contains(cause), is_present, "{context}: {}", finding.message);
             }
+            let entries = real.scenario.entries.iter().zip(0..);
+            let entries: Vec<_> =
+                entries.map(|((key, value), at)| RawSetting::from_entry(key, value, at)).collect();
+            let client = resolve(Role::Producer, release, &entries, false).unwrap();
+            let because = client.setting(key::ENABLE_IDEMPOTENCE).unwrap().because.expect(&context);
+            for (cause, is_present) in real.causes(release) {
+                let cause = if cause == IN_FLIGHT { "in flight" } else { cause };
+                assert_eq!(because.contains(cause), is_present, "`effective` on {context}: {because}");
+            }
             let corrected = apply_help(finding.help.as_ref().unwrap(), real.scenario.clone());
             assert_eq!(
                 is_idempotent.get(&(class(&corrected), release)),
@@ -230,4 +250,204 @@ fn file_names_and_unrelated_keys_do_not_change_the_verdict() {
             );
         }
     });
+}
+
+/// A recorded configuration with its outcome on every release.
+struct Recording {
+    /// Whether it only combines valid values of the settings that affect idempotence.
+    is_in_matrix: bool,
+    scenario: Scenario,
+    runs: Vec<(&'static [Version], ClientOutcome)>,
+}
+
+impl Recording {
+    fn load_all(roles: &[Role]) -> Vec<Self> {
+        let all = Vec::from_iter(one_in(5, recorded_lines())).into_par_iter().filter_map(|(file, line)| {
+            let name = line.split(['"', ' ']).nth(3).unwrap();
+            roles.iter().find(|role| role.name() == name)?;
+            let RecordedScenario { scenario, runs } = serde_json::from_str(&line).unwrap();
+            let runs = runs.into_iter().map(|run| (release_range(&run.from, &run.to).unwrap(), run.measured));
+            let scenario = Scenario::parse(&scenario).unwrap();
+            Some(Self { is_in_matrix: file == "idempotence-matrix", scenario, runs: runs.collect() })
+        });
+        all.collect()
+    }
+
+    fn outcome(&self, release: &str) -> &ClientOutcome {
+        let release = Version::parse(release).unwrap();
+        &self.runs.iter().find(|(releases, _)| releases.contains(&release)).unwrap().1
+    }
+
+    fn fails_on(&self, release: &str) -> bool {
+        matches!(self.outcome(release), ClientOutcome::Refuses { .. })
+    }
+
+    fn findings(&self, client: Option<&str>) -> Vec<Finding> {
+        let settings = Overrides {
+            client: client.map(Into::into),
+            role: Some(self.scenario.role),
+            ..Overrides::default()
+        };
+        lint("client.properties", format_properties(&self.scenario), settings).unwrap().findings
+    }
+}
+
+fn is_failure(finding: &Finding) -> bool {
+    finding.severity == Severity::Error && finding.outcome == Outcome::RefusesToStart
+}
+
+#[test]
+fn a_producer_that_fails_to_start_is_never_silently_weaker() {
+    let all = Recording::load_all(&[Role::Producer]);
+    let counts = all.par_iter().map(|real| {
+        let failing =
+            real.runs.iter().filter(|(_, outcome)| matches!(outcome, ClientOutcome::Refuses { .. }));
+        let releases: Vec<String> =
+            failing.map(|(releases, _)| releases.last().unwrap().to_string()).collect();
+        let findings =
+            if releases.is_empty() { Vec::new() } else { real.findings(Some(&releases.join(","))) };
+        let failures = findings.iter().filter(|finding| is_failure(finding));
+        let failing = failures.map(|failure| failure.clients).fold(VersionSet::NONE, VersionSet::union);
+        // Other failures depend on the environment, such as a class that the harness lacks.
+        assert!(!real.is_in_matrix || failing.len() == releases.len(), "{}: {findings:?}", real.scenario);
+        for weaker in findings.iter().filter(|finding| finding.outcome == Outcome::WeakerGuarantee) {
+            let is_wrong = real.is_in_matrix || weaker.message.contains("silently");
+            assert!(!(is_wrong && weaker.clients.overlaps(failing)), "{}: {weaker:?}", real.scenario);
+        }
+        failing.len()
+    });
+    let count: usize = counts.sum();
+    assert!(count >= sample_size(300, 2000), "recordings are missing: {count}");
+}
+
+#[test]
+fn without_a_release_a_failure_is_an_error_only_if_every_plausible_release_fails() {
+    const PLAUSIBLE: [&str; 6] = ["2.8.2", "3.2.3", "3.6.2", "3.9.2", "4.0.2", "4.4.0"];
+    let all = Recording::load_all(&[Role::Producer, Role::Consumer, Role::Admin]);
+    let errors = all.par_iter().filter(|real| real.fails_on("4.4.0")).filter(|real| {
+        let (findings, scenario) = (real.findings(None), &real.scenario);
+        let is_error = findings.iter().any(is_failure);
+        if !PLAUSIBLE.iter().all(|release| real.fails_on(release)) {
+            assert!(!is_error, "{scenario}: {findings:?}");
+            if real.is_in_matrix && !real.fails_on("3.9.2") {
+                let names_effect = |finding: &Finding| finding.message.contains("disables idempotence");
+                assert!(findings.iter().any(names_effect), "{scenario}: {findings:?}");
+            }
+        } else if !is_error {
+            // Only a failure that depends on the environment or on code may be less than an error.
+            let on_each = real.findings(Some(&PLAUSIBLE.join(",")));
+            let failing = on_each.iter().filter(|finding| is_failure(finding)).map(|finding| finding.clients);
+            let failing = failing.fold(VersionSet::NONE, VersionSet::union);
+            assert!(!real.is_in_matrix && failing.len() < PLAUSIBLE.len(), "{scenario}: {findings:?}");
+        }
+        is_error
+    });
+    let count = errors.count();
+    assert!(count >= sample_size(300, 2000), "recordings are missing: {count}");
+}
+
+#[test]
+fn the_verdict_and_guarantees_agree_with_the_real_clients_on_failures_and_auto_commit() {
+    const RELEASE: &str = "4.4.0";
+    let (all, defaults) = (Recording::load_all(&[Role::Producer, Role::Consumer]), RecordedDefaults::read());
+    for role in [Role::Producer, Role::Consumer] {
+        let project = Project::repository(&[]);
+        for (index, real) in all.iter().enumerate().filter(|(_, real)| real.scenario.role == role) {
+            project.write(&format!("{index}/c.properties"), format_properties(&real.scenario));
+        }
+        let flags = format!("--client {RELEASE} --role {role} --complete");
+        let (mut failing, mut committing) = (0, 0);
+        for row in project.json(&format!("guarantees {flags}"))["clients"].as_array().unwrap() {
+            let real =
+                &all[row["path"].as_str().unwrap().split('/').next().unwrap().parse::<usize>().unwrap()];
+            let (fails, manual) = (row["fails_to_start"] == true, &row["guarantees"]["manual-commit"]);
+            failing += usize::from(fails);
+            committing += usize::from(!fails && manual == false);
+            let ClientOutcome::Starts { shows, runs } = real.outcome(RELEASE) else {
+                assert!(fails || !real.is_in_matrix, "{}", real.scenario);
+                continue;
+            };
+            assert!(!fails, "{}", real.scenario);
+            let values = [runs, shows, defaults.get(role, Version::parse(RELEASE).unwrap())];
+            let commits = values.into_iter().find_map(|values| values.get("enable.auto.commit"));
+            assert!(manual.is_null() || *manual == (commits.unwrap() == "false"), "{}", real.scenario);
+        }
+        let verdict = project.run_line(&format!("{flags} --select crc-check-off --fail-on never")).out;
+        let verdict = verdict.replace("\n  ", " ");
+        assert!(
+            failing > sample_size(150, 1000) && verdict.contains(&format!(" {failing} fail to start")),
+            "{verdict}"
+        );
+        let note = format!("automatically in {committing} consumers. --require manual-commit would fail.");
+        assert_eq!(verdict.contains(&note), role == Role::Consumer, "{verdict}");
+    }
+}
+
+#[test]
+fn code_that_loads_a_file_gets_the_findings_of_one_file_with_all_settings() {
+    let mut all = Recording::load_all(&[Role::Producer]);
+    all.retain(|real| real.is_in_matrix);
+    let project = Project::repository(&[]);
+    for (index, real) in all.iter().enumerate() {
+        let mut in_file = real.scenario.clone();
+        let (key, value) = in_file.entries.pop().unwrap();
+        let code = format!(
+            "class A {{ public static void main(String[] a) {{ var p = new java.util.Properties();\n\
+             p.load(A.class.getResourceAsStream(\"/p{index}.properties\"));\np.put(\"{key}\", \"{value}\");\n\
+             new org.apache.kafka.clients.producer.KafkaProducer<>(p); }} }}"
+        );
+        project.write(&format!("{index}/src/main/java/A.java"), code);
+        project
+            .write(&format!("{index}/src/main/resources/p{index}.properties"), format_properties(&in_file));
+    }
+    let report = project.json("--client 3.9.2");
+    for (index, real) in all.iter().enumerate() {
+        let findings = report["findings"].as_array().unwrap().iter();
+        let own =
+            findings.filter(|finding| finding["path"].as_str().unwrap().starts_with(&format!("{index}/")));
+        let mut found: Vec<_> = own.map(|finding| finding["rule"].as_str().unwrap()).collect();
+        let mut expected: Vec<_> = real.findings(Some("3.9.2")).iter().map(|finding| finding.rule).collect();
+        found.sort_unstable();
+        expected.sort_unstable();
+        assert_eq!(found, expected, "{}", real.scenario);
+    }
+    assert_eq!(project.json("guarantees --client 3.9.2")["clients"].as_array().unwrap().len(), all.len());
+}
+
+#[test]
+fn streams_is_warned_exactly_if_its_producer_times_out_before_the_commit() {
+    let recorded = FrameworkRecordings::read();
+    let mut warnings = 0;
+    for line in recorded.lines.iter().filter(|line| line.setup.role() == Role::Streams) {
+        let entries = &line.setup.entries;
+        if !entries.keys().any(|key| key == "commit.interval.ms" || key.ends_with("transaction.timeout.ms")) {
+            continue;
+        }
+        let text = format_properties(&Scenario {
+            role: Role::Streams,
+            entries: entries.clone().into_iter().collect(),
+        });
+        let findings = lint("streams.properties", text, "all").unwrap().findings;
+        let warning = findings
+            .iter()
+            .find(|one| one.rule == "streams-commit-interval-too-long" && one.severity == Severity::Warning);
+        for (releases, outcome) in recorded.outcomes(line) {
+            let FrameworkOutcome::Starts { clients } = outcome else { continue };
+            let settings = &clients["producer"].as_ref().unwrap().settings;
+            let number =
+                |text: Option<&String>, default| text.map_or(Some(default), |text| text.parse::<i64>().ok());
+            let timeout = number(settings.get("transaction.timeout.ms").and_then(Option::as_ref), 60_000);
+            let interval = number(entries.get("commit.interval.ms"), 100);
+            let is_exactly_once =
+                entries.get("processing.guarantee").is_some_and(|mode| mode != "at_least_once");
+            let expires =
+                timeout.zip(interval).is_some_and(|(timeout, interval)| (1..interval).contains(&timeout));
+            for release in releases.iter().filter(|release| *release >= Version::parse("0.11.0.0").unwrap()) {
+                let is_warned = warning.is_some_and(|warning| warning.clients.contains(release));
+                assert_eq!(is_warned, is_exactly_once && expires, "{release}: {}", line.setup);
+                warnings += usize::from(is_warned);
+            }
+        }
+    }
+    assert!(warnings > 0);
 }
