@@ -136,7 +136,7 @@ fn flag_values_are_checked_by_the_rules() {
     assert_eq!(rules_for("4.4.0", Driver::Plain, 3_000_000_000), ["value-not-a-number"]);
     assert_eq!(rules_for("4.4.0", Driver::Plain, 900_001), ["transaction-timeout-above-default-maximum"]);
     assert_eq!(rules_for("4.4.0", Driver::Streams, 19_999), ["streams-commit-interval-too-long"]);
-    assert_eq!(rules_for("2.8.2", Driver::Streams, 19_999), [""; 0], "compared since 3.0.0");
+    assert_eq!(rules_for("2.8.2", Driver::Streams, 19_999), ["streams-commit-interval-too-long"]);
     assert_eq!(rules_for("4.4.0", Driver::Streams, 60_000), [""; 0]);
 }
 
