@@ -6,8 +6,6 @@
 #[cfg(feature = "system")]
 mod fix;
 mod options;
-#[cfg(feature = "system")]
-mod overview;
 mod pipelines;
 mod requests;
 #[cfg(feature = "system")]
@@ -28,9 +26,8 @@ pub use crate::compat::renamed::sizing::*;
 pub use options::Sizing;
 #[cfg(feature = "system")]
 pub(crate) use {
-    super::lint::window::{SizedClient, takes_precedence},
+    super::lint::window::{Acceptance, Overview, SizedClient, takes_precedence},
     fix::write_timeouts,
-    overview::{Acceptance, Overview},
     save::ToSave,
     survey::Survey,
     windows::{ClientWindow, client_windows},

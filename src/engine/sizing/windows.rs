@@ -1,9 +1,12 @@
 //! Sizes every transactional client of a scope for the report of `guarantees`.
 
-use super::{options::Sizing, overview::Overview};
+use super::options::Sizing;
 use crate::{
     analysis::rule::ListedClient,
-    engine::lint::{Brokers, NoNotices, Scope, window::SizingError},
+    engine::lint::{
+        Brokers, NoNotices, Scope,
+        window::{Overview, SizingError},
+    },
 };
 
 /// The transaction window of one client, or the reason why it has none.

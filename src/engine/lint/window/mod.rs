@@ -13,10 +13,12 @@ mod inputs;
 mod job_limits;
 mod librdkafka;
 mod misfit;
+mod overview;
 mod participant;
 mod pipeline;
 mod project_brokers;
 mod query;
+mod rejection;
 mod requirements;
 mod saved;
 mod sizer;
@@ -27,15 +29,17 @@ mod values;
 pub use error::SizingError;
 pub use query::answer;
 pub(crate) use {
-    check::{WindowResults, WindowViolation},
+    check::WindowResults,
     pipeline::LocatedPipeline,
     query::Query,
+    rejection::WindowViolation,
     saved::{SavedWindows, SizedClient},
     sizer::{Sizer, input_for},
 };
 #[cfg(feature = "system")]
 pub(crate) use {
     edit::{TimeoutEdits, write_timeouts},
+    overview::{Acceptance, Overview},
     participant::Participant,
     supplied::takes_precedence,
     transactional::{is_transactional, participants},

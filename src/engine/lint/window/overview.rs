@@ -1,6 +1,6 @@
 //! Summarises a client's transaction timeout from its files when inputs of the window are missing.
 
-use super::{Query, SizedClient};
+use super::{query::Query, saved::SizedClient};
 use crate::{
     analysis::{finding::Severity, rule::ListedClient},
     txn_window::{

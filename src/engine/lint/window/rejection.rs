@@ -1,0 +1,163 @@
+//! Builds the finding for a client that `txn-window --check` rejects.
+
+use std::collections::BTreeSet;
+
+use super::{
+    edit::find_edit,
+    misfit::{Misfit, describe_remedy, describe_timeout, describe_window},
+    pipeline::LocatedPipeline,
+    query::Query,
+    saved::SizedClient,
+    sizer::Sizer,
+};
+use crate::{
+    analysis::{
+        finding::{Edit, FileId, Finding},
+        rule::{
+            Violation,
+            definition::{Argument, FileRule},
+            engine_finding,
+            message::Details,
+        },
+    },
+    base::source::Span,
+    engine::lint::{inventory::Inventory, loaded::ClientId},
+    input::{
+        client::{EvidenceLevel, ExactlyOnceSink},
+        document::Entry,
+    },
+    kafka::Role,
+    model::resolve::DeliveryGuarantee,
+    txn_window::{
+        advice::{Advice, Solution},
+        inputs::InputName,
+        millis::Millis,
+        sources::Origin,
+    },
+};
+
+pub(crate) struct WindowViolation {
+    pub(crate) client: ClientId,
+    pub(crate) violation: Violation,
+    /// The names of the reasons why the timeout does not fit.
+    pub(crate) problems: BTreeSet<String>,
+}
+
+/// A client that `txn-window --check` rejects.
+pub(super) struct Rejected<'a> {
+    located: &'a LocatedPipeline,
+    client: &'a SizedClient,
+    id: ClientId,
+    /// The rejected releases, oldest first.
+    releases: Vec<(&'a Query, Solution)>,
+    /// The value to set, with the release that needs it.
+    pub(super) advised: Option<(&'a Query, Solution, Millis)>,
+}
+
+impl<'a> Rejected<'a> {
+    pub(super) fn new(
+        located: &'a LocatedPipeline,
+        client: &'a SizedClient,
+        id: ClientId,
+        mut releases: Vec<(&'a Query, Solution)>,
+    ) -> Self {
+        let longest = releases.iter().max_by_key(|(_, solution)| solution.advice.length());
+        let advised = longest.and_then(|(query, solution)| match solution.advice {
+            Advice::Set(timeout) => Some((*query, solution.clone(), timeout)),
+            Advice::Keep(_) | Advice::None => None,
+        });
+        releases.retain(|(_, solution)| !solution.passes());
+        Self { located, client, id, releases, advised }
+    }
+
+    /// Builds the finding. `timeouts` has the advised value of every rejected client.
+    pub(super) fn violation(
+        &self,
+        sizer: &Sizer<'_>,
+        timeouts: &[(&Query, Millis)],
+        inventory: &Inventory,
+    ) -> WindowViolation {
+        let (query, solution) = self.releases.last().expect("a rejected client has a rejected release");
+        let (answer, misfits, listed) = (solution.answer(), Misfit::all(solution), &self.client.listed);
+        let advised = self.advised.as_ref().map(|(.., timeout)| *timeout);
+        let mut details = Details::new([
+            (Argument::Value, describe_timeout(answer)),
+            (Argument::Owner, self.located.name.clone()),
+            (Argument::Accepted, describe_window(answer)),
+            (Argument::Fault, misfits.first().map(|misfit| misfit.description.clone()).unwrap_or_default()),
+            (Argument::Remedy, describe_remedy(solution, advised, &self.located.name)),
+        ]);
+        let is_editable = listed.evidence == EvidenceLevel::Observed
+            && listed.identity.rendered.is_none()
+            && answer.unread.is_empty()
+            && !answer.origin(InputName::Timeout).is_some_and(Origin::is_override);
+        let mut risk = None;
+        if let Some((query, solution, timeout)) = self.advised.as_ref().filter(|_| is_editable) {
+            let edit = find_edit(sizer, query, *timeout, timeouts);
+            details.edits.extend(
+                edit.and_then(|(source, change)| {
+                    Some(Edit::of(FileId(inventory.index_of(&source)?), change))
+                }),
+            );
+            details.arguments.push((Argument::Meant, timeout.format_assignment(answer.timeout_key)));
+            risk = query.unsafe_fix_reason(solution);
+        }
+        let (file, span) = self
+            .place(query, inventory)
+            .map_or((self.id.file, listed.span), |(file, span)| (file, Some(span)));
+        let mut finding = Finding {
+            keys: vec![answer.timeout_key.into()],
+            roles: query.owner().map(|owner| owner.role).into_iter().collect(),
+            clients: self.releases.iter().map(|(query, _)| query.request.client).collect(),
+            ..engine_finding(FileRule::TransactionTimeoutDoesNotFit, FileId(file), span, &details)
+        };
+        if let Some(risk) = risk {
+            finding.fix.iter_mut().for_each(|fix| fix.safe = false);
+            finding.add_help(&format!("but {risk}"));
+        }
+        let problems = self.releases.iter().flat_map(|(_, solution)| Misfit::all(solution));
+        WindowViolation {
+            client: self.id,
+            violation: Violation {
+                finding,
+                evidence: listed.evidence,
+                client: self.id.part,
+                shortfall: None,
+            },
+            problems: problems.map(|misfit| misfit.name.to_owned()).collect(),
+        }
+    }
+
+    /// Returns the line that sets the timeout, or else the one that makes the client transactional.
+    fn place(&self, query: &Query, inventory: &Inventory) -> Option<(usize, Span)> {
+        let (owner, release) = (query.owner()?, query.request.client);
+        let entry_place = |entry: Entry<'_>| {
+            let (source, span) = entry.document().locate(entry.span());
+            Some((inventory.index_of(source)?, span)).filter(|_| !span.is_empty())
+        };
+        let worker = query.participants.iter().filter(|one| one.role == Role::ConnectWorker);
+        let mut timeouts = [owner].into_iter().chain(worker).filter_map(|one| one.timeout_entry(release));
+        let mut switches = TRANSACTION_SWITCHES.iter().filter_map(|key| owner.document.last(key));
+        let sink = || {
+            let at = &ExactlyOnceSink::of(&owner.document)?.guarantee;
+            Some((inventory.index_of(&at.source)?, at.span))
+        };
+        let deciding = || {
+            let mut guarantees = self.client.listed.guarantees.iter();
+            let (path, span, _) = guarantees
+                .find(|one| one.guarantee == DeliveryGuarantee::Transactional)?
+                .location
+                .as_ref()?;
+            Some((inventory.index_named(path)?, *span)).filter(|_| !span.is_empty())
+        };
+        timeouts
+            .find_map(entry_place)
+            .or_else(sink)
+            .or_else(|| switches.find_map(entry_place))
+            .or_else(deciding)
+    }
+}
+
+/// The settings with which a framework creates transactional producers.
+const TRANSACTION_SWITCHES: [&str; 4] =
+    ["processing.guarantee", "exactly.once.support", "transaction.boundary", "exactly.once.source.support"];
