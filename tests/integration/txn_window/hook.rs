@@ -113,7 +113,7 @@ fn only_an_unsafe_fix_lowers_a_flink_timeout() {
 
 #[test]
 fn a_window_that_cannot_be_checked_is_a_gap() {
-    let (unknown, incomplete) = (ledger(450_000), ledger(60_000));
+    let (unknown, incomplete) = (ledger(450_000), ledger(450_000));
     unknown.write("producer.properties", "transactional.id=a\ntransaction.timeout.ms=${env:T}\n");
     incomplete.write("ackward.toml", LEDGER_PIPELINE.replace("restart = \"180s\"\n", ""));
     for (project, reason) in [(unknown, "the timeout is not certain"), (incomplete, "lacks `restart`")] {
@@ -121,6 +121,16 @@ fn a_window_that_cannot_be_checked_is_a_gap() {
         assert_eq!((run.status, &run.json()["not_checked"][0]["kind"]), (0, &"saved-window".into()));
         assert!(run.out.contains(reason), "{}", run.out);
         assert_eq!(project.run_line("--fail-on-unchecked").status, 1);
+    }
+}
+
+#[test]
+fn a_problem_that_the_known_inputs_prove_is_reported() {
+    for (timeout, count) in [(60_000, 1), (450_000, 0)] {
+        let project = ledger(timeout);
+        project.write("ackward.toml", LEDGER_PIPELINE.replace("commit-interval = \"30s\"\n", ""));
+        assert_eq!(misfits(&project.json("check")).len(), count);
+        assert_eq!(usize::try_from(project.run_line("txn-window . --check").status), Ok(count));
     }
 }
 

@@ -114,7 +114,11 @@ impl SavedWindows {
                 Err(SolveError::Missing(..) | SolveError::Unread(_)) => {
                     let missing = client.newest().missing_inputs();
                     let keys: Vec<_> = missing.iter().map(|input| format!("`{input}`")).collect();
-                    results.gaps.push(gap(&format!("[pipeline.transaction] lacks {}", join_and(&keys))));
+                    let keys = join_and(&keys);
+                    results
+                        .violations
+                        .extend(WindowViolation::if_proved(located, client, id, &keys, inventory));
+                    results.gaps.push(gap(&format!("[pipeline.transaction] lacks {keys}")));
                 }
             }
         }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::{
     edit::find_edit,
     misfit::{Misfit, describe_remedy, describe_timeout, describe_window},
+    overview::Overview,
     pipeline::LocatedPipeline,
     query::Query,
     saved::SizedClient,
@@ -20,13 +21,13 @@ use crate::{
             message::Details,
         },
     },
-    base::source::Span,
+    base::{source::Span, version::VersionSet},
     engine::lint::{inventory::Inventory, loaded::ClientId},
     input::{
         client::{EvidenceLevel, ExactlyOnceSink},
         document::Entry,
     },
-    kafka::Role,
+    kafka::{Role, key},
     model::resolve::DeliveryGuarantee,
     txn_window::{
         advice::{Advice, Solution},
@@ -102,60 +103,86 @@ impl<'a> Rejected<'a> {
             details.arguments.push((Argument::Meant, timeout.format_assignment(answer.timeout_key)));
             risk = query.unsafe_fix_reason(solution);
         }
-        let (file, span) = self
-            .place(query, inventory)
-            .map_or((self.id.file, listed.span), |(file, span)| (file, Some(span)));
-        let mut finding = Finding {
-            keys: vec![answer.timeout_key.into()],
-            roles: query.owner().map(|owner| owner.role).into_iter().collect(),
-            clients: self.releases.iter().map(|(query, _)| query.request.client).collect(),
-            ..engine_finding(FileRule::TransactionTimeoutDoesNotFit, FileId(file), span, &details)
-        };
+        let releases = self.releases.iter().map(|(query, _)| query.request.client).collect();
+        let mut found = WindowViolation::new(self.client, self.id, query, releases, &details, inventory);
         if let Some(risk) = risk {
+            let finding = &mut found.violation.finding;
             finding.fix.iter_mut().for_each(|fix| fix.safe = false);
             finding.add_help(&format!("but {risk}"));
         }
         let problems = self.releases.iter().flat_map(|(_, solution)| Misfit::all(solution));
-        WindowViolation {
-            client: self.id,
-            violation: Violation {
-                finding,
-                evidence: listed.evidence,
-                client: self.id.part,
-                shortfall: None,
-            },
-            problems: problems.map(|misfit| misfit.name.to_owned()).collect(),
-        }
+        WindowViolation { problems: problems.map(|misfit| misfit.name.to_owned()).collect(), ..found }
+    }
+}
+
+impl WindowViolation {
+    /// Reports a client whose known inputs already prove a problem. `missing` names the other inputs.
+    pub(super) fn if_proved(
+        located: &LocatedPipeline,
+        client: &SizedClient,
+        id: ClientId,
+        missing: &str,
+        inventory: &Inventory,
+    ) -> Option<Self> {
+        let overview = Overview::of(client).ok()?;
+        let problem = overview.proved_problem()?;
+        let details = Details::new([
+            (
+                Argument::Value,
+                overview.timeout.map_or_else(|| "the timeout".into(), |own| format!("the timeout of {own}")),
+            ),
+            (Argument::Owner, located.name.clone()),
+            (Argument::Accepted, "even without its missing inputs".into()),
+            (Argument::Fault, problem.into()),
+            (Argument::Remedy, format!("add {missing} to [pipeline.transaction] to get the value to set")),
+        ]);
+        let found = Self::new(client, id, client.newest(), client.listed.releases, &details, inventory);
+        Some(Self { problems: [problem.replace(' ', "-")].into(), ..found })
     }
 
-    /// Returns the line that sets the timeout, or else the one that makes the client transactional.
-    fn place(&self, query: &Query, inventory: &Inventory) -> Option<(usize, Span)> {
-        let (owner, release) = (query.owner()?, query.request.client);
-        let entry_place = |entry: Entry<'_>| {
-            let (source, span) = entry.document().locate(entry.span());
-            Some((inventory.index_of(source)?, span)).filter(|_| !span.is_empty())
+    fn new(
+        client: &SizedClient,
+        id: ClientId,
+        query: &Query,
+        releases: VersionSet,
+        details: &Details,
+        inventory: &Inventory,
+    ) -> Self {
+        let (file, span) = place(client, query, inventory)
+            .map_or((id.file, client.listed.span), |(file, span)| (file, Some(span)));
+        let finding = Finding {
+            keys: vec![query.request.timeout_key.unwrap_or(key::TRANSACTION_TIMEOUT_MS.name()).into()],
+            roles: query.owner().map(|owner| owner.role).into_iter().collect(),
+            clients: releases,
+            ..engine_finding(FileRule::TransactionTimeoutDoesNotFit, FileId(file), span, details)
         };
-        let worker = query.participants.iter().filter(|one| one.role == Role::ConnectWorker);
-        let mut timeouts = [owner].into_iter().chain(worker).filter_map(|one| one.timeout_entry(release));
-        let mut switches = TRANSACTION_SWITCHES.iter().filter_map(|key| owner.document.last(key));
-        let sink = || {
-            let at = &ExactlyOnceSink::of(&owner.document)?.guarantee;
-            Some((inventory.index_of(&at.source)?, at.span))
-        };
-        let deciding = || {
-            let mut guarantees = self.client.listed.guarantees.iter();
-            let (path, span, _) = guarantees
-                .find(|one| one.guarantee == DeliveryGuarantee::Transactional)?
-                .location
-                .as_ref()?;
-            Some((inventory.index_named(path)?, *span)).filter(|_| !span.is_empty())
-        };
-        timeouts
-            .find_map(entry_place)
-            .or_else(sink)
-            .or_else(|| switches.find_map(entry_place))
-            .or_else(deciding)
+        let violation =
+            Violation { finding, evidence: client.listed.evidence, client: id.part, shortfall: None };
+        Self { client: id, violation, problems: BTreeSet::new() }
     }
+}
+
+/// Returns the line that sets the timeout, or else the one that makes the client transactional.
+fn place(client: &SizedClient, query: &Query, inventory: &Inventory) -> Option<(usize, Span)> {
+    let (owner, release) = (query.owner()?, query.request.client);
+    let entry_place = |entry: Entry<'_>| {
+        let (source, span) = entry.document().locate(entry.span());
+        Some((inventory.index_of(source)?, span)).filter(|_| !span.is_empty())
+    };
+    let worker = query.participants.iter().filter(|one| one.role == Role::ConnectWorker);
+    let mut timeouts = [owner].into_iter().chain(worker).filter_map(|one| one.timeout_entry(release));
+    let mut switches = TRANSACTION_SWITCHES.iter().filter_map(|key| owner.document.last(key));
+    let sink = || {
+        let at = &ExactlyOnceSink::of(&owner.document)?.guarantee;
+        Some((inventory.index_of(&at.source)?, at.span))
+    };
+    let deciding = || {
+        let mut guarantees = client.listed.guarantees.iter();
+        let (path, span, _) =
+            guarantees.find(|one| one.guarantee == DeliveryGuarantee::Transactional)?.location.as_ref()?;
+        Some((inventory.index_named(path)?, *span)).filter(|_| !span.is_empty())
+    };
+    timeouts.find_map(entry_place).or_else(sink).or_else(|| switches.find_map(entry_place)).or_else(deciding)
 }
 
 /// The settings with which a framework creates transactional producers.
