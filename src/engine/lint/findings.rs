@@ -15,7 +15,7 @@ use super::{
     loaded::{ClientId, Interest, LoadedFile},
     lookup::{Lookup, Purpose},
     parallel, services,
-    window::WindowViolation,
+    window::{WindowResults, WindowViolation},
 };
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
@@ -25,7 +25,7 @@ use crate::{
     analysis::suppress::{self, Suppressed},
     base::sort::sorted_unique,
     base::source::Span,
-    input::document::{Gap, describe_environments},
+    input::document::describe_environments,
     workspace::project::ALWAYS_ISOLATED,
 };
 
@@ -60,8 +60,7 @@ pub(super) fn collect(
     inventory: &Inventory,
     context: &Context,
     lookup: &Lookup,
-    misfits: Vec<WindowViolation>,
-    window_gaps: &[(ClientId, Gap)],
+    windows: &mut WindowResults,
 ) -> (Vec<FileFindings>, Vec<Evaluation>) {
     let (files, has_all_profiles) = (&inventory.files, lookup.profiles.is_none());
     let runs_rules = lookup.gate.purpose != Purpose::Standings;
@@ -106,11 +105,14 @@ pub(super) fn collect(
     let mut by_file: Vec<Vec<ClientViolation>> = files.iter().map(|_| Vec::new()).collect();
     let mut all = merge_deployed_defaults(from_clients, files);
     all.extend(from_groups.into_iter().flatten());
-    all.extend(misfits.into_iter().map(|WindowViolation { client, violation, problems }| ClientViolation {
-        problems,
-        ..ClientViolation::new(violation, client, true)
+    all.retain(|found| {
+        found.violation.finding.rule != "transaction-timeout-above-default-maximum"
+            || !windows.with_broker_max.contains(&found.client)
+    });
+    all.extend(windows.violations.drain(..).map(|WindowViolation { client, violation, problems }| {
+        ClientViolation { problems, ..ClientViolation::new(violation, client, true) }
     }));
-    all.extend(window_gaps.iter().filter_map(|(client, gap)| {
+    all.extend(windows.gaps.iter().filter_map(|(client, gap)| {
         Some(ClientViolation::new(window_gap_violation(*client, gap, inventory, lookup)?, *client, true))
     }));
     for found in &mut all {

@@ -129,9 +129,10 @@ impl Pass {
         if request.lookup.gate.lists_clients {
             super::services::identify(&inventory);
         }
-        let WindowResults { violations, gaps, mut errors } = saved.check(&inventory, request, context);
+        let mut windows = saved.check(&inventory, request, context);
         let (mut findings, evaluations) =
-            findings::collect(&inventory, context, &request.lookup, violations, &gaps);
+            findings::collect(&inventory, context, &request.lookup, &mut windows);
+        let WindowResults { gaps, mut errors, .. } = windows;
         harmful_fixes::remove_harmful_fixes(&mut findings, &inventory, &context.here);
         let is_piped = |file: &&LoadedFile| matches!(file.task.input.place, InputSource::Given(_));
         let run = Run {

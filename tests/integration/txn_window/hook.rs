@@ -194,3 +194,13 @@ fn removed_or_looser_inputs_get_the_notice_for_a_weakened_gate() {
         );
     }
 }
+
+#[test]
+fn a_saved_broker_maximum_replaces_the_default_one() {
+    let project = ledger(1_000_000);
+    let config = LEDGER_PIPELINE.replace("480s", "1h");
+    project.write("ackward.toml", format!("{config}broker-max = '2000s'\n"));
+    assert_eq!(project.run_line("check --client 3.9.1 --format json").findings(), [""; 0]);
+    project.write("ackward.toml", format!("{config}broker-max = '950s'\n"));
+    assert_eq!(project.run_line("check --client 3.9.1 --format json").findings(), [format!("{RULE}:3")]);
+}

@@ -1,6 +1,9 @@
 //! The step of `check` that reports the clients whose timeout does not fit their saved window.
 
-use std::{collections::BTreeSet, path::Path};
+use std::{
+    collections::{BTreeSet, HashSet},
+    path::Path,
+};
 
 use super::{
     error::SizingError,
@@ -22,7 +25,7 @@ use crate::{
         services,
     },
     input::document::Gap,
-    txn_window::{answer::SolveError, sources::Origin},
+    txn_window::{answer::SolveError, inputs::InputName, sources::Origin},
     workspace::{
         git::display_path_in,
         project::{ALWAYS_ISOLATED, Pipeline},
@@ -35,6 +38,8 @@ pub(crate) struct WindowResults {
     pub(crate) violations: Vec<WindowViolation>,
     /// The clients whose window could not be checked.
     pub(crate) gaps: Vec<(ClientId, Gap)>,
+    /// The clients whose saved window has a broker maximum, so that the default one does not matter.
+    pub(crate) with_broker_max: HashSet<ClientId>,
     /// The pipelines that are invalid, by the file of their clients.
     pub(crate) errors: Vec<(Input, Error)>,
 }
@@ -90,6 +95,8 @@ impl SavedWindows {
             let Some((id, in_writer)) = client.id.or(in_writer).zip(in_writer.or(client.id)) else {
                 continue;
             };
+            let maximum = client.newest().request.sources.get(InputName::BrokerMax);
+            results.with_broker_max.extend(maximum.filter(|own| own.origin.is_override()).map(|_| id));
             let gap = |reason: &str| {
                 let reason = format!("pipeline {}: {reason}", located.name);
                 (in_writer, Gap::new("saved-window", "saved windows", reason))
