@@ -16,7 +16,10 @@ use super::{
 use crate::{
     analysis::rule::{BrokerFacts, ListedClient},
     base::sort::sorted_unique,
-    input::{client::LayeredClient, document::Document},
+    input::{
+        client::LayeredClient,
+        document::{Document, Host},
+    },
     kafka::Role,
 };
 
@@ -112,6 +115,7 @@ impl DeployedClients {
         // A worker's tasks are listed under its connectors, if it has any.
         let with_connectors: HashSet<_> = all.iter().filter_map(|client| workers.get(&client.id)).collect();
         all.retain(|client| !with_connectors.contains(&client.id));
+        let mut all = merge_equal_windows(all);
         all.sort_by(|a, b| a.listed.path.cmp(&b.listed.path));
         let mut by_file = HashMap::<_, Vec<_>>::new();
         for (index, client) in all.iter().enumerate() {
@@ -127,6 +131,56 @@ impl DeployedClients {
         self.by_file.get(path).into_iter().flatten().map(|index| &self.all[*index])
     }
 }
+
+/// Merges the branches and containers of one client that agree on everything its window depends on.
+fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
+    let (mut merged, mut positions) = (Vec::<DeployedClient>::new(), HashMap::<_, Vec<usize>>::new());
+    for client in clients {
+        let (listed, (_, document)) = (&client.listed, &client.config);
+        let settings = document
+            .entries()
+            .filter(|entry| WINDOW_WORDS.iter().any(|word| entry.key.to_lowercase().contains(word)));
+        let key = (
+            (listed.id(), listed.location(), listed.title(), listed.unread.clone()),
+            settings
+                .map(|entry| {
+                    (
+                        entry.key.to_owned(),
+                        entry.value.to_owned(),
+                        entry.source().name().to_owned(),
+                        entry.line,
+                    )
+                })
+                .collect::<Vec<_>>(),
+            listed.guarantees.iter().map(|one| one.answer.holds).collect::<Vec<_>>(),
+            document.client().is_some_and(LayeredClient::is_open),
+        );
+        let equal = positions.entry(key).or_default();
+        let is_same = |index: &&usize| {
+            let known = &merged[**index];
+            // A Flink job and a worker have inputs that are not settings of the client.
+            Host::of(document) != Some(Host::Flink)
+                && client.worker.is_none()
+                && (&known.brokers, known.listed.releases, known.listed.evidence)
+                    == (&client.brokers, listed.releases, listed.evidence)
+        };
+        let Some(&index) = equal.iter().find(is_same) else {
+            equal.push(merged.len());
+            merged.push(client);
+            continue;
+        };
+        let known = &mut merged[index];
+        known.is_affected |= client.is_affected;
+        known.listed.environments =
+            sorted_unique(known.listed.environments.drain(..).chain(client.listed.environments));
+        known.files = sorted_unique(known.files.drain(..).chain(client.files));
+    }
+    merged
+}
+
+/// Parts of the names of the settings that a window depends on, in any client library.
+const WINDOW_WORDS: [&str; 7] =
+    ["transaction", "timeout", "interval", "linger", "guarantee", "exactly", "policy"];
 
 /// Keeps the unread clients of a file, and one producer of each part.
 fn producer_rows(mut clients: Vec<ListedClient>) -> Vec<ListedClient> {

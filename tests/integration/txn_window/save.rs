@@ -146,3 +146,16 @@ fn nothing_is_written_without_one_client_and_complete_inputs() {
         assert!(!fs::exists(project.path().join("ackward.toml")).unwrap());
     }
 }
+
+#[test]
+fn the_branches_of_one_client_are_saved_and_fixed_once() {
+    let code = "import java.util.Properties;\nimport org.apache.kafka.clients.producer.KafkaProducer;\n\
+        class A {\n  void run(boolean secure) {\n    Properties p = new Properties();\n    \
+        p.put(\"transactional.id\", \"a\");\n    p.put(\"transaction.timeout.ms\", \"60000\");\n    \
+        if (secure) { p.put(\"security.protocol\", \"SSL\"); } else { p.put(\"security.protocol\", \"PLAINTEXT\"); }\n    \
+        new KafkaProducer<>(p);\n  }\n}\n";
+    let project = Project::repository(&[("A.java", code)]);
+    assert_eq!(project.json("txn-window .")["clients"].as_array().unwrap().len(), 1);
+    assert_eq!(save(&project, &format!(". {LEDGER} --fix")).matches("[[pipeline]]").count(), 1);
+    assert_eq!(project.read("A.java"), code.replace("60000", "450000"));
+}

@@ -129,13 +129,15 @@ impl<'a> TimeoutWriter<'a> {
     /// Adds the first acceptable edit to `edits`.
     fn write(&self, edits: &mut TimeoutEdits) -> Result<Written, SizingError> {
         let before = self.load(edits, None)?;
-        let mut same = before.iter().filter(|one| is_same_client(one, self.owner));
-        let (Some(owner), None) = (same.next(), same.next()) else {
+        // The branches and containers of one client have the same id, and one edit has to reach them all.
+        let same: Vec<_> = before.iter().filter(|one| is_same_client(one, self.owner)).collect();
+        let id = |one: &Participant| one.document.identity().id(Some(Role::Producer), None);
+        if same.is_empty() || same.iter().any(|one| id(one) != id(same[0])) {
             return Ok(Err("several clients share this configuration".into()));
-        };
-        if self.timeout_of(owner) == Some(self.timeout.get()) {
-            return Ok(Ok(None));
         }
+        let Some(&owner) = same.iter().find(|one| self.timeout_of(one) != Some(self.timeout.get())) else {
+            return Ok(Ok(None));
+        };
         let is_for_connector = owner.role == Role::ConnectWorker
             && self.query.participants.iter().any(|one| one.role == Role::Connector);
         if is_for_connector && self.timeout_of(owner) > Some(self.timeout.get()) {
@@ -176,12 +178,11 @@ impl<'a> TimeoutWriter<'a> {
                 timeout_after(one) < self.timeout_of(one)
                     && advised.is_none_or(|advised| timeout_after(one) < Some(advised.get()))
             };
-            let Some(edited) =
-                after.iter().find(|one| is_same_client(one, owner) && self.has_new_timeout(one))
-            else {
+            let edited: Vec<_> = after.iter().filter(|one| is_same_client(one, owner)).collect();
+            if edited.len() != same.len() || !edited.iter().all(|one| self.has_new_timeout(one)) {
                 continue;
-            };
-            if self.changes_another_setting(owner, edited) {
+            }
+            if same.iter().zip(edited).any(|(old, new)| self.changes_another_setting(old, new)) {
                 reason = REFERENCED.into();
                 continue;
             }
