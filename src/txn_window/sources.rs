@@ -225,6 +225,16 @@ impl Sources {
         notes
     }
 
+    /// Removes the saved values that flags replace, so that updating one is not reported as a conflict.
+    #[cfg(feature = "system")]
+    pub(crate) fn drop_replaced_saved_values(&mut self) {
+        for candidates in
+            self.candidates.values_mut().filter(|all| all.iter().any(|one| one.origin.rank() == 0))
+        {
+            candidates.retain(|candidate| !matches!(candidate.origin, Origin::Project { .. }));
+        }
+    }
+
     /// Returns every candidate, by input and then by precedence.
     pub(crate) fn candidates(&self) -> impl Iterator<Item = (InputName, &Candidate)> {
         self.candidates.iter().flat_map(|(input, all)| all.iter().map(|candidate| (*input, candidate)))

@@ -198,6 +198,9 @@ fn solve_all(
     for mut queries in pipelines {
         for query in &mut queries {
             query.request.vary.clone_from(&args.vary);
+            if args.save {
+                query.request.sources.drop_replaced_saved_values();
+            }
         }
         let Some(newest) = queries.last() else { continue };
         let is_incomplete = || matches!(newest.solve(), Err(SolveError::Missing(..) | SolveError::Unread(_)));

@@ -62,10 +62,14 @@ pub(super) fn write(
         ));
     }
     for saved in sizing.save(clients, args.files.pipeline.as_deref())? {
-        terminal.note(&format!(
-            "saved pipeline {} in {}; `ackward check` now checks its window",
-            saved.name, saved.path
-        ));
+        terminal.note(&format!("saved pipeline {} in {}", saved.name, saved.path));
+    }
+    let is_uncertain =
+        |client: &ToSave<'_>| client.query.solve().is_ok_and(|solution| !solution.answer().unread.is_empty());
+    if clients.iter().any(is_uncertain) {
+        terminal.warning("`ackward check` cannot confirm the window, because the files leave a value uncertain; set it there, or save it with its flag, such as --timeout");
+    } else {
+        terminal.note("`ackward check` now checks the window");
     }
     for ToSave { query, .. } in clients {
         for (input, own) in &query.supplied {

@@ -86,7 +86,7 @@ pub(super) fn choose(
     terminal.flush()?;
     let style =
         if terminal.error_style().color { RenderConfig::default_colored() } else { RenderConfig::empty() };
-    let menu = Select::new(question, items).with_render_config(style).with_page_size(12);
+    let menu = Select::new(question, items).without_filtering().with_render_config(style).with_page_size(12);
     // The help fits the narrowest terminal, because the menu would wrap it inside words.
     match menu.with_help_message("arrows move, enter selects").raw_prompt() {
         Ok(choice) => Ok(Some(choice.index)),

@@ -60,16 +60,18 @@ impl Sizing {
         clients.sort_by_key(|client| client.query.writer().map_or(0, |writer| self.files_of(writer).len()));
         let mut targets: Vec<Target> = Vec::new();
         for client in clients {
-            let (query, target) = (client.query, self.target(client, name, &targets)?);
+            let query = client.query;
             let files = query.writer().map(|writer| self.files_of(writer)).unwrap_or_default();
             let is_covered = targets.iter().any(|known| match &query.pipeline {
-                Some(_) => (&known.config, &known.edit.name) == (&target.config, &target.edit.name),
+                Some(own) => own.name == known.edit.name && own.config_file().as_ref() == Some(&known.config),
                 None => {
                     files.contains(&known.writer)
                         && known.id.as_ref().is_none_or(|id| query.client_id().as_ref() == Some(id))
                 }
             });
-            targets.extend((!is_covered).then_some(target));
+            if !is_covered {
+                targets.push(self.target(client, name, &targets)?);
+            }
         }
         let mut texts = BTreeMap::new();
         for Target { config, edit, .. } in &targets {

@@ -159,3 +159,17 @@ fn the_branches_of_one_client_are_saved_and_fixed_once() {
     assert_eq!(save(&project, &format!(". {LEDGER} --fix")).matches("[[pipeline]]").count(), 1);
     assert_eq!(project.read("A.java"), code.replace("60000", "450000"));
 }
+
+#[test]
+fn saving_says_whether_the_window_can_be_checked() {
+    let project = ledger(450_000);
+    let run = run_in(&project, "--restart 190s --save");
+    assert!(
+        run.err.contains("now checks the window") && !run.out.contains("warning"),
+        "{}{}",
+        run.out,
+        run.err
+    );
+    project.write("producer.properties", "transactional.id=a\ntransaction.timeout.ms=${env:T}\n");
+    assert!(run_in(&project, "--restart 180s --save").err.contains("cannot confirm the window"));
+}
