@@ -105,16 +105,7 @@ pub(super) fn collect(
     let mut by_file: Vec<Vec<ClientViolation>> = files.iter().map(|_| Vec::new()).collect();
     let mut all = merge_deployed_defaults(from_clients, files);
     all.extend(from_groups.into_iter().flatten());
-    all.retain(|found| {
-        found.violation.finding.rule != "transaction-timeout-above-default-maximum"
-            || !windows.with_broker_max.contains(&found.client)
-    });
-    all.extend(windows.violations.drain(..).map(|WindowViolation { client, violation, problems }| {
-        ClientViolation { problems, ..ClientViolation::new(violation, client, true) }
-    }));
-    all.extend(windows.gaps.iter().filter_map(|(client, gap)| {
-        Some(ClientViolation::new(window_gap_violation(*client, gap, inventory, lookup)?, *client, true))
-    }));
+    add_window_results(&mut all, windows, inventory, lookup);
     for found in &mut all {
         relocate(&mut found.violation.finding, inventory);
         move_to_suppressing_file(&mut found.violation, found.client.file, files);
@@ -172,6 +163,25 @@ pub(super) fn collect(
         findings
     });
     (findings, evaluations)
+}
+
+/// Adds the findings of the saved windows, and drops those that assume a broker maximum although one is saved.
+fn add_window_results(
+    all: &mut Vec<ClientViolation>,
+    windows: &mut WindowResults,
+    inventory: &Inventory,
+    lookup: &Lookup,
+) {
+    all.retain(|found| {
+        found.violation.finding.rule != "transaction-timeout-above-default-maximum"
+            || !windows.with_broker_max.contains(&found.client)
+    });
+    all.extend(windows.violations.drain(..).map(|WindowViolation { client, violation, problems }| {
+        ClientViolation { problems, ..ClientViolation::new(violation, client, true) }
+    }));
+    all.extend(windows.gaps.iter().filter_map(|(client, gap)| {
+        Some(ClientViolation::new(window_gap_violation(*client, gap, inventory, lookup)?, *client, true))
+    }));
 }
 
 /// Merges a container's requirement finding about an unset key into the same finding of its module.
