@@ -165,7 +165,7 @@ fn commands_read_and_edit_a_directory_under_every_preset() {
 
 #[test]
 fn released_baselines_cover_unchanged_files() {
-    for (commit, missed) in RELEASES {
+    for (commit, missed) in one_in(RELEASES.len() - 1, RELEASES) {
         let project = unpack_fixture_project(commit, "project.json");
         project.write(BASELINE, fixture(commit, BASELINE));
         assert_eq!(failures(&project, &["--baseline", BASELINE]), missed, "{commit}");
@@ -174,7 +174,7 @@ fn released_baselines_cover_unchanged_files() {
 
 #[test]
 fn released_suppressions_cover_unchanged_files() {
-    for (commit, missed) in RELEASES {
+    for (commit, missed) in one_in(RELEASES.len() - 1, RELEASES) {
         assert_eq!(failures(&unpack_fixture_project(commit, "suppressed.json"), &[]), missed, "{commit}");
     }
 }

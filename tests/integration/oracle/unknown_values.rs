@@ -132,7 +132,7 @@ fn unknown_values_cause_no_contradictions_for_other_libraries() {
 #[test]
 fn unknown_values_cause_no_contradictions_for_frameworks() {
     let recorded = FrameworkRecordings::read();
-    let found = Vec::from_iter(one_in(4, &recorded.lines)).into_par_iter().flat_map_iter(|line| {
+    let found = one_in(4, &recorded.lines).collect::<Vec<_>>().into_par_iter().flat_map_iter(|line| {
         let (releases, _) = line.runs.last().unwrap();
         find_contradictions(line.setup.role(), releases.newest().unwrap(), &line.setup.raw_settings())
     });

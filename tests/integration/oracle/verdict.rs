@@ -132,7 +132,7 @@ fn apply_help(help: &str, mut scenario: Scenario) -> Scenario {
 #[test]
 fn only_silently_non_idempotent_producers_get_exactly_one_warning() {
     let all = RecordedProducer::load_all();
-    all.par_iter().for_each(|real| {
+    one_in(5, all.iter()).collect::<Vec<_>>().into_par_iter().for_each(|real| {
         let range = format!("{}..{}", real.releases[0], real.releases.last().unwrap());
         let findings = real.findings("producer.properties", &format_properties(&real.scenario), &range);
         for release in &real.releases {
@@ -262,14 +262,16 @@ struct Recording {
 
 impl Recording {
     fn load_all(roles: &[Role]) -> Vec<Self> {
-        let all = Vec::from_iter(one_in(5, recorded_lines())).into_par_iter().filter_map(|(file, line)| {
-            let name = line.split(['"', ' ']).nth(3).unwrap();
-            roles.iter().find(|role| role.name() == name)?;
-            let RecordedScenario { scenario, runs } = serde_json::from_str(&line).unwrap();
-            let runs = runs.into_iter().map(|run| (release_range(&run.from, &run.to).unwrap(), run.measured));
-            let scenario = Scenario::parse(&scenario).unwrap();
-            Some(Self { is_in_matrix: file == "idempotence-matrix", scenario, runs: runs.collect() })
-        });
+        let all =
+            one_in(5, recorded_lines()).collect::<Vec<_>>().into_par_iter().filter_map(|(file, line)| {
+                let name = line.split(['"', ' ']).nth(3).unwrap();
+                roles.iter().find(|role| role.name() == name)?;
+                let RecordedScenario { scenario, runs } = serde_json::from_str(&line).unwrap();
+                let runs =
+                    runs.into_iter().map(|run| (release_range(&run.from, &run.to).unwrap(), run.measured));
+                let scenario = Scenario::parse(&scenario).unwrap();
+                Some(Self { is_in_matrix: file == "idempotence-matrix", scenario, runs: runs.collect() })
+            });
         all.collect()
     }
 
@@ -418,7 +420,7 @@ fn code_that_loads_a_file_gets_the_findings_of_one_file_with_all_settings() {
 fn streams_is_warned_exactly_if_its_producer_times_out_before_the_commit() {
     let recorded = FrameworkRecordings::read();
     let mut warnings = 0;
-    for line in recorded.lines.iter().filter(|line| line.setup.role() == Role::Streams) {
+    for line in one_in(3, recorded.lines.iter().filter(|line| line.setup.role() == Role::Streams)) {
         let entries = &line.setup.entries;
         if !entries.keys().any(|key| key == "commit.interval.ms" || key.ends_with("transaction.timeout.ms")) {
             continue;

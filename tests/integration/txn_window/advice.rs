@@ -237,7 +237,7 @@ fn the_output_says_fits_only_if_the_check_passes() {
         let project =
             Project::repository(&[("p.properties", &ledger_producer(timeout)), ("ackward.toml", config)]);
         for format in ["text", "markdown", "svg"] {
-            let run = run_in(&project, &format!("p.properties {} {more} --check --format {format}", LEDGER));
+            let run = run_in(&project, &format!("p.properties {LEDGER} {more} --check --format {format}"));
             let says_fits = run.out.split(|c: char| !c.is_alphabetic()).any(|word| word == "fits");
             assert_eq!(says_fits, run.status == 0, "{timeout} {more}: {}", run.out);
         }

@@ -118,7 +118,9 @@ fn every_listed_client_can_be_saved_without_changing_other_results() {
         ("worker.properties", "group.id=c\nconfig.storage.topic=t\nexactly.once.source.support=enabled\n"),
     ];
     let flink = Project::repository(&[]);
-    read_directory("fixtures/flink").into_iter().for_each(|(name, text)| flink.write(&name, text));
+    for (name, text) in read_directory("fixtures/flink") {
+        flink.write(&name, text);
+    }
     for project in single.map(|file| Project::repository(&[file])).into_iter().chain([flink]) {
         let before = other_results(&project);
         let text = save(&project, &format!(". --commit-interval 30s {MEASURED}"));
