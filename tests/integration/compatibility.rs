@@ -109,7 +109,12 @@ fn every_command_finds_the_recorded_clients_under_every_preset() {
         // link a Compose service to its module.
         let newer = ["\tlibrdkafka-", "/spring-value-invalid-", "/required/compose.yaml"];
         let is_newer = |row: &str| newer.iter().any(|part| row.contains(part));
-        let is_compared = |row: &&str| preset.name != "2026.1" || !is_newer(row);
+        // Version 0.4.0 recorded two containers as environments of their module, which older presets do not link.
+        let linked = ["/required/compose.yaml", "/required/k8s/orders.yaml"];
+        let is_unlinked = |row: &str| {
+            commit == "a7bde36" && preset.name < "2026.4" && linked.iter().any(|part| row.contains(part))
+        };
+        let is_compared = |row: &&str| (preset.name != "2026.1" || !is_newer(row)) && !is_unlinked(row);
         let (found, expected) =
             (effective_clients(&project), recorded.lines().filter(is_compared).collect::<Vec<_>>());
         assert_eq!(
