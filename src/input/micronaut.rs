@@ -37,24 +37,35 @@ impl AppFramework for Micronaut {
     fn environments(&self, context: &LaunchContext<'_>) -> Vec<Environment> {
         let empty = Environment { dialect: ConfigDialect::Micronaut, ..Environment::default() };
         if let Some(path) = &context.layout.single_file {
-            return vec![load_config_files(empty, context, vec![vec![path.clone()]])];
+            return vec![load_config_files(empty, context, vec![vec![path.clone()]]).with_outside_sources()];
         }
         let base = load_config_files(empty, context, candidate_paths(context, "application"));
-        let activate = |mut environment: Environment, name: &String| {
-            environment.profiles.push(name.clone());
-            load_config_files(environment, context, candidate_paths(context, &format!("application-{name}")))
+        let activate = |names: &[String]| {
+            let mut environment = base.clone();
+            for name in names {
+                environment.profiles.push(name.clone());
+                let paths = candidate_paths(context, &format!("application-{name}"));
+                environment = load_config_files(environment, context, paths);
+            }
+            // `BootstrapPropertySource` ranks the bootstrap files above the application's.
+            let profiles = std::mem::take(&mut environment.profiles);
+            environment = load_config_files(environment, context, candidate_paths(context, "bootstrap"));
+            environment.profiles = profiles;
+            for name in names {
+                let paths = candidate_paths(context, &format!("bootstrap-{name}"));
+                environment = load_config_files(environment, context, paths);
+            }
+            environment.with_outside_sources()
         };
         if let Some(requested) = context.profiles {
-            return vec![requested.iter().fold(base, activate)];
+            return vec![activate(requested)];
         }
         let names = context.profiles_with_files();
         if names.len() > PROFILE_SETS.max {
             base.record_exceeded_limit(PROFILE_SETS);
         }
-        [base.clone()]
-            .into_iter()
-            .chain(names.iter().take(PROFILE_SETS.max).map(|name| activate(base.clone(), name)))
-            .collect()
+        let each = names.iter().take(PROFILE_SETS.max).map(std::slice::from_ref);
+        [&[][..]].into_iter().chain(each).map(activate).collect()
     }
 
     fn bind(&self, environment: &Environment, _: &Versions) -> BoundClients {

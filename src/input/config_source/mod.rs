@@ -11,6 +11,7 @@ mod framework;
 mod insertion;
 mod layout;
 mod names;
+mod outside;
 mod placeholder;
 mod property;
 mod repository;

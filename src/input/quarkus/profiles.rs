@@ -245,7 +245,7 @@ impl<'a> QuarkusFiles<'a> {
         }
         let mut files = self.clone();
         files.add_locations(&profiles);
-        files.build_environment(profiles).with_unreadable_files(files.unreadable)
+        files.build_environment(profiles).with_unreadable_files(files.unreadable).with_outside_sources()
     }
 
     fn build_environment(&self, profiles: Vec<String>) -> Environment {

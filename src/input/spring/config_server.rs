@@ -54,11 +54,11 @@ impl Request {
             .pop()
             .filter(|found| !follows_active(&found.property.text))
             .map(|_| literal_list(own, PROFILE));
-        let is_read_late = |name| own.get(name).last().is_some_and(|found| !is_read_early(found, own));
+        let is_read_late = |name| own.get(name).last().is_some_and(|found| !own.is_read_early(found));
         let has_early_name = [NAME, "spring.application.name"]
             .iter()
             .flat_map(|name| own.get(name))
-            .any(|found| is_read_early(&found, own));
+            .any(|found| own.is_read_early(&found));
         let doubt = if chosen == Some(None) {
             Some("is asked for a profile that is only known at run time")
         } else if !own.get(LABEL).is_empty() && !matches!(own.text(LABEL).as_deref(), Some("main" | "master"))
@@ -119,7 +119,7 @@ pub(crate) fn requested_names(own: &Environment, has_library: bool) -> Option<Ve
     let is_enabled = own.get(ENABLED).is_empty()
         || own.text(ENABLED).is_some_and(|text| text.eq_ignore_ascii_case("true"));
     let early_name = || {
-        own.get("spring.application.name").into_iter().find(|found| has_library && is_read_early(found, own))
+        own.get("spring.application.name").into_iter().find(|found| has_library && own.is_read_early(found))
     };
     import(own).or_else(early_name).filter(|_| is_enabled).or_else(|| bootstrap_address(own))?;
     literal_list(own, if own.get(NAME).is_empty() { "spring.application.name" } else { NAME })
@@ -141,16 +141,10 @@ pub(super) fn import(environment: &Environment) -> Option<PropertyDefinition<'_>
         .find(|found| found.property.text.contains(IMPORT_PREFIX))
 }
 
-/// Whether the bootstrap context has a property. It contacts the server before any `application` file is loaded.
-fn is_read_early(found: &PropertyDefinition<'_>, environment: &Environment) -> bool {
-    let file = environment.levels[found.rank].source.file.as_ref();
-    file.is_none_or(|file| file.document.source().file_name().starts_with("bootstrap"))
-}
-
 /// Returns the property that shows a config server to be used without an import.
 pub(super) fn bootstrap_address(environment: &Environment) -> Option<PropertyDefinition<'_>> {
     let is_false = |found: &PropertyDefinition<'_>| found.property.text.trim().eq_ignore_ascii_case("false");
-    let is_early = |found: &PropertyDefinition<'_>| is_read_early(found, environment);
+    let is_early = |found: &PropertyDefinition<'_>| environment.is_read_early(found);
     let discovery = environment.get(DISCOVERY).pop().filter(|found| !is_false(found));
     let address = environment.get(URI).into_iter().chain(discovery).min_by_key(|found| found.rank);
     let address = address.or_else(|| environment.get(NAME).into_iter().find(is_early))?;

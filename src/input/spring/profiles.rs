@@ -79,7 +79,7 @@ impl ProfileActivator<'_> {
             environment.problems.retain(|found| found.releases != Some(VersionSet::NONE));
         }
         let gaps = self.cross_module_profile_gaps(&environment, active);
-        environment.with_unreadable_files(gaps)
+        environment.with_unreadable_files(gaps).with_outside_sources()
     }
 
     /// Returns a gap for each active profile whose configuration file is in another module, because that

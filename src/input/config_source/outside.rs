@@ -1,0 +1,89 @@
+//! Finds the properties that make an application load settings from outside the project, such as from Consul.
+
+use super::environment::{ConfigDialect, Environment, PropertyDefinition};
+
+/// The prefixes of Spring's property sources. Each source is enabled unless its `enabled` property is false.
+const SPRING_SOURCES: [&str; 13] = [
+    "apollo.bootstrap",
+    "aws.paramstore",
+    "aws.secretsmanager",
+    "spring.cloud.azure.appconfiguration",
+    "spring.cloud.azure.keyvault.secret.property-sources",
+    "spring.cloud.consul.config",
+    "spring.cloud.gcp.config",
+    "spring.cloud.kubernetes.config",
+    "spring.cloud.kubernetes.secrets",
+    "spring.cloud.nacos.config",
+    "spring.cloud.polaris.config",
+    "spring.cloud.vault",
+    "spring.cloud.zookeeper.config",
+];
+
+/// The properties that enable a source of Quarkus or Micronaut, unless they are false.
+const SWITCHES: [&str; 12] = [
+    "micronaut.config-client.enabled",
+    "quarkus.azure.app.configuration.endpoint",
+    "quarkus.config.source.jdbc.enabled",
+    "quarkus.consul-config.enabled",
+    "quarkus.kubernetes-config.enabled",
+    "quarkus.kubernetes-config.secrets.enabled",
+    // Quarkus copies the properties under these two prefixes to `mp.messaging`.
+    "quarkus.messaging.incoming",
+    "quarkus.messaging.outgoing",
+    "quarkus.spring-cloud-config.enabled",
+    "quarkus.vault.secret-config-kv-path",
+    "smallrye.config.locations",
+    "smallrye.config.source.file.locations",
+];
+
+impl Environment {
+    /// Records each enabled outside source as an unresolved import, because it may set any property.
+    pub(crate) fn with_outside_sources(mut self) -> Self {
+        let found: Vec<_> = if self.dialect == ConfigDialect::Spring {
+            SPRING_SOURCES.iter().filter_map(|prefix| self.spring_source(prefix)).collect()
+        } else {
+            let enabled = SWITCHES.iter().filter(|name| !self.is_false(name));
+            enabled.filter_map(|name| self.get(name).pop().or(self.definitions_under(name).pop())).collect()
+        };
+        let properties: Vec<_> = found.into_iter().map(|found| found.property.clone()).collect();
+        for property in &properties {
+            self.record_unresolved_import(property, "adds properties that are not read");
+        }
+        self
+    }
+
+    /// Whether Spring's bootstrap context has a property. It loads its sources before any `application` file.
+    pub(crate) fn is_read_early(&self, found: &PropertyDefinition<'_>) -> bool {
+        let file = self.levels[found.rank].source.file.as_ref();
+        file.is_none_or(|file| file.document.source().file_name().starts_with("bootstrap"))
+    }
+
+    /// Returns the property that shows that the application uses the Spring source with this prefix.
+    fn spring_source(&self, prefix: &str) -> Option<PropertyDefinition<'_>> {
+        // In a bootstrap file, the server's address is enough, because its source is enabled by default.
+        let server = prefix.strip_suffix(".config").unwrap_or(prefix);
+        let is_in_bootstrap_file = |found: &PropertyDefinition<'_>| {
+            self.levels[found.rank].source.file.is_some() && self.is_read_early(found)
+        };
+        let early = self.definitions_under(server).into_iter().filter(is_in_bootstrap_file);
+        let shown = early.chain(self.definitions_under(prefix)).find(|found| {
+            let name = &found.property.name;
+            !name.contains(".discovery.") && !name.contains(".import-check.") && !self.is_false(name)
+        })?;
+        let is_disabled = [server, prefix].iter().any(|prefix| {
+            let mut switches = self.get(&format!("{prefix}.enabled"));
+            switches.retain(|switch| self.is_read_early(switch) || !self.is_read_early(&shown));
+            switches.last().is_some_and(|switch| switch.property.text.trim().eq_ignore_ascii_case("false"))
+        });
+        // An import such as `nacos:orders.yml` has its own gap.
+        let scheme = format!("{}:", server.rsplit('.').next().unwrap_or_default());
+        let is_imported =
+            self.get("spring.config.import").iter().any(|import| import.property.text.contains(&scheme));
+        (!is_disabled && !is_imported).then_some(shown)
+    }
+
+    /// Whether a property is literally false. A placeholder lets a deployment enable the source.
+    fn is_false(&self, name: &str) -> bool {
+        self.get(name).last().is_some_and(|found| found.property.text.trim().eq_ignore_ascii_case("false"))
+    }
+}
