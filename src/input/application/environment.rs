@@ -17,7 +17,7 @@ use crate::input::{
     assembly::{DeclaredService, Files},
     client::{ClientLayer, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient},
     config_source::{LaunchContext, known_text, split_list, variable_name},
-    container::ModuleLink,
+    container::{ModuleLink, SETTING_ARGUMENTS},
 };
 
 /// The prefixes of the variables that load other configuration files.
@@ -163,9 +163,7 @@ fn add_unread_sources(container: &mut LayeredClient, link: &ModuleLink, base: &A
         ..0,
         below.into_iter().filter(|(applies, _)| *applies).map(|(_, reason)| ClientLayer::open(reason)),
     );
-    container
-        .layers
-        .extend(link.has_setting_arguments.then(|| ClientLayer::open("an argument sets properties")));
+    container.layers.extend(link.has_setting_arguments.then(|| ClientLayer::open(SETTING_ARGUMENTS)));
 }
 
 /// Loads an application with a container's variables. If its profiles are unknown, each one is checked.

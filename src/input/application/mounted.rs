@@ -14,7 +14,7 @@ use crate::input::{
         ConfigFile, Environment, LaunchContext, LoadedFiles, ResourceLayout, Versions, is_application_file,
         known_text, split_list, variable_name,
     },
-    container::{LoadedMounts, MountedFile, is_setting_name},
+    container::{LoadedMounts, MountedFile, SETTING_ARGUMENTS, is_setting_name},
     document::UNKNOWN,
 };
 
@@ -68,7 +68,7 @@ pub(super) fn mounted_clients(
         container.layers.insert(0, ClientLayer::open("the container loads other configuration files"));
     }
     if arguments().any(|(name, _)| is_setting(&name) && !PROFILES.contains(&&*name)) {
-        container.layers.push(ClientLayer::open("an argument sets properties"));
+        container.layers.push(ClientLayer::open(SETTING_ARGUMENTS));
     }
     let argument = arguments().rfind(|(name, _)| PROFILES.contains(&&**name)).map(|(_, value)| value);
     let chosen = argument.filter(|value| !value.contains('$') && !value.contains(UNKNOWN)).map(split_list);

@@ -2,8 +2,11 @@
 
 use std::path::PathBuf;
 
+use super::{env_var::EnvVar, mounts::MountedFile};
+use crate::input::document::UNKNOWN;
+
 /// Parts of the name of a property or variable that may configure a client, in lower case and with dots.
-const SETTING_MARKERS: [&str; 12] = [
+const SETTING_MARKERS: [&str; 15] = [
     "kafka.",
     "mp.messaging",
     "quarkus.config",
@@ -12,6 +15,9 @@ const SETTING_MARKERS: [&str; 12] = [
     "spring.cloud.config",
     "spring.cloud.stream",
     "spring.config",
+    "spring.profiles.default",
+    "spring.profiles.group",
+    "spring.profiles.include",
     ".acks.",
     "auto.commit",
     "idempoten",
@@ -19,6 +25,9 @@ const SETTING_MARKERS: [&str; 12] = [
 ];
 const PROFILE_PROPERTIES: [&str; 3] =
     [".spring.profiles.active.", ".quarkus.profile.", ".micronaut.environments."];
+
+/// The reason for the open layer of a container whose arguments may set a client's properties.
+pub(crate) const SETTING_ARGUMENTS: &str = "an argument or a JVM option may set properties";
 
 /// The facts by which a container is matched to a module.
 pub(crate) struct ModuleQuery<'a> {
@@ -83,11 +92,29 @@ impl ModuleLink {
         }
     }
 
-    pub(super) fn read_volumes(&mut self, volumes: &str) {
-        let mut paths = volumes.split([' ', ':']).filter(|path| path.starts_with('/'));
-        self.has_other_files |=
-            paths.any(|path| is_application_file(path) || path.trim_end_matches('/').ends_with("/config"));
+    /// Records whether a volume may supply configuration files. `mounted` are the files that the project defines.
+    pub(super) fn read_volumes(&mut self, volumes: &str, mounted: &[MountedFile]) {
+        let paths = volumes.split([' ', ':']).filter(|path| path.starts_with('/'));
+        self.has_other_files |= mounted.iter().any(|file| is_application_file(&file.path))
+            || paths.map(|path| path.trim_end_matches('/')).any(|path| {
+                // Spring Boot also loads the files in `config/*/`.
+                let (parent, name) = path.rsplit_once('/').unwrap_or_default();
+                let is_absent_directory = !name.contains('.')
+                    && mounted.iter().all(|file| file.directory() != path && file.path != path);
+                is_application_file(path)
+                    || name == "config"
+                    || parent.ends_with("/config") && is_absent_directory
+            });
     }
+}
+
+/// Whether a variable passes options to the JVM, and one of those options is only known at run time.
+pub(super) fn has_unknown_options(variable: &EnvVar) -> bool {
+    let parts: Vec<&str> = variable.name.split('_').collect();
+    let has = |names: &[&str]| parts.iter().any(|part| names.contains(part));
+    has(&["JAVA", "JVM", "CATALINA"])
+        && has(&["OPTS", "OPTIONS", "ARGS"])
+        && words(variable.text()).any(|word| word.starts_with(UNKNOWN))
 }
 
 /// Whether a property or variable holds an address or a topic, and so cannot change a guarantee.

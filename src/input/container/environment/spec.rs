@@ -8,10 +8,10 @@ use crate::{
     base::version::VersionSet,
     input::client::{Problem, Workload},
     input::container::{
-        LoadedMounts, ModuleLink, ModuleQuery, MountedFile, Neighbours, Part,
+        LoadedMounts, ModuleLink, ModuleQuery, MountedFile, Neighbours, Part, SETTING_ARGUMENTS,
         env_var::{ContainerEnv, EnvLayer, EnvVar},
         is_properties,
-        module_link::{arguments, is_application_file, is_setting_name},
+        module_link::{arguments, has_unknown_options, is_application_file, is_setting_name},
         resources::overridden_keys,
     },
     input::document::{ClientKind, FrameworkSetting, Gap, UNKNOWN},
@@ -78,8 +78,7 @@ impl ContainerSpec {
     pub(crate) fn link(&mut self, name: &str, is_alone: bool, neighbours: &dyn Neighbours) {
         let mut link = ModuleLink::default();
         link.read_dockerfile(&self.dockerfile);
-        link.read_volumes(&self.volumes);
-        link.has_other_files |= self.mounted.iter().any(|file| is_application_file(&file.path));
+        link.read_volumes(&self.volumes, &self.mounted);
         for text in self.texts() {
             link.read_arguments(text);
         }
@@ -92,6 +91,7 @@ impl ContainerSpec {
         link.is_plain_build = link == ModuleLink::default()
             && !self.environment.is_open()
             && JVM_MARKERS.iter().any(|marker| dockerfile.contains(marker));
+        link.has_setting_arguments |= self.has_unknown_options();
         link.modules =
             neighbours.modules(&ModuleQuery { build: &self.build, image: &self.image, name, is_alone });
         // A container without an image is a patch for another one.
@@ -106,6 +106,11 @@ impl ContainerSpec {
 
     fn arguments(&self) -> impl Iterator<Item = (&str, &str)> {
         self.texts().flat_map(arguments).filter_map(|argument| argument.split_once('='))
+    }
+
+    /// Whether the JVM gets options that are not in the project, which may set any system property.
+    fn has_unknown_options(&self) -> bool {
+        self.environment.effective_variables().into_iter().any(has_unknown_options)
     }
 
     fn image_part<'a>(&self) -> Option<Part<'a>> {
@@ -204,8 +209,10 @@ impl ContainerSpec {
         // The module may have no client.
         part.gaps.retain(|_| has_client_settings);
         // With files, the arguments are applied together with them.
-        if !has_files && self.arguments().any(|(name, _)| is_setting_name(name)) {
-            part.environment.layers.push(EnvLayer::open("an argument sets properties".into()));
+        if !has_files && self.arguments().any(|(name, _)| is_setting_name(name))
+            || self.module.is_none() && self.has_unknown_options()
+        {
+            part.environment.layers.push(EnvLayer::open(SETTING_ARGUMENTS.into()));
         }
         Some(Part {
             address: address.into(),
