@@ -14,6 +14,7 @@ mod inventory;
 mod losses;
 mod micronaut;
 mod one_finding;
+mod outside_sources;
 mod policy_column;
 mod proof;
 mod report_page;
@@ -57,6 +58,22 @@ fn pom(release: &str) -> String {
         "<project><dependencies><dependency><groupId>org.apache.kafka</groupId>\
          <artifactId>kafka-clients</artifactId><version>{release}</version></dependency></dependencies></project>\n"
     )
+}
+
+/// Creates the service `orders` on a release of Spring Boot. Unless `members` is empty, it has a class with them.
+fn spring_service(boot: &str, properties: &str, members: &str) -> Project {
+    let pom = format!(
+        "<project><parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId>\
+         <version>{boot}</version></parent><artifactId>orders</artifactId></project>\n"
+    );
+    let project =
+        Project::repository(&[("pom.xml", &pom), ("src/main/resources/application.properties", properties)]);
+    if !members.is_empty() {
+        let imports = "import java.util.*;\nimport org.springframework.kafka.annotation.*;\n\
+                       import org.springframework.kafka.config.*;\nimport org.springframework.kafka.core.*;\n";
+        project.write("src/main/java/A.java", format!("{imports}@Configuration class A {{\n{members}\n}}\n"));
+    }
+    project
 }
 
 /// Returns an `application.yml` that sets `acks` to `base` and overrides it for each

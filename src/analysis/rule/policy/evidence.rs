@@ -3,7 +3,7 @@
 use super::keys::{absent_keys, entries, keys_assumed_absent, tested_keys};
 use crate::{
     analysis::{
-        finding::{Finding, Severity},
+        finding::{Finding, Outcome, Severity},
         rule::{definition::PolicyFlag, input::RuleInput, native::intended_key},
     },
     base::text::join_and,
@@ -20,9 +20,8 @@ pub(super) fn evidence_for(input: &RuleInput<'_>, finding: &Finding) -> Evidence
     if is_test(input) {
         return EvidenceLevel::Test;
     }
-    // A wrong name stays wrong whatever else is set.
     let is_overridable = || {
-        !PolicyFlag::MisnamedKey.applies_to(finding)
+        !is_about_a_name(input, finding)
             && client.is_some_and(|client| {
                 entries(finding, input.document).any(|entry| client.may_override(entry.key))
             })
@@ -31,6 +30,17 @@ pub(super) fn evidence_for(input: &RuleInput<'_>, finding: &Finding) -> Evidence
     inference_for_finding(input, finding)
         .or_else(|| is_overridable().then_some(Inference::OpenLayer))
         .map_or(EvidenceLevel::Observed, EvidenceLevel::Inferred)
+}
+
+/// Whether a finding is about a name that the client never reads. It stays wrong whatever else is set.
+fn is_about_a_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    let is_unread = |entry: Entry<'_>| {
+        input.keys[entry.index].is_none() && KeyId::named_in(input.document.family(), entry.key).is_none()
+    };
+    PolicyFlag::MisnamedKey.applies_to(finding)
+        || finding.outcome == Outcome::Ignored
+            && input.is_application()
+            && entries(finding, input.document).next().is_some_and(is_unread)
 }
 
 /// Whether a finding assumes that a key is unset, although a configuration source that ackward cannot read
