@@ -178,6 +178,7 @@ fn build_client(mut part: Part<'_>, source: &Source, grammars: GrammarFactory<'_
         name: part.name,
         environment: part.workload,
         inference: part.inference,
+        is_unused: part.is_unused,
         replicas: part.replicas,
         depends_on: part.depends_on,
         metadata: part.metadata,

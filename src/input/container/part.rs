@@ -46,6 +46,8 @@ pub struct Part<'a> {
     pub(super) address: Cow<'a, str>,
     /// The namespace and name of this Connect worker, or of the worker that runs this connector.
     pub(super) worker: Option<(String, String)>,
+    /// Whether the settings create no client or worker of their own. Rules still check them.
+    pub(super) is_unused: bool,
     /// A label that distinguishes the client from others in the file, such as `service connect`.
     pub(super) name: Option<String>,
     /// The client's variables from all files. `settings` has only those of the current file.

@@ -96,3 +96,21 @@ fn a_connector_inherits_guarantees_from_its_worker() {
         assert_eq!(output.status == 0, is_met, "{worker_setting}: {}", output.out);
     }
 }
+
+#[test]
+fn connectors_of_mirror_maker_run_on_the_worker_of_its_connect_cluster() {
+    for (idempotence, status) in [("true", 0), ("false", 1)] {
+        let resource = format!(
+            "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaMirrorMaker2\nmetadata:\n  name: copy\nspec:\n  \
+             version: 3.9.0\n  connectCluster: south\n  clusters:\n    \
+             - alias: north\n      bootstrapServers: north:9092\n      config:\n        \
+             offset.storage.replication.factor: 3\n    \
+             - alias: south\n      bootstrapServers: south:9092\n      config:\n        \
+             producer.enable.idempotence: {idempotence}\n  \
+             mirrors:\n    - sourceCluster: north\n      targetCluster: south\n      \
+             sourceConnector:\n        config:\n          replication.factor: 3\n"
+        );
+        let run = Project::repository(&[("copy.yaml", &resource)]).run_line("check --require idempotent");
+        assert_eq!(run.status, status, "{}", run.out);
+    }
+}

@@ -44,7 +44,10 @@ pub(super) fn read_strimzi_resource<'a>(
             vec![read_connector(spec, is_v1).with_worker(root, worker)]
         }
         "KafkaMirrorMaker" => read_legacy_mirror_maker(spec),
-        "KafkaMirrorMaker2" => read_mirror_maker2(spec, is_v1),
+        "KafkaMirrorMaker2" => {
+            let parts = read_mirror_maker2(spec, is_v1).into_iter();
+            parts.map(|part| part.with_worker(root, root.metadata("name"))).collect()
+        }
         _ => Vec::new(),
     };
     // The version of a connector is that of its plugin.
@@ -197,7 +200,9 @@ fn read_mirror_maker2<'a>(spec: &'a Node<'_>, is_v1: bool) -> Vec<Part<'a>> {
             worker.metadata.container.elsewhere = mismatched_connect_cluster(spec);
             worker
         } else {
-            read_config(None, cluster, &NONE_RESERVED, &[]).with_external_settings()
+            // These settings only reach the clients that the connectors create themselves.
+            let part = read_config(None, cluster, &NONE_RESERVED, &[]).with_external_settings();
+            Part { is_unused: true, ..part }
         }
     };
     let mirrors = || spec.get("mirrors").into_iter().flat_map(Node::items);

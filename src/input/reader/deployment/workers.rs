@@ -21,7 +21,8 @@ use crate::{
     input::reader::names::{FileType, is_candidate},
 };
 
-const CONNECTOR_MARKERS: &[&str] = &["connector.class", "KafkaConnector", "kind: Connector", "er.override."];
+const CONNECTOR_MARKERS: &[&str] =
+    &["connector.class", "KafkaConnector", "KafkaMirrorMaker2", "kind: Connector", "er.override."];
 
 const WORKER_MARKERS: &[&str] = &[
     ".converter",
@@ -30,6 +31,7 @@ const WORKER_MARKERS: &[&str] = &[
     "CONNECT_",
     "_STORAGE_TOPIC",
     "KafkaConnect",
+    "KafkaMirrorMaker2",
     "kind: Connect",
     "-connect",
     "/connect",
@@ -94,6 +96,7 @@ impl ConnectMember {
         let worker_keys =
             ["offset.storage.topic", "offset.storage.file.filename", "key.converter", POLICIES[0]];
         let is_worker = match part.client_kind() {
+            _ if part.client().is_some_and(|client| client.is_unused) => return None,
             Some(ClientKind::Worker) => true,
             Some(ClientKind::Connector) => false,
             None if has(&"connector.class") => false,
