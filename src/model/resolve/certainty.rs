@@ -9,7 +9,7 @@ use crate::{
         client::{self, Explicit, LayeredClient},
         document::Document,
     },
-    kafka::{KeyId, Role, Value, family::keys::sarama, key},
+    kafka::{KeyId, Role, Value, family::keys::sarama, is_secret_key, key},
     model::effective::{Acknowledged, Certainty, Effective, Guarantees, Reason, Refusal, SetBy, Setting},
 };
 
@@ -66,17 +66,19 @@ pub(super) fn keep_common_guarantees(effective: &mut Effective<'_>, other: &Effe
     own.reads.take_if(|reads| other.reads != Some(*reads));
 }
 
-/// Marks the failure of an empty address as uncertain if it is a placeholder's default, as in `${BROKERS:}`.
-/// The deployment is expected to supply the address.
-pub(super) fn apply_deployed_address(client: &mut ResolvedClient<'_>) {
-    let Some(address) = client.entry(key::BOOTSTRAP_SERVERS).filter(|entry| entry.value.is_empty()) else {
-        return;
+/// Marks the failures of an empty address or secret as uncertain if the value is a placeholder's default, as in
+/// `${BROKERS:}`. The deployment is expected to supply it.
+pub(super) fn apply_deployed_values(client: &mut ResolvedClient<'_>) {
+    let is_left_to_deployment = |key: &KeyId| {
+        let entry = client.entry(*key).filter(|entry| entry.value.trim().is_empty());
+        let provenance = entry.and_then(|entry| entry.setting()?.provenance.as_ref());
+        (*key == key::BOOTSTRAP_SERVERS || is_secret_key(key.name()))
+            && provenance.is_some_and(|provenance| provenance.uses_default)
     };
-    let provenance = address.setting().and_then(|setting| setting.provenance.as_ref());
-    if provenance.is_some_and(|provenance| provenance.uses_default) {
-        for refusal in &mut client.effective.refusals {
-            refusal.certain &= refusal.key != Some(key::BOOTSTRAP_SERVERS);
-        }
+    let keys = client.effective.refusals.iter().filter_map(|refusal| refusal.key);
+    let supplied: Vec<KeyId> = keys.filter(is_left_to_deployment).collect();
+    for refusal in &mut client.effective.refusals {
+        refusal.certain &= refusal.key.is_none_or(|key| !supplied.contains(&key));
     }
 }
 

@@ -153,7 +153,7 @@ impl<'a> ClientConfig<'a> {
         let document = resolved.document;
         resolved.effective.early_acknowledgement =
             document.client().and_then(|client| client.early_acknowledgement.as_ref());
-        certainty::apply_deployed_address(resolved);
+        certainty::apply_deployed_values(resolved);
         if resolved.effective.value(key::TRANSACTIONAL_ID) == Some(&Value::Unknown)
             && let Some(entry) = resolved.entry(key::TRANSACTIONAL_ID)
             && let Some(id) = entry.setting().filter(|id| id.may_be_absent)
