@@ -31,11 +31,11 @@ pub(crate) struct ConfigFile {
 
 impl ConfigFile {
     pub(crate) fn parse(source: &Source, is_yaml: bool) -> Self {
-        let (document, leaves) = if is_yaml || yaml::is_unnamed_yaml(source) {
-            yaml::read_properties(source)
-        } else {
-            read_properties(source)
-        };
+        let is_yaml = is_yaml || yaml::is_unnamed_yaml(source);
+        Self::of(if is_yaml { yaml::read_properties(source) } else { read_properties(source) })
+    }
+
+    fn of((document, leaves): (Document, Vec<Leaf>)) -> Self {
         Self { document: Arc::new(document), leaves, embedded: None }
     }
 
@@ -158,7 +158,12 @@ impl ConfigFiles for Files {
         let is_utf16 = matches!(source.bytes(), [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
         let converted = is_utf16.then(|| self.document(path).ok()).flatten();
         Ok(self.cached(path, || {
-            ConfigFile::parse(converted.as_ref().map_or(&source, |file| file.source()), is_yaml)
+            let source = converted.as_ref().map_or(&source, |file| file.source());
+            if is_yaml && source.contains_any(&["\\${"]) && is_expanded_by_build(path, self) {
+                ConfigFile::of(yaml::read_expanded_properties(source))
+            } else {
+                ConfigFile::parse(source, is_yaml)
+            }
         }))
     }
 
@@ -173,6 +178,18 @@ impl ConfigFiles for Files {
     fn sibling_profile_files(&self, module: &Path, profile: &str) -> Vec<ProfileFile> {
         siblings::profile_files(module, profile, self)
     }
+}
+
+/// Whether a build may run a resource through a template engine: Gradle's `expand()`, or Maven's filtering with
+/// an escape string. The application's own placeholders are then written as `\${NAME}`.
+fn is_expanded_by_build(path: &Path, files: &Files) -> bool {
+    const MARKERS: [(&str, &str); 3] =
+        [("build.gradle", "expand"), ("build.gradle.kts", "expand"), ("pom.xml", "<escapeString>")];
+    files.ancestors(path.parent().unwrap_or(path)).any(|directory| {
+        MARKERS.iter().any(|(name, word)| {
+            files.scan(&directory.join(name)).is_ok_and(|build| build.contains_any(&[word]))
+        })
+    })
 }
 
 /// Already parsed configuration files, such as those in a ConfigMap, keyed by path.

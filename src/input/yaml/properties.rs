@@ -34,10 +34,20 @@ pub(crate) struct Leaf {
 
 /// Flattens a YAML file into application properties. Returns the document and a `Leaf` describing each entry.
 pub(crate) fn read_properties(source: &Source) -> (Document, Vec<Leaf>) {
-    with_tree(source, |_, parsed| flatten(source, parsed)).unwrap_or_else(|document| (*document, Vec::new()))
+    with_tree(source, |_, parsed| flatten(source, parsed, false))
+        .unwrap_or_else(|document| (*document, Vec::new()))
 }
 
-fn flatten(source: &Source, parsed: &ParsedYaml<'_>) -> (Document, Vec<Leaf>) {
+/// Like [`read_properties`], for a file in which the build turns each `\${` into `${`.
+pub(crate) fn read_expanded_properties(source: &Source) -> (Document, Vec<Leaf>) {
+    // `$${` is valid in every YAML scalar, and keeps the offsets.
+    let mut masked = source.bytes().to_vec();
+    memchr::memmem::find_iter(source.bytes(), "\\${").for_each(|at| masked[at] = b'$');
+    with_tree(&Source::new(source.name(), masked), |_, parsed| flatten(source, parsed, true))
+        .unwrap_or_else(|_| read_properties(source))
+}
+
+fn flatten(source: &Source, parsed: &ParsedYaml<'_>, is_masked: bool) -> (Document, Vec<Leaf>) {
     let mut walk = PropertyFlattener { source, section: 0, path: Vec::new(), found: Vec::new(), size: 0 };
     for root in &parsed.documents {
         walk.visit_children(root);
@@ -49,7 +59,10 @@ fn flatten(source: &Source, parsed: &ParsedYaml<'_>) -> (Document, Vec<Leaf>) {
         draft.comment(Comment { span, line: source.line_at(span.start) });
     }
     let mut leaves = Vec::with_capacity(walk.found.len());
-    for (read, leaf) in walk.found {
+    for (mut read, leaf) in walk.found {
+        if is_masked {
+            read.value = read.value.replace("$${", "${").into();
+        }
         draft.entry(source, read);
         leaves.push(leaf);
     }
