@@ -26,11 +26,10 @@ use crate::{
         document::Document,
     },
     kafka::{DELIVERY_KEYS, KeyId, java_trim},
-    model::resolve::{ClientSettings, conditionally_overridden_entries},
+    model::resolve::{ClientSettings, are_exclusive, branch_dependent_entries},
 };
 
-/// The maximum number of conditionally overridden template values to check. Each costs one more check of the
-/// file.
+/// The maximum number of values to check in the branches of a template. Each costs one more check of the file.
 const MAX_BRANCH_VALUES: usize = 32;
 
 /// Checks a single part of a file, or a whole file that has no parts.
@@ -43,21 +42,31 @@ pub(super) fn check_client(target: &CheckTarget<'_>, options: &Options) -> Vec<V
         let as_java = check_family(&target.with_releases(VersionSet::one(Version::NEWEST)), options);
         policy::intersect_with_java_violations(&mut violations, &as_java);
     }
-    violations.extend(check_conditional_overrides(&declared, options));
+    let mut in_branches = check_branches(&declared, options);
+    in_branches.retain(|Violation { finding, .. }| {
+        violations
+            .iter()
+            .all(|known| (known.finding.rule, known.finding.span) != (finding.rule, finding.span))
+    });
+    violations.extend(in_branches);
     violations
 }
 
-/// Reports template settings that disable idempotence and are overridden only by a later, conditional line.
-fn check_conditional_overrides(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
+/// Reports the settings of a template that disable idempotence in some of the files that it renders.
+fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
     let document = target.file.document;
     let (mut checked, mut violations) = (HashSet::new(), Vec::new());
-    let entries = conditionally_overridden_entries(document).into_iter();
+    let entries = branch_dependent_entries(document).into_iter();
     let entries = entries
         .filter(|entry| DELIVERY_KEYS.contains(&entry.key) && checked.insert((entry.key, entry.value)));
     for entry in entries.take(MAX_BRANCH_VALUES) {
         let mut classification = target.file.classification.clone();
         for view in &mut classification.views {
-            view.seen.retain(|seen| seen.entry <= entry.index || document.entry(seen.entry).key != entry.key);
+            view.seen.retain(|seen| {
+                let other = document.entry(seen.entry);
+                let overrides = other.index > entry.index && other.key == entry.key;
+                !overrides && !(DELIVERY_KEYS.contains(&other.key) && are_exclusive(entry, other))
+            });
         }
         let branch = CheckTarget { file: File { classification: &classification, ..target.file }, ..*target };
         for Violation { mut finding, evidence, client, shortfall } in check_family(&branch, options) {
@@ -67,7 +76,7 @@ fn check_conditional_overrides(target: &CheckTarget<'_>, options: &Options) -> V
                 && finding.outcome != Outcome::RefusesToStart
             {
                 finding.fix = None;
-                finding.add_help("a conditional line may override this");
+                finding.add_help("the template decides whether this line applies");
                 violations.push(Violation {
                     finding,
                     evidence: evidence.max(EvidenceLevel::Inferred(Inference::OpenLayer)),

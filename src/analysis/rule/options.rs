@@ -9,6 +9,7 @@ use super::{
 use crate::{
     analysis::finding::{Finding, Severity},
     input::document::Document,
+    model::resolve::is_complete,
 };
 
 /// The options that control which rules run, at what severity, and what they may assume about the files and
@@ -46,12 +47,11 @@ impl Default for Options {
 }
 
 impl Options {
-    /// Returns the options for one client, with `complete` set if its reader found the whole configuration.
+    /// Returns the options for one client, with `complete` set only if its whole configuration is known.
     pub(super) fn for_client(&self, document: &Document) -> Cow<'_, Self> {
-        if !self.complete && document.client().is_some_and(|client| client.is_complete) {
-            Cow::Owned(Self { complete: true, ..self.clone() })
-        } else {
-            Cow::Borrowed(self)
+        match is_complete(document, self.complete) {
+            complete if complete == self.complete => Cow::Borrowed(self),
+            complete => Cow::Owned(Self { complete, ..self.clone() }),
         }
     }
 

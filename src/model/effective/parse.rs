@@ -4,7 +4,7 @@ use super::{
     Reason, Setting, classes,
     classes::ClassLookup,
     is_placeholder_of,
-    placeholder::{has_only_unknown_credentials, is_marked_unknown},
+    placeholder::{has_only_unknown_credentials, is_unknown},
     problem::Impact,
     providers,
     resolution::Resolution,
@@ -58,7 +58,7 @@ impl<'a> Resolution<'a> {
             }
             return None;
         }
-        let is_unknown = is_marked_unknown(text) || !self.is_complete && is_placeholder_of(key, text);
+        let is_unknown = if self.is_complete { is_unknown(text, true) } else { is_placeholder_of(key, text) };
         if is_unknown && !(key == key::SASL_JAAS_CONFIG && has_only_unknown_credentials(text)) {
             if !matches!(kind, Type::String | Type::Password) || validator != Validator::Any {
                 self.reject(Reason::Placeholder, key, &[], Impact::CONFIG.into_uncertain());

@@ -21,9 +21,7 @@ pub fn is_placeholder(value: &str) -> bool {
     // Few values contain these characters, and searching for a byte is much faster than for a string.
     memchr::memchr3(b'{', b'<', b'(', value.as_bytes()).is_some()
         && (contains_delimited(value, "${", "}", |_| true)
-            || contains_delimited(value, "{{", "}}", |_| true)
-            || contains_delimited(value, "{%", "%}", |_| true)
-            || contains_delimited(value, "<%", "%>", |_| true)
+            || has_template_action(value)
             || contains_delimited(value, "#{", "}", |_| true)
             || contains_delimited(value, "{", "}", is_name)
             || contains_delimited(value, "$(", ")", has_name)
@@ -78,9 +76,18 @@ pub(super) fn has_only_unknown_credentials(value: &str) -> bool {
         && !is_placeholder(&options.fold(value.to_owned(), |rest, option| rest.replace(&option, "")))
 }
 
-/// Whether a value is only known at run time. A `complete` configuration takes placeholders literally.
+/// Whether a value is only known at run time. A `complete` configuration takes placeholders literally, but a
+/// template engine replaces its actions before any client reads the file.
 pub(crate) fn is_unknown(value: &str, complete: bool) -> bool {
-    if complete { is_marked_unknown(value) } else { is_placeholder(value) }
+    if complete { is_marked_unknown(value) || has_template_action(value) } else { is_placeholder(value) }
+}
+
+/// Whether a value contains an action of Helm, Jinja or ERB.
+fn has_template_action(value: &str) -> bool {
+    memchr::memchr2(b'{', b'<', value.as_bytes()).is_some()
+        && [("{{", "}}"), ("{%", "%}"), ("<%", "%>")]
+            .iter()
+            .any(|(open, close)| contains_delimited(value, open, close, |_| true))
 }
 
 /// Whether `value` is a placeholder for this key. For free-form values such as addresses, paths, ids and

@@ -1,6 +1,12 @@
 //! The configuration of a client or a framework, which can be resolved on any release.
 
-use super::{certainty, client::ResolvedClient, settings::ClientSettings, startup, template::Template};
+use super::{
+    certainty,
+    client::ResolvedClient,
+    settings::ClientSettings,
+    startup,
+    template::{Template, is_complete},
+};
 use crate::{
     base::version::Version,
     input::{client::LayeredClient, document::Document},
@@ -50,7 +56,7 @@ impl<'a> ClientConfig<'a> {
             let connector = document.last("name").filter(|_| has_several).map(|entry| entry.value);
             let template = Template::of(document);
             let parse_failure = startup::parse_failure(document);
-            let complete = complete || document.client().is_some_and(|client| client.is_complete);
+            let complete = is_complete(document, complete);
             // No key of a UTF-16 file reaches a client.
             for view in classification.views.iter().filter(|_| document.decoded_as_utf16().is_none()) {
                 let settings = ClientSettings::new(view, document);

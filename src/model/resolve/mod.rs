@@ -30,4 +30,4 @@ pub(crate) use pairing::Closeness;
 pub(crate) use settings::ClientSettings;
 pub use settings::settings_on_release;
 pub(crate) use startup::fatal_problem;
-pub(crate) use template::{conditionally_overridden_entries, has_template_directive};
+pub(crate) use template::{are_exclusive, branch_dependent_entries, has_template_directive, is_complete};

@@ -2,9 +2,12 @@
 
 use std::collections::HashMap;
 
-use crate::input::{
-    client::{self, LayeredClient},
-    document::{Document, Entry, Syntax},
+use crate::{
+    input::{
+        client::{self, FileSpan, LayeredClient},
+        document::{Document, Entry, Syntax},
+    },
+    kafka::DELIVERY_KEYS,
 };
 
 /// The opening delimiters of Jinja, Go, ERB and Terraform template tags.
@@ -53,17 +56,49 @@ impl<'a> Template<'a> {
     }
 }
 
-/// Returns the entries of a template that are overridden only by conditional lines, and so may still take
-/// effect.
-pub(crate) fn conditionally_overridden_entries(document: &Document) -> Vec<Entry<'_>> {
+/// Returns the entries of a template that may take effect, but not together with the last line of every key.
+/// Either only conditional lines override such an entry, or another branch has a delivery setting.
+pub(crate) fn branch_dependent_entries(document: &Document) -> Vec<Entry<'_>> {
     let Some(template) = Template::of(document) else { return Vec::new() };
+    let delivery: Vec<Entry<'_>> = DELIVERY_KEYS.iter().filter_map(|key| document.last(key)).collect();
     let mut is_open = HashMap::new();
     let applies = |entry: &Entry<'_>| {
         let later = is_open.get(entry.key).copied();
         is_open.insert(entry.key.to_owned(), later != Some(false) && template.is_conditional(*entry));
-        later == Some(true)
+        later.unwrap_or_else(|| {
+            DELIVERY_KEYS.contains(&entry.key) && delivery.iter().any(|other| are_exclusive(*entry, *other))
+        })
     };
     document.entries().rev().filter(applies).collect()
+}
+
+/// Whether two entries are in different branches of one condition, so that no rendered file has both.
+pub(crate) fn are_exclusive(a: Entry<'_>, b: Entry<'_>) -> bool {
+    let [a, b] = [a, b].map(FileSpan::from);
+    let (start, end) = (a.span.start.min(b.span.start), a.span.start.max(b.span.start));
+    let between = a.source.bytes().get(start..end).filter(|_| a.source.name() == b.source.name());
+    let between = between.unwrap_or_default();
+    // `outermost` is the depth of the innermost block that contains everything so far.
+    let (mut depth, mut outermost, mut is_exclusive) = (0_isize, 0, false);
+    for offset in memchr::memchr3_iter(b'{', b'<', b'%', between) {
+        match tag_at(between, offset) {
+            Some(Tag::Open) => depth += 1,
+            Some(Tag::Else) => is_exclusive |= depth == outermost,
+            Some(Tag::End) => {
+                depth -= 1;
+                is_exclusive &= depth >= outermost;
+                outermost = outermost.min(depth);
+            }
+            Some(Tag::Output | Tag::Other) | None => {}
+        }
+    }
+    is_exclusive
+}
+
+/// Whether a document is all that its client gets, if the user has `declared` that of every file. A template's
+/// directives may add keys, so the declaration does not cover them.
+pub(crate) fn is_complete(document: &Document, declared: bool) -> bool {
+    declared && !is_templated(document) || document.client().is_some_and(|client| client.is_complete)
 }
 
 /// Whether a document, or a properties file that its client reads, contains template directives.
@@ -88,23 +123,50 @@ fn is_directive(entry: &Entry<'_>) -> bool {
     TAGS.iter().any(|tag| entry.key.starts_with(tag))
 }
 
+/// The kind of a template tag.
+enum Tag {
+    Open,
+    Else,
+    End,
+    /// An expression whose value is inserted.
+    Output,
+    Other,
+}
+
+/// Returns the kind of the tag that starts at `offset`, if there is one.
+fn tag_at(text: &[u8], offset: usize) -> Option<Tag> {
+    let code = TAGS.iter().find_map(|tag| text[offset..].strip_prefix(tag.as_bytes()))?;
+    let start = code.iter().position(|byte| !b"-~+ ".contains(byte)).unwrap_or(code.len());
+    let mut words = code[start..].split(|byte| !byte.is_ascii_alphanumeric() && *byte != b'_');
+    // A Ruby block, as in `<% list.each do |item| %>`, also has an `end`.
+    let opens_block = || {
+        let statement = code.split(|byte| b"%\n".contains(byte)).next().unwrap_or_default();
+        text[offset] == b'<' && statement.split(|byte| *byte == b' ').any(|word| word == b"do")
+    };
+    Some(match words.next().unwrap_or_default() {
+        b"if" | b"unless" | b"for" | b"range" | b"with" => Tag::Open,
+        b"end" | b"endif" | b"endfor" | b"endwith" => Tag::End,
+        b"else" | b"elif" | b"elsif" => Tag::Else,
+        _ if text[offset..].starts_with(b"{{") || code.starts_with(b"=") => Tag::Output,
+        _ if opens_block() => Tag::Open,
+        _ => Tag::Other,
+    })
+}
+
 /// Returns the start and end offsets of the outermost blocks, or `None` if they are unbalanced or a tag may
 /// generate arbitrary keys.
 fn block_boundaries(text: &[u8]) -> Option<Vec<usize>> {
     let (mut found, mut depth, mut is_in_key) = (Vec::new(), 0_usize, true);
     for (offset, byte) in text.iter().enumerate() {
         is_in_key = *byte == b'\n' || is_in_key && !b"=#".contains(byte);
-        let Some(tag) = TAGS.iter().find_map(|tag| text[offset..].strip_prefix(tag.as_bytes())) else {
-            continue;
-        };
-        let start = tag.iter().position(|byte| !b"-~+ ".contains(byte))?;
+        let Some(tag) = tag_at(text, offset) else { continue };
         let was_outside = depth == 0;
-        match tag[start..].split(|byte| !byte.is_ascii_alphanumeric() && *byte != b'_').next()? {
-            b"if" | b"unless" | b"for" | b"range" | b"with" => depth += 1,
-            b"end" | b"endif" | b"endfor" | b"endwith" => depth = depth.checked_sub(1)?,
-            b"else" | b"elif" | b"elsif" => {}
-            _ if !is_in_key && (text[offset..].starts_with(b"{{") || tag.starts_with(b"=")) => {}
-            _ => return None,
+        match tag {
+            Tag::Open => depth += 1,
+            Tag::End => depth = depth.checked_sub(1)?,
+            Tag::Else => {}
+            Tag::Output if !is_in_key => {}
+            Tag::Output | Tag::Other => return None,
         }
         found.extend((was_outside != (depth == 0)).then_some(offset));
     }

@@ -56,6 +56,7 @@ const FILE_POLICY: &[(Reason, Action)] = &[
     (reasons::application_may_translate_the_value, Action::Cap(Severity::Info)),
     (reasons::is_scheme_in_localhost_fallback, Action::Cap(Severity::Info)),
     (reasons::value_is_intentionally_blank, Action::Drop),
+    (reasons::mixes_exclusive_branches, Action::Drop),
     (reasons::framework_runs_the_poll_loop, Action::Drop),
     (reasons::consumer_joins_no_group, Action::Drop),
     (reasons::absent_key_may_be_set_in_code, Action::DropByDefault),

@@ -18,6 +18,7 @@ use crate::{
     input::document::{ClientKind, Document, Entry, Host, UNKNOWN},
     kafka::{Client, KeyId, Role, family::lookup, is_secret_key, java_trim, key},
     model::effective::is_placeholder_of,
+    model::resolve::are_exclusive,
 };
 
 /// Whether the finding is a run-time problem in a framework-created client. Such a client may never send or
@@ -386,6 +387,15 @@ pub(super) fn another_file_disables_the_feature(input: &RuleInput<'_>, finding: 
 pub(super) fn value_is_a_fallback(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let mut settings = entries(finding, input.document).filter_map(|entry| entry.setting());
     settings.any(|setting| setting.variation == Some(BranchVariation::Fallback))
+}
+
+/// Whether the finding combines settings from branches of a template that exclude each other.
+pub(super) fn mixes_exclusive_branches(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    let tested = tested_keys(finding).filter_map(|key| input.document.last(key.name()));
+    let is_read =
+        |entry: &Entry<'_>| input.views.iter().any(|view| view.key_for_entry(entry.index).is_some());
+    let mut all = entries(finding, input.document).chain(tested).filter(is_read);
+    all.next().is_some_and(|first| all.any(|other| are_exclusive(first, other)))
 }
 
 /// Whether the finding combines a fallback value with a value from a conditional branch. The fallback is
