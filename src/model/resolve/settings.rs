@@ -4,14 +4,17 @@ use std::borrow::Cow;
 
 use crate::{
     base::version::Version,
-    input::document::{Document, Entry},
-    kafka::{KeyId, Role},
+    input::document::{ClientKind, Document, Entry, UNKNOWN},
+    kafka::{KeyId, Role, key},
     model::{
         classify::View,
         effective::{Effective, RawSetting, SetBy, resolve},
         framework::FrameworkConfig,
     },
 };
+
+const SERIALIZERS: [KeyId; 4] =
+    [key::KEY_SERIALIZER, key::VALUE_SERIALIZER, key::KEY_DESERIALIZER, key::VALUE_DESERIALIZER];
 
 /// The settings of a client, a framework or a broker, with any application-defined prefix stripped.
 #[derive(Clone)]
@@ -41,7 +44,14 @@ impl<'a> ClientSettings<'a> {
     /// Resolves the effective values, assuming that unread configuration sets nothing. Returns `None` if the
     /// release has no such client.
     pub(crate) fn resolve_known_settings(&self, version: Version, complete: bool) -> Option<Effective<'a>> {
-        resolve(self.role, version, &settings_on_release(self.document, &self.explicit, version), complete)
+        let mut settings = settings_on_release(self.document, &self.explicit, version);
+        if complete && is_built_by_framework(self.document) {
+            let by = SetBy::Framework { because: "the framework chooses a default", of: None };
+            let keys =
+                SERIALIZERS.iter().filter(|key| self.role.client().is_some_and(|of| key.is_known_to(of)));
+            settings.to_mut().splice(..0, keys.map(|key| RawSetting { key: key.name(), value: UNKNOWN, by }));
+        }
+        resolve(self.role, version, &settings, complete)
     }
 
     /// Returns the configuration of Streams, Connect or each enabled MirrorMaker 2 flow. Empty for other
@@ -76,6 +86,13 @@ impl<'a> ClientSettings<'a> {
             Some(part[at].key)
         })
     }
+}
+
+/// Whether a framework or an application's own code builds the client from these settings. It then supplies the
+/// serializers, so even a complete file may omit them.
+fn is_built_by_framework(document: &Document) -> bool {
+    document.client_kind().is_some_and(ClientKind::is_application_client)
+        && document.client().is_some_and(|client| client.role.is_none())
 }
 
 /// Returns the settings that reach a client on a release: its framework's values, followed by the explicit
