@@ -4,6 +4,7 @@ use crate::{
     base::source::Source,
     input::assembly::InputKind,
     input::config_source::{AppFramework, ConfigFile, Versions, relaxed_name},
+    input::document::Entry,
     input::micronaut::Micronaut,
     input::quarkus::Quarkus,
     input::spring::Spring,
@@ -22,8 +23,19 @@ const MARKERS: [(&dyn AppFramework, &[&str]); 5] = [
 
 /// Returns the framework whose properties the files set.
 pub(super) fn framework_from_properties(files: &[&ConfigFile]) -> Option<&'static dyn AppFramework> {
+    if files.iter().any(|file| file.document.entries().any(names_other_connector)) {
+        return None;
+    }
     let is_marked = |prefixes: &[&str]| files.iter().any(|file| has_prefix(file, prefixes));
     MARKERS.into_iter().find(|(_, prefixes)| is_marked(prefixes)).map(|(framework, _)| framework)
+}
+
+/// Whether an entry names the Kafka connector of Helidon or Open Liberty. These implement MicroProfile without
+/// SmallRye, so nothing that is known about Quarkus applies to them.
+fn names_other_connector(entry: Entry<'_>) -> bool {
+    ["helidon-kafka", "liberty-kafka"].iter().any(|name| {
+        entry.key.contains(name) || entry.key.ends_with(".connector") && entry.value.trim() == *name
+    })
 }
 
 /// Whether a file configures `mp.messaging` channels for a framework other than the application's

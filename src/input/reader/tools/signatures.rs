@@ -54,6 +54,8 @@ const OTHER_TOOLS: &[Signature] = &[
     ("Argo Events", "kind: sensor", Some(Producer), "triggers template kafka"),
     ("Confluent REST Proxy", "platform.confluent.io/", None, "kind kafkarestproxy"),
     ("Dapr", "dapr.io/", None, "spec type pubsub|bindings kafka"),
+    ("Helidon", "helidon-kafka", Some(Producer), "outgoing > connector helidon-kafka"),
+    ("Helidon", "helidon-kafka", Some(Consumer), "incoming > connector helidon-kafka"),
     ("Knative", "sources.knative.dev/", Some(Consumer), "kind kafkasource"),
     ("ksqlDB", "platform.confluent.io/", None, "kind ksqldb"),
     (
@@ -64,6 +66,8 @@ const OTHER_TOOLS: &[Signature] = &[
     ),
     ("MSK Connect", "awscc_", None, "resource awscc_kafkaconnect_connector"),
     ("MSK Connect", "aws::kafkaconnect", None, "type aws kafkaconnect connector"),
+    ("Open Liberty", "liberty-kafka", Some(Producer), "outgoing > connector liberty-kafka"),
+    ("Open Liberty", "liberty-kafka", Some(Consumer), "incoming > connector liberty-kafka"),
     ("Terraform connector", "_connector\"", None, "resource confluent_connector|kafka-connect_connector"),
     ("Trino", "kafka.nodes", None, "connector name kafka"),
 ];
