@@ -104,7 +104,13 @@ fn check_unused_settings(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
         } else if definition.has_trait(Trait::Ignored)
             || definition.key == property::MAX_POLL_RECORDS && effective.role == Role::Consumer
         {
-            check.report_at(FileRule::SettingWithoutEffect, entry);
+            // kafka-python manages its memory itself now, so the line is only a leftover.
+            let is_leftover = effective.version.family() == Family::KafkaPython;
+            check.report_at(FileRule::SettingWithoutEffect, entry).grade_if(
+                is_leftover,
+                Severity::Info,
+                Outcome::Ignored,
+            );
         } else if entry.key == property::AUTO_COMMIT_ENABLE.name()
             && setting.value == Value::Boolean(false)
             && effective.guarantees.auto_commit == Some(true)

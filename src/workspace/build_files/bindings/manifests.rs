@@ -114,14 +114,15 @@ fn uncommented_words(text: &str) -> impl Iterator<Item = (&str, usize)> {
     lines.flat_map(|(line, number)| line.split([' ', '\t', '"', '\'']).map(move |word| (word, number)))
 }
 
-/// Returns the relative paths of the pip constraints files referenced in `text`, for example by `-c` or
-/// `PIP_CONSTRAINT`.
-pub(super) fn constraints_files(text: &str) -> impl Iterator<Item = &str> {
-    let words = text.contains("constraints").then(|| uncommented_words(text)).into_iter().flatten();
+/// Returns the paths of the pip requirements and constraints files that `text` refers to, for example by `-r`,
+/// `-c` or `PIP_CONSTRAINT`. They are relative, because an absolute path is one in an image.
+pub(super) fn referenced_files(text: &str) -> impl Iterator<Item = &str> {
+    const PATTERNS: [&str; 2] = ["constraints*.txt", "*requirements*.txt"];
+    let words = text.contains(".txt").then(|| uncommented_words(text)).into_iter().flatten();
     let paths = words.filter_map(|(word, _)| word.rsplit(['=', '}']).next());
     paths
-        .filter(|path| matches("constraints*.txt", path))
-        .map(|path| path.trim_start_matches("-c").trim_start_matches('/'))
+        .filter(|path| PATTERNS.iter().any(|pattern| matches(pattern, path)))
+        .map(|path| path.trim_start_matches("-c").trim_start_matches("-r").trim_start_matches('/'))
 }
 
 fn parse_specifier(text: &str, line: usize) -> Option<Dependency> {

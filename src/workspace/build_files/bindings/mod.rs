@@ -101,12 +101,13 @@ fn read_directory(directory: &Path, files: &Files) -> DeclaredDependencies {
         let Some(parse) = manifests::parser_for(&name) else { continue };
         let Ok(source) = files.scan(&path) else { continue };
         let text = manifests::decode(source.bytes());
-        for constraints in
-            manifests::constraints_files(&text).map(|other| normalize_path(path.with_file_name(other)))
-        {
-            if next <= listed && constraints.starts_with(directory) && !paths.contains(&constraints) {
-                paths.push(constraints);
-            }
+        for other in manifests::referenced_files(&text).filter(|_| next <= listed) {
+            // In an image, the project is in a directory such as `/app`.
+            let suffixes =
+                [other].into_iter().chain(other.match_indices('/').map(|(at, _)| &other[at + 1..]));
+            let mut candidates = suffixes.map(|suffix| normalize_path(path.with_file_name(suffix)));
+            let found = candidates.find(|one| one.starts_with(directory) && files.file_system().is_file(one));
+            paths.extend(found.filter(|found| !paths.contains(found)));
         }
         for dependency in parse(&text) {
             let location = format!("{}:{}", source.name(), dependency.line);
