@@ -172,6 +172,11 @@ impl Version {
         VersionSet::all_of(self.family).iter().min_by_key(distance).unwrap_or(self)
     }
 
+    /// Whether this release belongs to a later feature release than any that is known.
+    pub(crate) fn is_newer_than_tables(self) -> bool {
+        self.numbers[..2] > Self::newest_of(self.family).numbers[..2]
+    }
+
     /// The newest known release of a family.
     pub fn newest_of(family: Family) -> Self {
         VersionSet::all_of(family).newest().unwrap_or(Self::NEWEST)

@@ -58,6 +58,7 @@ impl ReleaseSelection {
             _ if client.library == ClientLibrary::LibrdkafkaOrJava => ReleaseOrigin::File,
             ReleaseSource::Requested => ReleaseOrigin::Settings,
             ReleaseSource::Pinned | ReleaseSource::Allowed => ReleaseOrigin::BuildFiles,
+            ReleaseSource::Newer => ReleaseOrigin::Unclear,
             ReleaseSource::Newest => ReleaseOrigin::Nobody,
         };
         let release = client.metadata.release.as_ref()?;

@@ -143,7 +143,11 @@ impl Context {
     pub(super) fn check_clients(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<Violation> {
         let (target, options) = (self.target(task, file, releases), self.options(task));
         let mut violations = check_file(&target, &options);
-        if matches!(task.applied.client_from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear) {
+        let from = task.applied.client_from;
+        let is_newer = from == ReleaseOrigin::Unclear && task.applied.selection.is_release_newer;
+        guessed_release::downgrade_for_newer_release(file.document, is_newer, &mut violations);
+        // What older releases accept says nothing about a newer one.
+        if !is_newer && matches!(from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear) {
             guessed_release::downgrade_for_guessed_release(
                 &target,
                 &options,

@@ -85,10 +85,10 @@ fn choose_release(
 ) {
     if !requested.releases.is_empty() {
         (client.metadata.release, client.release_source) = (Some(requested), ReleaseSource::Requested);
-    } else if let Some(SelectedRelease { release, is_pinned, is_fork }) = detect(client.library) {
+    } else if let Some(SelectedRelease { release, source, is_fork }) = detect(client.library) {
         client.metadata.release = Some(release);
         client.inference = client.inference.or(is_fork.then_some(Inference::Fork));
-        client.release_source = if is_pinned { ReleaseSource::Pinned } else { ReleaseSource::Allowed };
+        client.release_source = source;
     }
     if let (ClientLibrary::LibrdkafkaOrJava, Some(release)) = (client.library, &mut client.metadata.release) {
         release.because =

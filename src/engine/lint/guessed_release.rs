@@ -12,8 +12,8 @@ use crate::{
     },
     base::source::Span,
     base::version::{Version, VersionSet, release},
-    input::document::Document,
-    kafka::Role,
+    input::{client::ReleaseSource, document::Document},
+    kafka::{KeyId, Role},
     model::effective::exists,
     workspace::project::preset::{Edition, Preset},
 };
@@ -90,6 +90,29 @@ pub(super) fn downgrade_for_guessed_release(
             };
         if !fails_everywhere {
             violation.downgrade(reason);
+        }
+    }
+}
+
+/// Downgrades the findings about keys that no known release has, in the clients whose release is newer than any
+/// known one. `is_java_newer` says so for the file's Java clients.
+pub(super) fn downgrade_for_newer_release(
+    document: &Document,
+    is_java_newer: bool,
+    violations: &mut [Violation],
+) {
+    for violation in violations {
+        let Some(part) = document.parts_or_self().get(violation.client) else { continue };
+        let is_newer = match part.non_java_clients().next() {
+            Some(client) => client.release_source == ReleaseSource::Newer,
+            None => is_java_newer,
+        };
+        let finding = &violation.finding;
+        let is_unknown = |name: &String| KeyId::named_in(part.family(), name).is_none();
+        let is_about_key = finding.rule == "misspelt-key"
+            || finding.rule == "unknown-key-rejected" && finding.keys.first().is_some_and(is_unknown);
+        if is_newer && is_about_key {
+            violation.downgrade(DowngradeReason::NewerRelease);
         }
     }
 }

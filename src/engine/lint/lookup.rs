@@ -230,6 +230,11 @@ impl Lookup {
             };
             (role, because)
         });
+        let mut selection = Selection::of(&settings);
+        selection.is_release_newer = client_from == ReleaseOrigin::Unclear
+            && self
+                .detect_build(&self.here.join(path), &project)
+                .is_some_and(|build| build.is_newer_than_tables());
         Ok(FileSettings {
             clients: clients.set,
             partial: clients.partial,
@@ -238,7 +243,7 @@ impl Lookup {
             role,
             complete: settings.complete.value,
             fail_on: settings.fail_on.value.min_severity(),
-            selection: Selection::of(&settings),
+            selection,
             settings,
             project,
         })

@@ -103,12 +103,14 @@ pub(crate) enum ReleaseSource {
     Pinned,
     /// The newest release that matches the version range in a dependency file.
     Allowed,
+    /// The newest known release, in place of a later one that a dependency file pins.
+    Newer,
     #[default]
     Newest,
 }
 
 impl ReleaseSource {
     pub(crate) const fn is_assumed(self) -> bool {
-        matches!(self, Self::Allowed | Self::Newest)
+        matches!(self, Self::Allowed | Self::Newer | Self::Newest)
     }
 }

@@ -112,7 +112,12 @@ impl Evidence {
                 Err(reason) => (ReleaseMatch::Unclear(reason), None, format!("{name} is {version}")),
             },
         };
+        let is_newer = parsed == ReleaseMatch::Newer;
         let (declared, parse_note) = match parsed {
+            ReleaseMatch::Newer => (
+                DeclaredRelease::Releases(VersionSet::one(Version::NEWEST)),
+                Some(format!("newer than {}, the newest known release", Version::NEWEST)),
+            ),
             ReleaseMatch::Releases(clients, parse_note) => (DeclaredRelease::Releases(clients), parse_note),
             ReleaseMatch::TooOld => (
                 DeclaredRelease::TooOld,
@@ -144,7 +149,7 @@ impl Evidence {
             note: note.or(parse_note),
             summary,
             version: raw_version,
-            is_guess: matches!(kind, ArtifactKind::Fork) && declared != DeclaredRelease::Unclear,
+            is_guess: is_newer || matches!(kind, ArtifactKind::Fork) && declared != DeclaredRelease::Unclear,
             framework,
             upper_bound,
         }
@@ -197,6 +202,13 @@ impl Evidence {
     /// Returns the newest known release that matches the version declared in the build file.
     pub(super) fn newest_release(&self) -> Option<Version> {
         if let DeclaredRelease::Releases(releases) = self.says { releases.newest() } else { None }
+    }
+
+    /// Whether the line declares a release of Kafka that is newer than any known one.
+    pub(super) fn is_newer_than_tables(&self) -> bool {
+        self.framework.is_none()
+            && self.newest_release() == Some(Version::NEWEST)
+            && version_spec::parse(&self.version) == ReleaseMatch::Newer
     }
 
     /// Returns the evidence with the highest version, ranking Confluent's version numbers above Apache's. The

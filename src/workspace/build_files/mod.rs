@@ -234,6 +234,11 @@ impl Detected {
             .filter(|_| self.says == DeclaredRelease::Unclear)
     }
 
+    /// Whether the build uses a release that is newer than any known one.
+    pub(crate) fn is_newer_than_tables(&self) -> bool {
+        self.evidence.iter().any(Evidence::is_newer_than_tables)
+    }
+
     fn has_release(&self) -> bool {
         self.says != DeclaredRelease::Unclear || self.guessed_release().is_some()
     }

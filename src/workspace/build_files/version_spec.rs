@@ -11,6 +11,8 @@ pub(super) enum ReleaseMatch {
     /// A non-empty set of releases, with a note on how the string was interpreted if it is not an exact
     /// release.
     Releases(VersionSet, Option<String>),
+    /// A release of a later feature release than the newest known one.
+    Newer,
     /// A release older than the oldest supported one.
     TooOld,
     /// The release could not be determined, for this reason.
@@ -70,6 +72,9 @@ fn parse_exact(text: &str) -> ReleaseMatch {
     let Some(version) = Version::parse(&release) else {
         return ReleaseMatch::Unclear("not a Kafka version".into());
     };
+    if version.is_newer_than_tables() {
+        return ReleaseMatch::Newer;
+    }
     if numbers.len() >= expected_len && version.index().is_some() {
         return ReleaseMatch::Releases(
             VersionSet::one(version),
@@ -146,6 +151,7 @@ mod tests {
     fn describe_releases(text: &str) -> String {
         match parse(text) {
             ReleaseMatch::Releases(clients, _) => clients.to_string(),
+            ReleaseMatch::Newer => "newer".into(),
             ReleaseMatch::TooOld => "too old".into(),
             ReleaseMatch::Unclear(reason) => reason,
         }
@@ -168,7 +174,7 @@ mod tests {
             ("99.0.0-ccs", "a build of the unknown Confluent Platform version 99.0"),
             ("3.9", "3.9.2"),
             ("3.9.77", "3.9.2"),
-            ("99.0.0", &Version::NEWEST.to_string()),
+            ("99.0.0", "newer"),
             ("0.8.2.2", "too old"),
             ("kafka", "not a Kafka version"),
             ("", "not a Kafka version"),

@@ -34,6 +34,8 @@ pub struct Selection {
     former_severities: Vec<(&'static FormerId, Severity)>,
     /// The preset, which caps the severity of each rule.
     preset: &'static Preset,
+    /// Whether the build uses a newer release of kafka-clients than the rules know.
+    pub(crate) is_release_newer: bool,
 }
 
 impl Selection {
@@ -88,7 +90,15 @@ impl Selection {
         let mut rules: RuleSet =
             enabled.flat_map(|(former, _)| former.successors).filter_map(|id| rule(id)).collect();
         rules.add(selected);
-        Self { rules, severities, by_current_id: selected, by_former_id, former_severities, preset }
+        Self {
+            rules,
+            severities,
+            by_current_id: selected,
+            by_former_id,
+            former_severities,
+            preset,
+            is_release_newer: false,
+        }
     }
 
     /// Whether the finding's rule is enabled. A matching id of a removed rule takes precedence over the

@@ -71,3 +71,27 @@ fn a_fork_version_maps_to_its_upstream_release() {
         );
     }
 }
+
+#[test]
+fn release_newer_than_the_tables_is_named_and_assumed() {
+    let project = Project::repository(&[("pom.xml", &super::pom("99.0.0"))]);
+    let check = |line: &str, flags: &str| {
+        project.write("producer.properties", format!("bootstrap.servers=kafka:9092\nacks=all\n{line}\n"));
+        project.run_line(&format!("check --format concise {flags}"))
+    };
+    assert!(check("", "").err.contains("99.0.0"));
+    assert!(check("", "--require idempotent").out.contains("requirement-not-proved"));
+    assert!(check("sasl.mechanisn=PLAIN", "").out.contains("warning[misspelt-key]"));
+    // Older releases would accept this, but the build has none of them.
+    assert!(check("max.in.flight.requests.per.connection=6", "").out.contains("error["));
+
+    let code =
+        "from confluent_kafka import Producer\nProducer({'bootstrap.servers': 'k:1', 'new.option': 1})\n";
+    for (release, severity) in [("2.6.1", "error"), ("99.0.0", "info")] {
+        let pin = format!("confluent-kafka=={release}\n");
+        let run = Project::repository(&[("requirements.txt", &pin), ("a.py", code)])
+            .run_line("check -v --format concise");
+        assert!(run.out.contains(&format!("{severity}[unknown-key-rejected]")), "{}", run.out);
+        assert!(run.err.contains(release), "{}", run.err);
+    }
+}

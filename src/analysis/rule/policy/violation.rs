@@ -2,7 +2,7 @@
 
 use crate::{
     analysis::finding::{Finding, Severity},
-    analysis::rule::shortfall::Shortfall,
+    analysis::rule::{definition::PolicyFlag, shortfall::Shortfall},
     base::{
         text,
         version::{Version, VersionSet},
@@ -36,6 +36,8 @@ pub(crate) enum DowngradeReason<'a> {
     /// The release is a guess, and this other release does not have the error. The message describes the problem
     /// that the settings cause there instead, if any.
     NoErrorOn(Version, Option<&'a str>),
+    /// The client's release is newer than any known one, so it may have a key that is unknown here.
+    NewerRelease,
     /// A source file may set the missing key.
     SetInCode { key: &'a str, path: &'a str },
     /// A source file reads the key itself.
@@ -48,7 +50,10 @@ impl Violation {
         let finding = &mut self.finding;
         finding.severity = finding.severity.min(match reason {
             DowngradeReason::OtherBrokers | DowngradeReason::NoErrorOn(..) => Severity::Warning,
-            DowngradeReason::RemovedSetting
+            // A key that resembles a known one is still more likely to be a mistake than new.
+            DowngradeReason::NewerRelease if PolicyFlag::MisnamedKey.applies_to(finding) => Severity::Warning,
+            DowngradeReason::NewerRelease
+            | DowngradeReason::RemovedSetting
             | DowngradeReason::AcceptedBy(_)
             | DowngradeReason::SetInCode { .. }
             | DowngradeReason::ReadInCode { .. } => Severity::Info,
@@ -60,6 +65,10 @@ impl Violation {
             }
             DowngradeReason::NoErrorOn(other, Some(instead)) => {
                 finding.message = format!("{} (on {}); on {other}, {instead}", finding.message, affected());
+            }
+            DowngradeReason::NewerRelease => {
+                finding.message = format!("{} (unless the build's newer release has it)", finding.message);
+                finding.fix = None;
             }
             DowngradeReason::SetInCode { key, path } => {
                 finding.help = Some(format!("check that {path} sets {key} for this client").into());

@@ -12,7 +12,7 @@ use crate::{
     base::source::{normalize_path, slash_path},
     base::version::VersionSet,
     input::assembly::Files,
-    input::client::ClientLibrary,
+    input::client::{ClientLibrary, ReleaseSource},
     input::document::DeclaredReleases,
     input::vendored::kafka_python_version_file,
 };
@@ -33,8 +33,7 @@ enum Priority {
 /// A library release selected from dependency files.
 pub(crate) struct SelectedRelease {
     pub(crate) release: DeclaredReleases,
-    /// Whether the files allow only one version. Otherwise the newest allowed release is used.
-    pub(crate) is_pinned: bool,
+    pub(crate) source: ReleaseSource,
     /// Whether the dependency is a fork of the library.
     pub(crate) is_fork: bool,
 }
@@ -66,16 +65,22 @@ pub(crate) fn release_of(library: ClientLibrary, directory: &Path, files: &Files
                         && (pins_other_version || *priority == Priority::Development && rank < priority)
                 };
                 let Some((_, other, _)) = relevant.clone().find(contradicts) else {
-                    return Some(SelectedRelease { release, is_pinned: true, is_fork: false });
+                    let is_newer = requirement::is_newer_than_tables(dependency);
+                    let source = if is_newer { ReleaseSource::Newer } else { ReleaseSource::Pinned };
+                    return Some(SelectedRelease { release, source, is_fork: false });
                 };
                 let because = format!("a guess from {} ({other} allows another version)", release.because);
                 return Some(SelectedRelease {
                     release: DeclaredReleases { because, ..release },
-                    is_pinned: false,
+                    source: ReleaseSource::Allowed,
                     is_fork: false,
                 });
             }
-            nearest.get_or_insert(SelectedRelease { release, is_pinned: false, is_fork: dependency.is_fork });
+            nearest.get_or_insert(SelectedRelease {
+                release,
+                source: ReleaseSource::Allowed,
+                is_fork: dependency.is_fork,
+            });
         }
     }
     nearest

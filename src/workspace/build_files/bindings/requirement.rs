@@ -45,7 +45,11 @@ pub(super) fn select_release(dependency: &Dependency) -> (Version, String) {
             BUNDLED.iter().find(|(binding, numbers, _)| binding == library && numbers.contains(&number));
         if let Some(version) = parse(bundled.map_or(number, |(.., library)| library)) {
             let nearest = version.nearest_release();
-            let note = if nearest == version { "" } else { "; using the nearest measured release" };
+            let note = match version {
+                _ if nearest == version => "",
+                _ if version.is_newer_than_tables() => " is newer than any known release",
+                _ => "; using the nearest measured release",
+            };
             return (nearest, format!(" {number}{note}"));
         }
     }
@@ -54,6 +58,12 @@ pub(super) fn select_release(dependency: &Dependency) -> (Version, String) {
     let release =
         allowed.or_else(|| parse("0").map(Version::nearest_release)).unwrap_or(Version::newest_of(family));
     (release, format!("{requirement} is not pinned; using the newest release that it allows"))
+}
+
+/// Whether a dependency is pinned to a release that is newer than any known one.
+pub(super) fn is_newer_than_tables(dependency: &Dependency) -> bool {
+    let qualified = |number| Version::parse_qualified(&format!("{}-{number}", dependency.library.family()));
+    exact_version(&dependency.requirement).and_then(qualified).is_some_and(Version::is_newer_than_tables)
 }
 
 /// Returns the pinned version if the requirement is exact, such as `==2.6.1`.
