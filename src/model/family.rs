@@ -5,7 +5,7 @@
 use crate::{
     base::version::Family,
     input::client::{ClientLibrary, LayeredClient, attach},
-    input::document::{Document, Syntax},
+    input::document::{Document, Entry, Syntax},
     input::librdkafka::{Section, dotnet, kcat, plain},
     input::properties::has_sections,
     kafka::{KeyId, Role},
@@ -131,7 +131,7 @@ impl FamilyHints<'_> {
             let is_certain = has_librdkafka_key || has_rdkafka_name;
             return if is_certain {
                 Some(ClientLibrary::Librdkafka)
-            } else if !has_java_key() || !self.uses_java && (self.uses_librdkafka)() {
+            } else if !document.entries().any(needs_java) || !self.uses_java && (self.uses_librdkafka)() {
                 Some(ClientLibrary::LibrdkafkaOrJava)
             } else {
                 java_sections()
@@ -250,6 +250,12 @@ fn is_librdkafka_property(key: &str) -> bool {
 
 fn is_librdkafka_only_key(key: &str) -> bool {
     KeyId::named(key).is_none() && is_librdkafka_property(key) && !AMBIGUOUS_KEYS.contains(&key)
+}
+
+/// Whether only the Java client accepts an entry. Python's serializing clients also take the four serializer keys,
+/// but only Java needs a package in their values.
+fn needs_java(entry: Entry<'_>) -> bool {
+    is_java_only_key(entry.key) && (!entry.key.ends_with("serializer") || entry.value.contains('.'))
 }
 
 fn is_java_only_key(key: &str) -> bool {
