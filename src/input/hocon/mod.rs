@@ -5,7 +5,7 @@ mod include;
 mod parse;
 mod resolve;
 
-use std::collections::HashSet;
+use std::{collections::HashSet, path::Path};
 
 use memchr::memmem;
 
@@ -17,12 +17,13 @@ use self::{
 use crate::{
     base::sort::group_by_key,
     base::source::Source,
+    base::stage::is_stage,
     base::version::VersionSet,
     input::assembly::Files,
     input::client::{ClientLayer, Inference, LayerSetting, LayeredClient},
     input::container::{Contents, Deployment, EnvVar, Part, has_unit, infer_client_kind},
     input::document::{ClientKind, FrameworkSetting, Gap, Syntax},
-    kafka::{Client, KeyId},
+    kafka::{Client, DELIVERY_KEYS, KeyId},
 };
 
 /// The name of the object whose entire contents Alpakka and Pekko pass to the client.
@@ -63,7 +64,8 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
     let config = HoconConfig::new(&expanded.assignments);
     let mut parts: Vec<Part<'_>> =
         client_prefixes(&config).map(|prefix| read_client(&config, prefix, &expanded)).collect();
-    if stem.contains("default") {
+    let has_custom_map = parts.iter().any(|part| part.inference.is_some());
+    if stem.contains("default") || has_custom_map && !has_hocon_name && has_overlay(&path, &config, files) {
         for part in parts.iter_mut().filter(|part| part.inference.is_some()) {
             part.inference = Some(Inference::DefaultsFile);
         }
@@ -93,6 +95,29 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
         Contents { parts, whole, comments: file.comments }.assemble_read_only(source, Syntax::Json);
     add_unresolved_include_layer(&mut deployment.clients, &expanded, source);
     Some(deployment.with_gaps(gaps))
+}
+
+/// Whether a file beside `path` replaces one of its delivery settings, and has no client of its own. Such a
+/// file only has an effect if code stacks it on top. A stage's file leaves the other stages unchanged.
+fn has_overlay(path: &Path, config: &HoconConfig<'_>, files: &Files) -> bool {
+    let replaces = |name: &str| {
+        DELIVERY_KEYS.iter().any(|key| name.ends_with(key)) && config.children("").any(|(own, _)| own == name)
+    };
+    files.list(path.parent().unwrap_or(path)).iter().any(|entry| {
+        let is_candidate = has_hocon_extension(&entry.path)
+            && entry.path != path
+            && !entry
+                .name()
+                .split(['.', '-', '_'])
+                .any(|word| is_stage(word) || word == "reference" || word.starts_with("default"));
+        let source = is_candidate.then(|| files.scan(&entry.path).ok()).flatten();
+        let file =
+            source.filter(|source| !may_have_includes(source)).and_then(|source| parse_file(&source).ok());
+        file.is_some_and(|file| {
+            file.assignments.iter().any(|assignment| replaces(&assignment.key))
+                && client_prefixes(&HoconConfig::new(&file.assignments)).next().is_none()
+        })
+    })
 }
 
 /// Marks the settings before the last unresolved include as possibly overridden, by moving the later settings
