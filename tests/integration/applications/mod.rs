@@ -2,6 +2,7 @@
 
 mod custom_blocks;
 mod examples;
+mod false_errors;
 mod help;
 mod limits;
 mod mistakes;

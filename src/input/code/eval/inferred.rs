@@ -42,6 +42,11 @@ impl Machine<'_> {
                     _ => None,
                 })
                 .collect();
+            // A map that only a private field holds, and that names no broker, cannot reach a client.
+            let has_address = writes.iter().any(|(_, key, _)| &***key == BOOTSTRAP_SERVERS);
+            if object.is_stored && object.escapes.is_empty() && !object.is_immutable && !has_address {
+                continue;
+            }
             let local = writes
                 .iter()
                 .filter(|(_, _, at)| at.source.name() == unit.source.name() && unit.has_site(at.span));
