@@ -9,7 +9,7 @@ use super::{CliError, Status, terminal::Terminal};
 use crate::{
     analysis::rule::rules,
     base::version::{Family, VersionSet},
-    model::resolve::DeliveryGuarantee,
+    kafka::DeliveryGuarantee,
     render::check::Format,
 };
 

@@ -19,7 +19,7 @@ use crate::{
         sizing::client_windows,
     },
     input::client::EvidenceLevel,
-    model::resolve::DeliveryGuarantee,
+    kafka::DeliveryGuarantee,
     render::guarantees::{ClientReport, GuaranteesFormat, PageInputs},
     workspace::{
         git::{WorkTree, repository},

@@ -10,8 +10,7 @@ use crate::{
     base::source::escaped,
     base::version::{Family, VersionSet},
     input::document::Document,
-    kafka::is_public_setting,
-    model::resolve::DeliveryGuarantee,
+    kafka::{DeliveryGuarantee, is_public_setting},
 };
 
 pub(crate) fn write_title(symptom: &Symptom, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {

@@ -14,9 +14,9 @@ use crate::{
         client::{ConstructionCall, EvidenceLevel, LayeredClient, Listener},
         document::{ClientIdentity, Document},
     },
-    kafka::{Role, Value, key},
+    kafka::{DeliveryGuarantee, Role, Value, key},
     model::effective::{Setting, StartupVerdict},
-    model::resolve::{ClientConfig, DeliveryGuarantee, GuaranteeStatus, ResolvedClient},
+    model::resolve::{ClientConfig, GuaranteeStatus, ResolvedClient},
 };
 
 /// An entry in the client inventory: a client with its guarantees, or a location that may create a client but

@@ -1,6 +1,9 @@
 //! Records which clients the requirements were checked on, so that a list of clients can show the result.
 
-use crate::{base::source::Span, kafka::Role, model::resolve::DeliveryGuarantee};
+use crate::{
+    base::source::Span,
+    kafka::{DeliveryGuarantee, Role},
+};
 
 /// Identifies a client in one environment within a run. It survives when rows or findings are merged or moved.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

@@ -3,8 +3,7 @@
 use crate::{
     base::version::Family,
     input::document::{Document, Entry},
-    kafka::{KeyId, family::Trait, key},
-    model::resolve::DeliveryGuarantee,
+    kafka::{DeliveryGuarantee, KeyId, family::Trait, key},
 };
 
 /// Formats `name=value` with the framework's property, the variable or the Python literal.

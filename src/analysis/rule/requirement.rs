@@ -27,10 +27,10 @@ use crate::{
         config_source::is_application_file,
         document::{Document, NewEntry},
     },
-    kafka::{KeyId, Role, Value, key},
+    kafka::{DeliveryGuarantee, KeyId, Role, Value, key},
     model::{
         effective::{Effective, SetBy, StartupVerdict},
-        resolve::{ClientConfig, DeliveryGuarantee, GuaranteeStatus, ResolvedClient},
+        resolve::{ClientConfig, GuaranteeStatus, ResolvedClient},
     },
 };
 

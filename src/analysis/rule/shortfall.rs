@@ -3,7 +3,10 @@
 use super::{
     definition::Argument, evaluation::ClientKey, message::Details, required_value::PROCESSING_GUARANTEE,
 };
-use crate::{input::document::Document, kafka::KeyId, model::resolve::DeliveryGuarantee};
+use crate::{
+    input::document::Document,
+    kafka::{DeliveryGuarantee, KeyId},
+};
 
 /// Describes how a client falls short of a requirement, or of its own guarantees at the base revision.
 #[derive(Clone, PartialEq, Debug, Default)]

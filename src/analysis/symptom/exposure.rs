@@ -7,13 +7,13 @@ use crate::{
     base::version::Family,
     input::document::Host,
     kafka::{
-        HIDDEN, KeyId, Role, Value,
+        DeliveryGuarantee, HIDDEN, KeyId, Role, Value,
         family::keys::{kafka_go, sarama},
         is_public_setting, key,
     },
     model::{
         effective::Certainty,
-        resolve::{DeliveryGuarantee, GuaranteeStatus, ResolvedClient},
+        resolve::{GuaranteeStatus, ResolvedClient},
     },
 };
 

@@ -10,7 +10,7 @@ use clap::{
 use super::{BaselineArgs, BrokerArgs, FixArgs, FormatSpec};
 use crate::{
     cli::reading::ReadingArgs,
-    model::resolve::DeliveryGuarantee,
+    kafka::DeliveryGuarantee,
     workspace::project::{FailOn, parse_guarantee},
 };
 

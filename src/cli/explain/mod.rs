@@ -28,7 +28,7 @@ use crate::{
     base::source::to_utf8,
     engine::lint::{self, Notices, files::MAX_INPUT_SIZE},
     input::reader,
-    model::resolve::DeliveryGuarantee,
+    kafka::DeliveryGuarantee,
     render::{TextStyle, rule as rule_text, symptom},
 };
 

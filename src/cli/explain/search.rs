@@ -7,7 +7,7 @@ use crate::{
     analysis::rule::definition::rules,
     analysis::symptom::{self, symptoms},
     cli::{CliError, txn_window::EXACTLY_ONCE},
-    model::resolve::DeliveryGuarantee,
+    kafka::DeliveryGuarantee,
     render::{TextStyle, symptom::write_section, write_topic},
     workspace::project::nearest,
 };

@@ -9,7 +9,7 @@ use crate::{
         rule::{ClientKey, Evaluation, ListedClient, Proof},
     },
     base::sort::sorted_unique,
-    model::resolve::DeliveryGuarantee,
+    kafka::DeliveryGuarantee,
 };
 
 /// A client's standing under the requirements. Of several, the greatest applies.

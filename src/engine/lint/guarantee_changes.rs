@@ -24,8 +24,7 @@ use crate::{
     base::text::join_and,
     input::client::EvidenceLevel,
     input::document::describe_environments,
-    kafka::Role,
-    model::resolve::DeliveryGuarantee,
+    kafka::{DeliveryGuarantee, Role},
     workspace::project::preset::Edition,
 };
 

@@ -9,8 +9,9 @@ use super::{
 };
 use crate::{
     base::version::{Version, VersionSet},
+    kafka::DeliveryGuarantee,
     model::effective::Effective,
-    model::resolve::{ClientRef, DeliveryGuarantee},
+    model::resolve::ClientRef,
 };
 
 /// A guarantee and the value that the user wants it to have.

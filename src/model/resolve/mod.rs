@@ -25,7 +25,7 @@ pub use config::ClientConfig;
 #[cfg(feature = "system")]
 pub(crate) use counterparts::take_known_matches;
 pub(crate) use counterparts::{PairedBy, PairingKey, pair_clients};
-pub(crate) use guarantee::{DeliveryGuarantee, GuaranteeStatus};
+pub(crate) use guarantee::GuaranteeStatus;
 pub(crate) use pairing::Closeness;
 pub(crate) use settings::ClientSettings;
 pub use settings::settings_on_release;

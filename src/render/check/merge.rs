@@ -14,8 +14,7 @@ use crate::{
         source::Span,
         text::{join_and, pluralize},
     },
-    kafka::key,
-    model::resolve::DeliveryGuarantee,
+    kafka::{DeliveryGuarantee, key},
 };
 
 /// The maximum number of losses that one message spells out.

@@ -19,8 +19,8 @@ use crate::{
         version::VersionSet,
     },
     input::client::EvidenceLevel,
-    kafka::Role,
-    model::{classify::Kind, effective::Era, resolve::DeliveryGuarantee},
+    kafka::{DeliveryGuarantee, Role},
+    model::{classify::Kind, effective::Era},
     render::{effective::role_name, escaped, guarantees::distinct_clients, join_and, pluralize},
     workspace::{build_files::is_build_file, project::FILE_NAME},
 };

@@ -4,7 +4,7 @@ use crate::{
     analysis::rule::ListedClient,
     base::{sort::group_by_key, version::VersionSet},
     engine::lint::PolicyStatus,
-    model::resolve::DeliveryGuarantee,
+    kafka::DeliveryGuarantee,
 };
 
 /// The meaning of an answer for the reader, which decides its colour and symbol.

@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     base::{source::escaped, text::yes_no_unknown},
-    model::resolve::DeliveryGuarantee,
+    kafka::DeliveryGuarantee,
 };
 
 pub(super) fn write(report: &ClientReport, out: &mut dyn Write) -> io::Result<()> {

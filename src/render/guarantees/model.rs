@@ -18,8 +18,7 @@ use crate::{
     },
     engine::lint::{Audit, PolicyStatus, Standing},
     input::client::EvidenceLevel,
-    kafka::Role,
-    model::resolve::DeliveryGuarantee,
+    kafka::{DeliveryGuarantee, Role},
 };
 
 /// The kinds of client, each with its noun.

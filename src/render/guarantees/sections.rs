@@ -19,8 +19,7 @@ use crate::{
         text::{join_or, pluralize},
     },
     engine::{lint::PolicyStatus, sizing::ClientWindow},
-    kafka::Role,
-    model::resolve::DeliveryGuarantee,
+    kafka::{DeliveryGuarantee, Role},
     render::check::exceptions::describe_reason,
     workspace::{
         git::Head,

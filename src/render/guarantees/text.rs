@@ -15,7 +15,7 @@ use super::{
 use crate::{
     base::{sort::sorted_unique, source::escaped},
     engine::lint::PolicyStatus,
-    model::resolve::DeliveryGuarantee,
+    kafka::DeliveryGuarantee,
     render::TextStyle,
 };
 

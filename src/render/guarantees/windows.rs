@@ -15,7 +15,7 @@ use crate::{
     analysis::finding::Severity,
     base::{sort::sorted_unique, text::join_and},
     engine::sizing::{ClientWindow, Overview},
-    model::resolve::DeliveryGuarantee,
+    kafka::DeliveryGuarantee,
     render::txn_window::{messages, overview},
     txn_window::inputs::InputName,
 };

@@ -29,8 +29,7 @@ use crate::{
         assembly::{ConfigServer, DeclaredService},
         document::ParsedEntry,
     },
-    kafka::{Client, KeyId, is_secret_key},
-    model::resolve::DeliveryGuarantee,
+    kafka::{Client, DeliveryGuarantee, KeyId, is_secret_key},
 };
 
 #[derive(Debug, Default, Deserialize, JsonSchema)]

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use crate::{
-    model::resolve::DeliveryGuarantee,
+    kafka::DeliveryGuarantee,
     render::{TextStyle, write_topic},
 };
 

@@ -27,8 +27,7 @@ use crate::{
         client::{EvidenceLevel, ExactlyOnceSink},
         document::Entry,
     },
-    kafka::{Role, key},
-    model::resolve::DeliveryGuarantee,
+    kafka::{DeliveryGuarantee, Role, key},
     txn_window::{
         advice::{Advice, Solution},
         inputs::InputName,

@@ -5,8 +5,7 @@ use std::sync::Arc;
 use super::participant::Participant;
 use crate::{
     engine::lint::deployed::DeployedClient,
-    kafka::{Role, Value, key},
-    model::resolve::DeliveryGuarantee,
+    kafka::{DeliveryGuarantee, Role, Value, key},
 };
 
 /// Returns a client's participants: the producer or its framework and, for a connector, its worker.

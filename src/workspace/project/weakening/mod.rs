@@ -12,8 +12,7 @@ use crate::{
     },
     base::text::{and_more, join_and},
     base::version::Family,
-    kafka::Role,
-    model::resolve::DeliveryGuarantee,
+    kafka::{DeliveryGuarantee, Role},
 };
 
 /// The maximum number of rules that a description names.
