@@ -65,7 +65,7 @@ fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation>
             view.seen.retain(|seen| {
                 let other = document.entry(seen.entry);
                 let overrides = other.index > entry.index && other.key == entry.key;
-                !overrides && !(DELIVERY_KEYS.contains(&other.key) && are_exclusive(entry, other))
+                !(overrides || DELIVERY_KEYS.contains(&other.key) && are_exclusive(entry, other))
             });
         }
         let branch = CheckTarget { file: File { classification: &classification, ..target.file }, ..*target };

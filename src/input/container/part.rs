@@ -22,6 +22,7 @@ use crate::{
 /// each other. `Contents` finally turns them into documents or layered clients. Spans in `settings` refer to
 /// the current file; settings from other files appear only in `environment`.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "separate facts about a part, not states")]
 pub struct Part<'a> {
     pub(super) metadata: ClientMetadata,
     pub(super) settings: Vec<ParsedEntry<'a>>,
