@@ -229,7 +229,7 @@ impl Assessment<'_, '_> {
         let effective = &self.client.effective;
         let commits = self.client.guarantee_status(DeliveryGuarantee::ManualCommit);
         let reads = self.client.guarantee_status(DeliveryGuarantee::ReadCommitted);
-        let may_commit_first = effective.early_acknowledgement.is_some()
+        let may_commit_first = effective.caveat(DeliveryGuarantee::ManualCommit).is_some()
             || effective.version.family() == Family::KafkaGo && commits.holds == Some(false);
         let may_commit_in_transaction = commits.holds == Some(true) && reads.holds != Some(false);
         let is_unknown = commits.holds.is_none() || may_commit_first || may_commit_in_transaction;

@@ -3,8 +3,8 @@
 //! Readers build [`LayeredClient`]s. [`attach`] flattens each into a [`Document`](crate::document::Document)
 //! part that contains the winning settings, which is the form that rules and commands read.
 
-mod acknowledgement;
 mod call;
+mod caveat;
 mod evidence;
 mod file_span;
 mod flatten;
@@ -20,8 +20,8 @@ mod sink;
 mod stack;
 mod workload;
 
-pub(crate) use acknowledgement::EarlyAcknowledgement;
 pub(crate) use call::ConstructionCall;
+pub(crate) use caveat::{Caveat, CaveatEffect};
 pub(crate) use evidence::{EvidenceLevel, Inference};
 pub(crate) use file_span::FileSpan;
 pub(crate) use flatten::attach;

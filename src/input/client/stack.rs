@@ -3,8 +3,8 @@
 use std::{path::PathBuf, sync::Arc};
 
 use super::{
-    acknowledgement::EarlyAcknowledgement,
     call::ConstructionCall,
+    caveat::Caveat,
     evidence::Inference,
     insertion::Insertion,
     layer::ClientLayer,
@@ -96,8 +96,7 @@ pub(crate) struct LayeredClient {
     pub(crate) is_unused: bool,
     /// Whether the client is known to have started, because it was read from a log.
     pub(crate) has_started: bool,
-    /// The code that acknowledges the consumer's records on receipt, if there is any.
-    pub(crate) early_acknowledgement: Option<EarlyAcknowledgement>,
+    pub(crate) caveats: Vec<Caveat>,
     /// The configured classes whose names suggest the opposite of their function, such as a `…Serializer`
     /// that deserializes.
     pub(crate) misnamed_classes: Vec<String>,
@@ -153,7 +152,7 @@ impl LayeredClient {
             is_unused: false,
             has_started: false,
             reads_only_external_topics: false,
-            early_acknowledgement: None,
+            caveats: Vec::new(),
             misnamed_classes: Vec::new(),
             insertion: None,
             depends_on: Vec::new(),
@@ -244,6 +243,8 @@ impl LayeredClient {
             locations.flat_map(|at| [at.source()].into_iter().chain(at.via.iter().map(|via| &via.source)));
         let documents = self.layers.iter().filter_map(|layer| Some(layer.document.as_ref()?.source()));
         let problems = self.problems.iter().filter_map(|problem| problem.file.as_ref());
-        [&self.file].into_iter().chain(settings).chain(documents).chain(problems).chain(&self.depends_on)
+        let caveats = self.caveats.iter().filter_map(|caveat| Some(&caveat.at.as_ref()?.source));
+        let others = documents.chain(problems).chain(caveats).chain(&self.depends_on);
+        [&self.file].into_iter().chain(settings).chain(others)
     }
 }

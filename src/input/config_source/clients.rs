@@ -158,7 +158,6 @@ fn fingerprint(draft: &ClientDraft, environment: &Environment) -> u64 {
         draft.replicas,
         draft.is_unused,
         draft.overridden_by,
-        draft.early_acknowledgement.is_some(),
         &draft.if_imported,
         environment.unresolved.is_empty(),
     )
@@ -167,6 +166,7 @@ fn fingerprint(draft: &ClientDraft, environment: &Environment) -> u64 {
         let position = setting.location().map(|location| (location.source().name(), location.value_span));
         (&setting.key, setting.value.text(), position).hash(&mut hasher);
     }
+    draft.caveats.iter().for_each(|caveat| (&caveat.reason, caveat.effect).hash(&mut hasher));
     draft
         .problems
         .iter()
@@ -297,7 +297,7 @@ fn finish_client(
         shared.filter_map(|level| Some(level.source.file.as_ref()?.document.source().clone())).collect();
     client.served_name.clone_from(&environment.served_name);
     client.channel = draft.channel;
-    client.early_acknowledgement = draft.early_acknowledgement;
+    client.caveats = draft.caveats;
     client.is_unused = draft.is_unused;
     client.replicas = client.replicas.or(draft.replicas);
     client.depends_on.extend(draft.depends_on);

@@ -4,7 +4,7 @@ use super::environment::PropertyDefinition;
 use crate::{
     base::source::Source,
     base::version::VersionSet,
-    input::client::{EarlyAcknowledgement, FileSpan, LayerOrigin, LayerSetting, LayerValue, Problem},
+    input::client::{Caveat, FileSpan, LayerOrigin, LayerSetting, LayerValue, Problem},
     input::document::{ClientKind, Host},
     kafka::{Client, DELIVERY_KEYS, KeyId},
 };
@@ -38,8 +38,7 @@ pub(crate) struct ClientDraft {
     pub(crate) overridden_by: Option<&'static str>,
     /// Whether the settings are configured, but the application never creates the client.
     pub(crate) is_unused: bool,
-    /// The code or property that acknowledges the consumer's records on receipt, if there is any.
-    pub(crate) early_acknowledgement: Option<EarlyAcknowledgement>,
+    pub(crate) caveats: Vec<Caveat>,
     /// The source files that declare the client.
     pub(crate) depends_on: Vec<Source>,
     /// The number of instances specified in the application's deployment settings.
@@ -67,7 +66,7 @@ impl ClientDraft {
             open: None,
             is_unused: false,
             overridden_by: None,
-            early_acknowledgement: None,
+            caveats: Vec::new(),
             depends_on: Vec::new(),
             replicas: None,
             settings: Vec::new(),

@@ -6,7 +6,7 @@ use super::{
     declared::{DeclaredClients, FunctionBean},
 };
 use crate::input::{
-    client::EarlyAcknowledgement,
+    client::Caveat,
     config_source::{ClientDraft, Environment},
 };
 
@@ -22,13 +22,13 @@ pub(super) fn record_acknowledgement(
 ) {
     let (environment, binders) = (binder.environment, &binder.versions.stream_binders);
     if binders.contains(REACTIVE_BINDER) && !binders.contains("kafka") {
-        draft.early_acknowledgement =
-            ["reactive-at-most-once", "reactive-auto-commit"].into_iter().find_map(|mode| {
-                let (definition, value) = binding.enabled_option(environment, mode)?;
-                let at = definition.property.file_span();
-                draft.declared = (at.clone(), definition.rank);
-                Some(EarlyAcknowledgement { mode, at, is_certain: value.is_some() })
-            });
+        let early = ["reactive-at-most-once", "reactive-auto-commit"].into_iter().find_map(|mode| {
+            let (definition, value) = binding.enabled_option(environment, mode)?;
+            let at = definition.property.file_span();
+            draft.declared = (at.clone(), definition.rank);
+            Some(Caveat::early_acknowledgement(mode, at, value.is_some()))
+        });
+        draft.caveats.extend(early);
         return;
     }
     let bound = code.bound_functions(environment);
@@ -51,8 +51,7 @@ pub(super) fn record_acknowledgement(
         }
     }
     // A pipeline that neither buffers nor changes threads still finishes before the commit.
-    draft.early_acknowledgement =
-        Some(EarlyAcknowledgement { mode: "an asynchronous reactive function", at, is_certain: false });
+    draft.caveats.push(Caveat::early_acknowledgement("an asynchronous reactive function", at, false));
 }
 
 fn is_input_of(binding: &Binding<'_>, function: &FunctionBean, environment: &Environment) -> bool {

@@ -98,7 +98,8 @@ impl<'a> Resolution<'a> {
             problems: self.problems,
             open_reasons: Vec::new(),
             overridable: Vec::new(),
-            early_acknowledgement: None,
+            caveats: Vec::new(),
+            withdrawn: Vec::new(),
         }
     }
 

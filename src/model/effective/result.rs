@@ -3,8 +3,8 @@
 use super::{Cause, Construction, Guarantees, Reason, Refusal, ResolverProblem, SetBy, Setting};
 use crate::{
     base::version::Version,
-    input::client::EarlyAcknowledgement,
-    kafka::{KeyId, Layout, Role, Value},
+    input::client::Caveat,
+    kafka::{DeliveryGuarantee, KeyId, Layout, Role, Value},
 };
 
 /// The effective configuration of one client on one release.
@@ -37,8 +37,10 @@ pub struct Effective<'a> {
     pub(crate) open_reasons: Vec<&'a str>,
     /// The settings that unread configuration could override, with their values assuming that it does not.
     pub(crate) overridable: Vec<Setting<'a>>,
-    /// The code that acknowledges the consumer's records on receipt, if there is any.
-    pub(crate) early_acknowledgement: Option<&'a EarlyAcknowledgement>,
+    /// The caveats that apply to this release, the strongest first.
+    pub(crate) caveats: Vec<Caveat>,
+    /// The guarantees whose answers a caveat has changed.
+    pub(crate) withdrawn: Vec<DeliveryGuarantee>,
 }
 
 /// How certain an effective value is.

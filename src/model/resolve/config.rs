@@ -1,7 +1,7 @@
 //! The configuration of a client or a framework, which can be resolved on any release.
 
 use super::{
-    certainty,
+    caveats, certainty,
     client::ResolvedClient,
     settings::ClientSettings,
     startup,
@@ -157,8 +157,6 @@ impl<'a> ClientConfig<'a> {
 
     fn mark_uncertain_values(&self, resolved: &mut ResolvedClient<'_>) {
         let document = resolved.document;
-        resolved.effective.early_acknowledgement =
-            document.client().and_then(|client| client.early_acknowledgement.as_ref());
         certainty::apply_deployed_values(resolved);
         if resolved.effective.value(key::TRANSACTIONAL_ID) == Some(&Value::Unknown)
             && let Some(entry) = resolved.entry(key::TRANSACTIONAL_ID)
@@ -187,6 +185,8 @@ impl<'a> ClientConfig<'a> {
                 certainty::keep_common_guarantees(&mut resolved.effective, &other.effective);
             }
         }
+        let caveats = document.client().map(|client| client.caveats.clone()).unwrap_or_default();
+        caveats::apply(&mut resolved.effective, caveats);
     }
 
     /// Returns the key prefix for a client, such as `producer.`, that has the highest priority on all of

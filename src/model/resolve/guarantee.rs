@@ -14,17 +14,15 @@ impl DeliveryGuarantee {
     /// Whether `client` provides this guarantee. Returns `None` if that is unknown.
     pub(crate) fn is_provided_by(self, client: &Effective<'_>) -> Option<bool> {
         let known = client.guarantees;
-        match self {
+        let holds = match self {
             Self::AcksAll => known.acknowledged_by.map(|by| by == Acknowledged::All),
             Self::Idempotent => known.idempotent,
             Self::Ordered => known.ordered,
             Self::Transactional => known.transactional,
             Self::ReadCommitted => known.reads.map(|reads| reads == Reads::Committed),
-            Self::ManualCommit => match (commits_only_on_request(client), client.early_acknowledgement) {
-                (holds, None) | (holds @ Some(false), _) => holds,
-                (_, Some(early)) => early.is_certain.then_some(false),
-            },
-        }
+            Self::ManualCommit => commits_only_on_request(client),
+        };
+        client.caveat(self).map_or(holds, |caveat| caveat.apply_to(holds))
     }
 
     /// Returns the keys that this guarantee depends on, with the main key first.
@@ -97,13 +95,8 @@ impl ResolvedClient<'_> {
             Some(_) => None,
         };
         let status = self.status_for_key(deciding.unwrap_or(keys[0]), holds);
-        if let Some(early) = client.early_acknowledgement
-            && guarantee == DeliveryGuarantee::ManualCommit
-            && holds != commits_only_on_request(client)
-        {
-            let doubt = if early.is_certain { "" } else { ", and may apply to this consumer" };
-            let because =
-                format!("{} acknowledges records on receipt{doubt}{}", early.mode, reference_to(&early.at));
+        if let Some(caveat) = client.deciding_caveat(guarantee) {
+            let because = caveat.reason.clone() + &caveat.at.as_ref().map(reference_to).unwrap_or_default();
             return GuaranteeStatus { entry: None, because, ..status };
         }
         match library_limitation(guarantee, client).filter(|_| deciding.is_none() && holds != Some(true)) {
@@ -152,7 +145,7 @@ impl ResolvedClient<'_> {
     }
 }
 
-/// Returns the end of a reason that points to a line of code.
+/// Returns the end of a reason that points to a line.
 fn reference_to(at: &FileSpan) -> String {
     format!("; see {}:{}", at.source.file_name(), at.line())
 }

@@ -8,6 +8,7 @@
 //! Commands read only the result. They never inspect open layers themselves, so they cannot disagree about a
 //! guarantee.
 
+mod caveats;
 mod certainty;
 mod client;
 mod client_ref;

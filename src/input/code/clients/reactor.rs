@@ -3,7 +3,7 @@
 use super::annotations::{code_occurrences, jvm_files_mentioning};
 use crate::{
     base::source::Span,
-    input::client::{EarlyAcknowledgement, FileSpan, LayeredClient},
+    input::client::{Caveat, FileSpan, LayeredClient},
     input::code::{jvm::REACTOR, module::Module, site::CodeClient, source_file::SourceFile},
     kafka::Role,
 };
@@ -27,8 +27,7 @@ pub(super) fn record_acknowledgement(client: &mut LayeredClient, code: &CodeClie
     };
     let Some((mode, at)) = find_call(EARLY, module, may_use) else { return };
     let manual = find_call(MANUAL, module, |file| may_use(file) && file.source.contains_any(&["afka"]));
-    client.depends_on.push(at.source.clone());
-    client.early_acknowledgement = Some(EarlyAcknowledgement { mode, at, is_certain: manual.is_none() });
+    client.caveats.push(Caveat::early_acknowledgement(mode, at, manual.is_none()));
 }
 
 /// Returns the first call of, or reference to, one of `methods` in the files that `is_searched` selects.

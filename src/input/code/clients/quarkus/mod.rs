@@ -8,7 +8,7 @@ use super::annotations::{array_elements, code_occurrences, constant_text, jvm_fi
 use crate::{
     base::sort::sorted_unique,
     base::source::Span,
-    input::client::{ClientLayer, EarlyAcknowledgement, FileSpan, LayerSetting, LayeredClient},
+    input::client::{Caveat, ClientLayer, FileSpan, LayerSetting, LayeredClient},
     input::code::{
         ir::{Expr, ExprKind, Field, Function, Modifiers, Name, simple_name},
         module::Module,
@@ -169,11 +169,9 @@ impl ChannelUsage {
         let ends = self.ends.iter().filter(|end| Some(end.role) == role && end.name.may_be(&name));
         client.depends_on.extend(ends.clone().map(|end| end.name.at.source.clone()));
         let early = ends.filter(|end| end.acknowledges_on_receipt).min_by_key(|end| end.name.text.is_none());
-        client.early_acknowledgement = early.map(|end| EarlyAcknowledgement {
-            mode: "the PRE_PROCESSING strategy",
-            at: end.name.at.clone(),
-            is_certain: end.name.text.is_some(),
-        });
+        client.caveats.extend(early.map(|ChannelEnd { name, .. }| {
+            Caveat::early_acknowledgement("the PRE_PROCESSING strategy", name.at.clone(), name.text.is_some())
+        }));
         for (bean, keys) in &self.map_beans {
             // The default bean replaces all of `kafka.*`, and one with an unknown name may be that bean.
             let is_default = bean.may_be(DEFAULT_BEAN);
