@@ -93,6 +93,10 @@ impl RequiredCondition<'_> {
         }
     }
 
+    const fn guarantee(self) -> Option<DeliveryGuarantee> {
+        if let Self::Guarantee(guarantee) = self { Some(guarantee) } else { None }
+    }
+
     fn applies_to(self, role: Role) -> bool {
         match self {
             Self::Guarantee(guarantee) => guarantee.role() == role,
@@ -435,7 +439,13 @@ fn check_part(
             };
             let is_missing = matches!(condition, RequiredCondition::Setting(..))
                 && client.effective.setting(key).is_none();
-            let mut variant = if is_missing { Variant::Missing } else { Variant::Unknown };
+            let caveat = condition.guarantee().and_then(|own| client.effective.deciding_caveat(own));
+            let remedy = caveat.and_then(|caveat| caveat.remedy.clone());
+            let mut variant = match caveat {
+                Some(_) if remedy.is_some() => Variant::Caveat,
+                None if !is_missing => Variant::Unknown,
+                _ => Variant::Missing,
+            };
             if own.is_release_guessed
                 && holds == Some(true)
                 && entry.is_none()
@@ -468,7 +478,9 @@ fn check_part(
                 if matches!(condition, RequiredCondition::Guarantee(_)) { role.name() } else { "client" };
             let mut details = requirement.message_details(condition.to_string(), subject, &because);
             details.variant = Some(variant);
-            if let Some((line, edit)) =
+            if caveat.is_some() {
+                details.arguments.extend(remedy.map(|line| (Argument::Meant, line)));
+            } else if let Some((line, edit)) =
                 holds.and_then(|_| find_remedy(requirement, condition, config, client, file))
             {
                 details.arguments.push((Argument::Meant, line));
@@ -582,7 +594,11 @@ fn find_remedy(
     let meets = |lines: &[(String, String)]| {
         let changed = config.with_changes(lines, &[], &prefix);
         changed.resolve_one(client.inner, effective.version).is_some_and(|after| {
-            condition.is_met_by(&after) == Some(true) && failures(&after) <= failures(effective)
+            // The next run reports a caveat that remains, with its own remedy.
+            let caveat = condition.guarantee().and_then(|own| after.deciding_caveat(own));
+            let holds =
+                condition.is_met_by(&after) == Some(true) || caveat.is_some_and(|one| one.remedy.is_some());
+            holds && failures(&after) <= failures(effective)
         })
     };
     let Some((key, entry, name, value)) =

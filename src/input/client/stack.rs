@@ -90,6 +90,8 @@ pub(crate) struct LayeredClient {
     pub(crate) replicas: Option<usize>,
     /// The reason why the settings are only inferred to reach a client. `None` if the reader observed it.
     pub(crate) inference: Option<Inference>,
+    /// Whether the settings are a named section that no client library reads by itself.
+    pub(crate) is_unclaimed_section: bool,
     /// Whether a test creates the client.
     pub(crate) is_test: bool,
     /// Whether the service never creates this client. Rules check its settings, but it has no guarantees.
@@ -148,6 +150,7 @@ impl LayeredClient {
             has_unknown_image: false,
             replicas: None,
             inference: None,
+            is_unclaimed_section: false,
             is_test: false,
             is_unused: false,
             has_started: false,

@@ -91,6 +91,8 @@ impl<'a> Section<'a> {
             by_keys => by_keys.or(by_name),
         };
         client.name = (!self.name.is_empty()).then(|| format!("section {}", self.name));
+        client.is_unclaimed_section =
+            client.name.is_some() && matches!(library, ClientLibrary::Java | ClientLibrary::LibrdkafkaOrJava);
         client.metadata = ClientMetadata {
             name: document.file_name().into(),
             holder: document.source_kind(None),

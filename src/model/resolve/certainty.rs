@@ -136,7 +136,7 @@ pub(super) fn apply_open_layers<'a>(
 }
 
 /// Returns the guarantees that hold regardless of any unread configuration, provided that the client starts.
-fn certain_guarantees(effective: &Effective<'_>) -> Guarantees {
+pub(super) fn certain_guarantees(effective: &Effective<'_>) -> Guarantees {
     let mut guarantees = effective.guarantees;
     let is_fixed = |key: KeyId| effective.certainty(key) != Certainty::Overridable;
     guarantees.transactional.take_if(|_| !is_fixed(key::TRANSACTIONAL_ID));

@@ -3,6 +3,7 @@
 use super::{
     caveats, certainty,
     client::ResolvedClient,
+    fragment::Fragment,
     settings::ClientSettings,
     startup,
     template::{Template, is_complete},
@@ -39,6 +40,7 @@ pub struct ClientConfig<'a> {
     /// The connector's name, if the file has several.
     connector: Option<&'a str>,
     complete: bool,
+    fragment: Option<Fragment>,
     template: Option<Template<'a>>,
     parse_failure: Option<(Reason, &'static str)>,
 }
@@ -72,6 +74,7 @@ impl<'a> ClientConfig<'a> {
                     flow,
                     connector,
                     complete,
+                    fragment: Fragment::of(document, classification, complete),
                     template: template.clone(),
                     parse_failure,
                 }));
@@ -185,7 +188,8 @@ impl<'a> ClientConfig<'a> {
                 certainty::keep_common_guarantees(&mut resolved.effective, &other.effective);
             }
         }
-        let caveats = document.client().map(|client| client.caveats.clone()).unwrap_or_default();
+        let mut caveats = document.client().map(|client| client.caveats.clone()).unwrap_or_default();
+        caveats.extend(self.fragment.into_iter().flat_map(|fragment| fragment.caveats(&resolved.effective)));
         caveats::apply(&mut resolved.effective, caveats);
     }
 
@@ -230,7 +234,7 @@ impl<'a> ClientConfig<'a> {
             RawSetting { key, value, by: SetBy::Entry(first + index) }
         }));
         let framework = settings.frameworks().into_iter().nth(self.flow);
-        let Self { document, role, part, flow, connector, complete, parse_failure, .. } = *self;
+        let Self { document, role, part, flow, connector, complete, fragment, parse_failure, .. } = *self;
         let on_worker = merge_with_worker(document, framework.as_ref());
         ClientConfig {
             document,
@@ -242,6 +246,7 @@ impl<'a> ClientConfig<'a> {
             flow,
             connector,
             complete,
+            fragment,
             template: self.template.clone(),
             parse_failure,
         }

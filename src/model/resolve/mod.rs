@@ -14,6 +14,7 @@ mod client;
 mod client_ref;
 mod config;
 mod counterparts;
+mod fragment;
 mod guarantee;
 mod pairing;
 mod settings;

@@ -9,6 +9,7 @@ mod constructions;
 mod environments;
 mod exceptions;
 mod file_values;
+mod fragments;
 mod hook_property;
 mod inventory;
 mod losses;

@@ -1,0 +1,68 @@
+//! Withdraws the guarantees that rest on a default if the settings are not known to be a whole, real client.
+
+use super::certainty::certain_guarantees;
+use crate::{
+    base::version::VersionSet,
+    input::{
+        client::{Caveat, Inference},
+        document::Document,
+    },
+    kafka::DeliveryGuarantee,
+    model::{classify::Classification, effective::Effective},
+};
+
+/// The reason why a group of settings is not known to be all that a real client gets.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Fragment {
+    /// The keys are those of the Scala clients, which have other defaults and no idempotence.
+    Scala,
+    /// Other files replace the values.
+    Defaults,
+    /// Only the application can pass the map or section on, and it may add any key.
+    Section,
+}
+
+impl Fragment {
+    /// Classifies one part of a file. A section counts as a whole client if the user declares it `complete`.
+    pub(super) fn of(document: &Document, classification: &Classification, complete: bool) -> Option<Self> {
+        let client = document.client();
+        let is_section =
+            classification.is_prefixed || client.is_some_and(|client| client.is_unclaimed_section);
+        match client.and_then(|client| client.inference) {
+            _ if classification.is_scala => Some(Self::Scala),
+            _ if complete => None,
+            Some(Inference::DefaultsFile) => Some(Self::Defaults),
+            Some(Inference::CustomMap) => Some(Self::Section),
+            _ => is_section.then_some(Self::Section),
+        }
+    }
+
+    /// Returns a caveat for each guarantee that holds only if the client gets these settings and no others.
+    pub(super) fn caveats(self, effective: &Effective<'_>) -> Vec<Caveat> {
+        let mut open = effective.clone();
+        let replaceable = effective.settings.iter().filter(|one| self != Self::Section || one.by.is_none());
+        open.overridable.extend(replaceable.cloned());
+        open.guarantees = certain_guarantees(&open);
+        let lost = DeliveryGuarantee::for_role(effective.role).filter(|guarantee| {
+            guarantee.is_provided_by(effective) == Some(true) && guarantee.is_provided_by(&open) != Some(true)
+        });
+        let caveat = |guarantee: DeliveryGuarantee| {
+            let key = guarantee.keys()[0];
+            let value = guarantee.remedies().iter().find(|(own, _)| *own == key).map(|(_, value)| value);
+            let key = effective.setting(key).map_or(key, |setting| setting.definition.key).name();
+            let reason = match self {
+                Self::Scala => "the file is for the Scala clients".into(),
+                Self::Defaults => "the file holds defaults that other files may replace".into(),
+                Self::Section => format!("{key} is not set in this section, and the application may add it"),
+            };
+            Caveat {
+                remedy: value
+                    .filter(|_| self == Self::Section)
+                    .map(|value| format!("{key}={value} in this section")),
+                releases: VersionSet::one(effective.version),
+                ..Caveat::new(guarantee, reason, None)
+            }
+        };
+        lost.map(caveat).collect()
+    }
+}
