@@ -1,0 +1,23 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>ackward</groupId>
+  <artifactId>caveats-probe</artifactId>
+  <version>1</version>
+  <dependencies>
+    <dependency>
+      <groupId>${library.group}</groupId>
+      <artifactId>${library.name}</artifactId>
+      <version>${library.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.smallrye.config</groupId>
+      <artifactId>smallrye-config</artifactId>
+      <version>3.11.4</version>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.enterprise</groupId>
+      <artifactId>jakarta.enterprise.cdi-api</artifactId>
+      <version>4.1.0</version>
+    </dependency>
+  </dependencies>
+</project>
