@@ -8,7 +8,7 @@ use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 use crate::{
     base::sort::group_by_key,
     base::source::Source,
-    input::client::{LayerSetting, LayerValue, Problem},
+    input::client::{Caveat, LayerSetting, LayerValue, Problem},
     input::config_source::{
         AppFramework, BoundClients, ClientDraft, ConfigDialect, ConfigFile, Environment, LaunchContext,
         Level, PROFILE_SETS, Property, PropertyDefinition, PropertySource, Versions, framework_defaults,
@@ -87,6 +87,7 @@ pub(crate) struct AnnotatedClient {
     pub(crate) overrides: Vec<LayerSetting>,
     /// Whether the annotation has properties whose names are unknown.
     pub(crate) is_open: bool,
+    pub(crate) caveats: Vec<Caveat>,
 }
 
 /// The definitions in each named map, such as `kafka.producers.orders`, keyed by role and name.
@@ -217,6 +218,7 @@ impl<'a> MicronautBinder<'a> {
         draft.settings.splice(1..1, client.defaults.iter().map(resolved));
         draft.settings.extend(client.overrides.iter().map(resolved));
         draft.depends_on.push(client.file.clone());
+        draft.caveats.clone_from(&client.caveats);
         let is_open = client.is_open || selection == MapSelection::Unknown;
         draft.overridden_by = is_open.then_some(if client.role == ClientKind::Streams {
             "code changes the Streams configuration"

@@ -66,7 +66,8 @@ impl DeliveryGuarantee {
                  that the application ignores."
             }
             Self::Idempotent => {
-                "It does not cover records that the application sends again after an error or a restart."
+                "It does not cover records that the application or its framework sends again after an error \
+                 or a restart."
             }
             Self::Ordered => {
                 "It does not cover the choice of partition, or the order between threads or producers."

@@ -28,7 +28,7 @@ pub(crate) use self::{
 };
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::{
-    module::{Application, Scenario},
+    module::{Application, Scenario, versions_for},
     unconfigured::unconfigured_clients,
 };
 

@@ -276,7 +276,7 @@ impl Application {
 }
 
 /// Returns the frameworks, binders and input kinds that apply to a file.
-pub(super) fn versions_for(path: &Path, files: &Files) -> Versions {
+pub(crate) fn versions_for(path: &Path, files: &Files) -> Versions {
     let project = files.project();
     Versions {
         libraries: project.frameworks(path),

@@ -3,6 +3,7 @@
 //! clients.
 
 mod activation;
+pub(crate) mod audit;
 mod clients;
 mod draft;
 mod environment;

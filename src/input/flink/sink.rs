@@ -4,9 +4,11 @@ use std::sync::Arc;
 
 use crate::{
     input::client::{
-        ClientLayer, ExactlyOnceSink, LayerSetting, LayerValue, LayeredClient, Problem, TransactionalIdPrefix,
+        Caveat, ClientLayer, ExactlyOnceSink, LayerSetting, LayerValue, LayeredClient, Problem,
+        TransactionalIdPrefix,
     },
     input::document::Document,
+    kafka::DeliveryGuarantee,
 };
 
 /// The default transactional id prefix in connector versions before 4.0.0.
@@ -22,6 +24,14 @@ impl ExactlyOnceSink {
     /// Returns the exactly-once sink whose producer is `client`, if any.
     pub(crate) fn of(client: &Document) -> Option<&Self> {
         client.client()?.sink.as_deref()
+    }
+
+    /// Returns the caveat for a job that may run without checkpoints. Its sink then commits no transaction, or
+    /// uses none.
+    pub(crate) fn checkpoints_caveat(&self) -> Caveat {
+        let reason = "the sink commits only on checkpoints, which are not known to be enabled";
+        let caveat = Caveat::new(DeliveryGuarantee::Transactional, reason, Some(self.guarantee.clone()));
+        Caveat { remedy: Some("the checkpoint interval in the job, without a condition".into()), ..caveat }
     }
 
     /// Configures `client` as the transactional producer of this sink.
@@ -48,6 +58,9 @@ impl ExactlyOnceSink {
             client
                 .problems
                 .push(Problem::for_setting("flink-checkpoints-at-least-once").with_location(mode.clone()));
+        }
+        if self.limits.commit_interval.is_none() {
+            client.caveats.push(self.checkpoints_caveat());
         }
         client.depends_on.push(self.guarantee.source.clone());
         client.depends_on.extend(self.limits.periods().map(|period| period.at.source.clone()));

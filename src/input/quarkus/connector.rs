@@ -3,10 +3,10 @@
 
 use std::collections::HashMap;
 
-use super::{attributes::is_for_connector, channels::Channel, declared::DeclaredChannels};
+use super::{attributes::is_for_connector, caveats, channels::Channel, declared::DeclaredChannels};
 use crate::{
     base::version::{VersionSet, release, releases},
-    input::client::{LayerSetting, LayerValue, Problem},
+    input::client::{CaveatEffect, LayerSetting, LayerValue, Problem},
     input::config_source::{
         ClientDraft, Environment, PropertyDefinition, Versions, framework_defaults, is_for_other_role,
         known_text,
@@ -50,6 +50,7 @@ pub(super) fn client(
     channel: &Channel<'_>,
     shared: &[LayerSetting],
     code: &DeclaredChannels,
+    versions: &Versions,
 ) -> ClientDraft {
     let mut draft = ClientDraft::new(Host::Quarkus, channel.role, &channel.prefix, channel.declared);
     draft.name = Some(format!("channel {}", channel.name));
@@ -81,6 +82,7 @@ pub(super) fn client(
     }
     draft.settings.extend(drop_empty_values(own));
     finish(&mut draft, environment, channel);
+    draft.caveats = caveats::find(&draft, &levels(channel), environment, versions);
     if !environment.is_fragment {
         draft.problems.extend(check_default_acks(&draft, channel));
         draft.problems.extend(check_auto_commit(&draft, channel));
@@ -89,9 +91,14 @@ pub(super) fn client(
     draft
 }
 
+/// Returns the prefixes of a channel's attributes, the winner last.
+fn levels<'a>(channel: &'a Channel<'_>) -> [&'a str; 3] {
+    ["kafka", CONNECTOR, &channel.prefix]
+}
+
 /// Returns the failure strategy of an incoming channel, if it sends the failed records to a topic.
 fn producing_strategy(environment: &Environment, channel: &Channel<'_>) -> Option<&'static str> {
-    let levels = [&*channel.prefix, CONNECTOR].into_iter().filter(|_| channel.role == ClientKind::Consumer);
+    let levels = levels(channel).into_iter().rev().filter(|_| channel.role == ClientKind::Consumer);
     let strategy =
         levels.map(|level| format!("{level}.failure-strategy")).find_map(|name| environment.text(&name))?;
     [DEAD_LETTERS, "delayed-retry-topic"].into_iter().find(|name| strategy.trim().eq_ignore_ascii_case(name))
@@ -127,6 +134,10 @@ pub(super) fn dead_letter_client(
             .filter(|setting| is_for_producer(setting) || setting.key.contains("registry")),
     );
     finish(&mut draft, environment, channel);
+    let own = format!("{}.{DEAD_LETTERS}", channel.prefix);
+    draft.caveats = caveats::find(&draft, &[&levels(channel)[..], &[&own]].concat(), environment, versions);
+    // Dead letters go through `KafkaSink` only from SmallRye 4.21.
+    draft.caveats.iter_mut().for_each(|caveat| caveat.effect = CaveatEffect::MayRemove);
     let is_recent = versions.get("quarkus").is_some_and(|version| version.client >= release!("3.7.0"));
     if strategy != DEAD_LETTERS || !is_recent {
         draft.overridden_by = Some(

@@ -45,8 +45,10 @@ impl Quarkus {
         if versions.get("quarkus").is_none_or(|version| releases!("2.8.0"..).contains(version.client)) {
             channels.extend(channels::find_attached(environment, &code.attachable, &channels));
         }
-        let mut clients: Vec<ClientDraft> =
-            channels.iter().map(|channel| connector::client(environment, channel, &shared, code)).collect();
+        let mut clients: Vec<ClientDraft> = channels
+            .iter()
+            .map(|channel| connector::client(environment, channel, &shared, code, versions))
+            .collect();
         clients.extend(
             channels
                 .iter()

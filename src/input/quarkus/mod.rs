@@ -1,6 +1,7 @@
 //! Quarkus and SmallRye Reactive Messaging: which files they load, and what they pass to each channel's client.
 
 mod attributes;
+mod caveats;
 mod channels;
 mod connector;
 mod declared;

@@ -14,7 +14,7 @@ use crate::{
 pub(super) const STREAM: &str = "spring.cloud.stream";
 pub(super) const KAFKA: &str = "spring.cloud.stream.kafka";
 pub(super) const REACTIVE_BINDER: &str = "kafka-reactive";
-const BINDERS: &str = "spring.cloud.stream.binders";
+pub(super) const BINDERS: &str = "spring.cloud.stream.binders";
 
 /// An input or output binding of Spring Cloud Stream.
 pub(super) struct Binding<'a> {

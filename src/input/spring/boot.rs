@@ -9,9 +9,10 @@ use super::{
 };
 use crate::{
     base::version::{VersionSet, releases},
-    input::client::{LayerOrigin, LayerSetting, LayerValue, Problem},
+    input::client::{Caveat, LayerOrigin, LayerSetting, LayerValue, Problem},
     input::config_source::{
-        ClientDraft, PropertyDefinition, framework_defaults, is_for_other_role, known_text, relaxed_name,
+        ClientDraft, Environment, PropertyDefinition, Versions, audit, framework_defaults, is_for_other_role,
+        known_text, relaxed_name,
     },
     input::document::{ClientKind, Host},
     kafka::prefix::PrefixKind,
@@ -163,14 +164,14 @@ pub(super) fn client(binder: &Binder<'_>, role: ClientKind, declared: PropertyDe
         }
         draft.settings.extend(prefix);
         enable_idempotence_for_transactions(&mut draft);
+        draft.caveats = template_caveats(binder.environment);
     } else if role == ClientKind::Consumer {
-        // `KafkaMessageListenerContainer`, from spring-kafka 2.3.
         let commits = LayerSetting::from_framework(
             "enable.auto.commit",
             "false".into(),
             "the listener container commits offsets",
         );
-        draft.settings.insert(0, commits.with_releases(binder.boot_releases(releases!("2.3.0"..))));
+        draft.settings.insert(0, commits.with_releases(releases_without_auto_commit(binder.versions)));
         draft.settings.extend(binder.environment.property(ACK_MODE));
     } else if role == ClientKind::Streams
         && let Some(name) = binder
@@ -185,6 +186,18 @@ pub(super) fn client(binder: &Binder<'_>, role: ClientKind, declared: PropertyDe
         );
     }
     draft
+}
+
+/// Returns the caveats of the factory behind Spring Boot's `KafkaTemplate`.
+pub(crate) fn template_caveats(environment: &Environment) -> Vec<Caveat> {
+    audit::SPRING.for_properties("boot", &[PREFIX], environment)
+}
+
+/// Returns the releases on which listener containers disable auto-commit unless it is set. They do from
+/// spring-kafka 2.3, in `KafkaMessageListenerContainer.determineAutoCommit`.
+pub(crate) fn releases_without_auto_commit(versions: &Versions) -> VersionSet {
+    let library = if versions.get("spring-kafka").is_some() { "spring-kafka" } else { "spring-boot" };
+    versions.affected_releases(library, releases!("2.3.0"..))
 }
 
 /// Enables idempotence by default for a transactional producer, as

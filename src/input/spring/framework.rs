@@ -20,7 +20,7 @@ use crate::{
     input::client::LayerSetting,
     input::config_source::{
         AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, PropertyDefinition, Versions,
-        is_for_other_role, relaxed_name,
+        audit, is_for_other_role, relaxed_name,
     },
     input::document::{ClientKind, Host},
 };
@@ -115,14 +115,11 @@ fn uses_boot_client(environment: &Environment, code: &DeclaredClients, role: Cli
             Some(true)
         }
         // The Streams binder sends dead letters with Spring Boot's producer settings.
-        ClientKind::Producer if sends_dead_letters(environment) => code.uses(role).filter(|is_used| *is_used),
+        ClientKind::Producer if !stream::streams_dead_letter_caveats(environment).is_empty() => {
+            code.uses(role).filter(|is_used| *is_used)
+        }
         _ => code.uses(role),
     }
-}
-
-fn sends_dead_letters(environment: &Environment) -> bool {
-    let definitions = environment.definitions_under(&format!("{KAFKA}.streams"));
-    definitions.iter().any(|one| relaxed_name(&one.property.name).ends_with(".enabledlq"))
 }
 
 fn has_streams_function(environment: &Environment, code: &DeclaredClients) -> bool {
@@ -132,6 +129,8 @@ fn has_streams_function(environment: &Environment, code: &DeclaredClients) -> bo
 fn binder_clients(binder: &Binder<'_>, code: &DeclaredClients) -> Vec<ClientDraft> {
     let mut clients = Vec::new();
     for (name, bindings) in bindings::group_by_binder(binder.environment, binder.versions, code) {
+        let prefix: Vec<_> = name.iter().map(|name| format!("{}.{name}", bindings::BINDERS)).collect();
+        let caveats = audit::CLOUD_STREAM.for_properties("named-binder", &prefix, binder.environment);
         let nested = name.map(|name| bindings::binder_environment(binder.environment, &name));
         let nested = nested.as_ref().map(|environment| Binder::new(environment, binder.versions));
         let own = nested.as_ref().unwrap_or(binder);
@@ -151,11 +150,15 @@ fn binder_clients(binder: &Binder<'_>, code: &DeclaredClients) -> Vec<ClientDraf
         binding_clients.dedup_by(|next, previous| {
             let is_shared = (next.role, &next.name) == (previous.role, &previous.name);
             previous.is_unused &= !is_shared || next.is_unused;
+            previous.caveats.extend(next.caveats.extract_if(.., |_| is_shared));
             previous
                 .problems
                 .extend(next.problems.extract_if(.., |one| is_shared && one.rule == MISPLACED_IN_BINDING));
             is_shared
         });
+        for client in &mut binding_clients {
+            client.caveats.extend(caveats.iter().cloned());
+        }
         binder
             .failures
             .borrow_mut()
@@ -206,6 +209,9 @@ fn add_boot_clients(binder: &Binder<'_>, code: &DeclaredClients, clients: &mut V
             role == ClientKind::Producer && !environment.get(TRANSACTION_PREFIX).is_empty();
         if !is_covered || has_own_transactions || uses(role) == Some(true) {
             let mut client = boot::client(binder, role, declared);
+            if role == ClientKind::Producer {
+                client.caveats.extend(stream::streams_dead_letter_caveats(environment));
+            }
             if role == ClientKind::Streams
                 && (streams_binder.is_some() || has_streams_function(environment, code))
             {
@@ -235,7 +241,7 @@ fn unbound_properties(environment: &Environment) -> Vec<(ClientKind, PropertyDef
         let parts: Vec<&str> = name.split('.').collect();
         let is_bound = keys::lookup(&name).is_some()
             || parts.get(usize::from(role != ClientKind::Clients)) == Some(&"properties")
-            || matches!(parts[..], ["listener", _]);
+            || matches!(parts[..], ["listener", _] | ["listener" | "template", "admin", "properties", ..]);
         (!is_bound).then_some((role, definition))
     });
     let stream_properties = environment.definitions_under(STREAM).into_iter().filter_map(|definition| {

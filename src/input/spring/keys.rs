@@ -184,4 +184,14 @@ mod tests {
     fn every_row_is_read() {
         assert_eq!(PROPERTIES.len(), TABLE.lines().count() - 1);
     }
+
+    #[test]
+    fn every_property_is_audited() {
+        for name in names() {
+            assert!(
+                crate::input::config_source::audit::SPRING.has("boot", name),
+                "{name} has no row in the audit"
+            );
+        }
+    }
 }

@@ -23,7 +23,7 @@ mod variables;
 
 pub(crate) use self::boot::ACK_MODE;
 #[cfg(feature = "tree-sitter")]
-pub(crate) use self::boot::TRANSACTION_PREFIX;
+pub(crate) use self::boot::{TRANSACTION_PREFIX, releases_without_auto_commit, template_caveats};
 pub(crate) use self::config_server::requested_names;
 pub(crate) use self::declared::DeclaredClients;
 pub(crate) use self::framework::{Spring, kafka_properties};

@@ -4,23 +4,27 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use super::{
     binder::Binder,
-    bindings::{Binding, KAFKA, STREAM, anchor},
+    bindings::{BINDERS, Binding, KAFKA, REACTIVE_BINDER, STREAM, anchor},
     boot::{self, BOOTSTRAP_SERVERS},
     declared::DeclaredClients,
     keys::SpringType,
 };
 use crate::{
+    base::sort::sorted_unique,
     base::version::{VersionSet, releases},
-    input::client::{LayerSetting, LayerValue, Problem},
-    input::config_source::{ClientDraft, framework_defaults, is_for_other_role, known_text},
+    input::client::{Caveat, LayerSetting, LayerValue, Problem},
+    input::config_source::{
+        ClientDraft, Environment, audit::CLOUD_STREAM, framework_defaults, is_for_other_role, known_text,
+    },
     input::document::{ClientKind, Host},
-    kafka::java_trim,
+    kafka::{DeliveryGuarantee, java_trim},
 };
 
 const BINDER: &str = "spring.cloud.stream.kafka.binder";
 /// The start of a dead-letter producer's name.
 pub(super) const DEAD_LETTERS: &str = "dead letters of";
 const DEFAULT: &str = "Spring Cloud Stream's default";
+const OWN_MANAGER: &str = "the binding's transaction manager supplies the producer";
 const COMPRESSION: SpringType = SpringType::Enum(&["none", "gzip", "snappy", "lz4", "zstd"]);
 
 /// Builds the Kafka client for a binding. If transactions are enabled, all output bindings share one
@@ -37,7 +41,16 @@ pub(super) fn client(binder: &Binder<'_>, binding: &Binding<'_>) -> ClientDraft 
     draft.name =
         Some(binding.name.as_ref().map_or_else(|| "binder".into(), |name| format!("binding {name}")));
     draft.is_unused = binding.is_unused;
+    let manager = binding.option(binder.environment, "transaction-manager");
+    if binding.role == ClientKind::Producer && manager.is_some_and(|(_, name)| name.as_deref() != Some("")) {
+        draft.overridden_by = Some(OWN_MANAGER);
+        return draft;
+    }
     draft.settings = merged_settings(binder, binding.role, side);
+    draft.caveats = CLOUD_STREAM.for_properties(side, &scopes, binder.environment);
+    if binder.versions.stream_binders.contains(REACTIVE_BINDER) {
+        draft.caveats.extend(CLOUD_STREAM.for_properties("reactive-binder", &[BINDER], binder.environment));
+    }
     match binding.role {
         ClientKind::Producer => configure_producer(binder, binding, &scopes, &mut draft),
         ClientKind::Consumer => configure_consumer(binder, binding, &scopes, &mut draft),
@@ -67,7 +80,7 @@ pub(super) fn dead_letter_client(binder: &Binder<'_>, input: &Binding<'_>) -> Op
         ..ClientDraft::new(Host::Spring, role, &map, declared)
     };
     if input.option(binder.environment, "transaction-manager").is_some() {
-        draft.overridden_by = Some("the binding's transaction manager supplies the producer");
+        draft.overridden_by = Some(OWN_MANAGER);
         return Some(draft);
     }
     draft.settings = merged_settings(binder, role, "producer");
@@ -276,7 +289,10 @@ fn configure_consumer(
 ) {
     // `filterStreamManagedConfiguration`
     draft.settings.retain(|setting| setting.key != "group.id");
-    remove_if(&mut draft.settings, "enable.auto.commit", |value| value.eq_ignore_ascii_case("true"));
+    let commits = draft.winning_setting("enable.auto.commit").cloned();
+    if remove_if(&mut draft.settings, "enable.auto.commit", |value| value.eq_ignore_ascii_case("true")) {
+        draft.caveats.extend(commits.and_then(|setting| kept_auto_commit(binder, &setting)));
+    }
     let names = [format!("{STREAM}.default.group")]
         .into_iter()
         .chain(binding.name.as_ref().map(|name| format!("{STREAM}.bindings.{name}.group")));
@@ -307,6 +323,37 @@ fn configure_consumer(
     draft.settings.extend(scopes.iter().flat_map(start_offset));
 }
 
+/// Returns the caveat of an `enable.auto.commit=true` that only newer binders remove. From 2.2.0 they remove
+/// Spring Boot's typed property, and from 3.2.6 also the entry of a map.
+fn kept_auto_commit(binder: &Binder<'_>, setting: &LayerSetting) -> Option<Caveat> {
+    let location = setting.location()?;
+    let name = location.raw_key.to_ascii_lowercase();
+    let is_in_map = name.contains("properties") || name.contains("configuration");
+    let releases = match binder.versions.get("spring-cloud-stream") {
+        Some(version) if version.numbers < if is_in_map { [3, 2, 6] } else { [2, 2, 0] } => VersionSet::ALL,
+        Some(_) => VersionSet::NONE,
+        None if is_in_map => binder.boot_releases(releases!("0.9.0.0".."3.2.3")),
+        None => binder.boot_releases(releases!("0.9.0.0".."2.0.1")),
+    };
+    let reason = "an old binder may keep enable.auto.commit=true";
+    Some(Caveat {
+        releases,
+        ..Caveat::new(DeliveryGuarantee::ManualCommit, reason, Some(location.entry().into()))
+    })
+}
+
+/// Returns the caveats of the producer with which the Streams binder sends dead letters. Empty if it sends none.
+pub(super) fn streams_dead_letter_caveats(environment: &Environment) -> Vec<Caveat> {
+    let (streams, bindings) = (format!("{KAFKA}.streams"), format!("{KAFKA}.streams.bindings"));
+    let definitions = environment.definitions_under(&bindings);
+    let names = definitions.iter().filter_map(|found| found.property.name_after(&bindings).split('.').next());
+    let inputs = sorted_unique(names).into_iter().map(|name| format!("{bindings}.{name}.consumer"));
+    let scopes = [("streams-binder", format!("{streams}.binder"))].into_iter().chain(
+        inputs.chain([format!("{streams}.default.consumer")]).map(|prefix| ("streams-consumer", prefix)),
+    );
+    scopes.flat_map(|(scope, prefix)| CLOUD_STREAM.for_properties(scope, &[prefix], environment)).collect()
+}
+
 /// Adds the properties of the Kafka Streams binder to Spring Boot's Streams client.
 pub(super) fn add_streams_binder(binder: &Binder<'_>, draft: &mut ClientDraft) {
     let prefix = format!("{KAFKA}.streams.binder");
@@ -317,11 +364,15 @@ pub(super) fn add_streams_binder(binder: &Binder<'_>, draft: &mut ClientDraft) {
     draft.map = prefix.split('.').chain(["configuration"]).map(str::to_owned).collect();
     draft.settings.extend(streams_client_settings(binder, &prefix));
     let unread = ["bindings", "default"];
-    let mut unread =
-        unread.iter().flat_map(|map| binder.environment.definitions_under(&format!("{KAFKA}.streams.{map}")));
+    let mut named = binder.environment.definitions_under(BINDERS);
+    named.retain(|found| found.property.name.contains(".kafka.streams."));
+    let mut unread = unread
+        .iter()
+        .flat_map(|map| binder.environment.definitions_under(&format!("{KAFKA}.streams.{map}")))
+        .chain(named);
     let delivery = [".guarantee", ".acks", ".idempotence", ".retries", ".per.connection", ".isolation.level"];
     if unread.any(|found| delivery.iter().any(|end| found.property.name.ends_with(end))) {
-        draft.overridden_by = Some("a binding of the Streams binder has delivery settings");
+        draft.overridden_by = Some("a Streams binding or a named binder has delivery settings");
     }
 }
 

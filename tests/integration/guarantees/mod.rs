@@ -2,6 +2,7 @@
 
 mod base_revision;
 mod build_releases;
+mod caveats;
 mod changes;
 mod channels;
 mod code_values;

@@ -337,7 +337,7 @@ fn build_client(
     client.assumes_no_other_settings = code.is_inferred()
         || code.target.library == ALPAKKA
         || client.settings().any(|setting| setting.variation == Some(BranchVariation::Fallback));
-    libraries::apply_library_settings(&mut client, code);
+    libraries::apply_library_settings(&mut client, code, module);
     if code.target.library == FLINK {
         flink::apply_connector_settings(&mut client, code, scanned, module);
     }

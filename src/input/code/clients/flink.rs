@@ -4,7 +4,11 @@ use std::path::Path;
 
 use memchr::memmem;
 
-use super::{checkpoints::find_job_without_checkpoints, documents::CodeDocuments, scan::ScannedFile};
+use super::{
+    checkpoints::{find_job_without_checkpoints, is_conditional},
+    documents::CodeDocuments,
+    scan::ScannedFile,
+};
 use crate::{
     base::source::Span,
     input::client::{
@@ -83,6 +87,9 @@ pub(super) fn apply_connector_settings(
             .with_arg("path", deployment.file_name().escape_debug().to_string());
         client.problems.push(problem);
         client.depends_on.push(deployment);
+    }
+    if sink.limits.commit_interval.as_ref().is_some_and(|interval| is_conditional(&interval.at, module)) {
+        client.caveats.push(sink.checkpoints_caveat());
     }
     sink.apply_to(client);
 }

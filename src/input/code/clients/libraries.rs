@@ -3,6 +3,7 @@
 use super::connectors;
 use crate::{
     base::source::Source,
+    input::application::versions_for,
     input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient},
     input::code::{
         jvm::{KAFKA, REACTOR, SPRING},
@@ -12,6 +13,7 @@ use crate::{
         target::{ClientTarget, ImpliedSettings},
     },
     input::document::{ClientKind, Gap, Host},
+    input::spring::releases_without_auto_commit,
     input::wrappers,
     kafka::Role,
 };
@@ -31,7 +33,7 @@ pub(super) const fn client_kind_of(role: Role) -> ClientKind {
 }
 
 /// Adds the defaults and the forced values of the client's library.
-pub(super) fn apply_library_settings(client: &mut LayeredClient, code: &CodeClient) {
+pub(super) fn apply_library_settings(client: &mut LayeredClient, code: &CodeClient, module: &Module<'_>) {
     let ClientTarget { library, defaults, forced, .. } = *code.target;
     let layer = |implied: &[ImpliedSettings]| {
         ClientLayer::new(implied.iter().flat_map(|&(keys, value, reason)| {
@@ -44,6 +46,11 @@ pub(super) fn apply_library_settings(client: &mut LayeredClient, code: &CodeClie
     // Only the listener container disables auto-commit.
     if code.option_call("createConsumer").is_some() {
         defaults.settings.retain(|setting| setting.key != "enable.auto.commit");
+    }
+    let commits = defaults.settings.iter_mut().filter(|setting| setting.key == "enable.auto.commit");
+    for setting in commits.filter(|_| library == SPRING) {
+        let versions = versions_for(&module.files.path(&code.site.source), module.files);
+        setting.releases = Some(releases_without_auto_commit(&versions));
     }
     client.layers.insert(0, defaults);
     client.layers.push(layer(forced));

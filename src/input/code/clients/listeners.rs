@@ -5,13 +5,14 @@ use super::{
         annotation_setting, array_elements, constant_text, count_annotations, jvm_files_mentioning,
         uses_micronaut,
     },
+    asynchronous::{listener_caveats, may_be_asynchronous},
     scan::ScannedFile,
     wiring::{
         DEFAULT_CONTAINER_FACTORY, LISTENER, Provider, Wiring, container_factory, listener_annotations,
     },
 };
 use crate::{
-    input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient, Listener},
+    input::client::{Caveat, ClientLayer, LayerSetting, LayerValue, LayeredClient, Listener},
     input::code::{
         ir::{Expr, ExprKind, Function, Name, simple_name},
         jvm::SPRING,
@@ -19,6 +20,7 @@ use crate::{
         site::{CodeClient, HOLE, is_known},
         source_file::SourceFile,
     },
+    input::config_source::audit,
     input::spring::ACK_MODE,
     kafka::Role,
 };
@@ -39,6 +41,8 @@ pub(super) struct Listeners {
     /// there are no such calls.
     max_direct_arguments: Option<usize>,
     manual_modes: Vec<ManualAckMode>,
+    /// The caveats of asynchronous listeners, each with the listener's name and factory.
+    caveats: Vec<(String, Option<Provider>, Vec<Caveat>)>,
     /// Whether listeners or containers have properties that are unknown or cannot be attributed to one
     /// factory.
     pub(super) are_unread: bool,
@@ -79,6 +83,7 @@ impl Listeners {
         let mut files = jvm_files_mentioning(module, LISTENER);
         files.retain(|file| !uses_micronaut(file) && count_annotations(file, LISTENER) > 0);
         for file in files {
+            listeners.add_caveats(file, wiring);
             // Parsing is needed only if there are properties or a container factory.
             if !file.mentions("properties", |before| matches!(before.last(), Some(b',' | b'('))) {
                 if file.mentions("containerFactory", |_| true) {
@@ -119,6 +124,25 @@ impl Listeners {
         };
         listeners.manual_modes = find_manual_ack_modes(module, applies);
         listeners
+    }
+
+    /// Records the asynchronous listeners of a file.
+    fn add_caveats(&mut self, file: &SourceFile, wiring: &Wiring) {
+        let unit = may_be_asynchronous(file).then(|| file.unit()).flatten();
+        for class in unit.into_iter().flat_map(|unit| &unit.classes) {
+            for method in &class.functions {
+                let own = method.modifiers.annotation(&[LISTENER, "KafkaListeners"]);
+                let shared = method
+                    .modifiers
+                    .annotation(&["KafkaHandler"])
+                    .and(class.modifiers.annotation(&[LISTENER]));
+                let Some(listener) = own.or(shared) else { continue };
+                let name = own.map_or(class.name.to_string(), |_| format!("{}.{}", class.name, method.name));
+                let provider = wiring.provider(&container_factory(file, listener));
+                let provider = provider.filter(|_| &*listener.name == LISTENER);
+                self.caveats.push((name, provider, listener_caveats(&audit::SPRING, file, class, method)));
+            }
+        }
     }
 
     /// Returns the settings of all listeners, or none if some could not be read.
@@ -166,7 +190,18 @@ impl Listeners {
 
     fn container_consumers(&self, mut factory: LayeredClient) -> Vec<LayeredClient> {
         factory.reads_only_external_topics = self.read_only_external_topics;
+        // `None` stands for the listeners that share the factory's client.
+        let caveats_of = |listener: Option<&str>, factory: &LayeredClient| -> Vec<Caveat> {
+            let own = self.caveats.iter().filter(|(name, provider, _)| {
+                let has_own_client = !self.are_unread && self.overrides.iter().any(|one| one.name == *name);
+                let may_use =
+                    self.has_one_factory || provider.as_ref().is_none_or(|one| one.provides(factory));
+                may_use && listener.map_or(!has_own_client, |listener| listener == name)
+            });
+            own.flat_map(|(.., caveats)| caveats.clone()).collect()
+        };
         if self.are_unread {
+            factory.caveats.extend(caveats_of(None, &factory));
             let keys = self.overrides.iter().flat_map(|one| &one.settings).map(|setting| &setting.key);
             factory.layers.push(ClientLayer::new(
                 keys.map(|key| {
@@ -186,6 +221,7 @@ impl Listeners {
                 ..factory.clone()
             };
             client.layers.push(ClientLayer::new(settings.iter().cloned()));
+            client.caveats.extend(caveats_of(Some(name), &factory));
             client
         };
         let is_user = |provider: Option<&Provider>| {
@@ -198,6 +234,7 @@ impl Listeners {
             let certain =
                 plain.into_iter().filter(|(_, provider)| self.has_one_factory || provider.is_some());
             factory.listeners = certain.map(|(listener, _)| listener.clone()).collect();
+            factory.caveats.extend(caveats_of(None, &factory));
             clients.insert(0, factory);
         }
         clients

@@ -4,14 +4,17 @@ use super::annotations::{
     annotation_setting, array_elements, constant_text, count_annotations, jvm_files_mentioning,
     uses_micronaut,
 };
+use super::asynchronous::listener_caveats;
 use crate::{
-    input::client::LayerSetting,
+    base::source::Span,
+    input::client::{Caveat, FileSpan, LayerSetting},
     input::code::{
-        ir::{Annotation, ClassDef, Expr, ExprKind},
+        ir::{Annotation, ClassDef, Expr, ExprKind, Function},
         module::Module,
         site::{HOLE, is_known},
         source_file::SourceFile,
     },
+    input::config_source::audit::MICRONAUT,
     input::document::{ClientKind, UNKNOWN},
     input::micronaut::AnnotatedClient,
 };
@@ -42,7 +45,11 @@ impl Annotations {
                     .filter_map(|class| {
                         let members =
                             Members { module, file, annotation: class.modifiers.annotation(&[name])? };
-                        Some(members.client(role, class))
+                        let methods = class.functions.iter().map(|method| &**method);
+                        let listeners = methods
+                            .filter(|method| method.modifiers.annotation(&["Topic", "Topics"]).is_some());
+                        let caveats = members.caveats(role, class, listeners);
+                        Some(AnnotatedClient { caveats, ..members.client(role, class) })
                     })
                     .collect();
                 let has_member = |member: &&str| file.mentions(member, |_| true);
@@ -119,6 +126,7 @@ fn streams_client(module: &Module<'_>) -> Option<AnnotatedClient> {
         defaults: Vec::new(),
         overrides: Vec::new(),
         is_open: files.iter().any(reads_settings),
+        caveats: Vec::new(),
     })
 }
 
@@ -171,6 +179,7 @@ impl Members<'_> {
             id: id.map(|id| constant_text(self.file, id).replace(HOLE, UNKNOWN)),
             defaults,
             is_open: properties.iter().any(Option::is_none),
+            caveats: Vec::new(),
             overrides: overrides
                 .into_iter()
                 .chain(max_block)
@@ -205,7 +214,46 @@ impl Members<'_> {
             defaults: Vec::from_iter(transactional_id),
             overrides: Vec::new(),
             is_open: false,
+            caveats: Vec::new(),
         }
+    }
+
+    /// Returns the caveats of the annotation on `class`, whose listener methods are `listeners`.
+    fn caveats<'f>(
+        &self,
+        role: ClientKind,
+        class: &ClassDef,
+        listeners: impl Iterator<Item = &'f Function>,
+    ) -> Vec<Caveat> {
+        let Self { file, annotation, .. } = self;
+        let start = annotation.arguments.first().map(|first| first.value.span.start);
+        let start = start.or_else(|| file.occurrences(&annotation.name).last());
+        let at = FileSpan { source: file.source.clone(), span: Span::at(start.unwrap_or_default()) };
+        if role == ClientKind::Producer {
+            let lacks_id = annotation.argument("transactionalId").is_none();
+            let caveats =
+                lacks_id.then(|| MICRONAUT.for_code("@KafkaClient without transactionalId", None, &at));
+            return caveats.unwrap_or_default();
+        }
+        let text = |member| annotation.argument(member).map(|value| file.source.text(value.span));
+        let strategy =
+            annotation.argument("offsetStrategy").map_or(Some("AUTO"), |value| Some(&**value.last_name()?));
+        let mut caveats = Vec::new();
+        if text("batch").as_deref() != Some("true") {
+            caveats.extend(MICRONAUT.for_code("@KafkaListener.offsetStrategy", strategy, &at));
+            let has_strategy =
+                text("errorStrategy").is_some_and(|text| text.contains("RE") && !text.contains("NONE"));
+            let default = MICRONAUT.for_code("the default errorStrategy", None, &at).into_iter();
+            let remedy = Some("errorStrategy in @KafkaListener".to_owned());
+            caveats.extend(
+                default.filter(|_| !has_strategy).map(|caveat| Caveat { remedy: remedy.clone(), ..caveat }),
+            );
+        }
+        let is_blocking = |method: &Function| method.modifiers.annotation(&["Blocking"]).is_some();
+        for method in listeners.filter(|method| strategy != Some("DISABLED") && !is_blocking(method)) {
+            caveats.extend(listener_caveats(&MICRONAUT, file, class, method));
+        }
+        caveats
     }
 
     fn member_setting(

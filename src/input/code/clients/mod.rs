@@ -4,6 +4,7 @@ mod accounting;
 mod adjust;
 mod annotations;
 mod assembler;
+mod asynchronous;
 mod beans;
 mod bindings;
 mod checkpoints;

@@ -15,7 +15,7 @@ use crate::{
         site::{CodeClient, Location, is_known},
         source_file::SourceFile,
     },
-    input::config_source::is_for_other_role,
+    input::config_source::{audit::SMALLRYE, is_for_other_role},
     input::document::ClientKind,
     input::quarkus::{DeclaredChannels, is_global_setting},
 };
@@ -70,6 +70,8 @@ struct ChannelEnd {
     name: AnnotatedName,
     role: ClientKind,
     acknowledges_on_receipt: bool,
+    /// Whether its method passes each message on to several subscribers.
+    broadcasts: bool,
     /// Whether it is a `KafkaTransactions`, or `None` if its type may wrap one.
     is_transactional: Option<bool>,
 }
@@ -168,6 +170,17 @@ impl ChannelUsage {
         let role = client.metadata.reader;
         let ends = self.ends.iter().filter(|end| Some(end.role) == role && end.name.may_be(&name));
         client.depends_on.extend(ends.clone().map(|end| end.name.at.source.clone()));
+        for end in ends.clone().filter(|end| end.broadcasts) {
+            client.caveats.extend(SMALLRYE.for_code("@Broadcast", None, &end.name.at));
+        }
+        let has_id = client.settings().any(|setting| setting.key == "transactional.id");
+        if let Some(end) = ends.clone().next().filter(|_| has_id && !self.may_have_transactions(client)) {
+            client.caveats.extend(SMALLRYE.for_code(
+                "a channel without KafkaTransactions",
+                None,
+                &end.name.at,
+            ));
+        }
         let early = ends.filter(|end| end.acknowledges_on_receipt).min_by_key(|end| end.name.text.is_none());
         client.caveats.extend(early.map(|ChannelEnd { name, .. }| {
             Caveat::early_acknowledgement("the PRE_PROCESSING strategy", name.at.clone(), name.text.is_some())
@@ -334,6 +347,7 @@ impl AnnotationReader<'_> {
         let is_stream = is_one_of(field.declared_type.as_ref(), STREAMS);
         Some(ChannelEnd {
             role: if is_stream { ClientKind::Consumer } else { ClientKind::Producer },
+            broadcasts: false,
             acknowledges_on_receipt: is_stream && self.has_payload_stream(name.at.span.end, 1),
             is_transactional: match field.declared_type.as_deref().map(simple_name) {
                 Some("KafkaTransactions") => Some(true),
@@ -347,6 +361,7 @@ impl AnnotationReader<'_> {
     fn method_ends(&self, method: &Function) -> Vec<ChannelEnd> {
         let incoming = self.names(&method.modifiers, "Incoming").into_iter().map(|name| ChannelEnd {
             role: ClientKind::Consumer,
+            broadcasts: method.modifiers.annotation(&["Broadcast"]).is_some(),
             acknowledges_on_receipt: self.uses_pre_processing(method, name.at.span.end),
             is_transactional: Some(false),
             name,
@@ -355,6 +370,7 @@ impl AnnotationReader<'_> {
             name,
             role: ClientKind::Producer,
             acknowledges_on_receipt: false,
+            broadcasts: false,
             is_transactional: Some(false),
         });
         incoming.chain(outgoing).collect()

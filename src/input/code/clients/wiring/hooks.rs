@@ -8,18 +8,20 @@ use super::{
     factories::Wiring,
     property_sources::AddedFile,
     regions::encloses,
+    selection::LISTENER,
 };
 use crate::{
     base::source::Span,
     input::application::Application,
-    input::client::{ClientLayer, FileSpan, LayerSetting, LayeredClient},
+    input::client::{Caveat, ClientLayer, FileSpan, LayerSetting, LayeredClient},
     input::code::{
         clients::{annotations::fixed_setting, libraries::client_kind_of},
         keys::{BOOTSTRAP_SERVERS, DELIVERY_KEYS, TRANSACTIONAL_ID, is_delivery_key},
         site::{CodeClient, Location, Write},
     },
-    input::config_source::is_for_other_role,
+    input::config_source::{audit, is_for_other_role},
     input::document::ClientKind::{self, Clients, Consumer, Producer, Streams},
+    input::spring::template_caveats,
 };
 
 /// The clients that a hook can reach.
@@ -32,17 +34,21 @@ enum Scope {
     Properties,
     /// The clients of Spring Boot's factories and of the application's.
     Factories,
+    /// The clients of the application's own factories.
+    Code,
     All,
 }
 
 /// The callback types that receive a client's settings or its factory.
-const CUSTOMIZERS: [(&str, ClientKind, Scope); 6] = [
+const CUSTOMIZERS: [(&str, ClientKind, Scope); 8] = [
     ("DefaultKafkaProducerFactoryCustomizer", Producer, Scope::Boot),
     ("DefaultKafkaConsumerFactoryCustomizer", Consumer, Scope::Boot),
     ("ProducerConfigCustomizer", Producer, Scope::Bindings),
     ("ConsumerConfigCustomizer", Consumer, Scope::Bindings),
     ("ClientFactoryCustomizer", Producer, Scope::Bindings),
     ("ClientFactoryCustomizer", Consumer, Scope::Bindings),
+    ("SenderOptionsCustomizer", Producer, Scope::Bindings),
+    ("ReceiverOptionsCustomizer", Consumer, Scope::Bindings),
 ];
 
 /// Code that may change settings.
@@ -62,6 +68,7 @@ struct Hook {
 #[derive(Default)]
 pub(in super::super) struct Hooks {
     all: Vec<Hook>,
+    caveats: Vec<(Scope, Caveat)>,
     /// The code whose writes are accounted for: that of the hooks, and code that never runs.
     bodies: Vec<Location>,
     /// The files with Spring's Kafka properties that `@PropertySource` adds to the application.
@@ -110,17 +117,43 @@ impl Hooks {
                 }
             }
         }
-        for location in index.mentions(&["setAllowNonTransactional", "isAllowNonTransactional"]) {
-            let rest = &location.source.bytes()[location.span.end..];
+        hooks.add_caveats(index);
+        hooks
+    }
+
+    /// Records the code that limits the guarantees of every client of a kind.
+    fn add_caveats(&mut self, index: &BeanIndex<'_>) {
+        let mut add = |scope, name, Location { source, span }| {
+            let caveats = audit::SPRING.for_code(name, None, &FileSpan { source, span });
+            self.caveats.extend(caveats.into_iter().map(|caveat| (scope, caveat)));
+        };
+        for at in index.mentions(&["setAllowNonTransactional", "isAllowNonTransactional"]) {
+            let rest = &at.source.bytes()[at.span.end..];
             if !["(false)", " = false", "()"].iter().any(|off| rest.starts_with(off.as_bytes())) {
-                let keys = Some(vec![TRANSACTIONAL_ID.into()]);
-                hooks.all.push(Hook {
-                    keys,
-                    ..Hook::new(Producer, Scope::Factories, NON_TRANSACTIONAL, location)
-                });
+                add(Scope::Factories, "setAllowNonTransactional", at);
             }
         }
-        hooks
+        for at in index.mentions(&["ShareKafkaListenerContainerFactory"]).into_iter().take(1) {
+            add(Scope::Factories, "a share consumer", at);
+        }
+        let aliases = index.mentions(&["AliasFor"]).into_iter();
+        for at in
+            aliases.filter(|at| [LISTENER, "properties"].iter().all(|word| at.source.contains_any(&[word])))
+        {
+            add(Scope::Factories, "@AliasFor", at);
+        }
+        let handlers = index.mentions(&["Async"]).into_iter();
+        for at in handlers.filter(|at| at.source.contains_any(&["@StreamListener"])) {
+            add(Scope::Bindings, "@Async", at);
+        }
+        // Spring Boot's template also wraps a factory that the application defines.
+        let first = index.beans.first();
+        let application =
+            first.and_then(|bean| Application::for_source_file(&bean.file.path, index.module.files));
+        for scenario in application.iter().flat_map(|application| &application.scenarios) {
+            let caveats = template_caveats(&scenario.environment).into_iter();
+            self.caveats.extend(caveats.map(|caveat| (Scope::Code, caveat)));
+        }
     }
 
     fn add_enclosing_bean(&mut self, index: &BeanIndex<'_>, at: &Location) {
@@ -232,16 +265,21 @@ impl Hooks {
                 add_file(client, role, file, takes_values && !is_from_code && !is_binding);
             }
         }
+        let is_in_scope = |scope| match scope {
+            Scope::Boot => !is_from_code && !is_binding,
+            Scope::Bindings => is_binding,
+            Scope::Properties => uses_properties,
+            Scope::Factories => !is_binding,
+            Scope::Code => is_from_code,
+            Scope::All => true,
+        };
+        let caveats = self.caveats.iter().filter(|(scope, caveat)| {
+            is_in_scope(*scope) && [client_kind_of(caveat.guarantee.role()), Clients].contains(&role)
+        });
+        client.caveats.extend(caveats.map(|(_, caveat)| caveat.clone()));
         let reaches = |hook: &&Hook| {
-            let is_in_scope = match hook.scope {
-                Scope::Boot => !is_from_code && !is_binding,
-                Scope::Bindings => is_binding,
-                Scope::Properties => uses_properties,
-                Scope::Factories => !is_binding,
-                Scope::All => true,
-            };
             let has_role = [role, Clients].contains(&hook.role) || role == Clients && hook.role != Streams;
-            is_in_scope && has_role && (has_id || hook.reason != NON_TRANSACTIONAL)
+            is_in_scope(hook.scope) && has_role
         };
         let hooks: Vec<_> = self.all.iter().filter(reaches).collect();
         for hook in &hooks {
@@ -253,8 +291,6 @@ impl Hooks {
         }
     }
 }
-
-const NON_TRANSACTIONAL: &str = "a template may send outside transactions";
 
 impl Hook {
     /// Creates a hook that may change any key.
