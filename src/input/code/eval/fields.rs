@@ -209,6 +209,10 @@ impl Machine<'_> {
         self.store(slot.cell, &operand.value);
         self.heap.cells[slot.cell].is_current = is_initialized;
         self.mark_maps_as_stored(&operand.value);
+        if let SymbolicValue::Map(map) = operand.value {
+            let is_private = slot.class.field(name).is_some_and(|field| field.modifiers.is_private);
+            self.heap.maps[map].is_private |= is_private && !slot.is_static;
+        }
         Some(())
     }
 

@@ -44,7 +44,7 @@ impl Machine<'_> {
                 .collect();
             // A map that only a private field holds, and that names no broker, cannot reach a client.
             let has_address = writes.iter().any(|(_, key, _)| &***key == BOOTSTRAP_SERVERS);
-            if object.is_stored && object.escapes.is_empty() && !object.is_immutable && !has_address {
+            if object.is_private && object.escapes.is_empty() && !object.is_immutable && !has_address {
                 continue;
             }
             let local = writes

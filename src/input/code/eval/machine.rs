@@ -154,6 +154,8 @@ pub(super) struct MapObject {
     pub is_fluent: bool,
     /// Whether the map is stored in a field, and so outlives the entry point.
     pub is_stored: bool,
+    /// Whether the map was assigned to a private field of an object.
+    pub is_private: bool,
     /// The remaining fuel and the length of the log at the time of the last read.
     pub last_read: Option<(usize, usize)>,
 }
