@@ -104,7 +104,7 @@ fn check_unused_settings(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
         } else if definition.has_trait(Trait::Ignored)
             || definition.key == property::MAX_POLL_RECORDS && effective.role == Role::Consumer
         {
-            // kafka-python manages its memory itself now, so the line is only a leftover.
+            // The keywords that kafka-python ignores are deprecated, and have no successor.
             let is_leftover = effective.version.family() == Family::KafkaPython;
             check.report_at(FileRule::SettingWithoutEffect, entry).grade_if(
                 is_leftover,
