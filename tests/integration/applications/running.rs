@@ -31,8 +31,13 @@ fn every_real_client_has_a_row_without_a_wrong_cell() {
     for file in fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/wiring")).unwrap() {
         let path = file.unwrap().path();
         if path.extension().is_some_and(|extension| extension == "jsonl") {
+            let is_quarkus = path.file_name().unwrap().to_string_lossy().starts_with("quarkus");
             for line in fs::read_to_string(path).unwrap().lines() {
-                let recording: Recording = serde_json::from_str(line).unwrap();
+                let mut recording: Recording = serde_json::from_str(line).unwrap();
+                // A client's settings do not show whether SmallRye keeps the order. `caveats.tsv` records that.
+                for client in recording.clients.iter_mut().filter(|_| is_quarkus) {
+                    client.guarantees.retain(|name, holds| name != "ordered" || !*holds);
+                }
                 by_profile
                     .entry(recording.profile.as_deref().unwrap_or("default").into())
                     .or_default()

@@ -14,8 +14,8 @@ fn only_written_settings_prove_a_guarantee_of_a_fragment() {
         ("relay.yaml", format!("{MAP}    acks: all\n"), "", "yes/unknown"),
         ("relay.yaml", format!("{MAP}    acks: 1\n"), "", "no/no"),
         ("relay.yaml", format!("{MAP}    enable.idempotence: true\n"), "", "yes/yes"),
-        ("relay.ini", format!("[other]\na=b\n[producer]\n{PRODUCER}"), "--complete", "yes/yes"),
-        ("relay.ini", INI.into(), "", "unknown/unknown"),
+        ("relay.conf", format!("[other]\na=b\n[producer]\n{PRODUCER}"), "--complete", "yes/yes"),
+        ("relay.conf", INI.into(), "", "unknown/unknown"),
         ("relay.properties", PREFIXED.into(), "", "unknown/unknown"),
         (
             "producer.properties",

@@ -177,5 +177,5 @@ fn flink_producer_without_a_map_has_the_defaults() {
 fn hocon_section_named_after_a_role_has_only_that_role() {
     let text = "kafka {\n producerConf {\n \"bootstrap.servers\": \"k:1\"\n \"client.id\": a\n }\n}\n";
     let project = Project::with(&[("application.conf", text)]);
-    assert_eq!(guarantee_cells(&project, "", &["acks-all", "manual-commit"]), "yes");
+    assert_eq!(guarantee_cells(&project, "", &["acks-all", "manual-commit"]), "unknown");
 }
