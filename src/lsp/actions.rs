@@ -159,7 +159,12 @@ impl ActionBuilder<'_> {
         let after = reader::read(Source::new(source.name(), fix::apply_edits(source, edits)?));
         let reported: Vec<Span> =
             fixed.iter().filter(|one| one.file == file).filter_map(|one| one.span).collect();
-        fix::verify(before, &after, &Vec::from_iter(edits), &reported).ok()?;
+        let all = Vec::from_iter(edits);
+        if fixed.is_empty() {
+            fix::verify_comments(before, &after, &all).ok()?;
+        } else {
+            fix::verify(before, &after, &all, &reported).ok()?;
+        }
         let converted = edits.iter().map(|edit| {
             let bytes = fix::encode_edit_text(edit, source);
             let new_text = match source.encoding() {

@@ -6,9 +6,10 @@ use super::{edits::FixLevel, references::References};
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
     base::source::Span,
+    input::config_source::is_yaml,
     input::document::{Document, Entry, SyntaxKind},
     input::reader,
-    input::yaml::UsedAnchors,
+    input::yaml::{self, UsedAnchors},
 };
 
 /// An unintended change that causes a set of edits to be rejected.
@@ -26,6 +27,10 @@ pub(crate) enum SideEffect {
     Reference(usize),
     #[error("not changed: the fixes would cause the error `{0}`")]
     NewError(&'static str),
+    #[error("not changed: the comment would become part of a value")]
+    CommentInValue,
+    #[error("not changed: the comment would make settings unreadable")]
+    NewGap,
 }
 
 /// Verifies one file after the fixes of these findings were applied to it.
@@ -64,6 +69,24 @@ pub(crate) fn verify(
         let [before, after] = [before, after].map(|document| reader::read(document.source().clone()));
         compare_settings(&before, &after, edits, reported)
     })
+}
+
+/// Checks that `edits`, which only insert comments, changed no value and left everything readable.
+pub(crate) fn verify_comments(
+    before: &Document,
+    after: &Document,
+    edits: &[&Edit],
+) -> Result<(), SideEffect> {
+    let (old, name) = (before.source(), before.source().file_name());
+    let is_yaml = is_yaml(name.as_ref()) || name == "Kustomization" || yaml::looks_like_yaml(old.bytes());
+    if is_yaml && !yaml::has_same_values(old, after.source()) {
+        return Err(SideEffect::CommentInValue);
+    }
+    if after.gaps().len() > reader::read(old.clone()).gaps().len() {
+        return Err(SideEffect::NewGap);
+    }
+    // Only in YAML can a value be a whole file, with comments of its own.
+    verify(before, after, if is_yaml { edits } else { &[] }, &[])
 }
 
 fn compare_settings(

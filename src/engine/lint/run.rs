@@ -177,6 +177,12 @@ impl Pass {
         Ok(pass)
     }
 
+    /// Returns the path and the kind of each gap.
+    #[cfg(feature = "system")]
+    pub(super) fn gap_kinds(&self) -> HashSet<(String, &'static str)> {
+        self.skipped.not_checked.iter().map(|gap| (gap.path.clone(), gap.kind)).collect()
+    }
+
     /// Reports unreadable files and what was not checked. Only the last pass of a run does this.
     pub(super) fn emit_final_notices(&mut self, request: &FileRequest, notices: &mut dyn Notices) {
         self.requirement_warnings.iter().for_each(|message| notices.warning(message));

@@ -5,7 +5,7 @@ use std::{collections::HashSet, io, path::Path};
 use super::{Error, Notices, files::InputSource, fixed_file::write, request::FileRequest, run::Pass};
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
-    analysis::fix::{apply_edits, encode_edit_text, verify},
+    analysis::fix::{apply_edits, encode_edit_text, verify_comments},
     analysis::report::Report,
     base::sort::group_by_key,
     base::source::Source,
@@ -25,12 +25,14 @@ struct Plan<'a> {
 /// Adds suppression comments to the requested files, keeping only those that work in a trial run. Returns the
 /// changed files. `check` returns all findings for a request.
 pub(super) fn add_suppressions(
-    Pass { mut run, requested, .. }: Pass,
+    pass: Pass,
     reason: &str,
     request: &FileRequest,
     check: impl Fn(&FileRequest) -> Result<Pass, Error>,
     notices: &mut dyn Notices,
 ) -> Result<Vec<Source>, Error> {
+    let gaps = pass.gap_kinds();
+    let Pass { mut run, requested, .. } = pass;
     if run.tasks.iter().any(|task| matches!(task.input.place, InputSource::Given(_))) {
         let error = io::Error::other("cannot add suppression comments to standard input");
         return Err(Error::Write { path: "-".into(), error });
@@ -39,19 +41,35 @@ pub(super) fn add_suppressions(
     let by_file = group_by_key(findings.map(|finding| (finding.file, finding)));
     let plan = |(id, findings): (FileId, Vec<Finding>)| {
         let document = &run.report.file(id).document;
-        Plan { id, document, edits: run.report.suppression_edits(id, &findings, reason), findings }
+        let edits = harmless_comments(document, &run.report.suppression_edits(id, &findings, reason));
+        Plan { id, document, findings, edits }
     };
-    let plans: Vec<Plan<'_>> = by_file.into_iter().map(plan).collect();
-    let texts: Vec<Source> = plans.iter().filter_map(Plan::edited_source).collect();
-    let lookup = request.lookup.with_overlay(texts.iter());
-    let trial = check(&FileRequest { lookup, ..request.clone() })?.run.report;
+    let mut plans: Vec<Plan<'_>> = by_file.into_iter().map(plan).collect();
+    let try_plans = |plans: &[Plan<'_>]| {
+        let texts: Vec<Source> = plans.iter().filter_map(Plan::edited_source).collect();
+        check(&FileRequest { lookup: request.lookup.with_overlay(texts.iter()), ..request.clone() })
+    };
+    let adds_gap = |trial: &Pass| !trial.gap_kinds().is_subset(&gaps);
+    let mut trial = try_plans(&plans)?;
+    // A comment that breaks a render also removes its findings, and the gap may be in another file.
+    if adds_gap(&trial) {
+        for plan in plans.iter_mut().filter(|plan| !plan.edits.is_empty()) {
+            if adds_gap(&try_plans(std::slice::from_ref(plan))?) {
+                plan.edits.clear();
+            }
+        }
+        trial = try_plans(&plans)?;
+    }
+    let trial = trial.run.report;
     let remaining: HashSet<_> = trial.findings.iter().map(|finding| finding_key(finding, &trial)).collect();
     let mut changed = Vec::new();
     for mut plan in plans {
         let source = plan.document.source();
         let count = plan.findings.len();
         plan.drop_unsuppressed_findings(&remaining);
+        let tried: HashSet<_> = plan.edits.iter().map(|edit| edit.span).collect();
         plan.edits = run.report.suppression_edits(plan.id, &plan.findings, reason);
+        plan.edits.retain(|edit| tried.contains(&edit.span));
         if plan.findings.len() < count {
             let is_json = Path::new(source.name()).extension().is_some_and(|extension| extension == "json");
             let cause = if is_json { " (JSON has no comments)" } else { "" };
@@ -64,7 +82,7 @@ pub(super) fn add_suppressions(
         if let Some(after) = plan.edited_source() {
             let side_effect =
                 |error| Error::Write { path: source.name().into(), error: io::Error::other(error) };
-            verify(plan.document, &reader::read(after.clone()), &Vec::from_iter(&plan.edits), &[])
+            verify_comments(plan.document, &reader::read(after.clone()), &Vec::from_iter(&plan.edits))
                 .map_err(side_effect)?;
             write(&run.tasks[plan.id.0].input, source, &after)?;
             changed.push(after);
@@ -72,6 +90,20 @@ pub(super) fn add_suppressions(
     }
     notices.note(&format!("comments added to {}", pluralize(changed.len(), "file")));
     Ok(changed)
+}
+
+/// Returns the comments among `edits` that pass verification, by halving the list until they do.
+fn harmless_comments(document: &Document, edits: &[Edit]) -> Vec<Edit> {
+    let source = document.source();
+    let is_harmless = apply_edits(source, edits).is_some_and(|bytes| {
+        let after = reader::read(Source::new(source.name(), bytes));
+        verify_comments(document, &after, &Vec::from_iter(edits)).is_ok()
+    });
+    match edits.split_at(edits.len() / 2) {
+        _ if is_harmless => edits.to_vec(),
+        ([], _) => Vec::new(),
+        (first, second) => [first, second].map(|half| harmless_comments(document, half)).concat(),
+    }
 }
 
 /// A finding's file, rule and offset.

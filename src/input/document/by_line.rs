@@ -38,7 +38,9 @@ pub(crate) fn read_by_line(source: &Source) -> Document {
         } else if code[indent..].starts_with("- |") || code[indent..].starts_with("- >") {
             open_value = Some((span.start, indent));
         } else if !code[indent..].starts_with("{{") {
-            open_value = may_continue(&entry).then_some((span.start, entry.key_span.start - span.start));
+            let rest = &source.bytes()[span.end..];
+            open_value =
+                may_continue(&entry, rest).then_some((span.start, entry.key_span.start - span.start));
         }
         entries.push(entry);
         if let [.., name, value] = &mut entries[..]
@@ -72,10 +74,19 @@ fn split_line(code: &str, offset: usize) -> ParsedEntry<'_> {
 }
 
 /// Whether the indented lines below an entry are text in which a comment would change the value.
-fn may_continue(ParsedEntry { key, value, .. }: &ParsedEntry<'_>) -> bool {
-    let has_comments = value.starts_with('|') && BLOCKS_WITH_COMMENTS.iter().any(|end| key.ends_with(end));
+fn may_continue(ParsedEntry { key, value, .. }: &ParsedEntry<'_>, below: &[u8]) -> bool {
+    let has_comments = value.starts_with('|')
+        && BLOCKS_WITH_COMMENTS.iter().any(|end| key.ends_with(end))
+        && !starts_like_json(below);
     let is_anchor = value.starts_with('&') && !value.contains(' ');
     !(value.is_empty() || value.starts_with('#') || is_anchor || has_comments)
+}
+
+/// Whether embedded text starts like a JSON object or a list of objects. `{{` starts an action of a template.
+pub(crate) fn starts_like_json(text: &[u8]) -> bool {
+    let text = text.trim_ascii_start();
+    let item = text.strip_prefix(b"[").map_or(text, <[u8]>::trim_ascii_start);
+    item.starts_with(b"{") && !item.starts_with(b"{{")
 }
 
 /// The grammar of a file that was read by line. Its only edit is a new comment.

@@ -37,7 +37,7 @@ mod types;
 mod unparsed;
 
 #[cfg(feature = "system")]
-pub(crate) use self::by_line::read_by_line;
+pub(crate) use self::by_line::{read_by_line, starts_like_json};
 pub use self::change::{Change, EmbeddedText, NewEntry};
 pub use self::draft::{Draft, ParsedEntry};
 pub use self::embedded::{EmbeddedDocument, embed};

@@ -10,7 +10,9 @@ use super::{
 use crate::{
     base::source::{Source, Span},
     input::container::{Embedded, GrammarContext},
-    input::document::{Change, Document, EmbeddedText, Entry, Grammar, NewEntry, Syntax, SyntaxProblem},
+    input::document::{
+        Change, Document, EmbeddedText, Entry, Grammar, NewEntry, Syntax, SyntaxProblem, starts_like_json,
+    },
 };
 
 /// The grammar for editing one YAML document. Edits inside an embedded properties file are delegated to that
@@ -119,12 +121,13 @@ impl Grammar for Yaml {
         is_free.then(|| Change { span: Span::at(line.start), text: format!("{indent}# {text}\n") })
     }
 
-    /// Returns the line on which the logical line containing `line` starts. A quoted or folded embedded file
-    /// counts as part of the line with its opening quote or `>`.
+    /// Returns the line on which the logical line containing `line` starts. A quoted or folded embedded file,
+    /// or embedded JSON, counts as part of the line with its opening quote, `>` or `|`.
     fn first_joined_line(&self, source: &Source, line: usize) -> usize {
         let Some(span) = source.line_span(line) else { return line };
         let before = &self.embedded[..self.embedded.partition_point(|text| text.span().start <= span.end)];
-        let text = before.last().filter(|text| !text.has_own_lines() && span.start < text.span().end);
+        let is_joined = |text: &Embedded| !text.has_own_lines() || starts_like_json(text.text().as_bytes());
+        let text = before.last().filter(|text| is_joined(text) && span.start < text.span().end);
         text.map_or(line, |text| {
             source.line_at(source.bytes()[..text.span().start].trim_ascii_end().len().saturating_sub(1))
         })

@@ -2,6 +2,7 @@
 //! each scalar, and all other strings too, so that secrets can be recognised.
 
 mod anchors;
+mod comments;
 mod deployment;
 mod detect;
 mod errors;
@@ -19,6 +20,7 @@ mod tree;
 use std::sync::Arc;
 
 pub(crate) use self::anchors::UsedAnchors;
+pub(crate) use self::comments::has_same_values;
 pub(crate) use self::deployment::{is_invalid_manifest, read_custom_maps, read_deployment, read_standalone};
 pub(crate) use self::detect::is_unnamed_yaml;
 use self::grammar::Yaml;

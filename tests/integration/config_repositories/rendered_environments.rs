@@ -176,6 +176,23 @@ fn added_comments_suppress_findings() {
 }
 
 #[test]
+fn a_comment_stays_outside_a_json_patch() {
+    let patch = "patch: |-\n      [\n        {\n          \"op\": \"replace\",\n          \
+                 \"path\": \"/spec/template/spec/containers/0/env/0/value\",\n          \
+                 \"value\": \"1\"\n        }\n      ]\n";
+    let (overlays, name) = (Repository::overlays(), "prod/kustomization.yaml");
+    overlays.0.write(
+        name,
+        format!("resources: [../base]\npatches:\n  - target: {{kind: Deployment}}\n    {patch}"),
+    );
+    let rows = overlays.rows(".");
+    overlays.assert_status(GATE, 1);
+    overlays.assert_status(&format!("{GATE} --add-suppressions=metrics"), 0);
+    assert!(overlays.0.read(name).ends_with(patch), "{}", overlays.0.read(name));
+    assert_eq!(overlays.rows("."), rows);
+}
+
+#[test]
 fn a_baseline_covers_neither_another_value_nor_another_environment() {
     let (chart, check) = (Repository::chart(".Values.level"), format!("{GATE} --baseline=known.json"));
     chart.0.write("chart/values.yaml", "level: \"1\"\n");

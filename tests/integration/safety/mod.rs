@@ -1,6 +1,7 @@
 //! Properties that CI users rely on: secrets are never printed, unread settings never pass silently, and
 //! edits never damage a file.
 
+mod comments;
 mod coverage;
 mod fixes;
 mod fuzzing;
