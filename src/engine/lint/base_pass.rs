@@ -9,6 +9,7 @@ use std::{
 use super::{
     Error, NoNotices, Notices,
     brokers::Brokers,
+    built_dependencies::reveal_downloads,
     context::Context,
     files::{Input, InputSource},
     lookup::Lookup,
@@ -48,7 +49,7 @@ pub(super) struct BasePass {
 /// The current check, and the repository whose commits it can be repeated on.
 pub(super) struct History<'a> {
     pub(super) git: Git,
-    work_tree: Arc<WorkTree>,
+    pub(super) work_tree: Arc<WorkTree>,
     scope: &'a Scope,
     brokers: &'a Brokers,
     request: &'a FileRequest,
@@ -114,6 +115,9 @@ impl<'a> History<'a> {
             ));
         }
         self.request.lookup.roots.iter().for_each(|root| revision.files.accept_spelling(root));
+        if self.request.lookup.gate.renderer.is_some() {
+            reveal_downloads(&self.work_tree, &mut revision.files);
+        }
         Ok(revision)
     }
 

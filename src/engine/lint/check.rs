@@ -124,7 +124,11 @@ impl Check {
         let file_system: Arc<dyn FileSystem> = if let Some(work_tree) = &work_tree {
             let options = [&self.scope.config, &self.brokers.file, &self.baselines.known];
             let named = self.scope.paths.iter().chain(options.into_iter().flatten());
-            Arc::new(work_tree.tracked_files(named.map(|path| self.scope.here.join(path)))?)
+            let mut tracked = work_tree.tracked_files(named.map(|path| self.scope.here.join(path)))?;
+            if gate.renderer.is_some() {
+                super::built_dependencies::reveal_downloads(work_tree, &mut tracked);
+            }
+            Arc::new(tracked)
         } else {
             Arc::new(Disk)
         };
@@ -220,7 +224,13 @@ impl Check {
         if let Some(revision) = &self.diff_base {
             let others = pass.run.report.findings.clone();
             diff_base::apply(revision, &self.scope, &self.brokers, request, &mut pass, &mut NoNotices)?;
-            pass.run.report.findings.retain(|finding| finding.rule == "guarantee-lost");
+            let is_new_gap = |finding: &crate::analysis::finding::Finding| {
+                finding.rule == "not-checked" && !others.contains(finding)
+            };
+            pass.run
+                .report
+                .findings
+                .retain(|finding| finding.rule == "guarantee-lost" || is_new_gap(finding));
             pass.run.report.findings.extend(others);
         }
         Ok(pass)

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{
     Error, Notices,
     base_pass::{BasePass, History},
+    base_renders::UncomparedRenders,
     brokers::Brokers,
     client_pairs::pair_revisions,
     guarantee_changes::{ChangedClient, compare, report_lost_guarantees},
@@ -40,6 +41,7 @@ pub(super) fn apply(
     let is_old = find_old(&old, pass, &BTreeMap::new(), &pairs);
     suppress_old_findings(&old, &is_old, &mut pass.run, notices);
     let mut removed = check_removed_applications(&history, &old, &pairs, request, notices)?;
+    let uncompared = UncomparedRenders::find(&history, &old, pass);
     let mut changed = compare(&pairs, &[], &[]);
     let mut bases = Vec::new();
     // A merge commit does not introduce the changes that its other parent made since the merge base.
@@ -70,6 +72,10 @@ pub(super) fn apply(
         });
         bases.push(merged);
     }
+    changed.retain(|client| {
+        client.now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))
+    });
+    uncompared.report(request, pass, notices);
     report_lost_guarantees(&changed, &mut pass.unread, &mut pass.run);
     report_lost_guarantees(&removed, &mut pass.unread, &mut pass.run);
     bases.push(old);

@@ -135,10 +135,7 @@ pub(super) fn report_lost_guarantees(
     run: &mut Run,
 ) {
     for client in changed {
-        for (task, file) in unread.extract_if(.., |(_, file)| file.source().name() == client.now.path) {
-            run.tasks.push(task);
-            run.report.files.push(file);
-        }
+        add_unread_file(&client.now.path, unread, run);
         let mut losses = Vec::new();
         let task = run.tasks.iter().find(|task| task.input.shown == client.now.path);
         let can_lose_unknown =
@@ -243,7 +240,15 @@ fn describe_release_change(ChangedClient { before, now, .. }: &ChangedClient) ->
     )
 }
 
-fn add_finding(mut finding: Finding, run: &mut Run) {
+/// Moves the file named `name` from `unread` to the report, so that a finding can point at it.
+pub(super) fn add_unread_file(name: &str, unread: &mut Vec<(Arc<Task>, ReportedFile)>, run: &mut Run) {
+    for (task, file) in unread.extract_if(.., |(_, file)| file.source().name() == name) {
+        run.tasks.push(task);
+        run.report.files.push(file);
+    }
+}
+
+pub(super) fn add_finding(mut finding: Finding, run: &mut Run) {
     let selection = &run.tasks[finding.file.0].applied.selection;
     if !selection.is_selected(&finding) {
         return;

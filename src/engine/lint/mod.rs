@@ -16,8 +16,12 @@ mod base_pass;
 #[cfg(feature = "system")]
 mod base_releases;
 #[cfg(feature = "system")]
+mod base_renders;
+#[cfg(feature = "system")]
 mod baseline;
 mod brokers;
+#[cfg(feature = "system")]
+mod built_dependencies;
 mod check;
 #[cfg(feature = "system")]
 mod client_pairs;

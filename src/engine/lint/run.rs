@@ -100,6 +100,8 @@ pub(super) struct Pass {
     /// point at one.
     #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only --diff-base reads it"))]
     pub(super) unread: Vec<(Arc<Task>, ReportedFile)>,
+    #[cfg(feature = "system")]
+    pub(super) renders: Arc<super::rendered::Renders>,
     /// Warnings about the globs and profiles of requirements.
     pub(super) requirement_warnings: Vec<String>,
     /// The results of the requirements in each loaded file.
@@ -155,6 +157,8 @@ impl Pass {
             #[cfg(feature = "system")]
             subjects: std::collections::HashMap::new(),
             unread: Vec::new(),
+            #[cfg(feature = "system")]
+            renders: Arc::clone(&inventory.renders),
             clients: if !ALWAYS_ISOLATED && request.lookup.gate.lists_clients {
                 gate::list_all_clients(&inventory, context)
             } else {

@@ -1,4 +1,4 @@
-//! Finds the `file://` dependencies of a chart, which `helm dependency build` would copy into `charts`.
+//! Finds the dependencies of a chart, which `helm dependency build` copies or downloads into `charts`.
 
 use std::path::{Path, PathBuf};
 
@@ -6,9 +6,55 @@ use super::{chart::MANIFEST, strict_yaml::parse};
 use crate::base::{source::normalize_path, vfs::FileSystem};
 
 const MAX_CHARTS: usize = 500;
+const LOCAL: &str = "file://";
 
 /// The directory of a chart, and its path relative to the copy of the chart that is rendered.
 type ChartCopy = (PathBuf, PathBuf);
+
+/// The fields of a dependency that decide what `helm dependency build` puts into `charts`.
+#[derive(PartialEq, Eq)]
+pub(crate) struct Dependency {
+    /// The file that declares it.
+    file: PathBuf,
+    name: String,
+    version: String,
+    repository: String,
+}
+
+pub(crate) fn declared_dependencies(chart: &Path, file_system: &dyn FileSystem) -> Vec<Dependency> {
+    let mut found = Vec::new();
+    for file in [MANIFEST, "requirements.yaml"].map(|name| chart.join(name)) {
+        let roots = file_system.read(&file).ok().and_then(|bytes| parse(&bytes)).unwrap_or_default();
+        for dependency in roots.iter().flat_map(|root| root.list("dependencies")) {
+            let [name, version, repository] =
+                ["name", "version", "repository"].map(|field| dependency.string(field).to_owned());
+            found.push(Dependency { file: file.clone(), name, version, repository });
+        }
+    }
+    found
+}
+
+/// Returns the entries of `charts` in `built` for the remote dependencies that a chart declares and lacks in `bare`.
+pub(crate) fn downloads_for(chart: &Path, bare: &dyn FileSystem, built: &dyn FileSystem) -> Vec<PathBuf> {
+    let missing =
+        declared_dependencies(chart, bare).into_iter().filter(|Dependency { name, repository, .. }| {
+            !repository.is_empty()
+                && !repository.starts_with(LOCAL)
+                && packages_of(name, chart, bare).is_empty()
+        });
+    missing.flat_map(|dependency| packages_of(&dependency.name, chart, built)).collect()
+}
+
+/// Returns the directories and archives in `charts` that hold the dependency `name`.
+fn packages_of(name: &str, chart: &Path, file_system: &dyn FileSystem) -> Vec<PathBuf> {
+    let is_version = |rest: &str| rest.trim_start_matches('v').starts_with(|c: char| c.is_ascii_digit());
+    let is_ending = |rest: &str| rest.is_empty() || rest.strip_prefix('-').is_some_and(is_version);
+    let entries = file_system.list(&chart.join("charts")).unwrap_or_default().into_iter();
+    entries
+        .filter(|entry| entry.name().strip_prefix(name).is_some_and(is_ending))
+        .map(|entry| entry.path)
+        .collect()
+}
 
 /// Returns a chart and its local dependencies, without checking that they are in the project.
 pub(crate) fn chart_copies(chart: &Path, file_system: &dyn FileSystem) -> Vec<ChartCopy> {
@@ -24,30 +70,22 @@ pub(super) fn resolve_copies(
 ) -> Result<Vec<ChartCopy>, (PathBuf, &'static str)> {
     let (mut copies, mut next) = (vec![(chart.to_owned(), PathBuf::new())], 0);
     while let Some((user, place)) = copies.get(next).cloned() {
-        let packaged = file_system.list(&user.join("charts")).unwrap_or_default();
-        for file in [MANIFEST, "requirements.yaml"].map(|name| user.join(name)) {
-            let roots = file_system.read(&file).ok().and_then(|bytes| parse(&bytes)).unwrap_or_default();
-            for dependency in roots.iter().flat_map(|root| root.list("dependencies")) {
-                let Some(path) = dependency.string("repository").strip_prefix("file://") else { continue };
-                let name = dependency.string("name");
-                let is_version =
-                    |rest: &str| rest.trim_start_matches('v').starts_with(|c: char| c.is_ascii_digit());
-                let mut endings = packaged.iter().filter_map(|entry| entry.name().strip_prefix(name));
-                if endings.any(|rest| rest.is_empty() || rest.strip_prefix('-').is_some_and(is_version)) {
-                    continue;
-                }
-                let directory = resolve(&user, path).map_err(|reason| (file.clone(), reason))?;
-                if !file_system.is_file(&directory.join(MANIFEST)) {
-                    return Err((file, "a local dependency does not exist"));
-                } else if !name.starts_with(char::is_alphanumeric) || name.contains(['/', '\\', ':']) {
-                    return Err((file, "a local dependency has an invalid name"));
-                } else if copies.len() > MAX_CHARTS {
-                    return Err((file, "its local dependencies form a cycle, or are too many"));
-                }
-                let copy = (directory, place.join("charts").join(name));
-                if copy.0.parent() != Some(&user.join("charts")) && !copies.contains(&copy) {
-                    copies.push(copy);
-                }
+        for Dependency { file, name, repository, .. } in declared_dependencies(&user, file_system) {
+            let Some(path) = repository.strip_prefix(LOCAL) else { continue };
+            if !packages_of(&name, &user, file_system).is_empty() {
+                continue;
+            }
+            let directory = resolve(&user, path).map_err(|reason| (file.clone(), reason))?;
+            if !file_system.is_file(&directory.join(MANIFEST)) {
+                return Err((file, "a local dependency does not exist"));
+            } else if !name.starts_with(char::is_alphanumeric) || name.contains(['/', '\\', ':']) {
+                return Err((file, "a local dependency has an invalid name"));
+            } else if copies.len() > MAX_CHARTS {
+                return Err((file, "its local dependencies form a cycle, or are too many"));
+            }
+            let copy = (directory, place.join("charts").join(name));
+            if copy.0.parent() != Some(&user.join("charts")) && !copies.contains(&copy) {
+                copies.push(copy);
             }
         }
         next += 1;

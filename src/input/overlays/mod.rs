@@ -23,7 +23,9 @@ pub(crate) use self::assembler::{NEXT_STEP, Overlays, mark_overlaid_clients};
 pub(crate) use self::changes::is_patch;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::changes::touched_names;
-pub(crate) use self::dependencies::{chart_copies, dependency_directory};
+pub(crate) use self::dependencies::{
+    chart_copies, declared_dependencies, dependency_directory, downloads_for,
+};
 pub(crate) use self::disabled::{OutputCounts, has_disabled_client};
 pub(crate) use self::graph::files_used_by;
 pub(crate) use self::templates::output_suggests_client;

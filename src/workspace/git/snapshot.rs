@@ -85,6 +85,17 @@ impl Snapshot {
         }
     }
 
+    /// Stops hiding a path. If its directory is hidden, the other entries of that directory stay hidden.
+    pub(crate) fn reveal_only(&mut self, path: &Path) {
+        let siblings = path.parent().and_then(|directory| Disk.list(directory).ok()).unwrap_or_default();
+        for sibling in siblings {
+            if self.kind(&sibling.path).is_none() {
+                self.set(&sibling.path, Entry::Hidden);
+            }
+        }
+        self.reveal(path);
+    }
+
     /// Makes `path` lead to the files that git spells in another case, if the disk ignores case.
     pub(crate) fn accept_spelling(&mut self, path: &Path) {
         let Some(real) = self.real_path(path) else { return };

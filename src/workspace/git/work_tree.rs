@@ -110,6 +110,12 @@ impl WorkTree {
         self.tracked.iter().filter(move |path| path.ends_with(name)).map(|path| self.absolute(path))
     }
 
+    /// Whether git does not track the file or directory at an absolute path.
+    pub(crate) fn is_untracked(&self, path: &Path) -> bool {
+        path.strip_prefix(self.git.top())
+            .is_ok_and(|path| self.untracked.iter().any(|one| path.starts_with(one)))
+    }
+
     /// Returns the files without the local state that git would not commit. An untracked path stays visible if
     /// it is, or contains, one of the `requested` paths.
     pub(crate) fn tracked_files(

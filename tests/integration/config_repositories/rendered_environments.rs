@@ -223,6 +223,95 @@ fn the_base_revision_is_rendered_from_its_own_files() {
     assert!(chart.finding(check, "guarantee-lost").contains("no acks"));
 }
 
+const DEPENDENT: &str = "apiVersion: v2\nname: orders\nversion: 1.0.0\ndependencies:\n  \
+                         - {name: helpers, version: 1.0.0, repository: \"https://charts.example.test\"}\n";
+const COMPARISONS: [&str; 2] = ["check --diff-base HEAD", "check --diff-base HEAD --tracked"];
+
+/// Creates a chart with a remote dependency, which git ignores. Its prod environment never had `acks-all`.
+fn chart_with_dependency(is_built: bool) -> Repository {
+    let chart = Repository::chart(".Values.level");
+    chart.0.write(".gitignore", "chart/charts/\n");
+    chart.0.write("chart/Chart.yaml", DEPENDENT);
+    chart.0.write("chart/Chart.lock", "digest: first\n");
+    if is_built {
+        let library = "apiVersion: v2\nname: helpers\nversion: 1.0.0\ntype: library\n";
+        chart.0.write("chart/charts/helpers/Chart.yaml", library);
+    }
+    chart.0.commit();
+    chart
+}
+
+#[test]
+fn ignored_dependencies_are_used_on_both_sides() {
+    let chart = chart_with_dependency(true);
+    for check in COMPARISONS {
+        chart.0.write("chart/values-dev.yaml", "replicas: 1\n");
+        chart.assert_status(&format!("{check} --fail-on-unchecked"), 0);
+        chart.0.write("chart/values-dev.yaml", "replicas: 2\n");
+        chart.assert_status(&format!("{check} --fail-on-unchecked"), 0);
+        chart.0.write("chart/values-dev.yaml", "level: \"0\"\n");
+        let text = chart.assert_status(check, 1);
+        assert!(text.contains("environment dev) lost `acks-all`"), "{text}");
+    }
+}
+
+#[test]
+fn changed_dependencies_are_a_gap() {
+    for (file, text) in
+        [("Chart.lock", "digest: second\n"), ("Chart.yaml", &DEPENDENT.replace("1.0.0,", "1.x,"))]
+    {
+        for check in COMPARISONS {
+            let (chart, check) =
+                (chart_with_dependency(true), &format!("{check} --ignore idempotence-silently-off"));
+            chart.0.write(&format!("chart/{file}"), text);
+            let json = chart.run(&format!("{check} --format json")).json();
+            assert_eq!((&json["findings"], &json["not_checked"][0]["kind"]), (&json!([]), &json!("render")));
+            assert!(chart.assert_status(check, 0).contains("other dependencies"));
+            chart.finding(&format!("{check} --fail-on-unchecked"), "not-checked");
+            chart.0.write("chart/values-dev.yaml", "level: \"0\"\n");
+            assert!(chart.finding(check, "not-checked").starts_with("chart/Chart.yaml"));
+        }
+    }
+}
+
+#[test]
+fn a_change_to_a_chart_that_never_renders_is_reported() {
+    for check in COMPARISONS {
+        let chart = chart_with_dependency(false);
+        chart.0.write("producer.properties", "bootstrap.servers=kafka:9092\n");
+        chart.0.git(&["add", "."]);
+        chart.assert_status(check, 0);
+        chart.0.write("chart/values-dev.yaml", "level: \"0\"\n");
+        assert!(chart.finding(check, "not-checked").contains("renders neither"));
+        chart.finding(&format!("{check} chart/values-dev.yaml"), "not-checked");
+        chart.0.write("ackward.toml", "preset = \"2026.4\"\n");
+        chart.0.git(&["add", "."]);
+        assert!(chart.assert_status(check, 0).contains("renders neither"));
+        chart.0.write("ackward.toml", "");
+        chart.assert_status(&format!("{check} --add-suppressions=accepted"), 0);
+    }
+}
+
+#[test]
+fn the_base_revision_does_not_get_a_packaged_local_dependency() {
+    let chart = Repository::chart("include \"acks\" .");
+    let write_library = |directory: &str, acks: &str| {
+        let manifest = "apiVersion: v2\nname: helpers\nversion: 1.0.0\ntype: library\n";
+        let helper = format!("{{{{ define \"acks\" }}}}{acks}{{{{ end }}}}");
+        chart.0.write(&format!("{directory}/Chart.yaml"), manifest);
+        chart.0.write(&format!("{directory}/templates/_acks.tpl"), helper);
+    };
+    chart.0.write(".gitignore", "chart/charts/\n");
+    chart.0.write("chart/Chart.yaml", DEPENDENT.replace("https://charts.example.test", "file://../helpers"));
+    write_library("helpers", "all");
+    chart.0.commit();
+    write_library("helpers", "0");
+    write_library("chart/charts/helpers", "0");
+    for check in COMPARISONS {
+        assert!(chart.assert_status(check, 1).contains("lost `acks-all`"));
+    }
+}
+
 #[test]
 fn tracked_ignores_an_untracked_values_file() {
     let chart = Repository::chart(".Values.level");
