@@ -74,6 +74,8 @@ pub(crate) struct CodeClient {
     pub is_branch: bool,
     /// Whether this is a Flink sink that is mutually exclusive with the earlier ones, as in an `else` branch.
     pub is_alternative: bool,
+    /// The Flink sinks that one job builds with this construction, if there are several. Equal ones are one client.
+    pub instances: Vec<Self>,
     /// Whether the surrounding code, typically a test, expects an exception.
     pub expects_failure: bool,
     /// Whether a limit of the analysis kept callers of the entry point from being evaluated.

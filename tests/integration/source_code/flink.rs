@@ -216,6 +216,37 @@ fn mutually_exclusive_sinks_may_share_a_transactional_id_prefix() {
 }
 
 #[test]
+fn a_helper_that_builds_two_sinks_needs_a_prefix_for_each() {
+    let timeout = r#".setProperty("transaction.timeout.ms", "60000")"#;
+    let (twice, shared) = (r#"Sinks.to("a"); Sinks.to("b");"#, &["flink-prefix-shared"][..]);
+    for (calls, job, expected) in [
+        ("", twice, shared),
+        (r#".setTransactionalIdPrefix("shop")"#, twice, shared),
+        (".setTransactionalIdPrefix(name)", r#"Sinks.to("a"); Sinks.to("a");"#, shared),
+        (".setTransactionalIdPrefix(name)", twice, &[]),
+        (".setTransactionalIdPrefix(name)", "Sinks.to(env.first()); Sinks.to(env.second());", &[]),
+        (".setBootstrapServers(name + \":9092\")", twice, &[]),
+        (".setDeliveryGuarantee(DeliveryGuarantee.AT_LEAST_ONCE)", twice, &[]),
+        ("", r#"Sinks.to("a");"#, &[]),
+        ("", r#"if (env.isLocal()) { Sinks.to("a"); } else { Sinks.to("b"); }"#, &[]),
+        ("", r#"Sinks.to("a"); } void other(Env env) { Sinks.to("b");"#, &[]),
+    ] {
+        let sink = sink_builder(&format!("{timeout}{calls}"));
+        let helper =
+            format!("class Sinks {{ static KafkaSink<String> to(String name) {{ return {sink} }} }}");
+        let imports = java_job("").split("class Job").next().unwrap().to_owned();
+        for project in [
+            Project::with(&[("Job.java", &(java_job(job) + &helper))]),
+            Project::with(&[("Job.java", &java_job(job)), ("Sinks.java", &(imports + &helper))]),
+        ] {
+            let mut rules = reported_rules(&project, "");
+            rules.retain(|rule| rule == shared[0]);
+            assert_eq!(rules, expected, "{calls} {job}");
+        }
+    }
+}
+
+#[test]
 fn sql_built_with_string_join_is_checked() {
     let lines = sink_table(EXACTLY_ONCE).replace('\n', "\",\n\"");
     let source = java_job(&format!(r#"env.executeSql(String.join("\n", "{lines}"));"#));

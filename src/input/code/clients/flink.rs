@@ -1,6 +1,6 @@
 //! Flink jobs in source code: sink builders, job options and SQL strings.
 
-use std::path::Path;
+use std::{collections::HashSet, path::Path};
 
 use memchr::memmem;
 
@@ -43,6 +43,7 @@ pub(super) fn apply_connector_settings(
 ) {
     add_defaults(client);
     client.implied_release = code.target.implied_release;
+    client.problems.extend(find_repeated_prefix(code, scanned, module));
     let Some(guarantee) = guarantee_call(code) else { return };
     if !selects_exactly_once(guarantee) {
         let is_unknown = guarantee.arguments.iter().any(|argument| argument.known_text().is_none());
@@ -51,23 +52,9 @@ pub(super) fn apply_connector_settings(
         );
         return;
     }
-    let has_escaped = code.steps.iter().any(|step| matches!(step, ConfigStep::Open(OpenReason::Escaped, _)));
-    let prefix = match code.option_call(SET_PREFIX) {
-        // The old FlinkKafkaProducer derives its ids from the name of its task.
-        _ if has_escaped || code.target.configuration == Configuration::RetainedMap => {
-            TransactionalIdPrefix::Unknown
-        }
-        Some(call) => first_argument(call).map_or(TransactionalIdPrefix::Unknown, |text| {
-            TransactionalIdPrefix::Known(text.into(), file_span(call))
-        }),
-        None if !code.is_branch && requires_transactional_id_prefix(&scanned.file.path, module.files) => {
-            TransactionalIdPrefix::Missing("IllegalStateException")
-        }
-        None => TransactionalIdPrefix::Known(DEFAULT_PREFIX.into(), file_span(guarantee)),
-    };
     let sink = ExactlyOnceSink {
         guarantee: file_span(guarantee),
-        prefix,
+        prefix: transactional_id_prefix(code, guarantee, scanned, module),
         prefix_name: SET_PREFIX,
         limits: job_options(scanned, module)
             .limits(RestartDefaults::from_build(&scanned.file.path, module.files)),
@@ -76,7 +63,7 @@ pub(super) fn apply_connector_settings(
         job: client.application.clone().filter(|_| !code.is_alternative),
     };
     if sink.limits.commit_interval.is_none()
-        && !has_escaped
+        && !has_escaped(code)
         && !code.is_branch
         && let Some(deployment) = find_job_without_checkpoints(scanned.file, module)
     {
@@ -92,6 +79,52 @@ pub(super) fn apply_connector_settings(
         client.caveats.push(sink.checkpoints_caveat());
     }
     sink.apply_to(client);
+}
+
+fn has_escaped(code: &CodeClient) -> bool {
+    code.steps.iter().any(|step| matches!(step, ConfigStep::Open(OpenReason::Escaped, _)))
+}
+
+fn transactional_id_prefix(
+    code: &CodeClient,
+    guarantee: &MethodCall,
+    scanned: &ScannedFile<'_>,
+    module: &Module<'_>,
+) -> TransactionalIdPrefix {
+    match code.option_call(SET_PREFIX) {
+        // The old FlinkKafkaProducer derives its ids from the name of its task.
+        _ if has_escaped(code) || code.target.configuration == Configuration::RetainedMap => {
+            TransactionalIdPrefix::Unknown
+        }
+        Some(call) => first_argument(call).map_or(TransactionalIdPrefix::Unknown, |text| {
+            TransactionalIdPrefix::Known(text.into(), file_span(call))
+        }),
+        None if !code.is_branch && requires_transactional_id_prefix(&scanned.file.path, module.files) => {
+            TransactionalIdPrefix::Missing("IllegalStateException")
+        }
+        None => TransactionalIdPrefix::Known(DEFAULT_PREFIX.into(), file_span(guarantee)),
+    }
+}
+
+/// Reports a construction with which one job builds two exactly-once sinks with the same brokers and prefix.
+fn find_repeated_prefix(
+    code: &CodeClient,
+    scanned: &ScannedFile<'_>,
+    module: &Module<'_>,
+) -> Option<Problem> {
+    let mut seen = HashSet::new();
+    code.instances.iter().filter(|sink| sink.open_reason().is_none()).find_map(|sink| {
+        let guarantee = guarantee_call(sink).filter(|call| selects_exactly_once(call))?;
+        let brokers =
+            sink.writes().filter(|write| &*write.key == "bootstrap.servers").last()?.value.known_text()?;
+        let TransactionalIdPrefix::Known(prefix, at) =
+            transactional_id_prefix(sink, guarantee, scanned, module)
+        else {
+            return None;
+        };
+        (!seen.insert((brokers, prefix)))
+            .then(|| Problem::new("flink-prefix-shared", SET_PREFIX).with_location(at).variant("repeated"))
+    })
 }
 
 /// Returns the call that sets a sink's delivery guarantee: a builder method, or a legacy sink constructor

@@ -69,6 +69,7 @@ fn build_client(
         is_map_shared: true,
         is_branch: false,
         is_alternative: false,
+        instances: Vec::new(),
         expects_failure: false,
         has_unread_callers: false,
     })

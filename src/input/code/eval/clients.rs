@@ -6,6 +6,7 @@ use super::{
     machine::{Builder, ClientConstruction, Machine, Operation},
     value::{Call, Operand, Symbol, SymbolicValue},
 };
+use crate::base::sort::group_by_key;
 use crate::input::code::{
     ir::{Name, Passing},
     site::{CodeClient, ConfigStep, Location, MethodCall, OpenReason, RuntimeType},
@@ -275,6 +276,7 @@ impl Machine<'_> {
             is_map_shared: false,
             is_branch: branches.len() > 1,
             is_alternative: false,
+            instances: Vec::new(),
             expects_failure: false,
             has_unread_callers: false,
         };
@@ -315,6 +317,7 @@ impl Machine<'_> {
         }
         self.finish_struct_clients(returns);
         self.mark_mutually_exclusive_clients();
+        self.record_instances();
         let constructions = std::mem::take(&mut self.output.constructions);
         constructions.into_iter().flat_map(|construction| self.attach_late_writes(construction)).collect()
     }
@@ -332,6 +335,23 @@ impl Machine<'_> {
                     client.is_alternative = true;
                 }
             }
+        }
+    }
+
+    /// Gives the first sink of each construction all those that the job certainly builds there.
+    fn record_instances(&mut self) {
+        let sinks = self.output.constructions.iter_mut().filter_map(
+            |ClientConstruction { clients, builder, .. }| {
+                let [client] = &mut clients[..] else { return None };
+                (builder.target.shares_job
+                    && !client.is_alternative
+                    && !builder.is_in_loop
+                    && !builder.is_deferred)
+                    .then(|| ((client.site.source.name().to_owned(), client.site.span), client))
+            },
+        );
+        for (_, mut group) in group_by_key(sinks).into_iter().filter(|(_, group)| group.len() > 1) {
+            group[0].instances = group.iter().map(|client| (**client).clone()).collect();
         }
     }
 

@@ -26,6 +26,7 @@ use crate::{
         target::Lifecycle,
     },
     input::document::Limit,
+    kafka::Role,
 };
 
 const STEPS_PER_ENTRY_POINT: usize = 50_000;
@@ -205,6 +206,9 @@ impl FileRun<'_> {
             && entry.callable_name().as_deref() != Some("main");
         mark_unread_callers(&mut self.evaluation.clients[known..], is_too_deep);
         if levels == 0 || !may_depend || !self.evaluation.clients[known..].iter().any(is_incomplete) {
+            if levels > 0 && self.evaluation.clients[known..].iter().any(is_sink) {
+                self.find_instances(entry, known);
+            }
             return covered;
         }
         let (mut direct, limits_reached) = (self.evaluation.clients.split_off(known), self.limits_reached);
@@ -236,6 +240,16 @@ impl FileRun<'_> {
         let from_callers = self.evaluation.clients.split_off(known);
         add_calls(&mut self.evaluation.clients, &[kept, from_callers].concat());
         covered
+    }
+
+    /// Runs the callers of an entry point only to learn whether one job builds its sinks, from `first` on, repeatedly.
+    fn find_instances(&mut self, entry: &EntryPoint, first: usize) {
+        let (own, limits_reached) = (self.evaluation.clients.split_off(first), self.limits_reached);
+        self.run_external_callers(entry, 1);
+        let from_callers = self.evaluation.clients.split_off(first);
+        self.evaluation.clients.extend(own);
+        self.limits_reached = limits_reached;
+        adopt_instances(&mut self.evaluation.clients, &from_callers);
     }
 
     /// Evaluates the entry point's callers in other files, which may pass different arguments. Returns the
@@ -322,6 +336,21 @@ fn is_incomplete(client: &CodeClient) -> bool {
     !client.is_inferred() && (client.open_reason().is_some() || client.writes().any(is_unknown))
 }
 
+fn is_sink(client: &CodeClient) -> bool {
+    client.target.shares_job && client.target.role == Role::Producer
+}
+
+/// Copies the instances of clients that are dropped to the first known client of the same construction.
+fn adopt_instances(clients: &mut [CodeClient], dropped: &[CodeClient]) {
+    for other in dropped.iter().filter(|other| !other.instances.is_empty()) {
+        if let Some(known) =
+            clients.iter_mut().find(|known| known.site == other.site && known.instances.is_empty())
+        {
+            known.instances.clone_from(&other.instances);
+        }
+    }
+}
+
 /// Adds the distinct branches of each call in `new`, unless all of them are known or the limit has been exceeded.
 fn add_calls(clients: &mut Vec<CodeClient>, new: &[CodeClient]) {
     let is_among = |client: &CodeClient, all: &[CodeClient]| {
@@ -334,6 +363,7 @@ fn add_calls(clients: &mut Vec<CodeClient>, new: &[CodeClient]) {
     for branches in new.chunk_by(CodeClient::is_same_call) {
         let start = clients.len();
         if branches.iter().all(|branch| is_among(branch, clients)) {
+            adopt_instances(clients, branches);
             continue;
         }
         for branch in branches {
