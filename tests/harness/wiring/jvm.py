@@ -7,6 +7,7 @@ import sys
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -26,6 +27,16 @@ def classpath(name: str, pom: str, *options: str) -> str:
         subprocess.run([*maven, "-f", pom, *options, f"-Dmdep.outputFile={file}", goal], cwd=HERE, env=environment, check=True)
         file.touch()
     return file.read_text()
+
+
+def generated_classpath(pom: str) -> str:
+    """Returns the jars of a POM that is given as text."""
+    name = "generated-" + sha256(pom.encode()).hexdigest()[:12]
+    file = TARGET / name / "pom.xml"
+    if not file.exists():
+        file.parent.mkdir(parents=True)
+        file.write_text(pom)
+    return classpath(name, str(file))
 
 
 def is_listening(port: int) -> bool:
