@@ -7,6 +7,7 @@ use super::{
     caveat::Caveat,
     evidence::Inference,
     insertion::Insertion,
+    late_commit::LateCommit,
     layer::ClientLayer,
     library::{ClientLibrary, ReleaseSource},
     listeners::Listener,
@@ -99,6 +100,7 @@ pub(crate) struct LayeredClient {
     /// Whether the client is known to have started, because it was read from a log.
     pub(crate) has_started: bool,
     pub(crate) caveats: Vec<Caveat>,
+    pub(crate) late_commit: Option<LateCommit>,
     /// The configured classes whose names suggest the opposite of their function, such as a `…Serializer`
     /// that deserializes.
     pub(crate) misnamed_classes: Vec<String>,
@@ -156,6 +158,7 @@ impl LayeredClient {
             has_started: false,
             reads_only_external_topics: false,
             caveats: Vec::new(),
+            late_commit: None,
             misnamed_classes: Vec::new(),
             insertion: None,
             depends_on: Vec::new(),

@@ -10,6 +10,7 @@ mod recorded;
 mod running;
 mod settings_files;
 mod single_files;
+mod transaction_managers;
 mod wiring;
 
 use serde_json::Value;

@@ -2,6 +2,7 @@
 
 mod annotations;
 mod commands;
+mod commits;
 mod examples;
 mod flink;
 mod frameworks;

@@ -4,13 +4,14 @@ use crate::{
     analysis::rule::{
         client_context::ClientContext,
         completeness::Completeness,
-        definition::{Argument, FileRule, KeyRef, Variant},
+        definition::{Argument, FileRule, GuaranteeRef, KeyRef, Variant},
         facts::LOG_REPLICAS,
         file_context::FileContext,
         message::display_key,
         report::ClientProblem,
     },
     base::version::{Version, release},
+    input::client::{ClientLibrary, LateCommit},
     input::document::{Document, Entry, Host},
     kafka::{Role, Value, family::property, java_trim, key},
 };
@@ -36,6 +37,26 @@ pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
     let variant = if commits { Variant::Default } else { Variant::NoGroup };
     ((commits || awaits_group) && stores)
         .then(|| ClientProblem::new([key::ENABLE_AUTO_COMMIT, key::ISOLATION_LEVEL]).variant(variant))
+}
+
+/// Reports a consumer whose code commits after processing, although auto-commit can come first.
+pub(super) fn check_late_commit(cx: &ClientContext<'_>) -> Option<ClientProblem> {
+    let client = cx.own.file.document.client()?;
+    let LateCommit { at, variant } = client.late_commit.as_ref()?;
+    let is_java = client.library == ClientLibrary::Java;
+    let keys = [key::ENABLE_AUTO_COMMIT, property::ENABLE_AUTO_OFFSET_STORE];
+    let commits = cx.value(KeyRef::Guarantee(GuaranteeRef::AutoCommit))?.as_bool()?;
+    // An interval of 0 stops the timer of librdkafka.
+    let has_timer = is_java || cx.number(property::AUTO_COMMIT_INTERVAL_MS)? > 0;
+    let is_certain =
+        !keys.iter().take(if is_java { 1 } else { 2 }).any(|key| client.may_override(key.name()));
+    let place = format!("{}:{}", at.source.file_name().escape_debug(), at.line());
+    (commits && has_timer && is_certain).then_some(())?;
+    Some(
+        ClientProblem::new([key::ENABLE_AUTO_COMMIT])
+            .variant(Variant::named(variant)?)
+            .arg(Argument::Path, place),
+    )
 }
 
 /// Reports a constant `transactional.id` in a workload that has several replicas.

@@ -61,6 +61,11 @@ pub(super) fn adjust_clients(
         !Host::Spring.is_source_of(&client.metadata)
             || adjust_spring_client(client, usage, in_code, has_bindings)
     });
+    if let Some(transaction) = &usage.default_transaction
+        && !usage.wiring.replaced.contains(&Role::Producer)
+    {
+        clients.iter_mut().for_each(|client| transaction.report(client));
+    }
     if !usage.wiring.replaced.contains(&Role::Consumer) {
         for client in clients.iter_mut().filter(|client| is_listener_consumer(client)) {
             usage.ack_parameters.report(client);

@@ -15,7 +15,7 @@ use super::{
     flink::{self, EmbeddedSql},
     imports::imports_client_library,
     layers::LayerBuilder,
-    libraries, plugins, problems, references,
+    libraries, plugins, poll_loops, problems, references,
     scan::{ScannedFile, scan},
     typed, unattached,
     variation::Variations,
@@ -324,6 +324,7 @@ fn build_client(
             .chain(scenario.into_iter().flat_map(Scenario::sources))
             .cloned()
             .collect(),
+        late_commit: poll_loops::late_commit(code, scanned.file),
         uses_application: code.uses_spring_properties(),
         ..LayeredClient::new(&site.source, LayerBuilder { code, documents, scenario, variations }.layers())
     };

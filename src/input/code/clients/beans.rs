@@ -9,7 +9,7 @@ use super::{
     micronaut::Annotations,
     property_reads::PropertyReads,
     scan::ScannedFile,
-    wiring::{Activation, BeanIndex, Hooks, UnfilledAckParameters, Wiring},
+    wiring::{Activation, BeanIndex, DefaultTransaction, Hooks, UnfilledAckParameters, Wiring},
 };
 use crate::{
     input::application::{Application, Scenario},
@@ -37,6 +37,7 @@ pub(super) struct FrameworkUsage {
     pub wiring: Wiring,
     pub hooks: Hooks,
     pub ack_parameters: UnfilledAckParameters,
+    pub default_transaction: Option<DefaultTransaction>,
     /// The roles for which code changes a factory that it did not build.
     pub updated: Vec<Role>,
     /// The roles for which code derives fs2-kafka, Alpakka or Pekko settings from a settings object that was
@@ -72,6 +73,7 @@ impl FrameworkUsage {
         let mut usage = Self {
             hooks: Hooks::of(&index, &wiring),
             ack_parameters: UnfilledAckParameters::of(&index),
+            default_transaction: DefaultTransaction::find(&index),
             wiring,
             activation,
             micronaut: Annotations::read(module),

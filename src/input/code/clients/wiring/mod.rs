@@ -13,6 +13,7 @@ mod property_sources;
 mod regions;
 mod selection;
 mod spare_maps;
+mod transaction_managers;
 mod visibility;
 
 pub(super) use self::{
@@ -22,4 +23,5 @@ pub(super) use self::{
     factories::{Provider, Wiring},
     hooks::Hooks,
     selection::{DEFAULT_CONTAINER_FACTORY, LISTENER, container_factory, listener_annotations},
+    transaction_managers::DefaultTransaction,
 };

@@ -1,0 +1,116 @@
+//! Decides by syntax alone whether a variable holds a client that the evaluator found.
+
+use crate::{
+    base::source::Source,
+    input::code::{
+        ir::{ClassDef, CompilationUnit, Expr, ExprKind, Function, LiteralValue, Name, qualify},
+        site::CodeClient,
+    },
+};
+
+/// The code of one function, or the initializers of one class.
+pub(super) struct Scope<'a> {
+    class: &'a ClassDef,
+    function: Option<&'a Function>,
+    /// The name that the evaluator gives to this code as an entry point.
+    entry_point: Name,
+    code: Vec<&'a Expr>,
+    /// Whether a `try` of the language can declare resources.
+    pub has_resources: bool,
+}
+
+impl<'a> Scope<'a> {
+    pub(super) fn all(unit: &'a CompilationUnit) -> Vec<Self> {
+        let (mut all, has_resources) = (Vec::new(), unit.dialect.name == "java");
+        for class in unit.all_classes() {
+            let methods = class.functions.iter().map(|one| (one, qualify(&class.name, &one.name)));
+            for (function, entry_point) in
+                methods.chain(class.constructors.iter().map(|one| (one, class.name.clone())))
+            {
+                let code = Vec::from_iter(&function.body);
+                all.push(Self { class, function: Some(function), entry_point, code, has_resources });
+            }
+            let code = class.initializer.iter().chain(&class.static_initializer).collect();
+            all.push(Self { class, function: None, entry_point: class.name.clone(), code, has_resources });
+        }
+        all
+    }
+
+    pub(super) fn expressions(&self) -> impl Iterator<Item = &'a Expr> {
+        self.code.iter().flat_map(|code| code.descendants())
+    }
+
+    /// Whether `variable`, in this scope of `file`, is assigned only once, and holds `client`. A parameter counts if
+    /// the code that creates the client passes it under the same name.
+    pub(super) fn holds_client(
+        &self,
+        variable: &Expr,
+        client: &CodeClient,
+        file: &Source,
+        all: &[Self],
+    ) -> bool {
+        let Some(name) = variable_name(variable) else { return false };
+        let is_plain = matches!(variable.kind, ExprKind::Name(_));
+        let takes_it =
+            |function: &&Function| is_plain && function.parameters.iter().any(|one| one.name == *name);
+        let declares = |part: &Expr| matches!(&part.kind, ExprKind::Let(own, _) if own == name);
+        let owners: Vec<&Self> = if let Some(function) = self.function.filter(takes_it) {
+            let passes = |part: &Expr| match &part.kind {
+                ExprKind::Call(callee, arguments) => {
+                    callee.last_name() == Some(&function.name)
+                        && arguments.iter().any(|argument| is_same_variable(&argument.value, variable))
+                }
+                _ => false,
+            };
+            all.iter().filter(|scope| scope.expressions().any(passes)).collect()
+        } else if is_plain && self.expressions().any(declares) {
+            vec![self]
+        } else {
+            let shares = |scope: &&Self| {
+                (std::ptr::eq(scope.class, self.class) || is_plain && scope.class.name.is_empty())
+                    && !(is_plain && scope.expressions().any(declares))
+            };
+            all.iter().filter(shares).collect()
+        };
+        let mut values =
+            owners.iter().flat_map(|scope| scope.values_of(name).map(move |value| (scope, value)));
+        let (Some((scope, value)), None) = (values.next(), values.next()) else { return false };
+        let outermost = client.variable.as_deref().and_then(|path| path.split('.').next());
+        client.site.source.name() == file.name() && value.span.contains(client.site.span.start)
+            || scope.entry_point == client.entry_point && outermost == Some(name)
+    }
+
+    /// Returns the values that this scope assigns to `name`, except null and those of mere declarations.
+    fn values_of(&self, name: &Name) -> impl Iterator<Item = &'a Expr> {
+        let values = self.expressions().filter_map(move |part| match &part.kind {
+            ExprKind::Let(own, value) if own == name => Some(&**value),
+            ExprKind::Assign(place, value) if variable_name(place) == Some(name) => Some(&**value),
+            _ => None,
+        });
+        values.filter(|value| {
+            !value.descendants().all(|part| {
+                matches!(
+                    part.kind,
+                    ExprKind::Literal(LiteralValue::Null) | ExprKind::Opaque(_) | ExprKind::Cast(..)
+                )
+            })
+        })
+    }
+}
+
+/// Returns the name of a variable, or of a field of the current object.
+fn variable_name(expression: &Expr) -> Option<&Name> {
+    match &expression.kind {
+        ExprKind::Name(name) => Some(name),
+        ExprKind::Member(owner, name) => match &owner.kind {
+            ExprKind::This => Some(name),
+            ExprKind::Name(owner) if &**owner == "self" => Some(name),
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+pub(super) fn is_same_variable(a: &Expr, b: &Expr) -> bool {
+    variable_name(a).is_some_and(|name| variable_name(b) == Some(name))
+}

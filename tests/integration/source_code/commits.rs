@@ -1,0 +1,117 @@
+//! Poll loops that commit after processing while auto-commit is on.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+
+use super::support::reported_rules;
+use crate::project::Project;
+
+const RULE: &str = "auto-commit-overtakes-commit";
+
+/// A consumer that ran against a broker.
+#[derive(Deserialize)]
+struct Recording {
+    name: String,
+    processed: u32,
+    committed: u32,
+    files: BTreeMap<String, String>,
+}
+
+fn is_reported(project: &Project) -> bool {
+    reported_rules(project, "").iter().any(|rule| rule == RULE)
+}
+
+#[test]
+fn exactly_the_consumers_that_lost_records_are_reported() {
+    for line in include_str!("../../../fixtures/wiring/commits.jsonl").lines() {
+        let Recording { name, processed, committed, files } = serde_json::from_str(line).unwrap();
+        let files: Vec<_> = files.iter().map(|(path, text)| (&**path, &**text)).collect();
+        assert_eq!(is_reported(&Project::with(&files)), committed > processed, "{name}");
+    }
+}
+
+const CREATE: &str = "Consumer({'bootstrap.servers': 'kafka:9092', 'group.id': 'ledger'})";
+
+fn python(code: &str) -> Project {
+    Project::with(&[(
+        "worker.py",
+        &format!("from confluent_kafka import Consumer\n{}", code.replace("CREATE", CREATE)),
+    )])
+}
+
+#[test]
+fn only_a_regular_commit_after_the_processing_counts() {
+    for (steps, expected) in [
+        ("store(m.value())\nc.commit()", true),
+        ("data = parse(m.value())\nstore(data)\nc.commit(m)\nlog.info(data)", true),
+        ("try:\n  store(m)\n  c.commit(m)\nexcept Exception:\n  raise", true),
+        ("store(m)", false),
+        ("c.commit()\nstore(m)", false),
+        ("data = parse(m.value())\nc.commit()\nstore(data)", false),
+        ("count(m.offset())\nc.commit()", false),
+        ("store(m)\ndatabase.commit()", false),
+        ("store(m)\nif done():\n  c.commit()\n  break", false),
+        ("try:\n  store(m)\nexcept Exception:\n  c.commit()", false),
+    ] {
+        let steps = steps.replace('\n', "\n  ");
+        let code =
+            format!("c = CREATE\nwhile True:\n  m = c.poll(1)\n  if m.error():\n    continue\n  {steps}\n");
+        assert_eq!(is_reported(&python(&code)), expected, "{code}");
+    }
+    let at_shutdown = "c = CREATE\nwhile True:\n  try:\n    while True:\n      store(c.poll(1))\n  finally:\n    c.commit()\n";
+    assert!(!is_reported(&python(at_shutdown)));
+}
+
+#[test]
+fn the_loop_must_use_the_consumer_that_has_auto_commit() {
+    let manual = CREATE.replace('}', ", 'enable.auto.commit': False}");
+    for (code, expected) in [
+        ("def main():\n  c = CREATE\n  LOOP", true),
+        ("c = CREATE\ndef main():\n  LOOP", true),
+        ("def create():\n  return CREATE\ndef main():\n  c = create()\n  LOOP", true),
+        ("def run(c):\n  LOOP\ndef main():\n  c = CREATE\n  run(c)", true),
+        ("def run(c):\n  LOOP\ndef main():\n  c = CREATE", false),
+        ("def other():\n  c = CREATE\ndef main():\n  c = MANUAL\n  LOOP", false),
+        ("def main():\n  c = CREATE\n  c = MANUAL\n  LOOP", false),
+        ("def main(more):\n  c = Consumer({'group.id': 'ledger', **more})\n  LOOP", false),
+    ] {
+        let code = code
+            .replace("LOOP", "while True:\n    store(c.poll(1))\n    c.commit()")
+            .replace("MANUAL", &manual);
+        assert_eq!(is_reported(&python(&code)), expected, "{code}");
+    }
+    let class = "class Worker:\n  def __init__(self):\n    self.c = CREATE\n  def run(self):\n    while True:\n      \
+                 for m in self.c.consume(9):\n        self.store(m)\n      self.c.commit()\n";
+    let project = python(class);
+    assert!(is_reported(&project));
+    project.write("ackward.toml", "preset = \"2026.4\"\n");
+    assert!(!is_reported(&project));
+}
+
+#[test]
+fn a_java_loop_is_left_alone_if_disabling_auto_commit_would_change_nothing() {
+    let process = "for (var record : consumer.poll(WAIT)) store(record);";
+    for (body, cleanup, expected) in [
+        (format!("{process} consumer.commitSync();"), "consumer.close();", true),
+        (format!("{process} consumer.commitAsync();"), "consumer.commitSync(); consumer.close();", false),
+        (format!("try {{ {process} }} catch (Exception e) {{ skip(); }} consumer.commitSync();"), "consumer.close();", false),
+        ("for (var record : consumer.poll(WAIT)) batch.add(record); if (batch.size() > 0) consumer.commitSync();".into(), "", false),
+    ] {
+        let code = format!(
+            "import org.apache.kafka.clients.consumer.KafkaConsumer;\nimport java.util.Map;\n\
+             class Worker {{\n  private final KafkaConsumer<String, String> consumer =\n    \
+             new KafkaConsumer<>(Map.of(\"bootstrap.servers\", \"kafka:9092\", \"group.id\", \"ledger\"));\n  \
+             void run() {{ try {{ while (true) {{ {body} }} }} finally {{ {cleanup} }} }}\n}}\n"
+        );
+        assert_eq!(is_reported(&Project::with(&[("Worker.java", &code)])), expected, "{code}");
+    }
+}
+
+#[test]
+fn go_has_the_same_timer() {
+    let code = "package main\nimport \"github.com/confluentinc/confluent-kafka-go/v2/kafka\"\nfunc main() {\n\
+                c, _ := kafka.NewConsumer(&kafka.ConfigMap{\"bootstrap.servers\": \"kafka:9092\", \"group.id\": \"ledger\"})\n\
+                for {\nm, err := c.ReadMessage(-1)\nif err == nil {\nstore(m.Value)\nc.CommitMessage(m)\n}\n}\n}\n";
+    assert!(is_reported(&Project::with(&[("main.go", code)])));
+}
