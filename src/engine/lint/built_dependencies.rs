@@ -29,7 +29,9 @@ pub(super) fn reveal_downloads(work_tree: &WorkTree, snapshot: &mut Snapshot) {
         if LOCK_FILES.iter().all(has_same_lock)
             && declared_dependencies(chart, snapshot) == declared_dependencies(chart, &Disk)
         {
-            downloads.iter().for_each(|path| snapshot.reveal_only(path));
+            for path in &downloads {
+                snapshot.reveal_only(path);
+            }
         }
     }
 }

@@ -64,7 +64,9 @@ pub(super) fn adjust_clients(
     if let Some(transaction) = &usage.default_transaction
         && !usage.wiring.replaced.contains(&Role::Producer)
     {
-        clients.iter_mut().for_each(|client| transaction.report(client));
+        for client in clients.iter_mut() {
+            transaction.report(client);
+        }
     }
     if !usage.wiring.replaced.contains(&Role::Consumer) {
         for client in clients.iter_mut().filter(|client| is_listener_consumer(client)) {

@@ -277,7 +277,7 @@ impl<'a> Records<'a> {
 }
 
 /// Returns an expression and its subexpressions in source order, without the children of those that `descends` rejects.
-fn parts_where<'a>(code: &'a Expr, descends: impl Fn(&Expr) -> bool) -> Vec<&'a Expr> {
+fn parts_where(code: &Expr, descends: impl Fn(&Expr) -> bool) -> Vec<&Expr> {
     let (mut parts, mut pending) = (Vec::new(), vec![code]);
     while let Some(part) = pending.pop() {
         parts.push(part);

@@ -15,7 +15,7 @@ use crate::{
     input::client::{FileSpan, LayeredClient, Problem},
     input::code::{
         clients::annotations::jvm_files_mentioning,
-        ir::{Annotation, ClassDef, ExprKind, Function, Passing, simple_name},
+        ir::{Annotation, ClassDef, Expr, ExprKind, Function, Passing, simple_name},
         module::Module,
     },
 };
@@ -183,7 +183,7 @@ fn uses_default_manager(class: &ClassDef, method: &Function) -> bool {
 
 /// Whether a method updates the database through a field that is a JDBC template, or through `depth` other classes.
 fn writes_rows(class: &ClassDef, method: &Function, module: &Module<'_>, depth: usize) -> bool {
-    method.body.iter().flat_map(|body| body.descendants()).any(|part| {
+    method.body.iter().flat_map(Expr::descendants).any(|part| {
         let (ExprKind::Call(callee, _), Some((name, _))) = (&part.kind, as_call(part)) else { return false };
         let ExprKind::Member(receiver, _) = &callee.kind else { return false };
         // `JdbcClient` ends a chain of calls with `update`.
