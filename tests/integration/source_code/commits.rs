@@ -90,6 +90,22 @@ fn the_loop_must_use_the_consumer_that_has_auto_commit() {
 }
 
 #[test]
+fn an_option_that_chooses_between_the_two_is_left_alone() {
+    for (setting, expected) in [
+        ("settings['enable.auto.commit'] = True", true),
+        ("settings['enable.auto.commit'] = auto", false),
+        ("if not auto: settings['enable.auto.commit'] = False", false),
+    ] {
+        let code = format!(
+            "def run(auto=True):\n  settings = {{'group.id': 'ledger'}}\n  {setting}\n  c = Consumer(settings)\n  \
+             while True:\n    store(c.poll(1))\n    if not auto: c.commit()\n"
+        );
+        let code = if expected { code.replace("if not auto: ", "") } else { code };
+        assert_eq!(is_reported(&python(&code)), expected, "{code}");
+    }
+}
+
+#[test]
 fn a_java_loop_is_left_alone_if_disabling_auto_commit_would_change_nothing() {
     let process = "for (var record : consumer.poll(WAIT)) store(record);";
     for (body, cleanup, expected) in [

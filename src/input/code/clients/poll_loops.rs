@@ -66,6 +66,9 @@ pub(super) fn late_commit(code: &CodeClient, file: &SourceFile) -> Option<LateCo
     if !is_known || code.target.role != Role::Consumer || !file.source.contains_any(&[".commit", ".Commit"]) {
         return None;
     }
+    if may_switch_modes(code, file) {
+        return None;
+    }
     let scopes = Scope::all(file.unit()?);
     scopes.iter().find_map(|scope| {
         let mut loops = scope.expressions().filter_map(PollLoop::of);
@@ -77,6 +80,14 @@ pub(super) fn late_commit(code: &CodeClient, file: &SourceFile) -> Option<LateCo
                 .then_some(LateCommit { at, variant })
         })
     })
+}
+
+/// Whether an option may choose between auto-commit and the code's commit, so that they never run together.
+fn may_switch_modes(code: &CodeClient, file: &SourceFile) -> bool {
+    let mut sources = code.inputs.iter().map(|at| &at.source).chain([&file.source]);
+    let write = code.writes().filter(|write| &*write.key == "enable.auto.commit").last();
+    sources.any(|source| source.contains_any(&["enable.auto.", "ENABLE_AUTO_COMMIT"]))
+        && (code.is_branch || write.is_none_or(|write| !write.place.is_value_literal))
 }
 
 /// A call of a function or method.
