@@ -194,7 +194,7 @@ impl Machine<'_> {
         // Python adds an attribute to the object or subclass, which hides that of the class.
         if slot.is_static
             && slot.class.unit.dialect.is_python()
-            && *owner != SymbolicValue::Static(slot.class)
+            && *owner != SymbolicValue::Static(slot.class.clone())
         {
             self.untrack_cell(slot.cell, &operand.location);
         }
