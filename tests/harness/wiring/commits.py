@@ -149,7 +149,7 @@ def main(mode: str) -> None:
             outcome = {"name": name, "processed": run.stdout.count("processed"), "committed": committed}
             print(outcome, flush=True)
             text += json.dumps(outcome | {"files": files}, separators=(",", ":")) + "\n"
-    fixture = FIXTURES / "commits.jsonl"
+    fixture = FIXTURES / "commits" / "poll-loops.jsonl"
     if mode == "record":
         fixture.write_text(text)
     elif text != fixture.read_text():

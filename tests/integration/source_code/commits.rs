@@ -24,7 +24,7 @@ fn is_reported(project: &Project) -> bool {
 
 #[test]
 fn exactly_the_consumers_that_lost_records_are_reported() {
-    for line in include_str!("../../../fixtures/wiring/commits.jsonl").lines() {
+    for line in include_str!("../../../fixtures/wiring/commits/poll-loops.jsonl").lines() {
         let Recording { name, processed, committed, files } = serde_json::from_str(line).unwrap();
         let files: Vec<_> = files.iter().map(|(path, text)| (&**path, &**text)).collect();
         assert_eq!(is_reported(&Project::with(&files)), committed > processed, "{name}");
