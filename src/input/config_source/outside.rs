@@ -2,21 +2,22 @@
 
 use super::environment::{ConfigDialect, Environment, PropertyDefinition};
 
-/// The prefixes of Spring's property sources. Each source is enabled unless its `enabled` property is false.
-const SPRING_SOURCES: [&str; 13] = [
-    "apollo.bootstrap",
-    "aws.paramstore",
-    "aws.secretsmanager",
-    "spring.cloud.azure.appconfiguration",
-    "spring.cloud.azure.keyvault.secret.property-sources",
-    "spring.cloud.consul.config",
-    "spring.cloud.gcp.config",
-    "spring.cloud.kubernetes.config",
-    "spring.cloud.kubernetes.secrets",
-    "spring.cloud.nacos.config",
-    "spring.cloud.polaris.config",
-    "spring.cloud.vault",
-    "spring.cloud.zookeeper.config",
+/// The prefixes of Spring's property sources, each with whether it needs a server's address. A source is enabled
+/// unless its `enabled` property is false.
+const SPRING_SOURCES: [(&str, bool); 13] = [
+    ("apollo.bootstrap", false),
+    ("aws.paramstore", false),
+    ("aws.secretsmanager", false),
+    ("spring.cloud.azure.appconfiguration", true),
+    ("spring.cloud.azure.keyvault.secret.property-sources", false),
+    ("spring.cloud.consul.config", true),
+    ("spring.cloud.gcp.config", true),
+    ("spring.cloud.kubernetes.config", false),
+    ("spring.cloud.kubernetes.secrets", false),
+    ("spring.cloud.nacos.config", true),
+    ("spring.cloud.polaris.config", true),
+    ("spring.cloud.vault", true),
+    ("spring.cloud.zookeeper.config", true),
 ];
 
 /// The properties that enable a source of Quarkus or Micronaut, unless they are false.
@@ -40,7 +41,10 @@ impl Environment {
     /// Records each enabled outside source as an unresolved import, because it may set any property.
     pub(crate) fn with_outside_sources(mut self) -> Self {
         let found: Vec<_> = if self.dialect == ConfigDialect::Spring {
-            SPRING_SOURCES.iter().filter_map(|prefix| self.spring_source(prefix)).collect()
+            SPRING_SOURCES
+                .iter()
+                .filter_map(|&(prefix, needs_address)| self.spring_source(prefix, needs_address))
+                .collect()
         } else {
             let enabled = SWITCHES.iter().filter(|name| !self.is_false(name));
             enabled.filter_map(|name| self.get(name).pop().or(self.definitions_under(name).pop())).collect()
@@ -59,14 +63,17 @@ impl Environment {
     }
 
     /// Returns the property that shows that the application uses the Spring source with this prefix.
-    fn spring_source(&self, prefix: &str) -> Option<PropertyDefinition<'_>> {
+    fn spring_source(&self, prefix: &str, needs_address: bool) -> Option<PropertyDefinition<'_>> {
         // In a bootstrap file, the server's address is enough, because its source is enabled by default.
         let server = prefix.strip_suffix(".config").unwrap_or(prefix);
         let is_in_bootstrap_file = |found: &PropertyDefinition<'_>| {
             self.levels[found.rank].source.file.is_some() && self.is_read_early(found)
         };
         let early = self.definitions_under(server).into_iter().filter(is_in_bootstrap_file);
-        let shown = early.chain(self.definitions_under(prefix)).find(|found| {
+        // Without a bootstrap file, an address comes too late for anything but an import.
+        let has_bootstrap_file = self.sources().any(|file| file.file_name().starts_with("bootstrap"));
+        let own = self.definitions_under(prefix).into_iter().filter(|_| has_bootstrap_file || !needs_address);
+        let shown = early.chain(own).find(|found| {
             let name = &found.property.name;
             !name.contains(".discovery.") && !name.contains(".import-check.") && !self.is_false(name)
         })?;
