@@ -82,10 +82,10 @@ pub(crate) fn is_unknown(value: &str, complete: bool) -> bool {
     if complete { is_marked_unknown(value) || has_template_action(value) } else { is_placeholder(value) }
 }
 
-/// Whether a value contains an action of Helm, Jinja or ERB.
+/// Whether a value contains an action of Helm, Jinja or ERB. The reader of YAML templates masks one as `$(_…)`.
 fn has_template_action(value: &str) -> bool {
-    memchr::memchr2(b'{', b'<', value.as_bytes()).is_some()
-        && [("{{", "}}"), ("{%", "%}"), ("<%", "%>")]
+    memchr::memchr3(b'{', b'<', b'(', value.as_bytes()).is_some()
+        && [("{{", "}}"), ("{%", "%}"), ("<%", "%>"), ("$(_", ")"), ("$(.", ")")]
             .iter()
             .any(|(open, close)| contains_delimited(value, open, close, |_| true))
 }

@@ -3,10 +3,10 @@
 use super::{
     caveats, certainty,
     client::ResolvedClient,
-    fragment::Fragment,
+    fragment::{Fragment, is_complete},
     settings::ClientSettings,
     startup,
-    template::{Template, is_complete},
+    template::Template,
 };
 use crate::{
     base::version::Version,

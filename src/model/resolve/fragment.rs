@@ -1,15 +1,27 @@
-//! Withdraws the guarantees that rest on a default if the settings are not known to be a whole, real client.
+//! Decides whether settings are a whole, real client. Only such a client gets a guarantee from a default.
 
-use super::certainty::certain_guarantees;
+use super::{certainty::certain_guarantees, template::is_templated};
 use crate::{
     base::version::VersionSet,
     input::{
         client::{Caveat, Inference},
-        document::Document,
+        document::{ClientKind, Document, Host},
     },
     kafka::DeliveryGuarantee,
     model::{classify::Classification, effective::Effective},
 };
+
+/// Whether a document is all that its client gets, if the user has `declared` that of every file. The declaration
+/// does not cover what a template's directives add, or what an operator or a chart gives to a Connect worker.
+pub(crate) fn is_complete(document: &Document, declared: bool) -> bool {
+    let is_completed_elsewhere = || {
+        let is_worker = matches!(document.client_kind(), Some(ClientKind::Worker | ClientKind::LikelyWorker));
+        is_templated(document)
+            || Host::of(document) == Some(Host::Strimzi)
+            || is_worker && document.has_external_settings()
+    };
+    declared && !is_completed_elsewhere() || document.client().is_some_and(|client| client.is_complete)
+}
 
 /// The reason why a group of settings is not known to be all that a real client gets.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -27,9 +27,10 @@ pub use config::ClientConfig;
 #[cfg(feature = "system")]
 pub(crate) use counterparts::take_known_matches;
 pub(crate) use counterparts::{PairedBy, PairingKey, pair_clients};
+pub(crate) use fragment::is_complete;
 pub(crate) use guarantee::GuaranteeStatus;
 pub(crate) use pairing::Closeness;
 pub(crate) use settings::ClientSettings;
 pub use settings::settings_on_release;
 pub(crate) use startup::fatal_problem;
-pub(crate) use template::{are_exclusive, branch_dependent_entries, has_template_directive, is_complete};
+pub(crate) use template::{are_exclusive, branch_dependent_entries, has_template_directive};

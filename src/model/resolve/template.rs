@@ -95,14 +95,8 @@ pub(crate) fn are_exclusive(a: Entry<'_>, b: Entry<'_>) -> bool {
     is_exclusive
 }
 
-/// Whether a document is all that its client gets, if the user has `declared` that of every file. A template's
-/// directives may add keys, so the declaration does not cover them.
-pub(crate) fn is_complete(document: &Document, declared: bool) -> bool {
-    declared && !is_templated(document) || document.client().is_some_and(|client| client.is_complete)
-}
-
 /// Whether a document, or a properties file that its client reads, contains template directives.
-fn is_templated(document: &Document) -> bool {
+pub(super) fn is_templated(document: &Document) -> bool {
     let locations = document
         .client()
         .into_iter()

@@ -23,6 +23,28 @@ fn framework_supplies_the_serializers_of_a_complete_file() {
 }
 
 #[test]
+fn complete_does_not_cover_what_an_operator_or_a_chart_adds() {
+    for (name, text) in [
+        (
+            "connector.yaml",
+            "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaConnector\nmetadata:\n  name: a\nspec:\n  \
+             class: com.example.Sink\n  config:\n    topics: a\n",
+        ),
+        (
+            "values.yaml",
+            "connect:\n  env:\n    CONNECT_BOOTSTRAP_SERVERS: kafka:9092\n    CONNECT_OFFSET_STORAGE_TOPIC: offsets\n",
+        ),
+        (
+            "templates/config.yaml",
+            "kind: ConfigMap\nmetadata:\n  name: {{ .Release.Name }}\ndata:\n  application.properties: |\n    \
+             spring.kafka.bootstrap-servers={{ .Values.brokers }}\n    spring.kafka.producer.acks=all\n",
+        ),
+    ] {
+        assert_passes(&[(name, text)], "--complete --client 3.9.1");
+    }
+}
+
+#[test]
 fn empty_default_of_a_secret_is_not_a_failure() {
     let settings = "spring.kafka.bootstrap-servers=kafka:9092\nspring.kafka.producer.acks=all\n\
                     spring.kafka.properties.security.protocol=SASL_SSL\nspring.kafka.properties.sasl.mechanism=PLAIN\n\
