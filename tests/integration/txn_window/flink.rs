@@ -157,7 +157,7 @@ fn raising_the_timeout_above_the_default_broker_maximum_is_unsafe() {
 #[test]
 fn a_sink_is_found_through_wildcard_imports() {
     let source = "import org.apache.flink.connector.base.*;\nimport org.apache.flink.connector.kafka.sink.*;\n\
-                  class Job { void run() { KafkaSink.builder().setTransactionalIdPrefix(\"a\")\n\
+                  class Job { void run(Env env) { env.enableCheckpointing(1000); KafkaSink.builder().setTransactionalIdPrefix(\"a\")\n\
                   .setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE).build(); } }";
     let project = Project::with(&[("Job.java", source)]);
     assert_eq!(project.json("guarantees")["clients"][0]["guarantees"]["transactional"], true);
