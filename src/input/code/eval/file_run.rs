@@ -57,6 +57,7 @@ struct FileRun<'a> {
 struct Fuel {
     local: usize,
     callers: usize,
+    instances: usize,
     retries: usize,
 }
 
@@ -71,7 +72,12 @@ pub(crate) fn evaluate(unit: &Arc<CompilationUnit>, environment: &dyn EvalEnviro
     }
     let (usage, evaluation) = Default::default();
     let names = RelevantNames::new(unit, entry_points.iter().filter_map(EntryPoint::callable_name).collect());
-    let fuel = Fuel { local: STEPS_PER_FILE, callers: STEPS_FOR_CALLERS, retries: STEPS_FOR_RETRIES };
+    let fuel = Fuel {
+        local: STEPS_PER_FILE,
+        callers: STEPS_FOR_CALLERS,
+        instances: STEPS_FOR_CALLERS,
+        retries: STEPS_FOR_RETRIES,
+    };
     let passed = entry_points.iter().flat_map(|entry| &entry.function_values).cloned().collect();
     let mut file = FileRun { unit, resolver, usage, names, passed, evaluation, fuel, limits_reached: 0 };
     let (mut covered, mut started) = (HashSet::default(), HashSet::default());
@@ -245,7 +251,10 @@ impl FileRun<'_> {
     /// Runs the callers of an entry point only to learn whether one job builds its sinks, from `first` on, repeatedly.
     fn find_instances(&mut self, entry: &EntryPoint, first: usize) {
         let (own, limits_reached) = (self.evaluation.clients.split_off(first), self.limits_reached);
+        // This search has its own budget, so that it does not take the callers away from the file's other clients.
+        std::mem::swap(&mut self.fuel.callers, &mut self.fuel.instances);
         self.run_external_callers(entry, 1);
+        std::mem::swap(&mut self.fuel.callers, &mut self.fuel.instances);
         let from_callers = self.evaluation.clients.split_off(first);
         self.evaluation.clients.extend(own);
         self.limits_reached = limits_reached;
