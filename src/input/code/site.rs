@@ -32,6 +32,8 @@ pub(crate) struct Evaluation {
     pub exceeded: Option<Limit>,
     /// Calls that configure a job as a whole: `enableCheckpointing`, `executeSql`.
     pub job_calls: Vec<MethodCall>,
+    /// For each entry point that builds a Flink sink or runs SQL, the job calls that it makes whenever it does so.
+    pub jobs: Vec<Vec<MethodCall>>,
     /// The keyword arguments that were traced to a client.
     pub keywords: Vec<Location>,
 }
@@ -167,6 +169,16 @@ pub(crate) struct MethodCall {
     pub arguments: Vec<Constant>,
     /// The span from the method name to the end of the call.
     pub location: Location,
+}
+
+impl MethodCall {
+    /// Returns the text that a call such as `executeSql` passes to Flink.
+    pub(crate) fn sql_statement(&self) -> Option<&str> {
+        match (&*self.name, &*self.arguments) {
+            ("executeSql" | "addInsertSql" | "sqlQuery", [statement]) => Some(&statement.text),
+            _ => None,
+        }
+    }
 }
 
 /// The reason why a map may have unknown keys.

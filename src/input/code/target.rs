@@ -194,6 +194,11 @@ pub(crate) enum Effect {
 }
 
 impl ClientTarget {
+    /// Whether this is the sink of a job, such as Flink's `KafkaSink`.
+    pub(crate) fn is_job_sink(&self) -> bool {
+        self.shares_job && self.role == Role::Producer
+    }
+
     /// Creates the target for a constructor that takes a map as its first argument.
     pub(crate) const fn new(library: &'static str, role: Role, paths: &'static [&'static str]) -> Self {
         Self {

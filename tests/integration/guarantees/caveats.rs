@@ -212,12 +212,19 @@ fn flink_sink_is_transactional_only_with_checkpoints() {
     for (statement, expected) in [
         ("env.enableCheckpointing(30000);", "yes"),
         ("if (args.length > 0) { env.enableCheckpointing(30000); }", "unknown"),
+        ("enable(env, true);", "yes"),
+        ("if (args.length == 0) return; env.enableCheckpointing(30000);", "yes"),
+        ("if (args.length > 0) enable(env, true);", "unknown"),
+        ("enable(env, args.length > 0);", "unknown"),
+        ("env.enableCheckpointing(30000); env.getCheckpointConfig().disableCheckpointing();", "unknown"),
         ("", "unknown"),
     ] {
         let code = format!(
             "import org.apache.flink.connector.base.DeliveryGuarantee;\n\
              import org.apache.flink.connector.kafka.sink.KafkaSink;\n\
-             class Job {{ public static void main(String[] args) {{\n\
+             class Job {{ private static void enable(StreamExecutionEnvironment env, boolean on) {{\n\
+             if (!on) return; env.enableCheckpointing(1000); }}\n\
+             public static void main(String[] args) {{\n\
              var env = StreamExecutionEnvironment.getExecutionEnvironment();\n{statement}\n\
              env.fromData(1).sinkTo(KafkaSink.builder().setBootstrapServers(\"k:1\")\
              .setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE).setTransactionalIdPrefix(\"a\").build());\n}} }}\n"

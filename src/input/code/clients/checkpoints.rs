@@ -2,7 +2,6 @@
 
 use crate::{
     base::source::Source,
-    input::client::FileSpan,
     input::code::{
         ir::{Expr, ExprKind, Name},
         module::Module,
@@ -63,15 +62,6 @@ pub(super) fn find_job_without_checkpoints(sink_file: &SourceFile, module: &Modu
     let has_helper =
         jobs.iter().any(|file| file.path != job.path && (is_used(file) || !mentions(file, "main")));
     (is_endless && !has_helper && leaves_checkpoints_disabled(job) == Some(true)).then_some(deployment)
-}
-
-/// Whether the call at `at` runs only under a condition.
-pub(super) fn is_conditional(at: &FileSpan, module: &Module<'_>) -> bool {
-    let classes =
-        module.file(&at.source).and_then(SourceFile::unit).into_iter().flat_map(|unit| unit.all_classes());
-    classes.flat_map(|class| class.expressions()).flat_map(Expr::descendants).any(|expr| {
-        matches!(expr.kind, ExprKind::If(..)) && (expr.span.start..expr.span.end).contains(&at.span.start)
-    })
 }
 
 /// Whether `main` creates the file's only environment, runs it, and uses it in no way that could enable

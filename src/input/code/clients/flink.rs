@@ -4,11 +4,7 @@ use std::{collections::HashSet, path::Path};
 
 use memchr::memmem;
 
-use super::{
-    checkpoints::{find_job_without_checkpoints, is_conditional},
-    documents::CodeDocuments,
-    scan::ScannedFile,
-};
+use super::{checkpoints::find_job_without_checkpoints, documents::CodeDocuments, scan::ScannedFile};
 use crate::{
     base::source::Span,
     input::client::{
@@ -75,10 +71,19 @@ pub(super) fn apply_connector_settings(
         client.problems.push(problem);
         client.depends_on.push(deployment);
     }
-    if sink.limits.commit_interval.as_ref().is_some_and(|interval| is_conditional(&interval.at, module)) {
+    if may_skip_checkpoints(scanned, module) {
         client.caveats.push(sink.checkpoints_caveat());
     }
     sink.apply_to(client);
+}
+
+/// Whether a job of a file may run without the checkpoints that the file enables, or some code disables them.
+fn may_skip_checkpoints(scanned: &ScannedFile<'_>, module: &Module<'_>) -> bool {
+    let enables = |calls: &Vec<MethodCall>| {
+        calls.iter().flat_map(options_set_by).any(|(option, _)| matches!(option, JobOption::Interval))
+    };
+    enables(&scanned.evaluation.job_calls) && !scanned.evaluation.jobs.iter().all(enables)
+        || find_mention(&["disableCheckpointing"], module).is_some()
 }
 
 fn has_escaped(code: &CodeClient) -> bool {
@@ -243,10 +248,9 @@ impl<'a> EmbeddedSql<'a> {
     pub(super) fn of(scanned: &'a ScannedFile<'a>) -> Option<Self> {
         let (mut sql, mut calls) = (String::new(), Vec::new());
         for call in &scanned.evaluation.job_calls {
-            if let ("executeSql" | "addInsertSql" | "sqlQuery", [statement]) = (&*call.name, &*call.arguments)
-            {
+            if let Some(statement) = call.sql_statement() {
                 calls.push((sql.len(), &call.location));
-                sql.extend([&statement.text, "\n;"]);
+                sql.extend([statement, "\n;"]);
             }
         }
         let script = sql.contains("kafka'").then(|| SqlScript::parse(&sql))?;
@@ -285,7 +289,11 @@ impl<'a> EmbeddedSql<'a> {
             is_embedded: true,
         };
         let mut clients = job.clients();
+        let may_skip = may_skip_checkpoints(self.scanned, module);
         for client in &mut clients {
+            client
+                .caveats
+                .extend(client.sink.as_ref().filter(|_| may_skip).map(|sink| sink.checkpoints_caveat()));
             client.is_test = file.is_test;
             client.depends_on.extend(self.scanned.consulted.iter().chain([&file.source]).cloned());
             // A fix would have to escape its text twice, for SQL and for the language around it.

@@ -179,7 +179,7 @@ impl Machine<'_> {
             && !self.is_exhausted()
         {
             let calls = self.call_records(call);
-            self.output.job_calls.extend(calls.into_iter().map(|(_, call)| call));
+            self.output.job_calls.extend(calls.into_iter().map(|(_, call)| (self.path, call)));
         }
         if matches!(receiver, SymbolicValue::Struct(_) | SymbolicValue::Pointer(_)) {
             return self.call_struct_method(receiver, call);

@@ -318,6 +318,7 @@ impl Machine<'_> {
         self.finish_struct_clients(returns);
         self.mark_mutually_exclusive_clients();
         self.record_instances();
+        self.record_certain_job_calls();
         let constructions = std::mem::take(&mut self.output.constructions);
         constructions.into_iter().flat_map(|construction| self.attach_late_writes(construction)).collect()
     }
@@ -336,6 +337,17 @@ impl Machine<'_> {
                 }
             }
         }
+    }
+
+    fn record_certain_job_calls(&mut self) {
+        let (calls, guards) = (&self.output.job_calls, &mut self.guards);
+        let sinks = self.output.constructions.iter().filter(|one| one.builder.target.is_job_sink());
+        let statements = calls.iter().filter(|(_, call)| call.sql_statement().is_some());
+        let paths = sinks.map(|sink| sink.path).chain(statements.map(|(path, _)| *path));
+        self.output.certain_job_calls = paths.reduce(|a, b| guards.or(a, b)).map(|writes| {
+            let certain = calls.iter().filter(|(path, _)| guards.implies(writes, *path));
+            certain.map(|(_, call)| call.clone()).collect()
+        });
     }
 
     /// Gives the first sink of each construction all those that the job certainly builds there.

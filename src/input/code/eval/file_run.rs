@@ -26,7 +26,6 @@ use crate::{
         target::Lifecycle,
     },
     input::document::Limit,
-    kafka::Role,
 };
 
 const STEPS_PER_ENTRY_POINT: usize = 50_000;
@@ -182,12 +181,14 @@ impl FileRun<'_> {
         }
         add_calls(&mut self.evaluation.clients, &found);
         *fuel = fuel.saturating_sub(budget - machine.fuel + machine.guards.cost());
-        let (is_exhausted, EvalOutput { job_calls, covered, .. }) = (machine.is_exhausted(), machine.output);
+        let is_exhausted = machine.is_exhausted();
+        let EvalOutput { job_calls, certain_job_calls, covered, .. } = machine.output;
         if is_exhausted && !is_local {
             self.limits_reached += 1;
             return HashSet::default();
         }
-        for call in job_calls.into_iter().filter(|_| !is_shallow) {
+        self.evaluation.jobs.extend(certain_job_calls);
+        for (_, call) in job_calls.into_iter().filter(|_| !is_shallow) {
             if is_local && !self.evaluation.job_calls.contains(&call) {
                 self.evaluation.job_calls.push(call);
             }
@@ -212,7 +213,7 @@ impl FileRun<'_> {
             && entry.callable_name().as_deref() != Some("main");
         mark_unread_callers(&mut self.evaluation.clients[known..], is_too_deep);
         if levels == 0 || !may_depend || !self.evaluation.clients[known..].iter().any(is_incomplete) {
-            if levels > 0 && self.evaluation.clients[known..].iter().any(is_sink) {
+            if levels > 0 && self.evaluation.clients[known..].iter().any(|one| one.target.is_job_sink()) {
                 self.find_instances(entry, known);
             }
             return covered;
@@ -343,10 +344,6 @@ fn keyword_sites<'u>(unit: &'u CompilationUnit, keywords: &[Location]) -> Vec<&'
 fn is_incomplete(client: &CodeClient) -> bool {
     let is_unknown = |write: &Write| write.value.known_text().is_none() && is_delivery_key(&write.key);
     !client.is_inferred() && (client.open_reason().is_some() || client.writes().any(is_unknown))
-}
-
-fn is_sink(client: &CodeClient) -> bool {
-    client.target.shares_job && client.target.role == Role::Producer
 }
 
 /// Copies the instances of clients that are dropped to the first known client of the same construction.

@@ -290,7 +290,10 @@ pub(super) struct EvalContext {
 #[derive(Default)]
 pub(super) struct EvalOutput {
     pub constructions: Vec<ClientConstruction>,
-    pub job_calls: Vec<MethodCall>,
+    /// The calls that configure a job, each with the path on which it is made.
+    pub job_calls: Vec<(Guard, MethodCall)>,
+    /// The job calls that are made whenever a sink is built or SQL is run, or `None` if neither happens.
+    pub certain_job_calls: Option<Vec<MethodCall>>,
     /// The locations of the keyword argument names that were bound to parameters.
     pub keywords: Vec<Location>,
     /// The functions whose clients were recorded.
