@@ -87,6 +87,24 @@ fn asynchronous_listener_affects_only_its_own_consumer() {
 }
 
 #[test]
+fn async_is_followed_through_annotations_and_supertypes() {
+    for (declared, class, method, expected) in [
+        ("@Async @interface Other {}", "class Slow", "@KafkaListener(topics = \"a\") @Other", "unknown"),
+        ("@KafkaListener(topics = \"a\") @interface Other {}", "class Slow", "@Async @Other", "unknown"),
+        ("@Async class Other {}", "class Slow extends Other", LISTENER, "unknown"),
+        ("interface Other { @Async void on(String a); }", "class Slow implements Other", LISTENER, "unknown"),
+        ("class Other { @Async void mail(String a) {} }", "class Slow extends Other", LISTENER, "yes"),
+    ] {
+        let project = spring_service("3.5.6", BOOT, "");
+        let import = "import org.springframework.kafka.annotation.KafkaListener;\n";
+        project.write("src/main/java/Other.java", format!("{import}{declared}\n"));
+        let listener = format!("{import}@Component {class} {{ {method} public void on(String a) {{}} }}\n");
+        project.write("src/main/java/Slow.java", listener);
+        assert_eq!(guarantee_cells(&project, "", &["manual-commit"]), expected, "{declared}");
+    }
+}
+
+#[test]
 fn spring_property_that_is_not_modelled_makes_its_guarantees_unknown() {
     const TEMPLATE: &str = "spring.kafka.producer.transaction-id-prefix=a\nspring.kafka.template.";
     const BINDER: &str = "spring.cloud.stream.kafka.binder.required-acks=all\n\

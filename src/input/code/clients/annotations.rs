@@ -46,6 +46,12 @@ pub(super) fn count_annotations(file: &SourceFile, name: &str) -> usize {
     code_occurrences(file, name).filter(is_annotation).count()
 }
 
+/// Whether a file declares an annotation that stands for `@name`. Java's annotation types are not parsed.
+pub(super) fn is_annotation_with(file: &SourceFile, name: &str) -> bool {
+    let declares = |keyword| file.source.contains_any(&[&format!("{keyword} {}", file.stem())]);
+    count_annotations(file, name) > 0 && ["@interface", "annotation class"].into_iter().any(declares)
+}
+
 /// Returns the elements of an array expression. A single value is treated as a one-element array.
 pub(super) fn array_elements<'a>(file: &SourceFile, value: &'a Expr) -> Vec<&'a Expr> {
     match &value.kind {

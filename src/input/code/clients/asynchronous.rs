@@ -1,10 +1,12 @@
 //! Finds the listener methods that may return before they have processed their record.
 
+use super::annotations::{is_annotation_with, jvm_files_mentioning};
 use crate::{
     base::source::Span,
     input::client::{Caveat, FileSpan},
     input::code::{
         ir::{ClassDef, Function, simple_name},
+        module::Module,
         source_file::SourceFile,
     },
     input::config_source::audit::Audit,
@@ -14,14 +16,42 @@ use crate::{
 const RESULTS: [&str; 10] =
     ["Completable", "Deferred", "Flow", "Flowable", "Flux", "Future", "Mono", "Publisher", "Single", "Stage"];
 
+/// The number of annotations and supertypes through which a method's annotation is followed.
+const MAX_DEPTH: usize = 4;
+
 /// Whether a file may have an asynchronous method, as a quick test before parsing.
-pub(super) fn may_be_asynchronous(file: &SourceFile) -> bool {
-    file.source.contains_any(&["Async", "suspend"]) || file.source.contains_any(&RESULTS)
+pub(super) fn may_be_asynchronous(file: &SourceFile, module: &Module<'_>) -> bool {
+    file.source.contains_any(&["suspend"]) || file.source.contains_any(&RESULTS) || has_async(module)
+}
+
+fn has_async(module: &Module<'_>) -> bool {
+    !module.files_mentioning("Async").is_empty()
+}
+
+/// Whether `@Async` applies to the methods of `class` that are called `name`. It may be on a method, on its class, on
+/// a supertype, or on another annotation of these.
+fn is_annotated_async(class: &ClassDef, name: &str, module: &Module<'_>, depth: usize) -> bool {
+    let methods = class.functions.iter().filter(|method| *method.name == *name);
+    let modifiers = methods.map(|method| &method.modifiers).chain([&class.modifiers]);
+    let annotations = modifiers.flat_map(|own| &own.annotations).map(|annotation| &annotation.name);
+    annotations.chain(&class.parents).map(|used| simple_name(used)).any(|used| {
+        let is_declared_async = |file: &SourceFile| {
+            let mut classes = file.unit().into_iter().flat_map(|unit| &unit.classes);
+            is_annotation_with(file, "Async")
+                || classes.any(|other| {
+                    simple_name(&other.name) == used && is_annotated_async(other, name, module, depth - 1)
+                })
+        };
+        let declaring =
+            || jvm_files_mentioning(module, used).into_iter().filter(|file| file.may_declare(used));
+        used == "Async" || depth > 0 && declaring().any(is_declared_async)
+    })
 }
 
 /// Returns the caveats of a listener `method`, which are none unless it is asynchronous.
 pub(super) fn listener_caveats(
     audit: &Audit,
+    module: &Module<'_>,
     file: &SourceFile,
     class: &ClassDef,
     method: &Function,
@@ -33,14 +63,16 @@ pub(super) fn listener_caveats(
     let is_suspending = file.source.contains_any(&[&format!("suspend fun {}(", method.name)]);
     let has_result =
         method.return_type.as_ref().is_some_and(|name| RESULTS.iter().any(|end| name.ends_with(end)));
-    let cause =
-        match method.modifiers.annotation(&["Async"]).or_else(|| class.modifiers.annotation(&["Async"])) {
-            // The listener decides itself when its record is done.
-            _ if has_parameter("Acknowledg") => return Vec::new(),
-            Some(_) => "@Async",
-            None if has_result || is_suspending => "an asynchronous result",
-            None => return Vec::new(),
-        };
+    // With an acknowledgement, the listener decides itself when its record is done.
+    let cause = if has_parameter("Acknowledg") {
+        return Vec::new();
+    } else if has_async(module) && is_annotated_async(class, &method.name, module, MAX_DEPTH) {
+        "@Async"
+    } else if has_result || is_suspending {
+        "an asynchronous result"
+    } else {
+        return Vec::new();
+    };
     let span = Span::at(method.body.as_ref().map_or(0, |body| body.span.start));
     audit.for_code(cause, None, &FileSpan { source: file.source.clone(), span })
 }

@@ -2,8 +2,8 @@
 
 use super::{
     annotations::{
-        annotation_setting, array_elements, constant_text, count_annotations, jvm_files_mentioning,
-        uses_micronaut,
+        annotation_setting, array_elements, constant_text, count_annotations, is_annotation_with,
+        jvm_files_mentioning, uses_micronaut,
     },
     asynchronous::{listener_caveats, may_be_asynchronous},
     scan::ScannedFile,
@@ -83,7 +83,12 @@ impl Listeners {
         let mut files = jvm_files_mentioning(module, LISTENER);
         files.retain(|file| !uses_micronaut(file) && count_annotations(file, LISTENER) > 0);
         for file in files {
-            listeners.add_caveats(file, wiring);
+            listeners.add_caveats(file, LISTENER, module, wiring);
+            if is_annotation_with(file, LISTENER) {
+                for user in jvm_files_mentioning(module, file.stem()) {
+                    listeners.add_caveats(user, file.stem(), module, wiring);
+                }
+            }
             // Parsing is needed only if there are properties or a container factory.
             if !file.mentions("properties", |before| matches!(before.last(), Some(b',' | b'('))) {
                 if file.mentions("containerFactory", |_| true) {
@@ -126,21 +131,25 @@ impl Listeners {
         listeners
     }
 
-    /// Records the asynchronous listeners of a file.
-    fn add_caveats(&mut self, file: &SourceFile, wiring: &Wiring) {
-        let unit = may_be_asynchronous(file).then(|| file.unit()).flatten();
+    /// Records the asynchronous methods of a file that `annotation` makes listeners.
+    fn add_caveats(&mut self, file: &SourceFile, annotation: &str, module: &Module<'_>, wiring: &Wiring) {
+        let unit = may_be_asynchronous(file, module).then(|| file.unit()).flatten();
         for class in unit.into_iter().flat_map(|unit| &unit.classes) {
             for method in &class.functions {
-                let own = method.modifiers.annotation(&[LISTENER, "KafkaListeners"]);
+                let own = method.modifiers.annotation(&[annotation, "KafkaListeners"]);
                 let shared = method
                     .modifiers
                     .annotation(&["KafkaHandler"])
-                    .and(class.modifiers.annotation(&[LISTENER]));
+                    .and(class.modifiers.annotation(&[annotation]));
                 let Some(listener) = own.or(shared) else { continue };
                 let name = own.map_or(class.name.to_string(), |_| format!("{}.{}", class.name, method.name));
                 let provider = wiring.provider(&container_factory(file, listener));
                 let provider = provider.filter(|_| &*listener.name == LISTENER);
-                self.caveats.push((name, provider, listener_caveats(&audit::SPRING, file, class, method)));
+                self.caveats.push((
+                    name,
+                    provider,
+                    listener_caveats(&audit::SPRING, module, file, class, method),
+                ));
             }
         }
     }

@@ -251,7 +251,7 @@ impl Members<'_> {
         }
         let is_blocking = |method: &Function| method.modifiers.annotation(&["Blocking"]).is_some();
         for method in listeners.filter(|method| strategy != Some("DISABLED") && !is_blocking(method)) {
-            caveats.extend(listener_caveats(&MICRONAUT, file, class, method));
+            caveats.extend(listener_caveats(&MICRONAUT, self.module, file, class, method));
         }
         caveats
     }
