@@ -56,7 +56,10 @@ impl UncomparedRenders {
         for file in pass.renders.files.values().filter(|file| seen.insert(&file.environment.id)) {
             let now = &*file.render;
             let Some(base) = failed_base(file, history, old) else { continue };
-            let changed = changed_inputs(base, now, history);
+            let mut changed = changed_inputs(base, now, history);
+            if now.output.is_err() {
+                changed.extend(deleted_inputs(base, now, old));
+            }
             let is_declaration =
                 |path: &&Path| is_lock(path) || matches!(file_name(path), "Chart.yaml" | "requirements.yaml");
             let is_edited = !changed.iter().all(is_declaration);
@@ -142,4 +145,11 @@ fn changed_inputs<'a>(base: &'a Render, now: &'a Render, history: &History<'_>) 
         .filter(|path: &&Path| !is_built(path, &history.work_tree))
         .filter(|path| base.file_system.read(path).ok() != now.file_system.read(path).ok())
         .collect()
+}
+
+/// Returns the deleted inputs of all environments of a chart. A deleted values file takes its environment with it.
+fn deleted_inputs<'a>(base: &Render, now: &Render, old: &'a BasePass) -> impl Iterator<Item = &'a Path> {
+    let files = old.pass.renders.files.values().filter(|file| file.manifest() == base.unit.manifest);
+    let inputs = files.flat_map(|file| &file.render.inputs).map(PathBuf::as_path);
+    inputs.filter(|path| base.file_system.is_file(path) && !now.file_system.is_file(path))
 }

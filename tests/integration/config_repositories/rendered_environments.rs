@@ -293,6 +293,15 @@ fn a_change_to_a_chart_that_never_renders_is_reported() {
 }
 
 #[test]
+fn deleting_an_environment_of_a_chart_that_never_renders_is_reported() {
+    for check in COMPARISONS {
+        let chart = chart_with_dependency(false);
+        chart.0.git(&["rm", "chart/values-dev.yaml"]);
+        assert!(chart.finding(check, "not-checked").contains("renders neither"));
+    }
+}
+
+#[test]
 fn the_base_revision_does_not_get_a_packaged_local_dependency() {
     let chart = Repository::chart("include \"acks\" .");
     let write_library = |directory: &str, acks: &str| {
