@@ -505,6 +505,7 @@ fn check_part(
             let shortfall = Shortfall {
                 key: Some(key),
                 is_set: entry.is_some(),
+                has_caveat: caveat.is_some(),
                 is_certain: holds.is_some(),
                 clients: vec![part.key(Some(client))],
                 ..Shortfall::of_requirement(vec![condition.demand()], &details)

@@ -10,6 +10,7 @@ use crate::{
 
 /// Describes how a client falls short of a requirement, or of its own guarantees at the base revision.
 #[derive(Clone, PartialEq, Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "separate facts about a finding, not states")]
 pub(crate) struct Shortfall {
     /// The requirement, or `None` for a lost guarantee.
     pub(crate) requirement: Option<UnmetRequirement>,
@@ -17,6 +18,8 @@ pub(crate) struct Shortfall {
     pub(crate) key: Option<KeyId>,
     /// Whether a file sets `key`, so that the finding points at it.
     pub(crate) is_set: bool,
+    /// Whether the cause is a caveat, so that the value of `key` does not explain the finding.
+    pub(crate) has_caveat: bool,
     /// Whether the client is known to fall short.
     pub(crate) is_certain: bool,
     /// Whether the preset merges findings, and names demands in generated comments.

@@ -147,7 +147,7 @@ pub(super) fn collect(
             // Do this after merging, because a baseline has one entry for all such clients of a file.
             if rendered_environment(found.client, files).is_none() {
                 attach_to_first_setting(
-                    &mut found.violation.finding,
+                    &mut found.violation,
                     &files[found.client.file].parts()[found.client.part],
                 );
             }

@@ -72,6 +72,13 @@ fn following_the_help_restores_the_order_of_a_channel() {
 }
 
 #[test]
+fn finding_about_a_caveat_does_not_blame_a_setting() {
+    let text =
+        channel("acks=all enable.idempotence=true").run_line("check --client 3.9.1 --require ordered").out;
+    assert!(text.contains("this client") && !text.contains("enable.idempotence is not set"), "{text}");
+}
+
+#[test]
 fn asynchronous_listener_affects_only_its_own_consumer() {
     let factories = container_factory("kafkaListenerContainerFactory") + &container_factory("other");
     let slow = "@KafkaListener(topics = \"a\", containerFactory = \"other\")";
