@@ -82,7 +82,9 @@ pub(crate) fn verify_comments(
     if is_yaml && !yaml::has_same_values(old, after.source()) {
         return Err(SideEffect::CommentInValue);
     }
-    if after.gaps().len() > reader::read(old.clone()).gaps().len() {
+    // `before` may also have the gaps of its neighbours, so the old text is read alone, like the new one.
+    let gaps = after.gaps().len();
+    if gaps > 0 && gaps > reader::read(old.clone()).gaps().len() {
         return Err(SideEffect::NewGap);
     }
     // Only in YAML can a value be a whole file, with comments of its own.

@@ -20,6 +20,8 @@ struct Plan<'a> {
     document: &'a Document,
     findings: Vec<Finding>,
     edits: Vec<Edit>,
+    /// Whether the planned edits passed verification together, and not only in parts.
+    is_verified: bool,
 }
 
 /// Adds suppression comments to the requested files, keeping only those that work in a trial run. Returns the
@@ -41,8 +43,10 @@ pub(super) fn add_suppressions(
     let by_file = group_by_key(findings.map(|finding| (finding.file, finding)));
     let plan = |(id, findings): (FileId, Vec<Finding>)| {
         let document = &run.report.file(id).document;
-        let edits = harmless_comments(document, &run.report.suppression_edits(id, &findings, reason));
-        Plan { id, document, findings, edits }
+        let all = run.report.suppression_edits(id, &findings, reason);
+        let is_verified = are_harmless(document, &all);
+        let edits = if is_verified { all } else { harmless_parts(document, &all) };
+        Plan { id, document, findings, edits, is_verified }
     };
     let mut plans: Vec<Plan<'_>> = by_file.into_iter().map(plan).collect();
     let try_plans = |plans: &[Plan<'_>]| {
@@ -67,7 +71,8 @@ pub(super) fn add_suppressions(
         let source = plan.document.source();
         let count = plan.findings.len();
         plan.drop_unsuppressed_findings(&remaining);
-        let tried: HashSet<_> = plan.edits.iter().map(|edit| edit.span).collect();
+        let verified = plan.edits;
+        let tried: HashSet<_> = verified.iter().map(|edit| edit.span).collect();
         plan.edits = run.report.suppression_edits(plan.id, &plan.findings, reason);
         plan.edits.retain(|edit| tried.contains(&edit.span));
         if plan.findings.len() < count {
@@ -80,10 +85,12 @@ pub(super) fn add_suppressions(
             ));
         }
         if let Some(after) = plan.edited_source() {
-            let side_effect =
-                |error| Error::Write { path: source.name().into(), error: io::Error::other(error) };
-            verify_comments(plan.document, &reader::read(after.clone()), &Vec::from_iter(&plan.edits))
-                .map_err(side_effect)?;
+            if !plan.is_verified || plan.edits != verified {
+                let side_effect =
+                    |error| Error::Write { path: source.name().into(), error: io::Error::other(error) };
+                verify_comments(plan.document, &reader::read(after.clone()), &Vec::from_iter(&plan.edits))
+                    .map_err(side_effect)?;
+            }
             write(&run.tasks[plan.id.0].input, source, &after)?;
             changed.push(after);
         }
@@ -92,17 +99,22 @@ pub(super) fn add_suppressions(
     Ok(changed)
 }
 
-/// Returns the comments among `edits` that pass verification, by halving the list until they do.
-fn harmless_comments(document: &Document, edits: &[Edit]) -> Vec<Edit> {
+fn are_harmless(document: &Document, edits: &[Edit]) -> bool {
     let source = document.source();
-    let is_harmless = apply_edits(source, edits).is_some_and(|bytes| {
+    apply_edits(source, edits).is_some_and(|bytes| {
         let after = reader::read(Source::new(source.name(), bytes));
         verify_comments(document, &after, &Vec::from_iter(edits)).is_ok()
-    });
+    })
+}
+
+/// Halves a list of comments that fails verification, and returns the parts that pass.
+fn harmless_parts(document: &Document, edits: &[Edit]) -> Vec<Edit> {
+    let keep = |half: &[Edit]| {
+        if are_harmless(document, half) { half.to_vec() } else { harmless_parts(document, half) }
+    };
     match edits.split_at(edits.len() / 2) {
-        _ if is_harmless => edits.to_vec(),
         ([], _) => Vec::new(),
-        (first, second) => [first, second].map(|half| harmless_comments(document, half)).concat(),
+        (first, second) => [keep(first), keep(second)].concat(),
     }
 }
 
