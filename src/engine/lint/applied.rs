@@ -1,6 +1,6 @@
 //! The settings that apply to a file, and the releases that its clients are checked against.
 
-use std::{collections::BTreeSet, sync::Arc};
+use std::{collections::BTreeSet, path::Path, sync::Arc};
 
 use super::patches::Patches;
 use crate::{
@@ -10,7 +10,7 @@ use crate::{
     input::client::{ClientLibrary, LayeredClient, ReleaseSource},
     input::document::{ClientKind, Document},
     kafka::Role,
-    workspace::project::{Project, Selection, Settings},
+    workspace::project::{Project, Selection, SettingSource, Settings},
 };
 
 /// The resolved ackward settings for a file.
@@ -186,4 +186,14 @@ impl FileSettings {
         }
         ReleaseSelection { clients: declared, because: because.into(), from: ReleaseOrigin::File }
     }
+}
+
+/// Whether `complete` is set for a file by the flag, or also by the project whose requirements it inherits.
+pub(super) fn is_complete_for_requirements(applied: &FileSettings, path: &Path) -> bool {
+    applied.complete
+        && (matches!(applied.settings.complete.by, SettingSource::Flag(_))
+            || applied
+                .project
+                .requiring_ancestor(path)
+                .is_none_or(|outer| outer.settings(path).complete.value))
 }

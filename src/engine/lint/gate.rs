@@ -3,11 +3,12 @@
 use std::{collections::BTreeSet, path::PathBuf, sync::Arc};
 
 use super::{
+    applied::is_complete_for_requirements,
     context::Context,
     inventory::Inventory,
     loaded::{ClientId, Interest, LoadedFile},
     lookup::{Lookup, Purpose},
-    nested_settings::{hidden_by_role, is_complete_for_requirements, overruled_releases},
+    nested_settings::{hidden_by_role, overruled_releases},
     parallel, services,
     unread::{gaps_outside_tests, required_unread_clients},
 };

@@ -75,13 +75,3 @@ pub(super) fn overruled_releases(
     let releases = built.or_else(declared)?.of_family(part.family());
     (!releases.overlaps(applied.releases_for(part).clients)).then(|| (releases, outer.requirements(path)))
 }
-
-/// Whether `complete` is set for a file by the flag, or also by the project whose requirements it inherits.
-pub(super) fn is_complete_for_requirements(applied: &FileSettings, path: &Path) -> bool {
-    applied.complete
-        && (matches!(applied.settings.complete.by, SettingSource::Flag(_))
-            || applied
-                .project
-                .requiring_ancestor(path)
-                .is_none_or(|outer| outer.settings(path).complete.value))
-}

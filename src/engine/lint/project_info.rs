@@ -6,7 +6,12 @@ use std::{
     sync::{Arc, PoisonError},
 };
 
-use super::{applied::ReleaseOrigin, files, lookup::Lookup, notices::NoNotices};
+use super::{
+    applied::{ReleaseOrigin, is_complete_for_requirements},
+    files,
+    lookup::Lookup,
+    notices::NoNotices,
+};
 #[cfg(feature = "system")]
 use crate::base::source::Source;
 use crate::{
@@ -75,7 +80,7 @@ impl ProjectInfo for Lookup {
 
     fn is_complete(&self, file: &Path) -> bool {
         let applied = self.settings_for(&files::named_input(file, &self.here), &mut NoNotices);
-        applied.is_ok_and(|applied| super::nested_settings::is_complete_for_requirements(&applied, file))
+        applied.is_ok_and(|applied| is_complete_for_requirements(&applied, file))
     }
 
     fn declared_service(&self, file: &Path) -> Option<Arc<DeclaredService>> {
