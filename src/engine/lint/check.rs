@@ -4,22 +4,29 @@ use std::{io, sync::Arc};
 
 use super::{
     Error, NoNotices, Notices,
-    brokers::Brokers,
-    context::Context,
-    fixed_file::{FixOptions, write},
-    fixes, parallel,
-    release_notices::report_releases,
-    request::FileRequest,
-    run::{Pass, Run},
-    scope::{Overrides, Scope},
+    edit::fixes,
+    load::release_notices::report_releases,
+    parallel,
+    pass::{
+        fixed_file::{FixOptions, write},
+        run::{Pass, Run},
+    },
+    request::{
+        brokers::Brokers,
+        file_request::FileRequest,
+        scope::{Overrides, Scope},
+    },
+    rules::context::Context,
 };
 #[cfg(feature = "system")]
 use super::{
-    baseline::{Baselines, Coverage},
-    diff_base,
-    lookup::GateOptions,
-    review::{Comparison, review},
-    suppressions,
+    compare::{
+        baseline::{Baselines, Coverage},
+        diff_base,
+        review::{Comparison, review},
+    },
+    edit::suppressions,
+    request::lookup::GateOptions,
 };
 #[cfg(feature = "system")]
 use crate::analysis::report::{NotChecked, Review};
@@ -126,7 +133,7 @@ impl Check {
             let named = self.scope.paths.iter().chain(options.into_iter().flatten());
             let mut tracked = work_tree.tracked_files(named.map(|path| self.scope.here.join(path)))?;
             if gate.renderer.is_some() {
-                super::built_dependencies::reveal_downloads(work_tree, &mut tracked);
+                super::request::rendering::built_dependencies::reveal_downloads(work_tree, &mut tracked);
             }
             Arc::new(tracked)
         } else {

@@ -7,15 +7,17 @@ use std::{
 
 use super::{
     Error, NoNotices, Notices,
-    applied::FileSettings,
-    baseline::Baselines,
     check::Check,
-    files,
-    lookup::Lookup,
-    reading::load_requested,
-    request::FileRequest,
-    scope::{Overrides, Scope},
-    task::Task,
+    compare::baseline::Baselines,
+    load::reading::load_requested,
+    request::{
+        applied::FileSettings,
+        file_request::FileRequest,
+        files,
+        lookup::Lookup,
+        scope::{Overrides, Scope},
+        task::Task,
+    },
 };
 use crate::{
     analysis::report::Report, base::vfs::FileSystem, input::document::Document, input::reader::is_candidate,

@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     base::source::normalize_path,
-    engine::lint::{Notices, deployed::DeployedClient},
+    engine::lint::{Notices, rules::deployed::DeployedClient},
     input::reader,
     kafka::Role,
     model::classify::classify,

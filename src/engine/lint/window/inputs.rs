@@ -9,7 +9,7 @@ use super::{
 use crate::{
     analysis::rule::BrokerFacts,
     base::version::VersionSet,
-    engine::lint::files::Input,
+    engine::lint::request::files::Input,
     txn_window::{
         inputs::InputName,
         measurements::Measurements,

@@ -1,4 +1,4 @@
-//! Derives the inputs of a client's transaction window from flags, `ackward.toml` and its files, and solves it.
+//! Step 4: derives the inputs of a client's transaction window from flags, `ackward.toml` and its files, and solves it.
 
 #![cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the command gives advice about files"))]
 

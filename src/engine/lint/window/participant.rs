@@ -8,7 +8,7 @@ use crate::{
         source::Source,
         version::{Version, VersionSet},
     },
-    engine::lint::{FileSettings, Lookup, Notices, Task, files::Input, load_clients},
+    engine::lint::{FileSettings, Lookup, Notices, Task, load_clients, request::files::Input},
     input::{
         client::LayeredClient,
         document::{Document, Entry, Host},

@@ -6,7 +6,7 @@ use super::{participant::Participant, pipeline::LocatedPipeline};
 use crate::{
     analysis::rule::BrokerFacts,
     base::vfs::FileKind,
-    engine::lint::{Lookup, only_broker::sole_broker_facts},
+    engine::lint::{Lookup, rules::only_broker::sole_broker_facts},
     kafka::Role,
     txn_window::inputs::{BROKER_MAX_KEY, SWEEP_KEY},
 };

@@ -22,7 +22,7 @@ use crate::{
         },
     },
     base::{source::Span, version::VersionSet},
-    engine::lint::{inventory::Inventory, loaded::ClientId},
+    engine::lint::load::{inventory::Inventory, loaded::ClientId},
     input::{
         client::{EvidenceLevel, ExactlyOnceSink},
         document::Entry,

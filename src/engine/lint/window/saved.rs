@@ -15,10 +15,12 @@ use crate::{
     base::{sort::sorted_unique, text::join_and},
     engine::lint::{
         Error, NoNotices,
-        deployed::{DeployedClient, DeployedClients},
-        loaded::ClientId,
-        only_broker::defines_brokers,
-        request::FileRequest,
+        load::loaded::ClientId,
+        request::file_request::FileRequest,
+        rules::{
+            deployed::{DeployedClient, DeployedClients},
+            only_broker::defines_brokers,
+        },
     },
     input::client::EvidenceLevel,
     workspace::{git::display_path_in, project::ALWAYS_ISOLATED},

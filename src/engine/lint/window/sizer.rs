@@ -8,7 +8,7 @@ use crate::{
     base::source::Source,
     engine::lint::{
         Error, Lookup,
-        files::{self, Input, InputSource},
+        request::files::{self, Input, InputSource},
     },
     workspace::project::Pipeline,
 };

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::participant::Participant;
 use crate::{
-    engine::lint::deployed::DeployedClient,
+    engine::lint::rules::deployed::DeployedClient,
     kafka::{DeliveryGuarantee, Role, Value, key},
 };
 

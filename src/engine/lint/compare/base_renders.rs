@@ -1,0 +1,161 @@
+//! Finds the charts and overlays whose guarantees cannot be compared, because they do not render at the base revision.
+
+use std::{
+    collections::{BTreeMap, HashSet},
+    path::{Path, PathBuf},
+};
+
+use super::{
+    base_pass::{BasePass, History},
+    guarantee_changes::{add_finding, add_unread_file},
+};
+use crate::{
+    analysis::{
+        finding::FileId,
+        report::NotChecked,
+        rule::{
+            definition::{Argument, FileRule},
+            engine_finding,
+            message::Details,
+        },
+    },
+    base::source::{file_name, normalize_path},
+    engine::lint::{
+        Notices,
+        pass::run::Pass,
+        request::{
+            file_request::FileRequest,
+            rendering::{
+                built_dependencies::{is_built, is_lock},
+                renders::{Render, RenderedFile},
+            },
+        },
+    },
+    input::{
+        document::Gap,
+        overlays::{chart_copies, downloads_for},
+    },
+    workspace::project::preset::Edition,
+};
+
+/// The charts and overlays that do not render at the base revision.
+#[derive(Default)]
+pub(crate) struct UncomparedRenders {
+    /// The reason for each manifest, by its absolute path.
+    manifests: BTreeMap<PathBuf, Uncompared>,
+    /// The ids of the environments whose old rows say nothing about a loss.
+    pub(crate) environments: HashSet<String>,
+}
+
+struct Uncompared {
+    reason: String,
+    /// Whether it renders now, so that no gap lists it yet.
+    is_unlisted: bool,
+    /// Whether an edit of the chart goes unchecked.
+    hides_edit: bool,
+}
+
+impl UncomparedRenders {
+    pub(crate) fn find(history: &History<'_>, old: &BasePass, pass: &Pass) -> Self {
+        let mut found = Self::default();
+        let mut seen = HashSet::new();
+        for file in pass.renders.files.values().filter(|file| seen.insert(&file.environment.id)) {
+            let now = &*file.render;
+            let Some(base) = failed_base(file, history, old) else { continue };
+            let mut changed = changed_inputs(base, now, history);
+            if now.output.is_err() {
+                changed.extend(deleted_inputs(base, now, old));
+            }
+            let is_declaration =
+                |path: &&Path| is_lock(path) || matches!(file_name(path), "Chart.yaml" | "requirements.yaml");
+            let is_edited = !changed.iter().all(is_declaration);
+            let lacks_downloads = chart_copies(now.unit.directory(), &*now.file_system)
+                .iter()
+                .any(|(chart, _)| !downloads_for(chart, &*base.file_system, &*now.file_system).is_empty());
+            let (reason, hides_edit) = match (&now.output, &base.output) {
+                (Err(_), _) if changed.is_empty() => continue,
+                (Err(cause), _) => (format!("it has changed, and renders neither now nor at the base revision: {cause}"), true),
+                _ if lacks_downloads => (
+                    "the base revision has other dependencies and cannot be rendered, so no guarantees were compared"
+                        .into(),
+                    is_edited,
+                ),
+                (_, old) => {
+                    let cause = old.as_ref().err().map_or("", String::as_str);
+                    (format!("the base revision cannot be rendered, so no guarantees were compared: {cause}"), false)
+                }
+            };
+            if now.output.is_ok() && !is_edited {
+                found.environments.insert(file.environment.id.clone());
+            }
+            let new = Uncompared { reason, is_unlisted: now.output.is_ok(), hides_edit };
+            let known = found.manifests.remove(&now.unit.manifest).filter(|known| known.hides_edit);
+            found.manifests.insert(now.unit.manifest.clone(), known.unwrap_or(new));
+        }
+        found
+    }
+
+    /// Lists each as a gap. From preset 2026.5, the gap is a finding if it hides an edit.
+    pub(crate) fn report(self, request: &FileRequest, pass: &mut Pass, notices: &mut dyn Notices) {
+        for (manifest, Uncompared { reason, is_unlisted, hides_edit }) in self.manifests {
+            let mut tasks = pass.run.tasks.iter().chain(pass.unread.iter().map(|(task, _)| task));
+            let Some(task) = tasks.find(|task| task.input.path(&request.lookup.here) == manifest).cloned()
+            else {
+                continue;
+            };
+            let name = &task.input.shown;
+            if is_unlisted {
+                let gap = Gap::new("render", "failed renders", reason.clone());
+                pass.run.report.not_checked.push(NotChecked::new(name, gap));
+            }
+            let fails_on_gaps =
+                request.lookup.gate.fails_on_unchecked || task.applied.project.fails_on_unchecked();
+            if (hides_edit || is_unlisted && fails_on_gaps)
+                && task.applied.settings.preset.value.includes(Edition::V2026_5)
+            {
+                add_unread_file(name, &mut pass.unread, &mut pass.run);
+                let file = pass.run.tasks.iter().position(|other| other.input.shown == *name);
+                let details = Details::new([(Argument::Fault, reason)]);
+                if let Some(file) = file {
+                    let is_requested = request.inputs.iter().any(|input| input.shown == *name);
+                    pass.requested.extend(is_requested.then_some(FileId(file)));
+                    add_finding(
+                        engine_finding(FileRule::NotChecked, FileId(file), None, &details),
+                        &mut pass.run,
+                    );
+                }
+            } else {
+                notices.warning(&format!("{name}: {reason}"));
+            }
+        }
+    }
+}
+
+/// Returns the render of the same environment at the base revision, if it failed. For a new environment, returns one
+/// of its chart, if all of those failed.
+fn failed_base<'a>(file: &RenderedFile, history: &History<'_>, old: &'a BasePass) -> Option<&'a Render> {
+    let top = history.git.top();
+    let renamed = old.renames.iter().find(|(_, new)| normalize_path(top.join(new)) == file.manifest());
+    let manifest = renamed.map_or_else(|| file.manifest().into(), |(old, _)| normalize_path(top.join(old)));
+    let mut all = old.pass.renders.files.values().filter(|other| other.manifest() == manifest);
+    let has_failed = |other: &&RenderedFile| other.environment.has_failed;
+    let same = all.clone().find(|other| other.environment.name == file.environment.name);
+    let base = same.or_else(|| all.clone().all(|other| has_failed(&other)).then(|| all.next())?);
+    base.filter(has_failed).map(|base| &*base.render)
+}
+
+/// Returns the inputs of either render that differ between the revisions.
+fn changed_inputs<'a>(base: &'a Render, now: &'a Render, history: &History<'_>) -> Vec<&'a Path> {
+    let inputs = base.inputs.iter().chain(&now.inputs).chain([&now.unit.manifest]).map(AsRef::as_ref);
+    inputs
+        .filter(|path: &&Path| !is_built(path, &history.work_tree))
+        .filter(|path| base.file_system.read(path).ok() != now.file_system.read(path).ok())
+        .collect()
+}
+
+/// Returns the deleted inputs of all environments of a chart. A deleted values file takes its environment with it.
+fn deleted_inputs<'a>(base: &Render, now: &Render, old: &'a BasePass) -> impl Iterator<Item = &'a Path> {
+    let files = old.pass.renders.files.values().filter(|file| file.manifest() == base.unit.manifest);
+    let inputs = files.flat_map(|file| &file.render.inputs).map(PathBuf::as_path);
+    inputs.filter(|path| base.file_system.is_file(path) && !now.file_system.is_file(path))
+}

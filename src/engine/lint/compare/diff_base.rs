@@ -1,0 +1,143 @@
+//! `--diff-base REV`: reports only findings that are new or worse since the merge base. Each revision is
+//! checked with its own configuration and build files.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{
+    base_pass::{BasePass, History},
+    base_renders::UncomparedRenders,
+    client_pairs::pair_revisions,
+    guarantee_changes::{ChangedClient, compare, report_lost_guarantees},
+    old_findings::find_old,
+    review::Comparison,
+};
+use crate::{
+    analysis::report::Baseline,
+    analysis::rule::ListedClient,
+    base::text::{join_and, pluralize_with_verb},
+    engine::lint::{
+        Error, Notices,
+        pass::run::{Pass, Run},
+        request::{brokers::Brokers, file_request::FileRequest, scope::Scope},
+    },
+};
+
+/// Suppresses the findings that the base revision has too, and reports lost guarantees.
+pub(crate) fn apply(
+    revision: &str,
+    scope: &Scope,
+    brokers: &Brokers,
+    request: &FileRequest,
+    pass: &mut Pass,
+    notices: &mut dyn Notices,
+) -> Result<Comparison, Error> {
+    let history = History::open(scope, brokers, request)?;
+    let commit = history.git.base(revision)?;
+    let Some(old) = history.check_if_changed(&commit, &pass.run, notices)? else {
+        accept_unchanged(&commit, pass, notices);
+        return Ok(Comparison::default());
+    };
+    let pairs = pair_revisions(&old.pass.clients, &pass.clients, &old.renames);
+    let is_old = find_old(&old, pass, &BTreeMap::new(), &pairs);
+    suppress_old_findings(&old, &is_old, &mut pass.run, notices);
+    let mut removed = check_removed_applications(&history, &old, &pairs, request, notices)?;
+    let uncompared = UncomparedRenders::find(&history, &old, pass);
+    let mut changed = compare(&pairs, &[], &[]);
+    let mut bases = Vec::new();
+    // A merge commit does not introduce the changes that its other parent made since the merge base.
+    if let Some(parent) = (revision == "HEAD").then(|| history.git.merge_head()).flatten() {
+        let mut merged = history.check(&parent, &pass.run, notices)?;
+        // Unrelated histories have no merge base.
+        let fork = history
+            .git
+            .base(&parent)
+            .ok()
+            .map(|fork| history.check(&fork, &pass.run, notices))
+            .transpose()?;
+        let mut inherited = Vec::new();
+        if let Some(fork) = &fork {
+            inherited = pair_revisions(&fork.pass.clients, &merged.pass.clients, &fork.renames);
+            let is_inherited = find_old(fork, &merged.pass, &merged.renames, &inherited);
+            Baseline::suppress(&mut merged.pass.run.report, &is_inherited);
+        }
+        let theirs = pair_revisions(&merged.pass.clients, &pass.clients, &merged.renames);
+        let is_theirs = find_old(&merged, pass, &BTreeMap::new(), &theirs);
+        suppress_old_findings(&merged, &is_theirs, &mut pass.run, notices);
+        changed = compare(&pairs, &theirs, &inherited);
+        removed.retain(|client| {
+            merged.pass.clients.iter().any(|row| row.id() == client.before.id())
+                || fork
+                    .as_ref()
+                    .is_none_or(|fork| fork.pass.clients.iter().all(|row| row.id() != client.before.id()))
+        });
+        bases.push(merged);
+    }
+    changed.retain(|client| {
+        client.now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))
+    });
+    uncompared.report(request, pass, notices);
+    report_lost_guarantees(&changed, &mut pass.unread, &mut pass.run);
+    report_lost_guarantees(&removed, &mut pass.unread, &mut pass.run);
+    bases.push(old);
+    Ok(Comparison { changed, bases })
+}
+
+/// Warns of each application whose files left a config repository. The server still answers it, with the shared files.
+/// Returns its clients that lose a guarantee to a setting in those files.
+fn check_removed_applications(
+    history: &History<'_>,
+    old: &BasePass,
+    pairs: &[[&ListedClient; 2]],
+    request: &FileRequest,
+    notices: &mut dyn Notices,
+) -> Result<Vec<ChangedClient>, Error> {
+    let kept: BTreeSet<_> = pairs.iter().map(|[_, now]| &now.identity.service).collect();
+    let exists = |name: &str| request.lookup.file_system.is_file(&request.lookup.here.join(name));
+    let mut removed = BTreeMap::<_, BTreeSet<_>>::new();
+    let mut empty_files = Vec::new();
+    for part in old.pass.run.report.files.iter().flat_map(|file| file.document.parts()) {
+        let Some(client) = part.client() else { continue };
+        let Some(name) = &client.served_name else { continue };
+        let service = &part.identity().service;
+        if !kept.contains(service) && !exists(client.file.name()) {
+            // This line is valid both as YAML and as properties.
+            empty_files.push((client.file.name(), format!("spring.application.name: {name}\n")));
+            for file in client.shared_files.iter().filter(|file| exists(file.name())) {
+                removed.entry(service).or_default().insert(file.name().to_owned());
+            }
+        }
+    }
+    for (service, shared) in &removed {
+        notices.warning(&format!(
+            "service {service} is no longer checked, because its file was removed; if it still runs, the config server gives it only {}",
+            join_and(&Vec::from_iter(shared.clone()))
+        ));
+    }
+    if removed.is_empty() {
+        return Ok(Vec::new());
+    }
+    let served = history.check_with(&empty_files)?;
+    let mut pairs = pair_revisions(&old.pass.clients, &served.clients, &old.renames);
+    pairs.retain(|[before, _]| removed.contains_key(&before.identity.service));
+    Ok(compare(&pairs, &[], &[]).into_iter().map(ChangedClient::into_removed).collect())
+}
+
+/// Marks every finding, gap and exception as old, because no input differs from `commit`.
+fn accept_unchanged(commit: &str, pass: &mut Pass, notices: &mut dyn Notices) {
+    let report = &mut pass.run.report;
+    note_comparison(commit, false, report.findings.len(), notices);
+    let all = vec![true; report.findings.len()];
+    Baseline::suppress(report, &all);
+}
+
+fn suppress_old_findings(old: &BasePass, is_old: &[bool], run: &mut Run, notices: &mut dyn Notices) {
+    Baseline::suppress(&mut run.report, is_old);
+    let known = is_old.iter().filter(|is_old| **is_old).count();
+    note_comparison(&old.commit, old.uses_current_config, known, notices);
+}
+
+fn note_comparison(commit: &str, uses_current_config: bool, known: usize, notices: &mut dyn Notices) {
+    let with = if uses_current_config { " using the current configuration" } else { "" };
+    let (short, known) = (commit.get(..9).unwrap_or(commit), pluralize_with_verb(known, "finding"));
+    notices.note(&format!("compared with {short}{with}: {known} already present"));
+}

@@ -1,0 +1,136 @@
+//! Finds the files whose policy a change weakens, and those whose requirements are not enforced.
+
+use std::{
+    collections::{BTreeSet, HashMap},
+    path::Path,
+};
+
+use super::base_pass::BasePass;
+use crate::{
+    analysis::report::{GateNotice, Report},
+    analysis::rule::{ListedClient, rule},
+    base::sort::{group_by_key, sorted_unique},
+    base::source::normalize_path,
+    base::text::pluralize,
+    engine::lint::{pass::run::Pass, request::file_request::FileRequest},
+    workspace::project::{GovernedFile, Project},
+};
+
+/// Maps the old name of each renamed file to its current one, both as reports spell them.
+pub(crate) type RenamedFiles = HashMap<String, String>;
+
+/// A statement about a file: the configuration file that is responsible, the text and the file's name.
+pub(crate) type FileStatement = ((String, String), String);
+
+/// Returns the services whose guarantees each file decides.
+pub(super) fn services_by_file<'a>(
+    clients: impl IntoIterator<Item = &'a ListedClient>,
+) -> HashMap<&'a str, BTreeSet<&'a str>> {
+    let mut services: HashMap<_, BTreeSet<_>> = HashMap::new();
+    for client in clients {
+        let deciding = client.guarantees.iter().filter_map(|listed| Some(&listed.location.as_ref()?.0));
+        for path in deciding.chain([&client.path]) {
+            services.entry(path.as_str()).or_default().insert(client.identity.service.as_str());
+        }
+    }
+    services
+}
+
+/// Returns the names of the checked and the unchecked files of a report.
+pub(super) fn kafka_files(report: &Report) -> impl Iterator<Item = &str> {
+    let unchecked = report.not_checked.iter().map(|gap| gap.path.as_str());
+    report.files.iter().map(|file| file.source().name()).chain(unchecked)
+}
+
+/// Compares the old and current policy of each file with Kafka settings, and of each added file that is excluded.
+pub(super) fn weakenings(
+    base: &BasePass,
+    renamed: &RenamedFiles,
+    request: &FileRequest,
+    pass: &Pass,
+) -> BTreeSet<FileStatement> {
+    let (old_lookup, lookup) = (&base.request.lookup, &request.lookup);
+    let absolute = |name: &str| normalize_path(lookup.here.join(name));
+    let old_names: HashMap<&str, &str> = renamed.iter().map(|(old, new)| (&**new, &**old)).collect();
+    let kept = kafka_files(&base.pass.run.report).map(|name| renamed.get(name).map_or(name, String::as_str));
+    let excluded = request.excluded.iter().map(String::as_str);
+    let added = excluded
+        .filter(|name| !old_names.contains_key(name) && !old_lookup.file_system.is_file(&absolute(name)));
+    let [old_services, services] = [&base.pass.clients, &pass.clients].map(services_by_file);
+    let roles_by_file = [&base.pass, pass].map(|pass| -> HashMap<_, _> {
+        pass.run.report.files.iter().map(|file| (file.source().name(), &file.roles[..])).collect()
+    });
+    let defaults = Project {
+        layers: Vec::new(),
+        top: lookup.here.clone(),
+        here: lookup.here.clone(),
+        notices: Vec::new(),
+    };
+    let mut found = BTreeSet::new();
+    for name in sorted_unique(kafka_files(&pass.run.report).chain(kept).chain(added)) {
+        let (old_path, path) = (absolute(old_names.get(name).unwrap_or(&name)), absolute(name));
+        let projects = [(old_lookup, &old_path), (lookup, &path)]
+            .map(|(lookup, path)| lookup.project(path.parent()?).ok());
+        let [Some(old_project), Some(project)] = &projects else { continue };
+        let Some(layer) = project.layers.first().or(old_project.layers.first()) else { continue };
+        if !lookup.file_system.is_file(&path) {
+            continue;
+        }
+        let old_project = if base.had_no_config { &defaults } else { &**old_project };
+        let old_roles =
+            roles_by_file[0].get(old_names.get(name).unwrap_or(&name)).copied().unwrap_or_default();
+        let roles = roles_by_file[1].get(name).copied().unwrap_or_default();
+        for (old_service, service) in pair_services(old_services.get(name), services.get(name)) {
+            let before = GovernedFile {
+                project: old_project,
+                path: &old_path,
+                service: old_service,
+                roles: old_roles,
+            };
+            let texts = GovernedFile { project, path: &path, service, roles }.weakenings_since(before);
+            found.extend(texts.into_iter().map(|text| ((layer.shown.to_string(), text), name.to_owned())));
+        }
+    }
+    found
+}
+
+/// Pairs each current service of a file with its old name.
+fn pair_services<'a>(
+    before: Option<&BTreeSet<&'a str>>,
+    now: Option<&BTreeSet<&'a str>>,
+) -> Vec<(Option<&'a str>, Option<&'a str>)> {
+    let Some((before, now)) = before.or(now).zip(now.or(before)) else { return vec![(None, None)] };
+    let mut gone = before.difference(now);
+    now.iter()
+        .map(|name| (Some(*before.get(name).or_else(|| gone.next()).unwrap_or(name)), Some(*name)))
+        .collect()
+}
+
+/// Returns the files that have a requirement although a rule that enforces it is disabled.
+pub(super) fn ignored_requirements(request: &FileRequest, pass: &Pass) -> BTreeSet<FileStatement> {
+    let mut found = BTreeSet::new();
+    for rule in ["requirement-not-met", "requirement-not-proved"].into_iter().filter_map(rule) {
+        for task in pass.run.tasks.iter().filter(|task| !task.applied.selection.rules.contains(rule)) {
+            let (project, name) = (&task.applied.project, &task.input.shown);
+            if request.lookup.gate.required.is_some() || !project.requirements(Path::new(name)).is_empty() {
+                let config = project.layers.first().map_or(name.as_str(), |layer| &layer.shown);
+                found.insert(((config.to_owned(), format!("`{}` is disabled", rule.id)), name.clone()));
+            }
+        }
+    }
+    found
+}
+
+/// Makes one notice of the equal statements about several files.
+pub(super) fn summarize(
+    kind: &'static str,
+    all: BTreeSet<FileStatement>,
+) -> impl Iterator<Item = GateNotice> {
+    group_by_key(all).into_iter().map(move |((path, text), files)| {
+        let others = match files.len() - 1 {
+            0 => String::new(),
+            count => format!(" and {}", pluralize(count, "more file")),
+        };
+        GateNotice { kind, path, message: format!("{text} for {}{others}", files[0]) }
+    })
+}

@@ -1,0 +1,12 @@
+//! Step 7: compares a pass with an earlier revision or a baseline, so that only what is new fails.
+
+mod base_pass;
+pub(super) mod base_releases;
+mod base_renders;
+pub(super) mod baseline;
+mod client_pairs;
+pub(super) mod diff_base;
+mod gate_notices;
+mod guarantee_changes;
+mod old_findings;
+pub(super) mod review;

@@ -1,0 +1,113 @@
+//! Decides which findings an earlier revision already had: in the same file, or elsewhere for the same clients.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+
+use super::base_pass::BasePass;
+use crate::{
+    analysis::{
+        finding::{Finding, Severity},
+        report::match_in_place,
+        rule::ListedClient,
+    },
+    engine::lint::pass::{
+        run::Pass,
+        subjects::{Mistake, Subject},
+    },
+    input::document::ClientIdentity,
+};
+
+/// Returns, for each finding of `now`, whether `old` has it too. `renames` gives the current paths of the files of
+/// `now`, and `pairs` the clients that correspond.
+pub(super) fn find_old(
+    old: &BasePass,
+    now: &Pass,
+    renames: &BTreeMap<String, String>,
+    pairs: &[[&ListedClient; 2]],
+) -> Vec<bool> {
+    let matches = match_in_place(
+        (&old.pass.run.report, &old.root, &old.renames),
+        (&now.run.report, &old.root, renames),
+    );
+    if matches.iter().all(Option::is_some) {
+        return vec![true; matches.len()];
+    }
+    let mut moved = MovedFindings::new(&old.pass, &matches.iter().flatten().copied().collect(), now, pairs);
+    let findings = now.run.report.findings.iter().zip(matches);
+    findings
+        .map(|(finding, matched)| {
+            matched.is_some() || subject(now, finding).is_some_and(|subject| moved.take(finding, subject))
+        })
+        .collect()
+}
+
+fn subject<'a>(pass: &'a Pass, finding: &Finding) -> Option<&'a Subject> {
+    pass.subjects.get(&finding.file)?.get(finding)
+}
+
+/// The owner of a mistake.
+#[derive(PartialEq, Eq, Hash)]
+enum Owner<'a> {
+    Client(&'a ClientIdentity),
+    /// A service in some environments. It stands for settings without a row, such as those of an admin client.
+    Service(&'a str, &'a [String]),
+}
+
+/// An index for recognising the old findings that moved with their clients.
+#[derive(Default)]
+struct MovedFindings<'a> {
+    /// The highest severity that each mistake had for each owner.
+    severities: HashMap<(&'a Mistake, Owner<'a>), Severity>,
+    /// How many findings of each mistake left their place. Any further one is a copy.
+    vacated: HashMap<&'a Mistake, usize>,
+    /// The old rows of each current client, and whether their settings are unchanged.
+    predecessors: HashMap<&'a ClientIdentity, Vec<(&'a ListedClient, bool)>>,
+    /// The old name of each current service.
+    services: HashMap<&'a str, &'a str>,
+}
+
+impl<'a> MovedFindings<'a> {
+    fn new(old: &'a Pass, matched: &HashSet<usize>, now: &'a Pass, pairs: &[[&'a ListedClient; 2]]) -> Self {
+        let mut moved = Self::default();
+        moved.predecessors.extend(now.clients.iter().map(|row| (&*row.identity, Vec::new())));
+        for &[old, new] in pairs {
+            moved
+                .predecessors
+                .entry(&new.identity)
+                .or_default()
+                .push((old, old.settings_hash == new.settings_hash));
+            moved.services.entry(&new.identity.service).or_insert(&old.identity.service);
+        }
+        for (index, finding) in old.run.report.findings.iter().enumerate() {
+            let Some(Subject { mistake, clients }) = subject(old, finding) else { continue };
+            *moved.vacated.entry(mistake).or_default() += usize::from(!matched.contains(&index));
+            let owners = clients
+                .iter()
+                .flat_map(|id| [Owner::Client(id), Owner::Service(&id.service, &id.environments)]);
+            for owner in owners {
+                let severity = moved.severities.entry((mistake, owner)).or_insert(finding.severity);
+                *severity = finding.severity.max(*severity);
+            }
+        }
+        moved
+    }
+
+    /// Whether every client of a finding had its mistake before. If so, one vacated finding is used up.
+    fn take(&mut self, finding: &Finding, Subject { mistake, clients }: &'a Subject) -> bool {
+        let had = |owner| self.severities.get(&(mistake, owner)) >= Some(&finding.severity);
+        let is_old = clients.iter().all(|client| {
+            if let Some(rows) = self.predecessors.get(&**client) {
+                // An unchanged row without the finding was outside the requirement's profiles.
+                return rows.iter().any(|(row, _)| had(Owner::Client(&row.identity)))
+                    && rows.iter().all(|(row, is_unchanged)| {
+                        had(Owner::Client(&row.identity)) || *is_unchanged && mistake.is_about_requirement()
+                    });
+            }
+            let service = self.services.get(&*client.service).copied().unwrap_or(&client.service);
+            !service.is_empty() && had(Owner::Service(service, &client.environments))
+        });
+        if !is_old || mistake.is_omission() {
+            return is_old;
+        }
+        self.vacated.get_mut(mistake).filter(|count| **count > 0).map(|count| *count -= 1).is_some()
+    }
+}

@@ -1,0 +1,164 @@
+//! Collects the review of a run: its exceptions, and what is new since the base revisions.
+
+use std::{
+    collections::{BTreeSet, HashMap, HashSet},
+    hash::Hash,
+};
+
+use super::{
+    base_pass::BasePass,
+    baseline::Baselines,
+    gate_notices::{
+        RenamedFiles, ignored_requirements, kafka_files, services_by_file, summarize, weakenings,
+    },
+    guarantee_changes::ChangedClient,
+};
+use crate::{
+    analysis::report::{GateNotice, NotChecked, Report, Review},
+    analysis::suppress::{Suppressed, SuppressedBy},
+    base::sort::sorted_unique,
+    base::source::normalize_path,
+    base::text::yes_no_unknown,
+    engine::lint::{pass::run::Pass, request::file_request::FileRequest},
+    kafka::Role,
+    workspace::git::{display_path_in, repository_root_in},
+};
+
+/// The outcome of comparing a run with its base revision.
+#[derive(Default)]
+pub(crate) struct Comparison {
+    pub(crate) changed: Vec<ChangedClient>,
+    /// The checks of the base and, in a merge, of the other parent. Empty if no input differs.
+    pub(crate) bases: Vec<BasePass>,
+}
+
+/// Returns the review of a run, and the gaps that no base revision has.
+pub(crate) fn review(
+    comparison: Comparison,
+    baselines: &Baselines,
+    request: &FileRequest,
+    pass: &mut Pass,
+) -> (Review, Vec<NotChecked>) {
+    let Comparison { changed, mut bases } = comparison;
+    let exceptions = baselines.exceptions(&request.lookup, &mut pass.run);
+    let (report, same_names) = (&pass.run.report, RenamedFiles::new());
+    let mut is_new_exception = vec![!bases.is_empty(); exceptions.len()];
+    let mut is_new_gap = vec![!bases.is_empty(); report.not_checked.len()];
+    let mut weakened = Vec::new();
+    for base in &mut bases {
+        let old_exceptions = baselines.exceptions(&base.request.lookup, &mut base.pass.run);
+        let (old, renamed) = (&base.pass.run.report, renamed_files(base, report));
+        clear_known(
+            old_exceptions.iter().map(|one| exception_key(one, old, &renamed)),
+            exceptions.iter().map(|one| exception_key(one, report, &same_names)),
+            &mut is_new_exception,
+        );
+        clear_known(
+            old.not_checked.iter().map(|gap| gap_key(gap, &renamed)),
+            report.not_checked.iter().map(|gap| gap_key(gap, &same_names)),
+            &mut is_new_gap,
+        );
+        weakened.push(weakenings(base, &renamed, request, pass));
+    }
+    let weakened: BTreeSet<_> = weakened.into_iter().reduce(|a, b| &a & &b).unwrap_or_default();
+    let ignored = &ignored_requirements(request, pass) - &weakened;
+    let notices = summarize("gate-weakened", weakened).chain(summarize("requirement-ignored", ignored));
+    let services = services_by_file(pass.clients.iter().filter(|client| client.identity.is_service_named));
+    let services = services.into_iter().filter(|(_, names)| names.len() == 1);
+    let improvements =
+        changed.iter().filter_map(|client| Some((client.now.path.clone(), describe_changes(client, false)?)));
+    let review = Review {
+        notices: notices.chain(unreported_losses(&changed, report)).collect(),
+        new_exceptions: selected(&exceptions, &is_new_exception),
+        exceptions,
+        lists_exceptions: false,
+        improvements: sorted_unique(improvements),
+        services: services.map(|(path, names)| (path.into(), names.into_iter().collect())).collect(),
+    };
+    (review, selected(&report.not_checked, &is_new_gap))
+}
+
+fn renamed_files(base: &BasePass, report: &Report) -> RenamedFiles {
+    let (files, here) = (&*base.request.lookup.file_system, &base.request.lookup.here);
+    let root = repository_root_in(files, here);
+    let [old_names, names] = [&base.pass.run.report, report].map(|report| -> HashMap<_, _> {
+        kafka_files(report).map(|name| (normalize_path(here.join(name)), name)).collect()
+    });
+    let name = |path: &String, known: &HashMap<_, &str>| {
+        let path = normalize_path(root.join(path));
+        known.get(&path).map_or_else(|| display_path_in(files, &path, here), |name| (*name).to_owned())
+    };
+    base.renames.iter().map(|(old, new)| (name(old, &old_names), name(new, &names))).collect()
+}
+
+/// Clears the flag of each item of `now` that `before` has too. An old item accounts for one current item.
+fn clear_known<K: Eq + Hash>(
+    before: impl Iterator<Item = K>,
+    now: impl Iterator<Item = K>,
+    is_new: &mut [bool],
+) {
+    let mut unmatched: HashMap<K, usize> = HashMap::new();
+    before.for_each(|key| *unmatched.entry(key).or_default() += 1);
+    for (key, is_new) in now.zip(is_new) {
+        if let Some(count @ 1..) = unmatched.get_mut(&key) {
+            *count -= 1;
+            *is_new = false;
+        }
+    }
+}
+
+fn selected<T: Clone>(items: &[T], flags: &[bool]) -> Vec<T> {
+    items.iter().zip(flags).filter(|(_, flag)| **flag).map(|(item, _)| item.clone()).collect()
+}
+
+fn exception_key<'a>(
+    Suppressed { finding, by, .. }: &'a Suppressed,
+    report: &'a Report,
+    renamed: &'a RenamedFiles,
+) -> (&'a str, &'a str, &'a [String], bool, Option<String>) {
+    // An exception that now covers another value is new.
+    let facts = report.shortfall(finding).filter(|facts| facts.is_set && facts.is_certain);
+    let name = report.file(finding.file).source().name();
+    (
+        renamed.get(name).map_or(name, String::as_str),
+        finding.rule,
+        &finding.keys,
+        *by == SuppressedBy::Comment,
+        facts.and_then(|facts| Some(facts.requirement.as_ref()?.cause.split(' ').next()?.to_owned())),
+    )
+}
+
+/// Identifies a gap by its file, its kind and its reason without paths and line numbers.
+fn gap_key<'a>(gap: &'a NotChecked, renamed: &'a RenamedFiles) -> (&'a str, &'a str, String) {
+    let words = gap.because.split(' ').filter(|word| !word.contains('/'));
+    let reason = words.flat_map(str::chars).filter(|c| !c.is_ascii_digit()).collect();
+    (renamed.get(&gap.path).unwrap_or(&gap.path), gap.kind, reason)
+}
+
+/// Returns a notice for each loss without a finding, for example because its rule is disabled.
+fn unreported_losses(changed: &[ChangedClient], report: &Report) -> Vec<GateNotice> {
+    let findings = report.findings.iter().chain(report.suppressed.iter().map(|one| &one.finding));
+    let losses = findings.filter(|finding| finding.rule == "guarantee-lost");
+    let reported: HashSet<&str> = losses.map(|finding| report.file(finding.file).source().name()).collect();
+    let unreported = changed
+        .iter()
+        .filter(|client| services_by_file([&client.now]).keys().all(|path| !reported.contains(path)));
+    sorted_unique(unreported.filter_map(|client| {
+        let message = describe_changes(client, true)?;
+        Some(GateNotice { kind: "guarantee-lost", path: client.now.path.clone(), message })
+    }))
+}
+
+/// Describes either the losses of a client or its other changes.
+fn describe_changes(client: &ChangedClient, are_losses: bool) -> Option<String> {
+    let changes: Vec<String> = client
+        .changes()
+        .filter(|(_, before, now)| are_losses == (*before == Some(true) || *now == Some(false)))
+        .map(|(listed, before, now)| {
+            format!("`{}` {} → {}", listed.guarantee.name(), yes_no_unknown(before), yes_no_unknown(now))
+        })
+        .collect();
+    let role = client.before.role.map_or("client", Role::name);
+    let title = client.now.title().map(|title| format!(" ({title})")).unwrap_or_default();
+    (!changes.is_empty()).then(|| format!("{role}{title}: {}", changes.join(", ")))
+}

@@ -1,0 +1,193 @@
+//! Applies fixes in memory, rechecking the changed and related files until no fixes remain.
+
+use std::{
+    collections::{BTreeMap, BTreeSet, HashMap},
+    sync::Arc,
+};
+
+use super::new_errors::new_errors;
+use crate::{
+    analysis::finding::{FileId, Finding},
+    analysis::fix::{self, FixLevel, SideEffect},
+    analysis::report::Report,
+    base::sort::{group_by_key, sorted_unique},
+    base::source::Source,
+    engine::lint::{
+        Error, NoNotices, Notices,
+        pass::{fixed_file::FixedFile, run::Pass},
+        request::{file_request::FileRequest, files::Input},
+        rules::context::Context,
+    },
+    input::reader,
+};
+
+/// The maximum number of fix rounds. Fixes that remain afterwards are assumed to undo each other.
+const MAX_ROUNDS: usize = 100;
+
+/// The result of applying fixes to one file.
+pub(crate) struct FileChange {
+    pub(crate) input: Input,
+    pub(crate) file: FixedFile,
+    /// The side effect that prevents writing the file, if any.
+    pub(crate) rejected: Option<SideEffect>,
+}
+
+/// The changed files by name.
+type Changes = BTreeMap<String, FileChange>;
+
+/// The fixes to skip, as `(file name, rule id)` pairs.
+type Skipped<'a> = BTreeSet<(&'a str, &'a str)>;
+
+/// Applies fixes to the requested files in memory, skipping those that would cause a new error. Returns the
+/// changed files.
+pub(crate) fn apply(
+    first: &Pass,
+    level: FixLevel,
+    request: &FileRequest,
+    context: &Context,
+    notices: &mut dyn Notices,
+) -> Result<Vec<FileChange>, Error> {
+    let new_error = |changes: &Changes, name: &str| match changes.get(name)?.rejected? {
+        SideEffect::NewError(rule) => Some(rule),
+        _ => None,
+    };
+    let mut changes = apply_until_stable(first, level, &Skipped::new(), request, context)?;
+    let report = &first.run.report;
+    let fixes = report.findings.iter().flat_map(|finding| edit_targets(finding, report));
+    let suspects: Skipped<'_> = fixes.filter(|(name, _)| new_error(&changes, name).is_some()).collect();
+    let mut skipped = suspects.clone();
+    // In files with a new error, re-enable the fixes one rule at a time to find the cause.
+    for rule in suspects.iter().map(|(_, rule)| *rule).collect::<BTreeSet<_>>() {
+        skipped.retain(|(_, other)| *other != rule);
+        let trial = apply_until_stable(first, level, &skipped, request, context)?;
+        for &(name, _) in suspects.iter().filter(|(_, other)| *other == rule) {
+            if let Some(error) = new_error(&trial, name) {
+                notices.warning(&format!(
+                    "{name}: `{rule}` is not fixed, because that would cause the error `{error}`"
+                ));
+                skipped.insert((name, rule));
+            }
+        }
+    }
+    if !skipped.is_empty() {
+        changes = apply_until_stable(first, level, &skipped, request, context)?;
+    }
+    let wanted =
+        report.findings.iter().filter_map(|finding| finding.fix.as_ref()).filter(|fix| level.includes(fix));
+    let edited = sorted_unique(wanted.flat_map(|fix| &fix.edits).map(|edit| edit.file));
+    for file in edited.into_iter().filter(|file| changes.is_empty() && !first.requested.contains(file)) {
+        notices.note(&format!(
+            "a fix would edit {}; name that file to apply it",
+            report.file(file).source().name()
+        ));
+    }
+    Ok(changes.into_values().collect())
+}
+
+/// Returns the file name and rule id for each edit in a finding's fix.
+fn edit_targets<'a>(finding: &'a Finding, report: &'a Report) -> impl Iterator<Item = (&'a str, &'a str)> {
+    let edits = finding.fix.iter().flat_map(|fix| &fix.edits);
+    edits.map(move |edit| (report.file(edit.file).source().name(), finding.rule))
+}
+
+fn apply_until_stable(
+    first: &Pass,
+    level: FixLevel,
+    skipped: &Skipped<'_>,
+    request: &FileRequest,
+    context: &Context,
+) -> Result<Changes, Error> {
+    let mut changes = Changes::new();
+    let mut applied = apply_round(first, level, skipped, &mut changes);
+    // A later round may fix an error that an earlier one caused, so only a file's last check counts.
+    let mut caused = HashMap::new();
+    for _ in 0..MAX_ROUNDS {
+        if applied.is_empty() {
+            break;
+        }
+        let lookup = request.lookup.with_overlay(changes.values().map(|change| change.file.after.source()));
+        let inputs = applied.keys().map(|name| changes[name].input.clone()).collect();
+        let mut pass = Pass::new(&FileRequest::for_inputs(lookup, inputs), context, &mut NoNotices)?;
+        for (index, file) in pass.run.report.files.iter().enumerate() {
+            let name = file.source().name();
+            if let Some(FileChange { file: fixed, .. }) = changes.get_mut(name) {
+                fixed.after = Arc::clone(&file.document);
+            }
+            if request.inputs.binary_search_by(|input| input.shown.as_str().cmp(name)).is_ok() {
+                pass.requested.insert(FileId(index));
+            }
+        }
+        let errors = new_errors(&first.run.report, &pass.run.report);
+        for name in pass.run.report.files.iter().map(|file| file.source().name()) {
+            caused.insert(name.to_owned(), errors.get(name).copied());
+        }
+        applied = apply_round(&pass, level, skipped, &mut changes);
+    }
+    for (name, change) in &mut changes {
+        change.rejected = change.rejected.or(caused.remove(name).flatten().map(SideEffect::NewError));
+    }
+    for (name, mut rules) in applied {
+        rules.sort_unstable();
+        rules.dedup();
+        if let Some(FileChange { file: fixed, .. }) = changes.get_mut(&name) {
+            (fixed.after, fixed.fixes, fixed.circular) = (Arc::clone(&fixed.before), 0, rules);
+        }
+    }
+    Ok(changes)
+}
+
+/// Applies the fixes of one pass. Returns the rules that changed each file.
+fn apply_round(
+    pass: &Pass,
+    level: FixLevel,
+    skipped: &Skipped<'_>,
+    changes: &mut Changes,
+) -> BTreeMap<String, Vec<&'static str>> {
+    let report = &pass.run.report;
+    let mut applied: BTreeMap<String, Vec<&'static str>> = BTreeMap::new();
+    for (files, findings) in fixable_findings(pass, level, skipped) {
+        // The offsets of these edits are out of date, so they wait for the next round.
+        if files.iter().any(|file| applied.contains_key(report.file(*file).source().name())) {
+            continue;
+        }
+        let round = fix::apply(&findings, level, |file| report.file(file).source());
+        let mut count = round.applied.len();
+        for (file, bytes) in round.changed {
+            let before = Arc::clone(&report.file(file).document);
+            let name = before.source().name().to_owned();
+            let after = Arc::new(reader::read(Source::new(&name, bytes)));
+            let change = changes.entry(name.clone()).or_insert_with(|| FileChange {
+                input: pass.run.tasks[file.0].input.clone(),
+                file: FixedFile {
+                    before: Arc::clone(&before),
+                    after: Arc::clone(&before),
+                    fixes: 0,
+                    circular: Vec::new(),
+                },
+                rejected: None,
+            });
+            change.rejected =
+                change.rejected.or_else(|| fix::verify_fixes(&before, &after, file, &findings, level).err());
+            if change.rejected.is_none() {
+                change.file.after = after;
+                change.file.fixes += std::mem::take(&mut count);
+                applied.insert(name, round.applied.clone());
+            }
+        }
+    }
+    applied
+}
+
+/// Returns the findings whose fixes edit only requested files, grouped by the files that they edit.
+fn fixable_findings(pass: &Pass, level: FixLevel, skipped: &Skipped<'_>) -> Vec<(Vec<FileId>, Vec<Finding>)> {
+    let mut by_files = Vec::new();
+    for finding in &pass.run.report.findings {
+        let Some(fix) = finding.fix.as_ref().filter(|fix| level.includes(fix)) else { continue };
+        let files = sorted_unique(fix.edits.iter().map(|edit| edit.file));
+        let is_skipped = edit_targets(finding, &pass.run.report).any(|target| skipped.contains(&target));
+        if !is_skipped && files.iter().all(|file| pass.requested.contains(file)) {
+            by_files.push((files, finding.clone()));
+        }
+    }
+    group_by_key(by_files)
+}

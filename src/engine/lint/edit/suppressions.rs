@@ -1,0 +1,151 @@
+//! Suppresses the findings of a run by adding comments to the files.
+
+use std::{collections::HashSet, io, path::Path};
+
+use crate::{
+    analysis::finding::{Edit, FileId, Finding},
+    analysis::fix::{apply_edits, encode_edit_text, verify_comments},
+    analysis::report::Report,
+    base::sort::group_by_key,
+    base::source::Source,
+    base::text::pluralize,
+    engine::lint::{
+        Error, Notices,
+        pass::{fixed_file::write, run::Pass},
+        request::{file_request::FileRequest, files::InputSource},
+    },
+    input::document::Document,
+    input::reader,
+};
+
+/// The findings of one file, and the comments that should suppress them.
+struct Plan<'a> {
+    id: FileId,
+    document: &'a Document,
+    findings: Vec<Finding>,
+    edits: Vec<Edit>,
+    /// Whether the planned edits passed verification together, and not only in parts.
+    is_verified: bool,
+}
+
+/// Adds suppression comments to the requested files, keeping only those that work in a trial run. Returns the
+/// changed files. `check` returns all findings for a request.
+pub(crate) fn add_suppressions(
+    pass: Pass,
+    reason: &str,
+    request: &FileRequest,
+    check: impl Fn(&FileRequest) -> Result<Pass, Error>,
+    notices: &mut dyn Notices,
+) -> Result<Vec<Source>, Error> {
+    let gaps = pass.gap_kinds();
+    let Pass { mut run, requested, .. } = pass;
+    if run.tasks.iter().any(|task| matches!(task.input.place, InputSource::Given(_))) {
+        let error = io::Error::other("cannot add suppression comments to standard input");
+        return Err(Error::Write { path: "-".into(), error });
+    }
+    let findings = run.report.findings.drain(..).filter(|finding| requested.contains(&finding.file));
+    let by_file = group_by_key(findings.map(|finding| (finding.file, finding)));
+    let plan = |(id, findings): (FileId, Vec<Finding>)| {
+        let document = &run.report.file(id).document;
+        let all = run.report.suppression_edits(id, &findings, reason);
+        let is_verified = are_harmless(document, &all);
+        let edits = if is_verified { all } else { harmless_parts(document, &all) };
+        Plan { id, document, findings, edits, is_verified }
+    };
+    let mut plans: Vec<Plan<'_>> = by_file.into_iter().map(plan).collect();
+    let try_plans = |plans: &[Plan<'_>]| {
+        let texts: Vec<Source> = plans.iter().filter_map(Plan::edited_source).collect();
+        check(&FileRequest { lookup: request.lookup.with_overlay(texts.iter()), ..request.clone() })
+    };
+    let adds_gap = |trial: &Pass| !trial.gap_kinds().is_subset(&gaps);
+    let mut trial = try_plans(&plans)?;
+    // A comment that breaks a render also removes its findings, and the gap may be in another file.
+    if adds_gap(&trial) {
+        for plan in plans.iter_mut().filter(|plan| !plan.edits.is_empty()) {
+            if adds_gap(&try_plans(std::slice::from_ref(plan))?) {
+                plan.edits.clear();
+            }
+        }
+        trial = try_plans(&plans)?;
+    }
+    let trial = trial.run.report;
+    let remaining: HashSet<_> = trial.findings.iter().map(|finding| finding_key(finding, &trial)).collect();
+    let mut changed = Vec::new();
+    for mut plan in plans {
+        let source = plan.document.source();
+        let count = plan.findings.len();
+        plan.drop_unsuppressed_findings(&remaining);
+        let verified = plan.edits;
+        let tried: HashSet<_> = verified.iter().map(|edit| edit.span).collect();
+        plan.edits = run.report.suppression_edits(plan.id, &plan.findings, reason);
+        plan.edits.retain(|edit| tried.contains(&edit.span));
+        if plan.findings.len() < count {
+            let is_json = Path::new(source.name()).extension().is_some_and(|extension| extension == "json");
+            let cause = if is_json { " (JSON has no comments)" } else { "" };
+            notices.note(&format!(
+                "{}: no comment can be added for {}{cause}; use a baseline, or `ignore` in ackward.toml",
+                source.name(),
+                pluralize(count - plan.findings.len(), "finding"),
+            ));
+        }
+        if let Some(after) = plan.edited_source() {
+            if !plan.is_verified || plan.edits != verified {
+                let side_effect =
+                    |error| Error::Write { path: source.name().into(), error: io::Error::other(error) };
+                verify_comments(plan.document, &reader::read(after.clone()), &Vec::from_iter(&plan.edits))
+                    .map_err(side_effect)?;
+            }
+            write(&run.tasks[plan.id.0].input, source, &after)?;
+            changed.push(after);
+        }
+    }
+    notices.note(&format!("comments added to {}", pluralize(changed.len(), "file")));
+    Ok(changed)
+}
+
+fn are_harmless(document: &Document, edits: &[Edit]) -> bool {
+    let source = document.source();
+    apply_edits(source, edits).is_some_and(|bytes| {
+        let after = reader::read(Source::new(source.name(), bytes));
+        verify_comments(document, &after, &Vec::from_iter(edits)).is_ok()
+    })
+}
+
+/// Halves a list of comments that fails verification, and returns the parts that pass.
+fn harmless_parts(document: &Document, edits: &[Edit]) -> Vec<Edit> {
+    let keep = |half: &[Edit]| {
+        if are_harmless(document, half) { half.to_vec() } else { harmless_parts(document, half) }
+    };
+    match edits.split_at(edits.len() / 2) {
+        ([], _) => Vec::new(),
+        (first, second) => [keep(first), keep(second)].concat(),
+    }
+}
+
+/// A finding's file, rule and offset.
+type FindingKey<'a> = (&'a str, &'static str, Option<usize>);
+
+fn finding_key<'a>(finding: &Finding, report: &'a Report) -> FindingKey<'a> {
+    (report.file(finding.file).source().name(), finding.rule, finding.span.map(|span| span.start))
+}
+
+impl Plan<'_> {
+    fn edited_source(&self) -> Option<Source> {
+        let source = self.document.source();
+        Some(Source::new(source.name(), apply_edits(source, &self.edits)?))
+    }
+
+    /// Removes from the plan any finding that is still reported after the comments are added.
+    fn drop_unsuppressed_findings(&mut self, remaining: &HashSet<FindingKey<'_>>) {
+        let source = self.document.source();
+        self.edits.sort_by_key(|edit| edit.span.start);
+        let mut inserted = vec![0];
+        for edit in &self.edits {
+            inserted.push(inserted[inserted.len() - 1] + encode_edit_text(edit, source).len());
+        }
+        let moved = |offset| offset + inserted[self.edits.partition_point(|edit| edit.span.start <= offset)];
+        self.findings.retain(|finding| {
+            !remaining.contains(&(source.name(), finding.rule, finding.span.map(|span| moved(span.start))))
+        });
+    }
+}

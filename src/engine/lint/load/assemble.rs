@@ -1,0 +1,84 @@
+//! Assembles clients from groups of related files, such as the files of one application.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ffi::OsString,
+    path::{Path, PathBuf},
+};
+
+use foldhash::HashSet;
+
+use crate::{
+    base::sort::sorted_unique,
+    engine::lint::parallel,
+    input::assembly::{AssembledFile, Assembly, Files, WorkerLink, merge},
+    input::reader::ASSEMBLERS,
+};
+
+/// Identifies a unit, such as an application, by its assembler's index and its root path.
+pub(crate) type AssemblyUnit = (usize, PathBuf);
+
+/// The merged output of all assemblers.
+pub(crate) struct Assemblies {
+    pub(crate) by_file: BTreeMap<PathBuf, AssembledFile>,
+    pub(crate) links: Vec<WorkerLink>,
+    /// The profiles of all applications.
+    pub(crate) profiles: BTreeSet<String>,
+}
+
+/// Assembles the clients in `units` and in any nested or referenced units. `paths` are the requested files,
+/// whose units must already be in `units`.
+pub(crate) fn assemble<'a>(
+    units: Vec<AssemblyUnit>,
+    paths: impl Iterator<Item = &'a Path>,
+    files: &Files,
+) -> Assemblies {
+    let mut assemblies = BTreeMap::new();
+    add_units(units, files, &mut assemblies);
+    let nested = assemblies.keys().flat_map(|(index, root)| {
+        ASSEMBLERS[*index].nested_roots(root, files).into_iter().map(|root| (*index, root))
+    });
+    add_units(nested.collect(), files, &mut assemblies);
+    // A file that lists clients, or that a link points to, may also belong to units of other assemblers.
+    let reached = assemblies.values().flat_map(|assembly| {
+        let linked = assembly.links.iter().flat_map(|link| [&link.connector.source, &link.worker.source]);
+        assembly.clients.iter().map(|client| &client.file).chain(linked).chain(&assembly.borrowed)
+    });
+    let mut reached: HashSet<OsString> = reached.map(|source| files.path(source).into()).collect();
+    for path in paths {
+        if reached.is_empty() {
+            break;
+        }
+        reached.remove(path.as_os_str());
+    }
+    let further =
+        parallel::map(reached.into_iter().collect(), |path| assembly_units_for(Path::new(&path), files));
+    add_units(further.concat(), files, &mut assemblies);
+    let links = assemblies.values_mut().flat_map(|assembly| std::mem::take(&mut assembly.links)).collect();
+    let profiles =
+        assemblies.values_mut().flat_map(|assembly| std::mem::take(&mut assembly.profiles)).collect();
+    Assemblies { by_file: merge(assemblies.into_values().collect(), files), links, profiles }
+}
+
+/// Returns the assembly units, such as applications, that a file may belong to.
+pub(super) fn assembly_units_for(path: &Path, files: &Files) -> Vec<AssemblyUnit> {
+    let roots = ASSEMBLERS.iter().map(|assembler| assembler.roots(path, files)).enumerate();
+    roots.flat_map(|(index, roots)| roots.into_iter().map(move |root| (index, root))).collect()
+}
+
+fn add_units(mut units: Vec<AssemblyUnit>, files: &Files, assemblies: &mut BTreeMap<AssemblyUnit, Assembly>) {
+    units.dedup_by(|a, b| a.0 == b.0 && a.1.as_os_str() == b.1.as_os_str());
+    let new = sorted_unique(units.into_iter().filter(|unit| !assemblies.contains_key(unit)));
+    assemblies.extend(parallel::map_heavy(new, |(index, root)| {
+        let assembly = ASSEMBLERS[index].assemble(&root, files);
+        #[cfg(any(feature = "tree-sitter", feature = "system"))]
+        let mut assembly = assembly;
+        #[cfg(feature = "system")]
+        crate::input::overlays::mark_overlaid_clients(&mut assembly, files);
+        #[cfg(feature = "tree-sitter")]
+        for client in &mut assembly.clients {
+            crate::input::code::mark_overridden_placeholders(client, files);
+        }
+        ((index, root), assembly)
+    }));
+}

@@ -1,0 +1,99 @@
+//! Assigns a family and releases to non-Java clients.
+//!
+//! The releases that apply to a whole file are always the Java client's, so other clients store theirs
+//! individually.
+
+use crate::{
+    base::version::{Family, VersionSet},
+    engine::lint::request::{applied::ReleaseOrigin, lookup::Lookup, task::Task},
+    input::assembly::{Files, InputKind},
+    input::client::{ClientLibrary, Inference, LayeredClient, ReleaseSource, attach},
+    input::document::{DeclaredReleases, Document, Gap, unparsed_document},
+    model::classify::{Kind, classify},
+    model::family::FamilyHints,
+    workspace::build_files::bindings::{SelectedRelease, release_of},
+    workspace::project::{ALWAYS_ISOLATED, SettingSource},
+};
+
+/// Returns the document with its non-Java clients attached as parts, or `None` if it has none.
+pub(super) fn assign_families(
+    document: &Document,
+    task: &Task,
+    lookup: &Lookup,
+    files: &Files,
+) -> Option<Document> {
+    let applied = &task.applied;
+    let spec = &applied.settings.client;
+    let requested = task.requested_releases();
+    let detect = |library| {
+        if ALWAYS_ISOLATED || lookup.isolated {
+            return None;
+        }
+        let path = files.path(document.source());
+        release_of(library, path.parent()?, files)
+    };
+    let finish = |client: &mut LayeredClient| {
+        if client.library == ClientLibrary::Java {
+            return;
+        }
+        let because = match &spec.by {
+            SettingSource::Flag(flag) => format!("{flag} {}", spec.value.trim()),
+            by => by.to_string(),
+        };
+        choose_release(
+            client,
+            DeclaredReleases { releases: requested.of_family(client.library.family()), because },
+            detect,
+        );
+    };
+    // In source code, the import determines the family.
+    if document.non_java_clients().next().is_some() {
+        let mut clients: Vec<LayeredClient> =
+            document.parts().iter().filter_map(Document::client).cloned().collect();
+        clients.iter_mut().for_each(finish);
+        return Some(attach(document.shared_copy().copy(), clients));
+    }
+    // A project's Java release does not rule out other clients in the project.
+    let only_family = requested.families().next().filter(|_| requested.families().count() == 1);
+    let hints = FamilyHints {
+        requested: only_family.filter(|family| {
+            !family.is_go() && (*family != Family::Java || matches!(spec.by, SettingSource::Flag(_)))
+        }),
+        role: applied.role.as_ref().map(|(role, _)| *role),
+        is_complete: applied.complete,
+        is_named: task.input.named,
+        uses_java: applied.client_from != ReleaseOrigin::Nobody,
+        uses_librdkafka: &|| detect(ClientLibrary::Librdkafka).is_some(),
+    };
+    let is_enabled = applied.settings.preset.value.inputs().contains(InputKind::NonJavaClients)
+        || !requested.difference(VersionSet::ALL).is_empty();
+    let assigned = hints.apply(document, finish)?;
+    if is_enabled || assigned.non_java_clients().next().is_none() {
+        return Some(assigned);
+    }
+    if classify(document).kind == Kind::NotKafka {
+        let gap = Gap::needs_newer_preset("files of non-Java clients");
+        return Some(unparsed_document(document.source(), document.syntax()).with_gaps([gap]));
+    }
+    FamilyHints { requested: Some(Family::Java), ..hints }.apply(document, finish)
+}
+
+fn choose_release(
+    client: &mut LayeredClient,
+    requested: DeclaredReleases,
+    detect: impl Fn(ClientLibrary) -> Option<SelectedRelease>,
+) {
+    if !requested.releases.is_empty() {
+        (client.metadata.release, client.release_source) = (Some(requested), ReleaseSource::Requested);
+    } else if let Some(SelectedRelease { release, source, is_fork }) = detect(client.library) {
+        client.metadata.release = Some(release);
+        client.inference = client.inference.or(is_fork.then_some(Inference::Fork));
+        client.release_source = source;
+    }
+    if let (ClientLibrary::LibrdkafkaOrJava, Some(release)) = (client.library, &mut client.metadata.release) {
+        release.because =
+            "it also suits the Java client, so only findings that hold for both are reported; choose \
+                           with --client librdkafka-latest or --client latest"
+                .into();
+    }
+}

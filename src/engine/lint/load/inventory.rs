@@ -1,0 +1,466 @@
+//! Loads the requested files and all other files that configure the same clients. Every command that reads
+//! configuration uses it.
+
+use std::{
+    collections::HashMap,
+    mem::take,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::{
+    assemble::{Assemblies, AssemblyUnit, assemble, assembly_units_for},
+    families, links,
+    loaded::{ClientId, Interest, LoadedFile},
+    oversized::enforce_limits,
+    unclaimed,
+};
+#[cfg(feature = "system")]
+use crate::engine::lint::request::rendering::{inputs, renders::Renders};
+use crate::{
+    base::source::Source,
+    base::version::Family,
+    engine::lint::{
+        Error, Notices, ReleaseOrigin, parallel,
+        request::{
+            file_request::FileRequest,
+            files::{self, Input, InputSource},
+            logs,
+            pipelines::absolute_path,
+            task::Task,
+        },
+    },
+    input::assembly::{AssembledFile, Files, InputKind},
+    input::document::{ClientKind, Document, Gap, SourceMap, unparsed_document},
+    input::reader,
+    kafka::Role,
+    model::classify::{Classification, Kind, classify},
+    model::family::may_configure_librdkafka,
+};
+
+/// The files of a run with their assembled clients.
+///
+/// It contains the requested files and every file that shares a client with one, so that a client is complete
+/// whichever of its files was requested. Later steps refer to files by their index in `files`.
+pub(crate) struct Inventory {
+    /// The loaded files. Files found by a directory search are omitted if they are unrelated to Kafka.
+    pub(crate) files: Vec<LoadedFile>,
+    /// The `(connector, worker)` pairs of Kafka Connect clients.
+    pub(crate) links: Vec<(ClientId, ClientId)>,
+    /// Requested files that could not be read.
+    pub(crate) errors: Vec<(Input, Error)>,
+    pub(crate) cache: Files,
+    by_name: HashMap<String, usize>,
+    #[cfg(feature = "system")]
+    pub(crate) renders: Arc<Renders>,
+    /// Under `--render`, the index of each file by its path.
+    #[cfg(feature = "system")]
+    pub(crate) render_inputs: HashMap<PathBuf, usize>,
+}
+
+/// A requested file and the assembly units, such as applications, that it may belong to.
+struct OpenedInput {
+    input: Input,
+    path: PathBuf,
+    units: Vec<AssemblyUnit>,
+    /// The file parsed on its own, if it has no units.
+    standalone: Option<ParseResult>,
+}
+
+/// A file that is about to be parsed.
+struct PendingInput {
+    input: Input,
+    interest: Interest,
+    assembled: Option<AssembledFile>,
+}
+
+/// A parsed file, before the expensive lookup of its project settings.
+struct ParsedInput {
+    input: Input,
+    interest: Interest,
+    is_claimed: bool,
+    document: Arc<Document>,
+    classification: Classification,
+}
+
+type ParseResult = Result<Option<Box<ParsedInput>>, Box<(Input, Error)>>;
+
+impl Inventory {
+    /// Loads the requested files, the files that share a client with them, and the pipeline members in
+    /// `partners`.
+    pub(crate) fn load(
+        request: &FileRequest,
+        partners: &[PathBuf],
+        notices: &mut dyn Notices,
+    ) -> Result<Self, Error> {
+        #[cfg(feature = "system")]
+        if let Some(renderer) = &request.lookup.gate.renderer {
+            let files = file_cache(request);
+            let replaced = inputs::with_rendered_files(request, renderer, &files, notices)?;
+            let mut inventory = Self::read(&replaced, partners, notices)?;
+            inventory.render_inputs = super::rendering::sources::add(
+                &mut inventory.files,
+                &inventory.renders,
+                &inventory.cache,
+                request,
+                &files,
+            )?;
+            let names = inventory.files.iter().map(|file| file.document.source().name().to_owned());
+            inventory.by_name.extend(names.zip(0..));
+            super::rendering::gaps::mark_ambiguous_workers(
+                &mut inventory.files,
+                &inventory.links,
+                &inventory.renders,
+            );
+            return Ok(inventory);
+        }
+        Self::read(request, partners, notices)
+    }
+
+    fn read(request: &FileRequest, partners: &[PathBuf], notices: &mut dyn Notices) -> Result<Self, Error> {
+        let cache = file_cache(request);
+        let mut inventory = Self {
+            files: Vec::new(),
+            links: Vec::new(),
+            errors: Vec::new(),
+            cache,
+            by_name: HashMap::new(),
+            #[cfg(feature = "system")]
+            renders: Arc::clone(&request.lookup.renders),
+            #[cfg(feature = "system")]
+            render_inputs: HashMap::new(),
+        };
+        let inputs = inventory.read_named_files(request);
+        let working_dir = &request.lookup.here;
+        let cache = &inventory.cache;
+        let mut opened =
+            parallel::map_with_progress(inputs, notices, |input| OpenedInput::new(input, cache, working_dir));
+        let bases = unrequested_bases(&opened, request, cache);
+        let partners = &[partners, &bases].concat();
+        let mut units: Vec<AssemblyUnit> = opened.iter_mut().flat_map(|file| take(&mut file.units)).collect();
+        units.extend(partners.iter().flat_map(|path| assembly_units_for(path, cache)));
+        let paths = opened.iter().map(|file| &file.path).chain(partners).map(PathBuf::as_path);
+        let Assemblies { by_file: mut assembled, links, profiles } = assemble(units, paths, cache);
+        request.lookup.warn_of_unknown_profiles(&profiles, notices);
+        let linked = links.iter().flat_map(|link| [&link.connector.source, &link.worker.source]);
+        let contributors = assembled.values().flat_map(AssembledFile::sources).chain(linked);
+        let contributors: HashMap<&str, &Source> =
+            contributors.map(|source| (source.name(), source)).collect();
+        let contributors: Vec<PathBuf> =
+            contributors.values().map(|source| inventory.cache.path(source)).collect();
+        for path in contributors.into_iter().chain(partners.iter().cloned()) {
+            assembled.entry(path).or_default();
+        }
+        let mut assembled: HashMap<_, _> =
+            assembled.into_iter().map(|(path, found)| (path.into_os_string(), found)).collect();
+        let requested = opened.into_iter().map(|OpenedInput { input, path, standalone, .. }| {
+            let assembled = assembled.remove(path.as_os_str());
+            (
+                standalone.filter(|_| assembled.is_none()),
+                PendingInput { input, interest: Interest::Requested, assembled },
+            )
+        });
+        let mut pending: Vec<(Option<ParseResult>, PendingInput)> = requested.collect();
+        let mut assembled = Vec::from_iter(assembled);
+        assembled.sort_by(|a, b| a.0.cmp(&b.0));
+        let neighbours = assembled
+            .into_iter()
+            .map(|(path, found)| inventory.prepare_related_input(path.into(), Some(found), request));
+        pending.extend(neighbours.map(|neighbour| (None, neighbour)));
+        let hidden = request.hidden_inputs_to_skip();
+        for mut parsed in
+            parallel::map(pending, |(parsed, file)| parsed.unwrap_or_else(|| file.parse(cache, working_dir)))
+        {
+            if let Ok(Some(file)) = &mut parsed
+                && hidden.contains(&*file.input.shown)
+            {
+                file.skip_as_hidden_file();
+            }
+            inventory.add(parsed, request, notices)?;
+        }
+        let mut built: Vec<&LoadedFile> =
+            inventory.files.iter().filter(|file| uses_build_release(file)).collect();
+        built.dedup_by_key(|file| (file.directory(), &file.task.applied.client_because));
+        for LoadedFile { task, .. } in built {
+            request.lookup.warn_if_build_differs(&task.input, &task.applied, notices);
+        }
+        unclaimed::add_gaps(&mut inventory.files, &inventory.cache);
+        inventory.mark_affected(&bases);
+        inventory.links = links::resolve(&links, &mut inventory.files, &inventory.by_name);
+        Ok(inventory)
+    }
+
+    /// Loads a [new](Self::is_new) sibling file as a standalone document. Returns `None` if it is unrelated
+    /// to Kafka.
+    pub(crate) fn load_sibling(
+        &mut self,
+        path: &Path,
+        request: &FileRequest,
+        notices: &mut dyn Notices,
+    ) -> Result<Option<&LoadedFile>, Error> {
+        let next = self.files.len();
+        let parsed =
+            self.prepare_related_input(path.into(), None, request).parse(&self.cache, &request.lookup.here);
+        self.add(parsed, request, notices)?;
+        Ok(self.files.get(next))
+    }
+
+    /// Whether a file was neither requested nor loaded.
+    pub(crate) fn is_new(&self, path: &Path, request: &FileRequest) -> bool {
+        let name = self.cache.name(path);
+        request.inputs.binary_search_by(|input| input.shown.cmp(&name)).is_err()
+            && !self.by_name.contains_key(&name)
+    }
+
+    pub(crate) fn index_of(&self, source: &Source) -> Option<usize> {
+        self.index_named(source.name())
+    }
+
+    pub(crate) fn index_named(&self, name: &str) -> Option<usize> {
+        self.by_name.get(name).copied()
+    }
+
+    #[cfg(feature = "system")]
+    pub(crate) fn named(&self, name: &str) -> Option<&LoadedFile> {
+        self.by_name.get(name).map(|index| &self.files[*index])
+    }
+
+    /// Maps each file to the other files whose clients use its settings.
+    pub(crate) fn dependents(&self) -> HashMap<usize, Vec<usize>> {
+        let mut dependents: HashMap<usize, Vec<usize>> = HashMap::new();
+        for (index, file) in self.files.iter().enumerate().filter(|(_, file)| file.has_clients()) {
+            let sources = file.document.source_map().into_iter().flat_map(SourceMap::sources).skip(1);
+            for contributor in sources.filter_map(|source| self.index_of(source)) {
+                dependents.entry(contributor).or_default().push(index);
+            }
+        }
+        #[cfg(feature = "system")]
+        for (index, file) in self.files.iter().enumerate() {
+            let Some(rendered) = self.renders.file(&file.document) else { continue };
+            let readers: Vec<usize> =
+                dependents.get(&index).into_iter().flatten().copied().chain([index]).collect();
+            let inputs = rendered.render.inputs.iter().filter(|path| self.renders.replaced.contains(*path));
+            for input in inputs.filter_map(|path| self.render_inputs.get(path)) {
+                dependents.entry(*input).or_default().extend(&readers);
+            }
+        }
+        dependents
+    }
+
+    /// Reads the explicitly named files ahead of the others, because they keep the user's spelling and a pipe
+    /// can be read only once.
+    fn read_named_files(&mut self, request: &FileRequest) -> Vec<Input> {
+        let mut inputs = Vec::with_capacity(request.inputs.len());
+        for input in request.inputs.iter().cloned() {
+            let source = input
+                .named
+                .then(|| files::read_in(&**self.cache.file_system(), &input, &request.lookup.here));
+            match source.transpose() {
+                Ok(source) => {
+                    if let Some(source) = source {
+                        let preset_inputs = || self.cache.project().inputs(&input.path(&request.lookup.here));
+                        let reads_logs = || preset_inputs().contains(InputKind::Logs);
+                        self.cache.cache_source(&logs::condense(source, reads_logs));
+                    }
+                    inputs.push(input);
+                }
+                Err(error) => self.errors.push((input, error)),
+            }
+        }
+        inputs
+    }
+
+    fn prepare_related_input(
+        &self,
+        path: PathBuf,
+        assembled: Option<AssembledFile>,
+        request: &FileRequest,
+    ) -> PendingInput {
+        // A directory search filters by file name, but an `env_file` or an import can have any name.
+        let has_unusual_name = !reader::is_candidate(&path.file_name().unwrap_or_default().to_string_lossy());
+        let is_requested = has_unusual_name && request.covers(&path);
+        let input = Input { shown: self.cache.name(&path), place: InputSource::Disk(path), named: false };
+        let interest = match request.excludes(&input) {
+            true => Interest::Excluded,
+            false if is_requested => Interest::Requested,
+            false => Interest::Related,
+        };
+        PendingInput { input, interest, assembled }
+    }
+
+    fn add(
+        &mut self,
+        parsed: ParseResult,
+        request: &FileRequest,
+        notices: &mut dyn Notices,
+    ) -> Result<(), Error> {
+        let Ok(Some(parsed)) = parsed.map_err(|error| self.errors.push(*error)) else { return Ok(()) };
+        let ParsedInput { input, interest, is_claimed, mut document, mut classification } = *parsed;
+        let mut applied = request.lookup.settings_for(&input, notices)?;
+        if interest != Interest::Requested && request.lookup.has_role_flag() {
+            // `--role` describes the requested files only.
+            Arc::make_mut(&mut applied).role = None;
+        }
+        if runs_outside_application(&document, &classification) {
+            applied = request.lookup.without_application_release(&input, applied);
+        }
+        applied.assume_implied_release(&document);
+        request.lookup.assume_release_of_modules(&document, &mut applied);
+        if logs::has_started_client(&document) {
+            // The release that a client logged is a fact, so it overrides `--client` and the project.
+            Arc::make_mut(&mut applied).client_from = ReleaseOrigin::File;
+        }
+        let task = Arc::new(Task { input, applied });
+        let is_layer = is_claimed && document.parts().is_empty();
+        let assigned = (!is_layer)
+            .then(|| families::assign_families(&document, &task, &request.lookup, &self.cache))
+            .flatten();
+        if assigned.is_some()
+            || task.applied.role.is_some()
+            || task.forces_java_client(&document, &classification)
+        {
+            document = assigned.map_or(document, Arc::new);
+            classification = task.classify(&document);
+        }
+        self.by_name.insert(document.source().name().into(), self.files.len());
+        let mut file =
+            LoadedFile { interest, is_claimed, ..LoadedFile::new_requested(task, document, classification) };
+        file.affected.fill(interest == Interest::Requested);
+        self.files.push(file);
+        Ok(())
+    }
+
+    /// Marks each client in a related file as affected if it takes settings from a requested file, or from one
+    /// of the sorted `bases`.
+    fn mark_affected(&mut self, bases: &[PathBuf]) {
+        for index in 0..self.files.len() {
+            if self.files[index].interest == Interest::Related {
+                let is_base =
+                    |source| !bases.is_empty() && bases.binary_search(&self.cache.path(source)).is_ok();
+                let is_in_base = is_base(self.files[index].document.source());
+                let is_requested = |source| {
+                    is_base(source)
+                        || self
+                            .index_of(source)
+                            .is_some_and(|at| self.files[at].interest == Interest::Requested)
+                };
+                let clients = self.files[index].parts().iter().map(Document::client);
+                let affected = clients.map(|client| {
+                    is_in_base || client.is_some_and(|client| client.sources().any(is_requested))
+                });
+                self.files[index].affected = affected.collect();
+            }
+        }
+    }
+}
+
+impl ParsedInput {
+    fn skip_as_hidden_file(&mut self) {
+        if self.classification.is_checked() {
+            let gap = Gap::needs_newer_preset("hidden and ignored files");
+            self.document =
+                Arc::new(unparsed_document(self.document.source(), self.document.syntax()).with_gaps([gap]));
+            self.classification = classify(&self.document);
+        }
+    }
+}
+
+impl OpenedInput {
+    /// Finds a file's units, and parses it immediately if it has none. Most such files are unrelated to
+    /// Kafka, so their text can be freed.
+    fn new(input: Input, cache: &Files, working_dir: &Path) -> Self {
+        let path = cache_path(&input, working_dir);
+        let units = assembly_units_for(&path, cache);
+        let standalone = (units.is_empty() && !input.named).then(|| {
+            PendingInput { input: input.clone(), interest: Interest::Requested, assembled: None }
+                .parse(cache, working_dir)
+        });
+        if matches!(standalone, Some(Ok(None))) {
+            cache.evict(&path);
+        }
+        Self { input, path, units, standalone }
+    }
+}
+
+impl PendingInput {
+    fn parse(self, cache: &Files, working_dir: &Path) -> ParseResult {
+        let Self { input, interest, assembled } = self;
+        let path = cache_path(&input, working_dir);
+        let parse = || cache.scan_document(&path).map_err(|error| files::read_error(&input, &error));
+        let (is_needed, is_claimed) =
+            (input.named || assembled.is_some(), assembled.as_ref().is_some_and(AssembledFile::is_claimed));
+        if !is_needed && cache.is_blank(&path) {
+            return Ok(None);
+        }
+        let document =
+            match assembled.map_or_else(parse, |assembled| assembled.into_document(parse).map(Arc::new)) {
+                Ok(document) => enforce_limits(document),
+                Err(error) if interest == Interest::Requested => return Err(Box::new((input, error))),
+                Err(_) => return Ok(None),
+            };
+        let classification = classify(&document);
+        let is_kept = is_needed
+            || classification.kind != Kind::NotKafka
+            || !document.gaps().is_empty()
+            || may_configure_librdkafka(&document)
+            || unclaimed::may_have_gaps(document.source(), cache);
+        Ok(is_kept.then(|| Box::new(ParsedInput { input, interest, is_claimed, document, classification })))
+    }
+}
+
+/// Returns the other files that the requested kustomizations use, sorted.
+#[cfg(feature = "system")]
+fn unrequested_bases(opened: &[OpenedInput], request: &FileRequest, cache: &Files) -> Vec<PathBuf> {
+    let used = opened.iter().flat_map(|file| crate::input::overlays::files_used_by(&file.path, cache));
+    let mut used = crate::base::sort::sorted_unique(used);
+    used.retain(|path| {
+        !request.covers(path) && cache.project().inputs(path).contains(InputKind::UnreadTools)
+    });
+    used
+}
+
+#[cfg(not(feature = "system"))]
+fn unrequested_bases(_: &[OpenedInput], _: &FileRequest, _: &Files) -> Vec<PathBuf> {
+    Vec::new()
+}
+
+/// Returns the cache key for an input's contents. An explicitly specified file uses the path as the user
+/// typed it.
+fn cache_path(input: &Input, working_dir: &Path) -> PathBuf {
+    if input.named { absolute_path(input, working_dir) } else { input.path(working_dir) }
+}
+
+/// Whether a file configures only Connect workers, connectors or containerised brokers.
+fn runs_outside_application(document: &Document, classification: &Classification) -> bool {
+    classification.is_checked()
+        && classification.roles().iter().all(|role| match role {
+            Role::Connector | Role::ConnectWorker => true,
+            Role::Broker => !document.parts().is_empty(),
+            _ => false,
+        })
+}
+
+/// Whether a file has a client that uses the kafka-clients release of the enclosing build.
+fn uses_build_release(file: &LoadedFile) -> bool {
+    let inherits_release = |part: &Document| {
+        part.family() == Family::Java
+            && part.client_kind() != Some(ClientKind::Broker)
+            && part.release().is_none()
+    };
+    file.is_checked()
+        && file.standalone_role() != Some(Role::Broker)
+        && !runs_outside_application(&file.document, &file.classification)
+        && file.parts().iter().any(inherits_release)
+}
+
+fn file_cache(request: &FileRequest) -> Files {
+    let lookup = &request.lookup;
+    let files = Files::new(
+        Arc::clone(&lookup.file_system),
+        &lookup.here,
+        Arc::new(lookup.with_separate_notices()),
+        logs::parse,
+    );
+    let has_absolute_names = request.inputs.iter().any(|input| Path::new(&input.shown).is_absolute());
+    if has_absolute_names { files.with_absolute_names() } else { files }
+}

@@ -1,0 +1,123 @@
+//! Resolves connector-to-worker links, so that each connector inherits its worker's release and settings.
+
+use std::{collections::HashMap, sync::Arc};
+
+use super::loaded::{ClientId, Interest, LoadedFile};
+use crate::{
+    base::source::Span,
+    engine::lint::request::{
+        applied::{FileSettings, ReleaseOrigin, ReleaseSelection},
+        task::Task,
+    },
+    input::assembly::WorkerLink,
+    input::client::FileSpan,
+    input::document::{ClientMetadata, DeclaredReleases},
+    kafka::Role,
+};
+
+/// Resolves links to pairs of connector and worker, and applies each worker's release and settings to its
+/// connectors.
+pub(crate) fn resolve(
+    links: &[WorkerLink],
+    files: &mut [LoadedFile],
+    by_name: &HashMap<String, usize>,
+) -> Vec<(ClientId, ClientId)> {
+    if links.is_empty() {
+        return Vec::new();
+    }
+    let [connectors, workers] =
+        [Role::Connector, Role::ConnectWorker].map(|role| EntryIndex::of(role, files, by_name));
+    let find =
+        |index: &EntryIndex, anchor: &FileSpan| index.find(*by_name.get(anchor.source.name())?, anchor.span);
+    let mut pairs: Vec<_> = links
+        .iter()
+        .filter_map(|link| find(&connectors, &link.connector).zip(find(&workers, &link.worker)))
+        .collect();
+    pairs.sort_unstable();
+    pairs.dedup();
+    for pairs in pairs.chunk_by(|a, b| a.0.file == b.0.file) {
+        let releases = pairs
+            .iter()
+            .map(|(connector, worker)| (connector.part, worker_release(*worker, files)))
+            .collect();
+        let file = pairs[0].0.file;
+        inherit_releases(&mut files[file], &releases);
+        let mut document = files[file].document.copy();
+        for (connector, worker) in pairs {
+            document.set_worker(connector.part, files[worker.file].parts()[worker.part].shared_copy());
+        }
+        files[file].document = Arc::new(document);
+    }
+    for (connector, worker) in &pairs {
+        if files[worker.file].affected[worker.part] && files[connector.file].interest == Interest::Related {
+            files[connector.file].affected[connector.part] = true;
+        }
+    }
+    pairs
+}
+
+/// The entries of all clients of one role, sorted by file and span.
+struct EntryIndex(Vec<(usize, Span, ClientId)>);
+
+impl EntryIndex {
+    fn of(role: Role, files: &[LoadedFile], by_name: &HashMap<String, usize>) -> Self {
+        let mut entries = Vec::new();
+        for (index, file) in files.iter().enumerate().filter(|(_, file)| file.has_clients()) {
+            let ids = (0..file.parts().len()).map(|part| ClientId { file: index, part });
+            for id in ids.filter(|id| file.client(*id).classification.kind.role() == Some(role)) {
+                let anchors = file.parts()[id.part].entries().map(FileSpan::from);
+                entries.extend(anchors.filter_map(|at| Some((*by_name.get(at.source.name())?, at.span, id))));
+            }
+        }
+        entries.sort_unstable();
+        Self(entries)
+    }
+
+    fn find(&self, file: usize, span: Span) -> Option<ClientId> {
+        let next = self.0.partition_point(|(other, entry, _)| (*other, entry.end) <= (file, span.start));
+        self.0
+            .get(next)
+            .filter(|(other, entry, _)| *other == file && entry.start <= span.end)
+            .map(|(.., id)| *id)
+    }
+}
+
+fn worker_release(worker: ClientId, files: &[LoadedFile]) -> ReleaseSelection {
+    let file = &files[worker.file];
+    let release = file.task.applied.releases_for(&file.parts()[worker.part]);
+    match release.from {
+        ReleaseOrigin::Nobody | ReleaseOrigin::Unclear | ReleaseOrigin::TooOld => release,
+        ReleaseOrigin::Settings | ReleaseOrigin::File | ReleaseOrigin::BuildFiles => {
+            let because = format!("the worker in {}: {}", file.task.input.shown, release.because);
+            ReleaseSelection { because: because.into(), from: ReleaseOrigin::File, ..release }
+        }
+    }
+}
+
+/// Sets the releases of a file's connectors, unless the user has chosen one.
+fn inherit_releases(file: &mut LoadedFile, releases: &HashMap<usize, ReleaseSelection>) {
+    if file.task.applied.client_from == ReleaseOrigin::Settings {
+        return;
+    }
+    if let Some(ReleaseSelection { clients, because, from }) =
+        releases.get(&0).filter(|_| releases.len() == file.parts().len())
+    {
+        let (clients, client_because, client_from) = (*clients, Arc::clone(because), *from);
+        let applied =
+            FileSettings { clients, client_because, client_from, ..FileSettings::clone(&file.task.applied) };
+        file.task = Arc::new(Task { input: file.task.input.clone(), applied: Arc::new(applied) });
+    }
+    let mut indices = 0..;
+    file.document = Arc::new(file.document.copy().with_each_part(|part| {
+        let known = indices
+            .next()
+            .and_then(|index| releases.get(&index))
+            .filter(|release| release.from == ReleaseOrigin::File);
+        let release = known
+            .map(|known| DeclaredReleases { releases: known.clients, because: known.because.to_string() });
+        match part.metadata().filter(|place| place.release.is_none()).cloned() {
+            Some(place) => vec![part.with_metadata(ClientMetadata { release, ..place })],
+            None => vec![part],
+        }
+    }));
+}

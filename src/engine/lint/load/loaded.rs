@@ -1,0 +1,115 @@
+//! A file with its assembled clients.
+
+use std::{
+    path::Path,
+    sync::{Arc, OnceLock},
+};
+
+use crate::{
+    analysis::finding::FileId,
+    analysis::rule::File,
+    engine::lint::request::{applied::ReleaseOrigin, task::Task},
+    input::document::{ClientIdentity, Document, Gap},
+    kafka::Role,
+    model::classify::Classification,
+    workspace::project::preset::Edition,
+};
+
+/// A parsed file that was either requested or configures the same client as a requested file.
+pub(crate) struct LoadedFile {
+    pub(crate) task: Arc<Task>,
+    /// The parsed file, whose parts are the clients listed under it.
+    pub(crate) document: Arc<Document>,
+    pub(crate) classification: Classification,
+    pub(crate) interest: Interest,
+    /// Whether an assembler uses the file's settings, so that the file is not a standalone client.
+    pub(crate) is_claimed: bool,
+    /// For each client, whether a requested file affects it.
+    pub(crate) affected: Vec<bool>,
+    /// The parts of the file that may hide a client. Set when the clients are assigned to services.
+    pub(crate) unread_clients: OnceLock<Vec<(Gap, Arc<ClientIdentity>)>>,
+}
+
+/// Which findings in a file are reported.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Interest {
+    /// All findings are reported. Only requested files are edited.
+    Requested,
+    /// Only findings of clients that a requested file affects are reported.
+    Related,
+    /// No findings are reported.
+    Excluded,
+}
+
+/// Identifies a client by the indices of its loaded file and part.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct ClientId {
+    pub(crate) file: usize,
+    /// The index of the part, or 0 for a file without parts.
+    pub(crate) part: usize,
+}
+
+impl LoadedFile {
+    pub(crate) fn new_requested(
+        task: Arc<Task>,
+        document: Arc<Document>,
+        classification: Classification,
+    ) -> Self {
+        let affected = vec![true; document.parts().len().max(1)];
+        Self {
+            task,
+            document,
+            classification,
+            interest: Interest::Requested,
+            is_claimed: false,
+            affected,
+            unread_clients: OnceLock::new(),
+        }
+    }
+
+    /// Whether any client is listed under the file.
+    pub(crate) fn has_clients(&self) -> bool {
+        let is_layer_only = self.is_claimed && self.document.parts().is_empty();
+        self.classification.is_checked() && !is_layer_only && !self.document.is_skipped()
+    }
+
+    /// Whether rules run on this file's clients.
+    pub(crate) fn is_checked(&self) -> bool {
+        self.has_clients()
+            && self.interest != Interest::Excluded
+            && self.task.applied.client_from != ReleaseOrigin::TooOld
+    }
+
+    /// Returns one document for each client of this file.
+    pub(crate) fn parts(&self) -> &[Document] {
+        self.document.parts_or_self()
+    }
+
+    /// Returns the whole file as input for rules. `index` is its position among the loaded files.
+    pub(crate) fn rule_input(&self, index: usize) -> File<'_> {
+        File { id: FileId(index), document: &self.document, classification: &self.classification }
+    }
+
+    /// Returns one of this file's clients as input for rules.
+    pub(crate) fn client(&self, id: ClientId) -> File<'_> {
+        let classification = self.classification.parts.get(id.part).unwrap_or(&self.classification);
+        File { id: FileId(id.file), document: &self.parts()[id.part], classification }
+    }
+
+    /// Returns the role of a checked file that consists of a single standalone configuration, and otherwise
+    /// `None`.
+    pub(crate) fn standalone_role(&self) -> Option<Role> {
+        self.classification.kind.role().filter(|_| self.document.parts().is_empty() && self.is_checked())
+    }
+
+    /// Returns the directory part of the display path.
+    pub(crate) fn directory(&self) -> &Path {
+        Path::new(self.task.input.shown.rfind('/').map_or("", |end| &self.task.input.shown[..=end]))
+    }
+
+    /// Whether the file's preset predates 2026.2, and so compares files that are passed together instead of
+    /// pairing them by content.
+    pub(crate) fn uses_legacy_pairing(&self) -> bool {
+        !self.task.applied.settings.preset.value.includes(Edition::V2026_2)
+    }
+}

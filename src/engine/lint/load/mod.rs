@@ -1,0 +1,20 @@
+//! Step 2: reads the requested files and their neighbours, and assembles their clients into an inventory.
+
+mod assemble;
+mod families;
+pub(super) mod inventory;
+pub(super) mod links;
+pub(super) mod loaded;
+mod oversized;
+pub(super) mod reading;
+#[cfg(feature = "system")]
+pub(super) mod redundant_rows;
+pub(super) mod release_notices;
+#[cfg(feature = "system")]
+pub(super) mod rendering;
+pub(super) mod services;
+#[cfg(all(feature = "system", feature = "tree-sitter"))]
+pub(super) mod settings_files;
+pub(super) mod skipped;
+mod unclaimed;
+pub(super) mod unread;

@@ -1,0 +1,142 @@
+//! Loads clients for commands that resolve their settings without linting them.
+
+use std::sync::Arc;
+
+use super::{
+    inventory::Inventory,
+    loaded::Interest,
+    oversized::{FILE_SIZE, may_have_settings},
+    services,
+    skipped::{not_checked_entries, report_limits},
+};
+use crate::{
+    analysis::report::NotChecked,
+    base::version::VersionSet,
+    base::vfs::{Disk, FileSystem},
+    engine::lint::{
+        Error, Notices, parallel,
+        request::{
+            documents::DocumentCache, file_request::FileRequest, files::Input, lookup::Lookup, scope::Scope,
+            task::Task,
+        },
+    },
+    input::document::Document,
+    model::classify::Kind,
+};
+
+/// The requested files of a command that resolves clients instead of checking them, such as `effective`.
+///
+/// `prepare` finds the files and their settings, and `read` then loads them and assembles their clients.
+pub struct Reading {
+    /// The files, sorted by name.
+    pub tasks: Vec<Arc<Task>>,
+    /// Files that have been read already.
+    pub documents: DocumentCache,
+    /// Finds the settings that apply to a file.
+    pub lookup: Lookup,
+    /// Whether a path could not be followed or a file could not be read.
+    pub failed: bool,
+    /// Whether files were found and all of them are excluded.
+    pub all_excluded: bool,
+}
+
+impl Reading {
+    /// Finds the files of a scope on disk, omitting excluded ones.
+    pub fn prepare(scope: &Scope, notices: &mut dyn Notices) -> Result<Self, Error> {
+        Self::prepare_in(Arc::new(Disk), scope, notices)
+    }
+
+    /// Finds the files of a scope in the given file system.
+    pub fn prepare_in(
+        file_system: Arc<dyn FileSystem>,
+        scope: &Scope,
+        notices: &mut dyn Notices,
+    ) -> Result<Self, Error> {
+        let FileRequest { lookup, inputs, failed, all_excluded, .. } =
+            FileRequest::new(file_system, scope, notices)?;
+        let task = |input| Ok(Arc::new(Task { applied: lookup.settings_for(&input, notices)?, input }));
+        let tasks = inputs.into_iter().map(task).collect::<Result<_, Error>>()?;
+        Ok(Self { tasks, documents: DocumentCache::default(), lookup, failed, all_excluded })
+    }
+
+    /// Maps over the files in order, in parallel if there are many.
+    pub fn map_tasks<T: Send>(&self, notices: &mut dyn Notices, work: impl Fn(&Task) -> T + Sync) -> Vec<T> {
+        parallel::map_with_progress(self.tasks.iter().collect(), notices, |task| work(task))
+    }
+
+    /// Loads every client configured by the requested files. Each client is returned as a part of its owning
+    /// file's document.
+    ///
+    /// Requested files come first. Unreadable files and exceeded limits are reported.
+    pub fn read(&mut self, notices: &mut dyn Notices) -> Vec<(Arc<Task>, Arc<Document>)> {
+        let inputs = self.tasks.drain(..).map(|task| task.input.clone()).collect();
+        let lookup = self.lookup.with_overlay(self.documents.sources());
+        let loaded = load_clients(lookup, inputs, notices).map_err(|error| notices.error(&error));
+        self.failed |= loaded.is_err();
+        let (documents, errors) = loaded.unwrap_or_default();
+        for (input, error) in errors {
+            self.report_read_error(&input, &error, notices);
+        }
+        for (_, document) in &documents {
+            self.failed |= report_limits(&not_checked_entries(document, VersionSet::ALL), notices);
+        }
+        documents
+    }
+
+    /// Reports a file that could not be read.
+    pub fn report_read_error(&mut self, input: &Input, error: &Error, notices: &mut dyn Notices) {
+        let exceeded = report_unreadable(input, error, &mut self.failed, notices);
+        self.failed |= report_limits(exceeded.as_slice(), notices);
+    }
+}
+
+/// The result of loading clients: the parsed files, and an error for each unreadable file.
+type Loaded = (Vec<(Arc<Task>, Arc<Document>)>, Vec<(Input, Error)>);
+
+/// Loads the clients that `inputs` contribute to. Requested files come first.
+pub(crate) fn load_clients(
+    lookup: Lookup,
+    inputs: Vec<Input>,
+    notices: &mut dyn Notices,
+) -> Result<Loaded, Error> {
+    load_requested(&FileRequest::for_inputs(lookup, inputs), notices)
+}
+
+pub(crate) fn load_requested(request: &FileRequest, notices: &mut dyn Notices) -> Result<Loaded, Error> {
+    let inventory = Inventory::load(request, &[], notices)?;
+    services::identify(&inventory);
+    let dependents = inventory.dependents();
+    let documents = inventory.files.into_iter().enumerate().filter_map(|(index, file)| match file.interest {
+        Interest::Requested => {
+            let is_layer_only = !file.has_clients()
+                && (dependents.contains_key(&index) || file.is_claimed && file.classification.is_checked());
+            let is_unrelated = file.classification.kind == Kind::NotKafka
+                && file.document.gaps().is_empty()
+                && !file.task.input.named;
+            (!(is_layer_only || file.is_claimed && is_unrelated)).then_some((file.task, file.document))
+        }
+        Interest::Related if file.affected.contains(&true) => {
+            Some((file.task, Arc::new(file.document.copy().retain_parts(&file.affected))))
+        }
+        Interest::Related | Interest::Excluded => None,
+    });
+    Ok((documents.collect(), inventory.errors))
+}
+
+/// Reports a file that could not be read. An exceeded limit is returned for the caller to report.
+pub(crate) fn report_unreadable(
+    input: &Input,
+    error: &Error,
+    failed: &mut bool,
+    notices: &mut dyn Notices,
+) -> Option<NotChecked> {
+    if !matches!(error, Error::TooLarge { .. }) {
+        notices.error(error);
+        *failed = true;
+    } else if may_have_settings(input) {
+        return Some(NotChecked::new(&input.shown, FILE_SIZE.exceeded()));
+    } else {
+        notices.note(&format!("{error}; skipped, no Kafka settings found in it"));
+    }
+    None
+}

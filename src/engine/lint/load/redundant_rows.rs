@@ -1,0 +1,43 @@
+//! Marks the rows of settings that are not a client of their own.
+//!
+//! A row is marked only if other rows of the same list describe the real clients. Rules and requirements still
+//! check its settings, so a wrong guess here cannot make a check pass.
+
+use std::collections::HashMap;
+
+use super::{inventory::Inventory, loaded::ClientId};
+use crate::{analysis::rule::ListedClient, input::client::EvidenceLevel};
+
+/// Marks the rows that other rows account for. A file that the user named keeps its rows, unless a listed
+/// client is known to load it.
+pub(crate) fn mark(rows: Vec<ListedClient>, inventory: &Inventory) -> Vec<ListedClient> {
+    let by_path: HashMap<&str, usize> =
+        inventory.files.iter().map(|file| file.document.source().name()).zip(0..).collect();
+    let id = |row: &ListedClient| Some(ClientId { file: *by_path.get(&*row.path)?, part: row.part });
+    let real = rows.iter().filter(|row| row.role.is_some() && row.evidence != EvidenceLevel::Test);
+    let real: Vec<_> = real.filter_map(|row| Some((id(row)?, row))).collect();
+    let workers: HashMap<ClientId, ClientId> = inventory.links.iter().copied().collect();
+    let mut connectors = HashMap::<ClientId, Vec<&ListedClient>>::new();
+    for (worker, row) in real.iter().filter_map(|(id, row)| Some((*workers.get(id)?, *row))) {
+        connectors.entry(worker).or_default().push(row);
+    }
+    #[cfg(feature = "tree-sitter")]
+    let in_code = super::settings_files::ClientsInCode::new(&real, inventory);
+    let is_redundant = |row: &ListedClient| {
+        let Some(id) = id(row) else { return false };
+        let is_named = inventory.files[id.file].task.input.named;
+        #[cfg(feature = "tree-sitter")]
+        if (!is_named || in_code.load(row)) && in_code.account_for(id, row) {
+            return true;
+        }
+        !is_named && connectors.get(&id).into_iter().flatten().any(|connector| repeats(row, connector))
+    };
+    let redundant: Vec<bool> = rows.iter().map(is_redundant).collect();
+    rows.into_iter().zip(redundant).map(|(row, is_redundant)| ListedClient { is_redundant, ..row }).collect()
+}
+
+/// Whether a worker's row describes the same task client as a connector's row, with the same guarantees.
+fn repeats(worker: &ListedClient, connector: &ListedClient) -> bool {
+    (worker.role, &worker.inner) == (connector.role, &connector.inner)
+        && worker.has_same_guarantees(connector)
+}

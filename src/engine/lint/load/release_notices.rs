@@ -1,0 +1,111 @@
+//! Notes on which releases the files were checked against, and why.
+
+use std::{cmp::Reverse, sync::Arc};
+
+use crate::{
+    base::sort::group_by_key,
+    base::text::{pluralize, pluralize_with_verb},
+    base::version::VersionSet,
+    engine::lint::{
+        Notices,
+        notices::Detail,
+        request::applied::{FileSettings, ReleaseOrigin, ReleaseSelection},
+    },
+    input::document::{ClientKind, Document},
+};
+
+/// The maximum number of release notes. The rest are summarised in one line.
+const MAX_NOTES: usize = 3;
+
+const UNKNOWN_BROKER_RELEASE: &str = "the release of a broker is unknown, so the newest is assumed";
+
+/// Reports which releases the files were checked against, unless a flag or the project configuration
+/// specifies them.
+pub fn note_releases(files: impl Iterator<Item = ReleaseSelection>, notices: &mut dyn Notices) {
+    let notes = release_notes(files);
+    notes.iter().take(MAX_NOTES).for_each(|note| notices.note(note));
+    if notes.len() > MAX_NOTES {
+        let more = notes.len() - MAX_NOTES;
+        notices.note(&format!("other files use the releases from {}", pluralize(more, "more build file")));
+    }
+}
+
+/// Prints the notes about the releases of checked files.
+pub(crate) fn report_releases<'a>(
+    files: impl Iterator<Item = (&'a FileSettings, &'a Document)> + Clone,
+    detail: Detail,
+    notices: &mut dyn Notices,
+) {
+    let releases_of = |(applied, document): (&FileSettings, &Document)| applied.releases_for(document);
+    let has_client = |(_, document): &(&FileSettings, &Document)| {
+        document.parts_or_self().iter().any(|part| part.client_kind() != Some(ClientKind::Broker))
+    };
+    // A client release says nothing about a broker whose own release is known.
+    let files = files.filter(|file| has_client(file) || is_broker_release_guessed(*file));
+    match detail {
+        Detail::Grouped => note_releases(files.map(releases_of), notices),
+        Detail::Full => {
+            let notes = release_notes(files.clone().filter(has_client).map(releases_of));
+            for note in &notes {
+                notices.note(note);
+            }
+            if files.into_iter().any(is_broker_release_guessed) {
+                notices.note(UNKNOWN_BROKER_RELEASE);
+            }
+        }
+        Detail::Brief => {
+            let guessed: Vec<ReleaseSelection> =
+                files.clone().filter_map(|(applied, document)| applied.guessed_releases(document)).collect();
+            let releases = guessed.iter().map(|file| file.clients).fold(VersionSet::NONE, VersionSet::union);
+            let count = guessed.len();
+            match &release_notes(guessed.into_iter())[..] {
+                [] if files.into_iter().any(is_broker_release_guessed) => {
+                    notices.note(UNKNOWN_BROKER_RELEASE);
+                }
+                [] => {}
+                [only] => notices.note(only),
+                _ => notices.note(&format!(
+                    "{count} files were read as {}, which is a guess (-v shows why); set the release with \
+                     --client or in ackward.toml",
+                    releases.format_with_library()
+                )),
+            }
+        }
+    }
+}
+
+fn is_broker_release_guessed((applied, document): (&FileSettings, &Document)) -> bool {
+    let is_unnamed =
+        |part: &Document| part.client_kind() == Some(ClientKind::Broker) && part.release().is_none();
+    matches!(applied.client_from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear)
+        && document.parts().iter().chain([document]).any(is_unnamed)
+}
+
+/// Returns one note for each combination of releases and source, least certain first.
+fn release_notes(files: impl Iterator<Item = ReleaseSelection>) -> Vec<String> {
+    let mut counts = Vec::new();
+    let files: Vec<ReleaseSelection> =
+        files.filter(|selection| selection.from != ReleaseOrigin::Settings).collect();
+    for group in files.chunk_by(|a, b| (a.from, a.clients, &a.because) == (b.from, b.clients, &b.because)) {
+        let selection = &group[0];
+        // Releases from the file itself and from build files get the same note.
+        let from =
+            if selection.from == ReleaseOrigin::File { ReleaseOrigin::BuildFiles } else { selection.from };
+        counts.push((
+            (Reverse(from), selection.clients.format_with_library(), Arc::clone(&selection.because)),
+            group.len(),
+        ));
+    }
+    let notes = group_by_key(counts).into_iter().map(|((Reverse(from), clients, because), counts)| {
+        let because = match from {
+            ReleaseOrigin::Nobody => {
+                ", the newest known; choose another with --client or in ackward.toml (`ackward init`)".into()
+            }
+            ReleaseOrigin::Unclear => format!(", {because}; specify it with --client or in ackward.toml"),
+            ReleaseOrigin::TooOld => format!(", the newest known, though {because}"),
+            _ => format!(" ({because})"),
+        };
+        format!("{} read as {clients}{because}", pluralize_with_verb(counts.iter().sum(), "file"))
+    });
+    notes.collect()
+}

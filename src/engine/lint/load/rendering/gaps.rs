@@ -1,0 +1,173 @@
+//! Finds what rendering leaves unknown: failed renders, output without a reader, disabled clients and ambiguous workers.
+
+use std::{
+    collections::{BTreeSet, HashMap, HashSet},
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use crate::{
+    engine::lint::{
+        load::{
+            loaded::{ClientId, LoadedFile},
+            skipped::file_gaps,
+        },
+        request::rendering::renders::{RenderedFile, Renders},
+    },
+    input::{
+        assembly::Files,
+        client::{ClientLayer, LayeredClient, attach},
+        document::{Document, Gap, unparsed_document},
+        overlays::{OutputCounts, Tool, has_disabled_client, output_suggests_client},
+        reader::linked_modules,
+    },
+    model::classify::{Kind, classify},
+    workspace::rendering::packaged_templates,
+};
+
+/// Returns a gap for each failed render, and for each output of a template that suggests a client but is neither read
+/// nor listed. `rendered` holds the files as readers see them, and `written` as the project has them.
+pub(super) fn unread_files<'a>(
+    loaded: &[LoadedFile],
+    renders: &'a Renders,
+    rendered: &Files,
+    written: &Files,
+) -> Vec<(&'a RenderedFile, Gap)> {
+    let mut known = HashSet::new();
+    for file in loaded.iter().filter(|file| file.has_clients() || !file_gaps(file).is_empty()) {
+        let sources = file.parts().iter().filter_map(Document::client).flat_map(LayeredClient::sources);
+        for source in sources.chain([file.document.source()]) {
+            known.insert(source.name());
+        }
+    }
+    let is_workload = |file: &RenderedFile| file.source.contains_any(&["containers:"]);
+    // A module's clients are read from its own files, even if they use nothing of the manifest.
+    let serves_module = |file: &RenderedFile| {
+        let own = renders
+            .files
+            .values()
+            .filter(|other| Arc::ptr_eq(&other.render, &file.render) && is_workload(other));
+        own.filter(|other| other.offset == file.offset || !is_workload(file))
+            .any(|other| !linked_modules(&rendered.path(&other.source), rendered).is_empty())
+    };
+    let gap = |file: &RenderedFile| {
+        if let Err(cause) = &file.render.output {
+            return Some(Gap::new("render", "failed renders", format!("cannot be rendered: {cause}")));
+        }
+        let is_listed = || {
+            let template = file.origin.as_ref().and_then(|path| written.scan_document(path).ok());
+            template.is_some_and(|template| classify(&template).kind != Kind::NotKafka)
+        };
+        let is_unread = file.render.unit.tool == Tool::Helm
+            && renders.requested.contains(&file.render.unit)
+            && !known.contains(file.source.name())
+            && output_suggests_client(&String::from_utf8_lossy(file.source.bytes()), is_listed)
+            && !serves_module(file);
+        is_unread.then(|| {
+            Gap::new(
+                "unclaimed-setting",
+                "settings of unknown clients",
+                "Kafka settings reach no known client",
+            )
+        })
+    };
+    renders.files.values().filter_map(|file| Some((file, gap(file)?))).collect()
+}
+
+/// Returns a gap for each template and chart among `requested` with a client that no environment enables.
+pub(super) fn disabled_clients<'a>(
+    requested: impl Iterator<Item = &'a PathBuf>,
+    is_excluded: impl Fn(&Path) -> bool,
+    renders: &Renders,
+    written: &Files,
+) -> HashMap<&'a PathBuf, Gap> {
+    // Environments can choose different resources of one template, so each resource has its own count.
+    // The output of packaged subcharts counts for `Chart.yaml`.
+    let mut counts = HashMap::<_, HashMap<_, OutputCounts>>::new();
+    for file in renders.files.values().filter(|file| file.render.unit.tool == Tool::Helm) {
+        let origin = file.origin.as_deref().unwrap_or(file.manifest());
+        let most = counts.entry(origin).or_default().entry(&file.resource).or_default();
+        *most = OutputCounts::of(&String::from_utf8_lossy(file.source.bytes())).max(*most);
+    }
+    let packaged_clients = |manifest: &Path| -> usize {
+        let entries = written.list(&manifest.with_file_name("charts"));
+        let packages =
+            entries.iter().filter(|entry| entry.name().ends_with("tgz") && !is_excluded(&entry.path));
+        let templates = packages.flat_map(|entry| packaged_templates(&entry.path, &**written.file_system()));
+        templates.map(|text| OutputCounts::of(&text).clients).sum()
+    };
+    let gap = |path: &Path| {
+        let rendered = counts.get(path).map(|resources| OutputCounts {
+            clients: resources.values().map(|one| one.clients).sum(),
+            containers: resources.values().map(|one| one.containers).sum(),
+        });
+        let (place, file) =
+            if path.ends_with("Chart.yaml") && renders.requested.iter().any(|unit| unit.manifest == path) {
+                (packaged_clients(path) > rendered.unwrap_or_default().clients)
+                    .then_some(("a packaged subchart", "package"))?
+            } else {
+                has_disabled_client(path, rendered, written).then_some(("this template", "template"))?
+            };
+        let reason = format!(
+            "{place} has a client that no values file enables; enable it in one, or exclude the {file}"
+        );
+        Some(Gap::new("template", "disabled clients", reason))
+    };
+    requested
+        .filter(|path| renders.replaced.contains(*path))
+        .filter_map(|path| Some((path, gap(path)?)))
+        .collect()
+}
+
+/// If a connector may run on several environments of a worker, makes the settings in which they differ unknown.
+pub(crate) fn mark_ambiguous_workers(
+    files: &mut [LoadedFile],
+    links: &[(ClientId, ClientId)],
+    renders: &Renders,
+) {
+    const REASON: &str = "its worker differs between environments";
+    for (connector, worker) in links {
+        let Some(linked) = renders.file(&files[worker.file].document) else { continue };
+        let own = renders.file(&files[connector.file].document);
+        let may_run = |other: &RenderedFile| {
+            other.resource == linked.resource
+                && (other.base == linked.base || other.environment.name != linked.environment.name)
+                && own.is_none_or(|own| {
+                    let name = &own.environment.name;
+                    !Arc::ptr_eq(&own.render, &linked.render)
+                        && (*name != linked.environment.name
+                            || name == "default"
+                                && !own.environment.alternatives.contains(&other.environment.name))
+                })
+        };
+        let (settings, mut keys) = (inherited_settings(&files[worker.file]), Vec::new());
+        for other in files.iter().filter(|file| renders.file(&file.document).is_some_and(may_run)) {
+            keys.extend(
+                inherited_settings(other).symmetric_difference(&settings).map(|(key, _)| (*key).to_owned()),
+            );
+        }
+        let part = &files[worker.file].parts()[worker.part];
+        let Some(mut client) = part.client().filter(|_| !keys.is_empty()).cloned() else { continue };
+        // A policy can change any setting.
+        let keys: Option<Vec<_>> = keys.iter().map(|key| client_key(key).map(str::to_owned)).collect();
+        client
+            .layers
+            .push(keys.map_or_else(|| ClientLayer::open(REASON), |keys| ClientLayer::open_for(keys, REASON)));
+        let open = attach(unparsed_document(part.source(), part.syntax()), vec![client]);
+        let gap = Gap::new("unknown-value", "connectors with several workers", REASON);
+        let mut document = files[connector.file].document.copy().with_gaps([gap]);
+        document.set_worker(connector.part, open.parts()[0].shared_copy());
+        files[connector.file].document = Arc::new(document);
+    }
+}
+
+/// Returns the settings of a worker that affect the clients of its connectors.
+fn inherited_settings(worker: &LoadedFile) -> BTreeSet<(&str, &str)> {
+    let entries = worker.parts().iter().flat_map(Document::entries).map(|entry| (entry.key, entry.value));
+    let policies = ["connector.client.config.override.policy", "exactly.once.source.support"];
+    entries.filter(|(key, _)| client_key(key).is_some() || policies.contains(key)).collect()
+}
+
+fn client_key(worker_key: &str) -> Option<&str> {
+    worker_key.strip_prefix("producer.").or_else(|| worker_key.strip_prefix("consumer."))
+}

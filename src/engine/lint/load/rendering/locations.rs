@@ -1,0 +1,301 @@
+//! Moves findings, rows and gaps from rendered text to the files of the project.
+
+use std::path::{Path, PathBuf};
+
+use crate::{
+    analysis::{
+        finding::{FileId, Finding},
+        report::{NotChecked, Secrets},
+        rule::{ListedClient, Violation},
+        suppress::silence_with_demands,
+    },
+    base::{
+        sort::{group_by_key, sorted_unique},
+        source::{Span, escaped},
+    },
+    engine::lint::{
+        load::{
+            inventory::Inventory,
+            loaded::{ClientId, Interest, LoadedFile},
+            skipped::file_gaps,
+        },
+        request::rendering::renders::RenderedFile,
+    },
+    input::{
+        document::{Document, Entry, Gap, describe_environments},
+        overlays::Tool,
+    },
+    kafka::{HIDDEN, is_public_setting, redacted},
+};
+
+/// Text by which an overlay may change a setting without naming it.
+const INDIRECT_CHANGES: [&str; 5] = ["/env", "/config", "/data", "$patch", "replacements:"];
+
+/// The maximum number of characters of a rendered value in a message.
+const MAX_QUOTED_LENGTH: usize = 80;
+
+/// A setting in rendered text.
+struct RenderedSetting<'a> {
+    file: &'a RenderedFile,
+    entry: Entry<'a>,
+}
+
+impl<'a> RenderedSetting<'a> {
+    /// Finds the setting at a span of a rendered file, as `client` receives it if it does.
+    fn at(
+        span: Span,
+        document: &'a Document,
+        client: &'a Document,
+        inventory: &'a Inventory,
+    ) -> Option<Self> {
+        let file = inventory.renders.file(document)?;
+        let received = client.entries().find(|entry| {
+            let (source, own) = client.locate(entry.span());
+            source.name() == file.source.name() && own.contains(span.start)
+        });
+        Some(Self { file, entry: received.or_else(|| document.entry_at(span.start))? })
+    }
+
+    fn local(&self, span: Span) -> Span {
+        self.entry.document().locate(span).1
+    }
+
+    fn is_public(&self) -> bool {
+        let Entry { key, value, .. } = self.entry;
+        is_public_setting(key, value) && redacted(key, value) == value
+    }
+
+    /// Returns the place in the project that decides the part of the setting at `span`: its key or its value.
+    fn deciding_line(&self, span: Span, inventory: &Inventory) -> Option<(FileId, Span)> {
+        let key = self.local(self.entry.key_span);
+        let (path, span) = if key.cover(span) == key {
+            self.find_key(|_| true)?
+        } else {
+            self.file.deciding_line(self.local(self.entry.value_span))?
+        };
+        Some((file_id(&path, inventory)?, span))
+    }
+
+    fn find_key(&self, is_searched: impl Fn(&Path) -> bool) -> Option<(PathBuf, Span)> {
+        let key = self.file.source.text(self.local(self.entry.key_span));
+        find_key(self.file, &key, is_searched)
+    }
+
+    fn quote(&self) -> String {
+        let value = if self.is_public() { self.entry.value } else { HIDDEN };
+        let value = if value.chars().count() > MAX_QUOTED_LENGTH { "…" } else { value };
+        escaped(&format!("{}={value}", self.entry.raw_key())).into()
+    }
+}
+
+/// Finds a key in the selected inputs of a rendered file, if it occurs only once there.
+fn find_key(file: &RenderedFile, key: &str, is_searched: impl Fn(&Path) -> bool) -> Option<(PathBuf, Span)> {
+    let (key, mut found) = (key.trim_matches(['"', '\'']), Vec::new());
+    let is_in_name = |c: char| c.is_alphanumeric() || "._-".contains(c);
+    for (path, text) in file.render.texts().filter(|(path, _)| is_searched(path)) {
+        let spans = text.match_indices(key).map(|(start, _)| Span::new(start, start + key.len()));
+        let words = spans.filter(|span| {
+            let before = text[..span.start].rsplit('\n').next().unwrap_or_default();
+            !before.contains('#')
+                && !before.ends_with(is_in_name)
+                && !text[span.end..].starts_with(is_in_name)
+        });
+        found.extend(words.take(2).map(|span| (path.clone(), span)));
+    }
+    found.pop().filter(|_| found.is_empty())
+}
+
+/// Returns the place in the project of a reported setting that reaches no client, such as one that Strimzi drops.
+fn place_of_dropped(finding: &Finding, file: &RenderedFile, inventory: &Inventory) -> Option<(FileId, Span)> {
+    let span = finding.span?;
+    let text = file.source.text(span);
+    let (key, value) = text.split_once([':', '=']).unwrap_or((&text, ""));
+    finding.keys.iter().find(|own| *own == key.trim_matches(['"', '\'', ' ']))?;
+    let value = Span::new(span.end - value.trim_start().len(), span.end);
+    let (path, span) = find_key(file, key, |_| true).or_else(|| file.deciding_line(value))?;
+    Some((file_id(&path, inventory)?, span))
+}
+
+fn file_id(path: &Path, inventory: &Inventory) -> Option<FileId> {
+    let index = *inventory.render_inputs.get(path)?;
+    (inventory.files[index].interest != Interest::Excluded).then_some(FileId(index))
+}
+
+/// Extends the place of a value over the operation and path of a one-line JSON patch.
+fn with_patch_target((file, value): (FileId, Span), inventory: &Inventory) -> (FileId, Span) {
+    let source = inventory.files[file.0].document.source();
+    let start = Span::new(source.whole_line(value.start).start, value.start);
+    let text = source.text(start).replace(['"', '\'', ' '], "");
+    let is_patch = text.starts_with("-{op:") && text.ends_with("value:") && text.matches(':').count() == 3;
+    (file, if is_patch { start.cover(value) } else { value })
+}
+
+/// Returns the display path of the chart or kustomization of a rendered file.
+pub(crate) fn manifest_name(file: &RenderedFile, inventory: &Inventory) -> String {
+    let loaded = file_id(file.manifest(), inventory).map(|id| inventory.files[id.0].task.input.shown.clone());
+    loaded.unwrap_or_else(|| inventory.cache.name(file.manifest()))
+}
+
+/// Moves a finding and its related locations out of rendered text. Returns the places whose text may be shown.
+pub(crate) fn move_finding(
+    violation: &mut Violation,
+    client: ClientId,
+    inventory: &Inventory,
+) -> Vec<(FileId, Span)> {
+    let part = &inventory.files[client.file].parts()[client.part];
+    let document = |id: FileId| &*inventory.files[id.0].document;
+    let is_rendered = |id: FileId| inventory.renders.file(document(id)).is_some();
+    let (first, mut public) = (document(violation.finding.file), Vec::new());
+    let mut locate = |setting: &RenderedSetting<'_>, span| {
+        setting
+            .deciding_line(span, inventory)
+            .inspect(|place| public.extend(setting.is_public().then(|| with_patch_target(*place, inventory))))
+    };
+    let finding = &mut violation.finding;
+    finding.related.retain_mut(|related| {
+        let setting = RenderedSetting::at(related.span, document(related.file), part, inventory);
+        if let Some(place) = setting.and_then(|setting| locate(&setting, related.span)) {
+            (related.file, related.span) = place;
+        }
+        !is_rendered(related.file)
+    });
+    let environment = inventory.renders.of_client(part).or_else(|| inventory.renders.file(first));
+    finding.fix.take_if(|fix| environment.is_some() || fix.edits.iter().any(|edit| is_rendered(edit.file)));
+    let mut others = Vec::from_iter(environment.map(|file| (file.manifest().to_owned(), None)));
+    if let Some(file) = inventory.renders.file(first) {
+        let setting = finding.span.and_then(|span| RenderedSetting::at(span, first, part, inventory));
+        let setting = setting.filter(|RenderedSetting { entry, .. }| {
+            finding.keys.iter().any(|key| key == entry.raw_key() || key == entry.key)
+        });
+        let place = match setting.as_ref().zip(finding.span) {
+            Some((own, span)) => locate(own, span),
+            None => place_of_dropped(finding, file, inventory),
+        };
+        if let Some((id, span)) = place {
+            (finding.file, finding.span) = (id, Some(span));
+            // The label of such a requirement says that the key is not set.
+            if violation.shortfall.as_ref().is_some_and(|facts| !facts.is_set) {
+                finding.label = None;
+            }
+        } else {
+            move_to_manifest(finding, file, setting.as_ref(), inventory);
+        }
+        // A comment in a base does not accept the value that an overlay gives the setting.
+        let applies = file.render.unit.tool == Tool::Helm
+            || finding.span.is_none() && file_id(&file.base, inventory) == Some(finding.file);
+        if let Some(origin) = file.origin.as_ref().filter(|_| applies) {
+            let key = setting.and_then(|setting| setting.find_key(|path| path == origin));
+            others.push((origin.clone(), key.map(|(_, span)| span)));
+        }
+    }
+    let secrets = environment.map(|_| [first, part].map(Secrets::of));
+    reword(violation, |text| {
+        let text = inventory.renders.reword(text, part);
+        secrets.iter().flatten().fold(text, |text, secrets| secrets.scrub(&text).into_owned())
+    });
+    move_to_suppression(violation, others, inventory);
+    public
+}
+
+/// Points a finding at the chart or overlay, or at the base if the overlay leaves its keys alone.
+fn move_to_manifest(
+    finding: &mut Finding,
+    file: &RenderedFile,
+    setting: Option<&RenderedSetting<'_>>,
+    inventory: &Inventory,
+) {
+    let is_inherited = file.base != file.manifest() && {
+        let mut own = file.render.texts().filter(|(path, _)| path.starts_with(file.render.unit.directory()));
+        let words = || finding.keys.iter().map(String::as_str).chain(INDIRECT_CHANGES);
+        !own.any(|(_, text)| words().any(|word| text.contains(word)))
+    };
+    let base = file_id(&file.base, inventory).filter(|_| is_inherited);
+    finding.file = base.or_else(|| file_id(file.manifest(), inventory)).unwrap_or(finding.file);
+    finding.span = None;
+    if file.render.output.is_ok() {
+        let text = setting.map(|setting| format!("`{}` ", setting.quote())).unwrap_or_default();
+        finding.message = format!("{} ({text}in {})", finding.message, file.title());
+    }
+}
+
+/// Moves a finding to the first of `places` at which a comment suppresses it.
+fn move_to_suppression(
+    violation: &mut Violation,
+    places: Vec<(PathBuf, Option<Span>)>,
+    inventory: &Inventory,
+) {
+    let Violation { finding, shortfall, .. } = violation;
+    let demands = |_: &Finding| shortfall.as_ref().map(|facts| facts.demands().to_vec()).unwrap_or_default();
+    let places = places.into_iter().filter_map(|(path, span)| Some((file_id(&path, inventory)?, span)));
+    let suppressed = places.filter(|(file, _)| *file != finding.file).find_map(|(file, span)| {
+        let moved = vec![Finding { file, span, ..finding.clone() }];
+        silence_with_demands(&inventory.files[file.0].document, file, moved, &demands).1.pop()
+    });
+    if let Some(suppressed) = suppressed {
+        *finding = suppressed.finding;
+    }
+}
+
+fn reword(Violation { finding, shortfall, .. }: &mut Violation, change: impl Fn(&str) -> String) {
+    let unmet = shortfall.iter_mut().filter_map(|facts| Some(&mut facts.requirement.as_mut()?.cause));
+    for text in unmet.chain([&mut finding.message]).chain(&mut finding.keys) {
+        *text = change(text);
+    }
+    for text in finding.label.iter_mut().chain(&mut finding.help) {
+        *text = change(text).into();
+    }
+    for related in &mut finding.related {
+        related.message = change(&related.message).into();
+    }
+}
+
+/// Lists a row under its chart or overlay.
+pub(crate) fn move_row(mut row: ListedClient, inventory: &Inventory) -> ListedClient {
+    let renders = &inventory.renders;
+    let Some(part) = inventory.named(&row.path).map(|file| &file.parts()[row.part]) else { return row };
+    for listed in &mut row.guarantees {
+        listed.answer.because = renders.reword(&listed.answer.because, part);
+        let Some((name, span, _)) = &listed.location else { continue };
+        let Some(file) = renders.files.get(name) else { continue };
+        let loaded = inventory
+            .named(name)
+            .filter(|_| renders.finds_deciding_lines && listed.answer.holds != Some(true));
+        let setting = loaded.and_then(|loaded| RenderedSetting::at(*span, &loaded.document, part, inventory));
+        let line = setting.and_then(|setting| setting.deciding_line(*span, inventory)).map(|(id, span)| {
+            let source = inventory.files[id.0].document.source();
+            (source.name().to_owned(), span, source.line_at(span.start))
+        });
+        listed.location = line.or_else(|| Some((manifest_name(file, inventory), Span::at(0), 1)));
+    }
+    row.release_reason = renders.reword(&row.release_reason, part).into();
+    row.unread = row.unread.map(|reason| renders.reword(&reason, part));
+    if let Some(file) = renders.file(part) {
+        (row.path, row.span, row.line) = (manifest_name(file, inventory), None, None);
+    }
+    row
+}
+
+/// Returns the gaps of all rendered files. The environments of a chart share equal ones.
+pub(crate) fn gaps(inventory: &Inventory) -> Vec<NotChecked> {
+    let mut all = Vec::new();
+    for loaded @ LoadedFile { document, .. } in
+        inventory.files.iter().filter(|file| file.affected.contains(&true))
+    {
+        let Some(file) = inventory.renders.file(document) else { continue };
+        for gap in file_gaps(loaded) {
+            let mut reason = inventory.renders.reword(&gap.reason, document);
+            if file.render.output.is_ok() {
+                reason = format!("{reason} (in {})", file.title());
+            }
+            all.push((
+                (manifest_name(file, inventory), Gap { span: None, reason, ..gap }),
+                &file.environment.name,
+            ));
+        }
+    }
+    let entries = group_by_key(all).into_iter().map(|((path, gap), names)| {
+        let names = describe_environments(&sorted_unique(names.into_iter().cloned()));
+        NotChecked::new(&path, Gap { reason: format!("{}, in {names}", gap.reason), ..gap })
+    });
+    entries.collect()
+}

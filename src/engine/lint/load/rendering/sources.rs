@@ -1,0 +1,94 @@
+//! Loads the files of rendered charts and overlays. They have no clients, but findings point at them.
+
+use std::{
+    collections::{BTreeSet, HashMap},
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::gaps::{disabled_clients, unread_files};
+use crate::{
+    base::source::Source,
+    engine::lint::{
+        Error, NoNotices,
+        load::loaded::{Interest, LoadedFile},
+        request::{
+            file_request::FileRequest,
+            files::{Input, InputSource},
+            rendering::{
+                inputs::{is_hidden_from_readers, unnamed_input},
+                renders::Renders,
+            },
+            task::Task,
+        },
+    },
+    input::{
+        assembly::Files,
+        document::{Document, Syntax, read_by_line, unparsed_document},
+    },
+    model::classify::classify,
+};
+
+/// Adds the gaps of the renders, and the inputs of each render that is related to Kafka. Returns the index of
+/// each file by its path.
+pub(crate) fn add(
+    loaded: &mut Vec<LoadedFile>,
+    renders: &Renders,
+    cache: &Files,
+    request: &FileRequest,
+    files: &Files,
+) -> Result<HashMap<PathBuf, usize>, Error> {
+    let here = &request.lookup.here;
+    let unrelated = classify(&unparsed_document(&Source::new("empty.yaml", Vec::new()), Syntax::Yaml));
+    let without_clients = |input: Input, document: Document| -> Result<LoadedFile, Error> {
+        let task = Task { applied: request.lookup.settings_for(&input, &mut NoNotices)?, input };
+        Ok(LoadedFile::new_requested(Arc::new(task), Arc::new(document), unrelated.clone()))
+    };
+    for (file, gap) in unread_files(loaded, renders, cache, files) {
+        if let Some(known) =
+            loaded.iter_mut().find(|known| known.document.source().name() == file.source.name())
+        {
+            known.document = Arc::new(known.document.copy().with_gaps([gap]));
+        } else {
+            let document = unparsed_document(&file.source, Syntax::Yaml).with_gaps([gap]);
+            loaded.push(without_clients(unnamed_input(&files.path(&file.source), files), document)?);
+        }
+    }
+    let requested: HashMap<_, _> = request.inputs.iter().map(|input| (input.path(here), input)).collect();
+    let mut indices: HashMap<_, _> = loaded.iter().map(|file| file.task.input.path(here)).zip(0..).collect();
+    let piped = requested.iter().filter(|(_, input)| matches!(input.place, InputSource::Given(_)));
+    let mut paths: BTreeSet<_> =
+        piped.map(|(path, _)| path).filter(|path| renders.replaced.contains(*path)).collect();
+    for render in loaded.iter().filter_map(|file| Some(&renders.file(&file.document)?.render)) {
+        paths.extend(render.inputs.iter().filter(|path| renders.replaced.contains(*path)));
+        paths.insert(&render.unit.manifest);
+    }
+    let is_excluded = |path: &Path| request.excludes(&unnamed_input(path, files));
+    let mut disabled = disabled_clients(requested.keys(), is_excluded, renders, files);
+    paths.extend(disabled.keys());
+    for path in paths {
+        let (input, interest) = match requested.get(path) {
+            Some(input) => (Input { named: false, ..(*input).clone() }, Interest::Requested),
+            None => (unnamed_input(path, files), Interest::Related),
+        };
+        if request.excludes(&input) {
+            continue;
+        }
+        if let Some(known) = indices.get(path).map(|index| &mut loaded[*index])
+            && !(renders.replaced.contains(path) && is_hidden_from_readers(path))
+            && (known.has_clients() || known.is_claimed || !known.document.gaps().is_empty())
+        {
+            known.interest = interest;
+            continue;
+        }
+        let source = Source::new(input.shown.clone(), files.file_system().read(path).unwrap_or_default());
+        let gap = disabled.remove(path);
+        let file = LoadedFile { interest, ..without_clients(input, read_by_line(&source).with_gaps(gap))? };
+        let index = *indices.entry(path.clone()).or_insert(loaded.len());
+        match loaded.get_mut(index) {
+            Some(known) => *known = file,
+            None => loaded.push(file),
+        }
+    }
+    Ok(indices)
+}

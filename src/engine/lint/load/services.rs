@@ -1,0 +1,322 @@
+//! Assigns each client to a service, and gives it an id and its environments.
+//!
+//! A service is a build module, an application in a config repository, a workload, a connector or a lone
+//! settings file. Ids contain neither line numbers nor the name of the checkout's directory, so they
+//! survive edits and are the same on every machine.
+
+use std::{
+    collections::{BTreeSet, HashMap, HashSet},
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::{inventory::Inventory, loaded::LoadedFile, unread::gaps_hiding_clients};
+use crate::{
+    base::source::{Span, slash_path},
+    engine::lint::parallel,
+    input::{
+        application::{MAIN_RESOURCES, application_name, config_repository_of},
+        assembly::{Files, is_module_root},
+        client::Workload,
+        config_source::{is_application_file, is_yaml},
+        container::Node,
+        document::{ClientIdentity, Document, Gap},
+        reader::{containers_running, is_source_code},
+        yaml,
+    },
+    kafka::Role,
+    workspace::build_files::artifact_name,
+    workspace::project::ALWAYS_ISOLATED,
+};
+
+/// A part or a gap of a file, with its identity before equal names are told apart.
+struct Located<'a> {
+    part: &'a Document,
+    gap: Option<Gap>,
+    roles: Vec<Role>,
+    identity: ClientIdentity,
+}
+
+/// Gives every client of a run its identity, unless that was done before.
+pub(crate) fn identify(inventory: &Inventory) {
+    if ALWAYS_ISOLATED || inventory.files.iter().all(|file| file.unread_clients.get().is_some()) {
+        return;
+    }
+    let mut files: Vec<&LoadedFile> = inventory.files.iter().collect();
+    files.sort_by_key(|file| &file.task.input.shown);
+    let located = parallel::map(files.clone(), |file| locate_all(file, &inventory.cache));
+    #[cfg(feature = "system")]
+    let located = in_rendered_environments(located, &files, inventory);
+    let mut locations = HashMap::<String, HashSet<String>>::new();
+    for Located { identity, .. } in located.iter().flatten().filter(|client| !client.roles.is_empty()) {
+        locations.entry(identity.service.clone()).or_default().insert(identity.location.clone());
+    }
+    let mut constructions = HashMap::<_, HashMap<_, usize>>::new();
+    for (file, clients) in files.into_iter().zip(located) {
+        let (mut unread, calls) = (Vec::new(), distinguishing_calls(&clients));
+        for (Located { part, gap, roles, mut identity }, call) in clients.into_iter().zip(calls) {
+            if locations.get(&identity.service).is_some_and(|all| all.len() > 1)
+                && !identity.location.is_empty()
+            {
+                identity.service = format!("{} ({})", identity.service, identity.location);
+            }
+            // A framework's client has another place in each profile and container.
+            let span = gap.as_ref().map_or_else(|| first_span(part), |gap| gap.span);
+            let place = (call.is_some() || active_profiles(part).is_empty()).then_some((
+                &file.task.input.shown,
+                span,
+                call,
+            ));
+            // Each render has its own copy of a manifest, but not of the code.
+            let render = identity.rendered.as_ref().filter(|_| call.is_none()).map(|own| own.id.clone());
+            for role in roles {
+                let known = constructions
+                    .entry((identity.service.clone(), identity.name.clone(), role, render.clone()))
+                    .or_default();
+                let next = known.len() + 1;
+                identity.numbers.push((role, *known.entry(place).or_insert(next)));
+            }
+            match gap {
+                Some(gap) => unread.push((gap, Arc::new(identity))),
+                None => part.assign_identity(Arc::new(identity)),
+            }
+        }
+        file.unread_clients.get_or_init(|| unread);
+    }
+}
+
+/// Gives the clients of rendered files their environment, and the service that they have in all environments.
+#[cfg(feature = "system")]
+fn in_rendered_environments<'a>(
+    mut located: Vec<Vec<Located<'a>>>,
+    files: &[&LoadedFile],
+    inventory: &Inventory,
+) -> Vec<Vec<Located<'a>>> {
+    let renders = &inventory.renders;
+    for (clients, loaded) in located.iter_mut().zip(files).filter(|_| !renders.files.is_empty()) {
+        for Located { part, identity, .. } in clients {
+            let containers = identity.runs_in.iter().map(|id| {
+                renders.files.get(&id.manifest).map_or_else(|| id.clone(), |file| file.container_id(Some(id)))
+            });
+            identity.runs_in = containers.collect();
+            if let Some(file) = renders.of_client(part) {
+                file.adopt(identity, part, &loaded.task.applied.project);
+            }
+        }
+    }
+    located
+}
+
+/// Returns the number of each client's call. Numbers can differ between environments, so a construction that no
+/// environment calls twice gets 0.
+fn distinguishing_calls(clients: &[Located<'_>]) -> Vec<Option<usize>> {
+    let number = |client: &Located<'_>| Some(client.part.client()?.call.as_ref()?.number);
+    let (mut first, mut repeated) = (HashMap::new(), HashSet::new());
+    for (Located { part, identity, .. }, number) in clients.iter().filter_map(|own| Some((own, number(own)?)))
+    {
+        if *first.entry((first_span(part), identity)).or_insert(number) != number {
+            repeated.insert((first_span(part), &identity.name));
+        }
+    }
+    let is_repeated =
+        |client: &Located<'_>| repeated.contains(&(first_span(client.part), &client.identity.name));
+    clients.iter().map(|client| number(client).map(|own| if is_repeated(client) { own } else { 0 })).collect()
+}
+
+fn locate_all<'a>(file: &'a LoadedFile, files: &Files) -> Vec<Located<'a>> {
+    let parts = file.classification.zip_parts(&file.document).filter(|_| file.has_clients());
+    let parts = parts.map(|(part, classification)| {
+        let mut roles = classification.roles();
+        let identity = locate(part, first_span(part), roles.contains(&Role::Connector), file, files);
+        roles.retain(|_| part.client().is_none_or(|client| !client.is_unused && !client.is_unattached()));
+        Located { part, gap: None, roles, identity }
+    });
+    let gaps = gaps_hiding_clients(file).into_iter().map(|gap| Located {
+        part: &file.document,
+        roles: vec![gap.role.unwrap_or(Role::Shared)],
+        identity: locate(&file.document, gap.span, false, file, files),
+        gap: Some(gap),
+    });
+    parts.chain(gaps).collect()
+}
+
+/// Returns the place in a part's own file that creates the client, or else its first setting there.
+fn first_span(part: &Document) -> Option<Span> {
+    let site = part.client().and_then(|client| client.site);
+    let mut spans = site.into_iter().chain(part.entries().map(|entry| entry.span()));
+    spans.find(|span| !span.is_empty() && part.locate(*span).0.name() == part.source().name())
+}
+
+fn active_profiles(part: &Document) -> &[String] {
+    part.client().map_or(&[], |client| &client.profiles.active)
+}
+
+/// Finds the service, name and environments of the client at `span`.
+fn locate(
+    part: &Document,
+    span: Option<Span>,
+    is_connector: bool,
+    file: &LoadedFile,
+    files: &Files,
+) -> ClientIdentity {
+    let (path, project) = (files.path(file.document.source()), &file.task.applied.project);
+    let directory = path.parent().unwrap_or(&path);
+    // Outside a repository, the search for modules ends at the working directory.
+    let mut roots = [&*project.top, &project.here].into_iter();
+    let root = roots.find(|root| root.parent().is_some() && path.starts_with(root));
+    let relative = |path: &Path| {
+        let below = slash_path(root.and_then(|root| path.strip_prefix(root).ok()).unwrap_or(path));
+        if below.is_empty() { ".".to_owned() } else { below }
+    };
+
+    let (client, is_in_code) = (part.client(), is_source_code(part.source().file_name()));
+    let deployed = client.and_then(|own| own.deployed_module.clone());
+    // The containers of a workload that is a service of its own keep their names.
+    let container = client
+        .and_then(|own| own.environment.as_ref())
+        .filter(|workload| deployed.is_some() || matches!(workload, Workload::Compose { .. }));
+    let name = client.and_then(|own| own.name.as_deref());
+    let name = name.and_then(|name| container.map_or(Some(name), |container| container.own_name(name)));
+    let names = name.map(str::to_owned).into_iter().chain(client.and_then(|own| own.variable.clone()));
+    let mut name = names.reduce(|function, variable| format!("{function}.{variable}"));
+    let conditional = client.map(|own| &own.profiles.with_client[..]).filter(|names| !names.is_empty());
+    let environments =
+        match (container.filter(|_| deployed.is_some()), conditional.unwrap_or(active_profiles(part))) {
+            (Some(container), _) => vec![container.environment_name()],
+            (None, []) => vec![part.profile(None).unwrap_or("default").into()],
+            (None, profiles) => profiles.to_vec(),
+        };
+    // A client in code stays under its source file in every environment.
+    let deployed = deployed.filter(|_| !is_in_code);
+    let served = served_service(part, &path, files);
+    let module = deployed.clone().or_else(|| owning_module(&path, root, files)).filter(|_| served.is_none());
+    let declared =
+        project.service_name(&deployed.map_or_else(|| path.clone(), |module| module.join(MAIN_RESOURCES)));
+    if (is_in_code || active_profiles(part).is_empty()) && (module.is_some() || declared.is_some()) {
+        name = Some(with_file_name(name, &path, module.as_deref()));
+    }
+
+    let connector = || Some(part.last("name").filter(|_| is_connector)?.known_value()?.to_owned());
+    let workload = || {
+        if let Some((name, _)) = &served {
+            return Some(name.clone());
+        }
+        container
+            .map(|own| own.name().to_owned())
+            .or_else(|| resource_name(span?, file, files))
+            .or_else(connector)
+    };
+    let own_name = || match &module {
+        Some(module) => module_name(module, files).or_else(|| Some(module.file_name()?.to_str()?.to_owned())),
+        None => workload().or_else(|| Some(relative(&path))),
+    };
+    let declared = declared.filter(|name| !project.renames_required_service(&path, name, own_name));
+    let (service, location) = if let Some(name) = declared {
+        (Some(name.into()), String::new())
+    } else if let Some(module) = &module {
+        (module_name(module, files), relative(module))
+    } else if let Some(name) = workload().filter(|name| is_literal(name)) {
+        (Some(name), relative(served.as_ref().map_or(directory, |(_, repository)| repository)))
+    } else {
+        (None, relative(&path))
+    };
+    let by_path = || location.rsplit('/').next().filter(|_| module.is_some()).unwrap_or(&location).to_owned();
+    let (is_service_named, service) = (service.is_some(), service.unwrap_or_else(by_path));
+    ClientIdentity {
+        service,
+        location,
+        is_service_named,
+        name,
+        numbers: Vec::new(),
+        environments,
+        container: client.and_then(|own| own.container.clone()),
+        runs_in: if is_in_code { containers_running(&path, files) } else { Arc::default() },
+        rendered: None,
+    }
+}
+
+/// Returns the end of a message that names the applications of `clients`, if a config server shares `file` among them.
+pub(crate) fn served_suffix<'a>(
+    file: &Document,
+    clients: impl Iterator<Item = &'a Document>,
+) -> Option<String> {
+    let names: BTreeSet<_> = clients
+        .filter_map(Document::client)
+        .filter(|client| client.shared_files.iter().any(|shared| shared.name() == file.source().name()))
+        .filter_map(|client| client.served_name.as_ref())
+        .collect();
+    let others = if names.len() > 1 { format!(" and {} more", names.len() - 1) } else { String::new() };
+    Some(format!(" (service {}{others})", names.first()?))
+}
+
+/// Returns the application in a config repository that a part belongs to, and the repository's directory.
+fn served_service(part: &Document, path: &Path, files: &Files) -> Option<(String, PathBuf)> {
+    let repository = config_repository_of(path, files)?;
+    let name =
+        part.client().and_then(|client| client.served_name.as_ref()).or_else(|| repository.owner(path))?;
+    Some((name.clone(), repository.directory.clone()))
+}
+
+/// Qualifies a client's name with its file, unless it starts with a class of the same name.
+fn with_file_name(name: Option<String>, path: &Path, module: Option<&Path>) -> String {
+    // Go and Python modules often have several files of one name, such as `cmd/*/main.go`.
+    let module =
+        module.filter(|_| path.extension().is_some_and(|extension| extension == "go" || extension == "py"));
+    let below = module.or(path.parent()).and_then(|base| path.strip_prefix(base).ok()).unwrap_or(path);
+    let stem = slash_path(&below.with_extension(""));
+    match name {
+        Some(name) if name.split(['.', ',']).next() == Some(&stem) => name,
+        Some(name) => format!("{stem}.{name}"),
+        None => stem,
+    }
+}
+
+/// Returns the module of source code, an application's file or a resource. Without a build, that is its directory.
+fn owning_module(path: &Path, root: Option<&Path>, files: &Files) -> Option<PathBuf> {
+    let (name, directory) = (path.file_name()?.to_str()?, path.parent()?);
+    let is_resource = || directory.ancestors().any(|above| above.ends_with(MAIN_RESOURCES));
+    // Application files elsewhere below a module, such as `examples/a`, are applications of their own.
+    let is_loaded_by =
+        |module: &Path| directory == module.join("config") || directory.starts_with(module.join("src"));
+    (is_source_code(name) || is_application_file(name) || is_resource()).then(|| {
+        let mut candidates =
+            files.ancestors(directory).take_while(|above| root.is_none_or(|root| above.starts_with(root)));
+        candidates
+            .find(|above| is_module_root(above, files))
+            .filter(|module| is_source_code(name) || is_loaded_by(module))
+            .unwrap_or(directory)
+            .into()
+    })
+}
+
+fn module_name(module: &Path, files: &Files) -> Option<String> {
+    struct ModuleName(Option<String>);
+    let read = || {
+        [application_name, artifact_name]
+            .iter()
+            .filter_map(|read| read(module, files))
+            .find(|name| is_literal(name))
+    };
+    files.cached(module, || ModuleName(read())).0.clone()
+}
+
+/// Returns `metadata.name` of the Kubernetes resource that contains a client.
+fn resource_name(span: Span, file: &LoadedFile, files: &Files) -> Option<String> {
+    /// The offset and name of each YAML document.
+    struct Resources(Vec<(usize, Option<String>)>);
+    let source = Some(file.document.source())
+        .filter(|source| is_yaml(source.name().as_ref()) || !source.file_name().contains('.'))?;
+    let describe = |root: &Node<'_>| {
+        let name = root.get("metadata").and_then(|metadata| metadata.get("name")?.text());
+        Some((root.members().first()?.name_span.start, name.map(str::to_owned)))
+    };
+    let read = || yaml::inspect(source, |roots, _| roots.iter().filter_map(describe).collect());
+    let (resources, offset) =
+        (files.cached(&files.path(source), || Resources(read().unwrap_or_default())), span.start);
+    resources.0[..resources.0.partition_point(|(start, _)| *start <= offset)].last()?.1.clone()
+}
+
+/// Whether a name is free of placeholders, such as Maven's `@project.name@`.
+fn is_literal(name: &str) -> bool {
+    !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || " -_.".contains(c))
+}

@@ -1,0 +1,273 @@
+//! Recognises the settings files and HOCON blocks that only feed a client in code, or that nothing loads.
+
+use std::{
+    collections::{HashMap, HashSet},
+    path::{Path, PathBuf},
+};
+
+use super::{
+    inventory::Inventory,
+    loaded::{ClientId, LoadedFile},
+};
+use crate::{
+    analysis::finding::{Finding, Outcome},
+    analysis::rule::{ListedClient, rule},
+    base::source::{file_name, slash_path},
+    input::{
+        application::MAIN_RESOURCES,
+        assembly::{Files, is_module_root},
+        client::{ClientLibrary, LayeredClient},
+        code::{FileReferences, is_delivery_key, main_code_contains},
+        document::Document,
+    },
+    kafka::Role,
+};
+
+/// Text which suggests that JVM code or its framework can load a file without naming it.
+const LOADERS: [&str; 13] = [
+    ".load",
+    "::load",
+    "{ load(",
+    "ConfigFactory",
+    "FileReader",
+    "InputStream",
+    "ParameterTool",
+    "ResourceBundle",
+    "commons.configuration",
+    "getResource",
+    "micronaut",
+    "microprofile",
+    "springframework",
+];
+/// The files at the root of a build whose modules can share a class path.
+const BUILD_ROOTS: [&str; 3] = ["build.sbt", "settings.gradle", "settings.gradle.kts"];
+
+type CodeRow<'a> = (&'a ListedClient, &'a LayeredClient);
+
+/// The listed clients that source code constructs, by module.
+pub(crate) struct ClientsInCode<'a> {
+    inventory: &'a Inventory,
+    by_module: HashMap<PathBuf, Vec<CodeRow<'a>>>,
+}
+
+/// The row of a settings file or block.
+struct SettingsRow<'a> {
+    row: &'a ListedClient,
+    part: &'a Document,
+    path: &'a Path,
+    module: &'a Path,
+}
+
+impl SettingsRow<'_> {
+    fn delivery_keys(&self) -> impl Iterator<Item = &str> {
+        let is_delivery = |key: &&str| {
+            is_delivery_key(key) || key.match_indices('.').any(|(dot, _)| is_delivery_key(&key[dot + 1..]))
+        };
+        self.part.entries().map(|entry| entry.key).filter(is_delivery)
+    }
+
+    fn is_address_only(&self) -> bool {
+        self.row.role.is_none() && self.delivery_keys().next().is_none()
+            || self.part.entries().all(|entry| entry.key == "bootstrap.servers")
+    }
+
+    fn is_resource(&self) -> bool {
+        self.path.starts_with(self.module.join(MAIN_RESOURCES))
+    }
+}
+
+impl<'a> ClientsInCode<'a> {
+    pub(crate) fn new(rows: &[(ClientId, &'a ListedClient)], inventory: &'a Inventory) -> Self {
+        let mut by_module = HashMap::<PathBuf, Vec<_>>::new();
+        for (id, row) in rows.iter().filter(|(_, row)| row.call.is_some()) {
+            let part = &inventory.files[id.file].parts()[id.part];
+            if let Some(client) = part.client().filter(|client| client.inference.is_none()) {
+                let module = module_of(&inventory.cache.path(part.source()), &inventory.cache).into();
+                by_module.entry(module).or_default().push((*row, client));
+            }
+        }
+        Self { inventory, by_module }
+    }
+
+    /// Whether `row` describes settings that create no client besides these.
+    pub(super) fn account_for(&self, id: ClientId, row: &ListedClient) -> bool {
+        let (file, files) = (&self.inventory.files[id.file], &self.inventory.cache);
+        let has_gaps = file.unread_clients.get().is_some_and(|gaps| !gaps.is_empty());
+        if self.by_module.is_empty() || row.call.is_some() || has_gaps || file.task.applied.role.is_some() {
+            return false;
+        }
+        let part = &file.parts()[id.part];
+        let path = files.path(part.source());
+        let settings = SettingsRow { row, part, path: &path, module: module_of(&path, files) };
+        match (part.source_kind(None), part.client()) {
+            (Some("hocon"), Some(block)) => block.inference.is_some() && self.may_read_block(&settings),
+            (None, None) => self.account_for_file(&settings),
+            (kind, Some(client)) => {
+                let is_whole_file =
+                    client.name.is_none() && path.extension().is_some_and(|one| one == "properties");
+                (kind.is_none() && client.is_plain()
+                    || is_whole_file && client.library != ClientLibrary::Java)
+                    && self.account_for_file(&settings)
+            }
+            _ => false,
+        }
+    }
+
+    /// Whether the code of a listed client was followed to the file of `row`.
+    pub(crate) fn load(&self, row: &ListedClient) -> bool {
+        self.by_module.values().flatten().any(|(_, client)| loads(client, &row.path))
+    }
+
+    /// Returns the clients of a module that are of the kind which the settings describe.
+    fn peers(&self, module: &Path, settings: &SettingsRow<'_>) -> Vec<CodeRow<'a>> {
+        let (own, suits_all) = (settings.row, settings.is_address_only());
+        let all = self.by_module.get(module).into_iter().flatten().copied();
+        all.filter(|(row, _)| suits_all || (row.role, &row.inner) == (own.role, &own.inner)).collect()
+    }
+
+    /// Whether a block on the class path decides no guarantee, and a partly read client of its build may get it.
+    fn may_read_block(&self, block: &SettingsRow<'_>) -> bool {
+        let files = &self.inventory.cache;
+        let is_root =
+            |above: &&Path| files.list(above).iter().any(|entry| BUILD_ROOTS.contains(&entry.name()));
+        let build = files.ancestors(block.module).find(is_root).unwrap_or(block.module);
+        let modules = self.by_module.keys().filter(|module| module.starts_with(build));
+        block.is_resource()
+            && block.delivery_keys().next().is_none()
+            && modules.flat_map(|module| self.peers(module, block)).any(|(_, client)| client.is_open())
+            && !self.may_have_unlisted_client(block)
+    }
+
+    /// Whether the code beside the settings mentions their role, although no such client was found in it.
+    fn may_have_unlisted_client(&self, settings: &SettingsRow<'_>) -> bool {
+        let word = if settings.row.role == Some(Role::Producer) { "Producer" } else { "Consumer" };
+        self.by_module
+            .get(settings.module)
+            .into_iter()
+            .flatten()
+            .all(|(row, _)| row.role != settings.row.role)
+            && main_code_contains(settings.module, &[word], &self.inventory.cache)
+    }
+
+    fn account_for_file(&self, file: &SettingsRow<'_>) -> bool {
+        let files = &self.inventory.cache;
+        if !file.is_resource() && !self.by_module.keys().any(|module| module.starts_with(file.module)) {
+            return false;
+        }
+        let references = FileReferences::around(file.module, files);
+        let mut loaders: Vec<&Path> =
+            references.to(file.path).map(|reference| module_of(&reference.from, files)).collect();
+        loaders
+            .extend((self.load(file.row) || is_named_in_configuration(file, files)).then_some(file.module));
+        loaders.retain(|module| !has_own_copy(module, file.path, files));
+        if !loaders.is_empty() {
+            return loaders.iter().all(|module| self.is_fed_by(module, file));
+        }
+        let stem = format!("\"{}\"", file.path.file_stem().unwrap_or_default().display());
+        file.is_resource()
+            && !self.peers(file.module, file).is_empty()
+            && !main_code_contains(file.module, &LOADERS, files)
+            && !main_code_contains(file.module, &[&stem, file_name(file.path)], files)
+    }
+
+    /// Whether a module that names a file has a client that may receive it.
+    fn is_fed_by(&self, module: &Path, file: &SettingsRow<'_>) -> bool {
+        let may_receive = |client: &LayeredClient| {
+            file.row.role.is_none()
+                || client.is_open()
+                || client.sources().any(|source| source.name() == file.row.path)
+        };
+        module.starts_with(file.module)
+            && self.peers(module, file).into_iter().any(|(_, client)| may_receive(client))
+    }
+}
+
+/// Whether the whole file `name` is a layer of a client.
+fn loads(client: &LayeredClient, name: &str) -> bool {
+    client.layers.iter().filter_map(|layer| layer.document.as_ref()).any(|file| file.source().name() == name)
+}
+
+/// Returns, for each finding, whether it treats a settings file as a client although code loads the file and
+/// completes it. The findings of the clients in code then describe the real settings.
+pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: &Inventory) -> Vec<bool> {
+    let (files, dependents) = (&inventory.files, inventory.dependents());
+    let mut in_code = HashMap::<_, Vec<&Finding>>::new();
+    for (id, finding) in findings.iter().filter(|(id, finding)| id.file != finding.file.0) {
+        if client_in_code(&files[id.file].parts()[id.part]).is_some() {
+            in_code.entry((finding.file, finding.rule, finding.span)).or_default().push(finding);
+        }
+    }
+    let failures = findings.iter().filter(|(_, finding)| finding.outcome == Outcome::RefusesToStart);
+    let failing: HashSet<usize> = failures.map(|(id, _)| id.file).collect();
+    let mut is_private = HashMap::new();
+    let is_superseded = |(id, own): &(ClientId, &Finding)| {
+        let file = &files[id.file];
+        let applied = &file.task.applied;
+        let is_fragment = file.document.parts().is_empty() && applied.role.is_none() && !applied.complete;
+        let Some(readers) = dependents.get(&id.file).filter(|_| is_fragment) else { return false };
+        // The file alone may start although its real client does not.
+        let may_be_moot =
+            own.outcome == Outcome::WeakerGuarantee && readers.iter().any(|reader| failing.contains(reader));
+        if let Some(others) = in_code.get(&(own.file, own.rule, own.span)).filter(|_| !may_be_moot) {
+            // Equal findings are merged later, which keeps the better help and fix.
+            return others.iter().all(|other| other.message != own.message)
+                && others.iter().any(|other| other.severity >= own.severity && other.roles == own.roles);
+        }
+        matches!(own.outcome, Outcome::WeakerGuarantee | Outcome::RefusesToStart | Outcome::FailsLater)
+            && rule(own.rule).is_some_and(|rule| rule.category() != "syntax")
+            && own.roles.iter().all(|role| {
+                *is_private
+                    .entry((id.file, *role))
+                    .or_insert_with(|| has_only_known_uses(file, *role, inventory))
+            })
+    };
+    findings.iter().map(is_superseded).collect()
+}
+
+/// Returns the client that a part describes, if production code constructs it.
+fn client_in_code(part: &Document) -> Option<&LayeredClient> {
+    part.client().filter(|client| client.call.is_some() && !client.is_test)
+}
+
+/// Whether clients with `role` load a file, all their settings are known, and nothing else may load it.
+fn has_only_known_uses(file: &LoadedFile, role: Role, inventory: &Inventory) -> bool {
+    let (files, source) = (&inventory.cache, file.document.source());
+    let path = files.path(source);
+    let module = module_of(&path, files);
+    let clients = inventory.files.iter().flat_map(LoadedFile::parts).filter_map(client_in_code);
+    let clients: Vec<_> = clients.filter(|client| files.path(&client.file).starts_with(module)).collect();
+    let loaders = || clients.iter().filter(|client| loads(client, source.name()));
+    let is_followed =
+        |from: &Path| loaders().flat_map(|client| client.sources()).any(|code| files.path(code) == from);
+    loaders().any(|client| client.role == Some(role))
+        && clients
+            .iter()
+            .all(|client| client.role != Some(role) || !client.is_open() && client.inference.is_none())
+        && FileReferences::around(module, files)
+            .to(&path)
+            .map(|reference| &reference.from)
+            .all(|from| is_followed(from) || has_own_copy(module_of(from, files), &path, files))
+}
+
+/// Returns the nearest directory above a file that has a build, or else the file's own directory.
+fn module_of<'p>(path: &'p Path, files: &Files) -> &'p Path {
+    let directory = path.parent().unwrap_or(path);
+    let is_module = |above: &&Path| is_module_root(above, files);
+    files.ancestors(directory).find(is_module).unwrap_or(directory)
+}
+
+/// Whether a module would find another file under the name of the one at `path`.
+fn has_own_copy(module: &Path, path: &Path, files: &Files) -> bool {
+    let copies =
+        [module.to_owned(), module.join(MAIN_RESOURCES)].map(|directory| directory.join(file_name(path)));
+    copies.iter().all(|copy| copy != path) && copies.iter().any(|copy| files.file_system().is_file(copy))
+}
+
+/// Whether the application's own configuration in the same directory has the file's path.
+fn is_named_in_configuration(file: &SettingsRow<'_>, files: &Files) -> bool {
+    let relative = slash_path(file.path.strip_prefix(file.module).unwrap_or(file.path));
+    let siblings = ["config.json", "config.toml", "config.yaml", "config.yml"]
+        .map(|name| file.path.with_file_name(name));
+    let mut siblings = siblings.iter().filter(|path| *path != file.path && files.file_system().is_file(path));
+    siblings.any(|path| files.scan(path).is_ok_and(|source| source.contains_any(&[&relative])))
+}

@@ -1,0 +1,151 @@
+//! Collects the input that a run did not check, for the report's `not_checked` list and the related notes.
+
+use std::io;
+
+use super::loaded::{Interest, LoadedFile};
+use crate::{
+    analysis::report::NotChecked,
+    base::sort::sorted_unique,
+    base::text::pluralize,
+    base::version::VersionSet,
+    engine::lint::{Error, Notices, ReleaseOrigin, Task, notices::Detail},
+    input::document::{Document, Gap},
+    input::reader::is_source_code,
+    model::classify::{Classification, Kind},
+};
+
+/// The files and parts of files that were not checked.
+#[derive(Default)]
+pub(crate) struct SkippedInputs {
+    pub(crate) not_checked: Vec<NotChecked>,
+    /// The note to print if an explicitly specified file is unrelated to Kafka.
+    unrelated: Option<String>,
+}
+
+/// Converts a document's gaps to `not_checked` entries for the report.
+pub(crate) fn not_checked_entries(document: &Document, releases: VersionSet) -> Vec<NotChecked> {
+    let source = document.source();
+    let entry = |gap: Gap| {
+        let line = gap.span.map(|span| format!(" (line {})", source.line_at(span.start)));
+        NotChecked::new(source.name(), Gap { reason: gap.reason + &line.unwrap_or_default(), ..gap })
+    };
+    document_gaps(document, releases).into_iter().map(entry).collect()
+}
+
+fn document_gaps(document: &Document, releases: VersionSet) -> Vec<Gap> {
+    let mut gaps = document.gaps();
+    gaps.retain(|gap| {
+        gap.releases.is_none_or(|affected| affected.iter().any(|release| releases.contains(*release)))
+    });
+    gaps.extend(unknown_value_gaps(document));
+    sorted_unique(gaps)
+}
+
+/// Returns the gaps of a loaded file, or one for the whole file if it was skipped.
+pub(crate) fn file_gaps(file: &LoadedFile) -> Vec<Gap> {
+    let release = file.task.applied.releases_for(&file.document);
+    let is_known =
+        file.is_checked() && !matches!(release.from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear);
+    let mut gaps = document_gaps(&file.document, if is_known { release.clients } else { VersionSet::ALL });
+    let is_layer = file.is_claimed && !file.has_clients() || file.document.is_skipped();
+    if gaps.is_empty() && !file.is_checked() && !is_layer && file.interest == Interest::Requested {
+        gaps.extend(reason_to_skip(&file.task, &file.classification));
+    }
+    gaps
+}
+
+/// Returns a gap that explains why no rule runs on a file with Kafka settings.
+fn reason_to_skip(task: &Task, classification: &Classification) -> Option<Gap> {
+    match classification.kind {
+        _ if classification.is_checked() => {
+            Some(Gap::new(NotChecked::OLD_CLIENT, "unsupported old clients", &*task.applied.client_because))
+        }
+        Kind::Dialect(dialect) => Some(Gap::new(dialect.name(), dialect.title(), &classification.because)),
+        _ => None,
+    }
+}
+
+/// The settings that decide delivery guarantees. Addresses, ids and credentials are expected to be unknown.
+const GUARANTEE_KEYS: [&str; 8] = [
+    "acks",
+    "enable.auto.commit",
+    "enable.idempotence",
+    "exactly.once.source.support",
+    "isolation.level",
+    "max.in.flight.requests.per.connection",
+    "processing.guarantee",
+    "retries",
+];
+
+/// Returns a `Gap` for each guarantee-related setting whose value is only known at run time.
+fn unknown_value_gaps(document: &Document) -> impl Iterator<Item = Gap> {
+    let decides_guarantee = |name: &str| {
+        let name = ["main.", "producer.", "consumer.", "override."]
+            .iter()
+            .fold(name, |name, prefix| name.strip_prefix(prefix).unwrap_or(name));
+        GUARANTEE_KEYS.contains(&name)
+    };
+    let name = document.source().name();
+    let clients = document.parts().iter().chain(document.metadata().map(|_| document));
+    let entries =
+        clients.filter(|_| !is_source_code(document.source().file_name())).flat_map(Document::entries);
+    entries.filter(move |entry| entry.known_value().is_none() && decides_guarantee(entry.key)).map(
+        move |entry| {
+            let (source, span) = entry.document().locate(entry.key_span);
+            Gap { span: (source.name() == name).then_some(span), ..Gap::unknown_value(entry.key) }
+        },
+    )
+}
+
+/// Prints an error for each exceeded limit, and returns whether there was one.
+pub(crate) fn report_limits(not_checked: &[NotChecked], notices: &mut dyn Notices) -> bool {
+    for entry in not_checked.iter().filter(|entry| entry.is_limit()) {
+        let cause = format!("limit exceeded: {}; split or exclude the file", entry.because);
+        notices.error(&Error::Read { path: entry.path.clone(), error: io::Error::other(cause) });
+    }
+    not_checked.iter().any(NotChecked::is_limit)
+}
+
+impl SkippedInputs {
+    /// Records a file on which no rule ran. Gaps from the reader, if any, are preferred as the explanation.
+    pub(crate) fn add(&mut self, task: &Task, classification: Classification, gaps: Vec<NotChecked>) {
+        let path = &task.input.shown;
+        if !gaps.is_empty() {
+            self.not_checked.extend(gaps);
+        } else if let Some(gap) = reason_to_skip(task, &classification) {
+            self.not_checked.push(NotChecked::new(path, gap));
+        } else if task.input.named {
+            let reason = classification.because;
+            self.unrelated = Some(format!("{path}: not a Kafka client configuration ({reason})"));
+        }
+    }
+
+    /// Prints the gaps, or explains why there was nothing to check.
+    pub(crate) fn emit_notes(
+        &self,
+        files_read: usize,
+        nothing_checked: bool,
+        detail: Detail,
+        notices: &mut dyn Notices,
+    ) {
+        let mut gaps: Vec<&NotChecked> =
+            self.not_checked.iter().filter(|gap| detail != Detail::Brief && !gap.is_limit()).collect();
+        gaps.sort_by_key(|gap| gap.title);
+        for group in gaps.chunk_by(|a, b| detail == Detail::Grouped && a.title == b.title) {
+            let more = match group.len() - 1 {
+                0 => String::new(),
+                others => format!("; the same applies to {}", pluralize(others, "more place")),
+            };
+            notices.note(&(group[0].describe() + &more));
+        }
+        match &self.unrelated {
+            Some(note) if files_read == 1 => notices.note(note),
+            _ if nothing_checked && self.not_checked.is_empty() => notices.note(&format!(
+                "no Kafka client configuration found ({} read); to check a file anyway, name it and pass \
+                 --role",
+                pluralize(files_read, "file")
+            )),
+            _ => {}
+        }
+    }
+}

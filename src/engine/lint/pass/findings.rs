@@ -1,0 +1,491 @@
+//! Runs the rules on all loaded clients, and assigns each finding to the file that contains the value.
+
+use std::{
+    collections::{BTreeSet, HashMap, hash_map::Entry},
+    path::Path,
+};
+
+#[cfg(feature = "system")]
+use crate::engine::lint::load::rendering::locations;
+#[cfg(all(feature = "system", feature = "tree-sitter"))]
+use crate::engine::lint::load::settings_files;
+use crate::{
+    analysis::finding::{Edit, FileId, Finding},
+    analysis::report::FindingFacts,
+    analysis::report::{Causes, Reach},
+    analysis::rule::{Evaluation, Violation, with_profile_suffix},
+    analysis::suppress::{self, Suppressed},
+    base::sort::sorted_unique,
+    base::source::Span,
+    engine::lint::{
+        load::{
+            inventory::Inventory,
+            loaded::{ClientId, Interest, LoadedFile},
+            services,
+        },
+        parallel,
+        request::lookup::{Lookup, Purpose},
+        rules::{
+            assumptions::Assumptions,
+            context::{self, Context},
+            failed_start::FailedStarts,
+            gate::{
+                attach_to_first_setting, check_requirements_and_gaps, has_requirements, window_gap_violation,
+            },
+            groups::ClientGroup,
+        },
+        window::{WindowResults, WindowViolation},
+    },
+    input::document::describe_environments,
+    workspace::project::ALWAYS_ISOLATED,
+};
+
+/// The findings in one file.
+#[derive(Default)]
+pub(crate) struct FileFindings {
+    pub(crate) reported: Vec<Finding>,
+    pub(crate) suppressed: Vec<Suppressed>,
+    /// Findings for clients that do not depend on any requested file.
+    pub(crate) unaffected: Vec<Finding>,
+    pub(crate) evidence: FindingFacts,
+    #[cfg(feature = "system")]
+    pub(crate) subjects: super::subjects::Subjects,
+}
+
+/// A rule violation and the client in which it was found.
+struct ClientViolation {
+    violation: Violation,
+    client: ClientId,
+    is_affected: bool,
+    /// The other clients with the same finding.
+    also_in: Vec<ClientId>,
+    /// The places in charts and overlays that hold its values, if those may be shown.
+    public: Vec<(FileId, Span)>,
+    /// The reasons why a timeout does not fit its saved window.
+    problems: BTreeSet<String>,
+}
+
+/// Runs all rules, adds the results of the saved windows, and returns the findings and the evaluation of each
+/// loaded file. File ids are indices into the inventory.
+pub(crate) fn collect(
+    inventory: &Inventory,
+    context: &Context,
+    lookup: &Lookup,
+    windows: &mut WindowResults,
+) -> (Vec<FileFindings>, Vec<Evaluation>) {
+    let (files, has_all_profiles) = (&inventory.files, lookup.profiles.is_none());
+    let runs_rules = lookup.gate.purpose != Purpose::Standings;
+    let groups = if runs_rules { ClientGroup::all(files, &inventory.links, context) } else { Vec::new() };
+    let assumptions = Assumptions::new(inventory, &groups, context);
+    let has_requirements = !ALWAYS_ISOLATED && has_requirements(inventory, lookup);
+    if has_requirements {
+        services::identify(inventory);
+    }
+    let from_clients = parallel::map((0..files.len()).collect(), |index| {
+        let mut evaluation = Evaluation::default();
+        let violations = if runs_rules { check_file(&files[index], index, context) } else { Vec::new() };
+        let mut found = attribute_to_clients(violations, index, files);
+        found.retain(|found| !assumptions.is_superseded(&found.violation.finding, found.client));
+        for found in &mut found {
+            assumptions.downgrade_if_handled_in_code(&mut found.violation);
+        }
+        if !ALWAYS_ISOLATED {
+            found.extend(attribute_to_clients(
+                check_requirements_and_gaps(
+                    inventory,
+                    index,
+                    has_requirements,
+                    lookup,
+                    context,
+                    &mut evaluation,
+                ),
+                index,
+                files,
+            ));
+        }
+        (found, evaluation)
+    });
+    let (from_clients, evaluations) = from_clients.into_iter().unzip();
+    let from_groups = parallel::map(groups.iter().collect(), |group| {
+        let mut found = check_group(group, files, context);
+        for found in &mut found {
+            assumptions.downgrade_if_handled_in_code(&mut found.violation);
+        }
+        found
+    });
+    let mut by_file: Vec<Vec<ClientViolation>> = files.iter().map(|_| Vec::new()).collect();
+    let mut all = merge_deployed_defaults(from_clients, files);
+    all.extend(from_groups.into_iter().flatten());
+    add_window_results(&mut all, windows, inventory, lookup);
+    for found in &mut all {
+        relocate(&mut found.violation.finding, inventory);
+        move_to_suppressing_file(&mut found.violation, found.client.file, files);
+    }
+    #[cfg(all(feature = "system", feature = "tree-sitter"))]
+    {
+        let findings: Vec<_> = all.iter().map(|found| (found.client, &found.violation.finding)).collect();
+        let mut is_superseded = settings_files::superseded_findings(&findings, inventory).into_iter();
+        all.retain(|_| is_superseded.next() != Some(true));
+    }
+    #[cfg(feature = "system")]
+    if inventory.renders.is_enabled {
+        services::identify(inventory);
+        all = parallel::map_heavy(merge_inherited_from_workers(all, inventory), |mut found| {
+            found.public = locations::move_finding(&mut found.violation, found.client, inventory);
+            found
+        });
+    }
+    let public: Vec<_> = all.iter().flat_map(|found| found.public.iter().copied()).collect();
+    let selected = all.iter().map(|found| (found.client, &found.violation.finding));
+    let failed_starts = FailedStarts::of(
+        selected.filter(|(_, finding)| files[finding.file.0].task.applied.selection.is_selected(finding)),
+    );
+    for found in all {
+        by_file[found.violation.finding.file.0].push(found);
+    }
+    if by_file.iter().flatten().any(|found| found.violation.shortfall.is_some()) {
+        services::identify(inventory);
+    }
+    let dependents = inventory.dependents();
+    let findings = parallel::map(by_file.into_iter().enumerate().collect(), |(index, found)| {
+        let mut found = merge_duplicates(found, files);
+        found.retain_mut(|ClientViolation { violation, client, also_in, .. }| {
+            failed_starts.adjust(&mut violation.finding, *client, also_in)
+        });
+        for found in &mut found {
+            found.mark_fix_unsafe_if_shared(files, &dependents);
+            // Do this after merging, because a baseline has one entry for all such clients of a file.
+            if rendered_environment(found.client, files).is_none() {
+                attach_to_first_setting(
+                    &mut found.violation,
+                    &files[found.client.file].parts()[found.client.part],
+                );
+            }
+        }
+        let mut findings = apply_file_settings(found, index, files, context, has_all_profiles);
+        findings.evidence.public =
+            public.iter().filter(|(file, _)| file.0 == index).map(|(_, span)| *span).collect();
+        #[cfg(feature = "system")]
+        if inventory.renders.file(&files[index].document).is_some() {
+            // Only findings about the copies of suppression comments are left here.
+            return FileFindings::default();
+        }
+        findings
+    });
+    (findings, evaluations)
+}
+
+/// Adds the findings of the saved windows, and drops those that assume a broker maximum although one is saved.
+fn add_window_results(
+    all: &mut Vec<ClientViolation>,
+    windows: &mut WindowResults,
+    inventory: &Inventory,
+    lookup: &Lookup,
+) {
+    all.retain(|found| {
+        found.violation.finding.rule != "transaction-timeout-above-default-maximum"
+            || !windows.with_broker_max.contains(&found.client)
+    });
+    all.extend(windows.violations.drain(..).map(|WindowViolation { client, violation, problems }| {
+        ClientViolation { problems, ..ClientViolation::new(violation, client, true) }
+    }));
+    all.extend(windows.gaps.iter().filter_map(|(client, gap)| {
+        Some(ClientViolation::new(window_gap_violation(*client, gap, inventory, lookup)?, *client, true))
+    }));
+}
+
+/// Merges a container's requirement finding about an unset key into the same finding of its module.
+fn merge_deployed_defaults(by_file: Vec<Vec<ClientViolation>>, files: &[LoadedFile]) -> Vec<ClientViolation> {
+    let part = |found: &ClientViolation| &files[found.client.file].parts()[found.client.part];
+    let key = |found: &ClientViolation| {
+        let Violation { finding: Finding { message, keys, .. }, shortfall, .. } = &found.violation;
+        (shortfall.as_ref().is_some_and(|shortfall| !shortfall.is_set) && !keys.is_empty()).then(|| {
+            let part = part(found);
+            (&part.identity().service, &part.identity().name, part.profile(None), message.clone())
+        })
+    };
+    let (deployed, mut all): (Vec<_>, Vec<_>) = by_file.into_iter().flatten().partition(|found| {
+        key(found).is_some() && part(found).client().is_some_and(|client| client.deployed_module.is_some())
+    });
+    let positions: HashMap<_, _> =
+        all.iter().enumerate().filter_map(|(index, found)| Some((key(found)?, index))).collect();
+    for found in deployed {
+        match key(&found).and_then(|key| positions.get(&key)) {
+            Some(index) => all[*index].merge(&found),
+            None => all.push(found),
+        }
+    }
+    all
+}
+
+/// Merges a rendered connector's requirement finding into that of its worker, whose line sets the value.
+#[cfg(feature = "system")]
+fn merge_inherited_from_workers(all: Vec<ClientViolation>, inventory: &Inventory) -> Vec<ClientViolation> {
+    let suffix = format!(" ({})", crate::model::framework::BY_WORKER);
+    let (inherited, mut all): (Vec<_>, Vec<_>) = all.into_iter().partition(|found| {
+        found.violation.shortfall.is_some()
+            && found.violation.finding.message.ends_with(&suffix)
+            && rendered_environment(found.client, &inventory.files).is_some()
+    });
+    for found in inherited {
+        let is_cause = |other: &&mut ClientViolation| {
+            found.violation.finding.message.strip_suffix(&suffix) == Some(&other.violation.finding.message)
+                && inventory.links.contains(&(found.client, other.client))
+        };
+        match all.iter_mut().find(is_cause) {
+            Some(cause) => cause.merge(&found),
+            None => all.push(found),
+        }
+    }
+    all
+}
+
+/// Returns the name of the rendered environment that a read or unread client belongs to.
+fn rendered_environment(client: ClientId, files: &[LoadedFile]) -> Option<&String> {
+    let file = &files[client.file];
+    let unread = || file.unread_clients.get()?.first()?.1.rendered.as_ref();
+    Some(&file.parts()[client.part].identity().rendered.as_ref().or_else(unread)?.name)
+}
+
+fn check_file(file: &LoadedFile, index: usize, context: &Context) -> Vec<Violation> {
+    if !file.is_checked() {
+        return Vec::new();
+    }
+    context.check_clients(&file.task, &file.rule_input(index), file.task.applied.clients)
+}
+
+fn attribute_to_clients(
+    violations: Vec<Violation>,
+    index: usize,
+    files: &[LoadedFile],
+) -> Vec<ClientViolation> {
+    let found = |violation: Violation| {
+        let part = violation.client;
+        ClientViolation::new(violation, ClientId { file: index, part }, files[index].affected[part])
+    };
+    violations.into_iter().map(found).collect()
+}
+
+fn check_group(group: &ClientGroup<'_>, files: &[LoadedFile], context: &Context) -> Vec<ClientViolation> {
+    let clients = group.clients(files);
+    let is_affected = clients.iter().any(|id| files[id.file].affected[id.part]);
+    let found = |violation: Violation| {
+        let client = clients[violation.client];
+        ClientViolation::new(violation, client, is_affected)
+    };
+    group.check(files, context).into_iter().map(found).collect()
+}
+
+/// Moves a finding, its related locations and its edits from the client's file to the files that their spans
+/// point into.
+fn relocate(finding: &mut Finding, inventory: &Inventory) {
+    let relocate = |file: &mut FileId, span: &mut Span| {
+        let (source, local) = inventory.files[file.0].document.locate(*span);
+        if local != *span {
+            (*file, *span) =
+                inventory.index_of(source).map_or((*file, *span), |index| (FileId(index), local));
+        }
+    };
+    if let Some(span) = &mut finding.span {
+        relocate(&mut finding.file, span);
+    }
+    for related in &mut finding.related {
+        relocate(&mut related.file, &mut related.span);
+    }
+    for edit in finding.fix.iter_mut().flat_map(|fix| &mut fix.edits) {
+        relocate(&mut edit.file, &mut edit.span);
+    }
+}
+
+/// Moves a finding from a shared file to its client's own file, such as a profile, if a comment there
+/// suppresses it.
+fn move_to_suppressing_file(violation: &mut Violation, client_file: usize, files: &[LoadedFile]) {
+    let Violation { finding, shortfall, .. } = violation;
+    let (file, document) = (FileId(client_file), &files[client_file].document);
+    if finding.file == file || document.comments().next().is_none() {
+        return;
+    }
+    let span = finding.related.iter().find(|related| related.file == file).map(|related| related.span);
+    let demands = |_: &Finding| shortfall.as_ref().map(|facts| facts.demands().to_vec()).unwrap_or_default();
+    let (_, mut suppressed) = suppress::silence_with_demands(
+        document,
+        file,
+        vec![Finding { file, span, ..finding.clone() }],
+        &demands,
+    );
+    if let Some(moved) = suppressed.pop() {
+        *finding = moved.finding;
+    }
+}
+
+/// Merges identical findings of several clients at one location. Keeps the most severe, preferring a client
+/// without a profile.
+fn merge_duplicates(mut all: Vec<ClientViolation>, files: &[LoadedFile]) -> Vec<ClientViolation> {
+    if all.len() < 2 {
+        return all;
+    }
+    all.sort_by_key(|found| {
+        let (file, severity) =
+            (&files[found.client.file], std::cmp::Reverse(found.violation.finding.severity));
+        // Prefer the application's client to its container's, because its help text suits the application's
+        // files.
+        let directory = |index: usize| Path::new(&files[index].task.input.shown).parent();
+        let is_remote = directory(found.client.file) != directory(found.violation.finding.file.0);
+        (
+            severity,
+            found.violation.evidence,
+            file.parts()[found.client.part].profile(None),
+            is_remote,
+            &file.task.input.shown,
+        )
+    });
+    let mut merged: Vec<ClientViolation> = Vec::with_capacity(all.len());
+    let mut positions: HashMap<_, usize> = HashMap::new();
+    for found in all {
+        let Finding { rule, span, message, .. } = &found.violation.finding;
+        match positions.entry((*rule, *span, message.clone())) {
+            Entry::Occupied(first) if found.is_duplicate_of(&merged[*first.get()]) => {
+                merged[*first.get()].merge(&found);
+            }
+            entry => {
+                entry.or_insert(merged.len());
+                merged.push(found);
+            }
+        }
+    }
+    merged
+}
+
+impl ClientViolation {
+    fn new(violation: Violation, client: ClientId, is_affected: bool) -> Self {
+        Self {
+            violation,
+            client,
+            is_affected,
+            also_in: Vec::new(),
+            public: Vec::new(),
+            problems: BTreeSet::new(),
+        }
+    }
+
+    /// Whether this violation duplicates `first`. One client's findings for different roles or releases are
+    /// not duplicates, even with the same message.
+    fn is_duplicate_of(&self, first: &Self) -> bool {
+        self.client != first.client
+            || (&self.violation.finding.roles, self.violation.finding.clients, &self.violation.finding.inner)
+                == (
+                    &first.violation.finding.roles,
+                    first.violation.finding.clients,
+                    &first.violation.finding.inner,
+                )
+    }
+
+    fn merge(&mut self, repeat: &Self) {
+        self.is_affected |= repeat.is_affected;
+        self.problems.extend(repeat.problems.iter().cloned());
+        if let (Some(own), Some(other)) = (&mut self.violation.shortfall, &repeat.violation.shortfall) {
+            own.clients.extend_from_slice(&other.clients);
+        }
+        self.also_in.extend(repeat.also_in.iter().chain([&repeat.client]));
+    }
+
+    /// Marks a fix as unsafe if it edits a setting shared with clients in another file that do not have this
+    /// finding.
+    fn mark_fix_unsafe_if_shared(&mut self, files: &[LoadedFile], dependents: &HashMap<usize, Vec<usize>>) {
+        let Some(fix) = self.violation.finding.fix.as_mut().filter(|fix| fix.safe) else { return };
+        let reaches = |edit: &Edit, other: &LoadedFile| {
+            let source = files[edit.file.0].document.source();
+            let span = other.document.source_map().and_then(|map| map.global_span(source, edit.span));
+            let mut entries =
+                other.document.parts().iter().flat_map(crate::input::document::Document::entries);
+            span.is_some_and(|span| {
+                entries.any(|entry| entry.span().start < span.end && span.start < entry.span().end)
+            })
+        };
+        fix.safe = !fix.edits.iter().any(|edit| {
+            let readers = dependents.get(&edit.file.0).into_iter().flatten().chain([&edit.file.0]);
+            let mut others = readers.filter(|file| {
+                **file != self.client.file && self.also_in.iter().all(|other| other.file != **file)
+            });
+            others.any(|other| reaches(edit, &files[*other]))
+        });
+    }
+}
+
+/// Applies a file's rule selection, suppression comments and severities to the findings in it.
+fn apply_file_settings(
+    found: Vec<ClientViolation>,
+    index: usize,
+    files: &[LoadedFile],
+    context: &Context,
+    has_all_profiles: bool,
+) -> FileFindings {
+    let file = &files[index];
+    if file.interest == Interest::Excluded {
+        return FileFindings::default();
+    }
+    let (applied, is_requested) = (&file.task.applied, file.interest == Interest::Requested);
+    let (mut affected, mut unaffected) = (Vec::with_capacity(found.len()), Vec::new());
+    #[cfg(feature = "system")]
+    let mut subjects = super::subjects::Subjects::default();
+    let mut table = FindingFacts::default();
+    let mut patch_gaps = if found.is_empty() { Vec::new() } else { file.document.gaps() };
+    patch_gaps.retain(|gap| gap.digest.is_some());
+    for ClientViolation { violation, client, is_affected, also_in, problems, .. } in found {
+        let Violation { finding, evidence, shortfall, .. } = violation;
+        if applied.selection.is_selected(&finding) {
+            let mut finding = with_profile_suffix(finding, &files[client.file].parts()[client.part]);
+            let environments =
+                also_in.iter().chain([&client]).map(|id| rendered_environment(*id, files).cloned());
+            let environments = sorted_unique(environments.collect::<Option<Vec<_>>>().unwrap_or_default());
+            let described = (!environments.is_empty()).then(|| describe_environments(&environments));
+            if let Some(names) = &described {
+                let (start, end) = if finding.message.ends_with('?') { (" (", ")") } else { (", ", "") };
+                finding.message = format!("{}{start}in {names}{end}", finding.message);
+            }
+            context::add_use_locations(&mut finding, &file.document);
+            let clients = also_in.iter().chain([&client]).map(|id| &files[id.file].parts()[id.part]);
+            if shortfall.is_none() && finding.related.iter().any(|other| other.file != finding.file) {
+                finding.message.extend(services::served_suffix(&file.document, clients.clone()));
+            }
+            let gaps = patch_gaps.iter().filter(|gap| finding.keys.is_empty() && gap.span == finding.span);
+            let unproved = clients.clone().filter(|_| finding.rule == "requirement-not-proved");
+            let patches =
+                unproved.filter_map(|part| part.client()).flat_map(|client| client.patch_digests.clone());
+            let patches = patches.chain(gaps.filter_map(|gap| gap.digest)).collect();
+            let causes = Causes { patches, problems };
+            #[cfg(feature = "system")]
+            subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
+            if let Some(mut shortfall) = shortfall {
+                shortfall.is_strict = applied.project.has_strict_requirements();
+                shortfall.qualify_client(&files[client.file].parts()[client.part], described);
+                table.insert_shortfall(&finding, *shortfall);
+            }
+            let part = &files[client.file].parts()[client.part];
+            table.insert(
+                &finding,
+                evidence,
+                Reach::of(clients).with_causes(causes).in_environments(environments, &finding.keys, part),
+            );
+            if is_affected || is_requested { &mut affected } else { &mut unaffected }.push(finding);
+        }
+    }
+    let demands = |finding: &Finding| table.demands(finding);
+    // A comment is only known to be unused if all clients that read the file were checked.
+    let (mut reported, suppressed) =
+        if is_requested && has_all_profiles && (file.is_checked() || file.is_claimed) {
+            let (input, options) = (file.rule_input(index), context.options(&file.task));
+            suppress::apply_with_demands(&input, applied.clients, &options, affected, &demands)
+        } else {
+            suppress::silence_with_demands(&file.document, FileId(index), affected, &demands)
+        };
+    reported.iter_mut().chain(&mut unaffected).for_each(|finding| applied.selection.adjust(finding));
+    FileFindings {
+        reported,
+        suppressed,
+        unaffected,
+        evidence: table,
+        #[cfg(feature = "system")]
+        subjects,
+    }
+}

@@ -1,0 +1,167 @@
+//! Removes fixes with side effects beyond the edited setting, before any output is produced.
+
+use std::{cell::OnceCell, collections::HashMap, path::Path};
+
+use super::findings::FileFindings;
+use crate::{
+    analysis::{
+        finding::{Edit, Finding},
+        fix::{References, commits_offsets, disables_auto_commit},
+        rule::{Rule, definition::FileRule},
+    },
+    base::source::{Source, normalize_path},
+    engine::lint::load::inventory::Inventory,
+    input::{
+        application::config_repository_of, client::ExactlyOnceSink, config_source::is_application_file,
+        document::Document, yaml::UsedAnchors,
+    },
+    kafka::key,
+};
+
+/// Removes each fix that has harmful side effects, and adds the reason to the finding's help. File ids are
+/// indices into the inventory.
+pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &Inventory, here: &Path) {
+    let (dependents, mut files) = (OnceCell::new(), HashMap::new());
+    for finding in findings.iter_mut().flat_map(|file| &mut file.reported) {
+        let reason = finding.fix.iter().flat_map(|fix| &fix.edits).find_map(|edit| {
+            let file = files.entry(edit.file).or_insert_with(|| {
+                EditedFile::new(
+                    edit.file.0,
+                    dependents.get_or_init(|| inventory.dependents()),
+                    inventory,
+                    here,
+                )
+            });
+            file.rejection_reason(finding, edit)
+        });
+        if let Some(reason) = reason {
+            finding.fix = None;
+            finding.add_help(&format!("there is no automatic fix, because {reason}"));
+        }
+        if let Some(fix) = &mut finding.fix {
+            fix.safe &= fix.edits.iter().all(|edit| files.get(&edit.file).is_none_or(|file| !file.is_shared));
+        }
+    }
+}
+
+/// A file that a fix edits, with everything that depends on its values.
+struct EditedFile<'a> {
+    document: &'a Document,
+    /// The non-test clients that read this file, each with the file that it is listed under.
+    readers: Vec<(&'a Document, &'a Document)>,
+    /// Whether a config server sends the file to several services, which makes every fix in it unsafe.
+    is_shared: bool,
+    anchors: UsedAnchors<'a>,
+    /// The placeholders in this file and in the other files of its clients, by file name.
+    references: HashMap<String, References>,
+    /// Whether every consumer that reads this file commits its offsets. `None` if no consuming code was
+    /// found.
+    all_commit: OnceCell<Option<bool>>,
+}
+
+impl<'a> EditedFile<'a> {
+    fn new(
+        index: usize,
+        dependents: &HashMap<usize, Vec<usize>>,
+        inventory: &'a Inventory,
+        here: &Path,
+    ) -> Self {
+        let document = &*inventory.files[index].document;
+        let name = document.source().name();
+        let reads_file = |part: &&Document| {
+            part.source().name() == name || part.entries().any(|entry| entry.source().name() == name)
+        };
+        let files = dependents.get(&index).into_iter().flatten().copied().chain([index]);
+        let readers: Vec<_> = files
+            .map(|reader| &*inventory.files[reader].document)
+            .flat_map(|file| file.parts().iter().filter(reads_file).map(move |part| (part, file)))
+            .filter(|(part, _)| part.client().is_some_and(|client| !client.is_test))
+            .collect();
+        let clients = readers.iter().filter_map(|(part, _)| part.client());
+        let profiles =
+            application_files(&normalize_path(inventory.files[index].task.input.path(here)), inventory);
+        let mut references = HashMap::new();
+        for source in
+            clients.flat_map(|client| &client.depends_on).chain([document.source()]).chain(&profiles)
+        {
+            references.entry(source.name().to_owned()).or_insert_with(|| References::of(source));
+        }
+        let path = inventory.cache.path(document.source());
+        Self {
+            document,
+            is_shared: config_repository_of(&path, &inventory.cache)
+                .is_some_and(|repository| repository.is_shared(&path)),
+            readers,
+            anchors: UsedAnchors::of(document),
+            references,
+            all_commit: OnceCell::new(),
+        }
+    }
+
+    /// Returns the reason why an edit is harmful, or `None` if it is not.
+    fn rejection_reason(&self, finding: &Finding, edit: &Edit) -> Option<&'static str> {
+        if self.anchors.affected_anchor_line(edit.span, &edit.text).is_some() {
+            Some("other keys use this YAML anchor")
+        } else if self.is_referenced(finding, edit) {
+            Some("another setting refers to this value")
+        } else if self.may_lower_flink_timeout(finding, edit) {
+            Some(
+                "Flink loses records after an outage longer than its timeout; size it with `ackward txn-window`",
+            )
+        } else if disables_auto_commit(finding, edit, self.document.source())
+            && !self.consumers_commit(finding)
+        {
+            Some("this consumer was not seen to commit its offsets")
+        } else {
+            None
+        }
+    }
+
+    fn is_referenced(&self, finding: &Finding, edit: &Edit) -> bool {
+        let entry = self.document.entry_at(edit.span.start).filter(|_| !edit.span.is_empty());
+        let key = entry.map(|entry| entry.raw_key()).or(finding.keys.first().map(String::as_str));
+        let edited_spans = [edit.span, finding.span.unwrap_or(edit.span)];
+        key.is_some_and(|key| {
+            self.references.iter().any(|(name, references)| {
+                references
+                    .first_reference_to(
+                        key,
+                        if *name == self.document.source().name() { &edited_spans } else { &[] },
+                    )
+                    .is_some()
+            })
+        })
+    }
+
+    /// Whether an edit may shorten the transaction timeout of a Flink sink. Only a window has the outage
+    /// duration that is needed to assess the cost.
+    fn may_lower_flink_timeout(&self, finding: &Finding, edit: &Edit) -> bool {
+        let name = key::TRANSACTION_TIMEOUT_MS.name();
+        let number = |text: &str| text.replace(|c: char| !c.is_ascii_digit(), "").parse::<u64>().ok();
+        let is_not_lower = || {
+            let old = number(&self.document.source().text(edit.span));
+            old.is_some() && old <= number(&edit.text)
+        };
+        finding.rule != Rule::of(FileRule::TransactionTimeoutDoesNotFit).id
+            && finding.keys.iter().chain([&edit.text]).any(|text| text.contains(name))
+            && self.readers.iter().any(|(part, _)| ExactlyOnceSink::of(part).is_some())
+            && !is_not_lower()
+    }
+
+    fn consumers_commit(&self, finding: &Finding) -> bool {
+        let all = || self.readers.iter().filter_map(|(part, file)| commits_offsets(part, file)).min();
+        // If unknown, keep an ordinary rule's fix, whose help explains how to commit. A fixed requirement
+        // would simply pass.
+        self.all_commit.get_or_init(all).unwrap_or(!finding.rule.starts_with("requirement-"))
+    }
+}
+
+/// Returns the other profile files next to `path`, if it is an application file. This includes files without
+/// Kafka settings, which belong to no client.
+fn application_files(path: &Path, inventory: &Inventory) -> Vec<Source> {
+    let is_application = path.file_name().is_some_and(|name| is_application_file(&name.to_string_lossy()));
+    let Some(directory) = path.parent().filter(|_| is_application) else { return Vec::new() };
+    let entries = inventory.cache.list(directory);
+    let files = entries.iter().filter(|entry| is_application_file(entry.name()) && entry.path != path);
+    files.filter_map(|entry| inventory.cache.scan(&entry.path).ok()).collect()
+}

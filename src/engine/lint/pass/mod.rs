@@ -1,0 +1,8 @@
+//! Step 5: runs the earlier steps once, and merges their findings into a report.
+
+pub(super) mod findings;
+pub(super) mod fixed_file;
+mod harmful_fixes;
+pub(super) mod run;
+#[cfg(feature = "system")]
+pub(super) mod subjects;

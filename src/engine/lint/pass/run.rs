@@ -1,0 +1,424 @@
+//! A single pass of the engine: loads the requested files, runs the rules and builds the report.
+
+use std::{collections::HashSet, sync::Arc};
+
+use super::{
+    findings::{self, FileFindings},
+    fixed_file::FixedFile,
+    harmful_fixes,
+};
+#[cfg(feature = "system")]
+use crate::engine::lint::{load::rendering::locations, request::rendering::renders::Renders};
+use crate::{
+    analysis::finding::{FileId, Finding, Severity},
+    analysis::report::{NotChecked, Report, ReportedFile},
+    analysis::rule::{Evaluation, ListedClient},
+    base::source::slash_path,
+    base::version::VersionSet,
+    engine::lint::{
+        Error, Notices,
+        load::{
+            inventory::Inventory,
+            loaded::{ClientId, Interest, LoadedFile},
+            reading::report_unreadable,
+            services,
+            skipped::{SkippedInputs, file_gaps, not_checked_entries, report_limits},
+        },
+        parallel,
+        request::{
+            applied::ReleaseOrigin,
+            file_request::FileRequest,
+            files::{Input, InputSource},
+            lookup::Lookup,
+            patches::Differences,
+            pipelines::absolute_path,
+            task::Task,
+        },
+        rules::{
+            context::Context,
+            empty_selections, gate,
+            siblings::{load_siblings, unpaired_producer_notes},
+        },
+        window::{SavedWindows, WindowResults},
+    },
+    input::document::{ClientMetadata, Document},
+    model::classify::{Dialect, Kind},
+    workspace::project::{ALWAYS_ISOLATED, SettingSource},
+};
+
+/// The result of a check: the report, and the settings and fixes of its files.
+///
+/// `tasks` is parallel to `report.files`, so a finding's `FileId` indexes both. A run without findings may
+/// still be `incomplete`.
+pub struct Run {
+    /// The findings, and the files that they are in.
+    pub report: Report,
+    /// The files of the report, with the settings that apply to each.
+    pub tasks: Vec<Arc<Task>>,
+    /// The files changed by fixes, with their old and new contents.
+    pub mended: Vec<FixedFile>,
+    /// The fixed contents of standard input, if fixes were applied.
+    pub piped: Option<Arc<Document>>,
+    /// The results that differ on other patch releases of a partial version.
+    pub differences: Differences,
+    /// Whether a path could not be followed or a file could not be read.
+    pub incomplete: bool,
+}
+
+impl Run {
+    /// Whether any finding meets its file's `fail_on` threshold. From preset 2026.4, the finding of a requirement
+    /// meets every threshold, unless its rule has a configured severity.
+    pub fn fails(&self) -> bool {
+        self.report.findings.iter().any(|finding| {
+            let Task { input, applied } = &*self.tasks[finding.file.0];
+            let is_required = finding.rule.starts_with("requirement-")
+                && applied.project.has_strict_requirements()
+                && applied
+                    .selection
+                    .rules_with_severity_override()
+                    .iter()
+                    .all(|rule| rule.id != finding.rule);
+            // A nested project cannot switch off the requirements of an enclosing one.
+            let is_enforced = !ALWAYS_ISOLATED
+                && finding.rule.starts_with("requirement-")
+                && matches!(applied.settings.fail_on.by, SettingSource::Line(..))
+                && applied.project.is_enforced_from_above(input.shown.as_ref());
+            applied
+                .fail_on
+                .or(is_enforced.then_some(Severity::Error))
+                .is_some_and(|threshold| is_required || finding.severity >= threshold)
+        })
+    }
+}
+
+/// One execution of the rules, with the extra state that fixes, baselines and the final notes need. A check
+/// makes another pass after it edits files.
+pub(crate) struct Pass {
+    pub(crate) run: Run,
+    /// The ids of the requested files in the report. Only these may be edited.
+    pub(crate) requested: HashSet<FileId>,
+    /// Findings in reported files for clients that do not depend on any requested file. Related locations are
+    /// omitted.
+    pub(crate) unaffected: Vec<Finding>,
+    /// The reported files that own clients, as opposed to those that only contribute settings.
+    pub(crate) owners: Vec<FileId>,
+    /// The clients with their guarantees. Empty unless `lists_clients` is set.
+    pub(crate) clients: Vec<ListedClient>,
+    /// The subjects of the findings in each file, if `lists_clients` is set.
+    #[cfg(feature = "system")]
+    pub(crate) subjects: std::collections::HashMap<FileId, super::subjects::Subjects>,
+    /// Files with unchecked input that are not in the report, kept in case a lost-guarantee finding needs to
+    /// point at one.
+    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only --diff-base reads it"))]
+    pub(crate) unread: Vec<(Arc<Task>, ReportedFile)>,
+    #[cfg(feature = "system")]
+    pub(crate) renders: Arc<Renders>,
+    /// Warnings about the globs and profiles of requirements.
+    pub(crate) requirement_warnings: Vec<String>,
+    /// The results of the requirements in each loaded file.
+    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the command line reads it"))]
+    pub(crate) evaluations: Vec<Evaluation>,
+    /// Notes on the files that could not be paired.
+    pairing_notes: Vec<String>,
+    skipped: SkippedInputs,
+    errors: Vec<(Input, Error)>,
+}
+
+impl Pass {
+    pub(crate) fn new(
+        request: &FileRequest,
+        context: &Context,
+        notices: &mut dyn Notices,
+    ) -> Result<Self, Error> {
+        let saved = SavedWindows::to_check(request);
+        let partners = [context.pipelines.members(), saved.requested_writers()].concat();
+        let mut inventory = Inventory::load(request, &partners, notices)?;
+        load_siblings(&mut inventory, request, notices)?;
+        for file in inventory.files.iter_mut().filter(|file| file.interest == Interest::Related) {
+            if context.pipelines.has_requested_broker(&absolute_path(&file.task.input, &context.here)) {
+                file.affected.fill(true);
+            }
+        }
+        if request.lookup.gate.lists_clients {
+            services::identify(&inventory);
+        }
+        let mut windows = saved.check(&inventory, request, context);
+        let (mut findings, evaluations) =
+            findings::collect(&inventory, context, &request.lookup, &mut windows);
+        let WindowResults { gaps, mut errors, .. } = windows;
+        harmful_fixes::remove_harmful_fixes(&mut findings, &inventory, &context.here);
+        let is_piped = |file: &&LoadedFile| matches!(file.task.input.place, InputSource::Given(_));
+        let run = Run {
+            report: Report { here: path_from_root(&request.lookup), ..Report::default() },
+            tasks: Vec::new(),
+            mended: Vec::new(),
+            piped: inventory.files.iter().rfind(is_piped).map(|file| Arc::clone(&file.document)),
+            differences: patch_differences(&inventory, context),
+            incomplete: request.failed,
+        };
+        errors.splice(0..0, std::mem::take(&mut inventory.errors));
+        let mut skipped = SkippedInputs::default();
+        let name = |client: ClientId| &inventory.files[client.file].task.input.shown;
+        skipped.not_checked.extend(gaps.into_iter().map(|(client, gap)| NotChecked::new(name(client), gap)));
+        let mut pass = Self {
+            run,
+            requested: HashSet::new(),
+            unaffected: Vec::new(),
+            owners: Vec::new(),
+            #[cfg(feature = "system")]
+            subjects: std::collections::HashMap::new(),
+            unread: Vec::new(),
+            #[cfg(feature = "system")]
+            renders: Arc::clone(&inventory.renders),
+            clients: if !ALWAYS_ISOLATED && request.lookup.gate.lists_clients {
+                gate::list_all_clients(&inventory, context)
+            } else {
+                Vec::new()
+            },
+            requirement_warnings: Vec::new(),
+            evaluations,
+            pairing_notes: unpaired_producer_notes(&inventory.files, context),
+            skipped,
+            errors,
+        };
+        let ids = pass.list_files(&inventory, &findings);
+        pass.add_findings(findings, &ids);
+        if !ALWAYS_ISOLATED {
+            let Run { report, tasks, .. } = &mut pass.run;
+            pass.requirement_warnings =
+                empty_selections::report(&inventory, request, context, report, tasks)?;
+        }
+        pass.run.report.sort();
+        Ok(pass)
+    }
+
+    /// Returns the path and the kind of each gap.
+    #[cfg(feature = "system")]
+    pub(crate) fn gap_kinds(&self) -> HashSet<(String, &'static str)> {
+        self.skipped.not_checked.iter().map(|gap| (gap.path.clone(), gap.kind)).collect()
+    }
+
+    /// Reports unreadable files and what was not checked. Only the last pass of a run does this.
+    pub(crate) fn emit_final_notices(&mut self, request: &FileRequest, notices: &mut dyn Notices) {
+        self.requirement_warnings.iter().for_each(|message| notices.warning(message));
+        self.pairing_notes.iter().for_each(|message| notices.note(message));
+        self.report_unread_input(notices);
+        let nothing_checked = self.run.tasks.is_empty() && !self.run.incomplete && !request.all_excluded;
+        self.skipped.emit_notes(request.inputs.len(), nothing_checked, request.lookup.gate.detail, notices);
+    }
+
+    /// Reports unreadable files and exceeded limits, and adds what was not checked to the report.
+    pub(crate) fn report_unread_input(&mut self, notices: &mut dyn Notices) {
+        let Self { run, skipped, errors, .. } = self;
+        for (input, error) in errors {
+            skipped.not_checked.extend(report_unreadable(input, error, &mut run.incomplete, notices));
+        }
+        run.incomplete |= report_limits(&skipped.not_checked, notices);
+        run.report.not_checked.clone_from(&skipped.not_checked);
+    }
+
+    /// Adds files to the report, sorted by name. Returns each loaded file's id in the report, or `None` if it
+    /// was omitted.
+    fn list_files(&mut self, inventory: &Inventory, findings: &[FileFindings]) -> Vec<Option<FileId>> {
+        let (files, dependents) = (&inventory.files, inventory.dependents());
+        let mentioned = mentioned_files(findings);
+        let mut order: Vec<usize> = (0..files.len()).collect();
+        #[cfg(feature = "system")]
+        order.retain(|index| inventory.renders.file(&files[*index].document).is_none());
+        order.sort_by_key(|index| &files[*index].task.input.shown);
+        let mut ids = vec![None; files.len()];
+        for index in order {
+            let file = &files[index];
+            let readers = dependents.get(&index).into_iter().flatten().map(|index| &files[*index]);
+            let reader =
+                readers.filter(|other| other.is_checked()).min_by_key(|other| &other.task.input.shown);
+            let owner = if file.is_checked() { Some(file) } else { reader };
+            if mentioned[index] || owner.is_some() && file.affected.contains(&true) {
+                ids[index] = Some(self.add_to_report(file, owner.unwrap_or(file)));
+                if owner.is_none() && file.document.gaps().is_empty() {
+                    let path = &file.task.input.shown;
+                    self.skipped
+                        .not_checked
+                        .extend(file_gaps(file).into_iter().map(|gap| NotChecked::new(path, gap)));
+                }
+            } else if file.interest == Interest::Requested {
+                self.record_skipped(file);
+            }
+        }
+        #[cfg(feature = "system")]
+        if inventory.renders.is_enabled {
+            self.account_for_rendered_files(inventory, &ids);
+        }
+        ids
+    }
+
+    /// Attributes the clients and gaps of rendered files, which the report omits, to their charts and overlays.
+    #[cfg(feature = "system")]
+    fn account_for_rendered_files(&mut self, inventory: &Inventory, ids: &[Option<FileId>]) {
+        let renders = &inventory.renders;
+        for gap in &mut self.skipped.not_checked {
+            if let Some(file) = inventory.named(&gap.path) {
+                gap.because = renders.reword(&gap.because, &file.document);
+            }
+        }
+        self.skipped.not_checked.extend(locations::gaps(inventory));
+        for file in &mut self.run.report.files {
+            file.role_because = renders.reword(&file.role_because, &file.document);
+            file.client_because = renders.reword(&file.client_because, &file.document).into();
+        }
+        for file in &inventory.files {
+            let manifest =
+                renders.file(&file.document).and_then(|own| inventory.render_inputs.get(own.manifest()));
+            let Some(&index) = manifest else { continue };
+            let (manifest, release) =
+                (&inventory.files[index], file.task.applied.releases_for(&file.document));
+            match ids[index] {
+                Some(id)
+                    if file.has_clients()
+                        && release.from != ReleaseOrigin::File
+                        && !self.owners.contains(&id) =>
+                {
+                    self.owners.push(id);
+                }
+                None if !self.unread.iter().any(|(task, _)| Arc::ptr_eq(task, &manifest.task)) => {
+                    self.keep_unread(manifest);
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Adds a file to the report with the role and release of `owner`, whose clients read it.
+    fn add_to_report(&mut self, file: &LoadedFile, owner: &LoadedFile) -> FileId {
+        let id = FileId(self.run.tasks.len());
+        let release = owner.task.applied.releases_for(&owner.document);
+        self.run.report.files.push(ReportedFile {
+            document: match (file.document.source_kind(None), owner.document.source_kind(None)) {
+                (None, holder @ Some(_)) if !file.has_clients() => Arc::new(
+                    file.document
+                        .copy()
+                        .with_metadata(ClientMetadata { holder, ..ClientMetadata::default() }),
+                ),
+                _ => Arc::clone(&file.document),
+            },
+            role: owner.classification.kind.name(),
+            roles: owner.classification.roles(),
+            role_because: if std::ptr::eq(file, owner) {
+                file.classification.because.clone()
+            } else {
+                format!("a client in {} reads it", owner.task.input.shown)
+            },
+            clients: release.clients,
+            client_because: release.because,
+        });
+        self.run.tasks.push(Arc::clone(&file.task));
+        if std::ptr::eq(file, owner) && file.has_clients() {
+            self.owners.push(id);
+        }
+        if file.affected.contains(&true) {
+            // If the release is a guess, list the gaps for every release.
+            let is_guessed = matches!(release.from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear);
+            let releases = if is_guessed { VersionSet::ALL } else { release.clients };
+            self.skipped.not_checked.extend(not_checked_entries(&file.document, releases));
+        }
+        if file.interest == Interest::Requested {
+            self.requested.insert(id);
+        }
+        id
+    }
+
+    fn keep_unread(&mut self, file: &LoadedFile) {
+        let listed = ReportedFile {
+            document: Arc::clone(&file.document),
+            role: file.classification.kind.name(),
+            roles: file.classification.roles(),
+            role_because: file.classification.because.clone(),
+            clients: file.task.applied.clients,
+            client_because: Arc::clone(&file.task.applied.client_because),
+        };
+        self.unread.push((Arc::clone(&file.task), listed));
+    }
+
+    fn record_skipped(&mut self, file: &LoadedFile) {
+        if !self.clients.is_empty() && !file_gaps(file).is_empty() {
+            self.keep_unread(file);
+        }
+        let gaps = not_checked_entries(&file.document, VersionSet::ALL);
+        // An application may have no client under the chosen profiles.
+        let is_unused = file.is_claimed
+            && matches!(
+                file.classification.kind,
+                Kind::Dialect(Dialect::Spring | Dialect::Quarkus | Dialect::Camel)
+            );
+        if is_unused || file.classification.is_checked() && !file.has_clients() {
+            self.skipped.not_checked.extend(gaps);
+        } else {
+            self.skipped.add(&file.task, file.classification.clone(), gaps);
+        }
+    }
+
+    fn add_findings(&mut self, findings: Vec<FileFindings>, ids: &[Option<FileId>]) {
+        let report = &mut self.run.report;
+        for (mut found, id) in findings.into_iter().zip(ids) {
+            let Some(file) = *id else { continue };
+            found.evidence.attach_to(&mut report.files[file.0].document);
+            #[cfg(feature = "system")]
+            self.subjects.insert(file, found.subjects);
+            report.findings.append(&mut found.reported);
+            report.suppressed.append(&mut found.suppressed);
+            let detached = |finding| Finding { file, related: Vec::new(), fix: None, ..finding };
+            self.unaffected.extend(found.unaffected.into_iter().map(detached));
+        }
+        for finding in
+            report.findings.iter_mut().chain(report.suppressed.iter_mut().map(|one| &mut one.finding))
+        {
+            let related = finding.related.iter_mut().map(|related| &mut related.file);
+            let edits = finding.fix.iter_mut().flat_map(|fix| &mut fix.edits).map(|edit| &mut edit.file);
+            for file in related.chain(edits).chain([&mut finding.file]) {
+                *file = ids[file.0].unwrap_or(*file);
+            }
+        }
+    }
+}
+
+/// Returns a flag for each loaded file, set if any finding refers to that file.
+fn mentioned_files(findings: &[FileFindings]) -> Vec<bool> {
+    let mut mentioned = vec![false; findings.len()];
+    for found in findings {
+        for finding in found.reported.iter().chain(found.suppressed.iter().map(|one| &one.finding)) {
+            let related = finding.related.iter().map(|related| related.file);
+            let edits = finding.fix.iter().flat_map(|fix| &fix.edits).map(|edit| edit.file);
+            related.chain(edits).chain([finding.file]).for_each(|file| mentioned[file.0] = true);
+        }
+    }
+    mentioned
+}
+
+fn patch_differences(inventory: &Inventory, context: &Context) -> Differences {
+    let is_partial = |file: &&LoadedFile| {
+        !file.task.applied.partial.is_empty() && file.is_checked() && file.affected.contains(&true)
+    };
+    let compared = parallel::map(inventory.files.iter().filter(is_partial).collect(), |file| {
+        (&file.task.input.shown, context.patch_differences(&file.task, &file.rule_input(0)))
+    });
+    let mut differences = Differences::default();
+    for (name, differing) in compared {
+        #[cfg(feature = "system")]
+        let name = &inventory
+            .renders
+            .files
+            .get(name)
+            .map_or_else(|| name.clone(), |file| locations::manifest_name(file, inventory));
+        differences.add(name, differing);
+    }
+    differences
+}
+
+/// The path from the root of the repository to the working directory, such as `services/orders/`.
+fn path_from_root(lookup: &Lookup) -> String {
+    let root = lookup.here.ancestors().find(|directory| lookup.file_system.is_repository(directory));
+    let relative = root.and_then(|root| lookup.here.strip_prefix(root).ok());
+    relative
+        .filter(|relative| !relative.as_os_str().is_empty())
+        .map_or_else(String::new, |relative| slash_path(relative) + "/")
+}

@@ -1,0 +1,99 @@
+//! Describes each finding by its mistake and its clients, which do not depend on a file's name or format.
+
+use std::{collections::HashMap, hash::BuildHasher, sync::Arc};
+
+use foldhash::quality::FixedState;
+
+use crate::{
+    analysis::{finding::Finding, report::Causes, rule::shortfall::Shortfall},
+    base::sort::sorted_unique,
+    base::source::Span,
+    engine::lint::load::loaded::{ClientId, LoadedFile},
+    input::document::{ClientIdentity, Document, Entry},
+};
+
+/// The mistake that a finding reports.
+#[derive(PartialEq, Eq, Hash)]
+pub(crate) struct Mistake {
+    rule: &'static str,
+    /// The guarantee or setting that a requirement demands.
+    demand: Option<String>,
+    /// The keys as the client receives them, with digests of their written values.
+    settings: Vec<(String, Option<u64>)>,
+    causes: Causes,
+}
+
+impl Mistake {
+    pub(crate) fn is_about_requirement(&self) -> bool {
+        self.demand.is_some()
+    }
+
+    /// Whether it is only about keys that nobody wrote, so that there is nothing to copy.
+    pub(crate) fn is_omission(&self) -> bool {
+        !self.settings.is_empty() && self.settings.iter().all(|(_, value)| value.is_none())
+    }
+}
+
+/// The mistake that a finding reports, and the clients that have it.
+pub(crate) struct Subject {
+    pub(crate) mistake: Mistake,
+    pub(crate) clients: Vec<Arc<ClientIdentity>>,
+}
+
+/// The subjects of one file's findings.
+#[derive(Default)]
+pub(crate) struct Subjects {
+    by_finding: HashMap<(&'static str, Option<Span>, String), Subject>,
+    /// The digest of each value, by its address and length. A value that spans many lines can have a finding
+    /// on each, so copying or hashing it for every finding would take quadratic time.
+    digests: HashMap<(usize, usize), u64>,
+}
+
+impl Subjects {
+    /// Records a finding of `client` and `others`, if the clients of the run have identities.
+    pub(crate) fn insert(
+        &mut self,
+        finding: &Finding,
+        shortfall: Option<&Shortfall>,
+        causes: &Causes,
+        client: ClientId,
+        others: &[ClientId],
+        files: &[LoadedFile],
+    ) {
+        let Some(unread) = files[client.file].unread_clients.get() else { return };
+        let part = |id: &ClientId| &files[id.file].parts()[id.part];
+        let unread = unread.iter().find(|(gap, _)| finding.keys.is_empty() && gap.span == finding.span);
+        let first = unread.map_or(part(&client).identity(), |(_, identity)| identity);
+        let subject = self
+            .by_finding
+            .entry((finding.rule, finding.span, finding.message.clone()))
+            .or_insert_with(|| {
+                let flagged =
+                    finding.span.and_then(|span| files[finding.file.0].document.entry_at(span.start));
+                let mut digest = |value: &str| {
+                    let known = self.digests.entry((value.as_ptr().addr(), value.len()));
+                    *known.or_insert_with(|| FixedState::default().hash_one(value))
+                };
+                let settings = finding.keys.iter().map(|key| setting(key, part(&client), flagged));
+                let settings = sorted_unique(settings.map(|(key, value)| (key, value.map(&mut digest))));
+                let demand = shortfall.and_then(|own| Some(own.requirement.as_ref()?.condition.clone()));
+                Subject {
+                    mistake: Mistake { rule: finding.rule, demand, settings, causes: causes.clone() },
+                    clients: Vec::new(),
+                }
+            });
+        subject.clients.extend(others.iter().map(|id| part(id).identity()).chain([first]).cloned());
+    }
+
+    pub(crate) fn get(&self, finding: &Finding) -> Option<&Subject> {
+        self.by_finding.get(&(finding.rule, finding.span, finding.message.clone()))
+    }
+}
+
+/// Looks up a key in a client, or else in the entry that the finding points at. Case and separators are dropped,
+/// as they vary by format.
+fn setting<'a>(raw_key: &str, client: &'a Document, flagged: Option<Entry<'a>>) -> (String, Option<&'a str>) {
+    let entry = client.last_by_raw_key(raw_key).or(flagged.filter(|entry| entry.raw_key() == raw_key));
+    let key = entry.map_or(raw_key, |entry| entry.key).replace(['.', '-', '_'], "").to_lowercase();
+    (key, entry.filter(|entry| !entry.span().is_empty()).map(|entry| entry.value))
+}

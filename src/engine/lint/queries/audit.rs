@@ -1,0 +1,129 @@
+//! Runs a check for `ackward guarantees`, and keeps its clients, exceptions and project settings.
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use super::compliance::Compliance;
+use crate::{
+    analysis::{
+        report::Report,
+        rule::{ListedClient, rows_to_show},
+    },
+    base::{sort::sorted_unique, source::normalize_path, vfs::Disk},
+    engine::lint::{
+        Brokers, Context, Error, NoNotices, Notices, Progress,
+        compare::baseline::{Baselines, Coverage},
+        pass::run::Pass,
+        request::{file_request::FileRequest, lookup::GateOptions, scope::Scope},
+    },
+    workspace::project::{Declaration, DeclarationKind},
+};
+
+/// The clients of a scope, and how they stand under its requirements.
+pub(crate) struct Audit {
+    pub(crate) clients: Vec<ListedClient>,
+    pub(crate) compliance: Compliance,
+    /// The report of the check, with comments and baselines applied.
+    pub(crate) report: Report,
+    pub(crate) declarations: Vec<Declaration>,
+    /// The errors that left the run incomplete.
+    pub(crate) errors: Vec<String>,
+    /// The warnings about requirements and baselines that are not findings.
+    pub(crate) warnings: Vec<String>,
+    pub(crate) is_complete: bool,
+}
+
+impl Audit {
+    /// Checks the files of a scope on the disk.
+    pub(crate) fn run(scope: &Scope, gate: GateOptions, notices: &mut dyn Notices) -> Result<Self, Error> {
+        let mut notices = ErrorLog { notices, errors: Vec::new() };
+        let mut request = FileRequest::new(Arc::new(Disk), scope, &mut notices)?;
+        request.lookup.gate = GateOptions { lists_clients: true, ..gate };
+        let context = Context::new(request.inputs.iter(), &request.lookup, &Brokers::default())?;
+        let mut pass = Pass::new(&request, &context, &mut notices)?;
+        pass.report_unread_input(&mut notices);
+        let mut warnings = std::mem::take(&mut pass.requirement_warnings);
+        // Without its baseline, a project has fewer exceptions and still the same clients.
+        if let Err(error) =
+            pass.apply_baselines(&Baselines::default(), Coverage::SomeRules, &request, &mut NoNotices)
+        {
+            warnings.push(format!("the baseline was not applied: {error}"));
+        }
+        Ok(Self {
+            declarations: declarations(&request, &pass.run.report),
+            clients: rows_to_show(pass.clients),
+            compliance: Compliance::new(pass.evaluations, &pass.run.report),
+            report: pass.run.report,
+            errors: notices.errors,
+            warnings,
+            is_complete: !pass.run.incomplete,
+        })
+    }
+
+    /// Whether the command line or any project has a requirement.
+    pub(crate) fn has_policy(&self) -> bool {
+        self.declarations.iter().any(|one| one.kind == DeclarationKind::Requirement)
+    }
+}
+
+/// Returns the declarations of each `ackward.toml` that applies to a checked or excluded file, and `--require`.
+fn declarations(request: &FileRequest, report: &Report) -> Vec<Declaration> {
+    let lookup = &request.lookup;
+    let requested = request.inputs.iter().map(|input| &input.shown).chain(&request.excluded);
+    let names = requested.map(String::as_str).chain(report.files.iter().map(|file| file.source().name()));
+    let directories = names.filter_map(|name| Some(normalize_path(lookup.here.join(name).parent()?)));
+    let directories = sorted_unique(directories.chain(lookup.roots.iter().cloned()));
+    let projects: Vec<_> =
+        directories.iter().filter_map(|directory| lookup.project(directory).ok()).collect();
+    let mut layers = BTreeMap::new();
+    for (project, layer) in projects.iter().flat_map(|project| project.enclosing_layers()) {
+        // An extended file applies wherever the files that extend it do.
+        let (_, owners) = layers.entry(&layer.shown).or_insert_with(|| (layer, BTreeMap::new()));
+        owners.insert(&project.layers[0].shown, &project.layers[0].folder);
+    }
+    let in_files = layers.values().flat_map(|(layer, owners)| {
+        let subdirectories = owners.iter().map(|(shown, folder)| {
+            let is_nested =
+                !lookup.here.starts_with(folder) && directories.iter().any(|one| one.starts_with(folder));
+            shown.rfind('/').filter(|_| is_nested).map(|end| &shown[..=end])
+        });
+        let area = subdirectories.collect::<Option<Vec<_>>>().map(|all| all.join(", "));
+        layer.declarations().into_iter().map(move |one| Declaration {
+            scope: one
+                .scope
+                .into_iter()
+                .chain(area.clone())
+                .reduce(|block, area| format!("{block} in {area}")),
+            ..one
+        })
+    });
+    let flag = lookup.gate.required.iter().map(|required| {
+        let names: Vec<_> = required.guarantees.iter().map(|guarantee| guarantee.name()).collect();
+        Declaration::of_flag(DeclarationKind::Requirement, format!("--require {}", names.join(",")))
+    });
+    in_files.chain(flag).collect()
+}
+
+/// Passes notices on, and keeps the text of the errors.
+struct ErrorLog<'a> {
+    notices: &'a mut dyn Notices,
+    errors: Vec<String>,
+}
+
+impl Notices for ErrorLog<'_> {
+    fn note(&mut self, text: &str) {
+        self.notices.note(text);
+    }
+
+    fn warning(&mut self, text: &str) {
+        self.notices.warning(text);
+    }
+
+    fn error(&mut self, error: &Error) {
+        self.errors.push(error.to_string());
+        self.notices.error(error);
+    }
+
+    fn progress(&mut self, files: usize) -> Box<dyn Progress> {
+        self.notices.progress(files)
+    }
+}

@@ -1,0 +1,121 @@
+//! Derives each client's standing under the policy from the findings of a check.
+
+use std::collections::HashMap;
+
+use crate::{
+    analysis::{
+        finding::Finding,
+        report::Report,
+        rule::{ClientKey, Evaluation, ListedClient, Proof},
+    },
+    base::sort::sorted_unique,
+    kafka::DeliveryGuarantee,
+};
+
+/// A client's standing under the requirements. Of several, the greatest applies.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum PolicyStatus {
+    #[default]
+    NotInScope,
+    Meets,
+    /// A comment, a baseline or `ackward.toml` hides all of its findings.
+    Excepted,
+    Unproved,
+    Fails,
+}
+
+impl PolicyStatus {
+    pub(crate) fn name(self) -> &'static str {
+        self.into()
+    }
+
+    pub(crate) fn is_failing(self) -> bool {
+        self >= Self::Unproved
+    }
+
+    /// Returns the status that a reported finding gives its clients, if it is about a requirement.
+    pub(crate) fn of_finding(finding: &Finding) -> Option<Self> {
+        match finding.rule {
+            "requirement-not-met" => Some(Self::Fails),
+            "requirement-not-proved" => Some(Self::Unproved),
+            _ => None,
+        }
+    }
+}
+
+/// A client's status, with the facts behind it.
+#[derive(Default)]
+pub(crate) struct Standing {
+    pub(crate) status: PolicyStatus,
+    /// The guarantees and settings that are required of the client.
+    pub(crate) demands: Vec<&'static str>,
+    /// The indices of its requirement findings in the report.
+    pub(crate) findings: Vec<usize>,
+    /// The guarantees that hold only if the guessed release is right.
+    pub(crate) assumed: Vec<DeliveryGuarantee>,
+    /// The excluded files in whose environments it falls short of a requirement.
+    pub(crate) excluded_files: Vec<String>,
+}
+
+/// The standings of all clients of a run.
+pub(crate) struct Compliance {
+    clients: HashMap<ClientKey, Standing>,
+    /// The excluded files in which a client falls short, by its id.
+    excluded_files: HashMap<String, Vec<String>>,
+}
+
+impl Compliance {
+    pub(crate) fn new(evaluations: Vec<Evaluation>, report: &Report) -> Self {
+        let mut clients = HashMap::<ClientKey, Standing>::new();
+        let mut excluded_files = HashMap::<_, Vec<_>>::new();
+        for Evaluation { demands, assumed, excluded } in evaluations {
+            for (id, path) in excluded {
+                excluded_files.entry(id).or_default().push(path);
+            }
+            for (key, demand, proof) in demands {
+                let status = match proof {
+                    Proof::Proved if matches!(key, ClientKey::Read { .. }) => PolicyStatus::Meets,
+                    Proof::Proved | Proof::Assumed => PolicyStatus::Unproved,
+                    // This stands only if the report does not have the finding.
+                    Proof::Missing => PolicyStatus::Excepted,
+                };
+                let standing = clients.entry(key).or_default();
+                standing.status = standing.status.max(status);
+                standing.demands.push(demand);
+            }
+            for (key, guarantee) in assumed {
+                clients.entry(key).or_default().assumed.push(guarantee);
+            }
+        }
+        for (index, finding) in report.findings.iter().enumerate() {
+            let Some(status) = PolicyStatus::of_finding(finding) else { continue };
+            for key in report.clients_falling_short(finding) {
+                let standing = clients.entry(key).or_default();
+                standing.status = standing.status.max(status);
+                standing.findings.push(index);
+            }
+        }
+        Self { clients, excluded_files }
+    }
+
+    /// Combines the standings of all environments and branches in a row.
+    pub(crate) fn of(&self, row: &ListedClient) -> Standing {
+        let all = || row.keys.iter().filter_map(|key| self.clients.get(key));
+        let is_assumed = |one: &DeliveryGuarantee| {
+            all().any(|own| own.assumed.contains(one)) && row.has_guarantee(*one) == Some(true)
+        };
+        let excluded = self.excluded_files.get(&row.id());
+        Standing {
+            excluded_files: sorted_unique(excluded.into_iter().flatten().cloned()),
+            status: all()
+                .map(|one| one.status)
+                .chain(excluded.map(|_| PolicyStatus::Excepted))
+                .max()
+                .unwrap_or_default(),
+            demands: sorted_unique(all().flat_map(|one| &one.demands).copied()),
+            findings: sorted_unique(all().flat_map(|one| &one.findings).copied()),
+            assumed: DeliveryGuarantee::ALL.into_iter().filter(is_assumed).collect(),
+        }
+    }
+}

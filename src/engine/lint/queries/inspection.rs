@@ -1,0 +1,57 @@
+//! Lets a command inspect the resolved settings of each client in the inventory.
+
+use std::sync::Arc;
+
+use crate::{
+    analysis::{
+        report::Secrets,
+        rule::{ListedClient, for_each_resolved_client},
+    },
+    base::vfs::Disk,
+    engine::lint::{
+        Brokers, Context, Error,
+        load::{inventory::Inventory, loaded::Interest, redundant_rows, services},
+        notices::NoNotices,
+        request::{file_request::FileRequest, scope::Scope},
+        rules::gate::list_file_clients,
+    },
+    input::client::EvidenceLevel,
+    model::resolve::ResolvedClient,
+};
+
+/// Calls `inspect` for each branch and release of each client, and returns the rows with their results. An
+/// unread client has none. Clients in tests count only if there are no others.
+pub(crate) fn inspect_clients<T>(
+    scope: &Scope,
+    inspect: impl Fn(&ListedClient, &ResolvedClient<'_>, &Secrets) -> Vec<T>,
+) -> Result<Vec<(ListedClient, Vec<T>)>, Error> {
+    let request = FileRequest::new(Arc::new(Disk), scope, &mut NoNotices)?;
+    let context = Context::new(request.inputs.iter(), &request.lookup, &Brokers::default())?;
+    let inventory = Inventory::load(&request, &[], &mut NoNotices)?;
+    services::identify(&inventory);
+    let (mut rows, mut results) = (Vec::new(), Vec::new());
+    let files = inventory.files.iter();
+    for file in files.filter(|file| file.interest != Interest::Excluded && file.affected.contains(&true)) {
+        let first = rows.len();
+        rows.extend(list_file_clients(file, &context));
+        results.resize_with(rows.len(), Vec::new);
+        if rows[first..].iter().all(|row| row.role.is_none()) {
+            continue;
+        }
+        let secrets = Secrets::of(&file.document);
+        let target = context.target(&file.task, &file.rule_input(0), file.task.applied.clients);
+        for_each_resolved_client(&target, &context.options(&file.task), |part, client| {
+            let inner = client.inner.map(|inner| inner.qualified_name());
+            for (row, found) in rows[first..].iter().zip(&mut results[first..]) {
+                if (row.part, row.role, &row.inner) == (part, Some(client.effective.role), &inner) {
+                    found.extend(inspect(row, client, &secrets));
+                }
+            }
+        });
+    }
+    let only_tests = rows.iter().all(|row| row.evidence == EvidenceLevel::Test);
+    let rows = redundant_rows::mark(rows, &inventory).into_iter().zip(results);
+    Ok(rows
+        .filter(|(row, _)| !row.is_redundant && (only_tests || row.evidence != EvidenceLevel::Test))
+        .collect())
+}

@@ -1,0 +1,9 @@
+//! Runs the engine for the commands that list clients or their settings.
+
+#[cfg(feature = "system")]
+pub(super) mod audit;
+#[cfg(feature = "system")]
+pub(super) mod compliance;
+#[cfg(feature = "system")]
+pub(super) mod inspection;
+pub(super) mod listing;

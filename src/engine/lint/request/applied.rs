@@ -1,0 +1,199 @@
+//! The settings that apply to a file, and the releases that its clients are checked against.
+
+use std::{collections::BTreeSet, path::Path, sync::Arc};
+
+use super::patches::Patches;
+use crate::{
+    analysis::finding::Severity,
+    base::text::and_more,
+    base::version::{Family, Version, VersionSet},
+    input::client::{ClientLibrary, LayeredClient, ReleaseSource},
+    input::document::{ClientKind, Document},
+    kafka::Role,
+    workspace::project::{Project, Selection, SettingSource, Settings},
+};
+
+/// The resolved ackward settings for a file.
+///
+/// They combine the command line, `ackward.toml` and the build files, and are shared between files with the
+/// same settings. A client may declare another release than its file; `releases_for` accounts for that.
+#[derive(Clone, Debug)]
+pub struct FileSettings {
+    /// The Java client releases to check the file against.
+    pub clients: VersionSet,
+    /// The patch releases left unchecked by a partial version such as `3.0`.
+    pub partial: Vec<Patches>,
+    /// An explanation of why these releases were chosen.
+    pub client_because: Arc<str>,
+    /// The source of the release selection.
+    pub client_from: ReleaseOrigin,
+    /// The explicitly configured role of the file, and where it was set.
+    pub role: Option<(Role, String)>,
+    /// Whether the file is its client's complete configuration.
+    pub complete: bool,
+    /// The minimum severity that fails the run, or `None` to never fail.
+    pub fail_on: Option<Severity>,
+    /// The enabled rules and their severities.
+    pub selection: Selection,
+    /// The merged project settings, each with its source.
+    pub settings: Settings,
+    /// The project that contains the file.
+    pub project: Arc<Project>,
+}
+
+/// The releases that a file is checked against, and how they were chosen.
+#[derive(Clone, Debug)]
+pub struct ReleaseSelection {
+    /// The selected releases.
+    pub clients: VersionSet,
+    /// An explanation of why these releases were chosen.
+    pub because: Arc<str>,
+    /// The source of the selection.
+    pub from: ReleaseOrigin,
+}
+
+impl ReleaseSelection {
+    fn for_non_java_client(client: &LayeredClient) -> Option<Self> {
+        let from = match client.release_source {
+            _ if client.library == ClientLibrary::LibrdkafkaOrJava => ReleaseOrigin::File,
+            ReleaseSource::Requested => ReleaseOrigin::Settings,
+            ReleaseSource::Pinned | ReleaseSource::Allowed => ReleaseOrigin::BuildFiles,
+            ReleaseSource::Newer => ReleaseOrigin::Unclear,
+            ReleaseSource::Newest => ReleaseOrigin::Nobody,
+        };
+        let release = client.metadata.release.as_ref()?;
+        Some(Self { clients: release.releases, because: release.because.as_str().into(), from })
+    }
+
+    fn union(self, other: &Self) -> Self {
+        let is_repeat = self.because.contains(&*other.because);
+        Self {
+            clients: self.clients.union(other.clients),
+            because: if is_repeat {
+                self.because
+            } else {
+                format!("{}; {}", self.because, other.because).into()
+            },
+            from: if self.from == other.from { self.from } else { ReleaseOrigin::File },
+        }
+    }
+}
+
+/// The source of the releases that a file is checked against.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum ReleaseOrigin {
+    /// A flag or the project's configuration.
+    Settings,
+    /// The checked file itself declares the release.
+    File,
+    /// The release was detected in build files.
+    BuildFiles,
+    /// Build files specify the release, but it could not be determined.
+    Unclear,
+    /// Build files specify a release older than all known ones, so no rule applies.
+    TooOld,
+    /// No release was specified or detected.
+    Nobody,
+}
+
+/// The maximum number of release declarations to cite for one file.
+const MAX_CITED_DECLARATIONS: usize = 3;
+
+impl FileSettings {
+    /// Returns the releases to use if the file does not declare its own.
+    #[must_use]
+    pub fn default_releases(&self) -> ReleaseSelection {
+        ReleaseSelection {
+            clients: self.clients,
+            because: Arc::clone(&self.client_because),
+            from: self.client_from,
+        }
+    }
+
+    /// Returns the releases for a document's clients. Releases declared in the document are used unless the
+    /// settings override them.
+    #[must_use]
+    pub fn releases_for(&self, document: &Document) -> ReleaseSelection {
+        let has_java = document.parts().iter().any(|part| part.family() == Family::Java);
+        let others = document.non_java_clients().filter_map(ReleaseSelection::for_non_java_client);
+        let all = has_java.then(|| self.java_releases_in(document)).into_iter().chain(others);
+        all.reduce(|union, next| union.union(&next)).unwrap_or_else(|| self.java_releases_in(document))
+    }
+
+    /// Replaces the newest release, if it is only assumed, with the one that a document's classes depend on.
+    pub(crate) fn assume_implied_release(self: &mut Arc<Self>, document: &Document) {
+        let implied = document.parts().iter().filter_map(|part| part.client()?.implied_release);
+        if matches!(self.client_from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear)
+            && self.clients.contains(Version::NEWEST)
+            && let Some(release) = implied.max()
+        {
+            let settings = Arc::make_mut(self);
+            (settings.clients, settings.client_from) = (VersionSet::one(release), ReleaseOrigin::Unclear);
+            settings.client_because = "a guess from the name of Flink's connector class".into();
+        }
+    }
+
+    /// Whether the release of this part of a file is a guess. Always false for a broker, which has no client
+    /// release.
+    pub(crate) fn is_release_guessed(&self, part: &Document) -> bool {
+        let is_guess = |client: &LayeredClient| {
+            client.release_source.is_assumed() || client.library == ClientLibrary::LibrdkafkaOrJava
+        };
+        part.client_kind() != Some(ClientKind::Broker)
+            && (part.non_java_clients().any(is_guess)
+                || matches!(self.releases_for(part).from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear))
+    }
+
+    /// Returns the guessed releases of a file's clients, if any.
+    pub(crate) fn guessed_releases(&self, document: &Document) -> Option<ReleaseSelection> {
+        let guessed = document
+            .parts_or_self()
+            .iter()
+            .filter(|part| self.is_release_guessed(part))
+            .map(|part| self.releases_for(part));
+        guessed.reduce(|union, next| union.union(&next))
+    }
+
+    fn java_releases_in(&self, document: &Document) -> ReleaseSelection {
+        let fallback = self.default_releases();
+        if matches!(self.client_from, ReleaseOrigin::Settings | ReleaseOrigin::TooOld) {
+            return fallback;
+        }
+        let clients =
+            document.parts_or_self().iter().filter(|part| part.client_kind() != Some(ClientKind::Broker));
+        let (mut declared, mut because, mut uses_fallback) = (VersionSet::NONE, BTreeSet::new(), false);
+        for client in clients {
+            if let Some(release) = client.release() {
+                declared = declared.union(release.releases);
+                because.insert(release.because.as_str());
+            } else {
+                uses_fallback = true;
+            }
+        }
+        if because.is_empty() {
+            return fallback;
+        }
+        let others = and_more(because.len().saturating_sub(MAX_CITED_DECLARATIONS));
+        let lines: Vec<&str> = because.into_iter().take(MAX_CITED_DECLARATIONS).collect();
+        let because = format!("{}{others}", lines.join(", "));
+        if uses_fallback {
+            let because = format!("{because}; for the rest {}", fallback.because).into();
+            return ReleaseSelection {
+                clients: declared.union(fallback.clients),
+                because,
+                from: ReleaseOrigin::File,
+            };
+        }
+        ReleaseSelection { clients: declared, because: because.into(), from: ReleaseOrigin::File }
+    }
+}
+
+/// Whether `complete` is set for a file by the flag, or also by the project whose requirements it inherits.
+pub(crate) fn is_complete_for_requirements(applied: &FileSettings, path: &Path) -> bool {
+    applied.complete
+        && (matches!(applied.settings.complete.by, SettingSource::Flag(_))
+            || applied
+                .project
+                .requiring_ancestor(path)
+                .is_none_or(|outer| outer.settings(path).complete.value))
+}

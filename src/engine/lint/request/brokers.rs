@@ -1,0 +1,111 @@
+//! Builds `BrokerFacts` from a broker's configuration file, individual settings and release.
+
+use std::{
+    io,
+    path::{Path, PathBuf},
+};
+
+use super::{documents::DocumentCache, files, lookup::Lookup, release_spec};
+use crate::{
+    analysis::rule::{BrokerFacts, Fact},
+    base::source::Source,
+    engine::lint::Error,
+    input::document::{ClientKind, Document, Syntax},
+    input::reader,
+    kafka::{BrokerSetting, Role},
+    model::classify::{Kind, classify},
+};
+
+/// The broker configuration supplied by the caller.
+#[derive(Clone, Debug, Default)]
+pub struct Brokers {
+    /// The contents of the broker configuration, if already in memory.
+    pub given: Option<Source>,
+    /// The path of the broker configuration file.
+    pub file: Option<PathBuf>,
+    /// Individual settings, which override the file.
+    pub settings: Vec<(String, String)>,
+    /// The broker release, which determines the defaults.
+    pub version: Option<String>,
+}
+
+impl Brokers {
+    /// Collects the broker settings with their origins, or returns `None` if nothing was supplied. `origin`
+    /// labels the individual settings, and `file` is relative to `working_dir`.
+    pub fn facts(
+        &self,
+        origin: &str,
+        working_dir: &Path,
+        documents: &mut DocumentCache,
+    ) -> Result<Option<BrokerFacts>, Error> {
+        self.collect_facts(origin, |path| {
+            extract_facts(&*documents.load_and_cache(&files::named_input(path, working_dir))?)
+        })
+    }
+
+    /// Like `facts`, but reads the file from the run's file system.
+    pub(crate) fn load_facts(&self, origin: &str, lookup: &Lookup) -> Result<Option<BrokerFacts>, Error> {
+        self.collect_facts(origin, |path| {
+            let source =
+                files::read_in(&*lookup.file_system, &files::named_input(path, &lookup.here), &lookup.here)?;
+            extract_facts(&reader::read(source))
+        })
+    }
+
+    fn collect_facts(
+        &self,
+        origin: &str,
+        read: impl FnOnce(&Path) -> Result<BrokerFacts, Error>,
+    ) -> Result<Option<BrokerFacts>, Error> {
+        let Self { given, file, settings, version } = self;
+        if given.is_none() && file.is_none() && settings.is_empty() && version.is_none() {
+            return Ok(None);
+        }
+        let mut facts = match (given, file) {
+            (Some(source), _) => extract_facts(&reader::read(source.clone()))?,
+            (None, Some(path)) => read(path)?,
+            (None, None) => BrokerFacts::default(),
+        };
+        for (key, value) in settings {
+            facts.settings.insert(key.clone(), Fact { value: value.clone(), origin: origin.into() });
+        }
+        if let Some(version) = version {
+            facts.version = Some(release_spec::parse_release(version)?);
+        }
+        Ok(Some(facts))
+    }
+}
+
+/// Extracts the settings of a broker configuration. Any other document is an error, because it would look
+/// like a broker with default settings.
+fn extract_facts(document: &Document) -> Result<BrokerFacts, Error> {
+    // In UTF-16, this is usually the redirected output of `kafka-configs.sh`.
+    let document = document.decoded_as_utf16().unwrap_or(document);
+    if !has_broker_settings(document) {
+        let error = io::Error::other(
+            "no broker setting found; expected server.properties, the output of kafka-configs.sh --describe --all, \
+             or a Strimzi Kafka resource",
+        );
+        return Err(Error::Read { path: document.source().name().into(), error });
+    }
+    Ok(BrokerFacts::of(document))
+}
+
+fn has_broker_settings(document: &Document) -> bool {
+    // The tables have only some broker settings, so others are recognised by the form of their names.
+    let has_setting_form = |key: &str| {
+        key == "listeners"
+            || key.contains('.')
+                && key
+                    .split('.')
+                    .all(|word| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase()))
+    };
+    let classification = classify(document);
+    let is_unclassified = classification.kind == Kind::NotKafka && document.syntax() == Syntax::Properties;
+    classification.roles().contains(&Role::Broker)
+        || document.parts().iter().any(|part| part.client_kind() == Some(ClientKind::Broker))
+        || document.entries().any(|entry| {
+            BrokerSetting::all().iter().any(|known| known.name == entry.key)
+                || is_unclassified && has_setting_form(entry.key) && !entry.value.contains(' ')
+        })
+}

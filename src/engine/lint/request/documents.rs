@@ -1,0 +1,56 @@
+//! Caches parsed documents to avoid reparsing unchanged files.
+
+use std::{collections::HashMap, sync::Arc};
+
+use super::files::{self, Input, InputSource};
+use crate::{base::source::Source, engine::lint::Error, input::document::Document, input::reader};
+
+/// A cache of parsed documents, keyed by display path.
+#[derive(Debug, Default)]
+pub struct DocumentCache {
+    cached: HashMap<String, Arc<Document>>,
+    seeds: HashMap<String, Arc<Document>>,
+}
+
+impl DocumentCache {
+    /// Creates a cache that reuses these documents for files whose contents are unchanged.
+    pub fn seeded_with(documents: impl Iterator<Item = Arc<Document>>) -> Self {
+        Self { cached: HashMap::new(), seeds: index_by_name(documents) }
+    }
+
+    /// Returns a file's cached document, or reads it without adding it to the cache.
+    pub fn load(&self, input: &Input) -> Result<Arc<Document>, Error> {
+        let is_in_memory = matches!(input.place, InputSource::Given(_));
+        if let Some(document) = self.cached.get(&input.shown).filter(|_| !is_in_memory) {
+            return Ok(Arc::clone(document));
+        }
+        let source = files::read(input)?;
+        let same = self.seeds.get(&input.shown).filter(|known| known.source().bytes() == source.bytes());
+        Ok(same.map_or_else(|| Arc::new(reader::read(source)), Arc::clone))
+    }
+
+    /// Returns a file's document and caches it for later calls.
+    pub fn load_and_cache(&mut self, input: &Input) -> Result<Arc<Document>, Error> {
+        let document = self.load(input)?;
+        self.insert_all([Arc::clone(&document)].into_iter());
+        Ok(document)
+    }
+
+    /// Caches these documents, which then take precedence over earlier entries and the files on disk.
+    pub fn insert_all(&mut self, documents: impl Iterator<Item = Arc<Document>>) {
+        self.cached.extend(index_by_name(documents));
+    }
+
+    pub(crate) fn sources(&self) -> impl Iterator<Item = &Source> {
+        self.cached.values().map(|document| document.source())
+    }
+
+    /// Whether a file's document is cached.
+    pub fn has(&self, input: &Input) -> bool {
+        self.cached.contains_key(&input.shown)
+    }
+}
+
+fn index_by_name(documents: impl Iterator<Item = Arc<Document>>) -> HashMap<String, Arc<Document>> {
+    documents.map(|document| (document.source().name().to_owned(), document)).collect()
+}

@@ -1,0 +1,321 @@
+//! Turns the paths of a command into the list of requested files.
+
+use std::{
+    collections::{HashMap, HashSet},
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use ignore::gitignore::Gitignore;
+
+use super::{
+    files::{self, FoundInputs, Input},
+    lookup::Lookup,
+    scope::Scope,
+    walk::visible_files,
+};
+use crate::{
+    base::sort::sorted_unique,
+    base::source::{normalize_path, slash_path},
+    base::text::pluralize,
+    base::vfs::{FileSystem, ListingCache, Memory},
+    engine::lint::{Error, Notices},
+    input::assembly::{InputKind, ProjectInfo as _},
+    workspace::build_files::{BuildFileDependents, is_build_file},
+    workspace::project::{ALWAYS_ISOLATED, FILE_NAME, Sourced},
+};
+#[cfg(feature = "system")]
+use crate::{base::vfs::Recording, workspace::git::WorkTree};
+
+/// The files that a command was run on, with the lookup for their settings.
+#[derive(Clone)]
+pub(crate) struct FileRequest {
+    pub(crate) lookup: Lookup,
+    /// The requested files, sorted by display path and without excluded ones.
+    pub(crate) inputs: Vec<Input>,
+    /// Whether any requested path was missing or unreadable.
+    pub(crate) failed: bool,
+    /// Whether files were found and all of them are excluded.
+    pub(crate) all_excluded: bool,
+    /// The names of the files that their project excludes.
+    #[cfg(feature = "system")]
+    pub(crate) excluded: Vec<String>,
+    /// The paths that the search and the lookup have accessed, if they are recorded.
+    #[cfg(feature = "system")]
+    pub(crate) recordings: Option<Vec<Arc<Recording>>>,
+    /// The state of the repository, if it was read already.
+    #[cfg(feature = "system")]
+    pub(crate) work_tree: Option<Arc<WorkTree>>,
+}
+
+impl FileRequest {
+    /// Finds the files of a scope. In-memory sources replace the files with the same names.
+    pub(crate) fn new(
+        file_system: Arc<dyn FileSystem>,
+        scope: &Scope,
+        notices: &mut dyn Notices,
+    ) -> Result<Self, Error> {
+        Self::find(file_system, scope, &mut |files| files, notices)
+    }
+
+    /// Like [`Self::new`], but records every path that a check of the request depends on.
+    #[cfg(feature = "system")]
+    pub(crate) fn recorded(
+        file_system: Arc<dyn FileSystem>,
+        scope: &Scope,
+        notices: &mut dyn Notices,
+    ) -> Result<Self, Error> {
+        let mut recordings = Vec::new();
+        let mut record = |files| -> Arc<dyn FileSystem> {
+            let recording = Arc::new(Recording::new(files));
+            recordings.push(Arc::clone(&recording));
+            recording
+        };
+        let request = Self::find(file_system, scope, &mut record, notices)?;
+        Ok(Self { recordings: Some(recordings), ..request })
+    }
+
+    /// Finds the files of a scope. `wrap` is applied to the file systems of the search and of the lookup.
+    fn find(
+        file_system: Arc<dyn FileSystem>,
+        scope: &Scope,
+        wrap: &mut impl FnMut(Arc<dyn FileSystem>) -> Arc<dyn FileSystem>,
+        notices: &mut dyn Notices,
+    ) -> Result<Self, Error> {
+        let mut overlay = Memory::over(file_system);
+        for source in &scope.given {
+            overlay.insert(scope.here.join(source.name()), source.bytes());
+        }
+        let Scope { here: working_dir, config, isolated, overrides, .. } = scope;
+        let named = named_project_files(scope, &overlay);
+        let mut roots = search_roots(scope, &named);
+        let overlay = Arc::new(overlay);
+        let (mut found, listings) = files::find_in(&*wrap(overlay.clone()), scope, &roots);
+        let file_system = wrap(Arc::new(ListingCache::new(listings, overlay)));
+        let mut lookup =
+            Lookup::new_in(file_system, working_dir, config.as_deref(), *isolated, overrides.clone())?;
+        add_dependents(scope, &named, &lookup, &mut roots, &mut found);
+        lookup = lookup.with_roots(&roots);
+        lookup.exclusions = Arc::new(scope.exclusions().unwrap_or_else(|_| Gitignore::empty()));
+        found.errors.retain(|error| !is_excluded_directory(error, &lookup));
+        found.errors.iter().for_each(|error| notices.error(error));
+        found.notices.iter().for_each(|note| notices.note(note));
+        let (mut inputs, mut excluded) = (Vec::with_capacity(found.inputs.len()), Vec::new());
+        for input in found.inputs {
+            // Named files are excluded too, because hooks and editors name every file.
+            match lookup.project_of(&input)?.excluded(Path::new(&input.shown)) {
+                Some(pattern) => excluded.push((input, pattern)),
+                None => inputs.push(input),
+            }
+        }
+        match inputs.first() {
+            // Reports an invalid release even if no file turns out to configure a client.
+            Some(first) => drop(lookup.settings_for(first, notices)?),
+            None => note_excluded(&excluded, notices),
+        }
+        Ok(Self {
+            failed: !found.errors.is_empty(),
+            all_excluded: inputs.is_empty() && !excluded.is_empty(),
+            #[cfg(feature = "system")]
+            excluded: excluded.into_iter().map(|(input, _)| input.shown).collect(),
+            ..Self::for_inputs(lookup, inputs)
+        })
+    }
+
+    /// Creates a request for `inputs`, reusing the roots and exclusions of `lookup`.
+    pub(crate) fn for_inputs(lookup: Lookup, inputs: Vec<Input>) -> Self {
+        Self {
+            lookup,
+            inputs,
+            failed: false,
+            all_excluded: false,
+            #[cfg(feature = "system")]
+            excluded: Vec::new(),
+            #[cfg(feature = "system")]
+            recordings: None,
+            #[cfg(feature = "system")]
+            work_tree: None,
+        }
+    }
+
+    /// Returns the names of the inputs to skip because their project's preset excludes hidden and ignored
+    /// files.
+    pub(crate) fn hidden_inputs_to_skip(&self) -> HashSet<&str> {
+        if ALWAYS_ISOLATED {
+            return HashSet::new();
+        }
+        let visible = std::cell::LazyCell::new(|| {
+            let files =
+                self.lookup.roots.iter().flat_map(|root| visible_files(root, &*self.lookup.file_system));
+            files.collect::<HashSet<_>>()
+        });
+        let is_hidden = |path: PathBuf| {
+            !self.lookup.inputs(&path).contains(InputKind::HiddenFiles) && !visible.contains(&path)
+        };
+        let is_configured =
+            |input| self.lookup.project_of(input).is_ok_and(|project| !project.layers.is_empty());
+        let hidden = self
+            .inputs
+            .iter()
+            .filter(|input| !input.named && is_configured(input) && is_hidden(input.path(&self.lookup.here)));
+        hidden.map(|input| input.shown.as_str()).collect()
+    }
+
+    /// Fails if a requirement or `--fail-on-unchecked` applies and standard input is empty or an error
+    /// message, which suggests that the upstream command failed.
+    #[cfg(feature = "system")]
+    pub(crate) fn reject_empty_input(&self) -> Result<(), Error> {
+        for input in &self.inputs {
+            let files::InputSource::Given(bytes) = &input.place else { continue };
+            let (gate, project) = (&self.lookup.gate, self.lookup.project_of(input)?);
+            let has_gate = gate.required.is_some()
+                || gate.fails_on_unchecked
+                || project.fails_on_unchecked()
+                || !project.requirements(Path::new(&input.shown)).is_empty();
+            let bytes = crate::base::source::to_utf8(bytes);
+            let text = String::from_utf8_lossy(&bytes);
+            let mut lines = text.trim_start_matches('\u{feff}').split(['\n', '\r']).map(str::trim);
+            let first = lines.find(|line| {
+                !matches!(*line, "" | "---" | "..." | "{}" | "[]" | "null") && !line.starts_with('#')
+            });
+            // With `2>&1`, the pipe contains the error message of helm, kustomize or kubectl.
+            if has_gate && first.is_none_or(|line| line.starts_with("Error: ") || line.starts_with("error: "))
+            {
+                let state = if first.is_some() { "an error message" } else { "empty" };
+                let cause = format!(
+                    "standard input is {state}, so nothing was checked; check the command that writes it"
+                );
+                return Err(Error::Read { path: input.shown.clone(), error: std::io::Error::other(cause) });
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether a file is inside a requested directory.
+    pub(crate) fn covers(&self, path: &Path) -> bool {
+        self.lookup.roots.iter().any(|root| path.starts_with(root))
+    }
+
+    /// Whether `--exclude` or the project excludes a file.
+    pub(crate) fn excludes(&self, input: &Input) -> bool {
+        files::is_excluded(&self.lookup.exclusions, input)
+            || self
+                .lookup
+                .project_of(input)
+                .is_ok_and(|project| project.excluded(Path::new(&input.shown)).is_some())
+    }
+}
+
+/// Returns the build files and `ackward.toml` files among a scope's paths. Empty for an isolated run.
+fn named_project_files(scope: &Scope, file_system: &dyn FileSystem) -> Vec<PathBuf> {
+    let given = scope.given.iter().map(|source| PathBuf::from(source.name()));
+    let paths = scope.roots().into_iter().chain(given);
+    let exists = |path: &Path| file_system.is_file(&normalize_path(scope.here.join(path)));
+    let may_govern =
+        |path: &Path| path.ends_with(FILE_NAME) || is_build_file(&slash_path(&scope.here.join(path)));
+    paths.filter(|path| !ALWAYS_ISOLATED && !scope.isolated && may_govern(path) && exists(path)).collect()
+}
+
+/// Returns the scope's paths, plus the directories configured by the build files and `ackward.toml` files in
+/// `named`.
+fn search_roots(scope: &Scope, named: &[PathBuf]) -> Vec<PathBuf> {
+    let mut roots = scope.roots();
+    let governed = named.iter().filter_map(|path| directory_configured_by(path));
+    let mut directories: Vec<PathBuf> = governed.map(|directory| Path::new(".").join(directory)).collect();
+    directories.sort_unstable();
+    directories.dedup_by(|inner, outer| {
+        normalize_path(scope.here.join(inner)).starts_with(normalize_path(scope.here.join(outer)))
+    });
+    roots.append(&mut directories);
+    roots
+}
+
+/// Returns the directory that a build file or `ackward.toml` applies to.
+fn directory_configured_by(path: &Path) -> Option<&Path> {
+    let parent = path.parent()?;
+    let build_directory = match path.extension().and_then(|extension| extension.to_str()) {
+        _ if path.ends_with(FILE_NAME) => None,
+        Some("sbt" | "scala") if parent.ends_with("project") => Some(parent),
+        Some("txt" | "in") if parent.ends_with("requirements") => Some(parent),
+        _ => parent
+            .ancestors()
+            .find(|directory| directory.ends_with("buildSrc"))
+            .or_else(|| parent.ends_with("gradle").then_some(parent)),
+    };
+    build_directory.map_or(Some(parent), Path::parent)
+}
+
+/// Adds the files outside `roots` whose release comes from a named build file, as with a parent POM in a sibling
+/// directory. The whole project is searched for them.
+fn add_dependents(
+    scope: &Scope,
+    named: &[PathBuf],
+    lookup: &Lookup,
+    roots: &mut Vec<PathBuf>,
+    found: &mut FoundInputs,
+) {
+    if ALWAYS_ISOLATED {
+        return;
+    }
+    let absolute = |path: &Path| normalize_path(scope.here.join(path));
+    let build_files: Vec<PathBuf> =
+        named.iter().filter(|path| !path.ends_with(FILE_NAME)).map(|path| absolute(path)).collect();
+    let mut searched = sorted_unique(build_files.iter().filter_map(|path| project_root(path, lookup)));
+    let requested =
+        std::cell::LazyCell::new(|| roots.iter().map(|root| absolute(root)).collect::<HashSet<_>>());
+    let is_requested = |path: &Path| path.ancestors().any(|ancestor| requested.contains(ancestor));
+    searched.retain(|root| !is_requested(root));
+    if searched.is_empty() {
+        return;
+    }
+    let (mut dependents, mut known) =
+        (BuildFileDependents::of(&build_files, &lookup.file_system), HashMap::new());
+    let mut is_dependent = |path: &Path| {
+        let Some(directory) = path.parent().filter(|_| !is_requested(path)) else { return false };
+        *known.entry(directory.to_owned()).or_insert_with(|| {
+            // A dependent file reports its invalid `ackward.toml` later.
+            let top = lookup.project(directory).map(|project| project.top.clone());
+            dependents.contains(directory, &top.unwrap_or_else(|_| searched[0].clone()))
+        })
+    };
+    let (FoundInputs { mut inputs, mut errors, .. }, _) =
+        files::find_in(&*lookup.file_system, scope, &searched);
+    inputs.retain(|input| !input.named && is_dependent(&input.path(&scope.here)));
+    errors.retain(
+        |error| matches!(error, Error::Read { path, .. } if is_dependent(&absolute(Path::new(path)))),
+    );
+    if !inputs.is_empty() {
+        roots.append(&mut searched);
+    }
+    found.errors.append(&mut errors);
+    found.inputs.append(&mut inputs);
+    found.inputs.sort_by(|a, b| a.shown.cmp(&b.shown));
+    found.inputs.dedup_by(|a, b| a.shown == b.shown);
+}
+
+/// Returns the root of a file's project. Outside a repository, falls back to the working directory if it
+/// contains the file.
+fn project_root(file: &Path, lookup: &Lookup) -> Option<PathBuf> {
+    let project = lookup.project(file.parent()?).ok()?;
+    let mut roots = [&project.top, &lookup.here].into_iter();
+    roots.find(|root| root.parent().is_some() && file.starts_with(root)).cloned()
+}
+
+/// Whether the error is about a directory whose contents the project excludes.
+fn is_excluded_directory(error: &Error, lookup: &Lookup) -> bool {
+    let Error::Read { path, error } = error else { return false };
+    if error.kind() == std::io::ErrorKind::NotADirectory {
+        return false;
+    }
+    let project = lookup.project(&normalize_path(lookup.here.join(path)));
+    project.is_ok_and(|project| project.excluded(&Path::new(path).join("*")).is_some())
+}
+
+fn note_excluded(excluded: &[(Input, Sourced<String>)], notices: &mut dyn Notices) {
+    let (subject, pattern) = match excluded {
+        [] => return,
+        [(input, pattern)] if input.named => (format!("{} is", input.shown), pattern),
+        [(_, pattern), ..] => (pluralize(excluded.len(), "file"), pattern),
+    };
+    notices.note(&format!("{subject} excluded (`{}`, {}), so nothing to check", pattern.value, pattern.by));
+}

@@ -1,0 +1,111 @@
+//! The patterns of `.gitignore` and related files that apply in a directory.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use ignore::{
+    Match,
+    gitignore::{Gitignore, GitignoreBuilder},
+};
+
+use crate::{base::source::normalize_path, base::vfs::FileSystem};
+
+/// The kinds of ignore file, from highest to lowest precedence.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum IgnoreFile {
+    Ignore,
+    Gitignore,
+    /// `.git/info/exclude`.
+    Repository,
+    /// `core.excludesFile`.
+    User,
+}
+
+/// The ignore files of a directory and its parents, sorted by kind and then from nearest to farthest.
+#[derive(Clone, Default)]
+pub(crate) struct IgnoreRules(Arc<[(IgnoreFile, Arc<Gitignore>)]>);
+
+impl IgnoreRules {
+    /// Collects the ignore rules from a directory's parents and the user's git configuration. Ignore files
+    /// that would exclude the whole directory are skipped, since the user requested it explicitly.
+    pub(super) fn inherited_by(directory: &Path, file_system: &dyn FileSystem) -> Self {
+        // As in git, the home directory comes from the environment only. A static binary cannot look it up safely.
+        let has_home = cfg!(not(unix)) || std::env::var_os("HOME").is_some_and(|home| !home.is_empty());
+        let user =
+            (has_home && file_system.is_on_disk()).then(|| GitignoreBuilder::new(directory).build_global().0);
+        let parents: Vec<&Path> = directory.ancestors().skip(1).collect();
+        let rules = parents.into_iter().rev().fold(
+            Self::default().with_patterns(IgnoreFile::User, user),
+            |rules, parent| {
+                rules.enter_directory(
+                    parent,
+                    |name| file_system.kind(&parent.join(name)).is_some(),
+                    file_system,
+                )
+            },
+        );
+        Self(rules.0.iter().filter(|(_, patterns)| !ignores_contents(patterns, directory)).cloned().collect())
+    }
+
+    /// Adds the ignore files of a subdirectory. `has_entry` tests whether the subdirectory contains a name.
+    pub(super) fn enter_directory(
+        mut self,
+        directory: &Path,
+        has_entry: impl Fn(&str) -> bool,
+        file_system: &dyn FileSystem,
+    ) -> Self {
+        let read = |path: PathBuf| read_patterns(directory, &path, file_system);
+        if has_entry(".git") {
+            // As in git, the rules of an outer repository end here.
+            let kept =
+                self.0.iter().filter(|(kind, _)| matches!(kind, IgnoreFile::Ignore | IgnoreFile::User));
+            let exclude = git_directory(directory, file_system).join("info/exclude");
+            self = Self(kept.cloned().collect()).with_patterns(IgnoreFile::Repository, read(exclude));
+        }
+        for (kind, name) in [(IgnoreFile::Gitignore, ".gitignore"), (IgnoreFile::Ignore, ".ignore")] {
+            self = self.with_patterns(kind, has_entry(name).then(|| read(directory.join(name))).flatten());
+        }
+        self
+    }
+
+    pub(crate) fn ignores(&self, path: &Path, is_directory: bool) -> bool {
+        let mut matches = self.0.iter().map(|(_, patterns)| patterns.matched(path, is_directory));
+        matches.find(|found| !found.is_none()).as_ref().is_some_and(Match::is_ignore)
+    }
+
+    fn with_patterns(self, kind: IgnoreFile, patterns: Option<Gitignore>) -> Self {
+        let Some(patterns) = patterns.filter(|patterns| !patterns.is_empty()) else { return self };
+        let mut files = self.0.to_vec();
+        files.insert(files.partition_point(|(other, _)| *other < kind), (kind, Arc::new(patterns)));
+        Self(files.into())
+    }
+}
+
+/// Whether a pattern such as `rendered/*` matches everything in a directory.
+fn ignores_contents(patterns: &Gitignore, directory: &Path) -> bool {
+    let is_for_contents = |pattern: &str| pattern.ends_with("/*") || pattern.ends_with("/**");
+    matches!(patterns.matched(directory.join("*"), false), Match::Ignore(glob) if is_for_contents(glob.original()))
+}
+
+/// Parses an ignore file whose patterns are relative to `root`. As in git, invalid lines match nothing.
+fn read_patterns(root: &Path, path: &Path, file_system: &dyn FileSystem) -> Option<Gitignore> {
+    let bytes = file_system.read(path).ok()?;
+    let mut builder = GitignoreBuilder::new(root);
+    for line in String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').lines() {
+        drop(builder.add_line(None, line));
+    }
+    builder.build().ok()
+}
+
+/// Returns a repository's git directory. In a submodule or linked work tree, `.git` is a file that points to
+/// it.
+fn git_directory(root: &Path, file_system: &dyn FileSystem) -> PathBuf {
+    let follow = |directory: &Path, name: &str, prefix: &str| {
+        let text = String::from_utf8(file_system.read(&directory.join(name)).ok()?).ok()?;
+        Some(normalize_path(directory.join(text.strip_prefix(prefix)?.trim_end())))
+    };
+    let git_dir = follow(root, ".git", "gitdir: ").unwrap_or_else(|| root.join(".git"));
+    follow(&git_dir, "commondir", "").unwrap_or(git_dir)
+}

@@ -1,0 +1,60 @@
+//! Decides whether a named file is a start-up log, and replaces a log with its configuration dumps.
+
+use std::io::{self, Read};
+
+use crate::{
+    base::source::{Source, Utf16, to_utf8},
+    base::vfs::MAX_FILE_SIZE,
+    input::document::Document,
+    input::log,
+    input::reader,
+};
+
+/// Reads a stream into memory. If it exceeds the size limit, returns the configuration dumps for a log, and
+/// `None` for anything else.
+pub(crate) fn read_stream(name: &str, mut stream: impl Read) -> io::Result<Option<Vec<u8>>> {
+    let mut bytes = Vec::new();
+    if stream.by_ref().take(MAX_FILE_SIZE + 1).read_to_end(&mut bytes)? as u64 <= MAX_FILE_SIZE {
+        return Ok(Some(bytes));
+    }
+    let start = to_utf8(&bytes);
+    if !may_be_log(name) || !log::has_dump_header(&start) && !has_log_level(&start) {
+        return Ok(None);
+    }
+    let stream = bytes.as_slice().chain(stream);
+    match Utf16::detect(&bytes) {
+        Some(order) => log::condense(order.reader(stream)),
+        None => log::condense(stream),
+    }
+}
+
+/// Reduces a log to its configuration dumps if `is_enabled` returns true. Other files are returned unchanged.
+pub(crate) fn condense(source: Source, is_enabled: impl FnOnce() -> bool) -> Source {
+    let text = may_be_log(source.name()).then(|| to_utf8(source.bytes()));
+    match text.filter(|text| log::has_dump_header(text) && is_enabled()).map(|text| log::condense(&*text)) {
+        Some(Ok(Some(digest))) => Source::new(source.name(), digest),
+        _ => source,
+    }
+}
+
+/// Parses a condensed log or any other file.
+pub(crate) fn parse(source: Source) -> Document {
+    log::read(&source).unwrap_or_else(|| reader::parse(source))
+}
+
+pub(crate) fn has_started_client(document: &Document) -> bool {
+    document.parts().iter().filter_map(Document::client).any(|client| client.has_started)
+}
+
+/// Whether the text contains a log level, which identifies a log even before its first configuration dump.
+fn has_log_level(bytes: &[u8]) -> bool {
+    let levels = ["INFO", "WARN", "ERROR", "DEBUG", "TRACE", "[info]", "level=", "level\":"];
+    levels.iter().any(|level| memchr::memmem::find(bytes, level.as_bytes()).is_some())
+}
+
+/// Whether a file with this name can be a log. Configuration and source files are not logs, even if they
+/// quote a dump.
+fn may_be_log(path: &str) -> bool {
+    let name = path.rsplit('/').next().unwrap_or(path);
+    !reader::is_candidate(name) || name.rsplit('.').next() == Some("json")
+}

@@ -1,0 +1,393 @@
+//! Finds the settings that apply to a file: flags first, then its project's configuration, then its build files.
+
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+    sync::{Arc, Mutex, PoisonError},
+};
+
+use ignore::gitignore::Gitignore;
+
+use super::{
+    applied::{FileSettings, ReleaseOrigin},
+    files::Input,
+    release_spec::ReleaseSpec,
+    scope::Overrides,
+};
+use crate::{
+    analysis::rule::Requirement,
+    base::source::{Source, escaped, normalize_path},
+    base::spelling,
+    base::version::Family,
+    base::vfs::{Disk, FileSystem, Memory},
+    engine::lint::{Error, Notices, notices::Detail},
+    input::document::Document,
+    workspace::build_files::{DeclaredRelease, Detected, Detector},
+    workspace::project::{self, ALWAYS_ISOLATED, Project, Projects, Selection, SettingSource, Sourced},
+};
+
+/// Resolves the ackward settings for each file.
+///
+/// Flags take precedence over `ackward.toml`, and build files supply the release if neither sets one. Clones
+/// share their caches and the record of emitted notices, so each notice appears only once.
+#[derive(Clone, Debug)]
+pub struct Lookup {
+    /// The working directory.
+    pub here: PathBuf,
+    pub(crate) isolated: bool,
+    overrides: Overrides,
+    pub(crate) file_system: Arc<dyn FileSystem>,
+    /// The profiles selected with `--profile`.
+    pub(crate) profiles: Option<Vec<String>>,
+    /// The requested paths, made absolute. A file under one of them is treated as requested if a client reads
+    /// it.
+    pub(crate) roots: Arc<[PathBuf]>,
+    /// The patterns passed to `--exclude`.
+    pub(crate) exclusions: Arc<Gitignore>,
+    pub(crate) gate: GateOptions,
+    /// The rendered files in `file_system`.
+    #[cfg(feature = "system")]
+    pub(crate) renders: Arc<super::rendering::renders::Renders>,
+    projects: Arc<Projects>,
+    pub(super) detector: Arc<Mutex<Detector>>,
+    /// The cached settings of the most recent directory, if they are the same for all its files.
+    last_settings: LastDirectory<FileSettings>,
+    last_project: LastDirectory<Project>,
+    emitted_notices: Arc<Mutex<BTreeSet<String>>>,
+}
+
+/// Options of a check that cannot be added to the public structs without a breaking change.
+#[derive(Clone, Debug, Default)]
+#[allow(clippy::struct_excessive_bools, reason = "independent flags")]
+pub(crate) struct GateOptions {
+    pub(crate) required: Option<Arc<Requirement>>,
+    pub(crate) fails_on_unchecked: bool,
+    /// Whether to disregard the `baseline` of `ackward.toml`.
+    #[cfg(feature = "system")]
+    pub(crate) ignores_baseline: bool,
+    /// Whether to disregard the files that git does not track.
+    #[cfg(feature = "system")]
+    pub(crate) tracked_only: bool,
+    /// Whether to resolve the guarantees of every client.
+    pub(crate) lists_clients: bool,
+    pub(crate) detail: Detail,
+    pub(crate) purpose: Purpose,
+    /// Runs Helm and Kustomize. Only `--render` sets it.
+    #[cfg(feature = "system")]
+    pub(crate) renderer: Option<Arc<crate::workspace::rendering::Renderer>>,
+    /// Whether to find the line that costs a rendered client a guarantee, which takes further renders.
+    #[cfg(feature = "system")]
+    pub(crate) finds_deciding_lines: bool,
+}
+
+/// The results that a run has to produce.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the command chooses"))]
+pub(crate) enum Purpose {
+    #[default]
+    Findings,
+    /// The standing of each client under the requirements. No other rule runs.
+    Standings,
+    Both,
+}
+
+/// A one-entry cache keyed by directory, which suffices because files arrive sorted by directory.
+type LastDirectory<T> = Arc<Mutex<Option<(PathBuf, Arc<T>)>>>;
+
+impl Lookup {
+    /// Creates a lookup for files on disk, loading the `config` file if there is one.
+    pub fn new(
+        working_dir: &Path,
+        config: Option<&Path>,
+        isolated: bool,
+        overrides: Overrides,
+    ) -> Result<Self, Error> {
+        Self::new_in(Arc::new(Disk), working_dir, config, isolated, overrides)
+    }
+
+    pub(crate) fn new_in(
+        file_system: Arc<dyn FileSystem>,
+        working_dir: &Path,
+        config: Option<&Path>,
+        isolated: bool,
+        overrides: Overrides,
+    ) -> Result<Self, Error> {
+        Ok(Self {
+            here: working_dir.into(),
+            isolated,
+            profiles: overrides.profiles(),
+            overrides,
+            gate: GateOptions::default(),
+            #[cfg(feature = "system")]
+            renders: Arc::default(),
+            roots: Arc::default(),
+            exclusions: Arc::new(Gitignore::empty()),
+            projects: Arc::new(Projects::new_in(Arc::clone(&file_system), working_dir, config, isolated)?),
+            detector: Arc::new(Mutex::new(Detector::in_file_system(Arc::clone(&file_system)))),
+            file_system,
+            last_settings: Arc::default(),
+            last_project: Arc::default(),
+            emitted_notices: Arc::default(),
+        })
+    }
+
+    /// Returns a copy in which `sources` replace the files with the same names.
+    pub(crate) fn with_overlay<'a>(&self, sources: impl Iterator<Item = &'a Source>) -> Self {
+        let mut overlay = Memory::over(Arc::clone(&self.file_system));
+        sources.for_each(|source| overlay.insert(self.here.join(source.name()), source.bytes()));
+        Self { file_system: Arc::new(overlay), ..self.clone() }
+    }
+
+    /// Sets the requested paths, which are relative to the working directory.
+    pub(crate) fn with_roots(self, paths: &[PathBuf]) -> Self {
+        Self { roots: paths.iter().map(|path| normalize_path(self.here.join(path))).collect(), ..self }
+    }
+
+    /// Returns a copy for loading single clients again, which renders nothing and keeps its notices to itself.
+    pub(crate) fn without_gate(&self) -> Self {
+        Self { gate: GateOptions::default(), ..self.with_separate_notices() }
+    }
+
+    /// Returns a copy with a separate record of notices, so that using it does not suppress them in the
+    /// original.
+    pub(crate) fn with_separate_notices(&self) -> Self {
+        Self { last_settings: Arc::default(), emitted_notices: Arc::default(), ..self.clone() }
+    }
+
+    /// Warns about each `--profile` that no application in the run defines.
+    pub(crate) fn warn_of_unknown_profiles(&self, known: &BTreeSet<String>, notices: &mut dyn Notices) {
+        for name in self.profiles.iter().flatten().filter(|name| *name != "default" && !known.contains(*name))
+        {
+            let Some(nearest) = known.iter().min_by_key(|known| spelling::distance(name, known)) else {
+                return;
+            };
+            let hint = if spelling::distance(name, nearest) * 3 <= name.len() {
+                format!("; did you mean {}?", escaped(nearest))
+            } else {
+                String::new()
+            };
+            let text = format!("--profile {}: no checked application has this profile{hint}", escaped(name));
+            self.notify_once(&text, |text| notices.warning(text));
+        }
+    }
+
+    pub(crate) fn has_role_flag(&self) -> bool {
+        self.overrides.role.is_some()
+    }
+
+    pub(crate) fn project_of(&self, input: &Input) -> Result<Arc<Project>, Error> {
+        let directory = input.shown.rfind('/').map_or("", |end| &input.shown[..=end]);
+        let mut last = self.last_project.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((_, project)) = last.as_ref().filter(|(known, _)| known.as_os_str() == directory) {
+            return Ok(Arc::clone(project));
+        }
+        let project = self.projects.of(Path::new(&input.shown))?;
+        *last = Some((directory.into(), Arc::clone(&project)));
+        Ok(project)
+    }
+
+    /// Returns the settings for a file. The result is cached if all files in its directory share it.
+    pub fn settings_for(&self, input: &Input, notices: &mut dyn Notices) -> Result<Arc<FileSettings>, Error> {
+        #[cfg(feature = "system")]
+        if let Some(file) = self.renders.files.get(&input.shown) {
+            let unit = &file.render.unit;
+            let values = unit.values.last().filter(|values| values.starts_with(unit.directory()));
+            return self.settings_for(
+                &super::files::named_input(values.unwrap_or(&unit.manifest), &self.here),
+                notices,
+            );
+        }
+        let path = Path::new(&input.shown);
+        let mut last = self.last_settings.lock().unwrap_or_else(PoisonError::into_inner);
+        let directory = path.parent().unwrap_or(path);
+        if let Some((known, applied)) = &*last
+            && known.as_os_str() == directory.as_os_str()
+        {
+            return Ok(Arc::clone(applied));
+        }
+        let applied = Arc::new(self.resolve_settings(path, notices)?);
+        *last = (!applied.project.has_overrides()).then(|| (directory.into(), Arc::clone(&applied)));
+        Ok(applied)
+    }
+
+    /// Returns the project that a directory belongs to.
+    pub fn project(&self, directory: &Path) -> Result<Arc<Project>, Error> {
+        Ok(self.projects.for_directory(directory)?)
+    }
+
+    fn resolve_settings(&self, path: &Path, notices: &mut dyn Notices) -> Result<FileSettings, Error> {
+        let project = self.projects.of(path)?;
+        for notice in &project.notices {
+            self.notify_once(notice, |notice| notices.warning(notice));
+        }
+        let settings = self.overrides.apply_to(project.settings(path));
+        let (clients, client_from) = self.resolve_releases(&settings.client, &project, path, notices)?;
+        let role = settings.role.value.map(|role| {
+            let because = match &settings.role.by {
+                SettingSource::Flag(flag) => format!("{flag} {role}"),
+                by => by.to_string(),
+            };
+            (role, because)
+        });
+        let mut selection = Selection::of(&settings);
+        selection.is_release_newer = client_from == ReleaseOrigin::Unclear
+            && self
+                .detect_build(&self.here.join(path), &project)
+                .is_some_and(|build| build.is_newer_than_tables());
+        Ok(FileSettings {
+            clients: clients.set,
+            partial: clients.partial,
+            client_because: clients.because.into(),
+            client_from,
+            role,
+            complete: settings.complete.value,
+            fail_on: settings.fail_on.value.min_severity(),
+            selection,
+            settings,
+            project,
+        })
+    }
+
+    pub(crate) fn resolve_releases(
+        &self,
+        spec: &Sourced<String>,
+        project: &Project,
+        path: &Path,
+        notices: &mut dyn Notices,
+    ) -> Result<(ReleaseSpec, ReleaseOrigin), Error> {
+        if spec.value.trim() != "auto" {
+            let clients = ReleaseSpec::parse(&spec.value).map_err(|error| match &spec.by {
+                SettingSource::Line(path, line) => {
+                    project::ProjectError { place: format!("{path}:{line}"), message: error.to_string() }
+                        .into()
+                }
+                _ => error,
+            })?;
+            for note in &clients.notes {
+                self.notify_once(note, |note| notices.note(note));
+            }
+            let because = match &spec.by {
+                SettingSource::Flag(flag) => format!("{flag} {}", spec.value.trim()),
+                by => by.to_string(),
+            };
+            let set = clients.set.of_family(Family::Java);
+            if !set.is_empty() {
+                return Ok((ReleaseSpec { set, because, ..clients }, ReleaseOrigin::Settings));
+            }
+        }
+        let detected = if self.isolated { None } else { self.detect_build(&self.here.join(path), project) };
+        if let Some(detected) = detected {
+            let from = match detected.says {
+                DeclaredRelease::Releases(_) => ReleaseOrigin::BuildFiles,
+                DeclaredRelease::TooOld => ReleaseOrigin::TooOld,
+                DeclaredRelease::Unclear => ReleaseOrigin::Unclear,
+            };
+            let lines = detected.format_evidence(&*self.file_system, &self.here);
+            return Ok((ReleaseSpec::from_evidence(&detected, lines), from));
+        }
+        Ok((ReleaseSpec::newest_known(), ReleaseOrigin::Nobody))
+    }
+
+    /// Discards a release detected in Maven or Gradle files, for a file of Connect workers or connectors.
+    /// These run outside the built application, so only a Dockerfile counts.
+    pub(crate) fn without_application_release(
+        &self,
+        input: &Input,
+        applied: Arc<FileSettings>,
+    ) -> Arc<FileSettings> {
+        if matches!(
+            applied.client_from,
+            ReleaseOrigin::Settings | ReleaseOrigin::File | ReleaseOrigin::Nobody
+        ) {
+            return applied;
+        }
+        let detected = self.detect_build(&input.path(&self.here), &applied.project);
+        if detected.is_some_and(|detected| detected.is_from_image()) {
+            return applied;
+        }
+        let ReleaseSpec { set: clients, because, partial, .. } = ReleaseSpec::newest_known();
+        let (client_because, client_from) = (because.into(), ReleaseOrigin::Nobody);
+        Arc::new(FileSettings {
+            clients,
+            partial,
+            client_because,
+            client_from,
+            ..FileSettings::clone(&applied)
+        })
+    }
+
+    /// Gives a manifest the oldest release that is guessed for its modules, so that a container is not credited
+    /// with newer defaults than its code. Does nothing if the guess would also apply to another client.
+    pub(crate) fn assume_release_of_modules(&self, manifest: &Document, applied: &mut Arc<FileSettings>) {
+        let parts = manifest.parts();
+        if parts.iter().filter_map(Document::client).all(|client| client.deployed_module.is_none()) {
+            return;
+        }
+        let guesses = parts.iter().filter(|part| applied.is_release_guessed(part)).map(|part| {
+            let module = part.client()?.deployed_module.as_ref()?;
+            let detected =
+                self.detect_build(&module.join("src"), &applied.project).filter(|_| !self.isolated)?;
+            Some(ReleaseSpec::from_evidence(
+                &detected,
+                detected.format_evidence(&*self.file_system, &self.here),
+            ))
+        });
+        let guesses = guesses.collect::<Option<Vec<_>>>().unwrap_or_default();
+        let older = guesses
+            .into_iter()
+            .filter(|guess| !guess.set.is_empty() && guess.set.newest() < applied.clients.newest());
+        if let Some(oldest) = older.min_by_key(|guess| guess.set.newest())
+            && matches!(applied.client_from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear)
+        {
+            let settings = Arc::make_mut(applied);
+            (settings.clients, settings.client_from) = (oldest.set, ReleaseOrigin::Unclear);
+            settings.client_because = oldest.because.into();
+        }
+    }
+
+    /// Warns if the Java client release in `ackward.toml` contradicts the build files. Checking the wrong
+    /// release's defaults could report a guarantee that the client lacks.
+    pub(crate) fn warn_if_build_differs(
+        &self,
+        input: &Input,
+        applied: &FileSettings,
+        notices: &mut dyn Notices,
+    ) {
+        let (SettingSource::Line(..), ReleaseOrigin::Settings) =
+            (&applied.settings.client.by, applied.client_from)
+        else {
+            return;
+        };
+        if self.isolated || !applied.partial.is_empty() {
+            return;
+        }
+        let Some(detected) = self.detect_build(&input.path(&self.here), &applied.project) else { return };
+        let built =
+            ReleaseSpec::from_evidence(&detected, detected.format_evidence(&*self.file_system, &self.here));
+        if !built.assumed && !built.set.overlaps(applied.clients) {
+            let text = format!(
+                "{} sets the client to {}, but a build uses {} ({}); remove `client` to use each build's release",
+                applied.client_because,
+                applied.clients.format_with_library(),
+                built.set.format_with_library(),
+                built.because
+            );
+            self.notify_once(&text, |text| notices.warning(text));
+        }
+    }
+
+    /// Detects the client release from the build files that enclose `file`.
+    fn detect_build(&self, file: &Path, project: &Project) -> Option<Arc<Detected>> {
+        if ALWAYS_ISOLATED {
+            return None;
+        }
+        let mut detector = self.detector.lock().unwrap_or_else(PoisonError::into_inner);
+        detector.detect(&normalize_path(file.parent().unwrap_or(&self.here)), &project.top)
+    }
+
+    pub(super) fn notify_once(&self, text: &str, emit: impl FnOnce(&str)) {
+        if self.emitted_notices.lock().unwrap_or_else(PoisonError::into_inner).insert(text.to_owned()) {
+            emit(text);
+        }
+    }
+}

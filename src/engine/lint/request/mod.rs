@@ -1,0 +1,19 @@
+//! Step 1: turns paths and flags into the requested files, each with the settings that apply to it.
+
+pub(super) mod applied;
+pub(super) mod brokers;
+pub(super) mod documents;
+pub(super) mod file_request;
+pub mod files;
+mod ignore_rules;
+pub(crate) mod logs;
+pub(super) mod lookup;
+pub(super) mod patches;
+pub(super) mod pipelines;
+mod project_info;
+pub(super) mod release_spec;
+#[cfg(feature = "system")]
+pub(super) mod rendering;
+pub(super) mod scope;
+pub(super) mod task;
+mod walk;

@@ -1,0 +1,116 @@
+//! Resolves the `ackward.toml` pipelines that contain requested files, and their broker settings.
+
+use std::{
+    collections::{BTreeMap, HashSet},
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::{brokers::Brokers, files::Input, lookup::Lookup};
+use crate::{
+    analysis::rule::BrokerFacts,
+    base::source::normalize_path,
+    engine::lint::Error,
+    workspace::git::display_path_in,
+    workspace::project::{Pipeline, Spanned},
+};
+
+/// The `ackward.toml` pipelines whose client or broker files include a requested file.
+#[derive(Debug, Default)]
+pub struct Pipelines {
+    all: Vec<ResolvedPipeline>,
+}
+
+#[derive(Debug)]
+struct ResolvedPipeline {
+    /// The paths of the pipeline's client files.
+    members: Vec<PathBuf>,
+    facts: Option<BrokerFacts>,
+    is_broker_requested: bool,
+}
+
+impl Pipelines {
+    pub(crate) fn of<'a>(inputs: impl Iterator<Item = &'a Input>, lookup: &Lookup) -> Result<Self, Error> {
+        let (mut projects, mut requested) = (BTreeMap::new(), HashSet::new());
+        for input in inputs {
+            let project = lookup.project_of(input)?;
+            if project.layers.iter().any(|layer| !layer.config.pipelines.is_empty()) {
+                requested.insert(absolute_path(input, &lookup.here));
+                projects.insert(Arc::clone(&project.layers[0].shown), project);
+            }
+        }
+        let (mut seen, mut all) = (HashSet::new(), Vec::new());
+        for layer in
+            projects.values().flat_map(|project| &project.layers).filter(|layer| seen.insert(&layer.shown))
+        {
+            for pipeline in &layer.config.pipelines {
+                let members: Vec<PathBuf> = pipeline
+                    .value
+                    .members()
+                    .map(|(_, path)| normalize_path(layer.folder.join(path)))
+                    .collect();
+                let brokers = pipeline_brokers(pipeline, &layer.folder);
+                let is_broker_requested = brokers.file.as_ref().is_some_and(|file| requested.contains(file));
+                if !is_broker_requested && !members.iter().any(|member| requested.contains(member)) {
+                    continue;
+                }
+                let invalid = |cause| {
+                    Error::from(layer.error(pipeline, format!("pipeline {}: {cause}", pipeline.value.name)))
+                };
+                if let Some(missing) = members.iter().find(|member| !lookup.file_system.is_file(member)) {
+                    return Err(invalid(format!(
+                        "{}: no such file",
+                        display_path_in(&*lookup.file_system, missing, &lookup.here)
+                    )));
+                }
+                let origin = format!("{}:{}", layer.shown, layer.line(pipeline));
+                let facts =
+                    brokers.load_facts(&origin, lookup).map_err(|error| invalid(error.to_string()))?;
+                all.push(ResolvedPipeline { members, facts, is_broker_requested });
+            }
+        }
+        Ok(Self { all })
+    }
+
+    /// Returns the broker settings from the last pipeline that contains `input` and specifies any.
+    pub fn broker_facts(&self, input: &Input, working_dir: &Path) -> Option<&BrokerFacts> {
+        if self.all.is_empty() {
+            return None;
+        }
+        let file = absolute_path(input, working_dir);
+        self.all
+            .iter()
+            .rev()
+            .filter(|pipeline| pipeline.members.contains(&file))
+            .find_map(|pipeline| pipeline.facts.as_ref())
+    }
+
+    /// Returns each pipeline's member files and broker settings.
+    pub fn groups(&self) -> impl Iterator<Item = (&[PathBuf], Option<&BrokerFacts>)> {
+        self.all.iter().map(|pipeline| (pipeline.members.as_slice(), pipeline.facts.as_ref()))
+    }
+
+    pub(crate) fn members(&self) -> Vec<PathBuf> {
+        self.all.iter().flat_map(|pipeline| &pipeline.members).cloned().collect()
+    }
+
+    /// Whether `client` belongs to a pipeline whose broker configuration is among the requested files.
+    pub(crate) fn has_requested_broker(&self, client: &PathBuf) -> bool {
+        self.all.iter().any(|pipeline| pipeline.is_broker_requested && pipeline.members.contains(client))
+    }
+}
+
+/// Returns the absolute form of a file's display path.
+pub(crate) fn absolute_path(input: &Input, working_dir: &Path) -> PathBuf {
+    normalize_path(working_dir.join(&input.shown))
+}
+
+fn pipeline_brokers(pipeline: &Spanned<Pipeline>, directory: &Path) -> Brokers {
+    let Pipeline { broker, broker_version, broker_set, .. } = &pipeline.value;
+    Brokers {
+        given: None,
+        file: broker.as_ref().map(|path| normalize_path(directory.join(path))),
+        settings: broker_set.iter().map(|(key, value)| (key.clone(), value.0.clone())).collect(),
+        version: broker_version.clone(),
+    }
+}

@@ -1,0 +1,153 @@
+//! Gives the assemblers access to flags, `ackward.toml` and build files.
+
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+    sync::{Arc, PoisonError},
+};
+
+use super::{
+    applied::{ReleaseOrigin, is_complete_for_requirements},
+    files,
+    lookup::Lookup,
+};
+#[cfg(feature = "system")]
+use crate::base::source::Source;
+use crate::{
+    engine::lint::{notices::NoNotices, test_paths},
+    input::assembly::{ConfigServer, DeclaredService, Files, FrameworkVersion, InputKinds, ProjectInfo},
+    input::document::DeclaredReleases,
+    workspace::build_files::{Detector, artifact_name},
+    workspace::project::ALWAYS_ISOLATED,
+};
+
+/// These methods ignore errors, which are reported when the file's settings are looked up.
+impl ProjectInfo for Lookup {
+    fn profiles(&self) -> Option<&[String]> {
+        self.profiles.as_deref()
+    }
+
+    fn required_profiles(&self, file: &Path) -> Option<Vec<String>> {
+        self.project(file.parent().filter(|_| !ALWAYS_ISOLATED)?).ok()?.required_profiles(file)
+    }
+
+    fn frameworks(&self, file: &Path) -> Vec<FrameworkVersion> {
+        self.query_build_files(file, Detector::frameworks).unwrap_or_default()
+    }
+
+    fn stream_binders(&self, file: &Path) -> BTreeSet<String> {
+        self.query_build_files(file, Detector::stream_binders).unwrap_or_default()
+    }
+
+    fn release(&self, file: &Path) -> Option<DeclaredReleases> {
+        let applied = self.settings_for(&files::named_input(file, &self.here), &mut NoNotices).ok()?;
+        matches!(applied.client_from, ReleaseOrigin::Settings | ReleaseOrigin::BuildFiles).then(|| {
+            DeclaredReleases { releases: applied.clients, because: applied.client_because.to_string() }
+        })
+    }
+
+    fn inputs(&self, file: &Path) -> InputKinds {
+        let project = file.parent().and_then(|directory| self.project(directory).ok());
+        let configured = project.filter(|project| !project.layers.is_empty());
+        configured.map(|project| project.settings(file).preset.value.inputs()).unwrap_or_default()
+    }
+
+    fn root(&self, directory: &Path) -> Option<PathBuf> {
+        let project = self.project(directory).ok()?;
+        let known =
+            [&project.top, &self.here].into_iter().chain(project.layers.first().map(|layer| &layer.folder));
+        known
+            .chain(self.roots.iter())
+            .find(|root| root.parent().is_some() && directory.starts_with(root))
+            .cloned()
+    }
+
+    fn artifact_name(&self, module: &Path, files: &Files) -> Option<String> {
+        if ALWAYS_ISOLATED { None } else { artifact_name(module, files) }
+    }
+
+    fn has_neighbours(&self) -> bool {
+        !ALWAYS_ISOLATED
+    }
+
+    fn modules(&self, directory: &Path, files: &Files) -> Vec<PathBuf> {
+        crate::input::reader::project_modules(directory, files)
+    }
+
+    fn config_server(&self, file: &Path) -> Option<Arc<ConfigServer>> {
+        self.project(file.parent().filter(|_| !ALWAYS_ISOLATED)?).ok()?.config_server(file).cloned()
+    }
+
+    fn is_complete(&self, file: &Path) -> bool {
+        let applied = self.settings_for(&files::named_input(file, &self.here), &mut NoNotices);
+        applied.is_ok_and(|applied| is_complete_for_requirements(&applied, file))
+    }
+
+    fn declared_service(&self, file: &Path) -> Option<Arc<DeclaredService>> {
+        self.project(file.parent().filter(|_| !ALWAYS_ISOLATED)?).ok()?.service(file).cloned()
+    }
+
+    #[cfg(feature = "tree-sitter")]
+    fn linked_variables(
+        &self,
+        file: &Path,
+        line: usize,
+        directory: &Path,
+        files: &Files,
+    ) -> Vec<(String, bool)> {
+        crate::input::reader::linked_variables(file, line, directory, files)
+    }
+
+    #[cfg(feature = "system")]
+    fn is_rendered(&self, file: &Path) -> bool {
+        self.renders.replaced.contains(file)
+    }
+
+    #[cfg(feature = "system")]
+    fn rendered_from(&self, directory: &Path, reader: &Source) -> Vec<Source> {
+        self.renders.rendered_from(directory, reader.name())
+    }
+
+    #[cfg(feature = "system")]
+    fn origin_of(&self, rendered: &Source) -> Option<PathBuf> {
+        self.renders.files.get(rendered.name())?.origin.clone()
+    }
+
+    #[cfg(feature = "system")]
+    fn unrendered_files(&self) -> Option<Arc<dyn crate::base::vfs::FileSystem>> {
+        Some(Arc::clone(&self.renders.files.values().next()?.render.file_system))
+    }
+
+    fn is_excluded_or_test(&self, file: &Path) -> bool {
+        let directory = file.parent().unwrap_or(file);
+        self.root(directory).is_some_and(|root| file.strip_prefix(root).is_ok_and(test_paths::is_test_path))
+            || self.project(directory).is_ok_and(|project| project.exclusion(file).is_some())
+    }
+}
+
+impl Lookup {
+    fn query_build_files<T>(
+        &self,
+        file: &Path,
+        query: impl FnOnce(&mut Detector, &Path, &Path) -> T,
+    ) -> Option<T> {
+        if ALWAYS_ISOLATED || self.isolated {
+            return None;
+        }
+        let directory = file.parent()?;
+        let project = self.project(directory).ok()?;
+        Some(query(
+            &mut self.detector.lock().unwrap_or_else(PoisonError::into_inner),
+            directory,
+            &project.top,
+        ))
+    }
+
+    /// Returns a copy that ignores `--profile` and `--exclude`.
+    pub(crate) fn without_filters(&self) -> Self {
+        let mut lookup = self.with_separate_notices();
+        lookup.profiles = None;
+        lookup.exclusions = ignore::gitignore::Gitignore::empty().into();
+        lookup
+    }
+}

@@ -1,0 +1,65 @@
+//! A file together with the settings that apply to it.
+
+use std::sync::Arc;
+
+use super::{applied::FileSettings, files::Input, release_spec::ReleaseSpec};
+use crate::{
+    base::version::{Family, VersionSet},
+    input::document::Document,
+    model::classify::{self, Classification, Kind},
+    model::family::is_librdkafka_by_keys_alone,
+    workspace::project::{SettingSource, preset::Edition},
+};
+
+/// An input file together with its resolved settings.
+#[derive(Debug)]
+pub struct Task {
+    /// The file to read.
+    pub input: Input,
+    /// The settings that apply to the file.
+    pub applied: Arc<FileSettings>,
+}
+
+impl Task {
+    /// Determines what the file configures. A configured role overrides the content, except for unrelated
+    /// files found by a directory search.
+    pub fn classify(&self, document: &Document) -> Classification {
+        let classification = self.classify_with_detected_library(document);
+        if self.forces_java_client(document, &classification) {
+            return match &self.applied.role {
+                Some((role, reason)) => classify::classify_as(document, *role, reason.clone()),
+                None => classify::classify_as_java_client(document),
+            };
+        }
+        classification
+    }
+
+    /// Like [`Self::classify`], but does not treat a file with librdkafka's keys as a Java client just
+    /// because a Java release was requested.
+    pub(crate) fn classify_with_detected_library(&self, document: &Document) -> Classification {
+        let Some((role, reason)) = &self.applied.role else { return classify::classify(document) };
+        if !self.input.named {
+            let classification = classify::classify(document);
+            if matches!(classification.kind, Kind::NotKafka | Kind::Dialect(_)) {
+                return classification;
+            }
+        }
+        classify::classify_as(document, *role, reason.clone())
+    }
+
+    /// Whether `--client` forces a file with librdkafka's keys to be checked as a Java client, for which
+    /// those keys are mistakes.
+    pub(crate) fn forces_java_client(&self, document: &Document, classification: &Classification) -> bool {
+        let settings = &self.applied.settings;
+        is_librdkafka_by_keys_alone(document, classification)
+            && settings.client.by == SettingSource::Flag("--client")
+            && self.requested_releases().families().eq([Family::Java])
+            && settings.preset.value.includes(Edition::V2026_2)
+    }
+
+    /// Returns the releases of any family that a flag or `ackward.toml` specifies.
+    pub(crate) fn requested_releases(&self) -> VersionSet {
+        let requested = ReleaseSpec::parse(&self.applied.settings.client.value).ok();
+        requested.filter(|clients| !clients.assumed).map_or(VersionSet::NONE, |clients| clients.set)
+    }
+}

@@ -1,0 +1,256 @@
+//! Searches a directory tree for the files that can configure a client.
+
+use std::{
+    borrow::Cow,
+    fs, io,
+    path::{Path, PathBuf},
+};
+
+use foldhash::HashSet;
+use ignore::gitignore::Gitignore;
+
+use super::ignore_rules::IgnoreRules;
+use crate::{
+    base::text::pluralize,
+    base::vfs::{DirEntry, FileKind, FileSystem, Listings},
+    engine::lint::{error::describe_io_error, parallel},
+    input::assembly::{is_build_output, is_go_vendor_directory},
+    input::reader::{ToolClients, can_configure_client, find_client_marker, is_candidate},
+    input::wrappers,
+};
+
+/// A path found by a directory walk.
+pub(crate) enum WalkEntry {
+    /// A file to read.
+    File(PathBuf),
+    /// A note about a path that was skipped, completely or in part.
+    Skipped(PathBuf, String),
+    /// A link to a directory, which is not followed.
+    LinkedDirectory(PathBuf),
+    /// A directory that cannot be read.
+    Unreadable(PathBuf, io::Error),
+}
+
+/// Directories that belong to tools, not to the project. Files that git tracks in them are still read.
+const TOOL_DIRECTORIES: &[&str] = &[
+    ".cache",
+    ".cargo",
+    ".git",
+    ".gradle",
+    ".hg",
+    ".idea",
+    ".jj",
+    ".m2",
+    ".mypy_cache",
+    ".next",
+    ".nox",
+    ".svn",
+    ".terraform",
+    ".tox",
+    ".venv",
+    ".yarn",
+    "node_modules",
+];
+
+/// The maximum size of a file in an unsupported format that is searched for client settings. Larger files are
+/// assumed to be generated.
+const MAX_SEARCHED_BYTES: usize = 1 << 20;
+
+/// Searches a directory tree, and adds its directories to `listings`. Files that `.gitignore` matches are
+/// skipped unless git tracks them.
+pub(crate) fn walk(
+    root: &Path,
+    excluded: &Gitignore,
+    file_system: &dyn FileSystem,
+    listings: &mut Listings,
+) -> Vec<WalkEntry> {
+    let is_relevant = |entry: &DirEntry| match entry.kind {
+        FileKind::Directory => {
+            !TOOL_DIRECTORIES.contains(&entry.name())
+                && !is_build_output(&entry.path, file_system)
+                && !excluded.matched(&entry.path, true).is_ignore()
+        }
+        FileKind::Other if file_system.is_directory(&entry.path) => {
+            !TOOL_DIRECTORIES.contains(&entry.name()) && !excluded.matched(&entry.path, true).is_ignore()
+        }
+        _ => may_configure_client(entry),
+    };
+    let (mut tree, tracked) =
+        with_tracked_files(root, file_system, || Tree::read(root, file_system, is_relevant));
+    let mut found = std::mem::take(&mut tree.unreadable);
+    let tracked = tracked.unwrap_or_else(|why| {
+        if tree.ignored > 0 || tree.has_tool_directory() {
+            let note = format!("ignored files are skipped even if git tracks them: {why}");
+            found.push(WalkEntry::Skipped(root.into(), note));
+        }
+        Vec::new()
+    });
+    let seen: HashSet<_> = tree.files.iter().map(|file| file.path.as_os_str()).collect();
+    let ignored = tracked
+        .into_iter()
+        .map(|path| DirEntry { path, kind: FileKind::Other })
+        .filter(|file| may_configure_client(file) && !seen.contains(file.path.as_os_str()))
+        .filter(|file| !file.path.ancestors().any(|directory| is_build_output(directory, file_system)))
+        .collect::<Vec<_>>();
+    tree.files.extend(ignored);
+    for DirEntry { path, kind } in tree.listings.values().flatten() {
+        if *kind == FileKind::Directory
+            && is_go_vendor_directory(path, file_system)
+            && !excluded.matched(path, true).is_ignore()
+        {
+            let note = "skipped vendored Go packages; name a directory to check it";
+            found.push(WalkEntry::Skipped(path.clone(), note.into()));
+        }
+    }
+    listings.extend(tree.listings);
+    found.extend(parallel::map(tree.files, |file| classify_entry(file, file_system)).into_iter().flatten());
+    if tree.ignored > 0 && !found.iter().any(|entry| matches!(entry, WalkEntry::File(_))) {
+        let note = format!(
+            "skipped {} that ignore files match; name files to check them",
+            pluralize(tree.ignored, "path")
+        );
+        found.push(WalkEntry::Skipped(root.into(), note));
+    }
+    found.sort_by(|a, b| a.path().as_os_str().cmp(b.path().as_os_str()));
+    found
+}
+
+/// Lists the files under `root` as preset 2026.1 does, skipping ignored files and all hidden files except
+/// `.env` files.
+pub(super) fn visible_files(
+    root: &Path,
+    file_system: &dyn FileSystem,
+) -> impl Iterator<Item = PathBuf> + use<> {
+    let is_visible = |entry: &DirEntry| {
+        let name = entry.name();
+        !name.starts_with('.') || name == ".env" || name.starts_with(".env.")
+    };
+    Tree::read(root, file_system, is_visible).files.into_iter().map(|file| file.path)
+}
+
+/// A directory tree without its ignored entries.
+#[derive(Default)]
+struct Tree {
+    /// All entries except directories. Links to directories are not followed, so there are no loops.
+    files: Vec<DirEntry>,
+    listings: Listings,
+    unreadable: Vec<WalkEntry>,
+    /// The number of candidate files and directories excluded by ignore rules.
+    ignored: usize,
+}
+
+impl Tree {
+    /// Reads the directory tree under `root`, listing the directories of each level in parallel.
+    fn read(
+        root: &Path,
+        file_system: &dyn FileSystem,
+        is_relevant: impl Fn(&DirEntry) -> bool + Sync,
+    ) -> Self {
+        let list = |directory: &Path, inherited: IgnoreRules| -> io::Result<_> {
+            let entries = file_system.list(directory)?;
+            let rules = inherited.enter_directory(
+                directory,
+                |name| entries.iter().any(|entry| entry.name() == name),
+                file_system,
+            );
+            let mut kept: Vec<DirEntry> =
+                entries.iter().filter(|entry| is_relevant(entry)).cloned().collect();
+            let unfiltered = kept.len();
+            kept.retain(|entry| !rules.ignores(&entry.path, entry.kind == FileKind::Directory));
+            Ok((entries, unfiltered - kept.len(), kept, rules))
+        };
+        let mut tree = Self::default();
+        let mut level = vec![(root.to_owned(), IgnoreRules::inherited_by(root, file_system))];
+        while !level.is_empty() {
+            let listed =
+                parallel::map(std::mem::take(&mut level), |(path, rules)| (list(&path, rules), path));
+            for (result, directory) in listed {
+                match result {
+                    Ok((entries, ignored, kept, rules)) => {
+                        tree.ignored += ignored;
+                        tree.listings.insert(directory.into(), entries);
+                        for entry in kept {
+                            match entry.kind {
+                                FileKind::Directory => level.push((entry.path, rules.clone())),
+                                _ => tree.files.push(entry),
+                            }
+                        }
+                    }
+                    Err(error) => tree.unreadable.push(WalkEntry::Unreadable(directory, error)),
+                }
+            }
+        }
+        tree
+    }
+
+    /// Whether the walk skipped a tool directory that may contain tracked files.
+    fn has_tool_directory(&self) -> bool {
+        let mut names = self.listings.values().flatten().map(DirEntry::name);
+        names.any(|name| name != ".git" && TOOL_DIRECTORIES.contains(&name))
+    }
+}
+
+/// Runs `work` while listing the git-tracked files under `root` in parallel, and returns both results.
+#[cfg_attr(not(feature = "system"), allow(unused_variables, reason = "git needs an operating system"))]
+fn with_tracked_files<T>(
+    root: &Path,
+    file_system: &dyn FileSystem,
+    work: impl FnOnce() -> T,
+) -> (T, Result<Vec<PathBuf>, String>) {
+    #[cfg(feature = "system")]
+    if file_system.is_on_disk() {
+        return std::thread::scope(|scope| {
+            let git =
+                scope.spawn(|| crate::workspace::git::tracked_files(root).map_err(|error| error.to_string()));
+            (work(), git.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+        });
+    }
+    (work(), Ok(Vec::new()))
+}
+
+impl WalkEntry {
+    fn path(&self) -> &Path {
+        let (Self::File(path)
+        | Self::Skipped(path, _)
+        | Self::LinkedDirectory(path)
+        | Self::Unreadable(path, _)) = self;
+        path
+    }
+}
+
+fn may_configure_client(file: &DirEntry) -> bool {
+    let name = lossy_name(file);
+    is_candidate(&name) || can_configure_client(&name)
+}
+
+/// Returns the file name with invalid Unicode replaced, so that its extension can still be matched.
+fn lossy_name(file: &DirEntry) -> Cow<'_, str> {
+    match file.name() {
+        "" => file.path.file_name().unwrap_or_default().to_string_lossy(),
+        name => name.into(),
+    }
+}
+
+fn classify_entry(file: DirEntry, file_system: &dyn FileSystem) -> Option<WalkEntry> {
+    if file.kind == FileKind::Other && file_system.is_directory(&file.path) {
+        return Some(WalkEntry::LinkedDirectory(file.path));
+    }
+    if !is_candidate(&lossy_name(&file)) {
+        // A file without a reader is listed as not checked if it has client settings.
+        let bytes = (file.kind == FileKind::File).then(|| file_system.read_listed(&file.path))?;
+        let bytes = bytes.ok().filter(|bytes| bytes.len() <= MAX_SEARCHED_BYTES)?;
+        let has_client = find_client_marker(&bytes).is_some()
+            || wrappers::is_imported_by(file.name(), &bytes)
+            || ToolClients::appear_in(file.name(), &bytes);
+        return has_client.then_some(WalkEntry::File(file.path));
+    }
+    if file.kind == FileKind::File || file_system.is_file(&file.path) {
+        return Some(WalkEntry::File(file.path));
+    }
+    let is_link = file_system.is_on_disk() && file.path.is_symlink();
+    let why = match is_link.then(|| fs::metadata(&file.path))?.err()? {
+        error if error.kind() == io::ErrorKind::NotFound => "broken symbolic link".into(),
+        error => describe_io_error(&error),
+    };
+    Some(WalkEntry::Skipped(file.path, format!("skipped: {why}")))
+}

@@ -1,0 +1,163 @@
+//! Checks the assumptions of findings against nearby files.
+//!
+//! A finding may assume a broker or worker default although the real configuration is available, or assume
+//! that a key is absent although code sets it.
+
+use std::{collections::HashSet, path::Path};
+
+use memchr::memmem::Finder;
+
+use super::{context::Context, groups::ClientGroup};
+use crate::{
+    analysis::finding::{Finding, Severity},
+    analysis::rule::{DowngradeReason, Rule, Violation, definition::PolicyFlag, keys_assumed_absent, rule},
+    base::source::Source,
+    engine::lint::load::{
+        inventory::Inventory,
+        loaded::{ClientId, LoadedFile},
+    },
+    input::assembly::{Files, InputKind},
+    input::document::ClientKind,
+    input::reader,
+    input::spring::ACK_MODE,
+    kafka::Role,
+    model::classify::classify,
+};
+
+/// Tests the assumptions of findings against nearby broker, worker and source files.
+pub(crate) struct Assumptions<'a> {
+    inventory: &'a Inventory,
+    context: &'a Context,
+    with_worker: HashSet<ClientId>,
+}
+
+/// The cached result of checking whether a broker in a directory sets a key. The cache key is
+/// `directory/key`.
+struct SetByBroker(bool);
+
+impl<'a> Assumptions<'a> {
+    pub(crate) fn new(inventory: &'a Inventory, groups: &[ClientGroup<'_>], context: &'a Context) -> Self {
+        let files = &inventory.files;
+        let is_worker = |id: &ClientId| {
+            files[id.file].client(*id).classification.kind.role() == Some(Role::ConnectWorker)
+        };
+        let groups = groups.iter().map(|group| group.clients(files));
+        Self {
+            inventory,
+            context,
+            with_worker: groups.filter(|clients| clients.iter().any(is_worker)).flatten().collect(),
+        }
+    }
+
+    pub(crate) fn is_superseded(&self, finding: &Finding, client: ClientId) -> bool {
+        if finding.rule == "override-needs-policy" {
+            return self.with_worker.contains(&client);
+        }
+        if finding.rule == "acknowledgment-without-manual-mode" {
+            return self.may_be_set_by_container(ACK_MODE, client);
+        }
+        rule(finding.rule)
+            .and_then(Rule::assumed_broker_setting)
+            .is_some_and(|key| self.is_set_by_nearby_broker(key, client))
+    }
+
+    /// Downgrades a finding in a plain client file to an info if source code may set the missing key or reads
+    /// the unknown key.
+    pub(crate) fn downgrade_if_handled_in_code(&self, violation: &mut Violation) {
+        let finding = &violation.finding;
+        let file = &self.inventory.files[finding.file.0];
+        let kind = file.classification.kind;
+        let is_fragment = file.document.parts().is_empty() && !file.task.applied.complete;
+        let is_loaded_by_code = kind.is_client() || kind.role() == Some(Role::Streams);
+        let reads_code = file.task.applied.settings.preset.value.inputs().contains(InputKind::SourceCode);
+        if finding.severity == Severity::Info || !(is_fragment && is_loaded_by_code && reads_code) {
+            return;
+        }
+        let (source, top) = (file.document.source(), self.context.project_root(&file.task));
+        let setter = keys_assumed_absent(finding, &file.document)
+            .find_map(|key| Some((key.to_owned(), setter_in_code(key, source, top, &self.inventory.cache)?)));
+        if let Some((key, setter)) = setter {
+            violation.downgrade(DowngradeReason::SetInCode { key: &key, path: setter.name() });
+        } else if let Some(key) = finding.keys.first().filter(|_| PolicyFlag::MisnamedKey.applies_to(finding))
+            && let Some(reader) = reader_in_code(key, source, top, &self.inventory.cache)
+        {
+            violation.downgrade(DowngradeReason::ReadInCode { path: reader.name() });
+        }
+    }
+
+    /// Whether a container that runs the module of `consumer` may give `key` another value.
+    fn may_be_set_by_container(&self, key: &str, consumer: ClientId) -> bool {
+        let Inventory { files, cache, .. } = self.inventory;
+        let file = &files[consumer.file];
+        let path = cache.path(file.document.source());
+        let value = file.parts()[consumer.part].last(key).map(|entry| entry.value);
+        files.iter().flat_map(LoadedFile::parts).any(|part| {
+            part.client().is_some_and(|client| {
+                client.metadata.reader == Some(ClientKind::Consumer)
+                    && client.deployed_module.as_ref().is_some_and(|module| path.starts_with(module))
+                    && (client.may_override(key)
+                        || part.last(key).is_some_and(|entry| Some(entry.value) != value))
+            })
+        })
+    }
+
+    /// Whether `key` is set by a broker configuration in the client's directory or one of its parents within
+    /// the project.
+    fn is_set_by_nearby_broker(&self, key: &str, client: ClientId) -> bool {
+        let (cache, file) = (&self.inventory.cache, &self.inventory.files[client.file]);
+        // The user has specified the client's brokers.
+        if self.context.facts.is_some()
+            || self.context.pipelines.broker_facts(&file.task.input, &self.context.here).is_some()
+        {
+            return false;
+        }
+        let path = cache.path(file.document.source());
+        let top = self.context.project_root(&file.task);
+        let above = path.ancestors().skip(2).take_while(|directory| directory.starts_with(top));
+        let mut directories = path.parent().into_iter().chain(above);
+        directories.any(|directory| {
+            cache.cached(&directory.join(key), || SetByBroker::search(key, directory, cache)).0
+        })
+    }
+}
+
+/// Finds a source file that may set `key` on top of the configuration in `file`.
+#[cfg(feature = "tree-sitter")]
+fn setter_in_code(key: &str, file: &Source, top: &Path, cache: &Files) -> Option<Source> {
+    let code = cache.cached(&cache.path(file), || crate::input::code::CompletingCode::of(file, top, cache));
+    (*code).as_ref()?.find_key_setter(key).cloned()
+}
+
+#[cfg(not(feature = "tree-sitter"))]
+fn setter_in_code(_key: &str, _file: &Source, _top: &Path, _cache: &Files) -> Option<Source> {
+    None
+}
+
+/// Finds a source file that reads `key` from the configuration in `file`.
+#[cfg(feature = "tree-sitter")]
+fn reader_in_code(key: &str, file: &Source, top: &Path, cache: &Files) -> Option<Source> {
+    let code = cache.cached(&cache.path(file), || crate::input::code::CompletingCode::of(file, top, cache));
+    (*code).as_ref()?.find_key_reader(key).cloned()
+}
+
+#[cfg(not(feature = "tree-sitter"))]
+fn reader_in_code(_key: &str, _file: &Source, _top: &Path, _cache: &Files) -> Option<Source> {
+    None
+}
+
+impl SetByBroker {
+    fn search(key: &str, directory: &Path, cache: &Files) -> Self {
+        let variable = key.to_ascii_uppercase().replace('.', "_");
+        let finders = [Finder::new(key), Finder::new(&variable)];
+        let entries = cache.list(directory);
+        let candidates = entries.iter().filter(|entry| reader::is_candidate(entry.name()));
+        let sources = candidates.filter_map(|entry| cache.scan(&entry.path).ok());
+        let mentioning =
+            sources.filter(|source| finders.iter().any(|finder| finder.find(source.bytes()).is_some()));
+        Self(mentioning.map(reader::read).any(|document| {
+            classify(&document)
+                .zip_parts(&document)
+                .any(|(part, found)| found.kind.role() == Some(Role::Broker) && part.last(key).is_some())
+        }))
+    }
+}

@@ -1,0 +1,218 @@
+//! The context shared by a run, and the checks that need only one file.
+
+use std::path::{Path, PathBuf};
+
+use super::guessed_release;
+use crate::{
+    analysis::finding::{FileId, Finding, Related},
+    analysis::rule::{BrokerFacts, CheckTarget, File, Options, Violation, check_file, deduplicate},
+    analysis::suppress::{self, Suppressed},
+    base::source::normalize_path,
+    base::version::VersionSet,
+    compat::engine::Retired,
+    engine::lint::{
+        Error, ReleaseOrigin,
+        load::reading::Reading,
+        request::{
+            brokers::Brokers, files::Input, lookup::Lookup, patches::PatchDifference, pipelines::Pipelines,
+            task::Task,
+        },
+        test_paths::is_test_path,
+    },
+    input::document::Document,
+    model::classify::Classification,
+    model::resolve::ClientConfig,
+};
+
+/// The context shared by all files of a run.
+///
+/// It combines the broker configuration and pipelines with each file's settings to build the options that the
+/// rules run with.
+#[derive(Debug, Default)]
+pub struct Context {
+    /// The working directory.
+    pub here: PathBuf,
+    /// The broker settings supplied by the caller.
+    pub facts: Option<BrokerFacts>,
+    /// The `ackward.toml` pipelines that contain the requested files.
+    pub pipelines: Pipelines,
+    /// Unused since 0.2.
+    pub bases: Retired,
+    /// Unused since 0.2.
+    pub takers: Retired,
+}
+
+/// The result of checking one file in isolation.
+pub struct FileCheckResult {
+    /// The kind of configuration in the file.
+    pub classification: Classification,
+    /// The reported findings, all with `FileId(0)`.
+    pub findings: Vec<Finding>,
+    /// The findings suppressed by comments.
+    pub suppressed: Vec<Suppressed>,
+    /// The findings that differ on other patch releases of a partial version.
+    pub differing: Vec<PatchDifference>,
+}
+
+/// The findings of each part of a file.
+pub(crate) struct ClientFindings(Vec<Vec<Finding>>);
+
+impl ClientFindings {
+    pub(crate) fn for_client<'a>(
+        &'a self,
+        config: &ClientConfig<'_>,
+    ) -> impl Iterator<Item = &'a Finding> + use<'a> {
+        let role = config.role;
+        self.0[config.part].iter().filter(move |finding| finding.roles.contains(&role))
+    }
+}
+
+impl Context {
+    /// Creates the context for the files in `reading`.
+    pub fn of(reading: &mut Reading, brokers: &Brokers) -> Result<Self, Error> {
+        Self::new(reading.tasks.iter().map(|task| &task.input), &reading.lookup, brokers)
+    }
+
+    pub(crate) fn new<'a>(
+        inputs: impl Iterator<Item = &'a Input>,
+        lookup: &Lookup,
+        brokers: &Brokers,
+    ) -> Result<Self, Error> {
+        let facts = brokers.load_facts("--broker-set", lookup)?;
+        Ok(Self {
+            here: lookup.here.clone(),
+            facts,
+            pipelines: Pipelines::of(inputs, lookup)?,
+            ..Self::default()
+        })
+    }
+
+    /// Returns the rule options for a file.
+    pub fn options(&self, task: &Task) -> Options {
+        let facts = self.facts.as_ref().or_else(|| self.pipelines.broker_facts(&task.input, &self.here));
+        Options {
+            complete: task.applied.complete,
+            facts: facts.cloned().unwrap_or_default(),
+            rules: task.applied.selection.rules,
+            insisted: task.applied.selection.rules_with_severity_override(),
+            as_named: task.applied.client_from != ReleaseOrigin::Settings,
+            ..Options::default()
+        }
+    }
+
+    /// Checks a file on the given releases. Returns the reported findings with their configured severities,
+    /// and the findings suppressed by comments.
+    pub fn findings(
+        &self,
+        task: &Task,
+        file: &File<'_>,
+        clients: VersionSet,
+    ) -> (Vec<Finding>, Vec<Suppressed>) {
+        let options = self.options(task);
+        let mut found = deduplicate(self.check_clients(task, file, clients), file.document);
+        found.retain(|finding| task.applied.selection.is_selected(finding));
+        for finding in &mut found {
+            add_use_locations(finding, file.document);
+        }
+        let (mut findings, suppressed) = suppress::apply(file, clients, &options, found);
+        for finding in &mut findings {
+            task.applied.selection.adjust(finding);
+        }
+        (findings, suppressed)
+    }
+
+    /// Checks a file and returns its reported findings, grouped by client.
+    pub(crate) fn findings_by_client(
+        &self,
+        task: &Task,
+        file: &File<'_>,
+        releases: VersionSet,
+    ) -> ClientFindings {
+        let mut by_part = vec![Vec::new(); file.document.parts().len().max(1)];
+        for Violation { mut finding, client, .. } in self.check_clients(task, file, releases) {
+            if task.applied.selection.is_selected(&finding) {
+                task.applied.selection.adjust(&mut finding);
+                by_part[client].push(finding);
+            }
+        }
+        let unsuppressed = |findings| suppress::silence(file.document, file.id, findings).0;
+        ClientFindings(by_part.into_iter().map(unsuppressed).collect())
+    }
+
+    /// Returns the indexes of the parts that may be edited, which are those with `Observed` evidence.
+    #[cfg(feature = "system")]
+    pub(crate) fn editable_parts(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<usize> {
+        crate::analysis::rule::editable_parts(&self.target(task, file, releases), &self.options(task))
+    }
+
+    /// Runs the rules on each client of a file and returns the violations.
+    pub(crate) fn check_clients(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<Violation> {
+        let (target, options) = (self.target(task, file, releases), self.options(task));
+        let mut violations = check_file(&target, &options);
+        let from = task.applied.client_from;
+        let is_newer = from == ReleaseOrigin::Unclear && task.applied.selection.is_release_newer;
+        guessed_release::downgrade_for_newer_release(file.document, is_newer, &mut violations);
+        // What older releases accept says nothing about a newer one.
+        if !is_newer && matches!(from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear) {
+            guessed_release::downgrade_for_guessed_release(
+                &target,
+                &options,
+                task.applied.settings.preset.value,
+                &mut violations,
+            );
+        }
+        violations
+    }
+
+    /// Builds the rule target for a file or one of its clients, using its path and the project settings.
+    pub(crate) fn target<'a>(&self, task: &Task, file: &File<'a>, releases: VersionSet) -> CheckTarget<'a> {
+        let path = normalize_path(task.input.path(&self.here));
+        CheckTarget {
+            is_role_given: task.applied.role.is_some(),
+            is_test: path.strip_prefix(self.project_root(task)).is_ok_and(is_test_path),
+            edition: task.applied.settings.preset.value.edition,
+            ..CheckTarget::new(file, releases)
+        }
+    }
+
+    /// Returns the root directory of a file's project.
+    pub(crate) fn project_root<'a>(&'a self, task: &'a Task) -> &'a Path {
+        let top = &task.applied.project.top;
+        // Outside a repository, `top` is the root of the file system.
+        if top.parent().is_some() { top } else { &self.here }
+    }
+
+    /// Finds the rules whose findings differ on other patch releases of a partial version.
+    pub(crate) fn patch_differences(&self, task: &Task, file: &File<'_>) -> Vec<PatchDifference> {
+        let differing = task.applied.partial.iter().filter_map(|patches| {
+            let (findings, _) = self.findings(task, file, patches.all());
+            patches.find_difference(findings.iter().map(|finding| (finding.clients, finding.rule)))
+        });
+        differing.collect()
+    }
+
+    /// Checks a file in isolation. If no rule applies to it, returns only its classification as the error.
+    pub fn check_file(&self, task: &Task, document: &Document) -> Result<FileCheckResult, Classification> {
+        let classification = task.classify(document);
+        if !classification.is_checked()
+            || document.is_skipped()
+            || task.applied.client_from == ReleaseOrigin::TooOld
+        {
+            return Err(classification);
+        }
+        let file = File { id: FileId(0), document, classification: &classification };
+        let (findings, suppressed) = self.findings(task, &file, task.applied.clients);
+        let differing = self.patch_differences(task, &file);
+        Ok(FileCheckResult { classification, findings, suppressed, differing })
+    }
+}
+
+/// The maximum number of "used here" locations per finding.
+const MAX_USES: usize = 3;
+
+/// Adds "used here" locations to a finding whose setting is defined once and reused elsewhere in the file.
+pub(crate) fn add_use_locations(finding: &mut Finding, document: &Document) {
+    let uses = finding.span.map(|span| document.uses(span)).unwrap_or_default();
+    let related = |span| Related { file: finding.file, span, message: "used here".into() };
+    finding.related.extend(uses.into_iter().take(MAX_USES).map(related));
+}

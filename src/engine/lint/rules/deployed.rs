@@ -1,0 +1,193 @@
+//! Lists the producers of an inventory with their workers, brokers and files, without running the rules.
+
+use std::{
+    collections::{HashMap, HashSet},
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::{gate::list_every_client, groups::ClientGroup};
+use crate::{
+    analysis::rule::{BrokerFacts, ListedClient},
+    base::sort::sorted_unique,
+    engine::lint::{
+        Context, Task,
+        load::{
+            inventory::Inventory,
+            loaded::{ClientId, Interest},
+        },
+    },
+    input::{
+        client::LayeredClient,
+        document::{Document, Host},
+    },
+    kafka::Role,
+};
+
+/// A producer or an unreadable client, with the worker and broker settings found in other files.
+pub(crate) struct DeployedClient {
+    pub(crate) id: ClientId,
+    pub(crate) listed: ListedClient,
+    /// Whether a requested file affects the client.
+    pub(crate) is_affected: bool,
+    /// The roles of the client's configuration, which may include a framework role.
+    pub(crate) roles: Vec<Role>,
+    pub(crate) config: (Arc<Task>, Arc<Document>),
+    /// The Connect worker, if the client belongs to a connector.
+    pub(crate) worker: Option<(Arc<Task>, Arc<Document>)>,
+    pub(crate) brokers: BrokerFacts,
+    /// The absolute paths of the files that configure the client.
+    files: Vec<PathBuf>,
+    worker_files: Vec<PathBuf>,
+}
+
+impl DeployedClient {
+    /// Whether the file at an absolute path configures the client or its worker.
+    pub(crate) fn reads(&self, path: &Path) -> bool {
+        self.files.iter().chain(&self.worker_files).any(|own| own == path)
+    }
+}
+
+/// One producer for each configuration, sorted by path.
+pub(crate) struct DeployedClients {
+    pub(crate) all: Vec<DeployedClient>,
+    /// The indices of the clients that read each file.
+    by_file: HashMap<PathBuf, Vec<usize>>,
+}
+
+impl DeployedClients {
+    /// Lists the producers that read a file for which `is_wanted` holds. `broker` is a broker's file that the user
+    /// named for all of them.
+    pub(crate) fn of(
+        inventory: &Inventory,
+        context: &Context,
+        broker: Option<&Document>,
+        is_wanted: impl Fn(&PathBuf) -> bool,
+    ) -> Self {
+        let Inventory { files, links, cache, .. } = inventory;
+        let document = |id: ClientId| &files[id.file].parts()[id.part];
+        let with_task = |id: ClientId| (Arc::clone(&files[id.file].task), document(id).shared_copy());
+        let paths = |id: ClientId| {
+            let sources = document(id).client().into_iter().flat_map(LayeredClient::sources);
+            sorted_unique(sources.chain([document(id).source()]).map(|source| cache.path(source)))
+        };
+        let workers: HashMap<ClientId, ClientId> = links.iter().rev().copied().collect();
+        let mut nearby = HashMap::<ClientId, Vec<&Document>>::new();
+        for group in ClientGroup::all(files, links, context) {
+            if let ClientGroup::Cluster([producer, broker]) = group {
+                nearby.entry(producer).or_default().push(document(broker));
+            }
+        }
+        let mut all = Vec::new();
+        for (index, file) in files.iter().enumerate().filter(|(_, file)| file.interest != Interest::Excluded)
+        {
+            let parts = (0..file.parts().len()).map(|part| ClientId { file: index, part });
+            let with_workers = parts.flat_map(|id| workers.get(&id).copied().into_iter().chain([id]));
+            if !with_workers.flat_map(paths).any(|path| is_wanted(&path)) {
+                continue;
+            }
+            for listed in producer_rows(list_every_client(file, context)) {
+                let id = ClientId { file: index, part: listed.part };
+                let in_file = document(id).brokers().iter().map(|part| &file.parts()[*part]);
+                let brokers = match (context.options(&file.task).facts, broker) {
+                    (given, _) if given != *BrokerFacts::NONE => given,
+                    (_, Some(broker)) => BrokerFacts::of(broker),
+                    (_, None) => BrokerFacts::from_brokers(
+                        in_file.chain(nearby.get(&id).into_iter().flatten().copied()),
+                    ),
+                };
+                let worker = workers.get(&id).copied();
+                all.push(DeployedClient {
+                    id,
+                    is_affected: [Some(id), worker]
+                        .iter()
+                        .flatten()
+                        .any(|id| files[id.file].affected[id.part]),
+                    listed,
+                    roles: file.client(id).classification.roles(),
+                    config: with_task(id),
+                    worker: worker.map(with_task),
+                    brokers,
+                    files: paths(id),
+                    worker_files: worker.map(paths).unwrap_or_default(),
+                });
+            }
+        }
+        // A worker's tasks are listed under its connectors, if it has any.
+        let with_connectors: HashSet<_> = all.iter().filter_map(|client| workers.get(&client.id)).collect();
+        all.retain(|client| !with_connectors.contains(&client.id));
+        let mut all = merge_equal_windows(all);
+        all.sort_by(|a, b| a.listed.path.cmp(&b.listed.path));
+        let mut by_file = HashMap::<_, Vec<_>>::new();
+        for (index, client) in all.iter().enumerate() {
+            for path in sorted_unique(client.files.iter().chain(&client.worker_files)) {
+                by_file.entry(path.clone()).or_default().push(index);
+            }
+        }
+        Self { all, by_file }
+    }
+
+    /// Returns the clients that read the file at an absolute path.
+    pub(crate) fn reading(&self, path: &Path) -> impl Iterator<Item = &DeployedClient> + use<'_> {
+        self.by_file.get(path).into_iter().flatten().map(|index| &self.all[*index])
+    }
+}
+
+/// Merges the branches and containers of one client that agree on everything its window depends on.
+fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
+    let (mut merged, mut positions) = (Vec::<DeployedClient>::new(), HashMap::<_, Vec<usize>>::new());
+    for client in clients {
+        let (listed, (_, document)) = (&client.listed, &client.config);
+        let settings = document
+            .entries()
+            .filter(|entry| WINDOW_WORDS.iter().any(|word| entry.key.to_lowercase().contains(word)));
+        let key = (
+            (listed.id(), listed.location(), listed.title(), listed.unread.clone()),
+            settings
+                .map(|entry| {
+                    (
+                        entry.key.to_owned(),
+                        entry.value.to_owned(),
+                        entry.source().name().to_owned(),
+                        entry.line,
+                    )
+                })
+                .collect::<Vec<_>>(),
+            listed.guarantees.iter().map(|one| one.answer.holds).collect::<Vec<_>>(),
+            document.client().is_some_and(LayeredClient::is_open),
+        );
+        let equal = positions.entry(key).or_default();
+        let is_same = |index: &&usize| {
+            let known = &merged[**index];
+            // A Flink job and a worker have inputs that are not settings of the client.
+            Host::of(document) != Some(Host::Flink)
+                && client.worker.is_none()
+                && (&known.brokers, known.listed.releases, known.listed.evidence)
+                    == (&client.brokers, listed.releases, listed.evidence)
+        };
+        let Some(&index) = equal.iter().find(is_same) else {
+            equal.push(merged.len());
+            merged.push(client);
+            continue;
+        };
+        let known = &mut merged[index];
+        known.is_affected |= client.is_affected;
+        known.listed.environments =
+            sorted_unique(known.listed.environments.drain(..).chain(client.listed.environments));
+        known.files = sorted_unique(known.files.drain(..).chain(client.files));
+    }
+    merged
+}
+
+/// Parts of the names of the settings that a window depends on, in any client library.
+const WINDOW_WORDS: [&str; 7] =
+    ["transaction", "timeout", "interval", "linger", "guarantee", "exactly", "policy"];
+
+/// Keeps the unread clients of a file, and one producer of each part.
+fn producer_rows(mut clients: Vec<ListedClient>) -> Vec<ListedClient> {
+    clients.retain(|client| client.role.is_none_or(|role| role == Role::Producer));
+    // A worker's leader only writes the config topic.
+    clients.retain(|client| !client.name.as_ref().is_some_and(|name| name.contains("leader-producer")));
+    clients.dedup_by(|a, b| a.part == b.part && a.role.is_some() && b.role.is_some());
+    clients
+}

@@ -1,0 +1,202 @@
+//! Reports the paths, services and profiles in `ackward.toml` that select nothing in a run.
+
+use std::{
+    collections::{BTreeMap, HashSet},
+    path::Path,
+    sync::Arc,
+};
+
+use super::{
+    context::Context,
+    gate::{has_requirements, is_test, selecting_paths},
+};
+use crate::{
+    analysis::{
+        finding::{FileId, Finding},
+        report::{PublicSpans, Report, ReportedFile},
+        rule::{
+            definition::{Argument, FileRule, Variant},
+            engine_finding,
+            message::Details,
+        },
+        suppress::silence,
+    },
+    base::source::{normalize_path, slash_path},
+    engine::lint::{
+        Error, NoNotices,
+        load::{
+            inventory::Inventory,
+            loaded::{Interest, LoadedFile},
+            services, unread,
+        },
+        request::{file_request::FileRequest, files::named_input, lookup::Lookup, task::Task},
+    },
+    input::document::{Document, Syntax, unparsed_document},
+    kafka::Role,
+    model::classify::Kind,
+    workspace::{
+        build_files::is_build_file,
+        project::{
+            Layer, Project,
+            unmatched::{Candidates, ServiceProfiles, Unmatched},
+        },
+    },
+};
+
+/// Adds a finding for each empty selection that weakens a requirement, and returns warnings about the others.
+/// Findings need preset 2026.4 and a run over the whole project.
+pub(crate) fn report(
+    inventory: &Inventory,
+    request: &FileRequest,
+    context: &Context,
+    report: &mut Report,
+    tasks: &mut Vec<Arc<Task>>,
+) -> Result<Vec<String>, Error> {
+    let lookup = &request.lookup;
+    let (projects, candidates, profiles) = survey(inventory, request, context);
+    // A named build file adds the project to the roots, but only its dependents to the run.
+    let is_filtered = lookup.profiles.is_some()
+        || !lookup.exclusions.is_empty()
+        || lookup.roots.iter().any(|root| is_build_file(&slash_path(root)));
+    let (mut warnings, mut seen, none) = (Vec::new(), HashSet::new(), Candidates::default());
+    let layers = projects.iter().filter_map(|project| project.layers.first());
+    let roots = layers.filter(|layer| layer.config.root.as_ref().is_some_and(|root| root.value));
+    let roots: Vec<_> = roots.filter_map(|layer| Some((layer, candidates.get(&layer.shown)?))).collect();
+    for (project, layer) in projects.iter().flat_map(|project| project.enclosing_layers()) {
+        let (candidates, is_strict) =
+            (candidates.get(&layer.shown).unwrap_or(&none), project.has_strict_preset());
+        // A file in another directory may be a policy that several repositories share.
+        let is_own = std::ptr::eq(layer, &raw const project.layers[0])
+            || is_strict && layer.folder == project.layers[0].folder;
+        if !seen.insert((&layer.shown, is_own)) {
+            continue;
+        }
+        warnings.extend(lookup.profiles.iter().flat_map(|chosen| layer.skipped_profiles(chosen)));
+        let is_complete = is_own && request.covers(&layer.folder);
+        let is_enforced = is_strict && is_complete && !is_filtered;
+        let mut found =
+            layer.unmatched_in_requirements(candidates, &profiles, &roots, is_complete, &lookup.here);
+        if is_complete {
+            found.extend(layer.unmatched_paths(&candidates.files, is_enforced, &lookup.here));
+        }
+        for unmatched in found {
+            if is_enforced && unmatched.affects_requirement {
+                add_finding(unmatched, layer, lookup, report, tasks)?;
+            } else {
+                warnings.push(layer.error(unmatched.at, unmatched.message).to_string());
+            }
+        }
+    }
+    Ok(warnings)
+}
+
+/// The projects of a run, the candidates of each configuration file, and the profiles of each service.
+type Survey<'a> = (Vec<Arc<Project>>, BTreeMap<Arc<str>, Candidates<'a>>, ServiceProfiles<'a>);
+
+fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context) -> Survey<'a> {
+    let lookup = &request.lookup;
+    let (mut projects, mut candidates, mut profiles) = Survey::default();
+    projects.extend(lookup.roots.iter().filter_map(|root| lookup.project(root).ok()));
+    for input in request.inputs.iter().chain(inventory.files.iter().map(|file| &file.task.input)) {
+        let Some(project) = lookup.project_of(input).ok().filter(|one| !one.layers.is_empty()) else {
+            continue;
+        };
+        for (_, layer) in project.enclosing_layers().filter(|(_, layer)| layer.selects_files()) {
+            candidates
+                .entry(Arc::clone(&layer.shown))
+                .or_default()
+                .files
+                .push(normalize_path(input.path(&lookup.here)));
+        }
+        if projects.last().is_none_or(|last| !Arc::ptr_eq(last, &project)) {
+            projects.push(project);
+        }
+    }
+    let is_needed =
+        has_requirements(inventory, lookup) || projects.iter().any(|project| project.has_requirements());
+    if is_needed {
+        services::identify(inventory);
+    }
+    for file in inventory
+        .files
+        .iter()
+        .filter(|file| is_needed && file.interest != Interest::Excluded && !is_test(file, context))
+    {
+        for (part, service) in clients(file) {
+            let mentioned = part.client().into_iter().flat_map(|client| client.profiles.mentioned());
+            let identities = file.unread_clients.get().into_iter().flatten().map(|(_, identity)| identity);
+            let rendered =
+                identities.chain([part.identity()]).filter_map(|identity| identity.rendered.as_ref());
+            // A requirement selects the environment `prod-eu` by any of its words.
+            let names = rendered.flat_map(|environment| &environment.alternatives);
+            let words = names.flat_map(|name| name.split(['-', '_', '.']).chain([name.as_str()]));
+            profiles.entry(service).or_default().extend(mentioned.map(String::as_str).chain(words));
+            for path in selecting_paths(file, part, inventory, lookup) {
+                let project = path.parent().and_then(|directory| lookup.project(directory).ok());
+                for (_, layer) in project.iter().flat_map(|project| project.enclosing_layers()) {
+                    candidates
+                        .entry(Arc::clone(&layer.shown))
+                        .or_default()
+                        .clients
+                        .push((path.clone(), service));
+                }
+            }
+        }
+    }
+    (projects, candidates, profiles)
+}
+
+/// Returns the read and unread clients of a file, each with its service.
+fn clients(file: &LoadedFile) -> impl Iterator<Item = (&Document, &str)> {
+    let parts = file.classification.zip_parts(&file.document).filter(|(part, kind)| {
+        file.has_clients()
+            && kind.roles() != [Role::Broker]
+            && part.client().is_none_or(|client| !client.is_test)
+    });
+    let unread =
+        unread::required_unread_clients(file).map(|(_, identity)| (&*file.document, &*identity.service));
+    parts.map(|(part, _)| (part, &*part.identity().service)).chain(unread)
+}
+
+/// Reports an empty selection at its line, and adds the configuration file to the report if it is not there yet.
+fn add_finding(
+    unmatched: Unmatched<'_>,
+    layer: &Layer,
+    lookup: &Lookup,
+    report: &mut Report,
+    tasks: &mut Vec<Arc<Task>>,
+) -> Result<(), Error> {
+    let source = layer.contents();
+    let input = named_input(Path::new(source.name()), &lookup.here);
+    let applied = lookup.settings_for(&input, &mut NoNotices)?;
+    let id = FileId(tasks.iter().rposition(|task| task.input.shown == input.shown).unwrap_or(tasks.len()));
+    let details =
+        Details { variant: Some(Variant::Selection), ..Details::new([(Argument::Fault, unmatched.message)]) };
+    let mut finding = Finding {
+        // Baselines tell the findings of one file apart by their keys.
+        keys: vec![unmatched.at.value.clone()],
+        clients: applied.clients,
+        label: Some("selects nothing".into()),
+        ..engine_finding(FileRule::RequirementNotProved, id, Some(layer.span_of(unmatched.at)), &details)
+    };
+    if !applied.selection.is_selected(&finding) {
+        return Ok(());
+    }
+    applied.selection.adjust(&mut finding);
+    let document = unparsed_document(source, Syntax::Properties);
+    let (reported, suppressed) = silence(&document, id, vec![finding]);
+    report.findings.extend(reported);
+    report.suppressed.extend(suppressed);
+    if id.0 == tasks.len() {
+        report.files.push(ReportedFile {
+            document: Arc::new(document.with_backing(Arc::new(PublicSpans(layer.selector_spans())))),
+            role: Kind::NotKafka.name(),
+            roles: Vec::new(),
+            role_because: "it declares requirements".into(),
+            clients: applied.clients,
+            client_because: Arc::clone(&applied.client_because),
+        });
+        tasks.push(Arc::new(Task { input, applied }));
+    }
+    Ok(())
+}

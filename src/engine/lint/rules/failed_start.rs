@@ -1,0 +1,81 @@
+//! Keeps the findings about a producer's weaker guarantees consistent with its failure to start.
+
+use std::collections::HashMap;
+
+use crate::{
+    analysis::{
+        finding::{Finding, InnerClient, Outcome, Severity},
+        rule::rule,
+    },
+    base::version::VersionSet,
+    engine::lint::load::loaded::ClientId,
+    kafka::Role,
+};
+
+/// A reason why a producer fails to start.
+struct Failure {
+    inner: Vec<InnerClient>,
+    releases: VersionSet,
+    /// Whether it is an error about settings that conflict with idempotence.
+    is_conflict: bool,
+}
+
+/// The start-up failures of each producer.
+pub(crate) struct FailedStarts(HashMap<ClientId, Vec<Failure>>);
+
+impl FailedStarts {
+    pub(crate) fn of<'a>(findings: impl Iterator<Item = (ClientId, &'a Finding)>) -> Self {
+        let mut failures = HashMap::<_, Vec<_>>::new();
+        for (client, finding) in
+            findings.filter(|(_, finding)| is_about_producer(finding, Outcome::RefusesToStart))
+        {
+            let is_error = finding.severity == Severity::Error;
+            let is_about_idempotence = finding.rule.contains("idempotence");
+            if is_error || is_about_idempotence {
+                failures.entry(client).or_default().push(Failure {
+                    inner: finding.inner.clone(),
+                    releases: finding.clients,
+                    is_conflict: is_error && is_about_idempotence,
+                });
+            }
+        }
+        Self(failures)
+    }
+
+    /// Adjusts a finding that `client` shares with `others`, and returns whether it is kept.
+    ///
+    /// A conflict with idempotence is the same mistake as the weaker guarantee, so the error replaces the finding.
+    /// After any other failure the finding stays, because fixing that failure would not resolve it.
+    pub(crate) fn adjust(&self, finding: &mut Finding, client: ClientId, others: &[ClientId]) -> bool {
+        if self.0.is_empty() || !is_about_producer(finding, Outcome::WeakerGuarantee) {
+            return true;
+        }
+        let failing = |only_conflicts: bool| {
+            let by_client = others.iter().chain([&client]).map(|client| {
+                let failures = self.0.get(client).into_iter().flatten().filter(|failure| {
+                    (failure.is_conflict || !only_conflicts)
+                        && finding.inner.iter().all(|inner| failure.inner.contains(inner))
+                });
+                failures.map(|failure| failure.releases).fold(VersionSet::NONE, VersionSet::union)
+            });
+            by_client.fold(finding.clients, VersionSet::intersection)
+        };
+        let (conflicting, failing) = (failing(true), failing(false));
+        if !conflicting.is_empty() && rule(finding.rule).is_some_and(|rule| rule.category() == "producer") {
+            finding.clients = finding.clients.difference(conflicting);
+            if finding.clients.is_empty() {
+                return false;
+            }
+        }
+        if finding.clients.overlaps(failing)
+            && let Some((cause, effect)) = finding.message.split_once(" silently ")
+        {
+            finding.message = format!("if the producer starts, {cause} {effect}");
+        }
+        true
+    }
+}
+
+fn is_about_producer(finding: &Finding, outcome: Outcome) -> bool {
+    finding.outcome == outcome && (finding.roles.contains(&Role::Producer) || !finding.inner.is_empty())
+}

@@ -1,0 +1,314 @@
+//! Applies requirements and `--fail-on-unchecked` to the loaded files, and lists their clients.
+
+use std::{collections::BTreeSet, path::PathBuf, sync::Arc};
+
+use super::{
+    context::Context,
+    nested_settings::{hidden_by_role, overruled_releases},
+};
+#[cfg(feature = "system")]
+use crate::engine::lint::{
+    load::{redundant_rows, rendering::locations},
+    request::rendering::renders::RenderedFile,
+};
+use crate::{
+    analysis::{
+        finding::{FileId, Finding},
+        rule::{
+            ClientKey, Evaluation, ListedClient, PartRequirements, Proof, Requirement, Violation,
+            assumed_guarantees, check_requirements,
+            definition::{Argument, FileRule},
+            engine_finding, list_clients, merge_branches,
+            message::Details,
+        },
+    },
+    base::{source::normalize_path, version::VersionSet},
+    engine::lint::{
+        load::{
+            inventory::Inventory,
+            loaded::{ClientId, Interest, LoadedFile},
+            services,
+            unread::{gaps_outside_tests, required_unread_clients},
+        },
+        parallel,
+        request::{
+            applied::is_complete_for_requirements,
+            lookup::{Lookup, Purpose},
+        },
+    },
+    input::{
+        application::MAIN_RESOURCES,
+        client::EvidenceLevel,
+        document::{ClientIdentity, Document, Gap},
+    },
+};
+
+/// Checks a file against its requirements. With `--fail-on-unchecked`, also reports each unchecked part as a
+/// violation.
+pub(crate) fn check_requirements_and_gaps(
+    inventory: &Inventory,
+    index: usize,
+    has_requirements: bool,
+    lookup: &Lookup,
+    context: &Context,
+    evaluation: &mut Evaluation,
+) -> Vec<Violation> {
+    let file = &inventory.files[index];
+    let needs_standings = lookup.gate.purpose != Purpose::Findings;
+    let is_excluded = file.interest == Interest::Excluded;
+    if is_excluded && !(needs_standings && file.has_clients()) {
+        return Vec::new();
+    }
+    let (id, project) = (FileId(index), &file.task.applied.project);
+    let is_guessed = |part: usize| file.task.applied.is_release_guessed(&file.parts()[part]);
+    if needs_standings && file.is_checked() && (0..file.parts().len()).any(is_guessed) {
+        let target = context.target(&file.task, &file.rule_input(index), file.task.applied.clients);
+        evaluation.assumed = assumed_guarantees(&target, &context.options(&file.task), &is_guessed);
+    }
+    let fails_on_gaps = lookup.gate.fails_on_unchecked || project.fails_on_unchecked();
+    if !has_requirements && !fails_on_gaps || is_test(file, context) {
+        return Vec::new();
+    }
+    let requirements_of = |part: &Document, identity: &ClientIdentity| -> Vec<_> {
+        // A failed render may hide any service.
+        let has_failed = identity.rendered.as_ref().is_some_and(|own| own.has_failed);
+        let service = (!has_failed).then_some(&*identity.service);
+        let paths = selecting_paths(file, part, inventory, lookup).into_iter();
+        let found = paths
+            .filter_map(|path| Some(lookup.project(path.parent()?).ok()?.requirements_of(&path, service)));
+        let (all, mut seen) = (found.flatten().chain(lookup.gate.required.clone()), BTreeSet::new());
+        all.filter(|one| seen.insert((one.origin.clone(), one.offset))).collect()
+    };
+    let for_part = |part: &Document| {
+        let requirements = requirements_of(part, part.identity());
+        let accepts_guess = !project.has_strict_requirements();
+        let is_release_guessed = (needs_standings || !accepts_guess)
+            && !requirements.is_empty()
+            && file.task.applied.is_release_guessed(part);
+        PartRequirements {
+            requirements,
+            is_release_guessed,
+            accepts_guess,
+            overruled: overruled_releases(file, part, inventory, lookup),
+        }
+    };
+    let by_part: Vec<_> = file
+        .parts()
+        .iter()
+        .filter(|_| has_requirements && (is_excluded || file.is_checked()))
+        .map(for_part)
+        .collect();
+    let mut findings: Vec<_> = hidden_by_role(file, id)
+        .into_iter()
+        .map(|(finding, facts)| (finding, Some(Box::new(facts))))
+        .collect();
+    for (gap, identity) in required_unread_clients(file) {
+        let not_read = |requirement: &Arc<Requirement>| {
+            let (finding, mut facts) = requirement.unverified_finding(id, gap.span, gap.role, &gap.reason)?;
+            facts.clients.push(unread_key(file, gap));
+            Some((finding, facts))
+        };
+        findings.extend(
+            requirements_of(&file.document, identity)
+                .iter()
+                .filter_map(not_read)
+                .map(|(finding, facts)| (finding, Some(Box::new(facts)))),
+        );
+    }
+    for gap in gaps_outside_tests(file).into_iter().filter(|_| fails_on_gaps) {
+        let details = Details::new([(Argument::Fault, gap.reason)]);
+        findings.push((engine_finding(FileRule::NotChecked, id, gap.span, &details), None));
+    }
+    let clients = file.task.applied.releases_for(&file.document).clients;
+    let observed = |(finding, shortfall)| Violation {
+        finding: Finding { clients, ..finding },
+        evidence: EvidenceLevel::Observed,
+        client: 0,
+        shortfall,
+    };
+    let mut violations: Vec<Violation> = findings.into_iter().map(observed).collect();
+    if by_part.iter().any(|part| !part.requirements.is_empty()) {
+        let target = context.target(&file.task, &file.rule_input(index), file.task.applied.clients);
+        let mut options = context.options(&file.task);
+        options.complete &= is_complete_for_requirements(&file.task.applied, file.task.input.shown.as_ref());
+        violations.extend(check_requirements(&target, &options, &by_part, evaluation));
+    }
+    for facts in violations.iter().filter_map(|violation| violation.shortfall.as_ref()) {
+        for client in &facts.clients {
+            evaluation
+                .demands
+                .extend(facts.demands().iter().map(|demand| (client.clone(), *demand, Proof::Missing)));
+            if is_excluded && let ClientKey::Read { path, part, role, inner } = client {
+                let id = file.parts()[*part].identity().id(Some(*role), inner.clone());
+                evaluation.excluded.push((id, path.clone()));
+            }
+        }
+    }
+    if is_excluded { Vec::new() } else { violations }
+}
+
+/// Reports a saved window that could not be checked, if `--fail-on-unchecked` applies to its client.
+pub(crate) fn window_gap_violation(
+    client: ClientId,
+    gap: &Gap,
+    inventory: &Inventory,
+    lookup: &Lookup,
+) -> Option<Violation> {
+    let LoadedFile { task, document, .. } = &inventory.files[client.file];
+    let details = Details::new([(Argument::Fault, gap.reason.clone())]);
+    let finding = Finding {
+        clients: task.applied.releases_for(document).clients,
+        ..engine_finding(FileRule::NotChecked, FileId(client.file), None, &details)
+    };
+    (lookup.gate.fails_on_unchecked || task.applied.project.fails_on_unchecked()).then_some(Violation {
+        finding,
+        evidence: EvidenceLevel::Observed,
+        client: client.part,
+        shortfall: None,
+    })
+}
+
+fn unread_key(file: &LoadedFile, gap: &Gap) -> ClientKey {
+    ClientKey::Unread { path: file.document.source().name().into(), span: gap.span, role: gap.role }
+}
+
+/// Whether the command line or the project of any loaded file has requirements.
+pub(crate) fn has_requirements(inventory: &Inventory, lookup: &Lookup) -> bool {
+    let mut projects = inventory.files.iter().map(|file| &file.task.applied.project);
+    lookup.gate.required.is_some()
+        || projects.any(|project| project.enclosing_layers().any(|(one, _)| one.has_requirements()))
+}
+
+/// Returns the paths whose requirements apply to a part of `file`: the file itself, the module that its container
+/// runs and, from preset 2026.4, every file that contributes to it or calls its factory.
+pub(super) fn selecting_paths(
+    file: &LoadedFile,
+    part: &Document,
+    inventory: &Inventory,
+    lookup: &Lookup,
+) -> Vec<PathBuf> {
+    let mut paths = vec![normalize_path(lookup.here.join(&file.task.input.shown))];
+    #[cfg(feature = "system")]
+    if let Some(rendered) = inventory.renders.of_client(part) {
+        paths.extend(contributing_paths(rendered, inventory));
+    }
+    let (Some(client), project) = (part.client(), &file.task.applied.project) else { return paths };
+    paths.extend(client.deployed_module.iter().map(|module| module.join(MAIN_RESOURCES)));
+    #[cfg(feature = "system")]
+    paths.extend(
+        client
+            .sources()
+            .filter_map(|source| inventory.renders.files.get(source.name())?.origin.clone())
+            .collect::<BTreeSet<_>>(),
+    );
+    if project.has_strict_requirements() {
+        let mut seen = BTreeSet::from([part.source().name()]);
+        paths.extend(
+            client
+                .sources()
+                .filter(|source| seen.insert(source.name()))
+                .map(|source| inventory.cache.path(source)),
+        );
+        #[cfg(feature = "tree-sitter")]
+        if project.has_requirements() || project.inherits_requirements() {
+            paths.extend(crate::input::code::factory_callers(client, &inventory.cache));
+        }
+    }
+    paths
+}
+
+/// Returns the files of a chart or overlay that may contribute to a rendered file. For a failed render, these
+/// include the files of each service that it mentions, because it may deploy that service.
+#[cfg(feature = "system")]
+fn contributing_paths(file: &RenderedFile, inventory: &Inventory) -> Vec<PathBuf> {
+    let mut paths = file.render.inputs.clone();
+    paths.retain(|path| !file.unrelated.iter().any(|other| path.starts_with(other)));
+    paths.push(file.manifest().into());
+    if file.environment.has_failed {
+        let text: String = file.render.texts().map(|(_, text)| text).collect();
+        let words: BTreeSet<_> = text.split(|c: char| !c.is_alphanumeric() && !"-_".contains(c)).collect();
+        let is_mentioned = |part: &Document| {
+            part.identity().rendered.is_none()
+                && part
+                    .identity()
+                    .service
+                    .split(" (")
+                    .take(1)
+                    .any(|name| !name.is_empty() && words.contains(name))
+        };
+        let mentioned = inventory.files.iter().filter(|other| other.parts().iter().any(is_mentioned));
+        paths.extend(mentioned.map(|other| inventory.cache.path(other.document.source())));
+    }
+    paths
+}
+
+pub(crate) fn is_test(file: &LoadedFile, context: &Context) -> bool {
+    context.target(&file.task, &file.rule_input(0), VersionSet::NONE).is_test
+}
+
+/// Attaches a requirement finding about an unset key to the client's first setting, so that it can be shown
+/// in a pull request.
+pub(crate) fn attach_to_first_setting(
+    Violation { finding, shortfall, .. }: &mut Violation,
+    client: &Document,
+) {
+    if finding.span.is_none() && finding.rule.starts_with("requirement-") && !finding.keys.is_empty() {
+        let spans = client.entries().map(|entry| entry.span()).filter(|span| !span.is_empty());
+        finding.span = spans
+            .filter(|span| client.locate(*span).0.name() == client.source().name())
+            .min_by_key(|span| span.start);
+        finding.label = Some(format!("{} is not set", finding.keys[0]).into());
+    }
+    if shortfall.as_ref().is_some_and(|facts| facts.has_caveat) {
+        finding.label = Some("this client".into());
+    }
+}
+
+/// Lists the clients that the requested files affect, including unreadable ones, sorted by path.
+pub(crate) fn list_all_clients(inventory: &Inventory, context: &Context) -> Vec<ListedClient> {
+    let files = inventory.files.iter().filter(|file| file.interest != Interest::Excluded);
+    let mut files: Vec<&LoadedFile> = files.filter(|file| file.affected.contains(&true)).collect();
+    files.sort_by_key(|file| &file.task.input.shown);
+    services::identify(inventory);
+    let rows = parallel::map(files, |file| merge_branches(list_file_clients(file, context)));
+    let rows = rows.into_iter().flatten().collect();
+    #[cfg(feature = "system")]
+    let rows = redundant_rows::mark(rows, inventory);
+    #[cfg(feature = "system")]
+    if inventory.renders.is_enabled {
+        return parallel::map_heavy(rows, |row| locations::move_row(row, inventory));
+    }
+    rows
+}
+
+/// Lists the clients of a file that the requested files affect, and its unreadable ones.
+pub(crate) fn list_file_clients(file: &LoadedFile, context: &Context) -> Vec<ListedClient> {
+    list_parts(file, context, |part| file.affected[part])
+}
+
+pub(super) fn list_every_client(file: &LoadedFile, context: &Context) -> Vec<ListedClient> {
+    list_parts(file, context, |_| true)
+}
+
+fn list_parts(file: &LoadedFile, context: &Context, is_listed: impl Fn(usize) -> bool) -> Vec<ListedClient> {
+    let target = context.target(&file.task, &file.rule_input(0), file.task.applied.clients);
+    let mut clients = Vec::new();
+    if file.is_checked() {
+        clients = list_clients(&target, &context.options(&file.task));
+        for client in &mut clients {
+            let (applied, part) = (&file.task.applied, &file.parts()[client.part]);
+            client.is_release_assumed = applied.is_release_guessed(part);
+            client.release_reason = applied.releases_for(part).because;
+        }
+        clients.retain(|client| is_listed(client.part));
+    }
+    let evidence = if target.is_test { EvidenceLevel::Test } else { EvidenceLevel::Observed };
+    clients.extend(file.unread_clients.get().into_iter().flatten().map(|(gap, identity)| ListedClient {
+        identity: Arc::clone(identity),
+        environments: identity.environments.clone(),
+        unread_role: gap.role,
+        keys: vec![unread_key(file, gap)],
+        ..ListedClient::unresolved(&file.document, gap.span, gap.reason.clone(), evidence)
+    }));
+    clients
+}

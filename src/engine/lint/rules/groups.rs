@@ -1,0 +1,115 @@
+//! Groups related clients from different files for the cross-file rules.
+//!
+//! Clients are related if they share an application or a pipeline, are a connector and its worker, or are
+//! [`Siblings`].
+
+use std::{collections::HashMap, path::PathBuf};
+
+use super::{context::Context, siblings::Siblings};
+use crate::{
+    analysis::rule::{
+        BrokerFacts, File, Options, Violation, check_against_broker, check_application, check_group,
+    },
+    base::sort::group_by_key,
+    engine::lint::{
+        load::loaded::{ClientId, LoadedFile},
+        request::pipelines::absolute_path,
+    },
+    kafka::Role,
+};
+
+/// A group of related clients that cross-client rules check together.
+pub(crate) enum ClientGroup<'a> {
+    /// Whole files, with the broker settings of their pipeline, if any.
+    Files(Vec<usize>, Option<&'a BrokerFacts>),
+    /// Clients of one application and profile.
+    Application(Vec<ClientId>),
+    /// A connector and its worker.
+    Link([ClientId; 2]),
+    /// A producer and the broker that it connects to.
+    Cluster([ClientId; 2]),
+}
+
+impl<'a> ClientGroup<'a> {
+    pub(crate) fn all(
+        files: &[LoadedFile],
+        links: &[(ClientId, ClientId)],
+        context: &'a Context,
+    ) -> Vec<Self> {
+        let mut groups: Vec<Self> = multi_file_applications(files).map(Self::Application).collect();
+        let links = links.iter().filter(|(connector, _)| files[connector.file].is_checked());
+        groups.extend(links.map(|link| Self::Link((*link).into())));
+        for siblings in Siblings::all(files) {
+            let related = siblings.pairs().into_iter().chain([siblings.with_role(Role::Streams)]);
+            groups.extend(related.map(|members| Self::Files(members, None)));
+            groups.extend(siblings.producers_with_brokers().into_iter().map(Self::Cluster));
+        }
+        if context.pipelines.groups().next().is_some() {
+            let by_path: HashMap<PathBuf, usize> = checked_files(files)
+                .map(|(index, file)| (absolute_path(&file.task.input, &context.here), index))
+                .collect();
+            groups.extend(context.pipelines.groups().map(|(paths, facts)| {
+                let mut members: Vec<usize> =
+                    paths.iter().filter_map(|path| by_path.get(path).copied()).collect();
+                members.sort_by_key(|index| &files[*index].task.input.shown);
+                members.dedup();
+                Self::Files(members, facts)
+            }));
+        }
+        groups.retain(|group| !matches!(group, Self::Files(members, _) if members.len() < 2));
+        groups
+    }
+
+    pub(crate) fn clients(&self, files: &[LoadedFile]) -> Vec<ClientId> {
+        let parts = |&file: &usize| (0..files[file].parts().len()).map(move |part| ClientId { file, part });
+        match self {
+            Self::Files(members, _) => members.iter().flat_map(parts).collect(),
+            Self::Application(clients) => clients.clone(),
+            Self::Link(clients) | Self::Cluster(clients) => clients.into(),
+        }
+    }
+
+    /// Runs the cross-client rules on the group. [`Violation::client`] is an index into [`Self::clients`].
+    pub(crate) fn check(&self, files: &[LoadedFile], context: &Context) -> Vec<Violation> {
+        let members: Vec<File<'_>> = match self {
+            Self::Files(members, _) => members.iter().map(|index| files[*index].rule_input(*index)).collect(),
+            _ => self.clients(files).into_iter().map(|id| files[id.file].client(id)).collect(),
+        };
+        let mut options: Options = context.options(&files[members[0].id.0].task);
+        if let Self::Files(_, facts) = self {
+            options.facts = context.facts.as_ref().or(*facts).cloned().unwrap_or_default();
+        }
+        let mut targets = Vec::new();
+        for member in members {
+            let task = &files[member.id.0].task;
+            options.rules.add(task.applied.selection.rules);
+            targets.push(context.target(task, &member, task.applied.releases_for(member.document).clients));
+        }
+        match self {
+            Self::Application(_) => check_application(&targets, &options),
+            Self::Cluster(_) => check_against_broker(&targets[0], targets[1].file.document, &options),
+            _ => check_group(&targets, &options),
+        }
+    }
+}
+
+fn checked_files(files: &[LoadedFile]) -> impl Iterator<Item = (usize, &LoadedFile)> {
+    files.iter().enumerate().filter(|(_, file)| file.is_checked())
+}
+
+/// Returns the clients of each application whose clients span several files.
+fn multi_file_applications(files: &[LoadedFile]) -> impl Iterator<Item = Vec<ClientId>> {
+    let mut members = Vec::new();
+    for (file, loaded) in checked_files(files) {
+        for (part, document) in loaded.parts().iter().enumerate() {
+            if let Some(name) = document.client().and_then(|client| client.application.as_deref()) {
+                members.push(((name, document.profile(None)), ClientId { file, part }));
+            }
+        }
+    }
+    members.sort_by_key(|(_, id)| &files[id.file].task.input.shown);
+    group_by_key(members)
+        .into_iter()
+        .map(|(_, clients)| clients)
+        .filter(|clients| clients.iter().any(|id| id.file != clients[0].file))
+}

@@ -1,0 +1,13 @@
+//! Step 3: checks clients and groups of clients against the rules and the requirements.
+
+pub(super) mod assumptions;
+pub(super) mod context;
+pub(super) mod deployed;
+pub(super) mod empty_selections;
+pub(super) mod failed_start;
+pub(super) mod gate;
+pub(super) mod groups;
+mod guessed_release;
+mod nested_settings;
+pub(super) mod only_broker;
+pub(super) mod siblings;

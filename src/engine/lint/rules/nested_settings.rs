@@ -1,0 +1,78 @@
+//! Keeps the `role`, `client` and `complete` of a nested `ackward.toml` from proving an inherited requirement.
+
+use std::{path::Path, sync::Arc};
+
+use crate::{
+    analysis::{
+        finding::{FileId, Finding},
+        rule::{Requirement, shortfall::Shortfall},
+    },
+    base::version::{Family, VersionSet},
+    engine::lint::{
+        NoNotices,
+        load::{inventory::Inventory, loaded::LoadedFile},
+        request::{
+            applied::{FileSettings, ReleaseOrigin},
+            lookup::Lookup,
+            release_spec::ReleaseSpec,
+        },
+    },
+    input::document::Document,
+    model::classify::{classify, classify_as},
+    workspace::{build_files::bindings::release_of, project::SettingSource},
+};
+
+/// Reports each inherited requirement that no longer checks a client because of a nested `role`.
+pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<(Finding, Shortfall)> {
+    let (applied, path) = (&file.task.applied, Path::new(&file.task.input.shown));
+    let role = &applied.settings.role;
+    let Some(outer) = applied.project.requiring_ancestor(path) else { return Vec::new() };
+    let expected = outer.settings(path).role.value;
+    if expected == role.value || matches!(role.by, SettingSource::Flag(_)) {
+        return Vec::new();
+    }
+    let document = &*file.document;
+    let before = expected.map_or_else(|| classify(document), |role| classify_as(document, role, "")).roles();
+    let (now, span) = (file.classification.roles(), document.entries().next().map(|entry| entry.span()));
+    let requirements = outer.requirements_of(path, Some(&file.parts()[0].identity().service));
+    let hidden = requirements.iter().filter_map(|requirement| {
+        let lost = *before.iter().find(|role| requirement.stops_checking(**role, &now))?;
+        let reason = format!("{} changes its role from `{lost}`", applied.project.layers[0].shown);
+        let (finding, shortfall) = requirement.unverified_finding(id, span, Some(lost), &reason)?;
+        let help = "give the file the same `role` in the nested ackward.toml and in the one that has the requirement";
+        Some((Finding { help: Some(help.into()), ..finding }, shortfall))
+    });
+    hidden.collect()
+}
+
+/// Returns the releases that a client is known to have without a nested `client`, and the inherited requirements.
+pub(super) fn overruled_releases(
+    file: &LoadedFile,
+    part: &Document,
+    inventory: &Inventory,
+    lookup: &Lookup,
+) -> Option<(VersionSet, Vec<Arc<Requirement>>)> {
+    let (applied, path) = (&file.task.applied, Path::new(&file.task.input.shown));
+    let SettingSource::Line(..) = applied.settings.client.by else { return None };
+    let outer = applied.project.requiring_ancestor(path)?;
+    let spec =
+        Some(outer.settings(path).client).filter(|spec| spec.value != applied.settings.client.value)?;
+    let built = if part.family() == Family::Java {
+        let auto = spec.clone().map(|_| "auto".to_owned());
+        let (found, client_from) = lookup.resolve_releases(&auto, outer, path, &mut NoNotices).ok()?;
+        let found = FileSettings { clients: found.set, client_from, ..FileSettings::clone(applied) }
+            .releases_for(part);
+        match found.from {
+            ReleaseOrigin::Nobody | ReleaseOrigin::Unclear => None,
+            ReleaseOrigin::TooOld => Some(VersionSet::ALL),
+            _ => Some(found.clients),
+        }
+    } else {
+        let path = inventory.cache.path(file.document.source());
+        release_of(part.client()?.library, path.parent()?, &inventory.cache)
+            .map(|found| found.release.releases)
+    };
+    let declared = || Some(ReleaseSpec::parse(&spec.value).ok().filter(|spec| !spec.assumed)?.set);
+    let releases = built.or_else(declared)?.of_family(part.family());
+    (!releases.overlaps(applied.releases_for(part).clients)).then(|| (releases, outer.requirements(path)))
+}

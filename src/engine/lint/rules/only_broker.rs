@@ -1,0 +1,55 @@
+//! Finds the one file that defines a project's brokers.
+
+use std::path::{Path, PathBuf};
+
+use crate::{
+    analysis::rule::BrokerFacts,
+    base::source::Source,
+    engine::lint::{
+        parallel,
+        request::{files, lookup::Lookup, scope::Scope},
+        test_paths::is_test_path,
+    },
+    input::{
+        document::{ClientKind, Document},
+        reader,
+    },
+    kafka::Role,
+    model::classify::classify,
+};
+
+/// Returns the settings common to all brokers under `roots`, provided that exactly one non-test file defines
+/// brokers.
+pub(crate) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<BrokerFacts> {
+    let (file_system, here) = (&*lookup.file_system, &lookup.here);
+    let mut inputs =
+        files::find_in(file_system, &Scope { here: here.clone(), ..Scope::default() }, roots).0.inputs;
+    inputs.retain(|input| {
+        let path = Path::new(&input.shown);
+        !reader::is_source_code(&input.shown)
+            && !is_test_path(path)
+            && lookup.project_of(input).is_ok_and(|project| project.excluded(path).is_none())
+    });
+    let read = |input| shared_settings(&reader::read(files::read_in(file_system, &input, here).ok()?));
+    let mut brokers = parallel::map(inputs, read).into_iter().flatten();
+    brokers.next().filter(|_| brokers.next().is_none())
+}
+
+/// Whether a file defines brokers.
+pub(crate) fn defines_brokers(input: &files::Input, lookup: &Lookup) -> bool {
+    // `read_in` would consume a named pipe.
+    let read = || lookup.file_system.read(&input.path(&lookup.here)).ok();
+    let bytes = (!reader::is_source_code(&input.shown)).then(read).flatten();
+    bytes.is_some_and(|bytes| {
+        shared_settings(&reader::read(Source::new(input.shown.clone(), bytes))).is_some()
+    })
+}
+
+fn shared_settings(file: &Document) -> Option<BrokerFacts> {
+    let brokers = || file.parts().iter().filter(|part| part.client_kind() == Some(ClientKind::Broker));
+    (brokers().next().is_some() || classify(file).roles().contains(&Role::Broker)).then(|| {
+        let mut facts = BrokerFacts::of(file);
+        facts.settings.retain(|key, _| brokers().all(|broker| broker.last(key).is_some()));
+        facts
+    })
+}

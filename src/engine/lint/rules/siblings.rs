@@ -1,0 +1,314 @@
+//! Groups standalone configuration files in the same directory for cross-file checks: producers with their
+//! consumers and brokers, and Streams applications with each other.
+
+use std::{path::Path, sync::LazyLock};
+
+use aho_corasick::AhoCorasick;
+use foldhash::HashSet;
+
+use super::context::Context;
+use crate::{
+    analysis::rule::Edition,
+    base::sort::group_by_key,
+    base::source::{Source, normalize_path},
+    base::text::and_more,
+    base::vfs::FileKind,
+    engine::lint::{
+        Error, Notices,
+        load::{
+            inventory::Inventory,
+            loaded::{ClientId, Interest, LoadedFile},
+        },
+        request::{file_request::FileRequest, pipelines::absolute_path},
+    },
+    input::document::{ClientKind, Document},
+    input::reader,
+    kafka::{BrokerSetting, Role, java_trim, key},
+};
+
+/// The checked files of one directory.
+pub(crate) struct Siblings<'a> {
+    files: &'a [LoadedFile],
+    /// Indices into `files`, sorted by name.
+    members: Vec<usize>,
+}
+
+impl<'a> Siblings<'a> {
+    pub(crate) fn all(files: &'a [LoadedFile]) -> impl Iterator<Item = Self> {
+        let mut sorted: Vec<usize> = (0..files.len()).filter(|index| files[*index].is_checked()).collect();
+        sorted.sort_by_key(|index| &files[*index].task.input.shown);
+        let directories =
+            group_by_key(sorted.into_iter().map(|index| (files[index].directory().as_os_str(), index)));
+        directories.into_iter().map(move |(_, members)| Self { files, members })
+    }
+
+    fn first(&self) -> &'a LoadedFile {
+        &self.files[self.members[0]]
+    }
+
+    /// Whether the preset also pairs files by name and reads plain broker files.
+    fn has_extended_pairing(&self) -> bool {
+        self.first().task.applied.settings.preset.value.includes(Edition::V2026_4)
+    }
+
+    fn filter_members(&self, test: impl Fn(&LoadedFile) -> bool) -> Vec<usize> {
+        self.members.iter().copied().filter(|index| test(&self.files[*index])).collect()
+    }
+
+    pub(super) fn with_role(&self, role: Role) -> Vec<usize> {
+        self.filter_members(|file| file.standalone_role() == Some(role))
+    }
+
+    /// Pairs producers and consumers that have the same bootstrap servers, if their file names differ only in
+    /// the role or they are the only ones in the directory.
+    pub(crate) fn pairs(&self) -> Vec<Vec<usize>> {
+        if self.first().uses_legacy_pairing() {
+            return vec![self.filter_members(|file| file.task.input.named)];
+        }
+        let named = self
+            .filter_members(|file| self.has_extended_pairing() && is_producer_or_consumer(file))
+            .into_iter()
+            .filter_map(|index| {
+                let file = &self.files[index];
+                Some(((mask_role(file.document.source().file_name())?, bootstrap_servers(file)?), index))
+            });
+        let mut pairs: Vec<_> =
+            group_by_key(named).into_iter().map(|(_, pair)| pair).filter(|pair| pair.len() > 1).collect();
+        if let (&[producer], &[consumer]) =
+            (&self.with_role(Role::Producer)[..], &self.with_role(Role::Consumer)[..])
+            && bootstrap_servers(&self.files[producer])
+                .is_some_and(|servers| Some(servers) == bootstrap_servers(&self.files[consumer]))
+        {
+            pairs.retain(|pair| !(pair.contains(&producer) && pair.contains(&consumer)));
+            pairs.push(vec![producer, consumer]);
+        }
+        pairs
+    }
+
+    fn brokers(&self) -> Vec<(ClientId, &'a Document)> {
+        let parts = self.members.iter().flat_map(|&file| {
+            let parts = self.files[file].parts().iter().enumerate();
+            parts.map(move |(part, document)| (ClientId { file, part }, document))
+        });
+        let is_broker = |(id, document): &(ClientId, &Document)| {
+            let is_controller =
+                || document.last("process.roles").is_some_and(|roles| java_trim(roles.value) == "controller");
+            document.client_kind() == Some(ClientKind::Broker)
+                || self.has_extended_pairing()
+                    && self.files[id.file].standalone_role() == Some(Role::Broker)
+                    && !is_controller()
+        };
+        parts.filter(is_broker).collect()
+    }
+
+    /// Pairs each producer with a broker that it probably uses: one that advertises its bootstrap address, or
+    /// the only broker file if that specifies no host.
+    pub(super) fn producers_with_brokers(&self) -> Vec<[ClientId; 2]> {
+        let brokers = self.brokers();
+        let mut found = Vec::new();
+        for (broker, document) in &brokers {
+            let advertised = advertised_addresses(document);
+            let is_advertised = |address: &&str| advertised.contains(address);
+            let uses = |file: &LoadedFile| {
+                if self.has_extended_pairing() {
+                    bootstrap_servers(file).is_some_and(|servers| servers.iter().any(is_advertised))
+                        || brokers.len() == 1 && advertised.is_empty() && !document.is_part()
+                } else {
+                    brokers.len() == 1
+                        && is_transactional(file)
+                        && bootstrap_servers(file).is_some_and(|servers| servers.iter().all(is_advertised))
+                }
+            };
+            let producers = self.filter_members(|file| self.has_producer(file) && uses(file));
+            found.extend(producers.into_iter().map(|file| [ClientId { file, part: 0 }, *broker]));
+        }
+        found
+    }
+
+    fn has_producer(&self, file: &LoadedFile) -> bool {
+        file.standalone_role() == Some(Role::Producer)
+            || self.has_extended_pairing()
+                && is_producer_or_consumer(file)
+                && file.classification.roles().contains(&Role::Producer)
+    }
+}
+
+/// Returns notes about requested producers that could not be paired with a consumer or broker in the same
+/// directory.
+pub(crate) fn unpaired_producer_notes(files: &[LoadedFile], context: &Context) -> Vec<String> {
+    let (mut without_consumer, mut without_broker) = (Vec::new(), Vec::new());
+    let in_pipeline: HashSet<_> = context.pipelines.groups().flat_map(|(paths, _)| paths).collect();
+    for siblings in
+        Siblings::all(files).filter(|siblings| siblings.members.len() > 1 && siblings.has_extended_pairing())
+    {
+        let (consumers, brokers) = (siblings.with_role(Role::Consumer), siblings.brokers());
+        let paired: HashSet<usize> = siblings.pairs().into_iter().flatten().collect();
+        let with_broker: HashSet<usize> =
+            siblings.producers_with_brokers().iter().map(|[producer, _]| producer.file).collect();
+        for index in siblings
+            .filter_members(|file| file.interest == Interest::Requested && siblings.has_producer(file))
+        {
+            let (file, input) = (&files[index], &files[index].task.input);
+            if !consumers.is_empty()
+                && !paired.contains(&index)
+                && is_transactional(file)
+                && !in_pipeline.contains(&absolute_path(input, &context.here))
+            {
+                without_consumer.push(&input.shown);
+            }
+            // Broker options from the user replace the broker file, but a release alone provides no settings.
+            let given =
+                context.facts.as_ref().or_else(|| context.pipelines.broker_facts(input, &context.here));
+            if given.map_or(!with_broker.contains(&index), |facts| facts.settings.is_empty()) {
+                without_broker
+                    .extend(brokers.first().map(|(_, broker)| (&input.shown, broker.source().name())));
+            }
+        }
+    }
+    let consumer_note = without_consumer.split_first().map(|(first, rest)| {
+        format!(
+            "no consumer has the name and the brokers of the transactional producer {first}{}; to pair one, name both in a [[pipeline]] in ackward.toml",
+            and_more(rest.len())
+        )
+    });
+    let broker_note = without_broker.split_first().map(|((first, broker), rest)| {
+        format!(
+            "no broker is known for {first}{}, so broker limits were not checked; pass its file, such as {broker}, with --broker",
+            and_more(rest.len())
+        )
+    });
+    consumer_note.into_iter().chain(broker_note).collect()
+}
+
+/// Loads the files that were not requested, but may be related to one that was.
+pub(crate) fn load_siblings(
+    inventory: &mut Inventory,
+    request: &FileRequest,
+    notices: &mut dyn Notices,
+) -> Result<(), Error> {
+    let searches: Vec<SiblingSearch> =
+        Siblings::all(&inventory.files).filter_map(|siblings| SiblingSearch::new(&siblings)).collect();
+    for mut search in searches {
+        let entries = inventory.cache.list(&normalize_path(request.lookup.here.join(&search.directory)));
+        for entry in
+            entries.iter().filter(|entry| entry.kind == FileKind::File && reader::is_candidate(entry.name()))
+        {
+            if inventory.is_new(&entry.path, request)
+                && search.should_load(entry.name(), || inventory.cache.scan(&entry.path).ok())
+            {
+                search.roles.extend(
+                    inventory
+                        .load_sibling(&entry.path, request, notices)?
+                        .and_then(LoadedFile::standalone_role),
+                );
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Selects the files to load from a directory. A hook may name one file among thousands, so most are skipped.
+struct SiblingSearch {
+    directory: Box<Path>,
+    /// The roles of the loaded files.
+    roles: Vec<Role>,
+    /// The names of the requested files that may be paired, with `producer` or `consumer` masked out.
+    partners: HashSet<Option<String>>,
+    wants_brokers: bool,
+    /// Whether to load every file, because a broker was requested and any of them may use it.
+    wants_all: bool,
+}
+
+impl SiblingSearch {
+    fn new(siblings: &Siblings<'_>) -> Option<Self> {
+        let members = siblings.members.iter().map(|index| &siblings.files[*index]);
+        // Standard input without a file name is not in any directory.
+        let requested = members.clone().filter(|file| {
+            file.interest == Interest::Requested && reader::is_candidate(file.document.source().file_name())
+        });
+        let with_partner = requested.clone().filter(|file| may_have_partner(file));
+        let search = Self {
+            directory: siblings.first().directory().into(),
+            roles: members.filter_map(LoadedFile::standalone_role).collect(),
+            partners: with_partner.map(|file| mask_role(file.document.source().file_name())).collect(),
+            wants_brokers: siblings.has_extended_pairing()
+                && requested.clone().any(|file| siblings.has_producer(file)),
+            wants_all: siblings.has_extended_pairing()
+                && requested.clone().any(|file| file.standalone_role() == Some(Role::Broker)),
+        };
+        (search.wants_all || search.wants_brokers || !search.partners.is_empty()).then_some(search)
+    }
+
+    fn should_load(&self, name: &str, read: impl FnOnce() -> Option<Source>) -> bool {
+        let is_unique = |role| self.roles.iter().filter(|other| **other == role).nth(1).is_none();
+        let may_form_group =
+            || is_unique(Role::Producer) && is_unique(Role::Consumer) || self.roles.contains(&Role::Streams);
+        self.wants_all
+            || !self.partners.is_empty() && may_form_group()
+            || mask_role(name).is_some_and(|name| self.partners.contains(&Some(name)))
+            || self.wants_brokers && read().is_some_and(|source| BROKER_WORDS.is_match(source.bytes()))
+    }
+}
+
+/// A keyword prefilter that matches every broker configuration.
+static BROKER_WORDS: LazyLock<AhoCorasick> = LazyLock::new(|| {
+    let settings = BrokerSetting::all().iter().map(|setting| setting.name);
+    let words = ["listeners", "LISTENERS", "log.dir", "broker.id", "node.id"].into_iter().chain(settings);
+    AhoCorasick::builder()
+        .kind(Some(aho_corasick::AhoCorasickKind::NoncontiguousNFA))
+        .build(words)
+        .expect("a few short words fit")
+});
+
+fn may_have_partner(file: &LoadedFile) -> bool {
+    let could_pair = match file.standalone_role() {
+        Some(Role::Streams) => true,
+        Some(Role::Consumer | Role::Shared) => !file.uses_legacy_pairing(),
+        // Rules compare only transactional producers with their consumers.
+        Some(Role::Producer) => !file.uses_legacy_pairing() && is_transactional(file),
+        _ => false,
+    };
+    could_pair && bootstrap_servers(file).is_some()
+}
+
+/// Whether a standalone file configures a producer, a consumer or both. Mixed files are included, because one
+/// stray key is enough to classify a file as both.
+fn is_producer_or_consumer(file: &LoadedFile) -> bool {
+    matches!(file.standalone_role(), Some(Role::Producer | Role::Consumer | Role::Shared))
+}
+
+fn is_transactional(file: &LoadedFile) -> bool {
+    setting_value(file, key::TRANSACTIONAL_ID.name()).is_some()
+}
+
+/// Masks the role in a file name, so that `orders-producer` and `orders-consumer` compare equal. `None` if
+/// the name has neither role.
+fn mask_role(name: &str) -> Option<String> {
+    Some(name.to_ascii_lowercase().replace("producer", "/").replace("consumer", "/"))
+        .filter(|name| name.contains('/'))
+}
+
+/// Returns the addresses that a broker advertises, omitting those without a specific host.
+fn advertised_addresses(broker: &Document) -> Vec<&str> {
+    // A container's `listeners` are only reachable inside its network.
+    let listeners = broker
+        .last("advertised.listeners")
+        .or_else(|| broker.last("listeners").filter(|_| !broker.is_part()));
+    let listeners = listeners.into_iter().flat_map(|entry| entry.value.split(','));
+    let addresses = listeners.filter_map(|listener| Some(java_trim(listener).split_once("://")?.1));
+    addresses.filter(|address| !address.starts_with(':') && !address.starts_with("0.0.0.0:")).collect()
+}
+
+/// Returns the sorted bootstrap servers of a standalone configuration file.
+fn bootstrap_servers(file: &LoadedFile) -> Option<Vec<&str>> {
+    let value = setting_value(file, key::BOOTSTRAP_SERVERS.name())?;
+    let mut addresses: Vec<&str> =
+        value.split(',').map(java_trim).filter(|address| !address.is_empty()).collect();
+    addresses.sort_unstable();
+    Some(addresses).filter(|addresses| !addresses.is_empty())
+}
+
+fn setting_value<'a>(file: &'a LoadedFile, name: &str) -> Option<&'a str> {
+    let settings = file.classification.views.first()?.settings(&file.document);
+    settings.filter(|(key, _)| *key == name).last().map(|(_, entry)| entry.value)
+}
