@@ -84,6 +84,19 @@ fn modules_import_only_lower_layers() {
 }
 
 #[test]
+fn steps_of_a_run_import_only_earlier_steps() {
+    const STEPS: [&str; 8] = ["request", "load", "rules", "window", "pass", "edit", "compare", "queries"];
+    let rank = |file: &str| {
+        let (step, _) = file.strip_prefix("engine/lint/")?.split_once('/')?;
+        Some(STEPS.iter().position(|known| *known == step).expect("every directory is a step"))
+    };
+    let mut edges = ImportGraph::shared().edges.iter();
+    let backwards =
+        edges.find(|edge| rank(&edge.from).zip(rank(&edge.to)).is_some_and(|(from, to)| to > from));
+    assert_eq!(backwards, None);
+}
+
+#[test]
 fn files_have_no_import_cycles() {
     let cycles = ImportGraph::shared().cycles();
     assert!(cycles.is_empty(), "each of these files is imported by what it imports: {cycles:#?}");
