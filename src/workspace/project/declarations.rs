@@ -5,7 +5,7 @@ use toml::{
     de::{DeTable, DeValue},
 };
 
-use super::discover::Layer;
+use super::layers::Layer;
 use crate::{
     base::source::Source,
     kafka::{HIDDEN, is_public_setting, is_secret_key, redacted},

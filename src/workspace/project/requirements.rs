@@ -4,7 +4,7 @@ use std::{collections::HashSet, path::Path, sync::Arc};
 
 use super::{
     config::FailOn,
-    discover::{Layer, Project},
+    layers::{Layer, Project},
     selection::Selection,
     settings::{RuleToggle, Settings, Sourced},
 };

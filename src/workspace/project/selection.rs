@@ -4,8 +4,8 @@ use std::collections::HashSet;
 
 use super::{
     config::{Config, Spanned},
-    discover::Layer,
     error::ProjectError,
+    layers::Layer,
     nearest,
     preset::Preset,
     settings::Settings,

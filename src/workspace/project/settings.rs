@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, fmt, path::Path, sync::Arc};
 
 use super::{
     config::{FailOn, Spanned},
-    discover::{Layer, Project},
+    layers::{Layer, Project},
     pipeline::Pipeline,
     preset::Preset,
 };

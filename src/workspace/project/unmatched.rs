@@ -5,11 +5,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use super::{
-    config::Spanned,
-    discover::{Globs, Layer},
-    nearest::closest_name,
-};
+use super::{config::Spanned, globs::Globs, layers::Layer, nearest::closest_name};
 use crate::{
     analysis::rule::unqualified,
     base::{

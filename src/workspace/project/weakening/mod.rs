@@ -4,7 +4,7 @@ mod saved_inputs;
 
 use std::{collections::BTreeSet, path::Path, sync::Arc};
 
-use super::{config::FailOn, discover::Project, selection::Selection, settings::Settings};
+use super::{config::FailOn, layers::Project, selection::Selection, settings::Settings};
 use crate::{
     analysis::finding::Severity,
     analysis::rule::{

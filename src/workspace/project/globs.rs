@@ -1,0 +1,50 @@
+//! Matches files against the globs of `ackward.toml`.
+
+use std::path::Path;
+
+use ignore::gitignore::{Gitignore, GitignoreBuilder};
+
+use super::{config::Spanned, error::ProjectError};
+use crate::base::source::Source;
+
+/// A set of globs in `.gitignore` syntax, relative to a directory.
+#[derive(Debug)]
+pub struct Globs {
+    matcher: Gitignore,
+    pub(super) patterns: Vec<Spanned<String>>,
+}
+
+impl Globs {
+    pub(super) fn new(
+        directory: &Path,
+        patterns: &[Spanned<String>],
+        source: &Source,
+    ) -> Result<Self, ProjectError> {
+        let invalid_glob = |at: &Spanned<String>, error: &ignore::Error| {
+            let text = error.to_string();
+            let text = text.rsplit("': ").next().unwrap_or(&text);
+            ProjectError::at(source, at.span().start, format!("invalid glob `{}`: {text}", at.value))
+        };
+        let mut builder = GitignoreBuilder::new(directory);
+        for pattern in patterns {
+            builder.add_line(None, &pattern.value).map_err(|error| invalid_glob(pattern, &error))?;
+        }
+        let matcher = builder
+            .build()
+            .map_err(|error| ProjectError { place: source.name().into(), message: error.to_string() })?;
+        Ok(Self { matcher, patterns: patterns.to_vec() })
+    }
+
+    /// Returns the last pattern that matches a file or one of its ancestors. A file outside the
+    /// configuration's directory is matched by its path relative to `working_dir`.
+    pub fn matching(&self, file: &Path, working_dir: &Path) -> Option<&Spanned<String>> {
+        if self.patterns.is_empty() {
+            return None;
+        }
+        let relative =
+            file.strip_prefix(self.matcher.path()).or_else(|_| file.strip_prefix(working_dir)).ok()?;
+        let found = self.matcher.matched_path_or_any_parents(relative, false);
+        let glob = if found.is_ignore() { found.inner() } else { None }?;
+        self.patterns.iter().rev().find(|pattern| pattern.value == glob.original())
+    }
+}

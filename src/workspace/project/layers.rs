@@ -1,0 +1,314 @@
+//! Loads an `ackward.toml` and the files that it extends.
+
+use std::{
+    io,
+    panic::AssertUnwindSafe,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::{
+    config::{Config, Spanned},
+    error::ProjectError,
+    gate::{Gate, Require},
+    glob_index::GlobIndex,
+    globs::Globs,
+    pipeline::Pipeline,
+    preset::{Edition, Preset},
+};
+use crate::{
+    analysis::rule::Requirement,
+    base::source::{Source, normalize_path},
+    base::vfs::{FileSystem, read_unrestricted},
+    input::assembly::{ConfigServer, DeclaredService},
+    workspace::git::{display_path_in, repository_root_in},
+};
+
+/// The maximum number of files in an `extends` chain.
+const MAX_EXTENDS_CHAIN: usize = 8;
+
+/// A loaded `ackward.toml`, together with the files that it extends.
+///
+/// Loading validates the required version, the globs and the names of presets and rules, so resolving a
+/// file's settings cannot fail. A directory without a configuration gets a project with no layers, which
+/// gives the default settings.
+#[derive(Debug)]
+pub struct Project {
+    /// The configuration file, followed by the files that it extends, nearest first. Empty if there is no
+    /// configuration.
+    pub layers: Vec<Layer>,
+    /// The project root, at which upward searches stop: the repository root, or the directory whose
+    /// configuration sets `root = true`.
+    pub top: PathBuf,
+    /// The working directory.
+    pub here: PathBuf,
+    /// Warnings about rule names that this version does not recognise.
+    pub notices: Vec<String>,
+}
+
+/// One configuration file in an `extends` chain, with its globs compiled.
+#[derive(Debug)]
+pub struct Layer {
+    /// The parsed contents of the file.
+    pub config: Config,
+    /// The file's path, formatted for display.
+    pub shown: Arc<str>,
+    /// The directory that contains the file.
+    pub folder: PathBuf,
+    /// The compiled `exclude` globs.
+    pub exclude: Globs,
+    /// The compiled `paths` of each `[[override]]` block, in order.
+    pub overrides: Vec<Globs>,
+    override_index: Option<GlobIndex>,
+    /// The requirement of each `[[require]]` block, paired with its compiled `paths` globs.
+    pub(super) requirements: Vec<(Globs, Arc<Requirement>)>,
+    requirement_index: Option<GlobIndex>,
+    /// The `[[require]]` blocks as they are written, parallel to `requirements`.
+    pub(super) blocks: Vec<Spanned<Require>>,
+    /// Whether any `[[require]]` block has `profiles`.
+    pub(super) requires_profiles: bool,
+    /// Whether any `[[require]]` block has `services`.
+    requires_services: bool,
+    /// The project of the directory above, if the file was discovered and is not a root.
+    pub(super) enclosing: Option<Arc<Project>>,
+    /// The compiled `paths` and the contents of each `[[service]]` block. They never change, and the wrapper
+    /// keeps the public types that contain a layer unwind safe.
+    pub(super) services: AssertUnwindSafe<Vec<(Globs, Arc<DeclaredService>)>>,
+    config_server: Option<Arc<ConfigServer>>,
+    fail_on_unchecked: Option<bool>,
+    /// The `id` of each `[[pipeline]]`, in order.
+    pipeline_ids: Vec<Option<String>>,
+    #[cfg_attr(not(feature = "system"), expect(dead_code, reason = "baselines are files"))]
+    baseline: Option<PathBuf>,
+    pub(super) source: Source,
+}
+
+impl Project {
+    pub(super) fn read(
+        file_system: &dyn FileSystem,
+        path: &Path,
+        working_dir: &Path,
+    ) -> Result<Self, ProjectError> {
+        let top = path.parent().map_or(working_dir, |directory| repository_root_in(file_system, directory));
+        let mut layers = vec![Layer::read(file_system, path, working_dir)?];
+        let mut paths = vec![path.to_owned()];
+        while let Some(last) = layers.last()
+            && let Some(extends) = &last.config.extends
+        {
+            let next = normalize_path(last.folder.join(&extends.value));
+            if paths.contains(&next) {
+                let chain: Vec<&str> = layers.iter().map(|layer| &*layer.shown).collect();
+                return Err(last.error(extends, format!("circular `extends`: {}", chain.join(" → "))));
+            }
+            if layers.len() == MAX_EXTENDS_CHAIN {
+                return Err(last.error(
+                    extends,
+                    format!("the `extends` chain is longer than {MAX_EXTENDS_CHAIN} files"),
+                ));
+            }
+            let layer = Layer::read(file_system, &next, working_dir).map_err(|error| {
+                // Report an unreadable file at the `extends` line, which is the line to fix.
+                let cannot_be_read = error.place == display_path_in(file_system, &next, working_dir);
+                if cannot_be_read {
+                    last.error(extends, format!("{}: {}", extends.value, error.message))
+                } else {
+                    error
+                }
+            })?;
+            layers.push(layer);
+            paths.push(next);
+        }
+        let mut notices = Vec::new();
+        for layer in &layers {
+            layer.check_required_version()?;
+            notices.extend(layer.check_names()?);
+        }
+        let is_root = layers[0].config.root.as_ref().is_some_and(|root| root.value);
+        let top = if is_root { layers[0].folder.clone() } else { top.to_owned() };
+        Ok(Self { layers, top, here: working_dir.into(), notices })
+    }
+
+    /// Returns the glob that excludes a file, and the layer that defines it.
+    pub fn exclusion(&self, file: &Path) -> Option<(&Layer, &Spanned<String>)> {
+        if self.layers.iter().all(|layer| layer.exclude.patterns.is_empty()) {
+            return None;
+        }
+        let file = normalize_path(self.here.join(file));
+        self.layers.iter().find_map(|layer| Some((layer, layer.exclude.matching(&file, &self.here)?)))
+    }
+
+    /// Whether the preset makes requirements reach into nested projects, and pass only with proof.
+    pub(crate) fn has_strict_preset(&self) -> bool {
+        let named = self.layers.iter().find_map(|layer| Preset::named(&layer.config.preset.as_ref()?.value));
+        named.unwrap_or(Preset::DEFAULT).includes(Edition::V2026_4)
+    }
+
+    /// Returns the name of the first `[[service]]` that matches an absolute path.
+    pub(crate) fn service_name(&self, file: &Path) -> Option<&str> {
+        self.service(file).map(|service| service.name.as_str())
+    }
+
+    /// Returns the first `[[service]]` that matches an absolute path. An enclosing project whose
+    /// requirements select services comes first.
+    pub(crate) fn service(&self, file: &Path) -> Option<&Arc<DeclaredService>> {
+        let mut requiring =
+            self.binding_ancestors().filter(|outer| outer.layers.iter().any(|layer| layer.requires_services));
+        if let Some(service) = requiring.find_map(|outer| outer.service(file)) {
+            return Some(service);
+        }
+        let mut all = self.layers.iter().flat_map(|layer| layer.services.iter());
+        all.find(|(paths, _)| paths.matching(file, &self.here).is_some()).map(|(_, service)| service)
+    }
+
+    /// Returns the nearest `[config-server]` for a file. A nested one cannot prove an inherited requirement.
+    pub(crate) fn config_server(&self, file: &Path) -> Option<&Arc<ConfigServer>> {
+        self.enclosing_layers().find(|(_, layer)| layer.config_server.is_some())?;
+        let project = self.requiring_ancestor(file).unwrap_or(self);
+        project.enclosing_layers().find_map(|(_, layer)| layer.config_server.as_ref())
+    }
+
+    pub(crate) fn has_requirements(&self) -> bool {
+        self.layers.iter().any(Layer::has_requirements)
+    }
+
+    pub(crate) fn fails_on_unchecked(&self) -> bool {
+        self.layers.iter().find_map(|layer| layer.fail_on_unchecked).unwrap_or(false)
+    }
+
+    /// The absolute path of the configured baseline.
+    #[cfg(feature = "system")]
+    pub(crate) fn baseline(&self) -> Option<&Path> {
+        self.layers.iter().find_map(|layer| layer.baseline.as_deref())
+    }
+
+    /// Whether overrides, pipelines or inherited requirements can give files in the same directory different settings.
+    pub fn has_overrides(&self) -> bool {
+        self.layers
+            .iter()
+            .any(|layer| !layer.config.overrides.is_empty() || !layer.config.pipelines.is_empty())
+            || self.inherits_requirements()
+    }
+}
+
+impl Layer {
+    fn read(file_system: &dyn FileSystem, path: &Path, working_dir: &Path) -> Result<Self, ProjectError> {
+        let name = display_path_in(file_system, path, working_dir);
+        let bytes = read_unrestricted(file_system, path).map_err(|error| match error.kind() {
+            io::ErrorKind::NotFound => ProjectError { place: name.clone(), message: "no such file".into() },
+            _ => ProjectError::unreadable(&name, &error),
+        })?;
+        let source = Source::new(name, bytes);
+        let config = Config::parse(&source)?;
+        let directory = path.parent().unwrap_or(working_dir).to_owned();
+        let exclude = Globs::new(&directory, &config.exclude, &source)?;
+        let overrides: Result<Vec<Globs>, ProjectError> = config
+            .overrides
+            .iter()
+            .map(|block| Globs::new(&directory, &block.value.paths, &source))
+            .collect();
+        let mut gate = Gate::parse(&source)?;
+        let required = gate.require.iter_mut().flat_map(|block| &mut block.value.paths);
+        for glob in required.chain(gate.service.iter_mut().flat_map(|block| &mut block.paths)) {
+            // In `.gitignore` syntax, `./a` matches nothing and `/a` is relative to the file.
+            let start = usize::from(glob.value.starts_with('!'));
+            if glob.value[start..].starts_with("./") {
+                glob.value.remove(start);
+            }
+        }
+        let requirements = gate.require.iter().map(|block| {
+            Ok((Globs::new(&directory, &block.value.paths, &source)?, block.validate(&source)?))
+        });
+        let services = gate.service.iter().map(|block| {
+            Ok((
+                Globs::new(&directory, &block.paths, &source)?,
+                Arc::new(block.validate(&directory, &source)?),
+            ))
+        });
+        Ok(Self {
+            services: AssertUnwindSafe(services.collect::<Result<_, ProjectError>>()?),
+            requirements: requirements.collect::<Result<_, ProjectError>>()?,
+            config_server: gate.config_server.map(|table| table.validate(path, &source)).transpose()?,
+            fail_on_unchecked: gate.fail_on_unchecked,
+            pipeline_ids: gate.pipeline.into_iter().map(|pipeline| pipeline.id).collect(),
+            baseline: gate.baseline.as_ref().map(|path| normalize_path(directory.join(path))),
+            exclude,
+            overrides: overrides?,
+            override_index: GlobIndex::new(config.overrides.iter().map(|block| &*block.value.paths)),
+            requirement_index: GlobIndex::new(gate.require.iter().map(|block| block.value.index_terms())),
+            requires_profiles: gate.require.iter().any(|block| !block.value.profiles.is_empty()),
+            requires_services: gate.require.iter().any(|block| !block.value.services.is_empty()),
+            blocks: gate.require,
+            enclosing: None,
+            shown: source.name().into(),
+            config,
+            folder: directory,
+            source,
+        })
+    }
+
+    /// Returns each pipeline, with the id of the one client that it names.
+    pub(crate) fn pipelines(&self) -> impl Iterator<Item = (&Spanned<Pipeline>, Option<&str>)> {
+        self.config.pipelines.iter().zip(self.pipeline_ids.iter().map(Option::as_deref))
+    }
+
+    /// Returns the indexes of the `[[override]]` blocks that match `file`, in order.
+    pub(super) fn overrides_for(&self, file: &Path, working_dir: &Path) -> Vec<usize> {
+        let all = || (0..self.overrides.len()).collect();
+        let mut blocks = self.override_index.as_ref().map_or_else(all, |index| index.candidates(file));
+        blocks.retain(|block| self.overrides[*block].matching(file, working_dir).is_some());
+        blocks
+    }
+
+    pub(super) fn has_requirements(&self) -> bool {
+        !self.requirements.is_empty()
+    }
+
+    /// Returns the requirements whose `paths` are absent or match an absolute path.
+    pub(super) fn requirements_for(
+        &self,
+        file: &Path,
+        service: Option<&str>,
+        working_dir: &Path,
+    ) -> Vec<Arc<Requirement>> {
+        let blocks =
+            self.requirement_candidates(file, service).into_iter().map(|block| &self.requirements[block]);
+        let matching = blocks
+            .filter(|(paths, _)| paths.patterns.is_empty() || paths.matching(file, working_dir).is_some());
+        matching.map(|(_, requirement)| Arc::clone(requirement)).collect()
+    }
+
+    /// Returns the indexes of the `[[require]]` blocks that may apply to a file and, if it is given, a service.
+    pub(super) fn requirement_candidates(&self, file: &Path, service: Option<&str>) -> Vec<usize> {
+        let index = self.requirement_index.as_ref().filter(|_| service.is_some() || !self.requires_services);
+        let all = || (0..self.requirements.len()).collect();
+        index.map_or_else(all, |index| {
+            index.candidates(&file.join(service.unwrap_or_default().trim_start_matches('/')))
+        })
+    }
+
+    /// Returns the 1-based line number of a value.
+    pub fn line<T>(&self, at: &Spanned<T>) -> usize {
+        self.source.line_at(at.span().start)
+    }
+
+    /// Creates an error that points to a value in this file.
+    pub fn error<T>(&self, at: &Spanned<T>, message: String) -> ProjectError {
+        ProjectError::at(&self.source, at.span().start, message)
+    }
+
+    /// Returns an error if this version of ackward does not satisfy `required-version`.
+    fn check_required_version(&self) -> Result<(), ProjectError> {
+        let Some(required) = &self.config.required_version else { return Ok(()) };
+        let range = semver::VersionReq::parse(&required.value).map_err(|error| {
+            self.error(required, format!("invalid version range `{}`: {error}", required.value))
+        })?;
+        let current = env!("CARGO_PKG_VERSION");
+        if semver::Version::parse(current).is_ok_and(|current| range.matches(&current)) {
+            return Ok(());
+        }
+        Err(self.error(
+            required,
+            format!("this is ackward {current}, but the configuration requires {}", required.value),
+        ))
+    }
+}
