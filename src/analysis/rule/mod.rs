@@ -20,6 +20,7 @@ mod constructions;
 pub(crate) mod definition;
 mod display;
 mod edition;
+mod engine_finding;
 mod evaluate;
 mod evaluation;
 mod facts;
@@ -64,6 +65,7 @@ pub(crate) use constructions::merge_branches;
 pub(crate) use constructions::rows_to_show;
 pub use definition::{Rule, RuleSet, rule, rules};
 pub(crate) use edition::Edition;
+pub(crate) use engine_finding::engine_finding;
 pub(crate) use evaluation::{ClientKey, Evaluation, Proof};
 pub use facts::{BrokerFacts, Fact};
 pub use group::check_together;
@@ -74,7 +76,7 @@ pub use options::Options;
 pub use refusal::rule_for_refusal;
 pub(crate) use required_value::{PROCESSING_GUARANTEE, PROCESSING_MODES, ValueConstraint};
 pub(crate) use requirement::{
-    PartRequirements, Requirement, assumed_guarantees, check_requirements, engine_finding, unqualified,
+    PartRequirements, Requirement, assumed_guarantees, check_requirements, unqualified,
 };
 pub(crate) use target::CheckTarget;
 pub use target::File;

@@ -1,0 +1,33 @@
+//! Creates the findings that the engine reports itself, and no rule's check does.
+
+use super::{
+    definition::{FileRule, Rule},
+    message::{Details, Rendered},
+};
+use crate::{
+    analysis::finding::{FileId, Finding},
+    base::{source::Span, version::VersionSet},
+    kafka::Role,
+};
+
+/// Creates a finding on behalf of the engine, with no keys, roles or releases.
+pub(crate) fn engine_finding(rule: FileRule, file: FileId, span: Option<Span>, details: &Details) -> Finding {
+    let rule = Rule::of(rule);
+    let Rendered { message, label, help, related, fix } = Rendered::of(rule, details, None);
+    Finding {
+        rule: rule.id,
+        severity: rule.severity,
+        outcome: rule.outcome,
+        file,
+        span,
+        keys: Vec::new(),
+        roles: vec![Role::Shared],
+        inner: Vec::new(),
+        clients: VersionSet::NONE,
+        message,
+        label,
+        help,
+        related,
+        fix,
+    }
+}

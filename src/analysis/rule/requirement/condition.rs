@@ -1,0 +1,121 @@
+//! Evaluates one guarantee or setting of a requirement for one client.
+
+use std::fmt;
+
+use crate::{
+    analysis::rule::required_value::{PROCESSING_GUARANTEE, ValueConstraint},
+    base::version::{Family, Version, VersionSet},
+    kafka::{DeliveryGuarantee, KeyId, Role, Value, key},
+    model::{
+        effective::{Effective, StartupVerdict},
+        resolve::{ClientConfig, GuaranteeStatus, ResolvedClient},
+    },
+};
+
+/// One guarantee or setting of a requirement.
+#[derive(Clone, Copy)]
+pub(super) enum RequiredCondition<'a> {
+    Guarantee(DeliveryGuarantee),
+    Setting(KeyId, &'a ValueConstraint),
+    Processing(&'a ValueConstraint),
+}
+
+impl RequiredCondition<'_> {
+    /// Returns the name by which a suppression comment refers to this condition.
+    pub(super) fn demand(self) -> &'static str {
+        match self {
+            Self::Guarantee(guarantee) => guarantee.name(),
+            Self::Setting(key, _) => key.name(),
+            Self::Processing(_) => PROCESSING_GUARANTEE,
+        }
+    }
+
+    pub(super) const fn guarantee(self) -> Option<DeliveryGuarantee> {
+        if let Self::Guarantee(guarantee) = self { Some(guarantee) } else { None }
+    }
+
+    pub(super) fn applies_to(self, role: Role) -> bool {
+        match self {
+            Self::Guarantee(guarantee) => guarantee.role() == role,
+            Self::Setting(key, _) => role.client().is_some_and(|client| key.is_known_to(client)),
+            Self::Processing(_) => role == Role::Streams,
+        }
+    }
+
+    /// Whether the condition concerns `client`. A setting that the Java client lacks concerns only the libraries
+    /// that have it.
+    pub(super) fn concerns(self, config: &ClientConfig<'_>, client: &Effective<'_>) -> bool {
+        let families = [Family::Java, client.version.family()];
+        match self {
+            Self::Processing(_) => self.applies_to(config.role) && client.role == Role::Producer,
+            Self::Setting(key, _) if families.iter().all(|family| key.counterpart(*family).is_none()) => {
+                false
+            }
+            _ => self.applies_to(client.role),
+        }
+    }
+
+    pub(super) fn is_met_by(self, client: &Effective<'_>) -> Option<bool> {
+        match self {
+            Self::Guarantee(guarantee) => guarantee.is_provided_by(client),
+            Self::Setting(key, allowed) => allowed.check(key, client).1,
+            Self::Processing(_) => None,
+        }
+    }
+
+    pub(super) fn evaluate(self, config: &ClientConfig<'_>, client: &ResolvedClient<'_>) -> GuaranteeStatus {
+        match self {
+            Self::Guarantee(guarantee) => client.guarantee_status(guarantee),
+            Self::Setting(key, allowed) => {
+                let ((key, holds), family) =
+                    (allowed.check(key, &client.effective), client.effective.version.family());
+                let mut status = client.status_for_key(key, holds);
+                if key.counterpart(family).is_none() {
+                    status.because = format!("ackward reads no counterpart of {} in {family}", key.name());
+                }
+                status
+            }
+            Self::Processing(allowed) => allowed.check_processing(config, client),
+        }
+    }
+
+    /// Returns the newest release on which the client starts, supports the features that it asks for, and still
+    /// fails the condition.
+    pub(super) fn failing_release(
+        self,
+        config: &ClientConfig<'_>,
+        client: &ResolvedClient<'_>,
+    ) -> Option<Version> {
+        let is_set = |key: &KeyId| client.effective.setting(*key).is_some_and(|setting| setting.by.is_some());
+        let features = [key::ENABLE_IDEMPOTENCE, key::TRANSACTIONAL_ID, key::ISOLATION_LEVEL];
+        VersionSet::all_of(client.effective.version.family()).iter().rfind(|version| {
+            config.resolve_one(client.inner, *version).is_some_and(|other| {
+                self.is_met_by(&other) == Some(false)
+                    && other.construction().verdict != StartupVerdict::Refuses
+                    && features.into_iter().filter(is_set).all(|key| other.setting(key).is_some())
+            })
+        })
+    }
+
+    pub(super) fn remedies(self, client: &Effective<'_>) -> Vec<(KeyId, String)> {
+        match self {
+            Self::Guarantee(guarantee) => {
+                guarantee.remedies().iter().map(|(key, value)| (*key, (*value).to_owned())).collect()
+            }
+            Self::Setting(key, allowed) => Vec::from_iter(
+                allowed.nearest_value(client.value(key).and_then(Value::as_number)).map(|to| (key, to)),
+            ),
+            Self::Processing(_) => Vec::new(),
+        }
+    }
+}
+
+impl fmt::Display for RequiredCondition<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Guarantee(guarantee) => write!(f, "`{}`", guarantee.name()),
+            Self::Setting(key, allowed) => write!(f, "{} to be {allowed}", key.name()),
+            Self::Processing(allowed) => write!(f, "{PROCESSING_GUARANTEE} to be {allowed}"),
+        }
+    }
+}

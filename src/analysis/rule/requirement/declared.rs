@@ -1,0 +1,197 @@
+//! A declared requirement, and the clients that it covers.
+
+#[cfg(feature = "system")]
+use std::sync::Arc;
+
+use super::condition::RequiredCondition;
+#[cfg(feature = "system")]
+use crate::model::effective::Effective;
+use crate::{
+    analysis::finding::{Edit, FileId, Finding},
+    analysis::rule::{
+        definition::{Argument, FileRule, Variant},
+        engine_finding::engine_finding,
+        message::Details,
+        policy,
+        required_value::ValueConstraint,
+        shortfall::Shortfall,
+    },
+    base::{
+        source::Span,
+        stage::{is_before_production, is_production, means_production},
+    },
+    input::{config_source::is_application_file, document::Document},
+    kafka::{DeliveryGuarantee, KeyId, Role},
+};
+
+/// The guarantees and settings that a project requires of a set of clients.
+#[derive(Debug, Default)]
+pub(crate) struct Requirement {
+    /// The place where the requirement is declared: `ackward.toml:3` or `the command line`.
+    pub(crate) origin: String,
+    /// The offset of the declaration, which tells apart several on one line.
+    pub(crate) offset: usize,
+    /// The services that the requirement applies to. Empty means all services.
+    pub(crate) services: Vec<String>,
+    /// The profiles that the requirement applies to. Empty means all profiles.
+    pub(crate) profiles: Vec<String>,
+    /// The profiles that the requirement's fixes may change. Empty means all profiles.
+    pub(crate) editable_profiles: Vec<String>,
+    pub(crate) guarantees: Vec<DeliveryGuarantee>,
+    pub(crate) settings: Vec<(KeyId, ValueConstraint)>,
+    /// The values of `processing.guarantee` that Streams applications may have.
+    pub(crate) processing: Option<ValueConstraint>,
+}
+
+impl Requirement {
+    /// Creates the requirement of `--require`, if it names a guarantee. Its fixes may change `profiles`.
+    #[cfg(feature = "system")]
+    pub(crate) fn of_flag(guarantees: &[DeliveryGuarantee], profiles: &[String]) -> Option<Arc<Self>> {
+        let required = Self {
+            origin: "the command line".into(),
+            guarantees: guarantees.into(),
+            editable_profiles: profiles.into(),
+            ..Self::default()
+        };
+        (!guarantees.is_empty()).then(|| required.into())
+    }
+
+    pub(super) fn conditions(&self) -> impl Iterator<Item = RequiredCondition<'_>> {
+        let settings = self.settings.iter().map(|(key, allowed)| RequiredCondition::Setting(*key, allowed));
+        self.guarantees
+            .iter()
+            .copied()
+            .map(RequiredCondition::Guarantee)
+            .chain(settings)
+            .chain(self.processing.iter().map(RequiredCondition::Processing))
+    }
+
+    /// Whether the requirement applies to a service. Equal names need not be told apart by path.
+    pub(crate) fn covers_service(&self, service: &str) -> bool {
+        self.services.is_empty()
+            || self.services.iter().any(|name| name == service || name == unqualified(service))
+    }
+
+    /// Whether a demand on a client with the role `before` is no longer checked if its file has the roles `now`.
+    pub(crate) fn stops_checking(&self, before: Role, now: &[Role]) -> bool {
+        before != Role::Broker
+            && !now.contains(&before)
+            && self.conditions().any(|condition| {
+                (before.client().is_none() || condition.applies_to(before))
+                    && !now.iter().any(|role| condition.applies_to(*role))
+            })
+    }
+
+    /// Whether a client belongs to one of the requirement's services, and is in force under one of its profiles.
+    pub(super) fn covers(&self, document: &Document) -> bool {
+        let label = document.profile(None);
+        let is_active = |name: &String| match document.client() {
+            Some(client) => client.profiles.include(name, label, client.environment.is_some()),
+            None => label.is_none_or(|names| names.split(',').any(|own| own == name)),
+        };
+        self.covers_service(&document.identity().service)
+            && (self.profiles.is_empty()
+                || self
+                    .profiles
+                    .iter()
+                    .any(|name| selects_rendered(name, document).unwrap_or_else(|| is_active(name))))
+    }
+
+    /// Whether a client may also run under profiles that the requirement does not name.
+    fn excludes_profiles_of(&self, document: &Document) -> bool {
+        !self.editable_profiles.is_empty()
+            && document.client().is_some_and(|client| {
+                !client.profiles.known.is_empty()
+                    || client.sources().any(|source| is_application_file(source.file_name()))
+            })
+    }
+
+    /// Whether an edit affects only profiles that this requirement's fixes may change.
+    pub(super) fn allows_edit(&self, edit: &Edit, document: &Document) -> bool {
+        if !self.excludes_profiles_of(document) {
+            return true;
+        }
+        let edited = policy::edited_profiles(edit, document);
+        !edited.is_empty() && edited.iter().all(|profile| self.editable_profiles.contains(profile))
+    }
+
+    /// Describes the conditions that a client fails with the settings `before` and meets with the settings
+    /// `after`.
+    #[cfg(feature = "system")]
+    pub(crate) fn newly_met_conditions(
+        &self,
+        document: &Document,
+        before: &Effective<'_>,
+        after: &Effective<'_>,
+    ) -> Vec<String> {
+        self.conditions()
+            .filter(|condition| self.covers(document) && condition.applies_to(after.role))
+            .filter(|condition| {
+                condition.is_met_by(before) == Some(false) && condition.is_met_by(after) == Some(true)
+            })
+            .map(|condition| condition.to_string())
+            .collect()
+    }
+
+    /// Creates a finding for a requirement that cannot be verified because the client's settings or role are
+    /// unknown. Returns `None` if it demands nothing of `role`.
+    pub(crate) fn unverified_finding(
+        &self,
+        file: FileId,
+        span: Option<Span>,
+        role: Option<Role>,
+        reason: &str,
+    ) -> Option<(Finding, Shortfall)> {
+        let role = role.filter(|role| role.client().is_some());
+        let relevant =
+            self.conditions().filter(|condition| role.is_none_or(|role| condition.applies_to(role)));
+        let (demands, conditions): (Vec<_>, Vec<_>) =
+            relevant.map(|condition| (condition.demand(), condition.to_string())).unzip();
+        let details = self.message_details(crate::base::text::join_and(&conditions), "client", reason);
+        let details = Details { variant: Some(Variant::Unread), ..details };
+        let shortfall = Shortfall::of_requirement(demands, &details);
+        (!conditions.is_empty())
+            .then(|| (engine_finding(FileRule::RequirementNotProved, file, span, &details), shortfall))
+    }
+
+    pub(super) fn message_details(&self, condition: String, role: &str, reason: &str) -> Details {
+        Details::new([
+            (Argument::Owner, self.origin.clone()),
+            (Argument::Accepted, condition),
+            (Argument::Client, role.into()),
+            (Argument::Fault, reason.into()),
+        ])
+    }
+}
+
+/// Whether a name in `profiles` selects a rendered client. `None` if its environment does not decide that.
+///
+/// `prod` also selects `prd`, `prod2`, `prod-eu` and `prod/eu`. An environment is left out only if its chart or base
+/// has another of that name, or if it is a stage before production.
+fn selects_rendered(name: &String, document: &Document) -> Option<bool> {
+    let environment = document.identity().rendered.as_ref()?;
+    let is_early = is_before_production(&environment.name);
+    let rules_out_production = is_production(name) && means_production(&environment.name) == Some(false);
+    let is_name = |word: &str| {
+        let stem = word.trim_end_matches(|c: char| c.is_ascii_digit()).to_ascii_lowercase();
+        word == name || stem == *name || is_production(name) && means_production(word) == Some(true)
+    };
+    let words = environment.name.split(['-', '_', '.']).chain([&*environment.name]);
+    // `prod/dev` is not production.
+    let directories = environment.path.split('/').filter(|_| !(is_early && is_production(name)));
+    if !rules_out_production && words.chain(directories).any(is_name) {
+        return Some(true);
+    }
+    let has_profile = document.client().is_some_and(|client| {
+        client.profiles.active.contains(name) && !client.profiles.unmentioned.contains(name)
+    });
+    let is_other = environment.alternatives.contains(name)
+        || rules_out_production
+        || is_early && !is_before_production(name);
+    (is_other && !has_profile).then_some(false)
+}
+
+/// Returns a service's name without the path that tells equal names apart.
+pub(crate) fn unqualified(service: &str) -> &str {
+    service.split_once(" (").map_or(service, |(name, _)| name)
+}

@@ -1,0 +1,9 @@
+//! The guarantees and settings that a project requires, and the check of clients against them.
+
+mod check;
+mod condition;
+mod declared;
+mod remedy;
+
+pub(crate) use check::{PartRequirements, assumed_guarantees, check_requirements};
+pub(crate) use declared::{Requirement, unqualified};
