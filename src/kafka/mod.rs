@@ -3,6 +3,7 @@
 
 mod classes;
 mod config_def;
+mod delivery;
 mod description;
 pub(crate) mod family;
 mod guarantee;
@@ -18,6 +19,9 @@ mod vendors;
 
 pub use classes::{Class, ClassKind, class_named};
 pub use config_def::{Importance, Type, Validator};
+pub(crate) use delivery::DeliveryUse;
+#[cfg(feature = "system")]
+pub(crate) use delivery::delivery_name_endings;
 pub(crate) use description::description_of;
 pub(crate) use guarantee::DeliveryGuarantee;
 pub use java::{equals_ignoring_case, java_double, java_trim};
@@ -42,21 +46,6 @@ mod tables {
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::kafka::*;
 pub use tables::{KEY_COUNT, key};
-
-/// The settings that decide whether records are lost, duplicated or reordered.
-pub(crate) const DELIVERY_KEYS: [&str; 11] = [
-    "acks",
-    "enable.auto.commit",
-    "enable.idempotence",
-    "isolation.level",
-    "max.in.flight.requests.per.connection",
-    "processing.guarantee",
-    "retries",
-    "retry.backoff.ms",
-    "transaction.timeout.ms",
-    "transaction.two.phase.commit.enable",
-    "transactional.id",
-];
 
 /// The SASL mechanisms that Kafka ships.
 pub(crate) const SASL_MECHANISMS: &[&str] =

@@ -25,7 +25,7 @@ use crate::{
         client::{ClientLibrary, EvidenceLevel, Inference},
         document::Document,
     },
-    kafka::{DELIVERY_KEYS, KeyId, java_trim},
+    kafka::{DeliveryUse, KeyId, java_trim},
     model::resolve::{ClientSettings, are_exclusive, branch_dependent_entries},
 };
 
@@ -57,15 +57,16 @@ fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation>
     let document = target.file.document;
     let (mut checked, mut violations) = (HashSet::new(), Vec::new());
     let entries = branch_dependent_entries(document).into_iter();
-    let entries = entries
-        .filter(|entry| DELIVERY_KEYS.contains(&entry.key) && checked.insert((entry.key, entry.value)));
+    let entries = entries.filter(|entry| {
+        DeliveryUse::Decisive.includes(entry.key) && checked.insert((entry.key, entry.value))
+    });
     for entry in entries.take(MAX_BRANCH_VALUES) {
         let mut classification = target.file.classification.clone();
         for view in &mut classification.views {
             view.seen.retain(|seen| {
                 let other = document.entry(seen.entry);
                 let overrides = other.index > entry.index && other.key == entry.key;
-                !(overrides || DELIVERY_KEYS.contains(&other.key) && are_exclusive(entry, other))
+                !(overrides || DeliveryUse::Decisive.includes(other.key) && are_exclusive(entry, other))
             });
         }
         let branch = CheckTarget { file: File { classification: &classification, ..target.file }, ..*target };

@@ -10,19 +10,11 @@ use crate::{
     input::config_source::{ClientDraft, Environment, PropertyDefinition, is_for_other_role},
     input::container::has_unit,
     input::document::{ClientKind, Host},
-    kafka::{KeyId, key},
+    kafka::{DeliveryUse, KeyId, key},
 };
 
 const FRAMEWORK_PREFIXES: [&str; 7] =
     ["spring", "mp", "quarkus", "camel", "micronaut", "management", "kafka-streams"];
-const DELIVERY_KEYS: [KeyId; 6] = [
-    key::ACKS,
-    key::ENABLE_IDEMPOTENCE,
-    key::RETRIES,
-    key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION,
-    key::ISOLATION_LEVEL,
-    key::ENABLE_AUTO_COMMIT,
-];
 const ROLES: [(&str, ClientKind); 2] =
     [("producer", ClientKind::Producer), ("consumer", ClientKind::Consumer)];
 
@@ -39,8 +31,9 @@ pub(super) fn clients(environment: &Environment, framework: Host) -> Vec<ClientD
         }
     }
     // `retries` may be the application's own option rather than Kafka's.
-    let is_delivery =
-        |(key, _): &(KeyId, PropertyDefinition<'_>)| DELIVERY_KEYS.contains(key) && *key != key::RETRIES;
+    let is_delivery = |(key, _): &(KeyId, PropertyDefinition<'_>)| {
+        DeliveryUse::OwnPrefix.includes(key.name()) && *key != key::RETRIES
+    };
     blocks.retain(|(prefix, _), block| match role_in_prefix(prefix) {
         Some(_) => block.iter().any(|(key, _)| *key != key::RETRIES),
         None => block.iter().any(is_delivery),
@@ -52,7 +45,8 @@ pub(super) fn clients(environment: &Environment, framework: Host) -> Vec<ClientD
     let needs_binding = |(key, found): &(KeyId, PropertyDefinition<'_>)| {
         !found.property.name.ends_with(key.name()) || found.property.text.contains("${")
     };
-    let decides_delivery = |(key, _): &(KeyId, PropertyDefinition<'_>)| DELIVERY_KEYS.contains(key);
+    let decides_delivery =
+        |(key, _): &(KeyId, PropertyDefinition<'_>)| DeliveryUse::OwnPrefix.includes(key.name());
     if !blocks.values().any(|block| block.iter().any(decides_delivery) && block.iter().any(needs_binding)) {
         return Vec::new();
     }
@@ -70,7 +64,9 @@ pub(super) fn clients(environment: &Environment, framework: Host) -> Vec<ClientD
                 LayerValue::Known(text) if has_unit(text) || text.is_empty() => {
                     setting.value = LayerValue::Unknown;
                 }
-                LayerValue::Known(text) if DELIVERY_KEYS.contains(&key) || key == key::AUTO_OFFSET_RESET => {
+                LayerValue::Known(text)
+                    if DeliveryUse::OwnPrefix.includes(key.name()) || key == key::AUTO_OFFSET_RESET =>
+                {
                     *text = text.to_lowercase().replace("read-", "read_");
                 }
                 _ => {}

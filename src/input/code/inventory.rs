@@ -10,10 +10,13 @@ use tree_sitter::Node;
 
 use super::{
     ir::{CompilationUnit, Expr, ExprKind, Import, Site, simple_name},
-    keys::{BOOTSTRAP_SERVERS, CONNECTOR_CLASS, DELIVERY_KEYS, is_delivery_key, is_kafka_prefix},
+    keys::{BOOTSTRAP_SERVERS, CONNECTOR_CLASS, is_delivery_key, is_kafka_prefix},
     target::Configuration,
 };
-use crate::{base::source::Span, kafka::KeyId};
+use crate::{
+    base::source::Span,
+    kafka::{DeliveryUse, KeyId},
+};
 
 /// The maximum number of ancestor nodes, and of bytes, to search around a word.
 const MAX_LEVELS: usize = 24;
@@ -47,7 +50,7 @@ struct Word<'a> {
 }
 
 fn tracked_keys() -> impl Iterator<Item = &'static str> {
-    DELIVERY_KEYS.into_iter().chain([BOOTSTRAP_SERVERS, CONNECTOR_CLASS])
+    DeliveryUse::Code.keys().chain([BOOTSTRAP_SERVERS, CONNECTOR_CLASS])
 }
 
 fn find_setting_writes(unit: &CompilationUnit, roots: &[Node<'_>]) -> Vec<Site> {

@@ -1,19 +1,8 @@
 //! The delivery-related keys. Every assignment to one of them in source code is either checked or listed as
 //! not checked.
 
-use crate::kafka::KeyId;
+use crate::kafka::{DeliveryUse, KeyId};
 
-/// The keys that determine delivery guarantees.
-pub(super) const DELIVERY_KEYS: [&str; 8] = [
-    "acks",
-    "enable.auto.commit",
-    "enable.idempotence",
-    "isolation.level",
-    "max.in.flight.requests.per.connection",
-    "processing.guarantee",
-    "retries",
-    TRANSACTIONAL_ID,
-];
 pub(super) const TRANSACTIONAL_ID: &str = "transactional.id";
 pub(super) const BOOTSTRAP_SERVERS: &str = "bootstrap.servers";
 pub(super) const CONNECTOR_CLASS: &str = "connector.class";
@@ -23,7 +12,7 @@ pub(super) const CONNECTOR_CLASS: &str = "connector.class";
 pub(crate) fn is_delivery_key(key: &str) -> bool {
     let typed = key.starts_with(char::is_uppercase).then(|| KeyId::named_in_any_family(key).next()).flatten();
     let key = typed.map_or(key, |key| key.java_or_self().name()).replace('_', ".");
-    let prefixes = DELIVERY_KEYS.iter().filter_map(|known| key.strip_suffix(known));
+    let prefixes = DeliveryUse::Code.keys().filter_map(|known| key.strip_suffix(known));
     prefixes.into_iter().any(|prefix| prefix.is_empty() || is_kafka_prefix(prefix))
 }
 
@@ -38,7 +27,7 @@ pub(super) fn is_kafka_prefix(prefix: &str) -> bool {
     prefix.ends_with('.') && (prefix.contains("kafka") || ENDS.iter().any(|end| prefix.ends_with(end)))
 }
 
-/// Whether `name` is a spelling of `key`, one of [`DELIVERY_KEYS`]. Accepts the same spellings as
+/// Whether `name` is a spelling of `key`, a delivery setting. Accepts the same spellings as
 /// [`is_delivery_key`].
 pub(super) fn is_spelling_of(name: &str, key: &str) -> bool {
     let typed =

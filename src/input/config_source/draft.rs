@@ -6,7 +6,7 @@ use crate::{
     base::version::VersionSet,
     input::client::{Caveat, FileSpan, LayerOrigin, LayerSetting, LayerValue, Problem},
     input::document::{ClientKind, Host},
-    kafka::{Client, DELIVERY_KEYS, KeyId},
+    kafka::{Client, DeliveryUse, KeyId},
 };
 
 /// The clients and problems that result from binding one environment.
@@ -83,7 +83,8 @@ impl ClientDraft {
 
     /// Returns the winning setting of each key about delivery, possibly more than once.
     pub(super) fn delivery_settings(&self) -> impl Iterator<Item = &LayerSetting> {
-        let all = self.settings.iter().filter(|one| DELIVERY_KEYS.iter().any(|key| one.key.ends_with(key)));
+        let all =
+            self.settings.iter().filter(|one| DeliveryUse::Decisive.keys().any(|key| one.key.ends_with(key)));
         all.filter_map(|one| self.winning_setting(&one.key))
     }
 

@@ -23,7 +23,7 @@ use crate::{
     input::client::{ClientLayer, Inference, LayerSetting, LayeredClient},
     input::container::{Contents, Deployment, EnvVar, Part, has_unit, infer_client_kind},
     input::document::{ClientKind, FrameworkSetting, Gap, Syntax},
-    kafka::{Client, DELIVERY_KEYS, KeyId},
+    kafka::{Client, DeliveryUse, KeyId},
 };
 
 /// The name of the object whose entire contents Alpakka and Pekko pass to the client.
@@ -101,7 +101,8 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
 /// file only has an effect if code stacks it on top. A stage's file leaves the other stages unchanged.
 fn has_overlay(path: &Path, config: &HoconConfig<'_>, files: &Files) -> bool {
     let replaces = |name: &str| {
-        DELIVERY_KEYS.iter().any(|key| name.ends_with(key)) && config.children("").any(|(own, _)| own == name)
+        DeliveryUse::Decisive.keys().any(|key| name.ends_with(key))
+            && config.children("").any(|(own, _)| own == name)
     };
     files.list(path.parent().unwrap_or(path)).iter().any(|entry| {
         let is_candidate = has_hocon_extension(&entry.path)

@@ -1,22 +1,6 @@
 //! Recognises Kafka settings by their names, in the spelling of any framework.
 
-use crate::kafka::KeyId;
-
-/// The keys that decide a guarantee, each with the ending of its names in lower case and without separators.
-const GUARANTEE_KEYS: [(&str, &str); 12] = [
-    ("acks", "acks"),
-    ("connector.client.config.override.policy", "overridepolicy"),
-    ("enable.auto.commit", "autocommit"),
-    ("enable.idempotence", "idempotence"),
-    ("exactly.once.source.support", "exactlyoncesourcesupport"),
-    ("isolation.level", "isolationlevel"),
-    ("max.in.flight.requests.per.connection", "requestsperconnection"),
-    ("max.in.flight.requests.per.connection", "maxinflight"),
-    ("processing.guarantee", "processingguarantee"),
-    ("retries", "retries"),
-    ("transactional.id", "transactionalid"),
-    ("transactional.id", "transactionidprefix"),
-];
+use crate::kafka::{KeyId, delivery_name_endings};
 
 /// Whether `text` contains one of the space-separated `parts`, ignoring case and the separators within names.
 pub(super) fn mentions(text: &str, parts: &str) -> bool {
@@ -35,9 +19,9 @@ pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
 /// Returns the key that a variable or property sets, if that key decides a guarantee.
 pub(super) fn guarantee_key(name: &str) -> Option<&'static str> {
     let squashed = squash(name);
-    let (key, ending) = GUARANTEE_KEYS.iter().find(|(_, ending)| squashed.ends_with(ending))?;
-    let is_kafka = squashed == *ending
-        || match *key {
+    let (key, ending) = delivery_name_endings().find(|(_, ending)| squashed.ends_with(ending))?;
+    let is_kafka = squashed == ending
+        || match key {
             "acks" => {
                 name.ends_with("Acks")
                     || name.rsplit(['.', '-', '_']).next().is_some_and(|last| last.len() == 4)
@@ -61,7 +45,7 @@ pub(super) fn tuning_key(name: &str) -> Option<KeyId> {
 }
 
 pub(super) fn guarantee_keys() -> impl Iterator<Item = &'static str> {
-    GUARANTEE_KEYS.iter().map(|(key, _)| *key)
+    delivery_name_endings().map(|(key, _)| key)
 }
 
 /// Whether a text has the settings of a client, a worker or a connector outside its comments.

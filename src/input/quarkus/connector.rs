@@ -12,7 +12,7 @@ use crate::{
         known_text,
     },
     input::document::{ClientKind, Host},
-    kafka::KeyId,
+    kafka::{DeliveryUse, KeyId},
 };
 
 pub(super) const CONNECTOR: &str = "mp.messaging.connector.smallrye-kafka";
@@ -26,17 +26,6 @@ const PRODUCER: [(&str, &str); 2] =
 const CONSUMER: [(&str, &str); 2] = [
     ("enable.auto.commit", "false"),
     ("key.deserializer", "org.apache.kafka.common.serialization.StringDeserializer"),
-];
-
-/// The keys that decide a channel's guarantees.
-const DELIVERY_KEYS: [&str; 7] = [
-    "acks",
-    "enable.auto.commit",
-    "enable.idempotence",
-    "isolation.level",
-    "max.in.flight.requests.per.connection",
-    "retries",
-    "transactional.id",
 ];
 
 /// Whether a channel's setting comes from `kafka.*`. A map bean overrides those, but not `mp.messaging.*`.
@@ -167,8 +156,9 @@ fn finish(draft: &mut ClientDraft, environment: &Environment, channel: &Channel<
     if let Some(bean) = channel.attribute("kafka-configuration").or_else(for_all) {
         draft.open =
             Some(format!("{} names a bean that supplies more settings", bean.property.location.raw_key));
-        let is_exposed = |key: &&str| draft.winning_setting(key).is_some_and(is_global_setting);
-        draft.overridden_by = DELIVERY_KEYS.iter().any(is_exposed).then_some("the bean overrides kafka.*");
+        let is_exposed = |key: &str| draft.winning_setting(key).is_some_and(is_global_setting);
+        draft.overridden_by =
+            DeliveryUse::SmallRye.keys().any(is_exposed).then_some("the bean overrides kafka.*");
     }
 }
 

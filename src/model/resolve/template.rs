@@ -7,7 +7,7 @@ use crate::{
         client::{self, FileSpan, LayeredClient},
         document::{Document, Entry, Syntax},
     },
-    kafka::DELIVERY_KEYS,
+    kafka::DeliveryUse,
 };
 
 /// The opening delimiters of Jinja, Go, ERB and Terraform template tags.
@@ -60,13 +60,15 @@ impl<'a> Template<'a> {
 /// Either only conditional lines override such an entry, or another branch has a delivery setting.
 pub(crate) fn branch_dependent_entries(document: &Document) -> Vec<Entry<'_>> {
     let Some(template) = Template::of(document) else { return Vec::new() };
-    let delivery: Vec<Entry<'_>> = DELIVERY_KEYS.iter().filter_map(|key| document.last(key)).collect();
+    let delivery: Vec<Entry<'_>> =
+        DeliveryUse::Decisive.keys().filter_map(|key| document.last(key)).collect();
     let mut is_open = HashMap::new();
     let applies = |entry: &Entry<'_>| {
         let later = is_open.get(entry.key).copied();
         is_open.insert(entry.key.to_owned(), later != Some(false) && template.is_conditional(*entry));
         later.unwrap_or_else(|| {
-            DELIVERY_KEYS.contains(&entry.key) && delivery.iter().any(|other| are_exclusive(*entry, *other))
+            DeliveryUse::Decisive.includes(entry.key)
+                && delivery.iter().any(|other| are_exclusive(*entry, *other))
         })
     };
     document.entries().rev().filter(applies).collect()

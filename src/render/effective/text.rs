@@ -10,7 +10,7 @@ use super::{
     profiles::{ComparisonBase, is_variant_of},
 };
 use crate::{
-    kafka::{KeyId, Role, Value, family::property, key},
+    kafka::{DeliveryUse, KeyId, Role, Value, family::property, key},
     model::effective::{Acknowledged, Effective, Guarantees, Reads, Setting, StartupVerdict, ValueOrigin},
     render::{TextStyle, escaped, table},
 };
@@ -238,18 +238,6 @@ fn is_explicit(effective: &Effective<'_>, key: KeyId) -> bool {
     effective.is_set(key)
 }
 
-/// Keys that are shown even at their defaults, because the guarantees depend on them.
-const GUARANTEE_KEYS: [KeyId; 8] = [
-    key::ACKS,
-    key::ENABLE_IDEMPOTENCE,
-    key::RETRIES,
-    key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION,
-    key::TRANSACTIONAL_ID,
-    key::ENABLE_AUTO_COMMIT,
-    key::ISOLATION_LEVEL,
-    key::AUTO_OFFSET_RESET,
-];
-
 /// Whether a setting is shown without `--all`.
 pub(super) fn is_notable(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>, setting: &Setting<'_>) -> bool {
     setting.origin != ValueOrigin::Default
@@ -257,7 +245,7 @@ pub(super) fn is_notable(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>, settin
         || setting.because.is_some() && !setting.is_unread()
         || setting.definition.key.java_or_self() == key::TRANSACTION_TIMEOUT_MS
             && run.effective.guarantees.transactional == Some(true)
-        || GUARANTEE_KEYS.contains(&setting.definition.key.java_or_self())
+        || DeliveryUse::Shown.includes(setting.definition.key.java_or_self().name())
             && client.role.client().is_none_or(|client| setting.definition.is_used_by(client))
 }
 

@@ -22,7 +22,7 @@ use crate::{
     },
     input::document::{Change, Entry, Separator},
     kafka::{
-        Client, DELIVERY_KEYS, HIDDEN, KeyId, Type, Validator, Value, key, key_with_trailing_text,
+        Client, DeliveryUse, HIDDEN, KeyId, Type, Validator, Value, key, key_with_trailing_text,
         prefix::PrefixKind, secret_in_key,
     },
     model::framework::FrameworkKey,
@@ -186,7 +186,8 @@ fn check_unknown_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, cli
         && !file.document.is_part()
         && !file.is_prefixed()
     {
-        let severity = if DELIVERY_KEYS.contains(&key.name()) { Severity::Warning } else { Severity::Info };
+        let severity =
+            if DeliveryUse::Decisive.includes(key.name()) { Severity::Warning } else { Severity::Info };
         report_misnamed_key(cx, FileRule::PrefixedKeyIgnored, entry, releases_with_key(key, clients), None)
             .grade(severity, Outcome::Ignored)
             .arg(Argument::Meant, key.name());

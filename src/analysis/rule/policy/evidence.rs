@@ -11,7 +11,7 @@ use crate::{
         client::{ClientLibrary, EvidenceLevel, Inference},
         document::Entry,
     },
-    kafka::{DELIVERY_KEYS, KeyId, Role},
+    kafka::{DeliveryUse, KeyId, Role},
 };
 
 /// Determines how certain it is that a finding's settings reach the client.
@@ -146,7 +146,7 @@ fn is_about_delivery(finding: &Finding) -> bool {
     let is_delivery_key = |name: &String| {
         let name =
             KeyId::named_in_any_family(name).next().map_or(name.as_str(), |key| key.java_or_self().name());
-        DELIVERY_KEYS.iter().any(|key| {
+        DeliveryUse::Decisive.keys().any(|key| {
             name.strip_suffix(key).is_some_and(|prefix| prefix.is_empty() || prefix.ends_with('.'))
         })
     };

@@ -11,6 +11,7 @@ use crate::{
     engine::lint::{Error, Notices, ReleaseOrigin, Task, notices::Detail},
     input::document::{Document, Gap},
     input::reader::is_source_code,
+    kafka::DeliveryUse,
     model::classify::{Classification, Kind},
 };
 
@@ -65,25 +66,13 @@ fn reason_to_skip(task: &Task, classification: &Classification) -> Option<Gap> {
     }
 }
 
-/// The settings that decide delivery guarantees. Addresses, ids and credentials are expected to be unknown.
-const GUARANTEE_KEYS: [&str; 8] = [
-    "acks",
-    "enable.auto.commit",
-    "enable.idempotence",
-    "exactly.once.source.support",
-    "isolation.level",
-    "max.in.flight.requests.per.connection",
-    "processing.guarantee",
-    "retries",
-];
-
 /// Returns a `Gap` for each guarantee-related setting whose value is only known at run time.
 fn unknown_value_gaps(document: &Document) -> impl Iterator<Item = Gap> {
     let decides_guarantee = |name: &str| {
         let name = ["main.", "producer.", "consumer.", "override."]
             .iter()
             .fold(name, |name, prefix| name.strip_prefix(prefix).unwrap_or(name));
-        GUARANTEE_KEYS.contains(&name)
+        DeliveryUse::RunTimeValue.includes(name)
     };
     let name = document.source().name();
     let clients = document.parts().iter().chain(document.metadata().map(|_| document));

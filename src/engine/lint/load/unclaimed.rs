@@ -21,18 +21,18 @@ use crate::{
         document::{Document, Gap},
         reader::{ToolClients, find_client_resources, find_delivery_variables, find_nested_connector},
     },
+    kafka::DeliveryUse,
     model::classify::Kind,
 };
 
 /// The kind of gap for a delivery setting in a variable with an application's own prefix.
 pub(super) const UNCLAIMED_VARIABLE: &str = "unclaimed-variable";
 
-const KEYS: [&str; 4] = ["acks", "enable.auto.commit", "enable.idempotence", "isolation.level"];
 const EXTENSIONS: [&str; 6] = ["conf", "env", "ini", "properties", "yaml", "yml"];
 /// Key prefixes that are skipped because a framework's reader handles them.
 const FRAMEWORKS: [&str; 6] = ["%", "camel", "micronaut", "mp.", "quarkus", "spring"];
 
-/// Finds the lines that set one of [`KEYS`], in any spelling, under a name that suggests a Kafka client.
+/// Finds the lines that set a delivery setting, in any spelling, under a name that suggests a Kafka client.
 /// Endpoints in Camel's YAML routes are included.
 fn find_delivery_settings(source: &Source) -> Vec<(Span, &'static str)> {
     let name = source.file_name();
@@ -61,7 +61,7 @@ fn find_delivery_settings(source: &Source) -> Vec<(Span, &'static str)> {
                 .any(|name| ["afka", "producer", "consumer"].iter().any(|word| name.contains(word)))
                 && !FRAMEWORKS.iter().any(|start| parents[0].1.starts_with(start) || parents[0].1 == "mp")
         };
-        let key = KEYS.into_iter().find(|key| ends_with_key(raw_key, key));
+        let key = DeliveryUse::Unclaimed.keys().find(|key| ends_with_key(raw_key, key));
         let key = key.filter(|_| !value.trim().is_empty() && is_about_kafka());
         let topic =
             value.trim().trim_start_matches(['"', '\'']).strip_prefix("kafka:").filter(|_| raw_key == "uri");

@@ -16,12 +16,13 @@ use crate::{
     input::client::{Caveat, ClientLayer, FileSpan, LayerSetting, LayeredClient},
     input::code::{
         clients::{annotations::fixed_setting, libraries::client_kind_of},
-        keys::{BOOTSTRAP_SERVERS, DELIVERY_KEYS, TRANSACTIONAL_ID, is_delivery_key},
+        keys::{BOOTSTRAP_SERVERS, TRANSACTIONAL_ID, is_delivery_key},
         site::{CodeClient, Location, Write},
     },
     input::config_source::{audit, is_for_other_role},
     input::document::ClientKind::{self, Clients, Consumer, Producer, Streams},
     input::spring::template_caveats,
+    kafka::DeliveryUse,
 };
 
 /// The clients that a hook can reach.
@@ -215,7 +216,7 @@ impl Hooks {
         let fragments = clients.iter().filter(|code| is_fragment(code)).flat_map(|code| code.writes());
         for (key, location) in fragments.map(|write| (&*write.key, write.place.key.clone())).chain(sites) {
             if is_delivery_key(key) && !self.contains(&location) {
-                let keys = DELIVERY_KEYS.into_iter().filter(|known| key.ends_with(known)).map(str::to_owned);
+                let keys = DeliveryUse::Code.keys().filter(|known| key.ends_with(known)).map(str::to_owned);
                 self.all.push(Hook {
                     keys: Some(keys.collect()),
                     ..Hook::new(

@@ -8,12 +8,12 @@ use crate::{
     input::client::{LayerSetting, LayerValue, LayeredClient},
     input::code::{
         clients::annotations::{array_elements, constant_text, jvm_files_mentioning},
-        keys::DELIVERY_KEYS,
         site::Location,
     },
     input::config_source::ConfigFiles,
     input::document::ClientKind,
     input::spring::kafka_properties_in,
+    kafka::DeliveryUse,
 };
 
 /// A file that `@PropertySource` names.
@@ -104,5 +104,5 @@ fn delivery_keys_in(text: &str) -> Vec<String> {
         .to_lowercase()
         .replace(['.', '-', '_'], "")
         .replace("transactionidprefix", "transactionalid");
-    DELIVERY_KEYS.into_iter().filter(|key| names.contains(&key.replace('.', ""))).map(str::to_owned).collect()
+    DeliveryUse::Code.keys().filter(|key| names.contains(&key.replace('.', ""))).map(str::to_owned).collect()
 }

@@ -1,0 +1,59 @@
+//! The settings that decide whether records are lost, duplicated or reordered, and where each of them matters.
+
+use DeliveryUse::{Code, Decisive, OwnPrefix, RunTimeValue, Shown, SmallRye, Unclaimed};
+
+/// A purpose for which some of the delivery settings are selected.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum DeliveryUse {
+    /// A mistake in the setting is serious, and a file that has it probably configures a client.
+    Decisive,
+    /// `effective` shows the setting even at its default.
+    Shown,
+    /// A value that is only known at run time is listed as not checked.
+    RunTimeValue,
+    /// Every assignment in source code is either checked or listed as not checked.
+    Code,
+    /// The setting decides the guarantees of a SmallRye channel.
+    SmallRye,
+    /// The setting shows that a prefix of the application's own holds a client.
+    OwnPrefix,
+    /// The setting is reported if it reaches no known client.
+    Unclaimed,
+}
+
+/// Each setting with its uses, and the endings of its names in charts, in lower case and without separators.
+const SETTINGS: [(&str, &[DeliveryUse], &[&str]); 14] = [
+    ("acks", EVERY_USE, &["acks"]),
+    ("auto.offset.reset", &[Shown], &[]),
+    ("connector.client.config.override.policy", &[], &["overridepolicy"]),
+    ("enable.auto.commit", EVERY_USE, &["autocommit"]),
+    ("enable.idempotence", EVERY_USE, &["idempotence"]),
+    ("exactly.once.source.support", &[RunTimeValue], &["exactlyoncesourcesupport"]),
+    ("isolation.level", EVERY_USE, &["isolationlevel"]),
+    ("max.in.flight.requests.per.connection", UNLESS_UNCLAIMED, &["requestsperconnection", "maxinflight"]),
+    ("processing.guarantee", &[Decisive, RunTimeValue, Code], &["processingguarantee"]),
+    ("retries", UNLESS_UNCLAIMED, &["retries"]),
+    ("retry.backoff.ms", &[Decisive], &[]),
+    ("transaction.timeout.ms", &[Decisive], &[]),
+    ("transaction.two.phase.commit.enable", &[Decisive], &[]),
+    ("transactional.id", &[Decisive, Shown, Code, SmallRye], &["transactionalid", "transactionidprefix"]),
+];
+const EVERY_USE: &[DeliveryUse] = &[Decisive, Shown, RunTimeValue, Code, SmallRye, OwnPrefix, Unclaimed];
+const UNLESS_UNCLAIMED: &[DeliveryUse] = &[Decisive, Shown, RunTimeValue, Code, SmallRye, OwnPrefix];
+
+impl DeliveryUse {
+    /// Returns the keys that have this use, in alphabetical order.
+    pub(crate) fn keys(self) -> impl Iterator<Item = &'static str> + Clone {
+        SETTINGS.iter().filter(move |(_, uses, _)| uses.contains(&self)).map(|(key, ..)| *key)
+    }
+
+    pub(crate) fn includes(self, key: &str) -> bool {
+        SETTINGS.iter().any(|(own, uses, _)| *own == key && uses.contains(&self))
+    }
+}
+
+/// Returns each ending of a name in a chart, after the key that such a name sets.
+#[cfg(feature = "system")]
+pub(crate) fn delivery_name_endings() -> impl Iterator<Item = (&'static str, &'static str)> {
+    SETTINGS.iter().flat_map(|(key, _, endings)| endings.iter().map(move |ending| (*key, *ending)))
+}
