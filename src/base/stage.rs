@@ -1,14 +1,22 @@
 //! Recognises deployment stages in the names of profiles, overlays and values files.
 
+const PRODUCTION: [&str; 3] = ["prd", "prod", "production"];
+const BEFORE_PRODUCTION: [&str; 11] =
+    ["dev", "development", "local", "preprod", "qa", "sandbox", "stage", "staging", "stg", "test", "uat"];
+
+/// Returns the usual names of all stages.
+pub(crate) fn stages() -> impl Iterator<Item = &'static str> {
+    BEFORE_PRODUCTION.into_iter().chain(PRODUCTION)
+}
+
 /// Whether `name` is one of the usual names of production.
 pub(crate) fn is_production(name: &str) -> bool {
-    matches!(name, "prd" | "prod" | "production")
+    PRODUCTION.contains(&name)
 }
 
 /// Whether `name` is one of the usual names of a stage for development or testing.
 pub(crate) fn is_before_production(name: &str) -> bool {
-    ["dev", "development", "local", "preprod", "qa", "sandbox", "stage", "staging", "stg", "test", "uat"]
-        .contains(&name)
+    BEFORE_PRODUCTION.contains(&name)
 }
 
 pub(crate) fn is_stage(name: &str) -> bool {

@@ -1,23 +1,15 @@
 //! Evaluates the conditions under which Spring creates a bean.
 
 use super::expression;
-use crate::{base::placeholder, input::config_source::Environment};
+use crate::{
+    base::{placeholder, stage},
+    input::config_source::Environment,
+};
 
-/// The usual names of deployment stages. An application runs in one stage, and may add any other profile to it.
-pub(crate) const STAGES: [&str; 12] = [
-    "default",
-    "dev",
-    "development",
-    "local",
-    "preprod",
-    "prd",
-    "prod",
-    "production",
-    "qa",
-    "staging",
-    "test",
-    "uat",
-];
+/// Returns the profiles that stand for a stage. An application runs in one stage, and may add any other profile to it.
+pub(crate) fn stage_profiles() -> impl Iterator<Item = &'static str> {
+    stage::stages().chain(["default"])
+}
 
 /// One condition on a bean or on its class.
 #[derive(Clone, PartialEq, Eq)]
@@ -98,5 +90,5 @@ fn is_variable(name: &str, environment: &Environment) -> bool {
 }
 
 fn is_stage(profile: &str) -> bool {
-    STAGES.contains(&profile)
+    stage_profiles().any(|stage| stage == profile)
 }

@@ -33,7 +33,7 @@ pub(crate) use self::variables::match_name_style;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::{
     binding_levels::MISPLACED_IN_BINDING,
-    conditions::{BeanCondition, STAGES},
+    conditions::{BeanCondition, stage_profiles},
     declared::FunctionBean,
     framework::kafka_properties_in,
 };

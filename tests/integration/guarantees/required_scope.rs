@@ -76,7 +76,9 @@ fn beans_are_checked_under_the_required_profile() {
         let files = [(BASE, base), other, (CODE, &factory("", "acks"))];
         assert_eq!(unmet("profiles = ['live']\npaths = ['*.java']", &files), expected, "{base} {other:?}");
     }
-    for (profile, expected) in [("dev", 0), ("!prod", 0), ("!dev", 1)] {
+    for (profile, expected) in
+        [("dev", 0), ("stg", 0), ("sandbox", 0), ("!prod", 0), ("!dev", 1), ("!stg", 1)]
+    {
         let code = factory(&format!("@Profile(\"{profile}\")"), "\"1\"");
         assert_eq!(unmet("profiles = ['prod']", &[(BASE, STRONG), (CODE, &code)]), expected, "{profile}");
     }

@@ -3,6 +3,7 @@
 use super::regions::{encloses, method_location, whole_file};
 use crate::{
     base::sort::sorted_unique,
+    base::stage::means_production,
     input::application::{Application, Scenario},
     input::client::LayeredClient,
     input::code::{
@@ -16,7 +17,7 @@ use crate::{
         source_file::SourceFile,
     },
     input::config_source::Environment,
-    input::spring::{BeanCondition, STAGES},
+    input::spring::{BeanCondition, stage_profiles},
 };
 
 /// The annotations that make Spring create an instance of a class.
@@ -140,7 +141,7 @@ impl Activation {
         let mut stages: Vec<_> = open.flat_map(BeanCondition::stages).collect();
         // Production needs no file of its own.
         let mut named = environments.iter().flat_map(|(known, _)| &known.profiles).chain(&stages);
-        if !stages.is_empty() && !named.any(|name| name.starts_with("prod") || name == "prd") {
+        if !stages.is_empty() && !named.any(|name| means_production(name) == Some(true)) {
             stages.push("prod".into());
         }
         for stage in stages.into_iter().filter(|stage| stage != "test" && project.profiles().is_none()) {
@@ -222,7 +223,7 @@ impl Activation {
             self.conditions_at(site).any(|index| self.conditions[index].holds(&environment) == Some(false))
         };
         let enabling = names(&running);
-        client.profiles.without_client = (STAGES.into_iter().map(String::from).filter(is_other_stage))
+        client.profiles.without_client = (stage_profiles().map(String::from).filter(is_other_stage))
             .chain(names(&stopped))
             .filter(|name| !enabling.contains(name))
             .collect();
