@@ -18,10 +18,6 @@ use crate::base::{
     vfs::{Disk, FileSystem},
 };
 
-/// Whether project discovery is compiled out. The web page's build sets this because it checks a single
-/// pasted file, which lets the linker drop the readers of `ackward.toml`, build files and globs.
-pub(crate) const ALWAYS_ISOLATED: bool = cfg!(ackward_isolated);
-
 /// Finds the project configuration for each file in a run.
 ///
 /// By default, a file uses the nearest `ackward.toml` in its repository, so one run can span several
@@ -60,7 +56,6 @@ impl Projects {
         isolated: bool,
     ) -> Result<Self, ProjectError> {
         let mode = match config_path {
-            _ if ALWAYS_ISOLATED => Mode::Isolated,
             Some(path) => {
                 let path = normalize_path(working_dir.join(path));
                 Mode::Explicit(Arc::new(Project::read(&*file_system, &path, working_dir)?))
@@ -106,7 +101,7 @@ impl Projects {
         cache: &mut ProjectsByDirectory,
     ) -> Result<Arc<Project>, ProjectError> {
         let config = directory.join(FILE_NAME);
-        if !ALWAYS_ISOLATED && !matches!(self.mode, Mode::Isolated) && self.file_system.is_file(&config) {
+        if !matches!(self.mode, Mode::Isolated) && self.file_system.is_file(&config) {
             let mut project = Project::read(&*self.file_system, &config, &self.working_dir)?;
             let is_root = project.layers[0].config.root.as_ref().is_some_and(|root| root.value)
                 || self.file_system.is_repository(directory);

@@ -25,7 +25,6 @@ pub use crate::compat::renamed::project::*;
 pub use config::{Config, FILE_NAME, FailOn, Spanned};
 #[cfg(feature = "system")]
 pub(crate) use declarations::{Declaration, DeclarationKind};
-pub(crate) use discover::ALWAYS_ISOLATED;
 pub use discover::{Layer, Project, Projects};
 pub use error::ProjectError;
 #[cfg(feature = "system")]

@@ -12,7 +12,7 @@ use crate::{
     model::classify::{Kind, classify},
     model::family::FamilyHints,
     workspace::build_files::bindings::{SelectedRelease, release_of},
-    workspace::project::{ALWAYS_ISOLATED, SettingSource},
+    workspace::project::SettingSource,
 };
 
 /// Returns the document with its non-Java clients attached as parts, or `None` if it has none.
@@ -26,7 +26,7 @@ pub(super) fn assign_families(
     let spec = &applied.settings.client;
     let requested = task.requested_releases();
     let detect = |library| {
-        if ALWAYS_ISOLATED || lookup.isolated {
+        if lookup.isolated {
             return None;
         }
         let path = files.path(document.source());

@@ -26,7 +26,6 @@ use crate::{
     },
     kafka::Role,
     workspace::build_files::artifact_name,
-    workspace::project::ALWAYS_ISOLATED,
 };
 
 /// A part or a gap of a file, with its identity before equal names are told apart.
@@ -39,7 +38,7 @@ struct Located<'a> {
 
 /// Gives every client of a run its identity, unless that was done before.
 pub(crate) fn identify(inventory: &Inventory) {
-    if ALWAYS_ISOLATED || inventory.files.iter().all(|file| file.unread_clients.get().is_some()) {
+    if inventory.files.iter().all(|file| file.unread_clients.get().is_some()) {
         return;
     }
     let mut files: Vec<&LoadedFile> = inventory.files.iter().collect();

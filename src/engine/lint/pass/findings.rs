@@ -37,7 +37,6 @@ use crate::{
         window::{WindowResults, WindowViolation},
     },
     input::document::describe_environments,
-    workspace::project::ALWAYS_ISOLATED,
 };
 
 /// The findings in one file.
@@ -77,7 +76,7 @@ pub(crate) fn collect(
     let runs_rules = lookup.gate.purpose != Purpose::Standings;
     let groups = if runs_rules { ClientGroup::all(files, &inventory.links, context) } else { Vec::new() };
     let assumptions = Assumptions::new(inventory, &groups, context);
-    let has_requirements = !ALWAYS_ISOLATED && has_requirements(inventory, lookup);
+    let has_requirements = has_requirements(inventory, lookup);
     if has_requirements {
         services::identify(inventory);
     }
@@ -89,20 +88,11 @@ pub(crate) fn collect(
         for found in &mut found {
             assumptions.downgrade_if_handled_in_code(&mut found.violation);
         }
-        if !ALWAYS_ISOLATED {
-            found.extend(attribute_to_clients(
-                check_requirements_and_gaps(
-                    inventory,
-                    index,
-                    has_requirements,
-                    lookup,
-                    context,
-                    &mut evaluation,
-                ),
-                index,
-                files,
-            ));
-        }
+        found.extend(attribute_to_clients(
+            check_requirements_and_gaps(inventory, index, has_requirements, lookup, context, &mut evaluation),
+            index,
+            files,
+        ));
         (found, evaluation)
     });
     let (from_clients, evaluations) = from_clients.into_iter().unzip();

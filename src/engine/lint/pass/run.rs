@@ -43,7 +43,7 @@ use crate::{
     },
     input::document::{ClientMetadata, Document},
     model::classify::{Dialect, Kind},
-    workspace::project::{ALWAYS_ISOLATED, SettingSource},
+    workspace::project::SettingSource,
 };
 
 /// The result of a check: the report, and the settings and fixes of its files.
@@ -79,8 +79,7 @@ impl Run {
                     .iter()
                     .all(|rule| rule.id != finding.rule);
             // A nested project cannot switch off the requirements of an enclosing one.
-            let is_enforced = !ALWAYS_ISOLATED
-                && finding.rule.starts_with("requirement-")
+            let is_enforced = finding.rule.starts_with("requirement-")
                 && matches!(applied.settings.fail_on.by, SettingSource::Line(..))
                 && applied.project.is_enforced_from_above(input.shown.as_ref());
             applied
@@ -170,7 +169,7 @@ impl Pass {
             unread: Vec::new(),
             #[cfg(feature = "system")]
             renders: Arc::clone(&inventory.renders),
-            clients: if !ALWAYS_ISOLATED && request.lookup.gate.lists_clients {
+            clients: if request.lookup.gate.lists_clients {
                 gate::list_all_clients(&inventory, context)
             } else {
                 Vec::new()
@@ -183,11 +182,8 @@ impl Pass {
         };
         let ids = pass.list_files(&inventory, &findings);
         pass.add_findings(findings, &ids);
-        if !ALWAYS_ISOLATED {
-            let Run { report, tasks, .. } = &mut pass.run;
-            pass.requirement_warnings =
-                empty_selections::report(&inventory, request, context, report, tasks)?;
-        }
+        let Run { report, tasks, .. } = &mut pass.run;
+        pass.requirement_warnings = empty_selections::report(&inventory, request, context, report, tasks)?;
         pass.run.report.sort();
         Ok(pass)
     }

@@ -22,7 +22,7 @@ use crate::{
     engine::lint::{Error, Notices},
     input::assembly::{InputKind, ProjectInfo as _},
     workspace::build_files::{BuildFileDependents, is_build_file},
-    workspace::project::{ALWAYS_ISOLATED, FILE_NAME, Sourced},
+    workspace::project::{FILE_NAME, Sourced},
 };
 #[cfg(feature = "system")]
 use crate::{base::vfs::Recording, workspace::git::WorkTree};
@@ -141,9 +141,6 @@ impl FileRequest {
     /// Returns the names of the inputs to skip because their project's preset excludes hidden and ignored
     /// files.
     pub(crate) fn hidden_inputs_to_skip(&self) -> HashSet<&str> {
-        if ALWAYS_ISOLATED {
-            return HashSet::new();
-        }
         let visible = std::cell::LazyCell::new(|| {
             let files =
                 self.lookup.roots.iter().flat_map(|root| visible_files(root, &*self.lookup.file_system));
@@ -213,7 +210,7 @@ fn named_project_files(scope: &Scope, file_system: &dyn FileSystem) -> Vec<PathB
     let exists = |path: &Path| file_system.is_file(&normalize_path(scope.here.join(path)));
     let may_govern =
         |path: &Path| path.ends_with(FILE_NAME) || is_build_file(&slash_path(&scope.here.join(path)));
-    paths.filter(|path| !ALWAYS_ISOLATED && !scope.isolated && may_govern(path) && exists(path)).collect()
+    paths.filter(|path| !scope.isolated && may_govern(path) && exists(path)).collect()
 }
 
 /// Returns the scope's paths, plus the directories configured by the build files and `ackward.toml` files in
@@ -254,9 +251,6 @@ fn add_dependents(
     roots: &mut Vec<PathBuf>,
     found: &mut FoundInputs,
 ) {
-    if ALWAYS_ISOLATED {
-        return;
-    }
     let absolute = |path: &Path| normalize_path(scope.here.join(path));
     let build_files: Vec<PathBuf> =
         named.iter().filter(|path| !path.ends_with(FILE_NAME)).map(|path| absolute(path)).collect();

@@ -19,7 +19,6 @@ use crate::{
     base::source::{Source, normalize_path, slash_path},
     base::vfs::{Disk, FileKind, FileSystem, Listings, MAX_FILE_SIZE},
     engine::lint::Error,
-    workspace::project::ALWAYS_ISOLATED,
 };
 
 /// The maximum size of an input file in bytes, far above that of any client configuration.
@@ -264,9 +263,6 @@ impl FileSearch<'_> {
 
     /// Adds the files under a directory that could contain configuration.
     fn walk(&mut self, typed: &Path) {
-        if ALWAYS_ISOLATED {
-            return;
-        }
         // The default scope has an empty working directory, which means the current one.
         let root = self.working_dir.join(typed);
         let absolute = self.file_system.is_on_disk().then(|| std::path::absolute(&root).ok()).flatten();

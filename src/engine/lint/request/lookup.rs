@@ -23,7 +23,7 @@ use crate::{
     engine::lint::{Error, Notices, notices::Detail},
     input::document::Document,
     workspace::build_files::{DeclaredRelease, Detected, Detector},
-    workspace::project::{self, ALWAYS_ISOLATED, Project, Projects, Selection, SettingSource, Sourced},
+    workspace::project::{self, Project, Projects, Selection, SettingSource, Sourced},
 };
 
 /// Resolves the ackward settings for each file.
@@ -378,9 +378,6 @@ impl Lookup {
 
     /// Detects the client release from the build files that enclose `file`.
     fn detect_build(&self, file: &Path, project: &Project) -> Option<Arc<Detected>> {
-        if ALWAYS_ISOLATED {
-            return None;
-        }
         let mut detector = self.detector.lock().unwrap_or_else(PoisonError::into_inner);
         detector.detect(&normalize_path(file.parent().unwrap_or(&self.here)), &project.top)
     }

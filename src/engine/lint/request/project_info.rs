@@ -18,7 +18,6 @@ use crate::{
     input::assembly::{ConfigServer, DeclaredService, Files, FrameworkVersion, InputKinds, ProjectInfo},
     input::document::DeclaredReleases,
     workspace::build_files::{Detector, artifact_name},
-    workspace::project::ALWAYS_ISOLATED,
 };
 
 /// These methods ignore errors, which are reported when the file's settings are looked up.
@@ -28,7 +27,7 @@ impl ProjectInfo for Lookup {
     }
 
     fn required_profiles(&self, file: &Path) -> Option<Vec<String>> {
-        self.project(file.parent().filter(|_| !ALWAYS_ISOLATED)?).ok()?.required_profiles(file)
+        self.project(file.parent()?).ok()?.required_profiles(file)
     }
 
     fn frameworks(&self, file: &Path) -> Vec<FrameworkVersion> {
@@ -63,11 +62,11 @@ impl ProjectInfo for Lookup {
     }
 
     fn artifact_name(&self, module: &Path, files: &Files) -> Option<String> {
-        if ALWAYS_ISOLATED { None } else { artifact_name(module, files) }
+        artifact_name(module, files)
     }
 
     fn has_neighbours(&self) -> bool {
-        !ALWAYS_ISOLATED
+        true
     }
 
     fn modules(&self, directory: &Path, files: &Files) -> Vec<PathBuf> {
@@ -75,7 +74,7 @@ impl ProjectInfo for Lookup {
     }
 
     fn config_server(&self, file: &Path) -> Option<Arc<ConfigServer>> {
-        self.project(file.parent().filter(|_| !ALWAYS_ISOLATED)?).ok()?.config_server(file).cloned()
+        self.project(file.parent()?).ok()?.config_server(file).cloned()
     }
 
     fn is_complete(&self, file: &Path) -> bool {
@@ -84,7 +83,7 @@ impl ProjectInfo for Lookup {
     }
 
     fn declared_service(&self, file: &Path) -> Option<Arc<DeclaredService>> {
-        self.project(file.parent().filter(|_| !ALWAYS_ISOLATED)?).ok()?.service(file).cloned()
+        self.project(file.parent()?).ok()?.service(file).cloned()
     }
 
     #[cfg(feature = "tree-sitter")]
@@ -131,7 +130,7 @@ impl Lookup {
         file: &Path,
         query: impl FnOnce(&mut Detector, &Path, &Path) -> T,
     ) -> Option<T> {
-        if ALWAYS_ISOLATED || self.isolated {
+        if self.isolated {
             return None;
         }
         let directory = file.parent()?;

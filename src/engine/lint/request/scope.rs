@@ -12,7 +12,7 @@ use crate::{
     base::source::Source,
     engine::lint::{Error, Notices},
     kafka::Role,
-    workspace::project::{ALWAYS_ISOLATED, FailOn, Settings, Sourced, nearest, settings::RuleToggle},
+    workspace::project::{FailOn, Settings, Sourced, nearest, settings::RuleToggle},
 };
 
 /// The files that a command reads, and the source of their settings.
@@ -68,9 +68,6 @@ impl Scope {
 
     /// The matcher for the patterns passed to [`Scope::exclude`].
     pub(crate) fn exclusions(&self) -> Result<Gitignore, Error> {
-        if ALWAYS_ISOLATED {
-            return Ok(Gitignore::empty());
-        }
         let invalid = |error| Error::Read { path: "--exclude".into(), error: io::Error::other(error) };
         let mut builder = GitignoreBuilder::new(&self.here);
         for pattern in self.paths.iter().filter_map(|path| exclusion_pattern(path)) {

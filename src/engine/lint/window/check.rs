@@ -26,10 +26,7 @@ use crate::{
     },
     input::document::Gap,
     txn_window::{answer::SolveError, inputs::InputName, sources::Origin},
-    workspace::{
-        git::display_path_in,
-        project::{ALWAYS_ISOLATED, Pipeline},
-    },
+    workspace::{git::display_path_in, project::Pipeline},
 };
 
 /// The results of the saved windows in one pass. File ids are indices into the inventory.
@@ -47,7 +44,7 @@ pub(crate) struct WindowResults {
 impl SavedWindows {
     /// Returns the saved windows that a check reports.
     pub(in crate::engine::lint) fn to_check(request: &FileRequest) -> Self {
-        if ALWAYS_ISOLATED || request.lookup.gate.purpose == Purpose::Standings {
+        if request.lookup.gate.purpose == Purpose::Standings {
             return Self::default();
         }
         let (rule, lookup) =
@@ -68,7 +65,7 @@ impl SavedWindows {
         context: &Context,
     ) -> WindowResults {
         let mut results = WindowResults::default();
-        if ALWAYS_ISOLATED || self.is_empty() {
+        if self.is_empty() {
             return results;
         }
         services::identify(inventory);

@@ -23,7 +23,7 @@ use crate::{
         },
     },
     input::client::EvidenceLevel,
-    workspace::{git::display_path_in, project::ALWAYS_ISOLATED},
+    workspace::git::display_path_in,
 };
 
 /// The `[pipeline.transaction]` tables of a run's projects, one for each writer.
@@ -56,9 +56,6 @@ impl SizedClient {
 
 impl SavedWindows {
     pub(in crate::engine::lint) fn of(request: &FileRequest) -> Self {
-        if ALWAYS_ISOLATED {
-            return Self::default();
-        }
         let lookup = &request.lookup;
         let projects = request.inputs.iter().map(|input| lookup.project_of(input));
         // A directory without any candidate file may still have an `ackward.toml`.

@@ -13,7 +13,7 @@ use crate::input::{
 
 /// Returns the config repository that serves a file.
 pub(crate) fn config_repository_of(path: &Path, files: &Files) -> Option<Arc<ConfigRepository>> {
-    if cfg!(ackward_isolated) || !contents::has_served_name(path) || !files.project().has_neighbours() {
+    if !contents::has_served_name(path) || !files.project().has_neighbours() {
         return None;
     }
     let directory = path.parent()?;

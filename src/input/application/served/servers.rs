@@ -238,10 +238,7 @@ pub(in crate::input::application) fn repository_for_client(
     resources: &Path,
     files: &Files,
 ) -> Option<Arc<ConfigRepository>> {
-    if cfg!(ackward_isolated)
-        || !resources.ends_with(MAIN_RESOURCES)
-        || ConfigUse::of(resources, files).names.is_empty()
-    {
+    if !resources.ends_with(MAIN_RESOURCES) || ConfigUse::of(resources, files).names.is_empty() {
         return None;
     }
     let servers = Servers::around(resources, files);
