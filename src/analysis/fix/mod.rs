@@ -17,7 +17,9 @@ pub use self::edits::{FixLevel, Round, apply, apply_edits};
 #[cfg(feature = "system")]
 pub(crate) use self::interrupt::{WriteGuard, finish_writes_on_signal, is_interrupted};
 pub(crate) use self::references::References;
-pub(crate) use self::verify::{SideEffect, verify, verify_comments, verify_fixes};
+#[cfg(feature = "system")]
+pub(crate) use self::verify::verify_comments;
+pub(crate) use self::verify::{SideEffect, verify, verify_fixes};
 #[cfg(feature = "system")]
 pub use self::write::{WriteError, write_new, write_over};
 #[cfg_attr(not(ackward_semver), doc(hidden))]

@@ -49,6 +49,7 @@ pub use request::applied::{FileSettings, ReleaseOrigin, ReleaseSelection};
 pub use request::brokers::Brokers;
 pub use request::documents::DocumentCache;
 pub use request::files;
+#[cfg(feature = "system")]
 pub(crate) use request::logs;
 pub use request::lookup::Lookup;
 pub use request::patches::{Differences, PatchDifference, Patches};

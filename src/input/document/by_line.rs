@@ -5,6 +5,7 @@ use std::ops::Range;
 use super::{
     change::Change,
     draft::{Draft, ParsedEntry},
+    embedded_json::starts_like_json,
     joined_lines::JoinedLines,
     types::{Comment, Document, Entry, Grammar, Syntax},
 };
@@ -80,13 +81,6 @@ fn may_continue(ParsedEntry { key, value, .. }: &ParsedEntry<'_>, below: &[u8]) 
         && !starts_like_json(below);
     let is_anchor = value.starts_with('&') && !value.contains(' ');
     !(value.is_empty() || value.starts_with('#') || is_anchor || has_comments)
-}
-
-/// Whether embedded text starts like a JSON object or a list of objects. `{{` starts an action of a template.
-pub(crate) fn starts_like_json(text: &[u8]) -> bool {
-    let text = text.trim_ascii_start();
-    let item = text.strip_prefix(b"[").map_or(text, <[u8]>::trim_ascii_start);
-    item.starts_with(b"{") && !item.starts_with(b"{{")
 }
 
 /// The grammar of a file that was read by line. Its only edit is a new comment.

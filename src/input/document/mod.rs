@@ -19,6 +19,7 @@ mod by_line;
 mod change;
 mod draft;
 mod embedded;
+mod embedded_json;
 mod find;
 mod gap;
 mod host;
@@ -37,10 +38,11 @@ mod types;
 mod unparsed;
 
 #[cfg(feature = "system")]
-pub(crate) use self::by_line::{read_by_line, starts_like_json};
+pub(crate) use self::by_line::read_by_line;
 pub use self::change::{Change, EmbeddedText, NewEntry};
 pub use self::draft::{Draft, ParsedEntry};
 pub use self::embedded::{EmbeddedDocument, embed};
+pub(crate) use self::embedded_json::starts_like_json;
 pub(crate) use self::gap::{Gap, Limit};
 pub(crate) use self::host::Host;
 #[cfg(feature = "system")]

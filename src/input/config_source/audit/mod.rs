@@ -18,6 +18,7 @@ use crate::{
 pub(crate) static SPRING: Audit = Audit(LazyLock::new(|| parse(include_str!("spring.tsv"))));
 pub(crate) static CLOUD_STREAM: Audit = Audit(LazyLock::new(|| parse(include_str!("cloud_stream.tsv"))));
 pub(crate) static SMALLRYE: Audit = Audit(LazyLock::new(|| parse(include_str!("smallrye.tsv"))));
+#[cfg_attr(not(feature = "tree-sitter"), allow(dead_code, reason = "its rows are about source code"))]
 pub(crate) static MICRONAUT: Audit = Audit(LazyLock::new(|| parse(include_str!("micronaut.tsv"))));
 
 /// The table of one framework, sorted by scope and name.
