@@ -21,11 +21,9 @@ for (const [name, text, release] of [
     await app.check(name, text, release);
     const report = json("check", name, text, release);
     expect(await app.copy("Findings", "JSON")).toBe(report);
-    // A pasted file has no project, and so neither a service nor an id.
-    const pasted = (command: string) =>
-      json(command, name, text, release).replace(/^ {6}"(service|id)": .*\n/gm, "");
-    expect(await app.copy("Effective values", "JSON")).toBe(pasted("effective"));
-    expect(await app.copy("Simulated failures", "JSON")).toBe(pasted("simulate"));
+    const printed = (command: string) => json(command, name, text, release);
+    expect(await app.copy("Effective values", "JSON")).toBe(printed("effective"));
+    expect(await app.copy("Simulated failures", "JSON")).toBe(printed("simulate"));
     const messages = (JSON.parse(report) as Report).findings.map((finding) => finding.message);
     expect(messages).not.toEqual([]);
     await expect(app.card("Findings").locator("h3")).toHaveText(
