@@ -21,9 +21,13 @@ for (const [name, text, release] of [
     await app.check(name, text, release);
     const report = json("check", name, text, release);
     expect(await app.copy("Findings", "JSON")).toBe(report);
-    const printed = (command: string) => json(command, name, text, release);
-    expect(await app.copy("Effective values", "JSON")).toBe(printed("effective"));
-    expect(await app.copy("Simulated failures", "JSON")).toBe(printed("simulate"));
+    // The command names services after its working directory, and the page has none.
+    const pasted = (command: string) =>
+      json(command, name, text, release)
+        .replace(/^( {6}"(?:service|id)": ")docs\/web\//gm, "$1")
+        .replace(/^( {6}"(?:service|id)": ")web\b/gm, "$1.");
+    expect(await app.copy("Effective values", "JSON")).toBe(pasted("effective"));
+    expect(await app.copy("Simulated failures", "JSON")).toBe(pasted("simulate"));
     const messages = (JSON.parse(report) as Report).findings.map((finding) => finding.message);
     expect(messages).not.toEqual([]);
     await expect(app.card("Findings").locator("h3")).toHaveText(
