@@ -13,6 +13,7 @@ pub mod env;
 pub(crate) mod flink;
 pub(crate) mod hocon;
 pub mod json;
+pub(crate) mod layout;
 pub(crate) mod librdkafka;
 pub(crate) mod log;
 pub(crate) mod micronaut;

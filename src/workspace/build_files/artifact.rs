@@ -2,8 +2,7 @@
 
 use std::path::Path;
 
-use super::pom::Pom;
-use crate::input::assembly::Files;
+use crate::{input::assembly::Files, input::layout::Pom};
 
 /// Returns the name that a Maven, Gradle, Go or Python module declares.
 pub(crate) fn artifact_name(module: &Path, files: &Files) -> Option<String> {

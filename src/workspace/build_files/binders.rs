@@ -2,12 +2,11 @@
 
 use std::{collections::BTreeSet, path::Path};
 
-use super::{
-    files::BuildFileCache,
-    maven,
-    script::{Comments, Script},
+use super::{files::BuildFileCache, maven};
+use crate::{
+    input::layout::{Comments, Script},
+    input::spring::STREAMS_LIBRARY,
 };
-use crate::input::spring::STREAMS_LIBRARY;
 
 /// Returns the binders declared in the nearest build file, such as `kafka`, `kafka-streams` and `rabbit`.
 /// Kafka Streams itself is listed as [`STREAMS_LIBRARY`].

@@ -10,8 +10,8 @@ use std::{
 use super::{
     evidence::{ArtifactKind, Evidence},
     libraries::{self, CLIENTS, KAFKA_GROUP, Library, SPRING_BOOT_PLUGIN},
-    script::{Comments, Script, ScriptLiteral},
 };
+use crate::input::layout::{Comments, Script, ScriptLiteral};
 
 /// A set of build scripts with a shared variable scope. The first definition of a variable takes precedence.
 #[derive(Debug, Default)]

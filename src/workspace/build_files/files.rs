@@ -8,10 +8,10 @@ use std::{
 
 use foldhash::HashMap;
 
-use super::pom::Pom;
 use crate::{
     base::source::normalize_path,
     base::vfs::{DirEntry, Disk, FileSystem},
+    input::layout::Pom,
 };
 
 /// A cache of file contents, parsed POMs and directory listings on top of a file system.

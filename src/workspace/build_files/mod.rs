@@ -16,8 +16,6 @@ mod maven;
 mod names;
 mod other_tools;
 mod pattern;
-mod pom;
-mod script;
 #[cfg(test)]
 mod tests;
 mod version_spec;

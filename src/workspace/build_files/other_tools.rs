@@ -4,8 +4,8 @@ use std::path::Path;
 
 use super::{
     coordinates::Scripts, evidence::Evidence, files::BuildFileCache, libraries::may_depend_on_clients, locks,
-    script::Comments,
 };
+use crate::input::layout::Comments;
 
 /// Detects the release from the sbt, Mill, Bazel, Ivy or Clojure files in a directory. Lock files take
 /// precedence over build scripts.

@@ -21,6 +21,7 @@ const ORDER: &[&str] = &[
     "input/document",
     "input/client",
     "input/assembly",
+    "input/layout",
     "input/properties",
     "input/container",
     "input/json",

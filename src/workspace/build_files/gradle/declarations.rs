@@ -2,12 +2,10 @@
 
 use std::path::PathBuf;
 
-use super::{
-    sources::{GradleScript, GradleSources, dotted_names},
-    statements::GradleStatement,
-};
+use super::sources::{GradleScript, GradleSources, dotted_names};
 use crate::{
     base::source::file_name,
+    input::layout::GradleStatement,
     workspace::build_files::{
         coordinates::Coordinates,
         evidence::{ArtifactKind, Evidence},

@@ -4,7 +4,6 @@ mod catalog;
 mod declarations;
 mod resolve;
 mod sources;
-mod statements;
 
 use std::{
     iter,
@@ -18,13 +17,11 @@ use self::{
     declarations::{Declaration, Declarations, GradleScope, GradleVersion, Usage, project_path},
     sources::{Directories, GradleSources, SETTINGS, catalogs_in, scripts_in},
 };
-use super::{
-    evidence::Evidence,
-    files::BuildFileCache,
-    locks,
-    script::{Comments, Script},
+use super::{evidence::Evidence, files::BuildFileCache, locks};
+use crate::{
+    base::source::{file_name, normalize_path},
+    input::layout::{Comments, Script},
 };
-use crate::base::source::{file_name, normalize_path};
 
 /// The maximum number of subprojects, and of project dependencies, to inspect.
 const MAX_PROJECTS: usize = 200;

@@ -9,16 +9,13 @@ use std::{
 use foldhash::HashMap;
 use java_properties::{LineContent, PropertiesIter};
 
-use super::{
-    catalog,
-    statements::{GradleStatement, Statements},
-};
+use super::catalog;
 use crate::{
     base::source::file_name,
+    input::layout::{Comments, GradleStatement, Script, Statements},
     workspace::build_files::{
         coordinates::{Coordinates, Scripts},
         files::BuildFileCache,
-        script::{Comments, Script},
     },
 };
 

@@ -11,8 +11,8 @@ use super::{
     evidence::{ArtifactKind, DeclaredRelease, Evidence},
     files::BuildFileCache,
     libraries::Library,
-    pom::Pom,
 };
+use crate::input::layout::Pom;
 
 /// The maximum number of modules to inspect for one POM.
 const MAX_MODULES: usize = 200;

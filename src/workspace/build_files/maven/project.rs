@@ -9,11 +9,11 @@ use foldhash::{HashMap, HashSet};
 
 use crate::{
     base::source::normalize_path,
+    input::layout::{ElementText, Parent, Pom, PomDependency},
     workspace::build_files::{
         evidence::{ArtifactKind, Evidence},
         files::BuildFileCache,
         libraries::Library,
-        pom::{ElementText, Parent, Pom, PomDependency},
     },
 };
 

@@ -6,10 +6,14 @@ use std::{collections::VecDeque, path::PathBuf};
 use foldhash::HashSet;
 
 use super::project::{MavenProject, Repository};
-use crate::workspace::build_files::{
-    evidence::{ArtifactKind, DeclaredRelease, Evidence},
-    libraries::{CLIENTS, KAFKA_GROUP, Library, depends_directly, may_depend_on_clients, may_manage_clients},
-    pom::{ElementText, Pom, PomDependency},
+use crate::{
+    input::layout::{ElementText, Pom, PomDependency},
+    workspace::build_files::{
+        evidence::{ArtifactKind, DeclaredRelease, Evidence},
+        libraries::{
+            CLIENTS, KAFKA_GROUP, Library, depends_directly, may_depend_on_clients, may_manage_clients,
+        },
+    },
 };
 
 pub(super) fn resolve_release(project: &MavenProject, repository: &mut Repository<'_>) -> Option<Evidence> {

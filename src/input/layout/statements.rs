@@ -7,7 +7,7 @@ const MAX_DEPTH: usize = 32;
 
 /// The statements of a script, ordered by start offset.
 #[derive(Debug)]
-pub(super) struct Statements {
+pub(crate) struct Statements {
     /// The script without comments, and with its literals masked.
     code: String,
     nodes: Vec<StatementNode>,
@@ -23,13 +23,13 @@ struct StatementNode {
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct GradleStatement<'a> {
+pub(crate) struct GradleStatement<'a> {
     all: &'a Statements,
     node: &'a StatementNode,
 }
 
 impl Statements {
-    pub(super) fn new(code: String) -> Self {
+    pub(crate) fn new(code: String) -> Self {
         let mut nodes: Vec<StatementNode> = Vec::new();
         // The statements whose blocks are open, each with its number of open brackets.
         let mut outer: Vec<(usize, usize)> = Vec::new();
@@ -69,12 +69,12 @@ impl Statements {
         Self { code, nodes }
     }
 
-    pub(super) fn iter(&self) -> impl Iterator<Item = GradleStatement<'_>> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = GradleStatement<'_>> {
         self.nodes.iter().map(|node| GradleStatement { all: self, node })
     }
 
     /// Returns the innermost statement that contains `offset`.
-    pub(super) fn innermost_at(&self, offset: usize) -> Option<GradleStatement<'_>> {
+    pub(crate) fn innermost_at(&self, offset: usize) -> Option<GradleStatement<'_>> {
         let index = self.nodes.partition_point(|node| node.span.start <= offset).checked_sub(1)?;
         let last = GradleStatement { all: self, node: &self.nodes[index] };
         std::iter::once(last).chain(last.ancestors()).find(|statement| statement.node.span.contains(&offset))
@@ -82,48 +82,48 @@ impl Statements {
 }
 
 impl<'a> GradleStatement<'a> {
-    pub(super) fn span(self) -> Range<usize> {
+    pub(crate) fn span(self) -> Range<usize> {
         self.node.span.clone()
     }
 
     /// Returns the span of the statement's head, which is the part before its first block.
-    pub(super) fn head_span(self) -> Range<usize> {
+    pub(crate) fn head_span(self) -> Range<usize> {
         self.node.span.start..self.node.block.unwrap_or(self.node.span.end)
     }
 
-    pub(super) fn head(self) -> &'a str {
+    pub(crate) fn head(self) -> &'a str {
         &self.all.code[self.head_span()]
     }
 
     /// Returns the identifiers before the statement's first block.
-    pub(super) fn identifiers(self) -> impl Iterator<Item = &'a str> {
+    pub(crate) fn identifiers(self) -> impl Iterator<Item = &'a str> {
         self.head().split(|c: char| !c.is_alphanumeric() && c != '_').filter(|word| !word.is_empty())
     }
 
-    pub(super) fn has_word(self, words: &[&str]) -> bool {
+    pub(crate) fn has_word(self, words: &[&str]) -> bool {
         // Searching is much faster than splitting, and most statements have none of the words.
         words.iter().any(|word| self.head().contains(word))
             && self.identifiers().any(|word| words.contains(&word))
     }
 
     /// Returns the offset just after `word` in the statement's head.
-    pub(super) fn offset_after(self, word: &str) -> Option<usize> {
+    pub(crate) fn offset_after(self, word: &str) -> Option<usize> {
         self.has_word(&[word]).then_some(self.node.span.start + self.head().find(word)? + word.len())
     }
 
     /// Returns the statements that enclose this one, innermost first.
-    pub(super) fn ancestors(self) -> impl Iterator<Item = Self> {
+    pub(crate) fn ancestors(self) -> impl Iterator<Item = Self> {
         let parent = move |node: &StatementNode| node.parent.map(|index| &self.all.nodes[index]);
         let nodes = std::iter::successors(parent(self.node), move |node| parent(node));
         nodes.take(MAX_DEPTH).map(move |node| Self { node, ..self })
     }
 
-    pub(super) fn is_inside(self, words: &[&str]) -> bool {
+    pub(crate) fn is_inside(self, words: &[&str]) -> bool {
         self.ancestors().any(|block| block.has_word(words))
     }
 
     /// Returns this statement and all statements nested in it.
-    pub(super) fn descendants(self) -> impl Iterator<Item = Self> {
+    pub(crate) fn descendants(self) -> impl Iterator<Item = Self> {
         let first = self.all.nodes.partition_point(|node| node.span.start < self.node.span.start);
         let nodes =
             self.all.nodes[first..].iter().take_while(move |node| node.span.start < self.node.span.end);

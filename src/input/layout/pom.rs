@@ -9,7 +9,7 @@ use roxmltree::{Document, Node, ParsingOptions};
 /// Values are stored as they appear in one file, before inheritance and property expansion. A profile is
 /// represented as a nested `Pom` without coordinates or a parent.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Pom {
+pub(crate) struct Pom {
     pub path: PathBuf,
     /// The POM's group id, unless it is inherited from the parent.
     pub group: Option<String>,
@@ -31,14 +31,14 @@ pub(super) struct Pom {
 
 /// The text of an XML element, and its line number.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct ElementText {
+pub(crate) struct ElementText {
     pub text: String,
     pub line: usize,
 }
 
 /// The `<parent>` element of a POM.
 #[derive(Clone, Debug)]
-pub(super) struct Parent {
+pub(crate) struct Parent {
     pub group: String,
     pub artifact: String,
     pub version: ElementText,
@@ -49,7 +49,7 @@ pub(super) struct Parent {
 
 /// A `<dependency>` element of a POM.
 #[derive(Clone, Debug)]
-pub(super) struct PomDependency {
+pub(crate) struct PomDependency {
     pub group: String,
     pub artifact: String,
     pub version: Option<ElementText>,
@@ -66,11 +66,11 @@ pub(super) struct PomDependency {
 }
 
 impl PomDependency {
-    pub(super) fn is_artifact(&self, group: &str, artifact: &str) -> bool {
+    pub(crate) fn is_artifact(&self, group: &str, artifact: &str) -> bool {
         self.group == group && self.artifact == artifact && !self.is_variant
     }
 
-    pub(super) fn excludes(&self, group: &str, artifact: &str) -> bool {
+    pub(crate) fn excludes(&self, group: &str, artifact: &str) -> bool {
         let matches = |pattern: &str, name: &str| pattern == "*" || pattern == name;
         self.exclusions.iter().any(|excluded| matches(&excluded.0, group) && matches(&excluded.1, artifact))
     }
@@ -89,7 +89,7 @@ fn escape_named_entities(text: &str) -> String {
 
 impl Pom {
     /// Parses a POM. Returns `None` if the XML is malformed or its root is not `<project>`.
-    pub(super) fn parse(path: &Path, text: &str) -> Option<Self> {
+    pub(crate) fn parse(path: &Path, text: &str) -> Option<Self> {
         let text = escape_named_entities(text);
         let document = parse_xml(&text).ok()?;
         let project = document.root_element();
@@ -108,7 +108,7 @@ impl Pom {
     }
 
     /// Returns the line and message of the syntax error, if `text` is not well-formed XML.
-    pub(super) fn syntax_error(text: &str) -> Option<(usize, String)> {
+    pub(crate) fn syntax_error(text: &str) -> Option<(usize, String)> {
         let error = parse_xml(&escape_named_entities(text)).err()?;
         Some((error.pos().row as usize, error.to_string()))
     }
@@ -144,7 +144,7 @@ impl Pom {
     }
 
     /// Returns a copy of the POM with a profile activated.
-    pub(super) fn with_profile(&self, profile: &Self) -> Self {
+    pub(crate) fn with_profile(&self, profile: &Self) -> Self {
         let concat =
             |first: &[PomDependency], others: &[PomDependency]| first.iter().chain(others).cloned().collect();
         Self {

@@ -8,7 +8,7 @@ use foldhash::HashMap;
 /// A build script whose comments are replaced with spaces, so that byte offsets and line numbers are
 /// preserved.
 #[derive(Debug)]
-pub(super) struct Script {
+pub(crate) struct Script {
     text: String,
     /// A cache of the start and end offsets of the literals assigned to each variable.
     assignments: Mutex<HashMap<String, Vec<(usize, usize)>>>,
@@ -16,7 +16,7 @@ pub(super) struct Script {
 
 /// A string literal.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct ScriptLiteral<'a> {
+pub(crate) struct ScriptLiteral<'a> {
     /// The text between the quotes.
     pub text: &'a str,
     /// The offset of the opening quote.
@@ -27,7 +27,7 @@ pub(super) struct ScriptLiteral<'a> {
 
 /// The comment syntax of a build script.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Comments {
+pub(crate) enum Comments {
     /// `//` line comments and `/* */` block comments.
     Slashes,
     /// `#` line comments.
@@ -38,7 +38,7 @@ pub(super) enum Comments {
 
 impl Script {
     /// Creates a script from `text`, replacing its comments with spaces.
-    pub(super) fn new(text: &str, comments: Comments) -> Self {
+    pub(crate) fn new(text: &str, comments: Comments) -> Self {
         let mut bytes = text.as_bytes().to_vec();
         let mut at = 0;
         while at < bytes.len() {
@@ -68,12 +68,12 @@ impl Script {
     }
 
     /// Returns the script's text, with comments replaced by spaces.
-    pub(super) fn text(&self) -> &str {
+    pub(crate) fn text(&self) -> &str {
         &self.text
     }
 
     /// Returns the text with every byte of its string literals replaced by a quote.
-    pub(super) fn masked_text(&self) -> String {
+    pub(crate) fn masked_text(&self) -> String {
         let mut bytes = self.text.as_bytes().to_vec();
         for literal in self.literals() {
             bytes[literal.start..literal.end].fill(b'"');
@@ -82,12 +82,12 @@ impl Script {
     }
 
     /// Returns the 1-based line number of a byte offset.
-    pub(super) fn line(&self, at: usize) -> usize {
+    pub(crate) fn line(&self, at: usize) -> usize {
         1 + self.text.get(..at).unwrap_or(&self.text).matches('\n').count()
     }
 
     /// Returns the script's string literals in source order.
-    pub(super) fn literals(&self) -> Vec<ScriptLiteral<'_>> {
+    pub(crate) fn literals(&self) -> Vec<ScriptLiteral<'_>> {
         let bytes = self.text.as_bytes();
         let mut found = Vec::new();
         let mut at = 0;
@@ -112,7 +112,7 @@ impl Script {
     /// Returns the literals assigned to a variable, in any of these forms: `name = "…"`, `name: '…'`,
     /// `ext['name'] = "…"`, `set("name", "…")`, `val name: String by extra("…")` and
     /// `name = findProperty(…) ?: "…"`.
-    pub(super) fn assigned_literals(&self, name: &str) -> impl Iterator<Item = ScriptLiteral<'_>> + use<'_> {
+    pub(crate) fn assigned_literals(&self, name: &str) -> impl Iterator<Item = ScriptLiteral<'_>> + use<'_> {
         let mut cache = self.assignments.lock().unwrap_or_else(PoisonError::into_inner);
         let spans = cache.get(name).cloned().unwrap_or_else(|| {
             let spans: Vec<_> =
