@@ -24,7 +24,6 @@ mod request;
 mod rules;
 #[cfg(feature = "lsp")]
 mod single_file;
-mod test_paths;
 pub(crate) mod window;
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]

@@ -5,21 +5,14 @@ use std::{
     sync::Arc,
 };
 
-use super::{
-    build::{SKIPPED_DIRECTORIES, build_root, find_module_root, is_source_tree},
-    languages::front_end,
-    source_file::is_test,
-};
+use super::{build::SKIPPED_DIRECTORIES, languages::front_end};
 use crate::{
     base::{
         source::{Source, file_name},
         vfs::FileKind,
     },
-    input::{
-        assembly::{Files, is_build_output},
-        client::FileSpan,
-        env::is_env_file_name,
-    },
+    input::layout::{build_root, find_module_root, is_build_output, is_source_tree, is_test_code},
+    input::{assembly::Files, client::FileSpan, env::is_env_file_name},
 };
 
 /// The extensions of settings, manifests, build files and scripts. A `Dockerfile` or a `Makefile` has none.
@@ -104,8 +97,8 @@ impl SearchScope {
                     };
                     directories.extend((!is_skipped && depth < MAX_DEPTH).then(|| (path.clone(), depth + 1)));
                 } else if is_settings_file(path) {
-                    scope.settings.extend((!is_in_tree || !is_test(path, module)).then(|| path.clone()));
-                } else if front_end(name).is_some() && !is_test(path, module) {
+                    scope.settings.extend((!is_in_tree || !is_test_code(path, module)).then(|| path.clone()));
+                } else if front_end(name).is_some() && !is_test_code(path, module) {
                     scope.code.push(path.clone());
                 }
             }

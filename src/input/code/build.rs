@@ -14,8 +14,9 @@ use foldhash::{HashMap, fast::FixedState};
 
 use super::{languages::front_end, source_file::SourceFile};
 use crate::{
-    base::{source::normalize_path, vfs::FileKind},
-    input::assembly::{Files, is_build_output},
+    base::vfs::FileKind,
+    input::assembly::Files,
+    input::layout::{has_build_file, is_build_output, is_source_tree},
     input::wrappers,
 };
 
@@ -29,20 +30,6 @@ const MAX_DIRECTORIES_WITHOUT_BUILD: usize = 100;
 /// Directories that contain third-party code or build output.
 pub(super) const SKIPPED_DIRECTORIES: &[&str] =
     &["__pycache__", "build", "node_modules", "site-packages", "target", "vendor"];
-const BUILD_FILES: &[&str] = &[
-    "Pipfile",
-    "build.gradle",
-    "build.gradle.kts",
-    "build.sbt",
-    "go.mod",
-    "pom.xml",
-    "pyproject.toml",
-    "requirements.txt",
-    "settings.gradle",
-    "settings.gradle.kts",
-    "setup.py",
-];
-
 /// An index of the modules that may refer to each other, usually those of one repository.
 ///
 /// It finds the files that declare a package or import a name without parsing them. If the directory limit
@@ -75,54 +62,6 @@ pub(super) struct IndexedFile {
 
 fn hash(name: &[u8]) -> u64 {
     FixedState::default().hash_one(name)
-}
-
-/// Returns the root of the module that the files of a directory belong to.
-pub(super) fn find_module_root<'p>(directory: &'p Path, files: &Files) -> &'p Path {
-    let tree = directory.ancestors().find(|ancestor| is_source_tree(ancestor, files));
-    tree.unwrap_or(directory)
-}
-
-pub(super) fn is_source_tree(directory: &Path, files: &Files) -> bool {
-    struct IsSourceTree(bool);
-    const MARKER_PATHS: &[&str] = &[
-        "main/java",
-        "main/kotlin",
-        "main/scala",
-        "test/java",
-        "test/kotlin",
-        "test/scala",
-        "../pom.xml",
-        "../build.gradle",
-        "../build.gradle.kts",
-        "../build.xml",
-        "../.classpath",
-    ];
-    let probe = || {
-        IsSourceTree(
-            MARKER_PATHS
-                .iter()
-                .any(|marker| files.file_system().kind(&normalize_path(directory.join(marker))).is_some()),
-        )
-    };
-    directory.ends_with("src") && files.cached(directory, probe).0
-}
-
-fn has_build_file(directory: &Path, files: &Files) -> bool {
-    BUILD_FILES.iter().any(|name| files.file_system().is_file(&directory.join(name)))
-}
-
-/// Returns the root of the repository that contains a module or, without one, the outermost enclosing
-/// directory with a build file.
-pub(super) fn build_root<'p>(module: &'p Path, files: &Files) -> &'p Path {
-    let has_build_file = |directory: &&Path| has_build_file(directory, files);
-
-    let repository = files.ancestors(module).last().filter(|top| files.file_system().is_repository(top));
-    repository.unwrap_or_else(|| {
-        let nearest = module.ancestors().find(has_build_file);
-        let outer = |inner: &&'p Path| inner.ancestors().skip(1).take(2).find(has_build_file);
-        std::iter::successors(nearest, outer).last().unwrap_or(module)
-    })
 }
 
 impl ModuleListing {

@@ -2,12 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
-use super::{
-    module::{Module, find_module_root},
-    source_file::SourceFile,
-};
+use super::{module::Module, source_file::SourceFile};
 use crate::{
     base::source::file_name,
+    input::layout::find_module_root,
     input::{assembly::Files, client::LayeredClient},
 };
 

@@ -8,8 +8,8 @@ use std::{
 use foldhash::HashMap;
 use memchr::memmem;
 
-use super::build::{BuildIndex, ModuleListing, build_root};
-use crate::{base::source::file_name, input::assembly::Files};
+use super::build::{BuildIndex, ModuleListing};
+use crate::{base::source::file_name, input::assembly::Files, input::layout::build_root};
 
 const EXTENSIONS: [&str; 3] = [".properties", ".config", ".conf"];
 const MAX_PATH_LENGTH: usize = 256;

@@ -10,9 +10,8 @@ use std::{
 use foldhash::HashMap;
 use memchr::memmem;
 
-pub(super) use super::build::{find_module_root, is_source_tree};
 use super::{
-    build::{BuildIndex, IndexedFileId, ModuleListing, build_root},
+    build::{BuildIndex, IndexedFileId, ModuleListing},
     eval::DeclarationRef,
     ir::CompilationUnit,
     source_file::{SourceFile, last_segment_contains},
@@ -21,6 +20,7 @@ use crate::{
     base::sort::sorted_unique,
     base::source::{Source, file_name},
     input::assembly::Files,
+    input::layout::{build_root, find_module_root},
 };
 
 /// A set of source files that are evaluated together: the `src` directory of a JVM project, or else a single

@@ -25,6 +25,7 @@ use crate::{
     base::source::{Source, file_name},
     input::assembly::{Files, InputKind},
     input::document::{Gap, Limit},
+    input::layout::is_test_code,
 };
 
 /// The size limit for source files. Larger ones are generated code, and parsing them needs too much memory.
@@ -55,7 +56,7 @@ impl SourceFile {
             },
             source,
             front_end,
-            is_test: is_test(path, root),
+            is_test: is_test_code(path, root),
             unit: Arc::default(),
         })
     }
@@ -225,56 +226,6 @@ pub(super) fn last_segment_contains(text: &[u8], delimiters: &[u8], words: &[&st
     let near = &text[text.len().saturating_sub(MAX_HEADER)..];
     let last = near.rsplit(|byte| delimiters.contains(byte)).next().unwrap_or_default();
     words.iter().any(|word| memmem::find(last, word.as_bytes()).is_some())
-}
-
-/// Whether a path is test code. Uses the source set if there is one, such as `src/test` or
-/// `src/integrationTest`, and otherwise the file and directory names.
-pub(super) fn is_test(path: &Path, root: &Path) -> bool {
-    const TEST_WORDS: [&str; 6] = ["test", "itest", "inttest", "integtest", "integrationtest", "unittest"];
-    const TEST_SUFFIXES: [&str; 5] = ["Test", "Tests", "IT", "Spec", "Suite"];
-    let mut components =
-        path.parent().and_then(|directory| directory.strip_prefix(root).ok()).into_iter().flatten();
-    let (first, second) = (components.next(), components.next());
-    let set = first.or(root.file_name()).unwrap_or_default().to_string_lossy();
-    let stem = path.file_stem().unwrap_or_default().to_string_lossy();
-    let is_test_set = match &*set {
-        "test" | "tests" => true,
-        // `src/it/acme` is an Italian package, whereas a source set has a directory for each language.
-        "it" => second.is_none_or(|name| {
-            ["java", "kotlin", "scala", "resources"]
-                .iter()
-                .any(|start| name.to_string_lossy().starts_with(start))
-        }),
-        _ => {
-            first.is_some()
-                && split_words(&set)
-                    .any(|word| TEST_WORDS.contains(&word.to_lowercase().trim_end_matches('s')))
-        }
-    };
-    let is_test_name = stem.starts_with("test_")
-        || stem.ends_with("_test")
-        || split_words(&stem)
-            .last()
-            .is_some_and(|word| TEST_SUFFIXES.contains(&word) && stem.ends_with(word));
-    is_test_set || set != "main" && is_test_name
-}
-
-/// Splits a name in camel, snake or kebab case into words. Digits separate words too.
-fn split_words(name: &str) -> impl Iterator<Item = &str> {
-    name.split(|char: char| !char.is_alphabetic()).flat_map(|mut rest| {
-        std::iter::from_fn(move || {
-            let starts_word = |at: &usize| {
-                let (before, after) = rest.split_at(*at);
-                let mut after = after.chars();
-                after.next().is_some_and(char::is_uppercase)
-                    && (before.ends_with(char::is_lowercase) || after.next().is_some_and(char::is_lowercase))
-            };
-            let end = rest.char_indices().skip(1).map(|(at, _)| at).find(starts_word).unwrap_or(rest.len());
-            let (word, after) = rest.split_at(end);
-            rest = after;
-            (!word.is_empty()).then_some(word)
-        })
-    })
 }
 
 /// Parses a large module on several threads. Avoids rayon's pool, whose workers may be waiting for this

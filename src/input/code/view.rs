@@ -8,7 +8,7 @@ use std::{
 };
 
 use super::{
-    build::{IndexedFileId, ModuleListing, find_module_root},
+    build::{IndexedFileId, ModuleListing},
     clients::imports::JVM_PACKAGES,
     eval::{ANY_OBJECT, DeclarationRef, EvalEnvironment, Interpolated, WrittenDefault},
     ir::{CompilationUnit, PARENT_PACKAGE, THIS_PACKAGE, simple_name},
@@ -16,7 +16,10 @@ use super::{
     overrides,
     source_file::SourceFile,
 };
-use crate::base::source::{Source, file_name};
+use crate::{
+    base::source::{Source, file_name},
+    input::layout::find_module_root,
+};
 
 /// The limits beyond which a search is abandoned.
 #[derive(Clone, Copy)]

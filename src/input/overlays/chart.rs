@@ -8,7 +8,8 @@ use std::{
 use super::strict_yaml::{Tree, parse};
 use crate::{
     base::source::{Source, file_name},
-    input::assembly::{Files, directories},
+    input::assembly::Files,
+    input::layout::directories,
 };
 
 pub(super) const MANIFEST: &str = "Chart.yaml";

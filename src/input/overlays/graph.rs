@@ -9,10 +9,8 @@ use std::{
 use super::kustomization::{FILE_NAMES, Kustomization, Purpose, Reference, manifests_in};
 use crate::{
     base::source::{Source, file_name, normalize_path},
-    input::{
-        assembly::{Files, directories},
-        client::FileSpan,
-    },
+    input::layout::directories,
+    input::{assembly::Files, client::FileSpan},
 };
 
 /// A directory with a kustomization file.

@@ -18,7 +18,8 @@ use super::{
 use crate::{
     base::stage::{is_stage, means_production},
     base::{sort::sorted_unique, source::file_name},
-    input::assembly::{Files, directories},
+    input::assembly::Files,
+    input::layout::directories,
 };
 
 const DEFAULT_ENVIRONMENT: &str = "default";

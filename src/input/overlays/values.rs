@@ -19,10 +19,8 @@ use super::{
 use crate::{
     base::source::{Source, file_name},
     base::stage::is_stage,
-    input::{
-        assembly::{Files, directories},
-        config_source::is_application_file,
-    },
+    input::layout::directories,
+    input::{assembly::Files, config_source::is_application_file},
 };
 
 /// Returns a change for each top-level key that a values file or a parent chart sets over a chart's own values.

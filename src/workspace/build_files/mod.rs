@@ -1,7 +1,6 @@
 //! Detects a project's kafka-clients release, and the line that declares it, from the build files near a
 //! configuration file.
 
-mod artifact;
 mod binders;
 pub(crate) mod bindings;
 mod coordinates;
@@ -26,7 +25,6 @@ use std::{
     sync::Arc,
 };
 
-pub(crate) use artifact::artifact_name;
 pub(crate) use dependents::BuildFileDependents;
 pub use evidence::{DeclaredRelease, Evidence};
 use files::BuildFileCache;

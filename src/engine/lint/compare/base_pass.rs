@@ -23,7 +23,7 @@ use crate::{
         },
         rules::context::Context,
     },
-    input::assembly::is_build_output,
+    input::layout::is_build_output,
     input::reader::is_candidate,
     workspace::git::{Git, Revision, Snapshot, WorkTree, display_path},
     workspace::project::FILE_NAME,

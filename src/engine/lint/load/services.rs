@@ -14,9 +14,10 @@ use super::{inventory::Inventory, loaded::LoadedFile, unread::gaps_hiding_client
 use crate::{
     base::source::{Span, slash_path},
     engine::lint::parallel,
+    input::layout::{artifact_name, is_module_root},
     input::{
         application::{MAIN_RESOURCES, application_name, config_repository_of},
-        assembly::{Files, is_module_root},
+        assembly::Files,
         client::Workload,
         config_source::{is_application_file, is_yaml},
         container::Node,
@@ -25,7 +26,6 @@ use crate::{
         yaml,
     },
     kafka::Role,
-    workspace::build_files::artifact_name,
 };
 
 /// A part or a gap of a file, with its identity before equal names are told apart.

@@ -13,9 +13,10 @@ use crate::{
     analysis::finding::{Finding, Outcome},
     analysis::rule::{ListedClient, rule},
     base::source::{file_name, slash_path},
+    input::layout::module_of,
     input::{
         application::MAIN_RESOURCES,
-        assembly::{Files, is_module_root},
+        assembly::Files,
         client::{ClientLibrary, LayeredClient},
         code::{FileReferences, is_delivery_key, main_code_contains},
         document::Document,
@@ -247,13 +248,6 @@ fn has_only_known_uses(file: &LoadedFile, role: Role, inventory: &Inventory) -> 
             .to(&path)
             .map(|reference| &reference.from)
             .all(|from| is_followed(from) || has_own_copy(module_of(from, files), &path, files))
-}
-
-/// Returns the nearest directory above a file that has a build, or else the file's own directory.
-fn module_of<'p>(path: &'p Path, files: &Files) -> &'p Path {
-    let directory = path.parent().unwrap_or(path);
-    let is_module = |above: &&Path| is_module_root(above, files);
-    files.ancestors(directory).find(is_module).unwrap_or(directory)
 }
 
 /// Whether a module would find another file under the name of the one at `path`.

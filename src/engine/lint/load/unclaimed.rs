@@ -14,7 +14,8 @@ use super::{
 };
 use crate::{
     base::source::{Source, Span},
-    engine::lint::{parallel, test_paths::is_test_path},
+    engine::lint::parallel,
+    input::layout::is_test_path,
     input::{
         assembly::{Files, InputKind},
         client::{LayerSetting, LayeredClient},

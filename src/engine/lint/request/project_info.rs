@@ -14,10 +14,11 @@ use super::{
 #[cfg(feature = "system")]
 use crate::base::source::Source;
 use crate::{
-    engine::lint::{notices::NoNotices, test_paths},
+    engine::lint::notices::NoNotices,
     input::assembly::{ConfigServer, DeclaredService, Files, FrameworkVersion, InputKinds, ProjectInfo},
     input::document::DeclaredReleases,
-    workspace::build_files::{Detector, artifact_name},
+    input::layout::{artifact_name, is_test_path},
+    workspace::build_files::Detector,
 };
 
 /// These methods ignore errors, which are reported when the file's settings are looked up.
@@ -119,7 +120,7 @@ impl ProjectInfo for Lookup {
 
     fn is_excluded_or_test(&self, file: &Path) -> bool {
         let directory = file.parent().unwrap_or(file);
-        self.root(directory).is_some_and(|root| file.strip_prefix(root).is_ok_and(test_paths::is_test_path))
+        self.root(directory).is_some_and(|root| file.strip_prefix(root).is_ok_and(is_test_path))
             || self.project(directory).is_ok_and(|project| project.exclusion(file).is_some())
     }
 }

@@ -14,7 +14,7 @@ use crate::{
     base::text::pluralize,
     base::vfs::{DirEntry, FileKind, FileSystem, Listings},
     engine::lint::{error::describe_io_error, parallel},
-    input::assembly::{is_build_output, is_go_vendor_directory},
+    input::layout::{TOOL_DIRECTORIES, is_build_output, is_go_vendor_directory},
     input::reader::{ToolClients, can_configure_client, find_client_marker, is_candidate},
     input::wrappers,
 };
@@ -30,27 +30,6 @@ pub(crate) enum WalkEntry {
     /// A directory that cannot be read.
     Unreadable(PathBuf, io::Error),
 }
-
-/// Directories that belong to tools, not to the project. Files that git tracks in them are still read.
-const TOOL_DIRECTORIES: &[&str] = &[
-    ".cache",
-    ".cargo",
-    ".git",
-    ".gradle",
-    ".hg",
-    ".idea",
-    ".jj",
-    ".m2",
-    ".mypy_cache",
-    ".next",
-    ".nox",
-    ".svn",
-    ".terraform",
-    ".tox",
-    ".venv",
-    ".yarn",
-    "node_modules",
-];
 
 /// The maximum size of a file in an unsupported format that is searched for client settings. Larger files are
 /// assumed to be generated.

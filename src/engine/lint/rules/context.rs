@@ -17,9 +17,9 @@ use crate::{
             brokers::Brokers, files::Input, lookup::Lookup, patches::PatchDifference, pipelines::Pipelines,
             task::Task,
         },
-        test_paths::is_test_path,
     },
     input::document::Document,
+    input::layout::is_test_path,
     model::classify::Classification,
     model::resolve::ClientConfig,
 };

@@ -8,8 +8,8 @@ use crate::{
     engine::lint::{
         parallel,
         request::{files, lookup::Lookup, scope::Scope},
-        test_paths::is_test_path,
     },
+    input::layout::is_test_path,
     input::{
         document::{ClientKind, Document},
         reader,

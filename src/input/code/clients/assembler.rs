@@ -30,7 +30,7 @@ use crate::{
         build::ModuleListing,
         jvm::{ALPAKKA, FLINK, SPRING},
         languages::front_end,
-        module::{Module, find_module_root, is_source_tree},
+        module::Module,
         site::CodeClient,
     },
     input::document::Gap,
@@ -38,6 +38,7 @@ use crate::{
         job_directories,
         prefixes::{SinksByPrefix, report_shared_prefixes},
     },
+    input::layout::{find_module_root, is_source_tree},
     kafka::Role,
 };
 

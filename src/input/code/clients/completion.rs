@@ -12,11 +12,9 @@ use crate::{
     base::source::Source,
     input::assembly::Files,
     input::client::LayeredClient,
-    input::code::{
-        module::{Module, is_source_tree},
-        source_file::{SourceFile, is_test},
-    },
+    input::code::{module::Module, source_file::SourceFile},
     input::config_source::is_application_file,
+    input::layout::{is_source_tree, is_test_code},
 };
 
 /// The source files that may add settings to those loaded from a properties file.
@@ -44,7 +42,7 @@ impl CompletingCode {
         let injects = |source: &Source| is_application_file(file.file_name()) && contains(source, "@Value(");
         let may_load =
             |source: &Source| is_unresolved(source) || contains(source, file.file_name()) || injects(source);
-        let is_for_tests = is_test(&path, &root);
+        let is_for_tests = is_test_code(&path, &root);
         let visible = module.0.iter().filter(|code| is_for_tests || !code.is_test).map(|code| &code.source);
         let sources = visible.clone().filter_map(|source| {
             let clients = code.assembly.clients.iter().filter(|client| client.file.name() == source.name());

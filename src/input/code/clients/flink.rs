@@ -11,7 +11,7 @@ use crate::{
         Editable, ExactlyOnceSink, FileSpan, LayerOrigin, LayeredClient, Problem, TransactionalIdPrefix,
     },
     input::code::{
-        module::{Module, find_module_root},
+        module::Module,
         site::{
             CodeClient, ConfigStep, Constant, KeyForm, Location, MethodCall, OpenReason, Write, WritePlace,
         },
@@ -26,6 +26,7 @@ use crate::{
         sink::{DEFAULT_PREFIX, SET_GUARANTEE, SET_PREFIX},
         table::SqlJob,
     },
+    input::layout::find_module_root,
     kafka::Role,
 };
 

@@ -9,7 +9,7 @@ use std::{
 use super::{
     directory::{compose_files_containing, extension, file_name, has_containers, is_compose, scan},
     parse::deployment,
-    project_tree::{ProjectTree, is_runnable},
+    project_tree::ProjectTree,
 };
 #[cfg(feature = "tree-sitter")]
 use crate::input::code;
@@ -20,6 +20,7 @@ use crate::input::{
     config_source::EXTENSIONS,
     container::{Deployment, ModuleLink, report_shared_ids},
     document::{ContainerId, Gap},
+    layout::{deployed_module, is_runnable},
     yaml,
 };
 
@@ -34,18 +35,7 @@ pub(crate) fn module_of(path: &Path, files: &Files) -> Option<PathBuf> {
         EXTENSIONS.contains(&extension(path))
             && directory.ancestors().any(|above| above.ends_with(MAIN_RESOURCES))
     };
-    (is_code || is_resource()).then(|| owning_module(directory, files))?
-}
-
-fn owning_module(directory: &Path, files: &Files) -> Option<PathBuf> {
-    struct Owner(Option<PathBuf>);
-    let find = || {
-        let jvm =
-            directory.ancestors().find(|above| above.ends_with("src/main") || above.ends_with("src/test"));
-        let start = jvm.and_then(|set| set.ancestors().nth(2)).unwrap_or(directory);
-        Owner(files.ancestors(start).find(|above| is_runnable(above, files)).map(Path::to_owned))
-    };
-    files.cached(directory, find).0.clone()
+    (is_code || is_resource()).then(|| deployed_module(directory, files))?
 }
 
 /// Assembles the clients of a module in all of its environments.
@@ -125,7 +115,7 @@ fn clients_in_code(module: &Path, environments: &[ModuleEnvironment], files: &Fi
     let roots = match environments.first() {
         None => Vec::new(),
         Some(first) if first.application.is_some() => vec![module.join("src")],
-        Some(_) => crate::input::assembly::directories(module, files, |below| !is_runnable(below, files)),
+        Some(_) => crate::input::layout::directories(module, files, |below| !is_runnable(below, files)),
     };
     roots.iter().flat_map(|root| code::clients_in_environments(root, &environments, files)).collect()
 }
@@ -264,7 +254,7 @@ pub(crate) fn linked_variables(
         }
         found
     });
-    let own = owning_module(directory, files);
+    let own = deployed_module(directory, files);
     let variables = index.0.get(&(file.into(), line)).into_iter().flatten();
     variables.map(|(name, module)| (name.clone(), Some(module) == own.as_ref())).collect()
 }

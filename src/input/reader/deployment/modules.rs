@@ -7,13 +7,14 @@ use std::{
 
 use super::{
     directory::{file_name, parent},
-    project_tree::{ProjectTree, is_runnable},
+    project_tree::ProjectTree,
 };
 use crate::input::{
     application::{MAIN_RESOURCES, written_names},
     assembly::{Files, InputKind},
     config_source::relaxed_name,
     container::ModuleQuery,
+    layout::is_runnable,
 };
 
 /// The publishers and names of common images that run no module of the project, even one of the same name.

@@ -7,8 +7,9 @@ use std::{
 
 use crate::{
     base::vfs::DirEntry,
-    input::assembly::{Files, SOURCE_CODE, directories, has_jvm_build_file, is_module_root},
+    input::assembly::Files,
     input::config_source::{is_application_file, is_yaml},
+    input::layout::{directories, is_runnable},
 };
 
 pub(super) struct ProjectTree {
@@ -34,24 +35,6 @@ impl ProjectTree {
             tree
         })
     }
-}
-
-/// Whether a directory holds a program that an image can run. The parent of a JVM build does not.
-pub(super) fn is_runnable(directory: &Path, files: &Files) -> bool {
-    struct IsRunnable(bool);
-    let probe = || {
-        let entries = files.list(directory);
-        let has = |name: &str| entries.iter().any(|entry| entry.name() == name);
-        if has_jvm_build_file(&entries) {
-            return has("src");
-        }
-        has("Dockerfile")
-            && entries
-                .iter()
-                .any(|entry| entry.name().rsplit_once('.').is_some_and(|(_, end)| SOURCE_CODE.contains(&end)))
-            || is_module_root(directory, files)
-    };
-    files.cached(directory, || IsRunnable(probe())).0
 }
 
 fn may_be_manifest(entry: &DirEntry) -> bool {

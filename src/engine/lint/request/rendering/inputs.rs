@@ -27,9 +27,10 @@ use crate::{
             files::{Input, InputSource},
         },
     },
+    input::layout::directories,
     input::{
         application::MAIN_RESOURCES,
-        assembly::{Files, directories},
+        assembly::Files,
         config_source::{is_application_file, is_yaml},
         overlays::{RenderUnit, Tool, units_of},
         reader::{is_candidate, is_source_code, may_name_module, module_of},

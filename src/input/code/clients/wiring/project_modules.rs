@@ -6,8 +6,9 @@ use foldhash::HashMap;
 
 use crate::{
     base::source::file_name,
-    input::assembly::{Files, directories, has_jvm_build_file},
-    input::code::module::{Module, is_source_tree},
+    input::assembly::Files,
+    input::code::module::Module,
+    input::layout::{directories, has_jvm_build_file, is_source_tree},
 };
 
 /// The `src` directories of a repository's modules, by [`normalized`] artifact id or else directory name.

@@ -11,11 +11,8 @@ use super::{
 };
 use crate::{
     input::application::Application,
-    input::code::{
-        build::ModuleListing,
-        keys::is_delivery_key,
-        module::{Module, find_module_root},
-    },
+    input::code::{build::ModuleListing, keys::is_delivery_key, module::Module},
+    input::layout::find_module_root,
     kafka::Role,
 };
 

@@ -2,8 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
-use super::files::Files;
-use crate::base::vfs::{DirEntry, FileKind};
+use crate::{
+    base::vfs::{DirEntry, FileKind},
+    input::assembly::Files,
+};
 
 /// The number of directories to search outside a repository, where the root may be a home directory.
 const MAX_DIRECTORIES_WITHOUT_REPOSITORY: usize = 5000;

@@ -4,6 +4,27 @@ use std::path::Path;
 
 use crate::base::{source::file_name, vfs::FileSystem};
 
+/// Directories that belong to tools, not to the project. Files that git tracks in them are still read.
+pub(crate) const TOOL_DIRECTORIES: &[&str] = &[
+    ".cache",
+    ".cargo",
+    ".git",
+    ".gradle",
+    ".hg",
+    ".idea",
+    ".jj",
+    ".m2",
+    ".mypy_cache",
+    ".next",
+    ".nox",
+    ".svn",
+    ".terraform",
+    ".tox",
+    ".venv",
+    ".yarn",
+    "node_modules",
+];
+
 const GRADLE: &[&str] = &["build.gradle", "build.gradle.kts"];
 
 /// Whether Maven, Gradle, Go or an IDE copies sources or resources into a directory.

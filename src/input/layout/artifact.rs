@@ -2,7 +2,8 @@
 
 use std::path::Path;
 
-use crate::{input::assembly::Files, input::layout::Pom};
+use super::pom::Pom;
+use crate::input::assembly::Files;
 
 /// Returns the name that a Maven, Gradle, Go or Python module declares.
 pub(crate) fn artifact_name(module: &Path, files: &Files) -> Option<String> {
