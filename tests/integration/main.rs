@@ -22,6 +22,7 @@ mod formats;
 mod gate;
 mod guarantees;
 mod layers;
+mod layout;
 mod library;
 #[cfg(feature = "lsp")]
 mod lsp;

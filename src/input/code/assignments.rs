@@ -5,13 +5,13 @@ use std::{
     sync::Arc,
 };
 
-use super::{build::SKIPPED_DIRECTORIES, languages::front_end};
+use super::languages::front_end;
 use crate::{
     base::{
         source::{Source, file_name},
         vfs::FileKind,
     },
-    input::layout::{build_root, find_module_root, is_build_output, is_source_tree, is_test_code},
+    input::layout::{Walk, build_root, find_module_root, is_source_tree, is_test_code},
     input::{assembly::Files, client::FileSpan, env::is_env_file_name},
 };
 
@@ -40,8 +40,6 @@ const EXTENSIONS: &[&str] = &[
     "yaml",
     "yml",
 ];
-/// The hidden directories that hold no configuration of the project.
-const TOOL_DIRECTORIES: &[&str] = &[".git", ".gradle", ".idea", ".mypy_cache", ".terraform", ".tox", ".venv"];
 /// The code that sets a variable or a property of its own process.
 const SETTERS: &[&str] = &[
     "System.setProperty(",
@@ -53,10 +51,6 @@ const SETTERS: &[&str] = &[
     "setDefaultProperties(",
     "SpringApplicationBuilder",
 ];
-const MAX_DEPTH: usize = 48;
-const MAX_DIRECTORIES: usize = 100_000;
-/// The directory limit outside a repository, where the root may be a home directory.
-const MAX_DIRECTORIES_WITHOUT_REPOSITORY: usize = 5000;
 
 /// The files of a project, outside tests, that may set a variable or a property.
 #[derive(Default)]
@@ -76,34 +70,21 @@ impl SearchScope {
     }
 
     fn read(root: &Path, files: &Files) -> Self {
-        let is_repository = files.file_system().is_repository(root);
-        let limit = if is_repository { MAX_DIRECTORIES } else { MAX_DIRECTORIES_WITHOUT_REPOSITORY };
         let mut scope = Self { root: root.into(), ..Self::default() };
-        let (mut directories, mut next) = (vec![(root.to_owned(), 0)], 0);
-        while let Some((directory, depth)) = directories.get(next).filter(|_| next < limit).cloned() {
-            next += 1;
+        let mut walk = Walk::new(root, files, |_| true);
+        for directory in &mut walk {
             let module = find_module_root(&directory, files);
             let is_in_tree = is_source_tree(module, files);
-            for entry in files.list(&directory).iter() {
+            for entry in files.list(&directory).iter().filter(|entry| entry.kind != FileKind::Directory) {
                 let (name, path) = (entry.name(), &entry.path);
-                if entry.kind == FileKind::Directory {
-                    let is_skipped = match name {
-                        "build" => files.file_system().is_directory(&path.join("classes")),
-                        _ => {
-                            TOOL_DIRECTORIES.contains(&name)
-                                || is_build_output(path, &**files.file_system())
-                                || !is_in_tree && SKIPPED_DIRECTORIES.contains(&name)
-                        }
-                    };
-                    directories.extend((!is_skipped && depth < MAX_DEPTH).then(|| (path.clone(), depth + 1)));
-                } else if is_settings_file(path) {
+                if is_settings_file(path) {
                     scope.settings.extend((!is_in_tree || !is_test_code(path, module)).then(|| path.clone()));
                 } else if front_end(name).is_some() && !is_test_code(path, module) {
                     scope.code.push(path.clone());
                 }
             }
         }
-        Self { is_complete: next == directories.len(), ..scope }
+        Self { is_complete: walk.is_complete(), ..scope }
     }
 
     /// Returns the settings files that contain any of `words`.

@@ -3,7 +3,6 @@
 //! Each file is read once to build the index. Only the contents of modules that mention Kafka stay in memory.
 
 use std::{
-    collections::VecDeque,
     ffi::OsStr,
     hash::BuildHasher,
     path::{Path, PathBuf},
@@ -16,20 +15,14 @@ use super::{languages::front_end, source_file::SourceFile};
 use crate::{
     base::vfs::FileKind,
     input::assembly::Files,
-    input::layout::{has_build_file, is_build_output, is_source_tree},
+    input::layout::{Walk, has_build_file, is_hidden, is_source_tree, subdirectories},
     input::wrappers,
 };
 
-const MAX_DIRECTORY_DEPTH: usize = 24;
-/// The maximum number of directories to index. In a larger repository, code in other modules is assumed to
-/// have arbitrary effects.
-const MAX_DIRECTORIES: usize = 100_000;
-/// The directory limit if there is no repository or build file, in which case the root may be a home
-/// directory.
+/// The number of directories to index without a repository or a build file. It is lower than the limit of a walk,
+/// because every source file in these directories is read.
 const MAX_DIRECTORIES_WITHOUT_BUILD: usize = 100;
-/// Directories that contain third-party code or build output.
-pub(super) const SKIPPED_DIRECTORIES: &[&str] =
-    &["__pycache__", "build", "node_modules", "site-packages", "target", "vendor"];
+
 /// An index of the modules that may refer to each other, usually those of one repository.
 ///
 /// It finds the files that declare a package or import a name without parsing them. If the directory limit
@@ -70,23 +63,14 @@ impl ModuleListing {
     }
 
     fn read(root: &Path, files: &Files) -> Self {
-        let depth = if is_source_tree(root, files) { MAX_DIRECTORY_DEPTH } else { 0 };
-        let (mut sources, mut pending) = (Vec::new(), vec![(root.to_owned(), depth)]);
-        while let Some((directory, depth)) = pending.pop() {
-            for entry in files.list(&directory).iter() {
-                let is_skipped = || {
-                    entry.name().starts_with('.')
-                        || entry.name() == "node_modules"
-                        || is_source_tree(&entry.path, files)
-                };
-                match entry.kind {
-                    FileKind::File => sources.extend(SourceFile::read(&entry.path, root, files)),
-                    FileKind::Directory if depth > 0 && !is_skipped() => {
-                        pending.push((entry.path.clone(), depth - 1));
-                    }
-                    _ => {}
-                }
-            }
+        let is_tree = is_source_tree(root, files);
+        let enters = |directory: &Path| is_tree && !is_hidden(directory) && !is_source_tree(directory, files);
+        let (mut sources, mut pending) = (Vec::new(), vec![root.to_owned()]);
+        while let Some(directory) = pending.pop() {
+            let entries = files.list(&directory);
+            let own = entries.iter().filter(|entry| entry.kind == FileKind::File);
+            sources.extend(own.filter_map(|entry| SourceFile::read(&entry.path, root, files)));
+            pending.extend(subdirectories(&directory, files).into_iter().filter(|path| enters(path)));
         }
         sources.sort_by(|a, b| a.source.name().cmp(b.source.name()));
         let has_marker = sources.iter().any(|file| file.has_marker);
@@ -138,25 +122,17 @@ impl BuildIndex {
 
     fn read(root: &Path, files: &Files) -> Self {
         let is_project = files.file_system().is_repository(root) || has_build_file(root, files);
-        let (mut modules, mut pending) = (Vec::new(), VecDeque::from([root.to_owned()]));
-        for _ in 0..if is_project { MAX_DIRECTORIES } else { MAX_DIRECTORIES_WITHOUT_BUILD } {
-            let Some(directory) = pending.pop_front() else { break };
-            if is_source_tree(&directory, files) {
-                modules.push(ModuleListing::for_root(&directory, files));
-                continue;
-            }
-            let entries = files.list(&directory);
-            if entries.iter().any(|entry| front_end(entry.name()).is_some()) {
-                modules.push(ModuleListing::for_root(&directory, files));
-            }
-            let subdirectories = entries.iter().filter(|entry| {
-                entry.kind == FileKind::Directory
-                    && !entry.name().starts_with('.')
-                    && !SKIPPED_DIRECTORIES.contains(&entry.name())
-                    && !is_build_output(&entry.path, &**files.file_system())
-            });
-            pending.extend(subdirectories.map(|entry| entry.path.clone()));
-        }
+        // A source tree is one module, so the walk does not enter its packages.
+        let mut walk = Walk::new(root, files, |directory| {
+            !is_hidden(directory) && !directory.parent().is_some_and(|parent| is_source_tree(parent, files))
+        });
+        let has_code = |directory: &PathBuf| {
+            is_source_tree(directory, files)
+                || files.list(directory).iter().any(|entry| front_end(entry.name()).is_some())
+        };
+        let visited = walk.by_ref().take(if is_project { usize::MAX } else { MAX_DIRECTORIES_WITHOUT_BUILD });
+        let modules: Vec<_> =
+            visited.filter(has_code).map(|directory| ModuleListing::for_root(&directory, files)).collect();
         let (mut packages, mut importers) = <(HashMap<_, Vec<_>>, HashMap<_, Vec<_>>)>::default();
         for (module, listing) in (0..).zip(&modules) {
             for (file, entry) in (0..).zip(&listing.entries) {
@@ -168,7 +144,7 @@ impl BuildIndex {
                 }
             }
         }
-        Self { modules, is_complete: pending.is_empty(), packages, importers }
+        Self { modules, is_complete: walk.is_complete(), packages, importers }
     }
 
     /// Returns the files of a JVM package.

@@ -3,10 +3,12 @@
 use std::path::{Path, PathBuf};
 
 use super::layout::{is_application_file, profile_of};
-use crate::{base::vfs::FileKind, input::assembly::Files};
+use crate::{
+    input::assembly::Files,
+    input::layout::{is_hidden, subdirectories},
+};
 
 const BUILD_FILES: [&str; 3] = ["pom.xml", "settings.gradle", "settings.gradle.kts"];
-const NOT_MODULES: [&str; 3] = ["target", "build", "node_modules"];
 /// The maximum depth of a module below the root of its build.
 const MAX_DEPTH: usize = 4;
 
@@ -40,12 +42,11 @@ pub(super) fn profile_files(module: &Path, profile: &str, files: &Files) -> Vec<
 }
 
 fn collect_profile_files(directory: &Path, depth: usize, files: &Files, found: &mut Vec<ProfileFile>) {
-    for entry in files.list(directory).iter().filter(|entry| entry.kind == FileKind::Directory) {
-        if entry.name() == "src" {
+    for below in subdirectories(directory, files) {
+        if below.ends_with("src") {
             found.extend(module_profile_files(directory, files));
-        } else if depth < MAX_DEPTH && !entry.name().starts_with('.') && !NOT_MODULES.contains(&entry.name())
-        {
-            collect_profile_files(&entry.path, depth + 1, files, found);
+        } else if depth < MAX_DEPTH && !is_hidden(&below) {
+            collect_profile_files(&below, depth + 1, files, found);
         }
     }
 }

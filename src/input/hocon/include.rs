@@ -14,6 +14,7 @@ use crate::{
     base::vfs::FileKind,
     input::assembly::Files,
     input::document::{Gap, Limit, MAX_OFFSET},
+    input::layout::{is_hidden, subdirectories},
 };
 
 const FILES: Limit = Limit::new(256, "included files in one HOCON configuration");
@@ -142,14 +143,11 @@ impl ModuleResources {
         files.cached(top, || {
             let (mut found, mut pending) = (Vec::new(), vec![(top.to_owned(), 0)]);
             while let Some((directory, depth)) = pending.pop() {
-                for entry in files.list(&directory).iter().filter(|entry| entry.kind == FileKind::Directory) {
-                    match entry.name() {
-                        "src" => found.push(entry.path.join("main/resources")),
-                        "target" | "build" | "node_modules" => {}
-                        name if depth < MAX_DEPTH && !name.starts_with('.') => {
-                            pending.push((entry.path.clone(), depth + 1));
-                        }
-                        _ => {}
+                for below in subdirectories(&directory, files) {
+                    if below.ends_with("src") {
+                        found.push(below.join("main/resources"));
+                    } else if depth < MAX_DEPTH && !is_hidden(&below) {
+                        pending.push((below, depth + 1));
                     }
                 }
             }

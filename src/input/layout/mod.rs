@@ -2,6 +2,7 @@
 
 mod artifact;
 mod modules;
+mod names;
 mod pom;
 mod script;
 mod skipped;
@@ -14,9 +15,10 @@ pub(crate) use modules::{
     build_root, deployed_module, find_module_root, has_build_file, is_module_root, is_runnable,
     is_source_tree, module_of,
 };
+pub(crate) use names::has_jvm_build_file;
 pub(crate) use pom::{ElementText, Parent, Pom, PomDependency};
 pub(crate) use script::{Comments, Script, ScriptLiteral};
-pub(crate) use skipped::{TOOL_DIRECTORIES, is_build_output, is_go_vendor_directory};
+pub(crate) use skipped::{SkipReason, is_copy, is_hidden, skip_reason};
 pub(crate) use statements::{GradleStatement, Statements};
 pub(crate) use test_paths::{is_test_code, is_test_path};
-pub(crate) use walk::{directories, has_jvm_build_file};
+pub(crate) use walk::{Walk, directories, subdirectories};

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::walk::has_jvm_build_file;
+use super::names::has_jvm_build_file;
 
 use crate::{
     base::source::normalize_path,

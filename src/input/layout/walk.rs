@@ -1,54 +1,86 @@
-//! Lists the directories of a project.
+//! Lists the directories of a project for the readers.
+//!
+//! The requested files are found by a separate walk in the engine, which also applies git's ignore rules. Both use
+//! [`skip_reason`].
 
-use std::path::{Path, PathBuf};
+use std::{
+    collections::VecDeque,
+    path::{Path, PathBuf},
+};
 
+use super::{modules::has_build_file, skipped::skip_reason};
 use crate::{
-    base::vfs::{DirEntry, FileKind},
+    base::{source::file_name, vfs::FileKind},
     input::assembly::Files,
 };
 
-/// The number of directories to search outside a repository, where the root may be a home directory.
-const MAX_DIRECTORIES_WITHOUT_REPOSITORY: usize = 5000;
+/// The number of directories to visit in a build that is not in a repository.
+const MAX_DIRECTORIES_IN_BUILD: usize = 100_000;
+/// The number of directories to visit without a repository or a build file. The root may then be a home directory.
+const MAX_DIRECTORIES_ELSEWHERE: usize = 5000;
 
-/// Directories that contain third-party code, build output or the data of tools.
-const SKIPPED_DIRECTORIES: [&str; 13] = [
-    ".cache",
-    ".git",
-    ".github",
-    ".gradle",
-    ".idea",
-    ".terraform",
-    ".tox",
-    ".venv",
-    "__pycache__",
-    "node_modules",
-    "site-packages",
-    "target",
-    "vendor",
-];
-
-/// Lists `root` and the directories below it that `enters` accepts, the nearest first. JVM packages are left out.
-pub(crate) fn directories(root: &Path, files: &Files, enters: impl Fn(&Path) -> bool) -> Vec<PathBuf> {
-    let is_bounded = files.ancestors(root).last().is_some_and(|top| files.file_system().is_repository(top));
-    let (mut found, mut next) = (vec![root.to_owned()], 0);
-    while next < found.len() && (is_bounded || found.len() < MAX_DIRECTORIES_WITHOUT_REPOSITORY) {
-        let entries = files.list(&found[next]);
-        let is_source_set = found[next].parent().is_some_and(|parent| parent.ends_with("src"));
-        let is_skipped = |name: &str| match name {
-            "java" | "kotlin" | "scala" => is_source_set,
-            "build" => has_jvm_build_file(&entries),
-            _ => SKIPPED_DIRECTORIES.contains(&name),
-        };
-        let children =
-            entries.iter().filter(|entry| entry.kind == FileKind::Directory && !is_skipped(entry.name()));
-        found.extend(children.map(|entry| entry.path.clone()).filter(|path| enters(path)));
-        next += 1;
-    }
-    found
+/// An iterator over a directory and those below it, the nearest first. It leaves out the skipped directories.
+pub(crate) struct Walk<'a, F> {
+    files: &'a Files,
+    enters: F,
+    pending: VecDeque<PathBuf>,
+    remaining: usize,
 }
 
-pub(crate) fn has_jvm_build_file(entries: &[DirEntry]) -> bool {
-    entries
-        .iter()
-        .any(|entry| matches!(entry.name(), "pom.xml" | "build.gradle" | "build.gradle.kts" | "build.sbt"))
+impl<'a, F: Fn(&Path) -> bool> Walk<'a, F> {
+    /// Starts a walk at `root`. It visits only those subdirectories that `enters` accepts.
+    pub(crate) fn new(root: &Path, files: &'a Files, enters: F) -> Self {
+        let remaining =
+            if files.ancestors(root).last().is_some_and(|top| files.file_system().is_repository(top)) {
+                usize::MAX
+            } else if has_build_file(root, files) {
+                MAX_DIRECTORIES_IN_BUILD
+            } else {
+                MAX_DIRECTORIES_ELSEWHERE
+            };
+        Self { files, enters, pending: VecDeque::from([root.to_owned()]), remaining }
+    }
+
+    /// Whether every directory was visited. A walk that stopped early does not prove that a file is absent.
+    pub(crate) fn is_complete(&self) -> bool {
+        self.pending.is_empty()
+    }
+}
+
+impl<F: Fn(&Path) -> bool> Iterator for Walk<'_, F> {
+    type Item = PathBuf;
+
+    fn next(&mut self) -> Option<PathBuf> {
+        self.remaining = self.remaining.checked_sub(1)?;
+        let directory = self.pending.pop_front()?;
+        self.pending
+            .extend(subdirectories(&directory, self.files).into_iter().filter(|path| (self.enters)(path)));
+        Some(directory)
+    }
+}
+
+/// Lists the directories directly in `directory`, without the skipped ones.
+pub(crate) fn subdirectories(directory: &Path, files: &Files) -> Vec<PathBuf> {
+    let entries = files.list(directory);
+    let searched = entries.iter().filter(|entry| {
+        entry.kind == FileKind::Directory && skip_reason(&entry.path, &**files.file_system()).is_none()
+    });
+    searched.map(|entry| entry.path.clone()).collect()
+}
+
+/// Walks the directories that can hold modules, charts and manifests. These exclude JVM packages. They also exclude
+/// `.github`, because the `services` of a workflow look like those of a Compose file.
+pub(crate) fn directories<'a, F: Fn(&Path) -> bool>(
+    root: &Path,
+    files: &'a Files,
+    enters: F,
+) -> Walk<'a, impl Fn(&Path) -> bool + use<F>> {
+    Walk::new(root, files, move |directory: &Path| {
+        let is_in_source_set = || directory.ancestors().nth(2).is_some_and(|above| above.ends_with("src"));
+        match file_name(directory) {
+            "java" | "kotlin" | "scala" if is_in_source_set() => false,
+            ".github" => false,
+            _ => enters(directory),
+        }
+    })
 }

@@ -66,8 +66,7 @@ pub(super) fn override_files(chart: &Path, files: &Files) -> Vec<PathBuf> {
 
 /// Reads all files below a directory.
 pub(super) fn sources_below(directory: &Path, files: &Files) -> impl Iterator<Item = Source> {
-    let entries =
-        directories(directory, files, |_| true).into_iter().flat_map(|below| files.list(&below).to_vec());
+    let entries = directories(directory, files, |_| true).flat_map(|below| files.list(&below).to_vec());
     entries.filter_map(|entry| files.scan(&entry.path).ok())
 }
 

@@ -30,7 +30,7 @@ impl Overlay {
     }
 
     pub(super) fn all_below(root: &Path, files: &Files) -> Vec<Arc<Self>> {
-        directories(root, files, |_| true).iter().filter_map(|directory| Self::at(directory, files)).collect()
+        directories(root, files, |_| true).filter_map(|directory| Self::at(&directory, files)).collect()
     }
 
     fn read(directory: &Path, files: &Files) -> Option<Self> {

@@ -80,10 +80,9 @@ impl UnitIndex {
     fn read(root: &Path, files: &Files) -> Self {
         let mut index: HashMap<PathBuf, Vec<RenderUnit>> = HashMap::new();
         let mut add = |path: PathBuf, unit: &RenderUnit| index.entry(path).or_default().push(unit.clone());
-        for chart in directories(root, files, |_| true).iter().filter(|directory| is_chart(directory, files))
-        {
-            let copies = chart_copies(chart, &**files.file_system());
-            for unit in chart_units(chart, files).iter() {
+        for chart in directories(root, files, |_| true).filter(|directory| is_chart(directory, files)) {
+            let copies = chart_copies(&chart, &**files.file_system());
+            for unit in chart_units(&chart, files).iter() {
                 unit.values
                     .iter()
                     .chain(copies.iter().skip(1).map(|(dependency, _)| dependency))

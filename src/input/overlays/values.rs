@@ -99,7 +99,7 @@ fn project_charts(path: &Path, files: &Files) -> Vec<PathBuf> {
         return Vec::new();
     };
     let has_manifest = |directory: &PathBuf| files.list(directory).iter().any(|one| one.name() == MANIFEST);
-    let find = || Charts(directories(&root, files, |_| true).into_iter().filter(has_manifest).collect());
+    let find = || Charts(directories(&root, files, |_| true).filter(has_manifest).collect());
     files.cached(&root, find).0.clone()
 }
 

@@ -11,7 +11,7 @@ use foldhash::HashMap;
 use crate::{
     base::source::normalize_path,
     base::vfs::{DirEntry, Disk, FileSystem},
-    input::layout::Pom,
+    input::layout::{Pom, is_hidden, skip_reason},
 };
 
 /// A cache of file contents, parsed POMs and directory listings on top of a file system.
@@ -80,14 +80,12 @@ impl BuildFileCache {
     /// Returns the subdirectories in sorted order, except hidden ones, build output and vendored
     /// dependencies.
     pub(super) fn source_directories(&self, directory: &Path) -> Vec<PathBuf> {
-        let may_contain_sources = |path: &PathBuf| {
-            let name = path.file_name().and_then(|name| name.to_str());
-            name.is_some_and(|name| {
-                !name.starts_with('.') && !matches!(name, "node_modules" | "target" | "build" | "vendor")
-            })
-        };
         let mut found = self.entries(directory);
-        found.retain(|path| may_contain_sources(path) && self.file_system.is_directory(path));
+        found.retain(|path| {
+            !is_hidden(path)
+                && self.file_system.is_directory(path)
+                && skip_reason(path, &*self.file_system).is_none()
+        });
         found
     }
 

@@ -23,7 +23,7 @@ use crate::{
         },
         rules::context::Context,
     },
-    input::layout::is_build_output,
+    input::layout::is_copy,
     input::reader::is_candidate,
     workspace::git::{Git, Revision, Snapshot, WorkTree, display_path},
     workspace::project::FILE_NAME,
@@ -300,7 +300,7 @@ fn add_ignored_files(request: &mut FileRequest, changed: &[PathBuf]) {
             && !found.contains(*path)
             && request.covers(path)
             && file_system.is_file(path)
-            && !path.ancestors().any(|directory| is_build_output(directory, &**file_system))
+            && !is_copy(path, &**file_system)
     });
     let input = |path: &PathBuf| Input {
         shown: display_path(path, here),

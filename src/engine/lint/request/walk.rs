@@ -14,7 +14,7 @@ use crate::{
     base::text::pluralize,
     base::vfs::{DirEntry, FileKind, FileSystem, Listings},
     engine::lint::{error::describe_io_error, parallel},
-    input::layout::{TOOL_DIRECTORIES, is_build_output, is_go_vendor_directory},
+    input::layout::{SkipReason, is_copy, skip_reason},
     input::reader::{ToolClients, can_configure_client, find_client_marker, is_candidate},
     input::wrappers,
 };
@@ -43,22 +43,21 @@ pub(crate) fn walk(
     file_system: &dyn FileSystem,
     listings: &mut Listings,
 ) -> Vec<WalkEntry> {
-    let is_relevant = |entry: &DirEntry| match entry.kind {
-        FileKind::Directory => {
-            !TOOL_DIRECTORIES.contains(&entry.name())
-                && !is_build_output(&entry.path, file_system)
-                && !excluded.matched(&entry.path, true).is_ignore()
+    let is_relevant = |entry: &DirEntry| {
+        if entry.kind == FileKind::File
+            || entry.kind == FileKind::Other && !file_system.is_directory(&entry.path)
+        {
+            return may_configure_client(entry);
         }
-        FileKind::Other if file_system.is_directory(&entry.path) => {
-            !TOOL_DIRECTORIES.contains(&entry.name()) && !excluded.matched(&entry.path, true).is_ignore()
-        }
-        _ => may_configure_client(entry),
+        // Git's ignore rules tell which files in a build's output directory are generated.
+        matches!(skip_reason(&entry.path, file_system), None | Some(SkipReason::BuildOutput))
+            && !excluded.matched(&entry.path, true).is_ignore()
     };
     let (mut tree, tracked) =
         with_tracked_files(root, file_system, || Tree::read(root, file_system, is_relevant));
     let mut found = std::mem::take(&mut tree.unreadable);
     let tracked = tracked.unwrap_or_else(|why| {
-        if tree.ignored > 0 || tree.has_tool_directory() {
+        if tree.ignored > 0 || tree.has_tool_directory(file_system) {
             let note = format!("ignored files are skipped even if git tracks them: {why}");
             found.push(WalkEntry::Skipped(root.into(), note));
         }
@@ -69,15 +68,15 @@ pub(crate) fn walk(
         .into_iter()
         .map(|path| DirEntry { path, kind: FileKind::Other })
         .filter(|file| may_configure_client(file) && !seen.contains(file.path.as_os_str()))
-        .filter(|file| !file.path.ancestors().any(|directory| is_build_output(directory, file_system)))
+        .filter(|file| !is_copy(&file.path, file_system))
         .collect::<Vec<_>>();
     tree.files.extend(ignored);
     for DirEntry { path, kind } in tree.listings.values().flatten() {
         if *kind == FileKind::Directory
-            && is_go_vendor_directory(path, file_system)
+            && skip_reason(path, file_system) == Some(SkipReason::Vendored)
             && !excluded.matched(path, true).is_ignore()
         {
-            let note = "skipped vendored Go packages; name a directory to check it";
+            let note = "skipped vendored packages; name a directory to check it";
             found.push(WalkEntry::Skipped(path.clone(), note.into()));
         }
     }
@@ -163,9 +162,9 @@ impl Tree {
     }
 
     /// Whether the walk skipped a tool directory that may contain tracked files.
-    fn has_tool_directory(&self) -> bool {
-        let mut names = self.listings.values().flatten().map(DirEntry::name);
-        names.any(|name| name != ".git" && TOOL_DIRECTORIES.contains(&name))
+    fn has_tool_directory(&self, file_system: &dyn FileSystem) -> bool {
+        let mut entries = self.listings.values().flatten().filter(|entry| entry.name() != ".git");
+        entries.any(|entry| skip_reason(&entry.path, file_system) == Some(SkipReason::Tool))
     }
 }
 

@@ -9,6 +9,7 @@ use std::{
 use super::{contents, names};
 use crate::{
     base::source::file_name,
+    input::layout::{is_hidden, subdirectories},
     input::{
         assembly::Files,
         config_source::{ConfigRepository, SearchLocation, is_application_file},
@@ -16,7 +17,6 @@ use crate::{
 };
 
 const MAX_DEPTH: usize = 4;
-const SKIPPED_DIRECTORIES: [&str; 4] = ["build", "node_modules", "target", "vendor"];
 /// The endings of the files that make their directory a program, a chart or an overlay.
 const OTHER_USES: [&str; 5] = [".java", ".kt", "Chart.yaml", "kustomization.yaml", "kustomization.yml"];
 /// The usual names of a directory that the server searches for every application.
@@ -113,8 +113,8 @@ fn has_other_use(directory: &Path, files: &Files) -> bool {
 }
 
 fn add_directories(parent: &Path, depth: usize, files: &Files, found: &mut Vec<SearchLocation>) {
-    for directory in contents::subdirectories(parent, files) {
-        if SKIPPED_DIRECTORIES.contains(&file_name(&directory)) || has_other_use(&directory, files) {
+    for directory in subdirectories(parent, files) {
+        if is_hidden(&directory) || has_other_use(&directory, files) {
             continue;
         }
         let is_served = |path: &PathBuf| {

@@ -115,7 +115,9 @@ fn clients_in_code(module: &Path, environments: &[ModuleEnvironment], files: &Fi
     let roots = match environments.first() {
         None => Vec::new(),
         Some(first) if first.application.is_some() => vec![module.join("src")],
-        Some(_) => crate::input::layout::directories(module, files, |below| !is_runnable(below, files)),
+        Some(_) => {
+            crate::input::layout::directories(module, files, |below| !is_runnable(below, files)).collect()
+        }
     };
     roots.iter().flat_map(|root| code::clients_in_environments(root, &environments, files)).collect()
 }

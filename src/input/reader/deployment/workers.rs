@@ -18,6 +18,7 @@ use crate::{
     input::assembly::{Assembler, Assembly, Files, WorkerLink},
     input::client::FileSpan,
     input::document::{ClientKind, Document, Syntax},
+    input::layout::{Walk, is_hidden},
     input::reader::names::{FileType, is_candidate},
 };
 
@@ -198,19 +199,8 @@ fn connector_directories_near(directory: &Path, files: &Files) -> Arc<ServedDire
     let top =
         if DEPLOYMENT_DIRECTORIES.contains(&file_name(directory)) { parent(directory) } else { directory };
     files.cached(top, || {
-        let is_skipped =
-            |name: &str| name.starts_with('.') || matches!(name, "node_modules" | "target" | "build");
-        let (mut all, mut level) = (vec![top.to_owned()], 0..1);
-        for _ in 1..MAX_LEVELS {
-            for index in level.clone() {
-                let entries = files.list(&all[index]);
-                let children = entries
-                    .iter()
-                    .filter(|entry| entry.kind == FileKind::Directory && !is_skipped(entry.name()));
-                all.extend(children.map(|entry| entry.path.clone()));
-            }
-            level = level.end..all.len();
-        }
-        ServedDirectories(all)
+        let is_near =
+            |below: &Path| !is_hidden(below) && below.ancestors().take(MAX_LEVELS).any(|above| above == top);
+        ServedDirectories(Walk::new(top, files, is_near).collect())
     })
 }
