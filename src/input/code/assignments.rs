@@ -11,7 +11,7 @@ use crate::{
         source::{Source, file_name},
         vfs::FileKind,
     },
-    input::layout::{Walk, build_root, find_module_root, is_source_tree, is_test_code},
+    input::layout::{Walk, is_source_tree, is_test_code, search_root, source_root},
     input::{assembly::Files, client::FileSpan, env::is_env_file_name},
 };
 
@@ -63,7 +63,7 @@ pub(super) struct SearchScope {
 
 impl SearchScope {
     pub(super) fn around(directory: &Path, files: &Files) -> Arc<Self> {
-        let build = build_root(directory, files);
+        let build = search_root(directory, files);
         let project = files.project().root(directory).filter(|root| build.starts_with(root));
         let root = project.as_deref().unwrap_or(build);
         files.cached(root, || Self::read(root, files))
@@ -73,7 +73,7 @@ impl SearchScope {
         let mut scope = Self { root: root.into(), ..Self::default() };
         let mut walk = Walk::new(root, files, |_| true);
         for directory in &mut walk {
-            let module = find_module_root(&directory, files);
+            let module = source_root(&directory, files);
             let is_in_tree = is_source_tree(module, files);
             for entry in files.list(&directory).iter().filter(|entry| entry.kind != FileKind::Directory) {
                 let (name, path) = (entry.name(), &entry.path);

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use super::{module::Module, source_file::SourceFile};
 use crate::{
     base::source::file_name,
-    input::layout::find_module_root,
+    input::layout::source_root,
     input::{assembly::Files, client::LayeredClient},
 };
 
@@ -28,7 +28,7 @@ pub(crate) fn factory_callers(client: &LayeredClient, files: &Files) -> Vec<Path
 
 fn importers(path: &Path, files: &Files) -> Option<Vec<SourceFile>> {
     let (directory, stem) = (path.parent()?, path.file_stem()?.to_str()?);
-    let module = Module::read(find_module_root(directory, files), files);
+    let module = Module::read(source_root(directory, files), files);
     let own = module.sources.iter().find(|file| file.path == path)?;
     let (dialect, folder) = (&own.front_end.dialect, file_name(directory));
     let package = if dialect.is_jvm { own.package() } else { folder.to_owned() };

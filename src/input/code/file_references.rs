@@ -9,7 +9,7 @@ use foldhash::HashMap;
 use memchr::memmem;
 
 use super::build::{BuildIndex, ModuleListing};
-use crate::{base::source::file_name, input::assembly::Files, input::layout::build_root};
+use crate::{base::source::file_name, input::assembly::Files, input::layout::search_root};
 
 const EXTENSIONS: [&str; 3] = [".properties", ".config", ".conf"];
 const MAX_PATH_LENGTH: usize = 256;
@@ -27,7 +27,7 @@ pub(crate) struct FileReferences(HashMap<String, Vec<FileReference>>);
 impl FileReferences {
     /// Returns the references in the repository that contains `directory`.
     pub(crate) fn around(directory: &Path, files: &Files) -> Arc<Self> {
-        let root = build_root(directory, files);
+        let root = search_root(directory, files);
         files.cached(root, || {
             let mut by_name = HashMap::<String, Vec<_>>::default();
             for file in

@@ -20,7 +20,7 @@ use crate::{
     base::sort::sorted_unique,
     base::source::{Source, file_name},
     input::assembly::Files,
-    input::layout::{build_root, find_module_root},
+    input::layout::{search_root, source_root},
 };
 
 /// A set of source files that are evaluated together: the `src` directory of a JVM project, or else a single
@@ -36,7 +36,7 @@ pub(super) struct Module<'a> {
     supertypes: OnceCell<HashMap<Vec<u8>, Vec<usize>>>,
     mentions: RefCell<HashMap<String, Rc<[usize]>>>,
     references: RefCell<HashMap<String, usize>>,
-    build_root: OnceCell<PathBuf>,
+    search_root: OnceCell<PathBuf>,
     build: OnceCell<Arc<BuildIndex>>,
     /// A cache of the files in other modules that may use each declaration looked up so far.
     pub users: RefCell<HashMap<DeclarationRef, Vec<IndexedFileId>>>,
@@ -54,19 +54,19 @@ impl<'a> Module<'a> {
             supertypes: OnceCell::new(),
             mentions: RefCell::default(),
             references: RefCell::default(),
-            build_root: OnceCell::new(),
+            search_root: OnceCell::new(),
             build: OnceCell::new(),
             users: RefCell::default(),
             foreign_packages: RefCell::default(),
         }
     }
 
-    pub(super) fn build_root(&self) -> &Path {
-        self.build_root.get_or_init(|| build_root(self.root, self.files).into())
+    pub(super) fn search_root(&self) -> &Path {
+        self.search_root.get_or_init(|| search_root(self.root, self.files).into())
     }
 
     pub(super) fn build(&self) -> &BuildIndex {
-        self.build.get_or_init(|| BuildIndex::for_root(self.build_root(), self.files))
+        self.build.get_or_init(|| BuildIndex::for_root(self.search_root(), self.files))
     }
 
     /// Returns the IR of a file of this module or of another one.
@@ -75,7 +75,7 @@ impl<'a> Module<'a> {
             return file.unit().cloned();
         }
         let path = self.files.path(source);
-        let listing = ModuleListing::for_root(find_module_root(path.parent()?, self.files), self.files);
+        let listing = ModuleListing::for_root(source_root(path.parent()?, self.files), self.files);
         listing
             .shared_file(listing.entries.iter().find(|entry| entry.path == path)?, self.files)?
             .unit()

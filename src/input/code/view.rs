@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     base::source::{Source, file_name},
-    input::layout::find_module_root,
+    input::layout::source_root,
 };
 
 /// The limits beyond which a search is abandoned.
@@ -129,7 +129,7 @@ impl ModuleView<'_> {
     ) -> Option<Vec<Arc<CompilationUnit>>> {
         let (files, declares) = (self.module.files, |file: &SourceFile| file.may_declare(name));
         let is_candidate = |path: &Path| path.parent() == Some(directory) && is_wanted(file_name(path));
-        let root = find_module_root(directory, files);
+        let root = source_root(directory, files);
         if root == self.module.root {
             return self.parse_matching(
                 self.module.sources.iter().filter(|file| is_candidate(&file.path)),
@@ -179,7 +179,7 @@ impl ModuleView<'_> {
         };
         let has_name = |root: &PathBuf| has(root, &file) || has(root, name) && has_code(&root.join(name));
         let ancestors = files.ancestors(directory).filter(|root| {
-            root.starts_with(self.module.build_root()) || directory.starts_with(root.join(name))
+            root.starts_with(self.module.search_root()) || directory.starts_with(root.join(name))
         });
         // A package is on the search path only for a script in it.
         let roots = ancestors

@@ -5,12 +5,8 @@ use std::path::{Path, PathBuf};
 use super::layout::{is_application_file, profile_of};
 use crate::{
     input::assembly::Files,
-    input::layout::{is_hidden, subdirectories},
+    input::layout::{JvmModules, build_root},
 };
-
-const BUILD_FILES: [&str; 3] = ["pom.xml", "settings.gradle", "settings.gradle.kts"];
-/// The maximum depth of a module below the root of its build.
-const MAX_DEPTH: usize = 4;
 
 /// A file such as `application-kafka.yml` in the main resources of a module.
 #[derive(Clone)]
@@ -26,29 +22,19 @@ pub(crate) struct ProfileFile {
 
 /// Finds the files for `profile` in the build's other modules, keeping those that may configure Kafka.
 pub(super) fn profile_files(module: &Path, profile: &str, files: &Files) -> Vec<ProfileFile> {
-    let has_build_file =
-        |directory: &&Path| BUILD_FILES.iter().any(|name| files.file_system().is_file(&directory.join(name)));
-    let Some(root) = files.ancestors(module).filter(has_build_file).last() else { return Vec::new() };
-    let all = files.cached(root, || {
-        let mut found: Vec<ProfileFile> = Vec::new();
-        collect_profile_files(root, 0, files, &mut found);
-        found
+    let Some(root) = build_root(module, files) else { return Vec::new() };
+    let all = files.cached(root, || -> Vec<ProfileFile> {
+        JvmModules::below(root, files)
+            .0
+            .iter()
+            .flat_map(|module| module_profile_files(module, files))
+            .collect()
     });
     let may_configure_kafka = |file: &&ProfileFile| {
         files.scan(&file.path).ok().is_none_or(|source| source.contains_any(&["afka", "bindings", "import"]))
     };
     let others = all.iter().filter(|file| file.profile == profile && file.module != module);
     others.filter(may_configure_kafka).cloned().collect()
-}
-
-fn collect_profile_files(directory: &Path, depth: usize, files: &Files, found: &mut Vec<ProfileFile>) {
-    for below in subdirectories(directory, files) {
-        if below.ends_with("src") {
-            found.extend(module_profile_files(directory, files));
-        } else if depth < MAX_DEPTH && !is_hidden(&below) {
-            collect_profile_files(&below, depth + 1, files, found);
-        }
-    }
 }
 
 fn module_profile_files(module: &Path, files: &Files) -> Vec<ProfileFile> {

@@ -14,7 +14,7 @@ use crate::{
     base::vfs::FileKind,
     input::assembly::Files,
     input::document::{Gap, Limit, MAX_OFFSET},
-    input::layout::{is_hidden, subdirectories},
+    input::layout::{JvmModules, build_root},
 };
 
 const FILES: Limit = Limit::new(256, "included files in one HOCON configuration");
@@ -134,24 +134,15 @@ struct ModuleResources(Vec<PathBuf>);
 
 impl ModuleResources {
     fn for_enclosing_build(resources: &Path, files: &Files) -> Arc<Self> {
-        const MAX_DEPTH: usize = 4;
-        let is_build = |directory: &&Path| {
-            let names = ["pom.xml", "build.sbt", "settings.gradle", "settings.gradle.kts"];
-            names.iter().any(|name| files.file_system().is_file(&directory.join(name)))
-        };
-        let Some(top) = files.ancestors(resources).filter(is_build).last() else { return Arc::default() };
-        files.cached(top, || {
-            let (mut found, mut pending) = (Vec::new(), vec![(top.to_owned(), 0)]);
-            while let Some((directory, depth)) = pending.pop() {
-                for below in subdirectories(&directory, files) {
-                    if below.ends_with("src") {
-                        found.push(below.join("main/resources"));
-                    } else if depth < MAX_DEPTH && !is_hidden(&below) {
-                        pending.push((below, depth + 1));
-                    }
-                }
-            }
-            Self(found)
+        let Some(root) = build_root(resources, files) else { return Arc::default() };
+        files.cached(root, || {
+            Self(
+                JvmModules::below(root, files)
+                    .0
+                    .iter()
+                    .map(|module| module.join("src/main/resources"))
+                    .collect(),
+            )
         })
     }
 }

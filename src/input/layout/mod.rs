@@ -1,6 +1,7 @@
 //! The layout of the checked repository.
 
 mod artifact;
+mod jvm_modules;
 mod modules;
 mod names;
 mod pom;
@@ -11,11 +12,11 @@ mod test_paths;
 mod walk;
 
 pub(crate) use artifact::artifact_name;
+pub(crate) use jvm_modules::JvmModules;
 pub(crate) use modules::{
-    build_root, deployed_module, find_module_root, has_build_file, is_module_root, is_runnable,
-    is_source_tree, module_of,
+    build_root, deployed_module, has_build_file, is_runnable, is_source_tree, module_of, search_root,
+    source_root,
 };
-pub(crate) use names::has_jvm_build_file;
 pub(crate) use pom::{ElementText, Parent, Pom, PomDependency};
 pub(crate) use script::{Comments, Script, ScriptLiteral};
 pub(crate) use skipped::{SkipReason, is_copy, is_hidden, skip_reason};

@@ -1,97 +1,49 @@
-//! Recognises the root of a build module.
+//! Finds the module, the program and the build that a directory belongs to.
+//!
+//! These are separate questions. For `shop/orders/src/main/java/Sender.java` in a repository with several builds:
+//!
+//! - [`source_root`] is `shop/orders/src`, whose files are analysed together.
+//! - [`module_of`] is `shop/orders`, which names the service and declares its dependencies.
+//! - [`deployed_module`] is also `shop/orders`. It differs for a program that has a Dockerfile but no build file.
+//! - [`build_root`] is `shop`, whose modules can share a class path.
+//! - [`search_root`] is the repository, because one build may use a library that another one publishes.
 
 use std::path::{Path, PathBuf};
 
-use super::names::has_jvm_build_file;
-
-use crate::{
-    base::source::normalize_path,
-    input::assembly::{Files, SOURCE_CODE},
+use super::names::{
+    GRADLE_SCRIPTS, GRADLE_SETTINGS, JVM_MODULE_FILES, OTHER_MODULE_FILES, POM, SBT_BUILD, has_jvm_build_file,
 };
+use crate::input::assembly::{Files, SOURCE_CODE};
 
-const MANIFESTS: [&str; 10] = [
-    "Pipfile",
-    "build.gradle",
-    "build.gradle.kts",
-    "build.sbt",
-    "go.mod",
-    "package.json",
-    "pom.xml",
-    "pyproject.toml",
-    "requirements.txt",
-    "setup.py",
-];
+fn has_any_file(directory: &Path, names: &[&str], files: &Files) -> bool {
+    names.iter().any(|name| files.file_system().is_file(&directory.join(name)))
+}
 
-pub(crate) fn is_module_root(directory: &Path, files: &Files) -> bool {
+/// Whether a directory has the build file of a module, or Gradle's settings.
+pub(crate) fn has_build_file(directory: &Path, files: &Files) -> bool {
+    [&JVM_MODULE_FILES[..], &OTHER_MODULE_FILES, &GRADLE_SETTINGS]
+        .iter()
+        .any(|names| has_any_file(directory, names, files))
+}
+
+/// Whether a directory has a build file of its own, or `src/main`. A Gradle or sbt subproject needs no build file.
+fn is_module_root(directory: &Path, files: &Files) -> bool {
     struct IsModule(bool);
+    let defines_module = |name: &str| {
+        JVM_MODULE_FILES.contains(&name)
+            || OTHER_MODULE_FILES.contains(&name)
+            || Path::new(name).extension().is_some_and(|extension| extension == "csproj")
+    };
     let probe = || {
-        files.list(directory).iter().any(|entry| {
-            MANIFESTS.contains(&entry.name()) || entry.path.extension().is_some_and(|one| one == "csproj")
-        }) || files.file_system().is_directory(&directory.join("src/main"))
+        files.list(directory).iter().any(|entry| defines_module(entry.name()))
+            || files.file_system().is_directory(&directory.join("src/main"))
     };
     files.cached(directory, || IsModule(probe())).0
 }
 
-const BUILD_FILES: &[&str] = &[
-    "Pipfile",
-    "build.gradle",
-    "build.gradle.kts",
-    "build.sbt",
-    "go.mod",
-    "pom.xml",
-    "pyproject.toml",
-    "requirements.txt",
-    "settings.gradle",
-    "settings.gradle.kts",
-    "setup.py",
-];
-
-/// Returns the root of the module that the files of a directory belong to.
-pub(crate) fn find_module_root<'p>(directory: &'p Path, files: &Files) -> &'p Path {
-    let tree = directory.ancestors().find(|ancestor| is_source_tree(ancestor, files));
-    tree.unwrap_or(directory)
-}
-
-pub(crate) fn is_source_tree(directory: &Path, files: &Files) -> bool {
-    struct IsSourceTree(bool);
-    const MARKER_PATHS: &[&str] = &[
-        "main/java",
-        "main/kotlin",
-        "main/scala",
-        "test/java",
-        "test/kotlin",
-        "test/scala",
-        "../pom.xml",
-        "../build.gradle",
-        "../build.gradle.kts",
-        "../build.xml",
-        "../.classpath",
-    ];
-    let probe = || {
-        IsSourceTree(
-            MARKER_PATHS
-                .iter()
-                .any(|marker| files.file_system().kind(&normalize_path(directory.join(marker))).is_some()),
-        )
-    };
-    directory.ends_with("src") && files.cached(directory, probe).0
-}
-
-pub(crate) fn has_build_file(directory: &Path, files: &Files) -> bool {
-    BUILD_FILES.iter().any(|name| files.file_system().is_file(&directory.join(name)))
-}
-
-/// Returns the root of the repository that contains a module or, without one, the outermost enclosing
-/// directory with a build file.
-pub(crate) fn build_root<'p>(module: &'p Path, files: &Files) -> &'p Path {
-    let has_build_file = |directory: &&Path| has_build_file(directory, files);
-
-    let repository = files.ancestors(module).last().filter(|top| files.file_system().is_repository(top));
-    repository.unwrap_or_else(|| {
-        let nearest = module.ancestors().find(has_build_file);
-        let outer = |inner: &&'p Path| inner.ancestors().skip(1).take(2).find(has_build_file);
-        std::iter::successors(nearest, outer).last().unwrap_or(module)
-    })
+/// Returns the nearest module at or above a directory.
+pub(crate) fn module_of<'p>(directory: &'p Path, files: &Files) -> Option<&'p Path> {
+    files.ancestors(directory).find(|above| is_module_root(above, files))
 }
 
 /// Whether a directory holds a program that an image can run. The parent of a JVM build does not.
@@ -103,15 +55,15 @@ pub(crate) fn is_runnable(directory: &Path, files: &Files) -> bool {
         if has_jvm_build_file(&entries) {
             return has("src");
         }
-        has("Dockerfile")
-            && entries
-                .iter()
-                .any(|entry| entry.name().rsplit_once('.').is_some_and(|(_, end)| SOURCE_CODE.contains(&end)))
+        let is_code = |name: &str| name.rsplit_once('.').is_some_and(|(_, end)| SOURCE_CODE.contains(&end));
+        has("Dockerfile") && entries.iter().any(|entry| is_code(entry.name()))
             || is_module_root(directory, files)
     };
     files.cached(directory, || IsRunnable(probe())).0
 }
 
+/// Returns the nearest directory that an image can run. A build file inside `src/main` or `src/test`, such as that
+/// of a bundled front end, does not start another program.
 pub(crate) fn deployed_module(directory: &Path, files: &Files) -> Option<PathBuf> {
     struct Owner(Option<PathBuf>);
     let find = || {
@@ -123,9 +75,40 @@ pub(crate) fn deployed_module(directory: &Path, files: &Files) -> Option<PathBuf
     files.cached(directory, find).0.clone()
 }
 
-/// Returns the nearest directory above a file that has a build, or else the file's own directory.
-pub(crate) fn module_of<'p>(path: &'p Path, files: &Files) -> &'p Path {
-    let directory = path.parent().unwrap_or(path);
-    let is_module = |above: &&Path| is_module_root(above, files);
-    files.ancestors(directory).find(is_module).unwrap_or(directory)
+/// Returns the enclosing `src` of a JVM module. Elsewhere it returns `directory` itself, which is one package in Go
+/// and Python.
+pub(crate) fn source_root<'p>(directory: &'p Path, files: &Files) -> &'p Path {
+    directory.ancestors().find(|above| is_source_tree(above, files)).unwrap_or(directory)
+}
+
+/// Whether a directory is the `src` of a JVM module.
+pub(crate) fn is_source_tree(directory: &Path, files: &Files) -> bool {
+    struct IsSourceTree(bool);
+    const CODE: [&str; 6] =
+        ["main/java", "main/kotlin", "main/scala", "test/java", "test/kotlin", "test/scala"];
+    const BUILD_FILES: [&str; 5] = [POM, GRADLE_SCRIPTS[0], GRADLE_SCRIPTS[1], "build.xml", ".classpath"];
+    let probe = || {
+        CODE.iter().any(|path| files.file_system().is_directory(&directory.join(path)))
+            || directory.parent().is_some_and(|module| has_any_file(module, &BUILD_FILES, files))
+                && !has_any_file(directory, &JVM_MODULE_FILES, files)
+    };
+    directory.ends_with("src") && files.cached(directory, || IsSourceTree(probe())).0
+}
+
+/// Returns the outermost directory of the Maven, Gradle or sbt build that contains `directory`.
+pub(crate) fn build_root<'p>(directory: &'p Path, files: &Files) -> Option<&'p Path> {
+    const ROOT_FILES: [&str; 4] = [POM, SBT_BUILD, GRADLE_SETTINGS[0], GRADLE_SETTINGS[1]];
+    files.ancestors(directory).filter(|above| has_any_file(above, &ROOT_FILES, files)).last()
+}
+
+/// Returns the directory below which other modules may use the code in `directory`. That is the repository or,
+/// without one, the outermost enclosing directory with a build file.
+pub(crate) fn search_root<'p>(directory: &'p Path, files: &Files) -> &'p Path {
+    let has_build_file = |directory: &&Path| has_build_file(directory, files);
+    let repository = files.ancestors(directory).last().filter(|top| files.file_system().is_repository(top));
+    repository.unwrap_or_else(|| {
+        let nearest = directory.ancestors().find(has_build_file);
+        let outer = |inner: &&'p Path| inner.ancestors().skip(1).take(2).find(has_build_file);
+        std::iter::successors(nearest, outer).last().unwrap_or(directory)
+    })
 }

@@ -11,7 +11,9 @@ pub(super) const PYPROJECT: &str = "pyproject.toml";
 pub(super) const SETUP_SCRIPT: &str = "setup.py";
 
 pub(super) const JVM_MODULE_FILES: [&str; 4] = [POM, GRADLE_SCRIPTS[0], GRADLE_SCRIPTS[1], SBT_BUILD];
+pub(super) const OTHER_MODULE_FILES: [&str; 6] =
+    [GO_MODULE, PYPROJECT, SETUP_SCRIPT, "Pipfile", "requirements.txt", "package.json"];
 
-pub(crate) fn has_jvm_build_file(entries: &[DirEntry]) -> bool {
+pub(super) fn has_jvm_build_file(entries: &[DirEntry]) -> bool {
     entries.iter().any(|entry| JVM_MODULE_FILES.contains(&entry.name()))
 }

@@ -16,7 +16,7 @@ pub(crate) use self::deployment::containers_running;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::deployment::linked_variables;
 #[cfg(feature = "system")]
-pub(crate) use self::deployment::{linked_modules, may_name_module, module_of};
+pub(crate) use self::deployment::{configured_module, linked_modules, may_name_module};
 use self::encoding::read_properties;
 #[cfg(feature = "lsp")]
 pub(crate) use self::names::is_properties;

@@ -14,7 +14,7 @@ use super::{inventory::Inventory, loaded::LoadedFile, unread::gaps_hiding_client
 use crate::{
     base::source::{Span, slash_path},
     engine::lint::parallel,
-    input::layout::{artifact_name, is_module_root},
+    input::layout::{artifact_name, module_of},
     input::{
         application::{MAIN_RESOURCES, application_name, config_repository_of},
         assembly::Files,
@@ -278,10 +278,8 @@ fn owning_module(path: &Path, root: Option<&Path>, files: &Files) -> Option<Path
     let is_loaded_by =
         |module: &Path| directory == module.join("config") || directory.starts_with(module.join("src"));
     (is_source_code(name) || is_application_file(name) || is_resource()).then(|| {
-        let mut candidates =
-            files.ancestors(directory).take_while(|above| root.is_none_or(|root| above.starts_with(root)));
-        candidates
-            .find(|above| is_module_root(above, files))
+        module_of(directory, files)
+            .filter(|module| root.is_none_or(|root| module.starts_with(root)))
             .filter(|module| is_source_code(name) || is_loaded_by(module))
             .unwrap_or(directory)
             .into()

@@ -13,7 +13,7 @@ use crate::{
     analysis::finding::{Finding, Outcome},
     analysis::rule::{ListedClient, rule},
     base::source::{file_name, slash_path},
-    input::layout::module_of,
+    input::layout::{build_root, module_of},
     input::{
         application::MAIN_RESOURCES,
         assembly::Files,
@@ -40,8 +40,6 @@ const LOADERS: [&str; 13] = [
     "microprofile",
     "springframework",
 ];
-/// The files at the root of a build whose modules can share a class path.
-const BUILD_ROOTS: [&str; 3] = ["build.sbt", "settings.gradle", "settings.gradle.kts"];
 
 type CodeRow<'a> = (&'a ListedClient, &'a LayeredClient);
 
@@ -83,7 +81,8 @@ impl<'a> ClientsInCode<'a> {
         for (id, row) in rows.iter().filter(|(_, row)| row.call.is_some()) {
             let part = &inventory.files[id.file].parts()[id.part];
             if let Some(client) = part.client().filter(|client| client.inference.is_none()) {
-                let module = module_of(&inventory.cache.path(part.source()), &inventory.cache).into();
+                let module =
+                    module_or_directory(&inventory.cache.path(part.source()), &inventory.cache).into();
                 by_module.entry(module).or_default().push((*row, client));
             }
         }
@@ -99,7 +98,7 @@ impl<'a> ClientsInCode<'a> {
         }
         let part = &file.parts()[id.part];
         let path = files.path(part.source());
-        let settings = SettingsRow { row, part, path: &path, module: module_of(&path, files) };
+        let settings = SettingsRow { row, part, path: &path, module: module_or_directory(&path, files) };
         match (part.source_kind(None), part.client()) {
             (Some("hocon"), Some(block)) => block.inference.is_some() && self.may_read_block(&settings),
             (None, None) => self.account_for_file(&settings),
@@ -129,9 +128,7 @@ impl<'a> ClientsInCode<'a> {
     /// Whether a block on the class path decides no guarantee, and a partly read client of its build may get it.
     fn may_read_block(&self, block: &SettingsRow<'_>) -> bool {
         let files = &self.inventory.cache;
-        let is_root =
-            |above: &&Path| files.list(above).iter().any(|entry| BUILD_ROOTS.contains(&entry.name()));
-        let build = files.ancestors(block.module).find(is_root).unwrap_or(block.module);
+        let build = build_root(block.module, files).unwrap_or(block.module);
         let modules = self.by_module.keys().filter(|module| module.starts_with(build));
         block.is_resource()
             && block.delivery_keys().next().is_none()
@@ -157,7 +154,7 @@ impl<'a> ClientsInCode<'a> {
         }
         let references = FileReferences::around(file.module, files);
         let mut loaders: Vec<&Path> =
-            references.to(file.path).map(|reference| module_of(&reference.from, files)).collect();
+            references.to(file.path).map(|reference| module_or_directory(&reference.from, files)).collect();
         loaders
             .extend((self.load(file.row) || is_named_in_configuration(file, files)).then_some(file.module));
         loaders.retain(|module| !has_own_copy(module, file.path, files));
@@ -234,7 +231,7 @@ fn client_in_code(part: &Document) -> Option<&LayeredClient> {
 fn has_only_known_uses(file: &LoadedFile, role: Role, inventory: &Inventory) -> bool {
     let (files, source) = (&inventory.cache, file.document.source());
     let path = files.path(source);
-    let module = module_of(&path, files);
+    let module = module_or_directory(&path, files);
     let clients = inventory.files.iter().flat_map(LoadedFile::parts).filter_map(client_in_code);
     let clients: Vec<_> = clients.filter(|client| files.path(&client.file).starts_with(module)).collect();
     let loaders = || clients.iter().filter(|client| loads(client, source.name()));
@@ -247,7 +244,13 @@ fn has_only_known_uses(file: &LoadedFile, role: Role, inventory: &Inventory) -> 
         && FileReferences::around(module, files)
             .to(&path)
             .map(|reference| &reference.from)
-            .all(|from| is_followed(from) || has_own_copy(module_of(from, files), &path, files))
+            .all(|from| is_followed(from) || has_own_copy(module_or_directory(from, files), &path, files))
+}
+
+/// Returns the module of a file. Outside any module, returns the file's directory.
+fn module_or_directory<'p>(path: &'p Path, files: &Files) -> &'p Path {
+    let directory = path.parent().unwrap_or(path);
+    module_of(directory, files).unwrap_or(directory)
 }
 
 /// Whether a module would find another file under the name of the one at `path`.

@@ -38,7 +38,7 @@ use crate::{
         job_directories,
         prefixes::{SinksByPrefix, report_shared_prefixes},
     },
-    input::layout::{find_module_root, is_source_tree},
+    input::layout::{is_source_tree, source_root},
     kafka::Role,
 };
 
@@ -100,7 +100,7 @@ pub(super) fn module_root(directory: &Path, files: &Files) -> Option<PathBuf> {
     };
     files
         .cached(directory, || {
-            ModuleRoot(Some(find_module_root(directory, files)).filter(has_code).map(Path::to_owned))
+            ModuleRoot(Some(source_root(directory, files)).filter(has_code).map(Path::to_owned))
         })
         .0
         .clone()

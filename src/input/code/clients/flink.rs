@@ -26,7 +26,7 @@ use crate::{
         sink::{DEFAULT_PREFIX, SET_GUARANTEE, SET_PREFIX},
         table::SqlJob,
     },
-    input::layout::find_module_root,
+    input::layout::source_root,
     kafka::Role,
 };
 
@@ -175,7 +175,7 @@ fn job_options(scanned: &ScannedFile<'_>, module: &Module<'_>) -> JobOptions {
             in_code.0[option as usize].get_or_insert_with(new).text.take_if(|known| Some(&**known) != text);
         }
     }
-    let root = find_module_root(scanned.file.path.parent().unwrap_or(Path::new("")), module.files);
+    let root = source_root(scanned.file.path.parent().unwrap_or(Path::new("")), module.files);
     let mut cluster = cluster_options(&scanned.file.path, root, module.files);
     if find_mention(&INTERVAL_WORDS, module).is_some() {
         // Other code may set it.

@@ -12,7 +12,9 @@ use super::{
         file_name, has_client_file, has_connect_cluster, has_containers, imports_variables, is_compose,
         is_yaml, mounts_files, parent, scan,
     },
-    environments::{assemble_module, linked_modules, module_of, unaccounted_clients, unread_neighbour},
+    environments::{
+        assemble_module, configured_module, linked_modules, unaccounted_clients, unread_neighbour,
+    },
     neighbours::DeploymentNeighbours,
     parse::{deployment, is_script},
     project_tree::has_modules,
@@ -52,7 +54,7 @@ pub(in crate::input::reader) struct Deployments;
 impl Assembler for Deployments {
     fn roots(&self, path: &Path, files: &Files) -> Vec<PathBuf> {
         let mut roots = file_roots(path, files);
-        roots.extend(module_of(path, files));
+        roots.extend(configured_module(path, files));
         roots
     }
 

@@ -25,7 +25,7 @@ use crate::input::{
 };
 
 /// Returns the module whose clients a source file or a main resource may configure.
-pub(crate) fn module_of(path: &Path, files: &Files) -> Option<PathBuf> {
+pub(crate) fn configured_module(path: &Path, files: &Files) -> Option<PathBuf> {
     let directory = path.parent()?;
     #[cfg(feature = "tree-sitter")]
     let is_code = code::SourceCode::supports_file(file_name(path));
@@ -85,7 +85,7 @@ pub(super) fn assemble_module(module: &Path, files: &Files) -> Assembly {
 /// Returns the containers that run the module of a source file.
 pub(crate) fn containers_running(path: &Path, files: &Files) -> Arc<[ContainerId]> {
     struct Containers(Arc<[ContainerId]>);
-    let Some(module) = module_of(path, files) else { return Arc::default() };
+    let Some(module) = configured_module(path, files) else { return Arc::default() };
     let find = || {
         let mut found = Vec::new();
         for path in manifests(&module, files).iter().filter(|path| !files.project().is_excluded_or_test(path))

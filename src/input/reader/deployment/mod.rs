@@ -17,6 +17,6 @@ pub(crate) use project_tree::project_modules;
 pub(super) use workers::Workers;
 #[cfg(feature = "system")]
 pub(crate) use {
-    environments::{linked_modules, module_of},
+    environments::{configured_module, linked_modules},
     modules::may_name_module,
 };

@@ -33,7 +33,7 @@ use crate::{
         assembly::Files,
         config_source::{is_application_file, is_yaml},
         overlays::{RenderUnit, Tool, units_of},
-        reader::{is_candidate, is_source_code, may_name_module, module_of},
+        reader::{configured_module, is_candidate, is_source_code, may_name_module},
     },
     workspace::rendering::{Confined, RenderJob, Renderer},
 };
@@ -56,7 +56,7 @@ pub(crate) fn with_rendered_files(
 ) -> Result<FileRequest, Error> {
     let paths = || request.inputs.iter().map(|input| input.path(&request.lookup.here));
     let requested = units_with(paths(), request, files);
-    let modules: BTreeSet<_> = paths().filter_map(|path| module_of(&path, files)).collect();
+    let modules: BTreeSet<_> = paths().filter_map(|path| configured_module(&path, files)).collect();
     let mut units = units_around(&modules, request, files);
     units.extend(requested.clone());
     let mut all = render_all(units, renderer, files)?;

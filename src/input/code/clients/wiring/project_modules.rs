@@ -5,10 +5,7 @@ use std::path::{Path, PathBuf};
 use foldhash::HashMap;
 
 use crate::{
-    base::source::file_name,
-    input::assembly::Files,
-    input::code::module::Module,
-    input::layout::{directories, has_jvm_build_file, is_source_tree},
+    base::source::file_name, input::assembly::Files, input::code::module::Module, input::layout::JvmModules,
 };
 
 /// The `src` directories of a repository's modules, by [`normalized`] artifact id or else directory name.
@@ -17,11 +14,9 @@ struct ProjectModules(HashMap<String, Vec<PathBuf>>);
 impl ProjectModules {
     fn read(root: &Path, files: &Files) -> Self {
         let mut modules = HashMap::<_, Vec<_>>::default();
-        for directory in directories(root, files, |directory| !is_source_tree(directory, files)) {
-            if has_jvm_build_file(&files.list(&directory)) || is_source_tree(&directory.join("src"), files) {
-                let name = artifact_id(&directory, files).unwrap_or_else(|| file_name(&directory).into());
-                modules.entry(normalized(&name)).or_default().push(directory.join("src"));
-            }
+        for directory in &JvmModules::below(root, files).0 {
+            let name = artifact_id(directory, files).unwrap_or_else(|| file_name(directory).into());
+            modules.entry(normalized(&name)).or_default().push(directory.join("src"));
         }
         Self(modules)
     }
@@ -29,7 +24,7 @@ impl ProjectModules {
 
 /// Returns the `src` directories of the modules called `name` that are nearest to the source tree `from`.
 pub(super) fn modules_named(module: &Module<'_>, from: &Path, name: &str) -> Vec<PathBuf> {
-    let root = module.build_root();
+    let root = module.search_root();
     let all = module.files.cached(root, || ProjectModules::read(root, module.files));
     let named = all.0.get(&normalized(name)).into_iter().flatten().filter(|other| *other != from);
     let nearest = from.ancestors().find(|above| named.clone().any(|other| other.starts_with(above)));

@@ -12,7 +12,7 @@ use super::{
 use crate::{
     input::application::Application,
     input::code::{build::ModuleListing, keys::is_delivery_key, module::Module},
-    input::layout::find_module_root,
+    input::layout::source_root,
     kafka::Role,
 };
 
@@ -99,7 +99,7 @@ impl Surroundings {
             found.in_dependencies.extend(&words.0);
             found.in_libraries.extend(&words.0);
         }
-        let modules = module.files.cached(module.build_root(), || WordsByModule::of(module));
+        let modules = module.files.cached(module.search_root(), || WordsByModule::of(module));
         for (root, words) in modules.0.iter().filter(|(root, _)| *root != module.root) {
             let is_dependency = module.depends_on(root);
             if is_dependency {
@@ -137,10 +137,7 @@ impl WordsByModule {
                 && let Some(directory) = file.path.parent()
             {
                 let words = WORDS.into_iter().filter(|word| file.source.contains_any(&[*word]));
-                modules
-                    .entry(find_module_root(directory, module.files).to_owned())
-                    .or_default()
-                    .extend(words);
+                modules.entry(source_root(directory, module.files).to_owned()).or_default().extend(words);
             }
         }
         Self(modules)
