@@ -19,6 +19,7 @@ use crate::{
         ConfigFile, ConfigFiles, EXTENSIONS, ResourceLayout, is_application_file, is_yaml,
     },
     input::document::{Document, Host, Syntax},
+    input::layout::{SourceSet, subdirectories},
     input::micronaut::AnnotatedClient,
     input::spring::DeclaredClients,
     input::yaml::is_unnamed_yaml,
@@ -47,7 +48,7 @@ impl Assembler for Applications {
             Vec::new()
         };
         if has_standard_name {
-            roots.extend(main_and_test_roots(application_root(directory, files)));
+            roots.extend(main_and_test_roots(application_root(directory, files), files));
             roots.sort_unstable();
             roots.dedup();
         }
@@ -126,11 +127,12 @@ fn application_root(directory: &Path, files: &Files) -> PathBuf {
     if files.file_system().is_directory(&resources) { resources } else { directory.into() }
 }
 
-fn main_and_test_roots(root: PathBuf) -> impl Iterator<Item = PathBuf> {
-    let tests = root
-        .ends_with(MAIN_RESOURCES)
-        .then(|| ResourceLayout::for_resources(&root).module.join("src/test/resources"));
-    [root].into_iter().chain(tests)
+/// Returns `root` and, if it holds a module's main resources, the resources of the module's tests.
+fn main_and_test_roots(root: PathBuf, files: &Files) -> Vec<PathBuf> {
+    let sources = root.ancestors().nth(2).filter(|_| root.ends_with(MAIN_RESOURCES));
+    let sets = sources.map(|sources| subdirectories(sources, files)).unwrap_or_default();
+    let tests = sets.iter().filter(|set| SourceSet::at(set).is_some_and(SourceSet::has_test_name));
+    [root].into_iter().chain(tests.map(|set| set.join("resources"))).collect()
 }
 
 /// The roots of the applications that may import the files of a directory.
@@ -162,7 +164,9 @@ impl NearbyRoots {
                 .take(3)
                 .find_map(|ancestor| files.cached(ancestor, || probe(ancestor)).0.clone())
         };
-        Self(sorted_unique(resources.into_iter().chain(nearest()).flat_map(main_and_test_roots)))
+        Self(sorted_unique(
+            resources.into_iter().chain(nearest()).flat_map(|root| main_and_test_roots(root, files)),
+        ))
     }
 }
 

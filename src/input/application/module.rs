@@ -18,6 +18,7 @@ use crate::{
         Versions, build_clients, build_layers, is_yaml,
     },
     input::document::{ClientKind, Gap, Host},
+    input::layout::SourceSet,
     input::micronaut::{self, AnnotatedClient},
     input::quarkus::Quarkus,
     input::spring::{self, DeclaredClients, Spring},
@@ -57,7 +58,7 @@ impl Application {
     /// variables.
     #[cfg_attr(not(feature = "tree-sitter"), allow(dead_code, reason = "only used to read source code"))]
     pub(crate) fn for_source_file(path: &Path, files: &Files) -> Option<Arc<Self>> {
-        let source_set = path.ancestors().find(|set| set.parent().is_some_and(|src| src.ends_with("src")));
+        let source_set = path.ancestors().find_map(SourceSet::at).map(|set| set.directory);
         let resources = source_set
             .into_iter()
             .flat_map(|set| [set.join("resources"), set.with_file_name("main").join("resources")]);

@@ -6,6 +6,7 @@ use std::{
 };
 
 use super::repository::ConfigRepository;
+use crate::input::layout::SourceSet;
 
 /// The extensions of configuration files, from Spring Boot's lowest priority to its highest.
 pub(crate) const EXTENSIONS: [&str; 3] = ["yaml", "yml", "properties"];
@@ -31,14 +32,11 @@ pub(crate) struct ResourceLayout {
 
 impl ResourceLayout {
     pub(crate) fn for_resources(resources: &Path) -> Self {
-        let source_set = resources.parent().filter(|_| resources.ends_with("resources"));
-        let module =
-            source_set.and_then(Path::parent).filter(|src| src.ends_with("src")).and_then(Path::parent);
-        let is_test = source_set.is_some_and(|set| set.ends_with("test"));
+        let set = resources.parent().filter(|_| resources.ends_with("resources")).and_then(SourceSet::at);
         Self {
             resources: resources.into(),
-            inherited: module.filter(|_| is_test).map(|module| module.join("src/main/resources")),
-            module: module.unwrap_or(resources).into(),
+            inherited: set.filter(|set| set.has_test_name()).map(|set| set.module.join("src/main/resources")),
+            module: set.map_or(resources, |set| set.module).into(),
             ..Self::default()
         }
     }

@@ -7,6 +7,7 @@ mod names;
 mod pom;
 mod script;
 mod skipped;
+mod source_set;
 mod statements;
 mod test_paths;
 mod walk;
@@ -20,6 +21,7 @@ pub(crate) use modules::{
 pub(crate) use pom::{ElementText, Parent, Pom, PomDependency};
 pub(crate) use script::{Comments, Script, ScriptLiteral};
 pub(crate) use skipped::{SkipReason, is_copy, is_hidden, skip_reason};
+pub(crate) use source_set::SourceSet;
 pub(crate) use statements::{GradleStatement, Statements};
 pub(crate) use test_paths::{is_test_code, is_test_path};
 pub(crate) use walk::{Walk, directories, subdirectories};

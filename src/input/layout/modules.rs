@@ -10,8 +10,12 @@
 
 use std::path::{Path, PathBuf};
 
-use super::names::{
-    GRADLE_SCRIPTS, GRADLE_SETTINGS, JVM_MODULE_FILES, OTHER_MODULE_FILES, POM, SBT_BUILD, has_jvm_build_file,
+use super::{
+    names::{
+        GRADLE_SCRIPTS, GRADLE_SETTINGS, JVM_MODULE_FILES, OTHER_MODULE_FILES, POM, SBT_BUILD,
+        has_jvm_build_file,
+    },
+    source_set::SourceSet,
 };
 use crate::input::assembly::{Files, SOURCE_CODE};
 
@@ -67,9 +71,7 @@ pub(crate) fn is_runnable(directory: &Path, files: &Files) -> bool {
 pub(crate) fn deployed_module(directory: &Path, files: &Files) -> Option<PathBuf> {
     struct Owner(Option<PathBuf>);
     let find = || {
-        let jvm =
-            directory.ancestors().find(|above| above.ends_with("src/main") || above.ends_with("src/test"));
-        let start = jvm.and_then(|set| set.ancestors().nth(2)).unwrap_or(directory);
+        let start = SourceSet::main_or_test_above(directory).map_or(directory, |set| set.module);
         Owner(files.ancestors(start).find(|above| is_runnable(above, files)).map(Path::to_owned))
     };
     files.cached(directory, find).0.clone()

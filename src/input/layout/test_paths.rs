@@ -1,6 +1,12 @@
-//! Recognises the directories that contain tests and their resources.
+//! Recognises tests and their resources.
+//!
+//! In a source set, the source set decides. Elsewhere, code and configuration follow different conventions.
+//! `deploy/test/app.properties` describes an environment, but `orders/test/helpers.py` is test code.
 
 use std::path::Path;
+
+use super::source_set::{SourceSet, has_test_word, split_words};
+use crate::base::source::file_name;
 
 /// Directory names that indicate tests at any depth.
 const TEST_DIRECTORIES: [&str; 9] = [
@@ -20,75 +26,36 @@ const TEST_DIRECTORIES: [&str; 9] = [
 /// A directory named `test` may also be an environment, as in `deploy/test`, so it only matches at the
 /// project root or as a source set.
 pub(crate) fn is_test_path(path: &Path) -> bool {
-    let directories: Vec<&str> =
-        path.parent().into_iter().flatten().filter_map(|name| name.to_str()).collect();
-    let source_set = directories.windows(3).rev().find_map(|names| match names {
-        ["src", set, "java" | "kotlin" | "scala" | "groovy" | "resources"] => Some(*set),
-        _ => None,
-    });
-    match source_set {
-        Some(set) => {
-            ["it", "itest", "inttest", "integtest", "integrationtest", "unittest"]
-                .contains(&set.trim_end_matches('s'))
-                || set.starts_with("test")
-                || ["Test", "-test", "Tests", "-tests"].iter().any(|end| set.ends_with(end))
-        }
-        None => {
-            directories.first() == Some(&"test")
-                || directories.windows(2).any(|names| names == ["src", "test"])
-                || directories.iter().any(|name| TEST_DIRECTORIES.contains(name))
-        }
+    let Some(directory) = path.parent() else { return false };
+    if let Some(set) = SourceSet::containing(directory) {
+        return set.has_test_name();
     }
+    directory.starts_with("test")
+        || directory
+            .ancestors()
+            .any(|above| above.ends_with("src/test") || TEST_DIRECTORIES.contains(&file_name(above)))
 }
 
-/// Whether a path is test code. Uses the source set if there is one, such as `src/test` or
-/// `src/integrationTest`, and otherwise the file and directory names.
+/// Whether a source file below the source root `root` is test code, by its directory or by its own name.
 pub(crate) fn is_test_code(path: &Path, root: &Path) -> bool {
-    const TEST_WORDS: [&str; 6] = ["test", "itest", "inttest", "integtest", "integrationtest", "unittest"];
     const TEST_SUFFIXES: [&str; 5] = ["Test", "Tests", "IT", "Spec", "Suite"];
-    let mut components =
-        path.parent().and_then(|directory| directory.strip_prefix(root).ok()).into_iter().flatten();
-    let (first, second) = (components.next(), components.next());
-    let set = first.or(root.file_name()).unwrap_or_default().to_string_lossy();
-    let stem = path.file_stem().unwrap_or_default().to_string_lossy();
-    let is_test_set = match &*set {
-        "test" | "tests" => true,
-        // `src/it/acme` is an Italian package, whereas a source set has a directory for each language.
-        "it" => second.is_none_or(|name| {
-            ["java", "kotlin", "scala", "resources"]
-                .iter()
-                .any(|start| name.to_string_lossy().starts_with(start))
-        }),
-        _ => {
-            first.is_some()
-                && split_words(&set)
-                    .any(|word| TEST_WORDS.contains(&word.to_lowercase().trim_end_matches('s')))
-        }
+    let directory = path.parent().unwrap_or(path);
+    let top = directory.ancestors().find(|above| above.parent() == Some(root));
+    let is_in_tests = match SourceSet::containing(directory).filter(|set| Some(set.directory) == top) {
+        Some(set) => set.has_test_name(),
+        None => match file_name(top.unwrap_or(root)) {
+            "test" | "tests" => true,
+            "it" => top.is_none_or(|top| top == directory),
+            name => top.is_some() && has_test_word(name),
+        },
     };
-    let is_test_name = stem.starts_with("test_")
+    let stem = path.file_stem().unwrap_or_default().to_string_lossy();
+    let has_test_name = stem.starts_with("test_")
         || stem.ends_with("_test")
         || split_words(&stem)
             .last()
             .is_some_and(|word| TEST_SUFFIXES.contains(&word) && stem.ends_with(word));
-    is_test_set || set != "main" && is_test_name
-}
-
-/// Splits a name in camel, snake or kebab case into words. Digits separate words too.
-fn split_words(name: &str) -> impl Iterator<Item = &str> {
-    name.split(|char: char| !char.is_alphabetic()).flat_map(|mut rest| {
-        std::iter::from_fn(move || {
-            let starts_word = |at: &usize| {
-                let (before, after) = rest.split_at(*at);
-                let mut after = after.chars();
-                after.next().is_some_and(char::is_uppercase)
-                    && (before.ends_with(char::is_lowercase) || after.next().is_some_and(char::is_lowercase))
-            };
-            let end = rest.char_indices().skip(1).map(|(at, _)| at).find(starts_word).unwrap_or(rest.len());
-            let (word, after) = rest.split_at(end);
-            rest = after;
-            (!word.is_empty()).then_some(word)
-        })
-    })
+    is_in_tests || has_test_name && !top.unwrap_or(root).ends_with("main")
 }
 
 #[cfg(test)]

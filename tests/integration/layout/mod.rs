@@ -1,6 +1,7 @@
 //! Tests the directories that are searched, the tests and modules that are found, and what a module depends on.
 
 mod directories;
+mod source_sets;
 
 use crate::project::Project;
 

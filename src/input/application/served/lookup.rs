@@ -9,6 +9,7 @@ use super::{contents, inferred, servers};
 use crate::input::{
     assembly::Files,
     config_source::{ConfigRepository, EXTENSIONS, ResourceLayout, file_stem},
+    layout::SourceSet,
 };
 
 /// Returns the config repository that serves a file.
@@ -22,10 +23,9 @@ pub(crate) fn config_repository_of(path: &Path, files: &Files) -> Option<Arc<Con
         return Some(declared);
     }
     // Searching the project for servers is slow, so most files must be ruled out first.
-    let source_set = directory.ancestors().find(|set| set.ends_with("src/main") || set.ends_with("src/test"));
+    let source_set = SourceSet::main_or_test_above(directory);
     if let Some(set) = source_set {
-        return servers::repository_of_server(&set.with_file_name("main").join("resources"), files)
-            .filter(serves);
+        return servers::repository_of_server(&set.module.join("src/main/resources"), files).filter(serves);
     }
     let top = inferred::top_directory(directory, files);
     if top.is_none() && !is_spring_file_or_variant(path, files) {
