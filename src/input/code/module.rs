@@ -20,7 +20,7 @@ use crate::{
     base::sort::sorted_unique,
     base::source::{Source, file_name},
     input::assembly::Files,
-    input::layout::{search_root, source_root},
+    input::layout::{Dependencies, search_root, source_root},
 };
 
 /// A set of source files that are evaluated together: the `src` directory of a JVM project, or else a single
@@ -38,6 +38,7 @@ pub(super) struct Module<'a> {
     references: RefCell<HashMap<String, usize>>,
     search_root: OnceCell<PathBuf>,
     build: OnceCell<Arc<BuildIndex>>,
+    dependencies: OnceCell<Arc<Dependencies>>,
     /// A cache of the files in other modules that may use each declaration looked up so far.
     pub users: RefCell<HashMap<DeclarationRef, Vec<IndexedFileId>>>,
     foreign_packages: RefCell<HashMap<String, Rc<[IndexedFileId]>>>,
@@ -56,6 +57,7 @@ impl<'a> Module<'a> {
             references: RefCell::default(),
             search_root: OnceCell::new(),
             build: OnceCell::new(),
+            dependencies: OnceCell::new(),
             users: RefCell::default(),
             foreign_packages: RefCell::default(),
         }
@@ -96,19 +98,18 @@ impl<'a> Module<'a> {
         self.foreign_packages.borrow_mut().entry(package.to_owned()).or_insert_with(search).clone()
     }
 
-    /// Whether the module's build file names the directory of another module.
+    /// Returns the directory that holds the build file of a JVM module.
+    pub(super) fn directory(&self) -> &Path {
+        self.root.parent().unwrap_or(self.root)
+    }
+
+    pub(super) fn dependencies(&self) -> &Dependencies {
+        self.dependencies.get_or_init(|| Dependencies::transitive(self.directory(), self.files))
+    }
+
+    /// Whether this module may depend on the module with the source root `other`.
     pub(super) fn depends_on(&self, other: &Path) -> bool {
-        let name = other.parent().map_or("", file_name);
-        ["pom.xml", "build.gradle", "build.gradle.kts"].iter().any(|build_file| {
-            let source = self.files.source(&self.root.with_file_name(build_file));
-            source.is_ok_and(|source| {
-                let text = source.bytes();
-                memmem::find_iter(text, name).any(|at| {
-                    matches!(text[..at].last(), Some(b':' | b'>' | b'.' | b'-'))
-                        && matches!(text.get(at + name.len()), Some(b'"' | b'\'' | b'<' | b')'))
-                })
-            })
-        })
+        other.parent().is_some_and(|directory| self.dependencies().may_include(directory))
     }
 
     /// Finds the files in other modules that may import any of `names` from the file at `path`.

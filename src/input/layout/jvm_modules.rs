@@ -1,12 +1,20 @@
-//! Lists the Maven, Gradle and sbt modules below a directory.
+//! Lists the Maven, Gradle and sbt modules below a directory, and finds them by name.
 
 use std::{
     path::{Path, PathBuf},
     sync::Arc,
 };
 
-use super::{modules::is_source_tree, names::has_jvm_build_file, skipped::is_hidden, walk::directories};
-use crate::{base::sort::sorted_unique, input::assembly::Files};
+use foldhash::HashMap;
+
+use super::{
+    build_files::BuildFiles,
+    modules::{is_source_tree, search_root},
+    names::has_jvm_build_file,
+    skipped::is_hidden,
+    walk::directories,
+};
+use crate::{base::sort::sorted_unique, base::source::file_name, input::assembly::Files};
 
 /// The directories of the JVM modules at or below one directory, sorted.
 pub(crate) struct JvmModules(pub(crate) Vec<PathBuf>);
@@ -24,4 +32,31 @@ impl JvmModules {
             Self(sorted_unique(directories(root, files, |below| !is_hidden(below)).filter(is_module)))
         })
     }
+}
+
+/// Returns the other modules called `name` that are nearest to the module `from`. The name of a module is its
+/// artifact id, or else that of its directory.
+pub(super) fn modules_named(name: &str, from: &Path, files: &Files) -> Vec<PathBuf> {
+    struct ByName(HashMap<String, Vec<PathBuf>>);
+    let root = search_root(from, files);
+    let all = files.cached(root, || {
+        let mut by_name = HashMap::<_, Vec<_>>::default();
+        for module in &JvmModules::below(root, files).0 {
+            let build = BuildFiles::of(module, files);
+            let artifact = build.pom.as_ref().and_then(|pom| pom.artifact.as_deref());
+            by_name
+                .entry(normalized(artifact.unwrap_or_else(|| file_name(module))))
+                .or_default()
+                .push(module.clone());
+        }
+        ByName(by_name)
+    });
+    let named = all.0.get(&normalized(name)).into_iter().flatten().filter(|other| *other != from);
+    let nearest = from.ancestors().find(|above| named.clone().any(|other| other.starts_with(above)));
+    named.filter(|other| nearest.is_some_and(|above| other.starts_with(above))).cloned().collect()
+}
+
+/// Removes the differences between a name such as `order-events` and Gradle's accessor `orderEvents`.
+fn normalized(name: &str) -> String {
+    name.replace(|next: char| !next.is_alphanumeric(), "").to_lowercase()
 }

@@ -1,6 +1,10 @@
 //! The layout of the checked repository.
 
 mod artifact;
+mod build_files;
+mod dependencies;
+mod dependency;
+mod gradle_script;
 mod jvm_modules;
 mod modules;
 mod names;
@@ -13,6 +17,8 @@ mod test_paths;
 mod walk;
 
 pub(crate) use artifact::artifact_name;
+pub(crate) use dependencies::Dependencies;
+pub(crate) use dependency::Dependency;
 pub(crate) use jvm_modules::JvmModules;
 pub(crate) use modules::{
     build_root, deployed_module, has_build_file, is_runnable, is_source_tree, module_of, search_root,

@@ -1,4 +1,4 @@
-//! Parses the parts of a `pom.xml` that affect dependency versions, with their line numbers.
+//! Parses the dependencies of a `pom.xml`, and the parts that affect their versions, with line numbers.
 
 use std::path::{Path, PathBuf};
 
@@ -49,6 +49,7 @@ pub(crate) struct Parent {
 
 /// A `<dependency>` element of a POM.
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "separate facts about a dependency, not states")]
 pub(crate) struct PomDependency {
     pub group: String,
     pub artifact: String,
@@ -59,6 +60,8 @@ pub(crate) struct PomDependency {
     pub is_import: bool,
     /// Whether the dependency has a classifier or is a test jar. Maven selects its version separately.
     pub is_variant: bool,
+    /// Whether the dependency has the `test` scope.
+    pub is_test: bool,
     /// Whether the dependency is passed on to modules that depend on this POM.
     pub is_exported: bool,
     /// The excluded groups and artifacts. Either may be `*`.
@@ -143,6 +146,11 @@ impl Pom {
         }
     }
 
+    /// Returns the POM's own group, or else the one that it inherits.
+    pub(crate) fn effective_group(&self) -> Option<&str> {
+        self.group.as_deref().or(self.parent.as_ref().map(|parent| parent.group.as_str()))
+    }
+
     /// Returns a copy of the POM with a profile activated.
     pub(crate) fn with_profile(&self, profile: &Self) -> Self {
         let concat =
@@ -192,6 +200,7 @@ fn parse_dependency(node: Node<'_, '_>) -> Option<PomDependency> {
         line: line_of(node),
         is_import: has_text(node, "scope", "import"),
         is_variant: child(node, "classifier").is_some() || has_text(node, "type", "test-jar"),
+        is_test: has_text(node, "scope", "test"),
         is_exported: ![("scope", "test"), ("scope", "provided"), ("optional", "true")]
             .iter()
             .any(|(name, text)| has_text(node, name, text)),
@@ -220,7 +229,9 @@ fn child_text(node: Node<'_, '_>, name: &str) -> Option<ElementText> {
 }
 
 fn element_text(node: Node<'_, '_>) -> ElementText {
-    ElementText { text: node.text().unwrap_or_default().trim().to_owned(), line: line_of(node) }
+    // A comment splits the text of an element into several nodes.
+    let text: String = node.children().filter(Node::is_text).filter_map(|part| part.text()).collect();
+    ElementText { text: text.trim().to_owned(), line: line_of(node) }
 }
 
 fn line_of(node: Node<'_, '_>) -> usize {

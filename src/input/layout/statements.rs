@@ -100,6 +100,11 @@ impl<'a> GradleStatement<'a> {
         self.head().split(|c: char| !c.is_alphanumeric() && c != '_').filter(|word| !word.is_empty())
     }
 
+    /// Returns the possibly qualified names, such as `libs.kafka.clients`, before the statement's first block.
+    pub(crate) fn dotted_names(self) -> impl Iterator<Item = &'a str> {
+        self.head().split(|c: char| !c.is_alphanumeric() && !"._".contains(c)).filter(|name| !name.is_empty())
+    }
+
     pub(crate) fn has_word(self, words: &[&str]) -> bool {
         // Searching is much faster than splitting, and most statements have none of the words.
         words.iter().any(|word| self.head().contains(word))

@@ -1,5 +1,6 @@
 //! Tests the directories that are searched, the tests and modules that are found, and what a module depends on.
 
+mod dependencies;
 mod directories;
 mod source_sets;
 

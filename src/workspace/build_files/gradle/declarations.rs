@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use super::sources::{GradleScript, GradleSources, dotted_names};
+use super::sources::{GradleScript, GradleSources};
 use crate::{
     base::source::file_name,
     input::layout::GradleStatement,
@@ -237,7 +237,7 @@ impl GradleCollector<'_> {
             let inline =
                 self.sources.literals(script, statement.head_span()).first().map(|path| project_path(path));
             let accessor =
-                dotted_names(statement).find_map(|name| name.strip_prefix("projects.")).map(accessor_path);
+                statement.dotted_names().find_map(|name| name.strip_prefix("projects.")).map(accessor_path);
             self.found.projects.extend(accessor.or(inline).map(|path| (self.sources.root.join(path), scope)));
         }
     }

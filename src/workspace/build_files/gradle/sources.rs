@@ -168,7 +168,7 @@ impl GradleSources {
         let first = script.coordinates.partition_point(|(at, _)| *at < span.start);
         let inline = script.coordinates[first..].iter().take_while(|(at, _)| *at < span.end);
         let mut found: Vec<_> = inline.map(|(_, coordinates)| coordinates).collect();
-        for name in dotted_names(statement).skip(1).filter(|_| !statement.head().contains('=')) {
+        for name in statement.dotted_names().skip(1).filter(|_| !statement.head().contains('=')) {
             let name = name.trim_end_matches(".get").trim_end_matches(".asProvider");
             let is_named = |alias: &&Alias| {
                 name.strip_suffix(&alias.name).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
@@ -183,14 +183,6 @@ impl GradleSources {
         }
         found
     }
-}
-
-/// Returns the possibly qualified names, such as `libs.kafka.clients`, before a statement's first block.
-pub(super) fn dotted_names(statement: GradleStatement<'_>) -> impl Iterator<Item = &str> {
-    statement
-        .head()
-        .split(|c: char| !c.is_alphanumeric() && !"._".contains(c))
-        .filter(|name| !name.is_empty())
 }
 
 /// Returns the name of the variable or map key to which the literal at offset `at` is assigned.

@@ -126,7 +126,7 @@ impl Repository<'_> {
     /// Finds a module in the nearest other build. The search is slow, so it is limited to the same
     /// organisation's groups.
     fn find_in_other_build(&mut self, from: &Pom, group: &str, artifact: &str) -> Option<Arc<Pom>> {
-        let is_related = group_of(from)?.split('.').take(2).eq(group.split('.').take(2));
+        let is_related = from.effective_group()?.split('.').take(2).eq(group.split('.').take(2));
         if !is_related || Library::of(group, artifact).is_some() {
             return None;
         }
@@ -179,7 +179,7 @@ fn index_modules(directory: &Path, files: &mut BuildFileCache) -> ModuleIndex {
         let Some(pom) = files.pom(&path).filter(|_| seen.insert(path.clone())) else { continue };
         let listed = pom.profiles.iter().chain([&*pom]).flat_map(|part| &part.modules);
         pending.extend(listed.map(|module| pom_path(&path.with_file_name(module))));
-        if let Some((group, artifact)) = group_of(&pom).zip(pom.artifact.clone()) {
+        if let Some((group, artifact)) = pom.effective_group().zip(pom.artifact.clone()) {
             found.insert((group.to_owned(), artifact), Arc::clone(&pom));
         }
     }
@@ -306,7 +306,7 @@ impl MavenProject {
             let end = start + result.text[start..].find('}')?;
             let name = result.text[start + 2..end].to_owned();
             if name == "project.groupId" {
-                result.text.replace_range(start..=end, group_of(&self.chain[0])?);
+                result.text.replace_range(start..=end, self.chain[0].effective_group()?);
                 continue;
             }
             let (owner, value) = self.property(&name).or_else(|| self.builtin_version_property(&name))?;
@@ -333,15 +333,11 @@ fn property_of<'a>(pom: &'a Pom, name: &str) -> Option<(&'a Pom, &'a ElementText
     pom.properties.iter().rfind(|(known, _)| known == name).map(|(_, text)| (pom, text))
 }
 
-fn group_of(pom: &Pom) -> Option<&str> {
-    pom.group.as_deref().or(pom.parent.as_ref().map(|parent| parent.group.as_str()))
-}
-
 /// Returns the POM at the parent's relative path, if its group and artifact match the `<parent>` element.
 fn relative_parent(pom: &Pom, files: &mut BuildFileCache) -> Option<Arc<Pom>> {
     let parent = pom.parent.as_ref()?;
     let found = files.pom(&pom_path(&pom.path.parent()?.join(parent.relative_path.as_ref()?)))?;
-    (found.artifact.as_deref() == Some(&parent.artifact) && group_of(&found) == Some(&parent.group))
+    (found.artifact.as_deref() == Some(&parent.artifact) && found.effective_group() == Some(&parent.group))
         .then_some(found)
 }
 

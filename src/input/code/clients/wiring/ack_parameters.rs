@@ -2,7 +2,6 @@
 
 use super::{
     bean_index::BeanIndex,
-    dependencies::may_inherit_libraries,
     regions::method_location,
     selection::{DEFAULT_CONTAINER_FACTORY, LISTENER, container_factory},
     visibility::Surroundings,
@@ -115,7 +114,7 @@ fn may_customize(index: &BeanIndex<'_>) -> bool {
     let surroundings = Surroundings::of(index);
     surroundings.has_libraries
         || surroundings.may_have(&["KafkaListenerContainerFactory"])
-        || may_inherit_libraries(index.module)
+        || index.module.dependencies().has_outside_parent
 }
 
 /// Whether `file` defines the default container factory, and passes it to Spring Boot's configurer.

@@ -5,7 +5,6 @@
 
 use super::{
     bean_index::{BeanIndex, as_call},
-    dependencies::{Dependencies, has_unknown_group, may_inherit_libraries},
     regions::method_location,
     visibility::APPLICATION,
 };
@@ -18,30 +17,19 @@ use crate::{
         ir::{Annotation, ClassDef, Expr, ExprKind, Function, Passing, simple_name},
         module::Module,
     },
+    input::layout::Dependency,
 };
 
 const PREFIX: &str = "spring.kafka.producer.transaction-id-prefix";
 const TRANSACTIONAL: &str = "Transactional";
 
 /// The starters that do not affect transaction managers, without `spring-boot-starter-`.
-const UNRELATED_STARTERS: &[&str] = &[
-    "actuator",
-    "cache",
-    "json",
-    "kafka",
-    "mail",
-    "parent",
-    "security",
-    "thymeleaf",
-    "validation",
-    "web",
-    "webflux",
-];
-/// Other names in build files that add no auto-configuration to a deployed application.
+const UNRELATED_STARTERS: &[&str] =
+    &["actuator", "cache", "json", "kafka", "mail", "security", "thymeleaf", "validation", "web", "webflux"];
+/// Other artifacts that add no auto-configuration to a deployed application.
 const UNRELATED_ARTIFACTS: &[&str] = &[
     "spring-boot",
     "spring-boot-configuration-processor",
-    "spring-boot-dependencies",
     "spring-boot-devtools",
     "spring-boot-starter",
     "spring-kafka",
@@ -117,23 +105,17 @@ impl DefaultTransaction {
 
 /// Returns what happens with the module's starters, unless an unknown library may change that.
 fn variant_for_starters(module: &Module<'_>) -> Option<&'static str> {
-    let Dependencies { text, modules } = Dependencies::of(module);
-    if !modules.is_empty()
-        || ["project(", "projects."].iter().any(|form| text.contains(form))
-        || has_unknown_group(&text)
-        || may_inherit_libraries(module)
+    let dependencies = module.dependencies();
+    if !dependencies.modules.is_empty()
+        || dependencies.has_unfamiliar_library()
+        || dependencies.has_outside_parent
     {
         return None;
     }
-    let builds = module.files.ancestors(module.root).skip(2).flat_map(|directory| {
-        ["pom.xml", "build.gradle", "build.gradle.kts"]
-            .map(|name| module.files.source(&directory.join(name)).ok())
-    });
-    let inherited: String =
-        builds.flatten().map(|file| String::from_utf8_lossy(file.bytes()).into_owned()).collect();
-    spring_artifacts(&inherited).is_empty().then_some(())?;
     let mut variant = None;
-    for artifact in spring_artifacts(&text) {
+    for artifact in
+        dependencies.libraries.iter().map(Dependency::name).filter(|name| may_auto_configure(name))
+    {
         variant = match artifact.strip_prefix("spring-boot-starter-")? {
             "data-jdbc" | "data-jpa" => Some("ambiguous"),
             "jdbc" => variant.or(Some("replaced")),
@@ -143,27 +125,14 @@ fn variant_for_starters(module: &Module<'_>) -> Option<&'static str> {
     variant
 }
 
-/// Returns the artifacts outside a build file's comments that may have an auto-configuration and are not known to be
-/// unrelated.
-fn spring_artifacts(build: &str) -> Vec<&str> {
-    let code = build.split("<!--").enumerate().map(|(index, part)| match index {
-        0 => part,
-        _ => part.split_once("-->").map_or("", |(_, rest)| rest),
-    });
-    let lines = code.flat_map(str::lines).filter(|line| !line.trim_start().starts_with("//"));
-    let words = lines.flat_map(|line| line.split(|c: char| !c.is_alphanumeric() && !matches!(c, '-' | '.')));
-    let is_unrelated = |word: &&str| {
-        UNRELATED_ARTIFACTS.contains(word)
-            || word.contains('.')
-            || word.ends_with("-test")
-            || word.ends_with("-plugin")
-            || word
-                .strip_prefix("spring-boot-starter-")
-                .is_some_and(|name| UNRELATED_STARTERS.contains(&name))
-    };
-    words
-        .filter(|word| (word.contains("spring-") || word.contains("starter")) && !is_unrelated(word))
-        .collect()
+/// Whether an artifact may have an auto-configuration that affects transaction managers.
+fn may_auto_configure(artifact: &str) -> bool {
+    let is_unrelated = UNRELATED_ARTIFACTS.contains(&artifact)
+        || artifact.ends_with("-test")
+        || artifact
+            .strip_prefix("spring-boot-starter-")
+            .is_some_and(|name| UNRELATED_STARTERS.contains(&name));
+    (artifact.contains("spring-") || artifact.contains("starter")) && !is_unrelated
 }
 
 /// Whether a method starts a transaction with the default manager.

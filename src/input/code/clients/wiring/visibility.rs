@@ -5,14 +5,11 @@ use std::{
     path::PathBuf,
 };
 
-use super::{
-    bean_index::BeanIndex,
-    dependencies::{Dependencies, has_messaging_library, has_unknown_group},
-};
+use super::bean_index::BeanIndex;
 use crate::{
     input::application::Application,
     input::code::{build::ModuleListing, keys::is_delivery_key, module::Module},
-    input::layout::source_root,
+    input::layout::{Dependencies, Dependency, source_root},
     kafka::Role,
 };
 
@@ -64,14 +61,14 @@ impl Surroundings {
     pub(super) fn of(index: &BeanIndex<'_>) -> Self {
         let module = index.module;
         let Some(main_class) = index.mentions(&APPLICATION).pop() else { return Self::default() };
-        let dependencies = Dependencies::of(module);
-        let mut found = Self::in_other_modules(module, &dependencies);
+        let dependencies = module.dependencies();
+        let mut found = Self::in_other_modules(module, dependencies);
         if module.build().is_complete
             && !module.sources.iter().any(|file| !file.is_test && file.source.contains_any(&INDIRECT_USES))
             && !INDIRECT_USES.iter().any(|word| found.dependency_has(word))
-            && !has_messaging_library(&dependencies.text)
+            && !dependencies.libraries.iter().any(may_use_messaging_beans)
         {
-            found.is_in_view = !has_unknown_group(&dependencies.text);
+            found.is_in_view = !dependencies.has_unfamiliar_library();
             let application =
                 Application::for_source_file(&module.files.path(&main_class.source), module.files);
             found.unconfigured = vec![Role::Producer, Role::Consumer];
@@ -83,12 +80,17 @@ impl Surroundings {
     }
 
     fn in_other_modules(module: &Module<'_>, dependencies: &Dependencies) -> Self {
-        let has_libraries = !dependencies.modules.is_empty()
-            || ["project(", "projects.", "cloud.fn", "stream.app"]
-                .iter()
-                .any(|form| dependencies.text.contains(form));
+        let is_application_code = |library: &Dependency| {
+            matches!(library, Dependency::Project(_))
+                || library
+                    .group()
+                    .is_some_and(|group| group.contains("cloud.fn") || group.contains("stream.app"))
+        };
+        let has_libraries =
+            !dependencies.modules.is_empty() || dependencies.libraries.iter().any(is_application_code);
         let mut found = Self { has_libraries, ..Self::default() };
-        for root in &dependencies.modules {
+        for library in &dependencies.modules {
+            let root = &library.join("src");
             let words = module.files.cached(root, || {
                 let sources = ModuleListing::for_root(root, module.files).sources(module.files);
                 let occurs = |word: &&str| {
@@ -151,4 +153,28 @@ fn may_configure(application: &Application, role: Role) -> bool {
             || !environment.definitions_under(&format!("spring.kafka.{}", role.name())).is_empty()
             || shared.iter().any(|found| is_delivery_key(&found.property.name))
     })
+}
+
+/// Whether a library may send or listen through the application's beans, as a company's Kafka starter does.
+fn may_use_messaging_beans(library: &Dependency) -> bool {
+    const MESSAGING: [&str; 5] = ["-kafka", "kafka-", "messaging", "outbox", "-bus"];
+    const PASSIVE: [&str; 12] = [
+        "spring-integration-kafka",
+        "spring-kafka",
+        "spring-boot-",
+        "spring-messaging",
+        "stream-binder",
+        "starter-stream",
+        "kafka-clients",
+        "kafka-streams",
+        "reactor-kafka",
+        "serializer",
+        "schema-registry",
+        "test",
+    ];
+    let is_unknown = |artifact: &str| {
+        MESSAGING.iter().any(|part| artifact.contains(part))
+            && !PASSIVE.iter().any(|part| artifact.contains(part))
+    };
+    library.group().into_iter().chain([library.name()]).flat_map(|name| name.split('.')).any(is_unknown)
 }

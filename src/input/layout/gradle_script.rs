@@ -1,0 +1,212 @@
+//! Reads the dependencies that a Gradle build script declares, and the projects that get them.
+
+use std::path::Path;
+
+use super::{
+    dependency::Dependency,
+    script::{Comments, Script, ScriptLiteral},
+    statements::{GradleStatement, Statements},
+};
+use crate::base::source::file_name;
+
+/// The declarations of one `build.gradle` or `build.gradle.kts`.
+#[derive(Default)]
+pub(crate) struct GradleScript {
+    pub(crate) dependencies: Vec<(Projects, Dependency)>,
+    /// The coordinates that are assigned to a variable or a map key, with its name.
+    pub(crate) variables: Vec<(String, Dependency)>,
+}
+
+/// The projects that a statement configures.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Projects {
+    Own,
+    Subprojects,
+    All,
+    Named(String),
+}
+
+impl Projects {
+    /// Whether these include the project in `module`. `is_own` is true if the script is in that directory.
+    pub(super) fn include(&self, module: &Path, is_own: bool) -> bool {
+        match self {
+            Self::Own => is_own,
+            Self::Subprojects => !is_own,
+            Self::All => true,
+            Self::Named(name) => name == file_name(module),
+        }
+    }
+}
+
+/// A statement with the string literals that come before its first block.
+#[derive(Clone, Copy)]
+struct Call<'a> {
+    statement: GradleStatement<'a>,
+    literals: &'a [ScriptLiteral<'a>],
+}
+
+impl GradleScript {
+    pub(crate) fn parse(text: &str) -> Self {
+        let script = Script::new(text, Comments::Slashes);
+        let (statements, literals) = (Statements::new(script.masked_text()), script.literals());
+        let mut found = Self::default();
+        for statement in statements.iter() {
+            let call = Call::new(statement, &literals);
+            let Some(projects) = configured_projects(statement, &literals) else { continue };
+            if call.declares_dependencies() {
+                found.dependencies.extend(call.dependencies().into_iter().map(|one| (projects.clone(), one)));
+            } else {
+                found.variables.extend(call.literals.iter().filter_map(|literal| {
+                    Some((call.word_before(literal)?.to_owned(), Dependency::from_coordinates(literal.text)?))
+                }));
+            }
+        }
+        found
+    }
+}
+
+fn first_word(statement: GradleStatement<'_>) -> &str {
+    statement.identifiers().next().unwrap_or_default()
+}
+
+fn is_control_flow(statement: GradleStatement<'_>) -> bool {
+    matches!(first_word(statement), "if" | "else" | "for" | "when" | "switch" | "try")
+}
+
+/// Whether the name of a configuration or a block is that of tests, such as `testImplementation`.
+fn is_for_tests(name: &str) -> bool {
+    name.starts_with("test") || name.contains("Test")
+}
+
+/// Returns the projects that a statement configures. Returns `None` if it configures the build itself, or if it only
+/// manages versions.
+fn configured_projects(statement: GradleStatement<'_>, literals: &[ScriptLiteral<'_>]) -> Option<Projects> {
+    let mut innermost = None;
+    for block in statement.ancestors() {
+        let projects = match (first_word(block), Call::new(block, literals).literals) {
+            ("buildscript" | "pluginManagement" | "dependencyManagement" | "constraints", _) => return None,
+            ("subprojects", _) => Projects::Subprojects,
+            ("allprojects", _) => Projects::All,
+            // `configure(javaProjects)` may select any project, whereas `configure<Extension>` selects none.
+            ("configure", _) if !block.head().contains('<') => Projects::All,
+            ("project", [path, ..]) => Projects::Named(last_name(path.text)),
+            _ => continue,
+        };
+        innermost.get_or_insert(projects);
+    }
+    Some(innermost.unwrap_or(Projects::Own))
+}
+
+/// Returns the last name of a project path such as `:libraries:events`.
+fn last_name(path: &str) -> String {
+    path.rsplit(':').next().unwrap_or(path).to_owned()
+}
+
+impl<'a> Call<'a> {
+    fn new(statement: GradleStatement<'a>, all: &'a [ScriptLiteral<'a>]) -> Self {
+        let (span, position) =
+            (statement.head_span(), |at| all.partition_point(|literal| literal.start < at));
+        Self { statement, literals: &all[position(span.start)..position(span.end)] }
+    }
+
+    /// Returns the last identifier before a literal, such as `group` in `group: 'org.apache.kafka'`.
+    fn word_before(self, literal: &ScriptLiteral<'_>) -> Option<&'a str> {
+        let before = self.statement.head().get(..literal.start - self.statement.span().start)?;
+        before.rsplit(|c: char| !c.is_alphanumeric() && c != '_').find(|word| !word.is_empty())
+    }
+
+    fn argument(self, name: &str) -> Option<&'a str> {
+        self.literals
+            .iter()
+            .find(|literal| self.word_before(literal) == Some(name))
+            .map(|literal| literal.text)
+    }
+
+    /// Whether the statement is directly in a `dependencies` block, or is a call such as `dependencies.add(…)`.
+    fn declares_dependencies(self) -> bool {
+        let block = self.statement.ancestors().find(|block| !is_control_flow(*block));
+        self.statement.head().starts_with("dependencies.")
+            || block.is_some_and(|block| block.has_word(&["dependencies"]))
+                && !matches!(first_word(self.statement), "def" | "val" | "var" | "String")
+    }
+
+    /// Returns the dependencies that the statement adds to production code. A platform only manages versions.
+    fn dependencies(self) -> Vec<Dependency> {
+        let Self { statement, literals } = self;
+        // A configuration may be named by a string, as in `"testImplementation"(…)` and `add("testImplementation", …)`.
+        let is_quoted = statement.head().starts_with('"') || statement.has_word(&["add"]);
+        let configuration =
+            literals.first().filter(|_| is_quoted).map_or(first_word(statement), |name| name.text);
+        if is_for_tests(configuration)
+            || statement.ancestors().map(first_word).any(is_for_tests)
+            || statement.has_word(&["platform", "enforcedPlatform"])
+        {
+            return Vec::new();
+        }
+        let mut found: Vec<_> = literals.iter().filter_map(|literal| self.dependency_in(literal)).collect();
+        let names: Vec<_> =
+            statement.dotted_names().skip(usize::from(!statement.head().starts_with('"'))).collect();
+        for name in &names {
+            if let Some(path) = name.strip_prefix("projects.") {
+                found.push(Dependency::Project(path.rsplit('.').next().unwrap_or(path).into()));
+            } else if name.starts_with("libs.") && !name.starts_with("libs.versions.") {
+                found.push(Dependency::Unresolved((*name).into()));
+            }
+        }
+        if found.is_empty() && !is_control_flow(statement) {
+            let words = names.into_iter().chain(literals.iter().map(|literal| literal.text));
+            found.extend(words.map(|word| Dependency::Unresolved(word.into())));
+        }
+        found
+    }
+
+    fn dependency_in(self, literal: &ScriptLiteral<'_>) -> Option<Dependency> {
+        let library = |group: &str, artifact: &str| Dependency::Library {
+            group: group.into(),
+            artifact: artifact.into(),
+        };
+        match self.word_before(literal).unwrap_or_default() {
+            "project" | "path" => Some(Dependency::Project(last_name(literal.text))),
+            "name" => Some(library(self.argument("group").unwrap_or_default(), literal.text)),
+            "kotlin" => Some(library("org.jetbrains.kotlin", literal.text)),
+            _ => Dependency::from_coordinates(literal.text),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn dependencies(text: &str) -> String {
+        let describe = |(_, dependency): &(Projects, Dependency)| match dependency {
+            Dependency::Library { group, artifact } => format!("{group}:{artifact}"),
+            Dependency::Project(name) => format!(":{name}"),
+            Dependency::Unresolved(name) => format!("?{name}"),
+        };
+        GradleScript::parse(text).dependencies.iter().map(describe).collect::<Vec<_>>().join(" ")
+    }
+
+    #[test]
+    fn reads_each_notation_of_a_dependency() {
+        for (statement, expected) in [
+            ("implementation 'a.b:c:1', 'd:e'", "a.b:c d:e"),
+            ("implementation(\"a:b:${property(\"v\")}\") { exclude(group = \"x\", module = \"y\") }", "a:b"),
+            ("api group: 'a', name: 'b', version: v", "a:b"),
+            ("api(project(\":libraries:events\"))", ":events"),
+            ("api project(path: ':events', configuration: 'shadow')", ":events"),
+            ("api(projects.libraries.orderEvents)", ":orderEvents"),
+            ("implementation(libs.spring.kafka)", "?libs.spring.kafka"),
+            ("implementation deps.kafka", "?deps.kafka"),
+            ("implementation(kotlin(\"reflect\"))", "org.jetbrains.kotlin:reflect"),
+            ("if (withBus) {\n runtimeOnly 'a:b'\n}", "a:b"),
+            ("\"implementation\"(\"a:b\")", "a:b"),
+            ("testImplementation 'a:b'\n\"integrationTestImplementation\"(\"a:b\")", ""),
+            ("implementation platform('a:bom:1')\nconstraints { api 'a:b:1' }", ""),
+            ("// api 'a:b'\n/* api 'c:d' */", ""),
+        ] {
+            assert_eq!(dependencies(&format!("dependencies {{\n{statement}\n}}")), expected, "{statement}");
+        }
+        assert_eq!(dependencies("buildscript { dependencies { classpath 'a:b:1' } }"), "");
+    }
+}
