@@ -68,11 +68,6 @@ pub(crate) trait ProjectInfo: Send + Sync {
         None
     }
 
-    /// Returns the name that a module's build file gives its artifact.
-    fn artifact_name(&self, _module: &Path, _files: &Files) -> Option<String> {
-        None
-    }
-
     /// Whether files have a place in a directory tree, rather than being texts supplied on their own.
     fn has_neighbours(&self) -> bool {
         false

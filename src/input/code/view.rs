@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     base::source::{Source, file_name},
-    input::layout::source_root,
+    input::layout::{go_module_path, source_root},
 };
 
 /// The limits beyond which a search is abandoned.
@@ -191,13 +191,9 @@ impl ModuleView<'_> {
     /// Returns the directory of a Go package in the importer's module.
     fn go_directory(&self, directory: &Path, path: &str) -> Option<PathBuf> {
         let files = self.module.files;
-        let (root, manifest) = files
-            .ancestors(directory)
-            .find_map(|root| Some((root, files.source(&root.join("go.mod")).ok()?)))?;
-        let text = String::from_utf8_lossy(manifest.bytes());
-        let module = text.lines().find_map(|line| line.strip_prefix("module"))?.split_whitespace().next()?;
-        let relative =
-            Path::new(path).strip_prefix(module.trim_matches('"')).ok().filter(|_| !path.contains(".."))?;
+        let (root, module) =
+            files.ancestors(directory).find_map(|root| Some((root, go_module_path(root, files)?)))?;
+        let relative = Path::new(path).strip_prefix(module).ok().filter(|_| !path.contains(".."))?;
         Some(root.components().chain(relative.components()).collect())
     }
 }

@@ -16,6 +16,7 @@ use crate::{
     base::source::Source,
     input::assembly::Files,
     input::document::{Change, Comment, Document, EmbeddedText, Entry, NewEntry, Syntax, embed},
+    input::layout::BuildFiles,
     input::properties,
     input::yaml::{self, Leaf, Shape},
 };
@@ -180,16 +181,10 @@ impl ConfigFiles for Files {
     }
 }
 
-/// Whether a build may run a resource through a template engine: Gradle's `expand()`, or Maven's filtering with
-/// an escape string. The application's own placeholders are then written as `\${NAME}`.
+/// Whether a build above a resource may run it through a template engine.
 fn is_expanded_by_build(path: &Path, files: &Files) -> bool {
-    const MARKERS: [(&str, &str); 3] =
-        [("build.gradle", "expand"), ("build.gradle.kts", "expand"), ("pom.xml", "<escapeString>")];
-    files.ancestors(path.parent().unwrap_or(path)).any(|directory| {
-        MARKERS.iter().any(|(name, word)| {
-            files.scan(&directory.join(name)).is_ok_and(|build| build.contains_any(&[word]))
-        })
-    })
+    let mut directories = files.ancestors(path.parent().unwrap_or(path));
+    directories.any(|directory| BuildFiles::of(directory, files).expands_resources())
 }
 
 /// Already parsed configuration files, such as those in a ConfigMap, keyed by path.

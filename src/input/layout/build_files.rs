@@ -29,6 +29,19 @@ impl BuildFiles {
             }
         })
     }
+
+    /// Whether the module applies one of these plugins. They are Maven artifact ids or Gradle plugin ids.
+    pub(crate) fn has_plugin(&self, names: &[&str]) -> bool {
+        let maven =
+            self.pom.iter().flat_map(|pom| pom.profiles.iter().chain([pom])).flat_map(|part| &part.plugins);
+        maven.chain(&self.gradle.plugins).any(|plugin| names.contains(&plugin.as_str()))
+    }
+
+    /// Whether the build may run resources through a template engine: Gradle's `expand()`, or Maven's filtering with
+    /// an escape string. The application's own placeholders are then written as `\${NAME}`.
+    pub(crate) fn expands_resources(&self) -> bool {
+        self.gradle.expands_files || self.pom.as_ref().is_some_and(|pom| pom.has_escape_string)
+    }
 }
 
 pub(super) fn read_text(directory: &Path, name: &str, files: &Files) -> Option<String> {

@@ -81,6 +81,11 @@ impl Dependencies {
         self.modules.iter().any(|module| module == other) || self.libraries.iter().any(is_published)
     }
 
+    /// Whether the name of any library contains one of `parts`.
+    pub(crate) fn has_library(&self, parts: &[&str]) -> bool {
+        self.libraries.iter().any(|library| library.name_contains(parts))
+    }
+
     /// Whether any library may be the organisation's own, which can wrap Kafka's clients under any name.
     pub(crate) fn has_unfamiliar_library(&self) -> bool {
         !self.libraries.iter().all(Dependency::is_well_known)

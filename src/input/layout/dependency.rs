@@ -85,6 +85,12 @@ impl Dependency {
         if let Self::Library { group, .. } = self { Some(group) } else { None }
     }
 
+    /// Whether the name contains any of `parts`. Dots count as hyphens, as they do in a version catalogue.
+    pub(crate) fn name_contains(&self, parts: &[&str]) -> bool {
+        let name = self.name().replace('.', "-");
+        parts.iter().any(|part| name.contains(part))
+    }
+
     /// Whether the dependency is a widely used library, rather than one of the organisation's own.
     pub(crate) fn is_well_known(&self) -> bool {
         self.group().is_some_and(|group| WELL_KNOWN.iter().any(|known| group.starts_with(known)))

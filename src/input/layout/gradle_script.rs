@@ -1,4 +1,4 @@
-//! Reads the dependencies that a Gradle build script declares, and the projects that get them.
+//! Reads the dependencies and plugins that a Gradle build script declares, and the projects that get them.
 
 use std::path::Path;
 
@@ -15,6 +15,10 @@ pub(crate) struct GradleScript {
     pub(crate) dependencies: Vec<(Projects, Dependency)>,
     /// The coordinates that are assigned to a variable or a map key, with its name.
     pub(crate) variables: Vec<(String, Dependency)>,
+    /// The ids of the plugins that the script applies to its own project.
+    pub(super) plugins: Vec<String>,
+    /// Whether the script calls `expand`, which runs files through a template engine.
+    pub(super) expands_files: bool,
 }
 
 /// The projects that a statement configures.
@@ -53,6 +57,12 @@ impl GradleScript {
         for statement in statements.iter() {
             let call = Call::new(statement, &literals);
             let Some(projects) = configured_projects(statement, &literals) else { continue };
+            found.expands_files |= statement.has_word(&["expand"]);
+            if projects == Projects::Own && !statement.has_word(&["false"]) {
+                found
+                    .plugins
+                    .extend(call.argument("id").or_else(|| call.argument("plugin")).map(str::to_owned));
+            }
             if call.declares_dependencies() {
                 found.dependencies.extend(call.dependencies().into_iter().map(|one| (projects.clone(), one)));
             } else {

@@ -16,14 +16,17 @@ mod statements;
 mod test_paths;
 mod walk;
 
-pub(crate) use artifact::artifact_name;
+pub(crate) use artifact::{artifact_name, go_module_path};
+pub(crate) use build_files::BuildFiles;
 pub(crate) use dependencies::Dependencies;
 pub(crate) use dependency::Dependency;
+pub(crate) use gradle_script::GradleScript;
 pub(crate) use jvm_modules::JvmModules;
 pub(crate) use modules::{
     build_root, deployed_module, has_build_file, is_runnable, is_source_tree, module_of, search_root,
     source_root,
 };
+pub(crate) use names::GRADLE_SCRIPTS;
 pub(crate) use pom::{ElementText, Parent, Pom, PomDependency};
 pub(crate) use script::{Comments, Script, ScriptLiteral};
 pub(crate) use skipped::{SkipReason, is_copy, is_hidden, skip_reason};

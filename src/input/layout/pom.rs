@@ -21,6 +21,10 @@ pub(crate) struct Pom {
     pub dependencies: Vec<PomDependency>,
     /// The entries of `<dependencyManagement>`, including imported BOMs.
     pub managed: Vec<PomDependency>,
+    /// The artifact ids of the build's plugins, without those that are only managed.
+    pub plugins: Vec<String>,
+    /// Whether resource filtering has an `<escapeString>`.
+    pub has_escape_string: bool,
     /// The directories or POM files listed in `<modules>`.
     pub modules: Vec<String>,
     /// The `<profiles>`, each with the properties and dependencies that it adds.
@@ -135,6 +139,13 @@ impl Pom {
                 .collect(),
             dependencies: without_duplicates(dependencies(Some(profile))),
             managed: dependencies(child(profile, "dependencyManagement")),
+            plugins: child(profile, "build")
+                .and_then(|build| child(build, "plugins"))
+                .into_iter()
+                .flat_map(|list| children(list, "plugin"))
+                .filter_map(|plugin| Some(child_text(plugin, "artifactId")?.text))
+                .collect(),
+            has_escape_string: profile.descendants().any(|node| node.tag_name().name() == "escapeString"),
             modules: child(profile, "modules")
                 .into_iter()
                 .flat_map(|list| children(list, "module"))

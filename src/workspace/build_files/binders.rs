@@ -4,7 +4,7 @@ use std::{collections::BTreeSet, path::Path};
 
 use super::{files::BuildFileCache, maven};
 use crate::{
-    input::layout::{Comments, Script},
+    input::layout::{GRADLE_SCRIPTS, GradleScript},
     input::spring::STREAMS_LIBRARY,
 };
 
@@ -13,24 +13,19 @@ use crate::{
 pub(super) fn find(directory: &Path, top: &Path, files: &mut BuildFileCache) -> BTreeSet<String> {
     let mut directories = directory.ancestors().take_while(|directory| directory.starts_with(top));
     let artifacts = directories.find_map(|directory| {
-        maven::dependency_artifact_ids(directory, files).or_else(|| gradle_script_tokens(directory, files))
+        maven::dependency_artifact_ids(directory, files).or_else(|| gradle_library_names(directory, files))
     });
     artifacts.iter().flatten().filter_map(|artifact| binder_name(artifact)).map(str::to_owned).collect()
 }
 
-/// Splits a Gradle build script into words. Dots become hyphens, so that an alias such as
+/// Returns the names of the libraries in a Gradle build script. Dots become hyphens, so that an alias such as
 /// `libs.stream.binder.kafka` looks like an artifact name.
-fn gradle_script_tokens(directory: &Path, files: &mut BuildFileCache) -> Option<Vec<String>> {
-    let text =
-        ["build.gradle", "build.gradle.kts"].iter().find_map(|name| files.text(&directory.join(name)))?;
-    let script = Script::new(&text, Comments::Slashes).text().replace('.', "-");
-    let lines = script.lines().filter(|line| !line.contains("exclude"));
-    Some(
-        lines
-            .flat_map(|line| line.split(|next: char| !next.is_alphanumeric() && next != '-'))
-            .map(str::to_owned)
-            .collect(),
-    )
+fn gradle_library_names(directory: &Path, files: &mut BuildFileCache) -> Option<Vec<String>> {
+    let script =
+        GradleScript::parse(&GRADLE_SCRIPTS.iter().find_map(|name| files.text(&directory.join(name)))?);
+    let libraries =
+        script.dependencies.iter().map(|(_, one)| one).chain(script.variables.iter().map(|(_, one)| one));
+    Some(libraries.map(|library| library.name().replace('.', "-")).collect())
 }
 
 fn binder_name(artifact: &str) -> Option<&str> {

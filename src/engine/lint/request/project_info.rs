@@ -17,7 +17,7 @@ use crate::{
     engine::lint::notices::NoNotices,
     input::assembly::{ConfigServer, DeclaredService, Files, FrameworkVersion, InputKinds, ProjectInfo},
     input::document::DeclaredReleases,
-    input::layout::{artifact_name, is_test_path},
+    input::layout::is_test_path,
     workspace::build_files::Detector,
 };
 
@@ -60,10 +60,6 @@ impl ProjectInfo for Lookup {
             .chain(self.roots.iter())
             .find(|root| root.parent().is_some() && directory.starts_with(root))
             .cloned()
-    }
-
-    fn artifact_name(&self, module: &Path, files: &Files) -> Option<String> {
-        artifact_name(module, files)
     }
 
     fn has_neighbours(&self) -> bool {

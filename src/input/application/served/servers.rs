@@ -11,6 +11,7 @@ use crate::{
         sort::sorted_unique,
         source::{file_name, normalize_path},
     },
+    input::layout::Dependencies,
     input::{
         application::paths::{MAIN_RESOURCES, application_files},
         assembly::{ConfigServer, Files},
@@ -23,8 +24,8 @@ use crate::{
 
 const SERVER: &str = "spring.cloud.config.server";
 const LOCATIONS: &str = "spring.cloud.config.server.native.search-locations";
-const CLIENT_LIBRARIES: [&str; 3] = ["cloud-starter-config", "cloud.starter.config", "cloud-config-client"];
-const SERVER_LIBRARIES: [&str; 2] = ["cloud-config-server", "cloud.config.server"];
+const CLIENT_LIBRARIES: [&str; 2] = ["cloud-starter-config", "cloud-config-client"];
+const SERVER_LIBRARIES: [&str; 1] = ["cloud-config-server"];
 
 /// The Spring Cloud Config settings in a module's own files.
 #[derive(Default)]
@@ -41,12 +42,12 @@ impl ConfigUse {
             let layout = ResourceLayout::for_resources(resources);
             let paths = application_files(&layout, files);
             let has_client = paths.iter().any(|path| file_name(path).starts_with("bootstrap"))
-                && depends_on(&CLIENT_LIBRARIES, &layout.module, files);
+                && Dependencies::direct(&layout.module, files).has_library(&CLIENT_LIBRARIES);
             let mentions_server = paths.iter().filter_map(|path| files.scan(path).ok()).any(|source| {
                 source.contains_any(&["configserver:", "cloud.config"])
                     || source.contains_any(&["cloud:"]) && source.contains_any(&[" config:", " config."])
                     || source.contains_any(&["native"])
-                        && depends_on(&SERVER_LIBRARIES, &layout.module, files)
+                        && Dependencies::direct(&layout.module, files).has_library(&SERVER_LIBRARIES)
             });
             if !mentions_server && !has_client {
                 return Self::default();
@@ -68,14 +69,6 @@ impl ConfigUse {
             }
         })
     }
-}
-
-/// Whether the build file of a module, or one above it, names one of `libraries`.
-fn depends_on(libraries: &[&str], module: &Path, files: &Files) -> bool {
-    let builds = files
-        .ancestors(module)
-        .flat_map(|above| ["pom.xml", "build.gradle", "build.gradle.kts"].map(|name| above.join(name)));
-    builds.filter_map(|path| files.scan(&path).ok()).any(|source| source.contains_any(libraries))
 }
 
 fn native_server(
@@ -121,7 +114,7 @@ fn default_locations(
     environments.iter().find(|one| {
         one.profiles.iter().any(|profile| profile == "native")
             && one.get(LOCATIONS).is_empty()
-            && depends_on(&SERVER_LIBRARIES, &layout.module, files)
+            && Dependencies::direct(&layout.module, files).has_library(&SERVER_LIBRARIES)
     })?;
     let mut directories = layout.config_directories();
     directories.retain(|directory| {

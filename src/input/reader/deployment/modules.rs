@@ -14,7 +14,7 @@ use crate::input::{
     assembly::{Files, InputKind},
     config_source::relaxed_name,
     container::ModuleQuery,
-    layout::is_runnable,
+    layout::{artifact_name, is_runnable},
 };
 
 /// The publishers and names of common images that run no module of the project, even one of the same name.
@@ -109,7 +109,7 @@ impl ModuleNames {
                 known.extend((known.last() != Some(module)).then(|| module.clone()));
             };
             let mut names = written_names(module, files);
-            names.extend(files.project().artifact_name(module, files));
+            names.extend(artifact_name(module, files));
             // The name of the checkout differs between machines.
             names.extend((*module != tree.root).then(|| file_name(module).to_owned()));
             if let Some(service) = files.project().declared_service(&module.join(MAIN_RESOURCES)) {

@@ -115,7 +115,7 @@ impl ChannelUsage {
                 .extend(reader.bodies(|method| method.modifiers.annotation(&["Identifier"]).is_some()));
         }
         let is_application =
-            || dependencies::build_file(module).is_some_and(|build| dependencies::is_application(&build));
+            || dependencies::has_kafka_connector(module) && dependencies::is_application(module);
         let first = usage
             .ends
             .first()
@@ -127,18 +127,17 @@ impl ChannelUsage {
 
     /// Returns what the binding of properties needs to know about the code.
     pub(super) fn declared(&self, module: &Module<'_>) -> DeclaredChannels {
-        if self.ends.is_empty() {
+        if self.ends.is_empty() || !dependencies::has_kafka_connector(module) {
             return DeclaredChannels::default();
         }
-        let Some(build) = dependencies::build_file(module) else { return DeclaredChannels::default() };
         let all =
             sorted_unique(self.ends.iter().filter_map(|end| Some((end.name.text.as_deref()?, end.role))));
         // Two ends are joined in memory.
         let single = all.chunk_by(|a, b| a.0 == b.0).filter(|ends| ends.len() == 1);
-        let attachable = single.filter(|_| !dependencies::has_other_connector(&build));
+        let attachable = single.filter(|_| !dependencies::has_other_connector(module));
         let transactional = self.ends.iter().filter(|end| end.is_transactional == Some(true));
         let is_complete = !self.has_unread_ends
-            && dependencies::is_self_contained(&build)
+            && dependencies::is_self_contained(module)
             && LOOKUPS.iter().all(|class| jvm_files_mentioning(module, class).is_empty());
         let names: Option<Vec<String>> = self.ends.iter().map(|end| end.name.text.clone()).collect();
         DeclaredChannels {
