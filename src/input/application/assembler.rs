@@ -57,7 +57,7 @@ impl Assembler for Applications {
         });
         // Tests read the main resources too, but leave their clients to the main application.
         let only_inherits = |root: &PathBuf| {
-            ResourceLayout::for_resources(root).inherited.is_some() && !path.starts_with(root)
+            ResourceLayout::for_source_set(root, files).inherited.is_some() && !path.starts_with(root)
         };
         if roots.iter().all(only_inherits) && is_standalone_config(path, has_standard_name, files) {
             roots.push(path.into());
@@ -131,7 +131,7 @@ fn application_root(directory: &Path, files: &Files) -> PathBuf {
 fn main_and_test_roots(root: PathBuf, files: &Files) -> Vec<PathBuf> {
     let sources = root.ancestors().nth(2).filter(|_| root.ends_with(MAIN_RESOURCES));
     let sets = sources.map(|sources| subdirectories(sources, files)).unwrap_or_default();
-    let tests = sets.iter().filter(|set| SourceSet::at(set).is_some_and(SourceSet::has_test_name));
+    let tests = sets.iter().filter(|set| SourceSet::at(set).is_some_and(|set| set.is_test(files)));
     [root].into_iter().chain(tests.map(|set| set.join("resources"))).collect()
 }
 
@@ -175,7 +175,7 @@ impl NearbyRoots {
 pub(crate) fn may_use_kafka(root: &Path, files: &Files) -> bool {
     struct MayUseKafka(bool);
     let search = || {
-        let layout = ResourceLayout::for_resources(root);
+        let layout = ResourceLayout::for_source_set(root, files);
         let paths = application_files(&layout, files);
         let mentions = |path: &PathBuf| {
             files.source(path).is_ok_and(|source| {

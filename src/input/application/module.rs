@@ -64,7 +64,7 @@ impl Application {
             .flat_map(|set| [set.join("resources"), set.with_file_name("main").join("resources")]);
         let mut roots = resources.chain(path.parent().map(Path::to_owned));
         roots
-            .find(|root| !application_files(&ResourceLayout::for_resources(root), files).is_empty())
+            .find(|root| !application_files(&ResourceLayout::for_source_set(root, files), files).is_empty())
             .or_else(|| {
                 let has_variables = files.project().declared_service(path)?.document.entries().len() > 0;
                 Some(source_set.filter(|set| has_variables && set.ends_with("main"))?.join("resources"))
@@ -79,7 +79,7 @@ impl Application {
             let mut layout = if is_file {
                 ResourceLayout::for_single_file(root)
             } else {
-                ResourceLayout::for_resources(root)
+                ResourceLayout::for_source_set(root, files)
             };
             served::attach_repository(&mut layout, files);
             let first = application_files(&layout, files).into_iter().next().unwrap_or_else(|| root.into());

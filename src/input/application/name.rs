@@ -13,7 +13,7 @@ use crate::input::{
 pub(crate) fn application_name(directory: &Path, files: &Files) -> Option<String> {
     let has_files = |root: &Path| {
         files.file_system().is_directory(root)
-            && !application_files(&ResourceLayout::for_resources(root), files).is_empty()
+            && !application_files(&ResourceLayout::for_source_set(root, files), files).is_empty()
     };
     let root =
         [directory.join(MAIN_RESOURCES), directory.to_owned()].into_iter().find(|root| has_files(root))?;

@@ -78,8 +78,10 @@ impl SearchScope {
             for entry in files.list(&directory).iter().filter(|entry| entry.kind != FileKind::Directory) {
                 let (name, path) = (entry.name(), &entry.path);
                 if is_settings_file(path) {
-                    scope.settings.extend((!is_in_tree || !is_test_code(path, module)).then(|| path.clone()));
-                } else if front_end(name).is_some() && !is_test_code(path, module) {
+                    scope
+                        .settings
+                        .extend((!is_in_tree || !is_test_code(path, module, files)).then(|| path.clone()));
+                } else if front_end(name).is_some() && !is_test_code(path, module, files) {
                     scope.code.push(path.clone());
                 }
             }

@@ -56,7 +56,7 @@ impl SourceFile {
             },
             source,
             front_end,
-            is_test: is_test_code(path, root),
+            is_test: is_test_code(path, root, files),
             unit: Arc::default(),
         })
     }

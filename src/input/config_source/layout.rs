@@ -6,7 +6,7 @@ use std::{
 };
 
 use super::repository::ConfigRepository;
-use crate::input::layout::SourceSet;
+use crate::{input::assembly::Files, input::layout::SourceSet};
 
 /// The extensions of configuration files, from Spring Boot's lowest priority to its highest.
 pub(crate) const EXTENSIONS: [&str; 3] = ["yaml", "yml", "properties"];
@@ -31,12 +31,20 @@ pub(crate) struct ResourceLayout {
 }
 
 impl ResourceLayout {
+    /// Returns the layout of an application's resources. Those of a test source set inherit the main resources.
+    pub(crate) fn for_source_set(resources: &Path, files: &Files) -> Self {
+        let tests = source_set_of(resources).filter(|set| set.is_test(files));
+        Self {
+            inherited: tests.map(|set| set.module.join("src/main/resources")),
+            ..Self::for_resources(resources)
+        }
+    }
+
+    /// Returns the layout of one resource directory, without inherited resources.
     pub(crate) fn for_resources(resources: &Path) -> Self {
-        let set = resources.parent().filter(|_| resources.ends_with("resources")).and_then(SourceSet::at);
         Self {
             resources: resources.into(),
-            inherited: set.filter(|set| set.has_test_name()).map(|set| set.module.join("src/main/resources")),
-            module: set.map_or(resources, |set| set.module).into(),
+            module: source_set_of(resources).map_or(resources, |set| set.module).into(),
             ..Self::default()
         }
     }
@@ -72,6 +80,10 @@ impl ResourceLayout {
             .flat_map(|root| [root.clone(), root.join("config")])
             .collect()
     }
+}
+
+fn source_set_of(resources: &Path) -> Option<SourceSet<'_>> {
+    resources.parent().filter(|_| resources.ends_with("resources")).and_then(SourceSet::at)
 }
 
 /// Returns the part of a configuration file's stem that follows `application` or `bootstrap`.

@@ -9,6 +9,11 @@ use super::{
 };
 use crate::base::source::file_name;
 
+/// The words that mark a statement which names a source set of tests, as in
+/// `testClassesDirs = sourceSets.e2e.output.classesDirs`.
+pub(super) const TEST_TASK_WORDS: [&str; 4] =
+    ["testClassesDir", "testClassesDirs", "setTestClassesDirs", "JvmTestSuite"];
+
 /// The declarations of one `build.gradle` or `build.gradle.kts`.
 #[derive(Default)]
 pub(crate) struct GradleScript {
@@ -19,6 +24,8 @@ pub(crate) struct GradleScript {
     pub(super) plugins: Vec<String>,
     /// Whether the script calls `expand`, which runs files through a template engine.
     pub(super) expands_files: bool,
+    /// The names in the statements that give tests to a `Test` task or declare a test suite.
+    pub(super) test_source_sets: Vec<(Projects, String)>,
 }
 
 /// The projects that a statement configures.
@@ -62,6 +69,10 @@ impl GradleScript {
                 found
                     .plugins
                     .extend(call.argument("id").or_else(|| call.argument("plugin")).map(str::to_owned));
+            }
+            if statement.has_word(&TEST_TASK_WORDS) {
+                let names = statement.identifiers().chain(call.literals.iter().map(|literal| literal.text));
+                found.test_source_sets.extend(names.map(|name| (projects.clone(), name.to_owned())));
             }
             if call.declares_dependencies() {
                 found.dependencies.extend(call.dependencies().into_iter().map(|one| (projects.clone(), one)));

@@ -71,7 +71,7 @@ pub(crate) fn is_runnable(directory: &Path, files: &Files) -> bool {
 pub(crate) fn deployed_module(directory: &Path, files: &Files) -> Option<PathBuf> {
     struct Owner(Option<PathBuf>);
     let find = || {
-        let start = SourceSet::main_or_test_above(directory).map_or(directory, |set| set.module);
+        let start = SourceSet::main_or_test_above(directory, files).map_or(directory, |set| set.module);
         Owner(files.ancestors(start).find(|above| is_runnable(above, files)).map(Path::to_owned))
     };
     files.cached(directory, find).0.clone()

@@ -2,7 +2,14 @@
 
 use std::path::Path;
 
-use crate::base::source::file_name;
+use super::{
+    gradle_script::{GradleScript, TEST_TASK_WORDS},
+    names::GRADLE_SCRIPTS,
+};
+use crate::{
+    base::{source::file_name, vfs::FileSystem},
+    input::assembly::Files,
+};
 
 /// The directories that a JVM source set has for its code and resources.
 const LANGUAGES: [&str; 5] = ["groovy", "java", "kotlin", "resources", "scala"];
@@ -29,12 +36,12 @@ impl<'p> SourceSet<'p> {
 
     /// Returns the enclosing `src/main` or test source set. Unlike [`Self::containing`], it also covers directories
     /// such as `src/main/docker`.
-    pub(crate) fn main_or_test_above(directory: &'p Path) -> Option<Self> {
+    pub(crate) fn main_or_test_above(directory: &'p Path, files: &Files) -> Option<Self> {
         let standard = directory
             .ancestors()
             .filter(|above| above.ends_with("main") || above.ends_with("test"))
             .find_map(Self::at);
-        standard.or_else(|| Self::containing(directory).filter(|set| set.has_test_name()))
+        standard.or_else(|| Self::containing(directory).filter(|set| set.is_test(files)))
     }
 
     /// Returns `directory` as a source set if it is directly in `src`.
@@ -43,8 +50,35 @@ impl<'p> SourceSet<'p> {
         Some(Self { directory, module })
     }
 
+    /// Whether the source set holds tests, by its name or because a Gradle `Test` task runs it.
+    pub(crate) fn is_test(self, files: &Files) -> bool {
+        struct IsRun(bool);
+        self.has_test_name()
+            || files.cached(self.directory, || IsRun(self.is_run_by_test_task(&**files.file_system()))).0
+    }
+
+    /// Like [`Self::is_test`], but it ignores the name and caches nothing. The main source set never counts, although
+    /// a task may look for tests in it.
+    pub(super) fn is_run_by_test_task(self, file_system: &dyn FileSystem) -> bool {
+        let name = file_name(self.directory);
+        let runs = |directory: &Path| {
+            let mut scripts =
+                GRADLE_SCRIPTS.iter().filter_map(|script| file_system.read(&directory.join(script)).ok());
+            let Some(bytes) = scripts.next() else { return false };
+            let text = String::from_utf8_lossy(&bytes);
+            TEST_TASK_WORDS.iter().any(|word| text.contains(word))
+                && GradleScript::parse(&text).test_source_sets.iter().any(|(projects, set)| {
+                    set == name && projects.include(self.module, directory == self.module)
+                })
+        };
+        let mut directories = std::iter::successors(Some(self.module), |directory| {
+            directory.parent().filter(|_| !file_system.is_repository(directory))
+        });
+        name != "main" && directories.any(runs)
+    }
+
     /// Whether the source set has a usual name for tests, such as `test`, `it` or `functionalTest`.
-    pub(crate) fn has_test_name(self) -> bool {
+    pub(super) fn has_test_name(self) -> bool {
         let name = file_name(self.directory);
         name == "it" || name.starts_with("test") || has_test_word(name)
     }

@@ -6,7 +6,10 @@
 use std::path::Path;
 
 use super::source_set::{SourceSet, has_test_word, split_words};
-use crate::base::source::file_name;
+use crate::{
+    base::{source::file_name, vfs::FileSystem},
+    input::assembly::Files,
+};
 
 /// Directory names that indicate tests at any depth.
 const TEST_DIRECTORIES: [&str; 9] = [
@@ -36,13 +39,19 @@ pub(crate) fn is_test_path(path: &Path) -> bool {
             .any(|above| above.ends_with("src/test") || TEST_DIRECTORIES.contains(&file_name(above)))
 }
 
+/// Whether `path` is in a source set that a Gradle `Test` task runs. [`is_test_path`] cannot tell that from its name.
+pub(crate) fn is_run_by_test_task(path: &Path, file_system: &dyn FileSystem) -> bool {
+    let set = path.parent().and_then(SourceSet::containing);
+    set.is_some_and(|set| !set.has_test_name() && set.is_run_by_test_task(file_system))
+}
+
 /// Whether a source file below the source root `root` is test code, by its directory or by its own name.
-pub(crate) fn is_test_code(path: &Path, root: &Path) -> bool {
+pub(crate) fn is_test_code(path: &Path, root: &Path, files: &Files) -> bool {
     const TEST_SUFFIXES: [&str; 5] = ["Test", "Tests", "IT", "Spec", "Suite"];
     let directory = path.parent().unwrap_or(path);
     let top = directory.ancestors().find(|above| above.parent() == Some(root));
     let is_in_tests = match SourceSet::containing(directory).filter(|set| Some(set.directory) == top) {
-        Some(set) => set.has_test_name(),
+        Some(set) => set.is_test(files),
         None => match file_name(top.unwrap_or(root)) {
             "test" | "tests" => true,
             "it" => top.is_none_or(|top| top == directory),

@@ -34,8 +34,17 @@ pub struct Selection {
     former_severities: Vec<(&'static FormerId, Severity)>,
     /// The preset, which caps the severity of each rule.
     preset: &'static Preset,
+    /// These are here because the public `FileSettings` cannot get a private field.
+    pub(crate) build: BuildFacts,
+}
+
+/// The facts from a file's build that change how the rules treat the file.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct BuildFacts {
     /// Whether the build uses a newer release of kafka-clients than the rules know.
     pub(crate) is_release_newer: bool,
+    /// Whether a Gradle `Test` task runs the file's source set.
+    pub(crate) is_run_by_test_task: bool,
 }
 
 impl Selection {
@@ -97,7 +106,7 @@ impl Selection {
             by_former_id,
             former_severities,
             preset,
-            is_release_newer: false,
+            build: BuildFacts::default(),
         }
     }
 

@@ -15,7 +15,6 @@ use super::{
 use crate::{
     base::source::{Source, Span},
     engine::lint::parallel,
-    input::layout::is_test_path,
     input::{
         assembly::{Files, InputKind},
         client::{LayerSetting, LayeredClient},
@@ -116,7 +115,7 @@ impl Candidates {
         if file.interest != Interest::Requested
             || !inputs.contains(InputKind::UnclaimedSettings)
             || file.document.gaps().iter().any(|gap| gap.kind == Gap::LIMIT)
-            || is_test_path(file.task.input.shown.trim_start_matches("../").as_ref())
+            || file.task.is_test(&file.task.applied.project.here)
         {
             return None;
         }

@@ -22,6 +22,7 @@ use crate::{
     base::vfs::{Disk, FileSystem, Memory},
     engine::lint::{Error, Notices, notices::Detail},
     input::document::Document,
+    input::layout::is_run_by_test_task,
     workspace::build_files::{DeclaredRelease, Detected, Detector},
     workspace::project::{self, Project, Projects, Selection, SettingSource, Sourced},
 };
@@ -230,7 +231,9 @@ impl Lookup {
             (role, because)
         });
         let mut selection = Selection::of(&settings);
-        selection.is_release_newer = client_from == ReleaseOrigin::Unclear
+        selection.build.is_run_by_test_task =
+            is_run_by_test_task(&normalize_path(self.here.join(path)), &*self.file_system);
+        selection.build.is_release_newer = client_from == ReleaseOrigin::Unclear
             && self
                 .detect_build(&self.here.join(path), &project)
                 .is_some_and(|build| build.is_newer_than_tables());

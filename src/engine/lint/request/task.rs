@@ -1,11 +1,13 @@
 //! A file together with the settings that apply to it.
 
-use std::sync::Arc;
+use std::{path::Path, sync::Arc};
 
 use super::{applied::FileSettings, files::Input, release_spec::ReleaseSpec};
 use crate::{
+    base::source::normalize_path,
     base::version::{Family, VersionSet},
     input::document::Document,
+    input::layout::is_test_path,
     model::classify::{self, Classification, Kind},
     model::family::is_librdkafka_by_keys_alone,
     workspace::project::{SettingSource, preset::Edition},
@@ -55,6 +57,20 @@ impl Task {
             && settings.client.by == SettingSource::Flag("--client")
             && self.requested_releases().families().eq([Family::Java])
             && settings.preset.value.includes(Edition::V2026_2)
+    }
+
+    /// Returns the root directory of the file's project.
+    pub(crate) fn project_root<'a>(&'a self, working_dir: &'a Path) -> &'a Path {
+        let top = &self.applied.project.top;
+        // Outside a repository, `top` is the root of the file system.
+        if top.parent().is_some() { top } else { working_dir }
+    }
+
+    /// Whether the file belongs to tests.
+    pub(crate) fn is_test(&self, working_dir: &Path) -> bool {
+        let path = normalize_path(self.input.path(working_dir));
+        self.applied.selection.build.is_run_by_test_task
+            || path.strip_prefix(self.project_root(working_dir)).is_ok_and(is_test_path)
     }
 
     /// Returns the releases of any family that a flag or `ackward.toml` specifies.

@@ -7,7 +7,6 @@ use crate::{
     analysis::finding::{FileId, Finding, Related},
     analysis::rule::{BrokerFacts, CheckTarget, File, Options, Violation, check_file, deduplicate},
     analysis::suppress::{self, Suppressed},
-    base::source::normalize_path,
     base::version::VersionSet,
     compat::engine::Retired,
     engine::lint::{
@@ -19,7 +18,6 @@ use crate::{
         },
     },
     input::document::Document,
-    input::layout::is_test_path,
     model::classify::Classification,
     model::resolve::ClientConfig,
 };
@@ -150,7 +148,7 @@ impl Context {
         let (target, options) = (self.target(task, file, releases), self.options(task));
         let mut violations = check_file(&target, &options);
         let from = task.applied.client_from;
-        let is_newer = from == ReleaseOrigin::Unclear && task.applied.selection.is_release_newer;
+        let is_newer = from == ReleaseOrigin::Unclear && task.applied.selection.build.is_release_newer;
         guessed_release::downgrade_for_newer_release(file.document, is_newer, &mut violations);
         // What older releases accept says nothing about a newer one.
         if !is_newer && matches!(from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear) {
@@ -166,10 +164,9 @@ impl Context {
 
     /// Builds the rule target for a file or one of its clients, using its path and the project settings.
     pub(crate) fn target<'a>(&self, task: &Task, file: &File<'a>, releases: VersionSet) -> CheckTarget<'a> {
-        let path = normalize_path(task.input.path(&self.here));
         CheckTarget {
             is_role_given: task.applied.role.is_some(),
-            is_test: path.strip_prefix(self.project_root(task)).is_ok_and(is_test_path),
+            is_test: task.is_test(&self.here),
             edition: task.applied.settings.preset.value.edition,
             ..CheckTarget::new(file, releases)
         }
@@ -177,9 +174,7 @@ impl Context {
 
     /// Returns the root directory of a file's project.
     pub(crate) fn project_root<'a>(&'a self, task: &'a Task) -> &'a Path {
-        let top = &task.applied.project.top;
-        // Outside a repository, `top` is the root of the file system.
-        if top.parent().is_some() { top } else { &self.here }
+        task.project_root(&self.here)
     }
 
     /// Finds the rules whose findings differ on other patch releases of a partial version.

@@ -1,15 +1,15 @@
 //! Finds the one file that defines a project's brokers.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use crate::{
     analysis::rule::BrokerFacts,
-    base::source::Source,
+    base::source::{Source, normalize_path},
     engine::lint::{
         parallel,
         request::{files, lookup::Lookup, scope::Scope},
     },
-    input::layout::is_test_path,
+    input::assembly::ProjectInfo,
     input::{
         document::{ClientKind, Document},
         reader,
@@ -25,10 +25,8 @@ pub(crate) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<Br
     let mut inputs =
         files::find_in(file_system, &Scope { here: here.clone(), ..Scope::default() }, roots).0.inputs;
     inputs.retain(|input| {
-        let path = Path::new(&input.shown);
         !reader::is_source_code(&input.shown)
-            && !is_test_path(path)
-            && lookup.project_of(input).is_ok_and(|project| project.excluded(path).is_none())
+            && !lookup.is_excluded_or_test(&normalize_path(input.path(here)))
     });
     let read = |input| shared_settings(&reader::read(files::read_in(file_system, &input, here).ok()?));
     let mut brokers = parallel::map(inputs, read).into_iter().flatten();

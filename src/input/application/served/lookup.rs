@@ -23,7 +23,7 @@ pub(crate) fn config_repository_of(path: &Path, files: &Files) -> Option<Arc<Con
         return Some(declared);
     }
     // Searching the project for servers is slow, so most files must be ruled out first.
-    let source_set = SourceSet::main_or_test_above(directory);
+    let source_set = SourceSet::main_or_test_above(directory, files);
     if let Some(set) = source_set {
         return servers::repository_of_server(&set.module.join("src/main/resources"), files).filter(serves);
     }

@@ -42,7 +42,7 @@ impl CompletingCode {
         let injects = |source: &Source| is_application_file(file.file_name()) && contains(source, "@Value(");
         let may_load =
             |source: &Source| is_unresolved(source) || contains(source, file.file_name()) || injects(source);
-        let is_for_tests = is_test_code(&path, &root);
+        let is_for_tests = is_test_code(&path, &root, files);
         let visible = module.0.iter().filter(|code| is_for_tests || !code.is_test).map(|code| &code.source);
         let sources = visible.clone().filter_map(|source| {
             let clients = code.assembly.clients.iter().filter(|client| client.file.name() == source.name());
