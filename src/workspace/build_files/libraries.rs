@@ -23,6 +23,8 @@ const LIBRARIES: [Library; 14] = [
             "org.springframework.boot:spring-boot-dependencies",
             "org.springframework.boot:spring-boot-starter-parent",
             "org.springframework.boot:spring-boot-gradle-plugin",
+            // The marker artifact, through which `buildSrc` depends on a plugin by its id.
+            "org.springframework.boot:org.springframework.boot.gradle.plugin",
         ],
         manages: true,
         property: Some("kafka.version"),
@@ -33,6 +35,9 @@ const LIBRARIES: [Library; 14] = [
             "io.quarkus.platform:quarkus-bom",
             "io.quarkus:quarkus-bom",
             "io.quarkus:quarkus-universe-bom",
+            // Red Hat rebuilds a release under the same number, as in `3.15.3.redhat-00002`.
+            "com.redhat.quarkus.platform:quarkus-bom",
+            "com.redhat.quarkus:quarkus-universe-bom",
         ],
         manages: true,
         property: None,

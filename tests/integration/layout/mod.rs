@@ -2,6 +2,7 @@
 
 mod dependencies;
 mod directories;
+mod releases;
 mod source_sets;
 
 use crate::project::Project;

@@ -335,7 +335,7 @@ impl GradleCollector<'_> {
         let inline = scripts.iter().flat_map(|script| &script.coordinates).map(|(_, one)| one);
         let plugin = inline.chain(aliases.iter().map(|alias| &alias.coordinates)).find_map(|one| {
             let is_plugin = one.group == SPRING_BOOT_PLUGIN
-                && ["", "spring-boot-gradle-plugin"].contains(&&*one.artifact);
+                && (one.artifact.is_empty() || one.artifact.replace('.', "-").ends_with("-gradle-plugin"));
             one.evidence.clone().filter(|_| is_plugin)
         });
         let version = plugin.map_or(GradleVersion::Unlisted(SPRING_BOOT_PLUGIN.into()), |mut evidence| {
