@@ -39,6 +39,7 @@ use crate::{
     base::version::Version,
     base::vfs::{Disk, FileSystem},
     input::assembly::FrameworkVersion,
+    input::layout::{GRADLE_SCRIPTS, POM},
     workspace::git::display_path_in,
 };
 
@@ -88,12 +89,13 @@ impl Detector {
         let mut found = Vec::new();
         for directory in directory.ancestors().take_while(|directory| directory.starts_with(top)) {
             // A POM names its own parents, whereas Gradle inherits from the directories above.
-            if self.files.text(&directory.join("pom.xml")).is_some() {
+            if self.files.text(&directory.join(POM)).is_some() {
                 found.extend(maven::frameworks(directory, &mut self.files));
                 break;
             }
-            if ["build.gradle", "build.gradle.kts", "gradle/libs.versions.toml"]
+            if GRADLE_SCRIPTS
                 .iter()
+                .chain(&["gradle/libs.versions.toml"])
                 .any(|name| self.files.text(&directory.join(name)).is_some())
             {
                 found.extend(self.gradle.dependency_versions(directory, top, &mut self.files));
@@ -130,8 +132,9 @@ impl Detector {
                     .and_then(|parent| self.search_ancestors(parent, top));
                 let parent = parent.filter(|parent| local.is_none() || parent.has_release());
                 // Anything that a module inherits was already read together with its own build file.
-                let is_module = ["pom.xml", "build.gradle", "build.gradle.kts"]
+                let is_module = GRADLE_SCRIPTS
                     .iter()
+                    .chain(&[POM])
                     .any(|name| self.files.text(&directory.join(name)).is_some());
                 let reason = Some("the module's own build file does not show that it applies");
                 let as_guess = |parent: Arc<Detected>| {

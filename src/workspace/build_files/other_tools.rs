@@ -5,7 +5,7 @@ use std::path::Path;
 use super::{
     coordinates::Scripts, evidence::Evidence, files::BuildFileCache, libraries::may_depend_on_clients, locks,
 };
-use crate::input::layout::Comments;
+use crate::input::layout::{Comments, SBT_BUILD};
 
 /// Detects the release from the sbt, Mill, Bazel, Ivy or Clojure files in a directory. Lock files take
 /// precedence over build scripts.
@@ -57,6 +57,6 @@ pub(super) fn read(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence
 }
 
 fn is_sbt_project(directory: &Path, files: &mut BuildFileCache) -> bool {
-    files.text(&directory.join("build.sbt")).is_some()
+    files.text(&directory.join(SBT_BUILD)).is_some()
         || files.text(&directory.join("project/build.properties")).is_some()
 }

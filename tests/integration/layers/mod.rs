@@ -121,6 +121,11 @@ fn only_the_cli_module_uses_clap() {
     }
 }
 
+/// Returns the path of every source file, relative to `src`.
+pub(crate) fn source_files() -> &'static BTreeSet<String> {
+    &ImportGraph::shared().files
+}
+
 /// Returns the name in [`ORDER`] of the module that contains `file`: `kafka`, or `input/yaml` inside a
 /// directory that only groups modules.
 fn module_of(file: &str) -> &str {

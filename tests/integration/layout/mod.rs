@@ -2,6 +2,8 @@
 
 mod dependencies;
 mod directories;
+mod owners;
+mod properties;
 mod releases;
 mod source_sets;
 

@@ -2,6 +2,7 @@
 
 use crate::{
     input::client::{ClientLibrary, Registry},
+    input::layout::GO_MODULE,
     workspace::build_files::pattern::{is_dockerfile, matches},
 };
 
@@ -51,7 +52,7 @@ const PARSERS: [(&[&str], ManifestParser); 7] = [
         parse_requirements,
     ),
     (&["environment.yml", "environment.yaml", "tox.ini"], parse_inline_specifiers),
-    (&["go.mod"], parse_go_mod),
+    (&[GO_MODULE], parse_go_mod),
     (&["Directory.Packages.props", "*.csproj", "*.fsproj"], parse_msbuild),
 ];
 

@@ -15,12 +15,12 @@ use foldhash::{HashMap, HashSet};
 
 use self::{
     declarations::{Declaration, Declarations, GradleScope, GradleVersion, Usage, project_path},
-    sources::{Directories, GradleSources, SETTINGS, catalogs_in, scripts_in},
+    sources::{Directories, GradleSources, catalogs_in, scripts_in},
 };
 use super::{evidence::Evidence, files::BuildFileCache, locks};
 use crate::{
     base::source::{file_name, normalize_path},
-    input::layout::{Comments, Script},
+    input::layout::{Comments, GRADLE_SETTINGS, Script},
 };
 
 /// The maximum number of subprojects, and of project dependencies, to inspect.
@@ -159,7 +159,7 @@ fn fallback_evidence(sources: &GradleSources) -> Vec<Evidence> {
 
 /// Returns the directories of the subprojects listed in the Gradle settings file.
 fn subprojects(directory: &Path, files: &mut BuildFileCache) -> Vec<PathBuf> {
-    let Some(text) = SETTINGS.iter().find_map(|name| files.text(&directory.join(name))) else {
+    let Some(text) = GRADLE_SETTINGS.iter().find_map(|name| files.text(&directory.join(name))) else {
         return Vec::new();
     };
     let script = Script::new(&text, Comments::Slashes);
@@ -185,7 +185,7 @@ fn included_projects(root: &Path, top: &Path, files: &mut BuildFileCache) -> Has
 /// Returns the strings that a settings file passes to the function, or assigns to the property, called
 /// `name`.
 fn settings_values(directory: &Path, name: &str, files: &mut BuildFileCache) -> Vec<String> {
-    let text = SETTINGS.iter().find_map(|file| files.text(&directory.join(file))).unwrap_or_default();
+    let text = GRADLE_SETTINGS.iter().find_map(|file| files.text(&directory.join(file))).unwrap_or_default();
     let script = Script::new(&text, Comments::Slashes);
     let follows_name = |at| script.text()[..at].trim_end_matches([' ', '(', '=']).ends_with(name);
     script

@@ -12,14 +12,12 @@ use java_properties::{LineContent, PropertiesIter};
 use super::catalog;
 use crate::{
     base::source::file_name,
-    input::layout::{Comments, GradleStatement, Script, Statements},
+    input::layout::{Comments, GRADLE_SETTINGS, GradleStatement, Script, Statements},
     workspace::build_files::{
         coordinates::{Coordinates, Scripts},
         files::BuildFileCache,
     },
 };
-
-pub(super) const SETTINGS: [&str; 2] = ["settings.gradle", "settings.gradle.kts"];
 
 /// The build files visible to one Gradle project: those in its directory and in each ancestor. The nearest
 /// come first, so their definitions take precedence.
@@ -112,8 +110,8 @@ impl GradleSources {
     ) -> Self {
         let parents =
             || directory.ancestors().take_while(|parent| parent.starts_with(top) || *parent == directory);
-        let root =
-            parents().find(|parent| SETTINGS.iter().any(|name| files.text(&parent.join(name)).is_some()));
+        let root = parents()
+            .find(|parent| GRADLE_SETTINGS.iter().any(|name| files.text(&parent.join(name)).is_some()));
         let (mut variables, mut owners, mut aliases) = (Scripts::default(), Vec::new(), Vec::new());
         for owner in parents() {
             let parsed_directory =

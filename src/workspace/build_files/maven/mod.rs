@@ -12,7 +12,7 @@ use super::{
     files::BuildFileCache,
     libraries::Library,
 };
-use crate::input::layout::Pom;
+use crate::input::layout::{POM, Pom};
 
 /// The maximum number of modules to inspect for one POM.
 const MAX_MODULES: usize = 200;
@@ -24,7 +24,7 @@ pub(super) fn read(
     files: &mut BuildFileCache,
     reactors: &mut Reactors,
 ) -> Vec<Evidence> {
-    let path = directory.join("pom.xml");
+    let path = directory.join(POM);
     let repository = &mut Repository { top, files, reactors };
     let Some(project) = repository.project(&path) else {
         let error = repository.files.text(&path).and_then(|text| Pom::syntax_error(&text));
@@ -56,7 +56,7 @@ fn releases_per_profile(project: &MavenProject, repository: &mut Repository<'_>)
 
 /// Returns the framework versions that the POM in `directory` declares as dependencies, imports or parents.
 pub(super) fn frameworks(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence> {
-    let Some(project) = MavenProject::read(&directory.join("pom.xml"), files) else { return Vec::new() };
+    let Some(project) = MavenProject::read(&directory.join(POM), files) else { return Vec::new() };
     let mut found = Vec::new();
     for pom in &project.chain {
         let dependencies = pom.dependencies.iter().chain(&pom.managed);
@@ -78,7 +78,7 @@ pub(super) fn frameworks(directory: &Path, files: &mut BuildFileCache) -> Vec<Ev
 /// Returns the artifact ids of all dependencies of the POM in `directory`, across all profiles. Returns
 /// `None` if there is no POM.
 pub(super) fn dependency_artifact_ids(directory: &Path, files: &mut BuildFileCache) -> Option<Vec<String>> {
-    let project = MavenProject::read(&directory.join("pom.xml"), files)?;
+    let project = MavenProject::read(&directory.join(POM), files)?;
     let poms = project.chain.iter().flat_map(|pom| pom.profiles.iter().chain([&**pom]));
     Some(poms.flat_map(|pom| &pom.dependencies).map(|dependency| dependency.artifact.clone()).collect())
 }

@@ -9,7 +9,7 @@ use foldhash::{HashMap, HashSet};
 
 use crate::{
     base::source::normalize_path,
-    input::layout::{ElementText, Parent, Pom, PomDependency},
+    input::layout::{ElementText, POM, Parent, Pom, PomDependency},
     workspace::build_files::{
         evidence::{ArtifactKind, Evidence},
         files::BuildFileCache,
@@ -174,7 +174,7 @@ fn index_nested_builds(directory: &Path, depth: usize, files: &mut BuildFileCach
 /// Indexes the POM in a directory and all its nested modules by group and artifact.
 fn index_modules(directory: &Path, files: &mut BuildFileCache) -> ModuleIndex {
     let (mut found, mut seen) = (HashMap::default(), HashSet::default());
-    let mut pending = vec![directory.join("pom.xml")];
+    let mut pending = vec![directory.join(POM)];
     while let Some(path) = pending.pop().filter(|_| seen.len() < MAX_REACTOR_SIZE) {
         let Some(pom) = files.pom(&path).filter(|_| seen.insert(path.clone())) else { continue };
         let listed = pom.profiles.iter().chain([&*pom]).flat_map(|part| &part.modules);
@@ -347,6 +347,6 @@ pub(super) fn pom_path(path: &Path) -> PathBuf {
     if path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("xml")) {
         path
     } else {
-        path.join("pom.xml")
+        path.join(POM)
     }
 }
