@@ -1,7 +1,10 @@
 //! Finds the string literals and assignments in a Groovy, Kotlin, Scala, Starlark or Clojure build script.
 //! The syntax that these languages share is sufficient, so none is fully parsed.
 
-use std::sync::{Mutex, PoisonError};
+use std::{
+    ops::Range,
+    sync::{Mutex, OnceLock, PoisonError},
+};
 
 use foldhash::HashMap;
 
@@ -10,6 +13,8 @@ use foldhash::HashMap;
 #[derive(Debug)]
 pub(crate) struct Script {
     text: String,
+    /// The span of each literal, and the length of its opening quotes.
+    literals: OnceLock<Vec<(Range<usize>, usize)>>,
     /// A cache of the start and end offsets of the literals assigned to each variable.
     assignments: Mutex<HashMap<String, Vec<(usize, usize)>>>,
 }
@@ -64,7 +69,11 @@ impl Script {
             bytes[at..at + length].iter_mut().filter(|byte| **byte != b'\n').for_each(|byte| *byte = b' ');
             at += length;
         }
-        Self { text: String::from_utf8_lossy(&bytes).into_owned(), assignments: Mutex::default() }
+        Self {
+            text: String::from_utf8_lossy(&bytes).into_owned(),
+            literals: OnceLock::new(),
+            assignments: Mutex::default(),
+        }
     }
 
     /// Returns the script's text, with comments replaced by spaces.
@@ -88,23 +97,31 @@ impl Script {
 
     /// Returns the script's string literals in source order.
     pub(crate) fn literals(&self) -> Vec<ScriptLiteral<'_>> {
-        let bytes = self.text.as_bytes();
-        let mut found = Vec::new();
-        let mut at = 0;
-        while let Some(start) =
-            bytes[at..].iter().position(|byte| matches!(byte, b'"' | b'\'')).map(|next| at + next)
-        {
-            let length = literal_length(&bytes[start..], bytes[start]);
-            let end = start + length;
-            let quotes = if bytes[start..end].starts_with(&[bytes[start]; 3]) && length >= 6 { 3 } else { 1 };
-            if length > quotes * 2 || length == 2 {
-                found.push(ScriptLiteral {
-                    text: self.text.get(start + quotes..end - quotes).unwrap_or_default(),
-                    start,
-                    end,
-                });
+        self.literals_from(0).collect()
+    }
+
+    /// Returns the string literals that start at or after `offset`, in source order.
+    pub(crate) fn literals_from(&self, offset: usize) -> impl Iterator<Item = ScriptLiteral<'_>> {
+        let all = self.literals.get_or_init(|| self.find_literals());
+        all[all.partition_point(|(span, _)| span.start < offset)..].iter().map(|(span, quotes)| {
+            ScriptLiteral {
+                text: self.text.get(span.start + quotes..span.end - quotes).unwrap_or_default(),
+                start: span.start,
+                end: span.end,
             }
-            at = end;
+        })
+    }
+
+    fn find_literals(&self) -> Vec<(Range<usize>, usize)> {
+        let bytes = self.text.as_bytes();
+        let (mut found, mut at) = (Vec::new(), 0);
+        while let Some(start) = memchr::memchr2(b'"', b'\'', &bytes[at..]).map(|next| at + next) {
+            let length = literal_length(&bytes[start..], bytes[start]);
+            at = start + length;
+            let quotes = if bytes[start..at].starts_with(&[bytes[start]; 3]) && length >= 6 { 3 } else { 1 };
+            if length > quotes * 2 || length == 2 {
+                found.push((start..at, quotes));
+            }
         }
         found
     }

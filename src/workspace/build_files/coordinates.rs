@@ -82,15 +82,36 @@ impl Scripts {
 
     /// Returns the dependency and plugin coordinates in the script at `index`, with their byte offsets.
     pub(super) fn coordinates(&self, index: usize) -> Vec<(usize, Coordinates)> {
-        let literals = self.scripts[index].1.literals();
-        let found = literals.iter().enumerate().filter_map(|(at, literal)| {
-            let coordinates = self
-                .parse_string_notation(index, literal)
-                .or_else(|| self.parse_plugin(index, literal))
-                .or_else(|| self.parse_split_notation(index, literal, literals.get(at + 1)?));
-            Some((literal.start, coordinates?))
-        });
-        found.chain(self.parse_clojure_dependency(index)).collect()
+        self.coordinates_at(index, &self.candidate_offsets(index))
+            .chain(self.parse_clojure_dependency(index))
+            .collect()
+    }
+
+    /// Returns the offsets of the literals in a script that may be coordinates under any values of the variables.
+    pub(super) fn candidate_offsets(&self, index: usize) -> Vec<usize> {
+        let literals = self.scripts[index].1.literals_from(0);
+        let candidates = literals
+            .filter(|literal| literal.text.contains('$') || self.parse_literal(index, literal).is_some());
+        candidates.map(|literal| literal.start).collect()
+    }
+
+    /// Returns the coordinates among the literals that start at `offsets`.
+    pub(super) fn coordinates_at(
+        &self,
+        index: usize,
+        offsets: &[usize],
+    ) -> impl Iterator<Item = (usize, Coordinates)> {
+        offsets.iter().filter_map(move |offset| {
+            let literal = self.scripts[index].1.literals_from(*offset).next()?;
+            Some((*offset, self.parse_literal(index, &literal)?))
+        })
+    }
+
+    fn parse_literal(&self, index: usize, literal: &ScriptLiteral<'_>) -> Option<Coordinates> {
+        let next = || self.scripts[index].1.literals_from(literal.end).next();
+        self.parse_string_notation(index, literal)
+            .or_else(|| self.parse_plugin(index, literal))
+            .or_else(|| self.parse_split_notation(index, literal, &next()?))
     }
 
     /// Returns the first line of a script that mentions Kafka or a Kafka library, for use if no version is
@@ -215,7 +236,7 @@ impl Scripts {
         let script = &self.scripts[index].1;
         let name = "org.apache.kafka/kafka-clients";
         let end = script.text().find(name)? + name.len();
-        let version = script.literals().into_iter().find(|literal| literal.start >= end)?;
+        let version = script.literals_from(end).next()?;
         let version = ScriptVersion {
             text: version.text.into(),
             script: index,
@@ -250,7 +271,8 @@ impl Scripts {
             return None;
         }
         if rest.starts_with(['"', '\'']) {
-            let literal = self.scripts[index].1.literals().into_iter().find(|literal| literal.start == at)?;
+            let literal =
+                self.scripts[index].1.literals_from(at).next().filter(|literal| literal.start == at)?;
             return Some(self.resolve_literal(
                 index,
                 &literal,

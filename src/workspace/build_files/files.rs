@@ -6,7 +6,7 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use crate::{
     base::source::normalize_path,
@@ -19,8 +19,19 @@ use crate::{
 pub(super) struct BuildFileCache {
     texts: HashMap<PathBuf, Option<Arc<str>>>,
     poms: HashMap<PathBuf, Option<Arc<Pom>>>,
-    listings: Mutex<HashMap<OsString, Arc<[DirEntry]>>>,
+    listings: Mutex<HashMap<OsString, Arc<Listing>>>,
     file_system: Arc<dyn FileSystem>,
+}
+
+#[derive(Debug, Default)]
+struct Listing {
+    entries: Vec<DirEntry>,
+    /// The names of the entries in lower case, because a file system may ignore case.
+    names: HashSet<OsString>,
+}
+
+fn lowercase_name(path: &Path) -> OsString {
+    path.file_name().unwrap_or_default().to_ascii_lowercase()
 }
 
 impl Default for BuildFileCache {
@@ -70,6 +81,7 @@ impl BuildFileCache {
             suffixes.iter().any(|suffix| path.as_os_str().as_encoded_bytes().ends_with(suffix.as_bytes()))
         };
         self.list(&normalize_path(directory))
+            .entries
             .iter()
             .map(|entry| &entry.path)
             .filter(|path| has_suffix(path))
@@ -89,24 +101,28 @@ impl BuildFileCache {
         found
     }
 
+    /// Whether a directory has an entry called `name`, in any case.
+    pub(super) fn contains(&self, directory: &Path, name: &str) -> bool {
+        self.list(&normalize_path(directory)).names.contains(&lowercase_name(name.as_ref()))
+    }
+
     /// Returns the paths in a directory, in sorted order.
     pub(super) fn entries(&self, directory: &Path) -> Vec<PathBuf> {
-        self.list(&normalize_path(directory)).iter().map(|entry| entry.path.clone()).collect()
+        self.list(&normalize_path(directory)).entries.iter().map(|entry| entry.path.clone()).collect()
     }
 
     /// Whether the cached listing of the nearest ancestor shows that `path` does not exist.
     fn is_absent(&self, path: &Path) -> bool {
         let listings = self.listings.lock().unwrap_or_else(PoisonError::into_inner);
         let mut steps = path.ancestors().skip(1).zip(path.ancestors());
-        let nearest =
-            steps.find_map(|(parent, child)| Some((listings.get(parent.as_os_str())?, child.as_os_str())));
-        // A directory that cannot be listed may still have readable files, and a file system may ignore case.
-        nearest.is_some_and(|(entries, child)| {
-            !entries.is_empty() && !entries.iter().any(|entry| child.eq_ignore_ascii_case(&entry.path))
+        let nearest = steps.find_map(|(parent, child)| Some((listings.get(parent.as_os_str())?, child)));
+        // A directory that cannot be listed may still have readable files.
+        nearest.is_some_and(|(listing, child)| {
+            !listing.names.is_empty() && !listing.names.contains(&lowercase_name(child))
         })
     }
 
-    fn list(&self, directory: &Path) -> Arc<[DirEntry]> {
+    fn list(&self, directory: &Path) -> Arc<Listing> {
         let listings = || self.listings.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(cached) = listings().get(directory.as_os_str()) {
             return Arc::clone(cached);
@@ -114,7 +130,13 @@ impl BuildFileCache {
         if self.is_absent(directory) {
             return Arc::default();
         }
-        let list = || self.file_system.list(directory).unwrap_or_default().into();
+        let list = || {
+            let entries = self.file_system.list(directory).unwrap_or_default();
+            Arc::new(Listing {
+                names: entries.iter().map(|entry| lowercase_name(&entry.path)).collect(),
+                entries,
+            })
+        };
         Arc::clone(listings().entry(directory.into()).or_insert_with(list))
     }
 }

@@ -353,6 +353,7 @@ impl GradleCollector<'_> {
         let Some(name) = library.map_or(Some("kafka.version"), |library| library.property) else { return };
         let GradleSources { scripts, variables, .. } = self.sources;
         let assigned = scripts.iter().find_map(|script| {
+            memchr::memmem::find(self.sources.script(script).text().as_bytes(), name.as_bytes())?;
             let literals = self.sources.script(script).literals();
             let statement =
                 |at| script.statements.innermost_at(at).filter(|one| one.has_word(&["ext", "extra", "set"]));

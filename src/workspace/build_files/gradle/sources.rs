@@ -58,9 +58,16 @@ pub(super) struct Directories(HashMap<PathBuf, GradleDirectory>);
 struct GradleDirectory {
     /// The directory's scripts, followed by its properties and catalogues.
     variables: Scripts,
-    /// The statements of each script.
-    statements: Vec<Arc<Statements>>,
+    scripts: Vec<ParsedScript>,
     aliases: Vec<Alias>,
+}
+
+/// The parts of a script that are the same for every project.
+#[derive(Clone, Debug)]
+struct ParsedScript {
+    statements: Arc<Statements>,
+    /// The offsets of the literals that may be coordinates. A settings file has many others, one for each project.
+    candidates: Arc<[usize]>,
 }
 
 impl GradleDirectory {
@@ -71,11 +78,11 @@ impl GradleDirectory {
                 variables.add(&path, &text, Comments::Slashes);
             }
         }
-        let statements = variables
-            .scripts
-            .iter()
-            .map(|(_, script)| Statements::new(script.masked_text()).into())
-            .collect();
+        let parse = |index: usize| ParsedScript {
+            statements: Statements::new(variables.scripts[index].1.masked_text()).into(),
+            candidates: variables.candidate_offsets(index).into(),
+        };
+        let scripts = (0..variables.scripts.len()).map(parse).collect();
         let mut settings = variables.scripts.clone();
         settings.retain(|(_, script)| script.text().contains("versionCatalogs"));
         let is_overridden =
@@ -97,7 +104,7 @@ impl GradleDirectory {
                 coordinates,
             }));
         }
-        Self { variables, statements, aliases }
+        Self { variables, scripts, aliases }
     }
 }
 
@@ -119,14 +126,14 @@ impl GradleSources {
             let indices = variables.scripts.len()..;
             owners.extend(
                 indices
-                    .zip(&parsed_directory.statements)
-                    .map(|(index, one)| (index, owner.to_owned(), Arc::clone(one))),
+                    .zip(&parsed_directory.scripts)
+                    .map(|(index, one)| (index, owner.to_owned(), one.clone())),
             );
             variables.scripts.extend_from_slice(&parsed_directory.variables.scripts);
             aliases.extend_from_slice(&parsed_directory.aliases);
         }
-        let parse = |(index, owner, statements): (usize, PathBuf, Arc<Statements>)| {
-            let mut coordinates = variables.coordinates(index);
+        let parse = |(index, owner, ParsedScript { statements, candidates }): (usize, PathBuf, _)| {
+            let mut coordinates: Vec<_> = variables.coordinates_at(index, &candidates).collect();
             coordinates.retain(|(at, found)| {
                 let name = statements.innermost_at(*at).and_then(|statement| assigned_name(statement, *at));
                 let alias = |name: &str| Alias {

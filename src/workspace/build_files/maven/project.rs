@@ -80,10 +80,8 @@ impl Repository<'_> {
     /// Reads the properties from `maven.config` in the nearest `.mvn` directory into an otherwise empty POM.
     fn user_properties(&mut self, pom: &Path) -> Option<Pom> {
         let mut directories = pom.ancestors().skip(1).take_while(|directory| directory.starts_with(self.top));
-        let nearest = |directory| {
-            self.files.find_by_suffix(directory, &[".mvn"]).into_iter().find(|path| path.ends_with(".mvn"))
-        };
-        let path = directories.find_map(nearest)?.join("maven.config");
+        let path =
+            directories.find(|directory| self.files.contains(directory, ".mvn"))?.join(".mvn/maven.config");
         let text = self.files.text(&path)?;
         let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim_start().starts_with('#'));
         let words = lines.flat_map(|(line, text)| text.split_whitespace().map(move |word| (line, word)));
