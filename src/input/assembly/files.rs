@@ -93,8 +93,8 @@ pub(crate) trait ProjectInfo: Send + Sync {
         None
     }
 
-    /// Returns the variables that a line gives to containers that run a module: each name, and whether `directory`
-    /// belongs to that module.
+    /// Returns the variables that a line gives to containers that run a module, each with that module. `directory`
+    /// selects the project.
     #[cfg(feature = "tree-sitter")]
     fn linked_variables(
         &self,
@@ -102,7 +102,7 @@ pub(crate) trait ProjectInfo: Send + Sync {
         _line: usize,
         _directory: &Path,
         _files: &Files,
-    ) -> Vec<(String, bool)> {
+    ) -> Vec<(String, PathBuf)> {
         Vec::new()
     }
 

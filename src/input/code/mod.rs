@@ -42,6 +42,7 @@ mod site;
 mod source_file;
 mod syntax;
 mod target;
+mod variable_lines;
 mod view;
 
 pub(crate) use self::clients::{

@@ -3,21 +3,22 @@
 //! The search errs towards a match, because a match only makes a value unknown. A variable of a container that runs
 //! the module is no match, because that environment has its own clients.
 
-use std::{collections::HashSet, path::Path};
+use std::collections::HashSet;
 
 use super::{
     assignments::{SearchScope, SearchedFile, normalize},
     eval::WrittenDefault,
     keys::{is_delivery_key, is_transactional_id},
     module::Module,
+    variable_lines::VariableLines,
 };
 use crate::{
     base::{placeholder, source::file_name},
+    input::layout::deployed_module,
     input::{
-        application::MAIN_RESOURCES,
         assembly::{Files, InputKind},
         client::{ClientLayer, FileSpan, LayerSetting, LayeredClient},
-        config_source::{is_application_file, known_text, variable_name},
+        config_source::{is_application_file, known_text},
     },
 };
 
@@ -53,7 +54,8 @@ pub(super) fn may_override(default: &WrittenDefault, module: &Module<'_>) -> boo
                 // The container of another module counts, because that module may use this code as a library.
                 let is_applied = || {
                     let linked = files.project().linked_variables(&file.path, line, module.root, files);
-                    linked.iter().any(|(variable, is_own)| *is_own && is_read(variable))
+                    let own = deployed_module(module.root, files);
+                    linked.iter().any(|(variable, user)| Some(user) == own.as_ref() && is_read(variable))
                 };
                 if is_own_properties() {
                     for variable in placeholder::names(assigned) {
@@ -124,38 +126,16 @@ fn find_override(name: &str, setting: &LayerSetting, files: &Files) -> Option<Fi
     let directory =
         path.parent().filter(|_| project.inputs(&path).contains(InputKind::ModuleEnvironments))?;
     let scope = SearchScope::around(directory, files);
-    let (variable, joined) = (variable_name(name), variable_name(&name.replace('-', "")));
-    let (spellings, normalized) = ([name, &variable, &joined], normalize(name));
-    let is_spelling = |word: &str| spellings.contains(&word.trim_start_matches("-D").trim_start_matches('-'));
-    let searched = scope.settings_with(&spellings, files);
-    let mut manifests = searched.iter().filter(|file| {
-        file.path != path
-            && !is_application_or_project_file(&file.path)
-            && !project.is_excluded_or_test(&file.path)
-    });
-    manifests.find_map(|file| {
-        file.assignments(&normalized).find_map(|(line, assigned)| {
-            let at = file.location(line)?;
-            let text = file.source.text(at.span);
-            let mut words = text.split(|c: char| !c.is_alphanumeric() && !"$-._".contains(c));
-            words.any(|word| is_spelling(word) || word.rsplit('.').next() == Some(&variable)).then_some(())?;
-            let linked = project.linked_variables(&file.path, line, directory, files);
-            (linked.is_empty() || linked.iter().any(|(_, is_own)| *is_own)).then_some(())?;
-            let is_applied = linked.iter().any(|(variable, is_own)| *is_own && is_spelling(variable));
-            if is_applied || has_same_effect(&setting.key, [&value, assigned]) {
-                find_patch(&normalized, file, &scope, files)
-            } else {
-                Some(at)
-            }
-        })
+    let (lines, module) =
+        (VariableLines::of(name, directory, &scope, files), deployed_module(directory, files));
+    lines.for_module(module.as_deref()).filter(|line| line.file.path != path).find_map(|line| {
+        let is_applied = module.as_ref().is_some_and(|module| line.applied_to.contains(module));
+        if is_applied || has_same_effect(&setting.key, [&value, &line.value]) {
+            find_patch(&normalize(name), &line.file, &scope, files)
+        } else {
+            Some(line.at.clone())
+        }
     })
-}
-
-/// Whether a file is one whose values are already applied to the service that they belong to.
-fn is_application_or_project_file(path: &Path) -> bool {
-    file_name(path) == "ackward.toml"
-        || is_application_file(file_name(path))
-            && path.ancestors().any(|above| above.ends_with(MAIN_RESOURCES))
 }
 
 fn has_same_effect(key: &str, values: [&str; 2]) -> bool {

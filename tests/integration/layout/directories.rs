@@ -39,3 +39,22 @@ fn output_and_vendored_code_are_skipped_only_beside_their_build_file() {
         assert_eq!(has_weak_producer(&project), is_searched, "{directory} beside {neighbour}");
     }
 }
+
+/// There are more variables than the search looks for without its index.
+#[test]
+fn each_of_many_services_is_overridden_only_by_its_own_variable() {
+    let project = Project::repository(&[]);
+    for index in 0..24 {
+        let settings = format!("spring.kafka.producer.acks=${{ACKS_{index}:all}}\n");
+        project.write(&format!("s{index}/src/main/resources/application.properties"), settings);
+        // `ACKS_1` is a prefix of `ACKS_10`.
+        let line = ["export ACKS_#=1", "java -DACKS_#=1 -jar app.jar", "OLD_ACKS_#=1"][index % 3];
+        project.write(&format!("scripts/start{index}.sh"), line.replace('#', &index.to_string()));
+    }
+    let report = project.json("guarantees --client 3.9.1");
+    for index in 0..24 {
+        let mut rows = report["clients"].as_array().unwrap().iter();
+        let row = rows.find(|row| row["id"] == format!("s{index}/producer")).unwrap();
+        assert_eq!(row["guarantees"]["idempotent"].as_bool(), (index % 3 == 2).then_some(true), "{index}");
+    }
+}

@@ -90,7 +90,7 @@ impl ProjectInfo for Lookup {
         line: usize,
         directory: &Path,
         files: &Files,
-    ) -> Vec<(String, bool)> {
+    ) -> Vec<(String, PathBuf)> {
         crate::input::reader::linked_variables(file, line, directory, files)
     }
 

@@ -226,15 +226,15 @@ pub(super) fn unread_neighbour(deployment: &Deployment) -> Option<Gap> {
     Some(Gap::new("environment", "environment variables", reason))
 }
 
-/// Returns the variables that a line gives to containers that run a module: each name, and whether `directory`
-/// belongs to that module.
+/// Returns the variables that a line gives to containers that run a module, each with that module. `directory`
+/// selects the project.
 #[cfg(feature = "tree-sitter")]
 pub(crate) fn linked_variables(
     file: &Path,
     line: usize,
     directory: &Path,
     files: &Files,
-) -> Vec<(String, bool)> {
+) -> Vec<(String, PathBuf)> {
     /// The name and the module of each variable, by file and line.
     #[derive(Default)]
     struct Variables(HashMap<(PathBuf, usize), Vec<(String, PathBuf)>>);
@@ -256,9 +256,7 @@ pub(crate) fn linked_variables(
         }
         found
     });
-    let own = deployed_module(directory, files);
-    let variables = index.0.get(&(file.into(), line)).into_iter().flatten();
-    variables.map(|(name, module)| (name.clone(), Some(module) == own.as_ref())).collect()
+    index.0.get(&(file.into(), line)).cloned().unwrap_or_default()
 }
 
 fn container_files<'a>(tree: &'a ProjectTree, files: &'a Files) -> impl Iterator<Item = &'a PathBuf> {
