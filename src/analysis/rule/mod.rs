@@ -75,9 +75,7 @@ pub use native::{Foreign, KeyOwner};
 pub use options::Options;
 pub use refusal::rule_for_refusal;
 pub(crate) use required_value::{PROCESSING_GUARANTEE, PROCESSING_MODES, ValueConstraint};
-pub(crate) use requirement::{
-    PartRequirements, Requirement, assumed_guarantees, check_requirements, unqualified,
-};
+pub(crate) use requirement::{PartRequirements, Requirement, assumed_guarantees, check_requirements};
 pub(crate) use target::CheckTarget;
 pub use target::File;
 

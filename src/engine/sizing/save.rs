@@ -251,10 +251,10 @@ const fn role_key(role: Role) -> &'static str {
 /// Names a pipeline after its service. A service that is only a path loses its extension.
 fn default_name(writer: &Participant) -> String {
     let (identity, file) = (writer.document.identity(), writer.document.source().file_name());
-    let service = identity.without_location(&identity.service);
-    match &*service {
+    let service = identity.service_name().short;
+    match service {
         "" | "." => slash_path(&Path::new(file).with_extension("")),
         path if path.ends_with(file) => slash_path(&Path::new(path).with_extension("")),
-        _ => service,
+        _ => service.into(),
     }
 }

@@ -20,7 +20,7 @@ use super::{
 use crate::{
     base::source::{Source, Span},
     base::version::{Version, VersionSet},
-    input::document::{ClientMetadata, ContainerId, DeclaredReleases, Document, Gap},
+    input::document::{ClientMetadata, ContainerId, DeclaredReleases, Document, EndpointKind, Gap},
     kafka::Role,
 };
 
@@ -52,8 +52,9 @@ pub(crate) struct LayeredClient {
     pub(crate) variable: Option<String>,
     pub(crate) call: Option<ConstructionCall>,
     /// The name of the SmallRye channel that the client serves.
-    #[cfg_attr(not(feature = "tree-sitter"), allow(dead_code, reason = "only matched with source code"))]
     pub(crate) channel: Option<String>,
+    /// Whether the client serves one binding of Spring Cloud Stream.
+    pub(crate) is_binding: bool,
     /// The id of the client's application. Clients with the same application and profile run in one process
     /// and are checked together.
     pub(crate) application: Option<String>,
@@ -122,6 +123,13 @@ pub(crate) struct LayeredClient {
 }
 
 impl LayeredClient {
+    pub(crate) fn endpoint(&self) -> Option<EndpointKind> {
+        self.channel
+            .as_ref()
+            .map(|_| EndpointKind::Channel)
+            .or(self.is_binding.then_some(EndpointKind::Binding))
+    }
+
     pub(crate) fn new(file: &Source, layers: Vec<ClientLayer>) -> Self {
         Self {
             file: file.clone(),
@@ -135,6 +143,7 @@ impl LayeredClient {
             variable: None,
             call: None,
             channel: None,
+            is_binding: false,
             application: None,
             served_name: None,
             shared_files: Vec::new(),

@@ -297,6 +297,7 @@ fn finish_client(
         shared.filter_map(|level| Some(level.source.file.as_ref()?.document.source().clone())).collect();
     client.served_name.clone_from(&environment.served_name);
     client.channel = draft.channel;
+    client.is_binding = draft.is_binding;
     client.caveats = draft.caveats;
     client.is_unused = draft.is_unused;
     client.replicas = client.replicas.or(draft.replicas);

@@ -28,6 +28,8 @@ pub(crate) struct ClientDraft {
     pub(crate) name: Option<String>,
     /// The name of the SmallRye channel that the client serves.
     pub(crate) channel: Option<String>,
+    /// Whether the client serves one binding of Spring Cloud Stream.
+    pub(crate) is_binding: bool,
     /// The client's settings. Later ones override earlier ones.
     pub(crate) settings: Vec<LayerSetting>,
     /// The delivery settings that differ in `Environment::if_imported`.
@@ -62,6 +64,7 @@ impl ClientDraft {
             role,
             name: None,
             channel: None,
+            is_binding: false,
             if_imported: Vec::new(),
             open: None,
             is_unused: false,

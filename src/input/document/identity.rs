@@ -38,12 +38,16 @@ pub(crate) fn describe_environments(names: &[String]) -> String {
 pub(crate) struct ClientIdentity {
     /// The name of the service, which is unique in a run.
     pub(crate) service: String,
+    /// The name without the location that `service` gets if another service of the run has the same name.
+    pub(crate) short_service: Option<String>,
     /// The service's directory or file, relative to the project. Empty if `ackward.toml` names the service.
     pub(crate) location: String,
     /// Whether the service has a name other than its path.
     pub(crate) is_service_named: bool,
     /// The client's bean, binding, channel, function or variable.
     pub(crate) name: Option<String>,
+    /// The kind of messaging endpoint that `name` identifies, if it is one.
+    pub(crate) endpoint: Option<EndpointKind>,
     /// For each role, the client's position among those of the same name, starting at 1.
     pub(crate) numbers: Vec<(Role, usize)>,
     /// The profiles or the container in which the client has these settings.
@@ -56,7 +60,40 @@ pub(crate) struct ClientIdentity {
     pub(crate) rendered: Option<Arc<RenderedEnvironment>>,
 }
 
+/// A named input or output of a messaging framework, which has a client of its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum EndpointKind {
+    /// A SmallRye channel.
+    Channel,
+    /// A Spring Cloud Stream binding.
+    Binding,
+}
+
+/// The two names by which `ackward.toml` can refer to a service.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct ServiceName<'a> {
+    /// The name that is unique in a run, such as `orders (eu/orders)`.
+    pub(crate) full: &'a str,
+    /// The name without a location, such as `orders`.
+    pub(crate) short: &'a str,
+}
+
+impl<'a> ServiceName<'a> {
+    /// Creates a name that has no location.
+    pub(crate) fn plain(name: &'a str) -> Self {
+        Self { full: name, short: name }
+    }
+
+    pub(crate) fn is(self, name: &str) -> bool {
+        self.full == name || self.short == name
+    }
+}
+
 impl ClientIdentity {
+    pub(crate) fn service_name(&self) -> ServiceName<'_> {
+        ServiceName { full: &self.service, short: self.short_service.as_ref().unwrap_or(&self.service) }
+    }
+
     /// Returns the client's name, followed by `inner`: its name within Streams, Connect or MirrorMaker 2.
     pub(crate) fn full_name(&self, inner: Option<String>) -> Option<String> {
         self.name.iter().cloned().chain(inner).reduce(|outer, inner| format!("{outer}, {inner}"))
@@ -86,7 +123,7 @@ impl ClientIdentity {
     pub(crate) fn qualify(&self, label: Option<String>) -> Option<String> {
         let service = format!("service {}", self.service);
         let first = label.as_deref().and_then(|label| label.split(", ").next());
-        let is_repeated = first.is_some() && first == service.split(" (").next();
+        let is_repeated = first == Some(&format!("service {}", self.service_name().short));
         let service = Some(service).filter(|_| self.is_service_named && !is_repeated);
         service.into_iter().chain(label).reduce(|service, label| format!("{service}, {label}"))
     }

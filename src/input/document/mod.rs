@@ -47,7 +47,9 @@ pub(crate) use self::gap::{Gap, Limit};
 pub(crate) use self::host::Host;
 #[cfg(feature = "system")]
 pub(crate) use self::identity::RenderedEnvironment;
-pub(crate) use self::identity::{ClientIdentity, ContainerId, describe_environments};
+pub(crate) use self::identity::{
+    ClientIdentity, ContainerId, EndpointKind, ServiceName, describe_environments,
+};
 pub(crate) use self::joined_lines::JoinedLines;
 pub use self::metadata::{ClientKind, ClientMetadata, Container, DeclaredReleases, FrameworkSetting};
 pub use self::problem::{SyntaxKind, SyntaxProblem};

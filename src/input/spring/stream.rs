@@ -40,6 +40,7 @@ pub(super) fn client(binder: &Binder<'_>, binding: &Binding<'_>) -> ClientDraft 
     let mut draft = ClientDraft::new(Host::Spring, binding.role, &map, binding.declared);
     draft.name =
         Some(binding.name.as_ref().map_or_else(|| "binder".into(), |name| format!("binding {name}")));
+    draft.is_binding = binding.name.is_some();
     draft.is_unused = binding.is_unused;
     let manager = binding.option(binder.environment, "transaction-manager");
     if binding.role == ClientKind::Producer && manager.is_some_and(|(_, name)| name.as_deref() != Some("")) {

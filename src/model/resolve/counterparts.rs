@@ -12,7 +12,10 @@ use super::client_ref::ClientRef;
 use crate::{
     base::sort::{group_by_key, sorted_unique},
     base::stage::means_production,
-    input::{client::Listener, document::ContainerId},
+    input::{
+        client::{LayeredClient, Listener},
+        document::{ContainerId, EndpointKind},
+    },
 };
 
 /// The facts by which a client is matched with its counterpart.
@@ -25,6 +28,7 @@ pub(crate) struct PairingKey<'a> {
     /// The client's role, or its name within a framework. Only clients of one kind are paired.
     pub(crate) kind: String,
     pub(crate) name: Option<String>,
+    pub(crate) endpoint: Option<EndpointKind>,
     /// The profiles under which the client has these settings. Empty if it does not depend on profiles.
     pub(crate) profiles: Vec<&'a str>,
     /// Whether the client has these settings under a profile that its application does not mention.
@@ -58,6 +62,7 @@ impl<'a> From<&ClientRef<'a>> for PairingKey<'a> {
             } else {
                 document.client().and_then(|own| own.name.clone())
             },
+            endpoint: document.client().and_then(LayeredClient::endpoint),
             profiles: sorted_unique(active.map(String::as_str).chain(document.profile(None))),
             is_base: document.profile(None).is_none(),
             container: identity.container.as_ref(),
@@ -153,7 +158,7 @@ fn pair_profiles<'a>(sides: [&[Row<'a>]; 2]) -> Vec<[&'a str; 2]> {
         [0, 1].map(|side| sorted_unique(keys(side).flat_map(|key| key.profiles.iter().copied())));
     let mut pairs = take_matches(&mut unpaired, |name| name);
     // Spring activates `default` by its name, and Quarkus `prod`.
-    let has_channels = keys(0).filter_map(|key| key.name.as_ref()).any(|name| name.starts_with("channel "));
+    let has_channels = keys(0).any(|key| key.endpoint == Some(EndpointKind::Channel));
     for by_file in [false, true] {
         pairs.extend(take_known_matches(&mut unpaired, |name| {
             let own = keys(0).chain(keys(1)).filter(|key| !key.is_base && key.profiles.contains(&name));

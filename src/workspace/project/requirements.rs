@@ -14,6 +14,7 @@ use crate::{
         rule::{Requirement, rule},
     },
     base::source::normalize_path,
+    input::document::ServiceName,
 };
 
 impl Project {
@@ -23,14 +24,22 @@ impl Project {
     }
 
     /// Returns the requirements that apply to `file` and, if it is given, to `service`.
-    pub(crate) fn requirements_of(&self, file: &Path, service: Option<&str>) -> Vec<Arc<Requirement>> {
+    pub(crate) fn requirements_of(
+        &self,
+        file: &Path,
+        service: Option<ServiceName<'_>>,
+    ) -> Vec<Arc<Requirement>> {
         let layers = [self].into_iter().chain(self.binding_ancestors()).flat_map(|project| &project.layers);
         // A nested file may also extend the enclosing one.
         let mut seen = HashSet::new();
         layers
             .filter(|layer| layer.has_requirements() && seen.insert(&layer.shown))
             .flat_map(|layer| {
-                layer.requirements_for(&normalize_path(self.here.join(file)), service, &self.here)
+                layer.requirements_for(
+                    &normalize_path(self.here.join(file)),
+                    service.map(|name| name.full),
+                    &self.here,
+                )
             })
             .filter(|requirement| service.is_none_or(|service| requirement.covers_service(service)))
             .collect()
@@ -73,7 +82,10 @@ impl Project {
     ) -> bool {
         self.binding_ancestors().filter(|outer| outer.service_name(file) != Some(declared)).any(|outer| {
             own_name().is_some_and(|name| {
-                outer.requirements_of(file, Some(&name)).iter().any(|one| !one.covers_service(declared))
+                outer
+                    .requirements_of(file, Some(ServiceName::plain(&name)))
+                    .iter()
+                    .any(|one| !one.covers_service(ServiceName::plain(declared)))
             })
         })
     }

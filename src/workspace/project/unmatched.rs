@@ -7,11 +7,11 @@ use std::{
 
 use super::{config::Spanned, globs::Globs, layers::Layer, nearest::closest_name};
 use crate::{
-    analysis::rule::unqualified,
     base::{
         source::{Source, Span, escaped},
         spelling,
     },
+    input::document::ServiceName,
 };
 
 /// The files and clients of a run that one configuration file can select. Paths are absolute.
@@ -19,7 +19,7 @@ use crate::{
 pub(crate) struct Candidates<'a> {
     pub(crate) files: Vec<PathBuf>,
     /// Each file that contributes to a client, with the client's service.
-    pub(crate) clients: Vec<(PathBuf, &'a str)>,
+    pub(crate) clients: Vec<(PathBuf, ServiceName<'a>)>,
 }
 
 /// The profiles that each service mentions.
@@ -94,9 +94,9 @@ impl Layer {
     ) -> Vec<Unmatched<'_>> {
         let mut selected = vec![(Vec::new(), BTreeSet::new()); self.blocks.len()];
         for (file, service) in &candidates.clients {
-            for block in self.requirement_candidates(file, Some(service)) {
+            for block in self.requirement_candidates(file, Some(service.full)) {
                 let (paths, requirement) = &self.requirements[block];
-                if requirement.covers_service(service)
+                if requirement.covers_service(*service)
                     && (paths.patterns.is_empty() || paths.matching(file, working_dir).is_some())
                 {
                     selected[block].0.push(file);
@@ -110,7 +110,7 @@ impl Layer {
         {
             let mut report = |at, message| found.push(Unmatched { at, message, affects_requirement: true });
             for name in block.value.services.iter().filter(|_| is_complete) {
-                if !services.iter().any(|service| [*service, unqualified(service)].contains(&&*name.value)) {
+                if !services.iter().any(|service| service.is(&name.value)) {
                     let hint = match closest_name(&name.value, profiles.keys().copied()) {
                         Some(similar) if similar == name.value => " in the requirement's scope".into(),
                         Some(similar) => format!("; did you mean `{}`?", escaped(similar)),
@@ -138,11 +138,11 @@ impl Layer {
             }
             for name in &block.value.profiles {
                 let similar = services.iter().find_map(|service| {
-                    let known = profiles.get(service).filter(|known| !known.contains(&*name.value))?;
+                    let known = profiles.get(service.full).filter(|known| !known.contains(&*name.value))?;
                     let mut unlisted =
                         known.iter().filter(|known| requirement.profiles.iter().all(|own| own != *known));
                     Some([
-                        *service,
+                        service.full,
                         name.value.as_str(),
                         *unlisted.find(|known| resembles(&name.value, known))?,
                     ])
@@ -194,11 +194,13 @@ impl Layer {
     fn has_requirement_on_service(&self, index: usize, files: &[&PathBuf], working_dir: &Path) -> bool {
         let (own, service) = &self.services[index];
         let own: Vec<_> = files.iter().filter(|file| own.matching(file, working_dir).is_some()).collect();
-        self.requirements.iter().filter(|(_, one)| one.covers_service(&service.name)).any(|(paths, one)| {
-            !one.services.is_empty()
-                || paths.patterns.is_empty()
-                || own.iter().any(|file| paths.matching(file, working_dir).is_some())
-        })
+        self.requirements.iter().filter(|(_, one)| one.covers_service(ServiceName::plain(&service.name))).any(
+            |(paths, one)| {
+                !one.services.is_empty()
+                    || paths.patterns.is_empty()
+                    || own.iter().any(|file| paths.matching(file, working_dir).is_some())
+            },
+        )
     }
 
     fn unmatched_globs<'a>(

@@ -20,7 +20,10 @@ use crate::{
         source::Span,
         stage::{is_before_production, is_production, means_production},
     },
-    input::{config_source::is_application_file, document::Document},
+    input::{
+        config_source::is_application_file,
+        document::{Document, ServiceName},
+    },
     kafka::{DeliveryGuarantee, KeyId, Role},
 };
 
@@ -67,9 +70,8 @@ impl Requirement {
     }
 
     /// Whether the requirement applies to a service. Equal names need not be told apart by path.
-    pub(crate) fn covers_service(&self, service: &str) -> bool {
-        self.services.is_empty()
-            || self.services.iter().any(|name| name == service || name == unqualified(service))
+    pub(crate) fn covers_service(&self, service: ServiceName<'_>) -> bool {
+        self.services.is_empty() || self.services.iter().any(|name| service.is(name))
     }
 
     /// Whether a demand on a client with the role `before` is no longer checked if its file has the roles `now`.
@@ -89,7 +91,7 @@ impl Requirement {
             Some(client) => client.profiles.include(name, label, client.environment.is_some()),
             None => label.is_none_or(|names| names.split(',').any(|own| own == name)),
         };
-        self.covers_service(&document.identity().service)
+        self.covers_service(document.identity().service_name())
             && (self.profiles.is_empty()
                 || self
                     .profiles
@@ -189,9 +191,4 @@ fn selects_rendered(name: &String, document: &Document) -> Option<bool> {
         || rules_out_production
         || is_early && !is_before_production(name);
     (is_other && !has_profile).then_some(false)
-}
-
-/// Returns a service's name without the path that tells equal names apart.
-pub(crate) fn unqualified(service: &str) -> &str {
-    service.split_once(" (").map_or(service, |(name, _)| name)
 }

@@ -6,4 +6,4 @@ mod declared;
 mod remedy;
 
 pub(crate) use check::{PartRequirements, assumed_guarantees, check_requirements};
-pub(crate) use declared::{Requirement, unqualified};
+pub(crate) use declared::Requirement;

@@ -71,6 +71,7 @@ fn pairing_key(client: &ListedClient) -> PairingKey<'_> {
         path: &client.path,
         kind: client.role.map_or("", Role::name).into(),
         name: client.identity.full_name(client.inner.clone()),
+        endpoint: client.identity.endpoint,
         profiles: profiles.iter().map(String::as_str).collect(),
         is_base: client.profile.is_empty()
             && (*profiles == client.profiles || profiles.iter().any(|name| name == "default")),
@@ -85,8 +86,7 @@ fn pairing_key(client: &ListedClient) -> PairingKey<'_> {
 /// Returns the name of a client's class, function, channel or binding. Unrelated services share other names,
 /// such as that of a container.
 fn distinctive_name(row: &ListedClient) -> Option<&str> {
-    let is_channel = |name: &str| name.starts_with("channel ") || name.starts_with("binding ");
-    row.identity.name.as_deref().filter(|name| row.call.is_some() || is_channel(name))
+    row.identity.name.as_deref().filter(|_| row.call.is_some() || row.identity.endpoint.is_some())
 }
 
 /// Returns the rows of each client on one side that is not paired by `by` or a better criterion.

@@ -13,6 +13,7 @@ use crate::{
     base::source::normalize_path,
     base::text::pluralize,
     engine::lint::{pass::run::Pass, request::file_request::FileRequest},
+    input::document::ServiceName,
     workspace::project::{GovernedFile, Project},
 };
 
@@ -25,12 +26,12 @@ pub(crate) type FileStatement = ((String, String), String);
 /// Returns the services whose guarantees each file decides.
 pub(super) fn services_by_file<'a>(
     clients: impl IntoIterator<Item = &'a ListedClient>,
-) -> HashMap<&'a str, BTreeSet<&'a str>> {
+) -> HashMap<&'a str, BTreeSet<ServiceName<'a>>> {
     let mut services: HashMap<_, BTreeSet<_>> = HashMap::new();
     for client in clients {
         let deciding = client.guarantees.iter().filter_map(|listed| Some(&listed.location.as_ref()?.0));
         for path in deciding.chain([&client.path]) {
-            services.entry(path.as_str()).or_default().insert(client.identity.service.as_str());
+            services.entry(path.as_str()).or_default().insert(client.identity.service_name());
         }
     }
     services
@@ -96,9 +97,9 @@ pub(super) fn weakenings(
 
 /// Pairs each current service of a file with its old name.
 fn pair_services<'a>(
-    before: Option<&BTreeSet<&'a str>>,
-    now: Option<&BTreeSet<&'a str>>,
-) -> Vec<(Option<&'a str>, Option<&'a str>)> {
+    before: Option<&BTreeSet<ServiceName<'a>>>,
+    now: Option<&BTreeSet<ServiceName<'a>>>,
+) -> Vec<(Option<ServiceName<'a>>, Option<ServiceName<'a>>)> {
     let Some((before, now)) = before.or(now).zip(now.or(before)) else { return vec![(None, None)] };
     let mut gone = before.difference(now);
     now.iter()

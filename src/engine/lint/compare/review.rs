@@ -73,7 +73,9 @@ pub(crate) fn review(
         exceptions,
         lists_exceptions: false,
         improvements: sorted_unique(improvements),
-        services: services.map(|(path, names)| (path.into(), names.into_iter().collect())).collect(),
+        services: services
+            .map(|(path, names)| (path.into(), names.into_iter().map(|name| name.full).collect()))
+            .collect(),
     };
     (review, selected(&report.not_checked, &is_new_gap))
 }

@@ -18,7 +18,7 @@ use crate::{
     input::{
         application::{MAIN_RESOURCES, application_name, config_repository_of},
         assembly::Files,
-        client::Workload,
+        client::{LayeredClient, Workload},
         config_source::{is_application_file, is_yaml},
         container::Node,
         document::{ClientIdentity, Document, Gap},
@@ -57,7 +57,8 @@ pub(crate) fn identify(inventory: &Inventory) {
             if locations.get(&identity.service).is_some_and(|all| all.len() > 1)
                 && !identity.location.is_empty()
             {
-                identity.service = format!("{} ({})", identity.service, identity.location);
+                let qualified = format!("{} ({})", identity.service, identity.location);
+                identity.short_service = Some(std::mem::replace(&mut identity.service, qualified));
             }
             // A framework's client has another place in each profile and container.
             let span = gap.as_ref().map_or_else(|| first_span(part), |gap| gap.span);
@@ -223,9 +224,11 @@ fn locate(
     let (is_service_named, service) = (service.is_some(), service.unwrap_or_else(by_path));
     ClientIdentity {
         service,
+        short_service: None,
         location,
         is_service_named,
         name,
+        endpoint: client.and_then(LayeredClient::endpoint),
         numbers: Vec::new(),
         environments,
         container: client.and_then(|own| own.container.clone()),

@@ -31,7 +31,7 @@ use crate::{
         },
         request::{file_request::FileRequest, files::named_input, lookup::Lookup, task::Task},
     },
-    input::document::{Document, Syntax, unparsed_document},
+    input::document::{Document, ServiceName, Syntax, unparsed_document},
     kafka::Role,
     model::classify::Kind,
     workspace::{
@@ -130,7 +130,7 @@ fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context
             // A requirement selects the environment `prod-eu` by any of its words.
             let names = rendered.flat_map(|environment| &environment.alternatives);
             let words = names.flat_map(|name| name.split(['-', '_', '.']).chain([name.as_str()]));
-            profiles.entry(service).or_default().extend(mentioned.map(String::as_str).chain(words));
+            profiles.entry(service.full).or_default().extend(mentioned.map(String::as_str).chain(words));
             for path in selecting_paths(file, part, inventory, lookup) {
                 let project = path.parent().and_then(|directory| lookup.project(directory).ok());
                 for (_, layer) in project.iter().flat_map(|project| project.enclosing_layers()) {
@@ -147,15 +147,15 @@ fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context
 }
 
 /// Returns the read and unread clients of a file, each with its service.
-fn clients(file: &LoadedFile) -> impl Iterator<Item = (&Document, &str)> {
+fn clients(file: &LoadedFile) -> impl Iterator<Item = (&Document, ServiceName<'_>)> {
     let parts = file.classification.zip_parts(&file.document).filter(|(part, kind)| {
         file.has_clients()
             && kind.roles() != [Role::Broker]
             && part.client().is_none_or(|client| !client.is_test)
     });
     let unread =
-        unread::required_unread_clients(file).map(|(_, identity)| (&*file.document, &*identity.service));
-    parts.map(|(part, _)| (part, &*part.identity().service)).chain(unread)
+        unread::required_unread_clients(file).map(|(_, identity)| (&*file.document, identity.service_name()));
+    parts.map(|(part, _)| (part, part.identity().service_name())).chain(unread)
 }
 
 /// Reports an empty selection at its line, and adds the configuration file to the report if it is not there yet.

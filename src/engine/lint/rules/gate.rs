@@ -72,7 +72,7 @@ pub(crate) fn check_requirements_and_gaps(
     let requirements_of = |part: &Document, identity: &ClientIdentity| -> Vec<_> {
         // A failed render may hide any service.
         let has_failed = identity.rendered.as_ref().is_some_and(|own| own.has_failed);
-        let service = (!has_failed).then_some(&*identity.service);
+        let service = (!has_failed).then_some(identity.service_name());
         let paths = selecting_paths(file, part, inventory, lookup).into_iter();
         let found = paths
             .filter_map(|path| Some(lookup.project(path.parent()?).ok()?.requirements_of(&path, service)));

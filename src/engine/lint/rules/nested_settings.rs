@@ -34,7 +34,7 @@ pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<(Finding, Sho
     let document = &*file.document;
     let before = expected.map_or_else(|| classify(document), |role| classify_as(document, role, "")).roles();
     let (now, span) = (file.classification.roles(), document.entries().next().map(|entry| entry.span()));
-    let requirements = outer.requirements_of(path, Some(&file.parts()[0].identity().service));
+    let requirements = outer.requirements_of(path, Some(file.parts()[0].identity().service_name()));
     let hidden = requirements.iter().filter_map(|requirement| {
         let lost = *before.iter().find(|role| requirement.stops_checking(**role, &now))?;
         let reason = format!("{} changes its role from `{lost}`", applied.project.layers[0].shown);

@@ -52,7 +52,7 @@ pub(super) fn constrain_advice(solution: &mut Solution, owner: &Participant) -> 
 /// since every profile may inherit it.
 fn applies_to(requirement: &Requirement, owner: &Participant) -> bool {
     let is_required = |name: &str| requirement.profiles.iter().any(|required| required == name);
-    requirement.covers_service(&owner.document.identity().service)
+    requirement.covers_service(owner.document.identity().service_name())
         && (requirement.profiles.is_empty()
             || owner.document.profile(None).is_none_or(|names| names.split(',').any(is_required)))
 }

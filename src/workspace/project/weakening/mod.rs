@@ -12,6 +12,7 @@ use crate::{
     },
     base::text::{and_more, join_and},
     base::version::Family,
+    input::document::ServiceName,
     kafka::{DeliveryGuarantee, Role},
 };
 
@@ -24,7 +25,7 @@ pub(crate) struct GovernedFile<'a> {
     pub(crate) project: &'a Project,
     pub(crate) path: &'a Path,
     /// The service that the file configures, if it is known.
-    pub(crate) service: Option<&'a str>,
+    pub(crate) service: Option<ServiceName<'a>>,
     /// The roles of the file's clients.
     pub(crate) roles: &'a [Role],
 }
