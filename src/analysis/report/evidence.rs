@@ -125,6 +125,11 @@ impl Report {
         self.evidence_and_scope(finding).map(|(evidence, _)| *evidence).unwrap_or_default()
     }
 
+    /// Returns the rendered environments that a finding is limited to, sorted.
+    pub(crate) fn environments(&self, finding: &Finding) -> Vec<String> {
+        self.evidence_and_scope(finding).map(|(_, reach)| reach.environments()).unwrap_or_default()
+    }
+
     pub(super) fn finding_scope(&self, finding: &Finding) -> Reach {
         self.evidence_and_scope(finding).map(|(_, reach)| reach.clone()).unwrap_or_default()
     }

@@ -85,6 +85,12 @@ impl NotChecked {
         Self { path: path.into(), kind: gap.kind, title: gap.title, because: gap.reason }
     }
 
+    /// Whether `--render` would check this. Adding a field for it would break the public API, so the readers end
+    /// such a reason with a shared constant.
+    pub(crate) fn needs_rendering(&self) -> bool {
+        self.because.contains(Gap::RENDER_HINT)
+    }
+
     /// Parses the line number from the end of `because`. Adding a field for it would break the public API.
     pub(crate) fn line(&self) -> Option<usize> {
         self.because.strip_suffix(')')?.rsplit_once(" (line ")?.1.parse().ok()

@@ -83,6 +83,10 @@ impl Reach {
         self
     }
 
+    pub(super) fn environments(&self) -> Vec<String> {
+        self.environments.iter().cloned().collect()
+    }
+
     /// Limits the scope to these causes, if there are any.
     pub(crate) fn with_causes(self, causes: Causes) -> Self {
         Self { causes, ..self }

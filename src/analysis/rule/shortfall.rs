@@ -4,7 +4,7 @@ use super::{
     definition::Argument, evaluation::ClientKey, message::Details, required_value::PROCESSING_GUARANTEE,
 };
 use crate::{
-    input::document::Document,
+    input::document::{Document, describe_environments},
     kafka::{DeliveryGuarantee, KeyId},
 };
 
@@ -16,6 +16,12 @@ pub(crate) struct Shortfall {
     pub(crate) requirement: Option<UnmetRequirement>,
     /// The setting that is responsible, or `None` if the client was not read.
     pub(crate) key: Option<KeyId>,
+    /// The effective value of `key`, with secrets hidden.
+    pub(crate) value: Option<String>,
+    /// Whether a connector's client inherits `key` from its worker's file.
+    pub(crate) is_from_worker: bool,
+    /// The rendered environments that the finding's message names, sorted.
+    pub(crate) environments: Vec<String>,
     /// Whether a file sets `key`, so that the finding points at it.
     pub(crate) is_set: bool,
     /// Whether the cause is a caveat, so that the value of `key` does not explain the finding.
@@ -68,13 +74,25 @@ impl Shortfall {
     }
 
     /// Adds the service, the profile and the rendered environments to the name of the client.
-    pub(crate) fn qualify_client(&mut self, part: &Document, environments: Option<String>) {
+    pub(crate) fn qualify_client(&mut self, part: &Document, environments: &[String]) {
+        self.environments = environments.into();
+        let environments = (!environments.is_empty()).then(|| describe_environments(environments));
         let profile = part.profile(None).map(|profile| format!("profile {profile}"));
         let label =
             profile.into_iter().chain(environments).reduce(|profile, names| format!("{profile}, {names}"));
         if let (Some(unmet), Some(names)) = (&mut self.requirement, part.identity().qualify(label)) {
             unmet.client = format!("{} ({names})", unmet.client);
         }
+    }
+
+    /// Whether both are about the same demand, and the same value is responsible.
+    #[cfg(feature = "system")]
+    pub(crate) fn has_same_cause(&self, other: &Self) -> bool {
+        let demand = |facts: &Self| {
+            facts.requirement.as_ref().map(|unmet| (unmet.origin.clone(), unmet.condition.clone()))
+        };
+        (self.key, &self.value, self.is_certain) == (other.key, &other.value, other.is_certain)
+            && demand(self) == demand(other)
     }
 
     pub(crate) fn demands(&self) -> &[&'static str] {

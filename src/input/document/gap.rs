@@ -32,6 +32,9 @@ impl Gap {
     /// The kind of gap for the values and patches of Argo CD and Flux.
     pub(crate) const GITOPS: &'static str = "gitops";
 
+    /// The advice in the reason for every gap that `--render` would remove.
+    pub(crate) const RENDER_HINT: &'static str = "pass --render to check the result";
+
     /// Creates a gap for an unsupported construct or an unknown value. It does not change the exit status.
     pub(crate) fn new(kind: &'static str, title: &'static str, reason: impl Into<String>) -> Self {
         Self { span: None, kind, title, reason: reason.into(), releases: None, role: None, digest: None }

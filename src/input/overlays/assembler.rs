@@ -30,7 +30,7 @@ use crate::{
     kafka::KeyId,
 };
 
-pub(crate) const NEXT_STEP: &str = "pass --render to check the result";
+pub(crate) const NEXT_STEP: &str = Gap::RENDER_HINT;
 const DECLARE_VALUES: &str =
     "to render this file, add it to the chart's `[[service]] values` in ackward.toml";
 const TITLE: &str = "patches and overrides";

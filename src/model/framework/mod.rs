@@ -40,6 +40,8 @@ use table::{CLIENTS, ClientSpec, ConditionState, ForwardedKeys, PrefixSpec, TEXT
 
 /// The explanation for a setting that a connector's client inherits from its worker's file.
 pub const BY_WORKER: &str = "the worker's file";
+/// The origin of a setting that a connector inherits from its worker.
+pub(crate) const SET_BY_WORKER: SetBy = SetBy::Framework { because: BY_WORKER, of: None };
 
 /// The result of applying a framework's configuration on one release.
 ///
@@ -143,9 +145,8 @@ impl<'a> FrameworkConfig<'a> {
     /// of its tasks. Only the connector's settings keep their entry indices.
     #[must_use]
     pub fn on_worker(&self, worker: &Self) -> Self {
-        let by = SetBy::Framework { because: BY_WORKER, of: None };
         let inherited: Vec<RawSetting<'a>> =
-            worker.settings.iter().map(|line| RawSetting { by, ..*line }).collect();
+            worker.settings.iter().map(|line| RawSetting { by: SET_BY_WORKER, ..*line }).collect();
         let mut joined = Self::new(worker.framework, None, &inherited, inherited.clone());
         let overrides = self.client_settings.iter().filter_map(|(template, line)| {
             let (client, _) = PrefixKind::Override.split(template)?;

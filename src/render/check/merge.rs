@@ -14,6 +14,7 @@ use crate::{
         source::Span,
         text::{join_and, pluralize},
     },
+    input::document::describe_environments,
     kafka::{DeliveryGuarantee, key},
 };
 
@@ -31,7 +32,7 @@ pub(super) fn merge_mistakes(report: &Report) -> Option<Report> {
         for index in &mistake.indices {
             findings[*index] = None;
         }
-        findings[mistake.indices[0]] = Some(mistake.to_finding());
+        findings[mistake.indices[0]] = Some(mistake.to_finding(report));
     }
     let copy = |file: &ReportedFile| ReportedFile {
         document: Arc::clone(&file.document),
@@ -192,7 +193,7 @@ impl Mistake<'_> {
         })
     }
 
-    fn to_finding(&self) -> Finding {
+    fn to_finding(&self, report: &Report) -> Finding {
         let required = self.requirements().map(|(finding, _)| finding);
         let all: Vec<&Finding> = required.chain(self.losses()).chain(self.rules.iter().copied()).collect();
         let worst =
@@ -202,7 +203,7 @@ impl Mistake<'_> {
         let mut merged = Finding {
             rule: worst.rule,
             severity: worst.severity,
-            message: self.message(all[0]),
+            message: self.message(all[0], report),
             ..cause.copied().unwrap_or(all[0]).clone()
         };
         let others = sorted_unique(all.iter().map(|finding| finding.rule).filter(|id| *id != worst.rule));
@@ -246,7 +247,7 @@ impl Mistake<'_> {
     }
 
     /// States what was lost, what is required, and what the rules add for the releases of `first`.
-    fn message(&self, first: &Finding) -> String {
+    fn message(&self, first: &Finding, report: &Report) -> String {
         let losses: Vec<&Finding> = self.losses().collect();
         let unmet: Vec<_> = self.requirements().map(|(_, unmet)| unmet).collect();
         if let Some(error) = self.rules.iter().find(|rule| rule.rule == "broken-syntax" && losses.is_empty())
@@ -279,11 +280,11 @@ impl Mistake<'_> {
         };
         let mut message = clauses.join("; ");
         for rule in self.rules.iter().filter(adds_facts) {
-            let named = rule
-                .message
-                .rsplit_once(", in environment")
-                .filter(|(_, names)| message.contains(&format!("environment{names})")));
-            let added = named.map_or(&*rule.message, |(start, _)| start);
+            // The merged message names the same environments only once.
+            let environments = report.environments(rule);
+            let is_repeated = self.shortfalls.iter().any(|(_, facts)| facts.environments == environments);
+            let suffix = format!(", in {}", describe_environments(&environments));
+            let added = rule.message.strip_suffix(&suffix).filter(|_| is_repeated).unwrap_or(&rule.message);
             // Write `acks=1 disables …` instead of `acks=1; acks=1 disables …`.
             message = match added.split_once(' ') {
                 Some((word, rest)) if message.ends_with(&format!(": {word}")) => format!("{message} {rest}"),

@@ -182,7 +182,7 @@ fn gap_clauses(report: &Report) -> Vec<String> {
 
 /// Names the options that help with a report's gaps.
 fn gap_options(report: &Report) -> &'static str {
-    let needs_rendering = report.not_checked.iter().any(|gap| gap.because.contains("pass --render"));
+    let needs_rendering = report.not_checked.iter().any(NotChecked::needs_rendering);
     if needs_rendering {
         "--render to check charts and overlays, or -v for details"
     } else {

@@ -153,7 +153,10 @@ pub(super) fn report_lost_guarantees(
             losses.push((cause, (format!("`{}`", old.guarantee.name()), now)));
         }
         for (cause, lost) in group_by_key(losses) {
-            let shortfall = lost[0].1.map(|now| Shortfall::of_loss(&now.answer)).unwrap_or_default();
+            let mut shortfall = lost[0].1.map(|now| Shortfall::of_loss(&now.answer)).unwrap_or_default();
+            if client.now.identity.rendered.is_some() {
+                shortfall.environments = sorted_unique(client.now.environments.clone());
+            }
             let lost: Vec<String> = lost.into_iter().map(|(name, _)| name).collect();
             let file_named =
                 |path: &str| run.report.files.iter().position(|file| file.source().name() == path);

@@ -126,7 +126,7 @@ fn exception_key<'a>(
         finding.rule,
         &finding.keys,
         *by == SuppressedBy::Comment,
-        facts.and_then(|facts| Some(facts.requirement.as_ref()?.cause.split(' ').next()?.to_owned())),
+        facts.and_then(|facts| facts.value.clone()),
     )
 }
 

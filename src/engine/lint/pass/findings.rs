@@ -211,15 +211,14 @@ fn merge_deployed_defaults(by_file: Vec<Vec<ClientViolation>>, files: &[LoadedFi
 /// Merges a rendered connector's requirement finding into that of its worker, whose line sets the value.
 #[cfg(feature = "system")]
 fn merge_inherited_from_workers(all: Vec<ClientViolation>, inventory: &Inventory) -> Vec<ClientViolation> {
-    let suffix = format!(" ({})", crate::model::framework::BY_WORKER);
     let (inherited, mut all): (Vec<_>, Vec<_>) = all.into_iter().partition(|found| {
-        found.violation.shortfall.is_some()
-            && found.violation.finding.message.ends_with(&suffix)
+        found.violation.shortfall.as_ref().is_some_and(|facts| facts.is_from_worker)
             && rendered_environment(found.client, &inventory.files).is_some()
     });
     for found in inherited {
         let is_cause = |other: &&mut ClientViolation| {
-            found.violation.finding.message.strip_suffix(&suffix) == Some(&other.violation.finding.message)
+            let shortfalls = found.violation.shortfall.as_ref().zip(other.violation.shortfall.as_ref());
+            shortfalls.is_some_and(|(own, other)| own.has_same_cause(other))
                 && inventory.links.contains(&(found.client, other.client))
         };
         match all.iter_mut().find(is_cause) {
@@ -428,8 +427,8 @@ fn apply_file_settings(
             let environments =
                 also_in.iter().chain([&client]).map(|id| rendered_environment(*id, files).cloned());
             let environments = sorted_unique(environments.collect::<Option<Vec<_>>>().unwrap_or_default());
-            let described = (!environments.is_empty()).then(|| describe_environments(&environments));
-            if let Some(names) = &described {
+            if !environments.is_empty() {
+                let names = describe_environments(&environments);
                 let (start, end) = if finding.message.ends_with('?') { (" (", ")") } else { (", ", "") };
                 finding.message = format!("{}{start}in {names}{end}", finding.message);
             }
@@ -448,7 +447,7 @@ fn apply_file_settings(
             subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
             if let Some(mut shortfall) = shortfall {
                 shortfall.is_strict = applied.project.has_strict_requirements();
-                shortfall.qualify_client(&files[client.file].parts()[client.part], described);
+                shortfall.qualify_client(&files[client.file].parts()[client.part], &environments);
                 table.insert_shortfall(&finding, *shortfall);
             }
             let part = &files[client.file].parts()[client.part];
