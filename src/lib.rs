@@ -42,6 +42,9 @@
 //! and [`txn_window`]. Their signatures also use types from [`vfs`], [`document`], [`kafka`] and [`fix`].
 //! The other public modules are hidden. They stay source-compatible, but new features may not appear in them.
 
+// Without the command, many private items have no user. The default build reports those that nothing uses.
+#![cfg_attr(not(feature = "system"), allow(dead_code, unused_imports))]
+
 mod analysis;
 mod base;
 #[cfg(feature = "system")]

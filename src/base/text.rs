@@ -36,7 +36,6 @@ fn join_with<T: AsRef<str>>(parts: &[T], conjunction: &str) -> String {
 }
 
 /// Formats whether a guarantee holds.
-#[cfg(feature = "system")]
 pub(crate) const fn yes_no_unknown(holds: Option<bool>) -> &'static str {
     match holds {
         Some(true) => "yes",

@@ -17,7 +17,6 @@ pub(crate) mod layout;
 pub(crate) mod librdkafka;
 pub(crate) mod log;
 pub(crate) mod micronaut;
-#[cfg(feature = "system")]
 pub(crate) mod overlays;
 pub mod properties;
 pub mod quarkus;

@@ -53,7 +53,6 @@ impl DeliveryUse {
 }
 
 /// Returns each ending of a name in a chart, after the key that such a name sets.
-#[cfg(feature = "system")]
 pub(crate) fn delivery_name_endings() -> impl Iterator<Item = (&'static str, &'static str)> {
     SETTINGS.iter().flat_map(|(key, _, endings)| endings.iter().map(move |ending| (*key, *ending)))
 }

@@ -37,7 +37,6 @@ impl DeliveryGuarantee {
     }
 
     /// Returns a sentence that defines the guarantee.
-    #[cfg(feature = "system")]
     pub(crate) const fn definition(self) -> &'static str {
         match self {
             Self::AcksAll => "A send succeeds only after all in-sync replicas have the record.",
@@ -58,7 +57,6 @@ impl DeliveryGuarantee {
     }
 
     /// Returns a sentence that lists what the guarantee does not cover.
-    #[cfg(feature = "system")]
     pub(crate) const fn limits(self) -> &'static str {
         match self {
             Self::AcksAll => {

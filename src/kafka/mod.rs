@@ -20,7 +20,6 @@ mod vendors;
 pub use classes::{Class, ClassKind, class_named};
 pub use config_def::{Importance, Type, Validator};
 pub(crate) use delivery::DeliveryUse;
-#[cfg(feature = "system")]
 pub(crate) use delivery::delivery_name_endings;
 pub(crate) use description::description_of;
 pub(crate) use guarantee::DeliveryGuarantee;

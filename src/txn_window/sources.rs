@@ -166,7 +166,6 @@ impl Sources {
 
     /// Adds the shortest possible commit interval as a default. The ceiling and the critical interval do not
     /// depend on this value.
-    #[cfg(feature = "system")]
     pub(crate) fn default_to_shortest_interval(&mut self) {
         self.offer_time(
             InputName::CommitInterval,
@@ -226,7 +225,6 @@ impl Sources {
     }
 
     /// Removes the saved values that flags replace, so that updating one is not reported as a conflict.
-    #[cfg(feature = "system")]
     pub(crate) fn drop_replaced_saved_values(&mut self) {
         for candidates in
             self.candidates.values_mut().filter(|all| all.iter().any(|one| one.origin.rank() == 0))

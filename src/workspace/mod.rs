@@ -3,5 +3,4 @@
 pub mod build_files;
 pub mod git;
 pub mod project;
-#[cfg(feature = "system")]
 pub(crate) mod rendering;

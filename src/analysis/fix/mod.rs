@@ -17,7 +17,6 @@ pub use self::edits::{FixLevel, Round, apply, apply_edits};
 #[cfg(feature = "system")]
 pub(crate) use self::interrupt::{WriteGuard, finish_writes_on_signal, is_interrupted};
 pub(crate) use self::references::References;
-#[cfg(feature = "system")]
 pub(crate) use self::verify::verify_comments;
 pub(crate) use self::verify::{SideEffect, verify, verify_fixes};
 #[cfg(feature = "system")]

@@ -72,10 +72,6 @@ pub(crate) fn verify(
 }
 
 /// Checks that `edits`, which only insert comments, changed no value and left everything readable.
-#[cfg_attr(
-    not(feature = "system"),
-    allow(dead_code, reason = "only the command and the editor add comments")
-)]
 pub(crate) fn verify_comments(
     before: &Document,
     after: &Document,

@@ -75,7 +75,6 @@ impl FindingFacts {
 
 impl Report {
     /// Returns the clients that the finding of a requirement is about.
-    #[cfg(feature = "system")]
     pub(crate) fn clients_falling_short(&self, finding: &Finding) -> Vec<crate::analysis::rule::ClientKey> {
         let table = self.file(finding.file).document.backing::<FindingFacts>();
         table
@@ -90,7 +89,6 @@ impl Report {
         table.shortfall(finding).filter(|shortfall| shortfall.is_strict)
     }
 
-    #[cfg(feature = "system")]
     pub(crate) fn record_shortfall(&mut self, finding: &Finding, shortfall: Shortfall) {
         let document = &mut self.files[finding.file.0].document;
         if let Some(table) = document.backing::<FindingFacts>() {
@@ -102,7 +100,6 @@ impl Report {
     }
 
     /// Returns the edits that add comments to suppress `findings` in a file.
-    #[cfg(feature = "system")]
     pub(crate) fn suppression_edits(
         &self,
         file: crate::analysis::finding::FileId,

@@ -21,7 +21,6 @@ pub use baseline::{Baseline, BaselineError, BaselineRoot, DEFAULT_FILE, Known};
 pub use json::{LazySequence, write_json};
 pub use keys::Values;
 pub(crate) use redaction::{PublicSpans, Redaction, Redactions};
-#[cfg(feature = "system")]
 pub(crate) use regressions::match_in_place;
 pub use regressions::retain_regressions;
 pub(crate) use review::{GateNotice, Review};
@@ -40,7 +39,6 @@ use crate::{
 };
 
 /// The maximum number of findings per rule and file that any output format lists.
-#[cfg(feature = "system")]
 pub(crate) const MAX_FINDINGS: usize = 1000;
 
 /// The result of a `check` run, and the input of every output format.

@@ -44,16 +44,12 @@ pub(crate) struct ListedClient {
     pub(crate) name: Option<String>,
     /// The call that creates the client, if it is built in code.
     pub(crate) call: Option<ConstructionCall>,
-    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only --diff-base reads it"))]
     pub(crate) listeners: Vec<Listener>,
     /// A hash of the settings that does not depend on their order or format. `None` for an unread client.
-    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only --diff-base reads it"))]
     pub(crate) settings_hash: Option<u64>,
     /// A hash of each written setting, except those that unrelated clients tend to share.
-    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only --diff-base reads it"))]
     pub(crate) distinctive_settings: Vec<u64>,
     /// The container or Compose service that sets the client's variables.
-    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only --diff-base reads it"))]
     pub(crate) workload: Option<crate::input::client::Workload>,
     /// The comma-separated profiles that the client is specific to. Empty if it exists without a profile.
     pub(crate) profile: String,
@@ -164,7 +160,6 @@ impl ListedClient {
     }
 
     /// Whether the client is known only from a container's variables, without the module that it runs.
-    #[cfg(feature = "system")]
     pub(crate) fn is_unlinked_container(&self) -> bool {
         self.workload.is_some() && !self.is_deployment
     }
@@ -181,7 +176,6 @@ impl ListedClient {
     }
 
     /// Returns `fails to start`, followed by the releases unless it applies to all. `None` if the client may start.
-    #[cfg(feature = "system")]
     pub(crate) fn describe_failure(&self) -> Option<String> {
         let scope = match self.failing_on {
             releases if releases.is_empty() => return None,
@@ -199,13 +193,11 @@ impl ListedClient {
     }
 
     /// Whether `other` has the same answer for each of this client's guarantees.
-    #[cfg(feature = "system")]
     pub(crate) fn has_same_guarantees(&self, other: &Self) -> bool {
         self.guarantees.iter().all(|listed| listed.answer.holds == other.has_guarantee(listed.guarantee))
     }
 
     /// Returns the releases on which the client is known to lack `guarantee`.
-    #[cfg(feature = "system")]
     pub(crate) fn releases_lacking(&self, guarantee: DeliveryGuarantee) -> VersionSet {
         self.guarantees
             .iter()
@@ -397,7 +389,6 @@ fn listed_guarantee(client: &ResolvedClient<'_>, guarantee: DeliveryGuarantee) -
 }
 
 /// Returns the indices of the parts of a file that the finding policy allows edits to.
-#[cfg(feature = "system")]
 pub(crate) fn editable_parts(target: &CheckTarget<'_>, options: &Options) -> Vec<usize> {
     let parts = ResolvablePart::all(target, options).into_iter();
     let observed = parts.filter(|part| policy::client_evidence_level(&part.input) == EvidenceLevel::Observed);
@@ -405,7 +396,6 @@ pub(crate) fn editable_parts(target: &CheckTarget<'_>, options: &Options) -> Vec
 }
 
 /// Calls `visit` with each client of a file on each release, and the index of its part.
-#[cfg(feature = "system")]
 pub(crate) fn for_each_resolved_client(
     target: &CheckTarget<'_>,
     options: &Options,

@@ -12,7 +12,6 @@ pub(crate) fn merge_branches(clients: Vec<ListedClient>) -> Vec<ListedClient> {
 
 /// Drops redundant rows, and merges the calls that do not have different known settings. Revisions are compared
 /// before this step, because each caller can lose a guarantee.
-#[cfg(feature = "system")]
 pub(crate) fn rows_to_show(mut calls: Vec<ListedClient>) -> Vec<ListedClient> {
     calls.retain(|row| !row.is_redundant);
     merge(calls, "for one caller", |a, b| {
@@ -53,7 +52,6 @@ fn is_same_construction(a: &ListedClient, b: &ListedClient) -> bool {
 }
 
 /// Whether two cells are equal, or one is unknown and no written setting decides the other.
-#[cfg(feature = "system")]
 fn is_compatible(a: &super::clients::ListedGuarantee, b: &super::clients::ListedGuarantee) -> bool {
     match (a.answer.holds, b.answer.holds) {
         (Some(_), None) => a.location.is_none(),

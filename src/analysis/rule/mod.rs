@@ -11,7 +11,6 @@ mod check;
 mod class_name;
 mod client_check;
 mod client_context;
-#[cfg_attr(not(feature = "system"), expect(dead_code, reason = "only the command line prints clients"))]
 mod clients;
 mod collector;
 mod comment_check;
@@ -57,11 +56,9 @@ pub use check::check;
 pub(crate) use check::check_against_broker;
 pub(crate) use check::{check_file, deduplicate, with_profile_suffix};
 pub(crate) use clients::{ListedClient, list_clients};
-#[cfg(feature = "system")]
 pub(crate) use clients::{ListedGuarantee, editable_parts, for_each_resolved_client};
 pub use comment_check::{CommentCheck, suggest_rule};
 pub(crate) use constructions::merge_branches;
-#[cfg(feature = "system")]
 pub(crate) use constructions::rows_to_show;
 pub use definition::{Rule, RuleSet, rule, rules};
 pub(crate) use edition::Edition;

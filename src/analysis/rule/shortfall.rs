@@ -53,7 +53,6 @@ pub(crate) struct UnmetRequirement {
 
 impl Shortfall {
     /// Describes the loss of a guarantee that now has this status.
-    #[cfg(feature = "system")]
     pub(crate) fn of_loss(status: &crate::model::resolve::GuaranteeStatus) -> Self {
         Self {
             key: Some(status.key),
@@ -86,7 +85,6 @@ impl Shortfall {
     }
 
     /// Whether both are about the same demand, and the same value is responsible.
-    #[cfg(feature = "system")]
     pub(crate) fn has_same_cause(&self, other: &Self) -> bool {
         let demand = |facts: &Self| {
             facts.requirement.as_ref().map(|unmet| (unmet.origin.clone(), unmet.condition.clone()))

@@ -16,7 +16,6 @@ mod filter;
 mod index;
 
 pub use self::add::add;
-#[cfg(feature = "system")]
 pub(crate) use self::add::add_with_demands;
 pub use self::filter::{apply, silence};
 pub(crate) use self::filter::{apply_with_demands, silence_with_demands};
@@ -25,7 +24,6 @@ use crate::analysis::finding::Finding;
 pub use crate::compat::renamed::suppress::*;
 
 /// The reason in a generated comment, unless the user gives one.
-#[cfg(feature = "system")]
 pub(crate) const DEFAULT_REASON: &str = "not reviewed yet";
 
 /// A finding that is hidden by a suppression comment or a baseline.

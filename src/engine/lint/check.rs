@@ -18,21 +18,8 @@ use super::{
     },
     rules::context::Context,
 };
-#[cfg(feature = "system")]
-use super::{
-    compare::{
-        baseline::{Baselines, Coverage},
-        diff_base,
-        review::{Comparison, review},
-    },
-    edit::suppressions,
-    request::lookup::GateOptions,
-};
-#[cfg(feature = "system")]
-use crate::analysis::report::{NotChecked, Review};
 use crate::{
     analysis::report::Report,
-    analysis::rule::ListedClient,
     base::source::Source,
     base::vfs::{Disk, FileSystem, Memory},
 };
@@ -89,19 +76,7 @@ pub struct Check {
     pub diff_base: Option<String>,
     /// The baseline to apply or write.
     #[cfg(feature = "system")]
-    pub baselines: Baselines,
-}
-
-/// The clients found in a run, and what a reviewer needs to know about it.
-pub(crate) struct GateResult {
-    /// The clients with their guarantees. Empty unless the options or `diff_base` require them.
-    #[cfg_attr(not(feature = "system"), expect(dead_code, reason = "only the command line reads it"))]
-    pub(crate) clients: Vec<ListedClient>,
-    #[cfg(feature = "system")]
-    pub(crate) review: Review,
-    /// The gaps that the base revision does not have.
-    #[cfg(feature = "system")]
-    pub(crate) new_gaps: Vec<NotChecked>,
+    pub baselines: super::compare::baseline::Baselines,
 }
 
 impl Check {
@@ -118,77 +93,35 @@ impl Check {
         self.run_request(FileRequest::new(file_system, &self.scope, notices)?, notices)
     }
 
-    /// Checks files on disk, with additional options that cannot be added to `Check` without a breaking
-    /// change.
-    #[cfg(feature = "system")]
-    pub(crate) fn run_with_gate_options(
-        &self,
-        gate: GateOptions,
-        notices: &mut dyn Notices,
-    ) -> Result<(Run, GateResult), Error> {
-        let open = || crate::workspace::git::WorkTree::at(&self.scope.here).map(Arc::new);
-        let work_tree = gate.tracked_only.then(open).transpose()?;
-        let file_system: Arc<dyn FileSystem> = if let Some(work_tree) = &work_tree {
-            let options = [&self.scope.config, &self.brokers.file, &self.baselines.known];
-            let named = self.scope.paths.iter().chain(options.into_iter().flatten());
-            let mut tracked = work_tree.tracked_files(named.map(|path| self.scope.here.join(path)))?;
-            if gate.renderer.is_some() {
-                super::request::rendering::built_dependencies::reveal_downloads(work_tree, &mut tracked);
-            }
-            Arc::new(tracked)
-        } else {
-            Arc::new(Disk)
-        };
-        let find = if self.diff_base.is_some() { FileRequest::recorded } else { FileRequest::new };
-        let mut request = FileRequest { work_tree, ..find(file_system, &self.scope, notices)? };
-        request.lookup.gate = gate;
-        request.reject_empty_input()?;
-        self.run_all_stages(request, notices)
-    }
-
-    pub(super) fn run_request(&self, request: FileRequest, notices: &mut dyn Notices) -> Result<Run, Error> {
-        self.run_all_stages(request, notices).map(|(run, _)| run)
-    }
-
-    fn run_all_stages(
+    #[cfg(not(feature = "system"))]
+    pub(super) fn run_request(
         &self,
         mut request: FileRequest,
         notices: &mut dyn Notices,
-    ) -> Result<(Run, GateResult), Error> {
-        #[cfg(feature = "system")]
-        {
-            request.lookup.gate.lists_clients |= self.diff_base.is_some();
-        }
-        let context = Context::new(request.inputs.iter(), &request.lookup, &self.brokers)?;
-        let pass = Pass::new(&request, &context, notices)?;
-        let mut pass = self.fix(pass, &mut request, &context, notices)?;
-        #[cfg(feature = "system")]
-        if let Some(reason) = &self.add_suppressions {
-            let check = |request: &FileRequest| {
-                self.with_lost_guarantees(Pass::new(request, &context, &mut NoNotices)?, request)
-            };
-            let first = self.with_lost_guarantees(pass, &request)?;
-            let changed = suppressions::add_suppressions(first, reason, &request, check, notices)?;
-            request.lookup = request.lookup.with_overlay(changed.iter());
-            pass = Pass::new(&request, &context, notices)?;
-        }
+    ) -> Result<Run, Error> {
+        let (mut pass, _) = self.check_and_fix(&mut request, notices)?;
         pass.emit_final_notices(&request, notices);
-        #[cfg(feature = "system")]
-        let comparison = self.suppress_existing_findings(&mut pass, &request, notices)?;
-        #[cfg(feature = "system")]
-        let (review, new_gaps) = review(comparison, &self.baselines, &request, &mut pass);
-        let Pass { run, owners, clients, .. } = pass;
+        Ok(self.finish(pass, &request, notices))
+    }
+
+    /// Runs the first pass, and applies the fixes that were asked for.
+    pub(super) fn check_and_fix(
+        &self,
+        request: &mut FileRequest,
+        notices: &mut dyn Notices,
+    ) -> Result<(Pass, Context), Error> {
+        let context = Context::new(request.inputs.iter(), &request.lookup, &self.brokers)?;
+        let pass = Pass::new(request, &context, notices)?;
+        Ok((self.fix(pass, request, &context, notices)?, context))
+    }
+
+    /// Emits the notes about releases, and returns the result of the last pass.
+    pub(super) fn finish(&self, pass: Pass, request: &FileRequest, notices: &mut dyn Notices) -> Run {
+        let Pass { run, owners, .. } = pass;
         run.differences.emit_notes(notices);
         let files = owners.iter().map(|id| (&*run.tasks[id.0].applied, &*run.report.file(*id).document));
         report_releases(files, request.lookup.gate.detail, notices);
-        let result = GateResult {
-            clients,
-            #[cfg(feature = "system")]
-            review,
-            #[cfg(feature = "system")]
-            new_gaps,
-        };
-        Ok((Run { piped: run.piped.filter(|_| self.mending.writes()), ..run }, result))
+        Run { piped: run.piped.filter(|_| self.mending.writes()), ..run }
     }
 
     /// Applies fixes. If they are written, the result describes the fixed files.
@@ -224,52 +157,9 @@ impl Check {
         pass.run.mended = fixed;
         Ok(pass)
     }
-
-    /// Adds the guarantees that were lost since the base revision to all other findings, old or new.
-    #[cfg(feature = "system")]
-    fn with_lost_guarantees(&self, mut pass: Pass, request: &FileRequest) -> Result<Pass, Error> {
-        if let Some(revision) = &self.diff_base {
-            let others = pass.run.report.findings.clone();
-            diff_base::apply(revision, &self.scope, &self.brokers, request, &mut pass, &mut NoNotices)?;
-            let is_new_gap = |finding: &crate::analysis::finding::Finding| {
-                finding.rule == "not-checked" && !others.contains(finding)
-            };
-            pass.run
-                .report
-                .findings
-                .retain(|finding| finding.rule == "guarantee-lost" || is_new_gap(finding));
-            pass.run.report.findings.extend(others);
-        }
-        Ok(pass)
-    }
-
-    /// Drops the findings that the base revision or the baseline already has.
-    #[cfg(feature = "system")]
-    fn suppress_existing_findings(
-        &self,
-        pass: &mut Pass,
-        request: &FileRequest,
-        notices: &mut dyn Notices,
-    ) -> Result<Comparison, Error> {
-        let comparison = match &self.diff_base {
-            Some(revision) => {
-                self.baselines.record_as_inputs(&request.lookup, &pass.run);
-                diff_base::apply(revision, &self.scope, &self.brokers, request, pass, notices)?
-            }
-            None => Comparison::default(),
-        };
-        let coverage = match self.diff_base {
-            Some(_) => Coverage::NewFindings,
-            None if self.scope.overrides.filters_rules() => Coverage::SomeRules,
-            None => Coverage::All,
-        };
-        pass.apply_baselines(&self.baselines, coverage, request, notices)?;
-        Ok(comparison)
-    }
 }
 
 /// Checks a scope, with `sources` overlaid on the files on disk.
-#[cfg(feature = "system")]
 pub(crate) fn check_with_overlay<'a>(
     scope: Scope,
     sources: impl IntoIterator<Item = &'a Source>,

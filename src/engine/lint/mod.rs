@@ -15,6 +15,8 @@ mod check;
 mod compare;
 mod edit;
 mod error;
+#[cfg(feature = "system")]
+mod gate_run;
 mod load;
 mod notices;
 mod parallel;
@@ -38,7 +40,6 @@ pub(crate) use load::loaded::LoadedFile;
 pub use load::reading::Reading;
 pub(crate) use load::reading::load_clients;
 pub use load::release_notices::note_releases;
-#[cfg(feature = "system")]
 pub(crate) use notices::Detail;
 pub use notices::{NoNotices, Notices, Progress};
 pub use pass::fixed_file::{FixOptions, FixedFile, write as replace};
@@ -48,7 +49,6 @@ pub use request::applied::{FileSettings, ReleaseOrigin, ReleaseSelection};
 pub use request::brokers::Brokers;
 pub use request::documents::DocumentCache;
 pub use request::files;
-#[cfg(feature = "system")]
 pub(crate) use request::logs;
 pub use request::lookup::Lookup;
 pub use request::patches::{Differences, PatchDifference, Patches};
@@ -61,12 +61,12 @@ pub(crate) use rules::context::{ClientFindings, FileCheckResult};
 pub(crate) use rules::groups::ClientGroup;
 #[cfg(feature = "lsp")]
 pub(crate) use single_file::SingleFile;
-#[cfg(feature = "system")]
 pub(crate) use {
-    check::{GateResult, check_with_overlay},
+    check::check_with_overlay,
     edit::new_errors::new_errors,
-    queries::audit::Audit,
     queries::compliance::{PolicyStatus, Standing},
     queries::inspection::inspect_clients,
     request::lookup::{GateOptions, Purpose},
 };
+#[cfg(feature = "system")]
+pub(crate) use {gate_run::GateResult, queries::audit::Audit};

@@ -25,7 +25,6 @@ pub trait Notices {
 
 /// The verbosity of the notes about releases and unchecked input.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the command chooses"))]
 pub(crate) enum Detail {
     /// Emits a single note if a release was guessed, and leaves the summary of unchecked input to the caller.
     Brief,

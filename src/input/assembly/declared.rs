@@ -24,7 +24,6 @@ pub(crate) struct DeclaredService {
     pub(crate) name: String,
     pub(crate) images: Vec<String>,
     /// The absolute paths of further values files for the service's chart.
-    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the CLI renders charts"))]
     pub(crate) values: Vec<PathBuf>,
     /// The configuration file, with one entry for each variable.
     pub(crate) document: Arc<Document>,

@@ -107,7 +107,6 @@ pub(crate) trait ProjectInfo: Send + Sync {
     }
 
     /// Whether a file is checked through the rendered output of its chart or overlay.
-    #[cfg(feature = "system")]
     fn is_rendered(&self, _file: &Path) -> bool {
         false
     }
@@ -123,7 +122,6 @@ pub(crate) trait ProjectInfo: Send + Sync {
     }
 
     /// Returns the project's files as they were before rendering replaced some. `None` if nothing was rendered.
-    #[cfg(feature = "system")]
     fn unrendered_files(&self) -> Option<Arc<dyn FileSystem>> {
         None
     }

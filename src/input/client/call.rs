@@ -15,7 +15,6 @@ pub(crate) struct ConstructionCall {
 
 impl ConstructionCall {
     /// Whether both calls have known values for a key, but none in common.
-    #[cfg(feature = "system")]
     pub(crate) fn contradicts(&self, other: &Self) -> bool {
         self.settings.iter().any(|(key, _)| {
             let mut values = other.settings.iter().filter(|(known, _)| known == key).peekable();

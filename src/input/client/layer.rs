@@ -36,7 +36,6 @@ impl ClientLayer {
     }
 
     /// Creates an open layer that may change only `keys`, and the settings that a producer derives from them.
-    #[cfg(any(feature = "tree-sitter", feature = "system"))]
     pub(crate) fn open_for(mut keys: Vec<String>, reason: impl Into<String>) -> Self {
         let has = |names: &[&str]| keys.iter().any(|key| names.contains(&key.as_str()));
         if has(&["enable.idempotence"]) {

@@ -98,10 +98,6 @@ impl SearchScope {
     }
 
     /// Finds a JSON patch that may change the variable with the normalized `name` by its position.
-    #[cfg_attr(
-        not(feature = "system"),
-        allow(unused_variables, reason = "this build reads no kustomizations")
-    )]
     pub(super) fn positional_patch(&self, name: &str, files: &Files) -> Option<FileSpan> {
         let is_positional = |line: &str| {
             let rest = line.split_once("/containers/").and_then(|(_, rest)| rest.split_once("/env/"));
@@ -111,7 +107,6 @@ impl SearchScope {
         patches.iter().find_map(|file| {
             let line = file.text.lines().position(is_positional)? + 1;
             // A kustomization identifies the patch's target, and so the variable.
-            #[cfg(feature = "system")]
             if let changes @ [_, ..] = &crate::input::overlays::touched_names(&file.path, files)[..] {
                 let is_name =
                     |word: &String| normalize(word).replace('.', "").ends_with(&name.replace('.', ""));

@@ -15,7 +15,6 @@ mod clients;
 mod constants;
 mod desugar;
 mod eval;
-#[cfg(feature = "system")]
 mod file_references;
 #[cfg(feature = "go")]
 mod go;
@@ -51,7 +50,6 @@ pub(crate) use self::clients::{
 };
 pub(crate) use self::literals::{Fragment, Literals};
 pub(crate) use self::overrides::mark_overridden_placeholders;
-#[cfg(feature = "system")]
 pub(crate) use self::{
     file_references::{FileReferences, main_code_contains},
     keys::is_delivery_key,

@@ -34,7 +34,6 @@ pub use connector::connectors;
 pub use embedded::Embedded;
 pub(crate) use env_var::EnvVar;
 pub use environment::{Image, Variable, release_in_image, variables};
-#[cfg(feature = "system")]
 pub(crate) use kubernetes::is_jmx_exporter_config;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use module_link::is_address_name;

@@ -14,7 +14,6 @@
 //! - decline any edit that it cannot make reliably, in which case no fix is offered;
 //! - report syntax problems ([`Grammar::problems`]) and the edits that fix them.
 
-#[cfg(feature = "system")]
 mod by_line;
 mod change;
 mod draft;
@@ -37,7 +36,6 @@ mod tests;
 mod types;
 mod unparsed;
 
-#[cfg(feature = "system")]
 pub(crate) use self::by_line::read_by_line;
 pub use self::change::{Change, EmbeddedText, NewEntry};
 pub use self::draft::{Draft, ParsedEntry};
@@ -45,7 +43,6 @@ pub use self::embedded::{EmbeddedDocument, embed};
 pub(crate) use self::embedded_json::starts_like_json;
 pub(crate) use self::gap::{Gap, Limit};
 pub(crate) use self::host::Host;
-#[cfg(feature = "system")]
 pub(crate) use self::identity::RenderedEnvironment;
 pub(crate) use self::identity::{
     ClientIdentity, ContainerId, EndpointKind, ServiceName, describe_environments,

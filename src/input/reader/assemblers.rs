@@ -24,7 +24,6 @@ pub(crate) const ASSEMBLERS: &[&dyn Assembler] = &[
     &crate::input::librdkafka::DotnetEnvironments,
     &crate::input::flink::SqlScripts,
     &crate::input::wrappers::DotnetWrappers,
-    #[cfg(feature = "system")]
     &crate::input::overlays::Overlays,
 ];
 

@@ -5,7 +5,6 @@ mod assemblers;
 mod deployment;
 mod encoding;
 mod names;
-mod patches;
 mod tools;
 mod unsupported;
 
@@ -15,7 +14,6 @@ pub(crate) use self::assemblers::{ASSEMBLERS, assemble_in_memory};
 pub(crate) use self::deployment::containers_running;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::deployment::linked_variables;
-#[cfg(feature = "system")]
 pub(crate) use self::deployment::{configured_module, linked_modules, may_name_module};
 use self::encoding::read_properties;
 #[cfg(feature = "lsp")]

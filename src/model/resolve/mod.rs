@@ -24,7 +24,6 @@ mod template;
 pub(crate) use client::{OverriddenValue, ResolvedClient, overridden_values};
 pub use client_ref::ClientRef;
 pub use config::ClientConfig;
-#[cfg(feature = "system")]
 pub(crate) use counterparts::take_known_matches;
 pub(crate) use counterparts::{PairedBy, PairingKey, pair_clients};
 pub(crate) use fragment::is_complete;

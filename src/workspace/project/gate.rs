@@ -148,7 +148,6 @@ impl Gate {
 }
 
 /// Returns the JSON schema of `ackward.toml`, including the keys defined in this module.
-#[cfg(feature = "system")]
 pub(crate) fn config_schema() -> schemars::Schema {
     let (mut schema, gate) = (super::Config::schema(), schemars::schema_for!(Gate));
     for section in ["properties", "$defs"] {

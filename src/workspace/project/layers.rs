@@ -78,7 +78,6 @@ pub struct Layer {
     fail_on_unchecked: Option<bool>,
     /// The `id` of each `[[pipeline]]`, in order.
     pipeline_ids: Vec<Option<String>>,
-    #[cfg_attr(not(feature = "system"), expect(dead_code, reason = "baselines are files"))]
     baseline: Option<PathBuf>,
     pub(super) source: Source,
 }
@@ -176,7 +175,6 @@ impl Project {
     }
 
     /// The absolute path of the configured baseline.
-    #[cfg(feature = "system")]
     pub(crate) fn baseline(&self) -> Option<&Path> {
         self.layers.iter().find_map(|layer| layer.baseline.as_deref())
     }

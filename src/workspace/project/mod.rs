@@ -17,7 +17,6 @@ mod requirements;
 pub mod selection;
 pub mod settings;
 pub(crate) mod unmatched;
-#[cfg(feature = "system")]
 mod weakening;
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]
@@ -27,10 +26,8 @@ pub use config::{Config, FILE_NAME, FailOn, Spanned};
 pub(crate) use declarations::{Declaration, DeclarationKind};
 pub use discover::{Layer, Project, Projects};
 pub use error::ProjectError;
-#[cfg(feature = "system")]
 pub(crate) use gate::{config_schema, parse_guarantee};
 pub use pipeline::Pipeline;
 pub use selection::Selection;
 pub use settings::{SettingSource, Settings, Sourced};
-#[cfg(feature = "system")]
 pub(crate) use weakening::GovernedFile;

@@ -132,7 +132,6 @@ impl Selection {
         }
     }
 
-    #[cfg(feature = "system")]
     pub(super) fn configured_severity(&self, rule: &Rule) -> Option<Severity> {
         self.severities.iter().find(|(id, _)| *id == rule.id).map(|(_, severity)| *severity)
     }

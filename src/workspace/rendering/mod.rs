@@ -1,14 +1,14 @@
-//! Runs `helm` and `kustomize` on a private copy of a chart or overlay, which may come from a stranger.
+//! Renders charts and overlays. Only `programs` needs an operating system.
 
-mod archive;
-mod cause;
 mod confined;
-mod origin;
-mod process;
-mod program;
-mod renderer;
-mod staging;
+mod job;
+#[cfg(not(feature = "system"))]
+mod no_programs;
+#[cfg(feature = "system")]
+mod programs;
 
-pub(crate) use self::{
-    archive::packaged_templates, confined::Confined, renderer::Renderer, staging::RenderJob,
-};
+#[cfg(not(feature = "system"))]
+pub(crate) use self::no_programs::{Renderer, packaged_templates};
+#[cfg(feature = "system")]
+pub(crate) use self::programs::{Renderer, packaged_templates};
+pub(crate) use self::{confined::Confined, job::RenderJob};

@@ -195,7 +195,6 @@ impl Baseline {
     }
 
     /// Adds the entries of an `earlier` baseline whose rule satisfies `is_kept`.
-    #[cfg(feature = "system")]
     pub(crate) fn keep_rules(&mut self, earlier: &Self, is_kept: impl Fn(&str) -> bool) {
         for (known, count) in earlier.entries.iter().filter(|(known, _)| is_kept(&known.rule)) {
             let current = self.entries.entry(known.clone()).or_default();

@@ -1,10 +1,8 @@
 //! A declared requirement, and the clients that it covers.
 
-#[cfg(feature = "system")]
 use std::sync::Arc;
 
 use super::condition::RequiredCondition;
-#[cfg(feature = "system")]
 use crate::model::effective::Effective;
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
@@ -48,7 +46,6 @@ pub(crate) struct Requirement {
 
 impl Requirement {
     /// Creates the requirement of `--require`, if it names a guarantee. Its fixes may change `profiles`.
-    #[cfg(feature = "system")]
     pub(crate) fn of_flag(guarantees: &[DeliveryGuarantee], profiles: &[String]) -> Option<Arc<Self>> {
         let required = Self {
             origin: "the command line".into(),
@@ -119,7 +116,6 @@ impl Requirement {
 
     /// Describes the conditions that a client fails with the settings `before` and meets with the settings
     /// `after`.
-    #[cfg(feature = "system")]
     pub(crate) fn newly_met_conditions(
         &self,
         document: &Document,

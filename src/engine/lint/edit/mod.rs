@@ -2,5 +2,4 @@
 
 pub(super) mod fixes;
 pub(super) mod new_errors;
-#[cfg(feature = "system")]
 pub(super) mod suppressions;

@@ -70,10 +70,7 @@ fn add_units(mut units: Vec<AssemblyUnit>, files: &Files, assemblies: &mut BTree
     units.dedup_by(|a, b| a.0 == b.0 && a.1.as_os_str() == b.1.as_os_str());
     let new = sorted_unique(units.into_iter().filter(|unit| !assemblies.contains_key(unit)));
     assemblies.extend(parallel::map_heavy(new, |(index, root)| {
-        let assembly = ASSEMBLERS[index].assemble(&root, files);
-        #[cfg(any(feature = "tree-sitter", feature = "system"))]
-        let mut assembly = assembly;
-        #[cfg(feature = "system")]
+        let mut assembly = ASSEMBLERS[index].assemble(&root, files);
         crate::input::overlays::mark_overlaid_clients(&mut assembly, files);
         #[cfg(feature = "tree-sitter")]
         for client in &mut assembly.clients {

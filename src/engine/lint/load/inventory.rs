@@ -15,7 +15,6 @@ use super::{
     oversized::enforce_limits,
     unclaimed,
 };
-#[cfg(feature = "system")]
 use crate::engine::lint::request::rendering::{inputs, renders::Renders};
 use crate::{
     base::source::Source,
@@ -51,10 +50,8 @@ pub(crate) struct Inventory {
     pub(crate) errors: Vec<(Input, Error)>,
     pub(crate) cache: Files,
     by_name: HashMap<String, usize>,
-    #[cfg(feature = "system")]
     pub(crate) renders: Arc<Renders>,
     /// Under `--render`, the index of each file by its path.
-    #[cfg(feature = "system")]
     pub(crate) render_inputs: HashMap<PathBuf, usize>,
 }
 
@@ -93,7 +90,6 @@ impl Inventory {
         partners: &[PathBuf],
         notices: &mut dyn Notices,
     ) -> Result<Self, Error> {
-        #[cfg(feature = "system")]
         if let Some(renderer) = &request.lookup.gate.renderer {
             let files = file_cache(request);
             let replaced = inputs::with_rendered_files(request, renderer, &files, notices)?;
@@ -125,9 +121,7 @@ impl Inventory {
             errors: Vec::new(),
             cache,
             by_name: HashMap::new(),
-            #[cfg(feature = "system")]
             renders: Arc::clone(&request.lookup.renders),
-            #[cfg(feature = "system")]
             render_inputs: HashMap::new(),
         };
         let inputs = inventory.read_named_files(request);
@@ -220,7 +214,6 @@ impl Inventory {
         self.by_name.get(name).copied()
     }
 
-    #[cfg(feature = "system")]
     pub(crate) fn named(&self, name: &str) -> Option<&LoadedFile> {
         self.by_name.get(name).map(|index| &self.files[*index])
     }
@@ -234,7 +227,6 @@ impl Inventory {
                 dependents.entry(contributor).or_default().push(index);
             }
         }
-        #[cfg(feature = "system")]
         for (index, file) in self.files.iter().enumerate() {
             let Some(rendered) = self.renders.file(&file.document) else { continue };
             let readers: Vec<usize> =
@@ -409,7 +401,6 @@ impl PendingInput {
 }
 
 /// Returns the other files that the requested kustomizations use, sorted.
-#[cfg(feature = "system")]
 fn unrequested_bases(opened: &[OpenedInput], request: &FileRequest, cache: &Files) -> Vec<PathBuf> {
     let used = opened.iter().flat_map(|file| crate::input::overlays::files_used_by(&file.path, cache));
     let mut used = crate::base::sort::sorted_unique(used);
@@ -417,11 +408,6 @@ fn unrequested_bases(opened: &[OpenedInput], request: &FileRequest, cache: &File
         !request.covers(path) && cache.project().inputs(path).contains(InputKind::UnreadTools)
     });
     used
-}
-
-#[cfg(not(feature = "system"))]
-fn unrequested_bases(_: &[OpenedInput], _: &FileRequest, _: &Files) -> Vec<PathBuf> {
-    Vec::new()
 }
 
 /// Returns the cache key for an input's contents. An explicitly specified file uses the path as the user

@@ -7,13 +7,11 @@ pub(super) mod links;
 pub(super) mod loaded;
 mod oversized;
 pub(super) mod reading;
-#[cfg(feature = "system")]
 pub(super) mod redundant_rows;
 pub(super) mod release_notices;
-#[cfg(feature = "system")]
 pub(super) mod rendering;
 pub(super) mod services;
-#[cfg(all(feature = "system", feature = "tree-sitter"))]
+#[cfg(feature = "tree-sitter")]
 pub(super) mod settings_files;
 pub(super) mod skipped;
 mod unclaimed;

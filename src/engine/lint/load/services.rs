@@ -44,7 +44,6 @@ pub(crate) fn identify(inventory: &Inventory) {
     let mut files: Vec<&LoadedFile> = inventory.files.iter().collect();
     files.sort_by_key(|file| &file.task.input.shown);
     let located = parallel::map(files.clone(), |file| locate_all(file, &inventory.cache));
-    #[cfg(feature = "system")]
     let located = in_rendered_environments(located, &files, inventory);
     let mut locations = HashMap::<String, HashSet<String>>::new();
     for Located { identity, .. } in located.iter().flatten().filter(|client| !client.roles.is_empty()) {
@@ -86,7 +85,6 @@ pub(crate) fn identify(inventory: &Inventory) {
 }
 
 /// Gives the clients of rendered files their environment, and the service that they have in all environments.
-#[cfg(feature = "system")]
 fn in_rendered_environments<'a>(
     mut located: Vec<Vec<Located<'a>>>,
     files: &[&LoadedFile],

@@ -5,9 +5,8 @@ use std::{
     path::Path,
 };
 
-#[cfg(feature = "system")]
 use crate::engine::lint::load::rendering::locations;
-#[cfg(all(feature = "system", feature = "tree-sitter"))]
+#[cfg(feature = "tree-sitter")]
 use crate::engine::lint::load::settings_files;
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
@@ -47,7 +46,6 @@ pub(crate) struct FileFindings {
     /// Findings for clients that do not depend on any requested file.
     pub(crate) unaffected: Vec<Finding>,
     pub(crate) evidence: FindingFacts,
-    #[cfg(feature = "system")]
     pub(crate) subjects: super::subjects::Subjects,
 }
 
@@ -111,13 +109,12 @@ pub(crate) fn collect(
         relocate(&mut found.violation.finding, inventory);
         move_to_suppressing_file(&mut found.violation, found.client.file, files);
     }
-    #[cfg(all(feature = "system", feature = "tree-sitter"))]
+    #[cfg(feature = "tree-sitter")]
     {
         let findings: Vec<_> = all.iter().map(|found| (found.client, &found.violation.finding)).collect();
         let mut is_superseded = settings_files::superseded_findings(&findings, inventory).into_iter();
         all.retain(|_| is_superseded.next() != Some(true));
     }
-    #[cfg(feature = "system")]
     if inventory.renders.is_enabled {
         services::identify(inventory);
         all = parallel::map_heavy(merge_inherited_from_workers(all, inventory), |mut found| {
@@ -155,7 +152,6 @@ pub(crate) fn collect(
         let mut findings = apply_file_settings(found, index, files, context, has_all_profiles);
         findings.evidence.public =
             public.iter().filter(|(file, _)| file.0 == index).map(|(_, span)| *span).collect();
-        #[cfg(feature = "system")]
         if inventory.renders.file(&files[index].document).is_some() {
             // Only findings about the copies of suppression comments are left here.
             return FileFindings::default();
@@ -209,7 +205,6 @@ fn merge_deployed_defaults(by_file: Vec<Vec<ClientViolation>>, files: &[LoadedFi
 }
 
 /// Merges a rendered connector's requirement finding into that of its worker, whose line sets the value.
-#[cfg(feature = "system")]
 fn merge_inherited_from_workers(all: Vec<ClientViolation>, inventory: &Inventory) -> Vec<ClientViolation> {
     let (inherited, mut all): (Vec<_>, Vec<_>) = all.into_iter().partition(|found| {
         found.violation.shortfall.as_ref().is_some_and(|facts| facts.is_from_worker)
@@ -415,7 +410,6 @@ fn apply_file_settings(
     }
     let (applied, is_requested) = (&file.task.applied, file.interest == Interest::Requested);
     let (mut affected, mut unaffected) = (Vec::with_capacity(found.len()), Vec::new());
-    #[cfg(feature = "system")]
     let mut subjects = super::subjects::Subjects::default();
     let mut table = FindingFacts::default();
     let mut patch_gaps = if found.is_empty() { Vec::new() } else { file.document.gaps() };
@@ -443,7 +437,6 @@ fn apply_file_settings(
                 unproved.filter_map(|part| part.client()).flat_map(|client| client.patch_digests.clone());
             let patches = patches.chain(gaps.filter_map(|gap| gap.digest)).collect();
             let causes = Causes { patches, problems };
-            #[cfg(feature = "system")]
             subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
             if let Some(mut shortfall) = shortfall {
                 shortfall.is_strict = applied.project.has_strict_requirements();
@@ -469,12 +462,5 @@ fn apply_file_settings(
             suppress::silence_with_demands(&file.document, FileId(index), affected, &demands)
         };
     reported.iter_mut().chain(&mut unaffected).for_each(|finding| applied.selection.adjust(finding));
-    FileFindings {
-        reported,
-        suppressed,
-        unaffected,
-        evidence: table,
-        #[cfg(feature = "system")]
-        subjects,
-    }
+    FileFindings { reported, suppressed, unaffected, evidence: table, subjects }
 }

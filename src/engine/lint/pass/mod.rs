@@ -4,5 +4,4 @@ pub(super) mod findings;
 pub(super) mod fixed_file;
 mod harmful_fixes;
 pub(super) mod run;
-#[cfg(feature = "system")]
 pub(super) mod subjects;

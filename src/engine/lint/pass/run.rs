@@ -7,7 +7,6 @@ use super::{
     fixed_file::FixedFile,
     harmful_fixes,
 };
-#[cfg(feature = "system")]
 use crate::engine::lint::{load::rendering::locations, request::rendering::renders::Renders};
 use crate::{
     analysis::finding::{FileId, Finding, Severity},
@@ -104,18 +103,14 @@ pub(crate) struct Pass {
     /// The clients with their guarantees. Empty unless `lists_clients` is set.
     pub(crate) clients: Vec<ListedClient>,
     /// The subjects of the findings in each file, if `lists_clients` is set.
-    #[cfg(feature = "system")]
     pub(crate) subjects: std::collections::HashMap<FileId, super::subjects::Subjects>,
     /// Files with unchecked input that are not in the report, kept in case a lost-guarantee finding needs to
     /// point at one.
-    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only --diff-base reads it"))]
     pub(crate) unread: Vec<(Arc<Task>, ReportedFile)>,
-    #[cfg(feature = "system")]
     pub(crate) renders: Arc<Renders>,
     /// Warnings about the globs and profiles of requirements.
     pub(crate) requirement_warnings: Vec<String>,
     /// The results of the requirements in each loaded file.
-    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the command line reads it"))]
     pub(crate) evaluations: Vec<Evaluation>,
     /// Notes on the files that could not be paired.
     pairing_notes: Vec<String>,
@@ -164,10 +159,8 @@ impl Pass {
             requested: HashSet::new(),
             unaffected: Vec::new(),
             owners: Vec::new(),
-            #[cfg(feature = "system")]
             subjects: std::collections::HashMap::new(),
             unread: Vec::new(),
-            #[cfg(feature = "system")]
             renders: Arc::clone(&inventory.renders),
             clients: if request.lookup.gate.lists_clients {
                 gate::list_all_clients(&inventory, context)
@@ -189,7 +182,6 @@ impl Pass {
     }
 
     /// Returns the path and the kind of each gap.
-    #[cfg(feature = "system")]
     pub(crate) fn gap_kinds(&self) -> HashSet<(String, &'static str)> {
         self.skipped.not_checked.iter().map(|gap| (gap.path.clone(), gap.kind)).collect()
     }
@@ -219,7 +211,6 @@ impl Pass {
         let (files, dependents) = (&inventory.files, inventory.dependents());
         let mentioned = mentioned_files(findings);
         let mut order: Vec<usize> = (0..files.len()).collect();
-        #[cfg(feature = "system")]
         order.retain(|index| inventory.renders.file(&files[*index].document).is_none());
         order.sort_by_key(|index| &files[*index].task.input.shown);
         let mut ids = vec![None; files.len()];
@@ -241,7 +232,6 @@ impl Pass {
                 self.record_skipped(file);
             }
         }
-        #[cfg(feature = "system")]
         if inventory.renders.is_enabled {
             self.account_for_rendered_files(inventory, &ids);
         }
@@ -249,7 +239,6 @@ impl Pass {
     }
 
     /// Attributes the clients and gaps of rendered files, which the report omits, to their charts and overlays.
-    #[cfg(feature = "system")]
     fn account_for_rendered_files(&mut self, inventory: &Inventory, ids: &[Option<FileId>]) {
         let renders = &inventory.renders;
         for gap in &mut self.skipped.not_checked {
@@ -358,7 +347,6 @@ impl Pass {
         for (mut found, id) in findings.into_iter().zip(ids) {
             let Some(file) = *id else { continue };
             found.evidence.attach_to(&mut report.files[file.0].document);
-            #[cfg(feature = "system")]
             self.subjects.insert(file, found.subjects);
             report.findings.append(&mut found.reported);
             report.suppressed.append(&mut found.suppressed);
@@ -399,7 +387,6 @@ fn patch_differences(inventory: &Inventory, context: &Context) -> Differences {
     });
     let mut differences = Differences::default();
     for (name, differing) in compared {
-        #[cfg(feature = "system")]
         let name = &inventory
             .renders
             .files

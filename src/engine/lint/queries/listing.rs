@@ -2,7 +2,6 @@
 
 use std::path::PathBuf;
 
-#[cfg(feature = "system")]
 use crate::engine::lint::Scope;
 use crate::{
     analysis::report::NotChecked,
@@ -21,12 +20,10 @@ pub(crate) struct Listing {
     pub(crate) producers: DeployedClients,
     pub(crate) saved: SavedWindows,
     /// Whether every file could be read.
-    #[cfg_attr(not(feature = "system"), expect(dead_code, reason = "only the command line reads it"))]
     pub(crate) is_complete: bool,
 }
 
 impl Listing {
-    #[cfg(feature = "system")]
     pub(crate) fn of_scope(
         scope: &Scope,
         brokers: &Brokers,

@@ -2,8 +2,6 @@
 
 #[cfg(feature = "system")]
 pub(super) mod audit;
-#[cfg(feature = "system")]
 pub(super) mod compliance;
-#[cfg(feature = "system")]
 pub(super) mod inspection;
 pub(super) mod listing;

@@ -14,18 +14,18 @@ use super::{
     scope::Scope,
     walk::visible_files,
 };
+#[cfg(feature = "system")]
+use crate::workspace::git::WorkTree;
 use crate::{
     base::sort::sorted_unique,
     base::source::{normalize_path, slash_path},
     base::text::pluralize,
-    base::vfs::{FileSystem, ListingCache, Memory},
+    base::vfs::{FileSystem, ListingCache, Memory, Recording},
     engine::lint::{Error, Notices},
     input::assembly::{InputKind, ProjectInfo as _},
     workspace::build_files::{BuildFileDependents, is_build_file},
     workspace::project::{FILE_NAME, Sourced},
 };
-#[cfg(feature = "system")]
-use crate::{base::vfs::Recording, workspace::git::WorkTree};
 
 /// The files that a command was run on, with the lookup for their settings.
 #[derive(Clone)]
@@ -38,10 +38,8 @@ pub(crate) struct FileRequest {
     /// Whether files were found and all of them are excluded.
     pub(crate) all_excluded: bool,
     /// The names of the files that their project excludes.
-    #[cfg(feature = "system")]
     pub(crate) excluded: Vec<String>,
     /// The paths that the search and the lookup have accessed, if they are recorded.
-    #[cfg(feature = "system")]
     pub(crate) recordings: Option<Vec<Arc<Recording>>>,
     /// The state of the repository, if it was read already.
     #[cfg(feature = "system")]
@@ -59,7 +57,6 @@ impl FileRequest {
     }
 
     /// Like [`Self::new`], but records every path that a check of the request depends on.
-    #[cfg(feature = "system")]
     pub(crate) fn recorded(
         file_system: Arc<dyn FileSystem>,
         scope: &Scope,
@@ -116,7 +113,6 @@ impl FileRequest {
         Ok(Self {
             failed: !found.errors.is_empty(),
             all_excluded: inputs.is_empty() && !excluded.is_empty(),
-            #[cfg(feature = "system")]
             excluded: excluded.into_iter().map(|(input, _)| input.shown).collect(),
             ..Self::for_inputs(lookup, inputs)
         })
@@ -129,9 +125,7 @@ impl FileRequest {
             inputs,
             failed: false,
             all_excluded: false,
-            #[cfg(feature = "system")]
             excluded: Vec::new(),
-            #[cfg(feature = "system")]
             recordings: None,
             #[cfg(feature = "system")]
             work_tree: None,
@@ -160,7 +154,6 @@ impl FileRequest {
 
     /// Fails if a requirement or `--fail-on-unchecked` applies and standard input is empty or an error
     /// message, which suggests that the upstream command failed.
-    #[cfg(feature = "system")]
     pub(crate) fn reject_empty_input(&self) -> Result<(), Error> {
         for input in &self.inputs {
             let files::InputSource::Given(bytes) = &input.place else { continue };

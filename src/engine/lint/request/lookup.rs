@@ -47,7 +47,6 @@ pub struct Lookup {
     pub(crate) exclusions: Arc<Gitignore>,
     pub(crate) gate: GateOptions,
     /// The rendered files in `file_system`.
-    #[cfg(feature = "system")]
     pub(crate) renders: Arc<super::rendering::renders::Renders>,
     projects: Arc<Projects>,
     pub(super) detector: Arc<Mutex<Detector>>,
@@ -64,26 +63,21 @@ pub(crate) struct GateOptions {
     pub(crate) required: Option<Arc<Requirement>>,
     pub(crate) fails_on_unchecked: bool,
     /// Whether to disregard the `baseline` of `ackward.toml`.
-    #[cfg(feature = "system")]
     pub(crate) ignores_baseline: bool,
     /// Whether to disregard the files that git does not track.
-    #[cfg(feature = "system")]
     pub(crate) tracked_only: bool,
     /// Whether to resolve the guarantees of every client.
     pub(crate) lists_clients: bool,
     pub(crate) detail: Detail,
     pub(crate) purpose: Purpose,
     /// Runs Helm and Kustomize. Only `--render` sets it.
-    #[cfg(feature = "system")]
     pub(crate) renderer: Option<Arc<crate::workspace::rendering::Renderer>>,
     /// Whether to find the line that costs a rendered client a guarantee, which takes further renders.
-    #[cfg(feature = "system")]
     pub(crate) finds_deciding_lines: bool,
 }
 
 /// The results that a run has to produce.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the command chooses"))]
 pub(crate) enum Purpose {
     #[default]
     Findings,
@@ -119,7 +113,6 @@ impl Lookup {
             profiles: overrides.profiles(),
             overrides,
             gate: GateOptions::default(),
-            #[cfg(feature = "system")]
             renders: Arc::default(),
             roots: Arc::default(),
             exclusions: Arc::new(Gitignore::empty()),
@@ -189,7 +182,6 @@ impl Lookup {
 
     /// Returns the settings for a file. The result is cached if all files in its directory share it.
     pub fn settings_for(&self, input: &Input, notices: &mut dyn Notices) -> Result<Arc<FileSettings>, Error> {
-        #[cfg(feature = "system")]
         if let Some(file) = self.renders.files.get(&input.shown) {
             let unit = &file.render.unit;
             let values = unit.values.last().filter(|values| values.starts_with(unit.directory()));

@@ -12,7 +12,6 @@ pub(super) mod patches;
 pub(super) mod pipelines;
 mod project_info;
 pub(super) mod release_spec;
-#[cfg(feature = "system")]
 pub(super) mod rendering;
 pub(super) mod scope;
 pub(super) mod task;

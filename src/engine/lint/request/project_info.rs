@@ -11,7 +11,6 @@ use super::{
     files,
     lookup::Lookup,
 };
-#[cfg(feature = "system")]
 use crate::base::source::Source;
 use crate::{
     engine::lint::notices::NoNotices,
@@ -94,22 +93,18 @@ impl ProjectInfo for Lookup {
         crate::input::reader::linked_variables(file, line, directory, files)
     }
 
-    #[cfg(feature = "system")]
     fn is_rendered(&self, file: &Path) -> bool {
         self.renders.replaced.contains(file)
     }
 
-    #[cfg(feature = "system")]
     fn rendered_from(&self, directory: &Path, reader: &Source) -> Vec<Source> {
         self.renders.rendered_from(directory, reader.name())
     }
 
-    #[cfg(feature = "system")]
     fn origin_of(&self, rendered: &Source) -> Option<PathBuf> {
         self.renders.files.get(rendered.name())?.origin.clone()
     }
 
-    #[cfg(feature = "system")]
     fn unrendered_files(&self) -> Option<Arc<dyn crate::base::vfs::FileSystem>> {
         Some(Arc::clone(&self.renders.files.values().next()?.render.file_system))
     }

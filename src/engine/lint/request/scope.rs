@@ -53,7 +53,6 @@ impl Scope {
     }
 
     /// Returns a scope with the same settings and exclusions that reads only `roots`.
-    #[cfg(feature = "system")]
     pub(crate) fn with_roots(&self, roots: &[PathBuf]) -> Self {
         let exclusions = self.paths.iter().filter(|path| exclusion_pattern(path).is_some());
         Self {
@@ -138,7 +137,6 @@ impl Overrides {
     }
 
     /// Whether `--select` or `--ignore` is set.
-    #[cfg(feature = "system")]
     pub(crate) fn filters_rules(&self) -> bool {
         self.selectors().chain(&self.ignore).next().is_some()
     }

@@ -138,7 +138,6 @@ impl Context {
     }
 
     /// Returns the indexes of the parts that may be edited, which are those with `Observed` evidence.
-    #[cfg(feature = "system")]
     pub(crate) fn editable_parts(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<usize> {
         crate::analysis::rule::editable_parts(&self.target(task, file, releases), &self.options(task))
     }

@@ -6,7 +6,6 @@ use super::{
     context::Context,
     nested_settings::{hidden_by_role, overruled_releases},
 };
-#[cfg(feature = "system")]
 use crate::engine::lint::{
     load::{redundant_rows, rendering::locations},
     request::rendering::renders::RenderedFile,
@@ -188,13 +187,11 @@ pub(super) fn selecting_paths(
     lookup: &Lookup,
 ) -> Vec<PathBuf> {
     let mut paths = vec![normalize_path(lookup.here.join(&file.task.input.shown))];
-    #[cfg(feature = "system")]
     if let Some(rendered) = inventory.renders.of_client(part) {
         paths.extend(contributing_paths(rendered, inventory));
     }
     let (Some(client), project) = (part.client(), &file.task.applied.project) else { return paths };
     paths.extend(client.deployed_module.iter().map(|module| module.join(MAIN_RESOURCES)));
-    #[cfg(feature = "system")]
     paths.extend(
         client
             .sources()
@@ -219,7 +216,6 @@ pub(super) fn selecting_paths(
 
 /// Returns the files of a chart or overlay that may contribute to a rendered file. For a failed render, these
 /// include the files of each service that it mentions, because it may deploy that service.
-#[cfg(feature = "system")]
 fn contributing_paths(file: &RenderedFile, inventory: &Inventory) -> Vec<PathBuf> {
     let mut paths = file.render.inputs.clone();
     paths.retain(|path| !file.unrelated.iter().any(|other| path.starts_with(other)));
@@ -272,9 +268,7 @@ pub(crate) fn list_all_clients(inventory: &Inventory, context: &Context) -> Vec<
     services::identify(inventory);
     let rows = parallel::map(files, |file| merge_branches(list_file_clients(file, context)));
     let rows = rows.into_iter().flatten().collect();
-    #[cfg(feature = "system")]
     let rows = redundant_rows::mark(rows, inventory);
-    #[cfg(feature = "system")]
     if inventory.renders.is_enabled {
         return parallel::map_heavy(rows, |row| locations::move_row(row, inventory));
     }

@@ -1,7 +1,5 @@
 //! Step 4: derives the inputs of a client's transaction window from flags, `ackward.toml` and its files, and solves it.
 
-#![cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the command gives advice about files"))]
-
 pub(crate) mod brokers;
 mod check;
 mod edit;
@@ -36,7 +34,6 @@ pub(crate) use {
     saved::{SavedWindows, SizedClient},
     sizer::{Sizer, input_for},
 };
-#[cfg(feature = "system")]
 pub(crate) use {
     edit::{TimeoutEdits, write_timeouts},
     overview::{Acceptance, Overview},

@@ -15,7 +15,6 @@ pub(crate) use environments::containers_running;
 pub(crate) use environments::linked_variables;
 pub(crate) use project_tree::project_modules;
 pub(super) use workers::Workers;
-#[cfg(feature = "system")]
 pub(crate) use {
     environments::{configured_module, linked_modules},
     modules::may_name_module,

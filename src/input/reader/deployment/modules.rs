@@ -76,7 +76,6 @@ pub(super) fn find_modules(container: &ModuleQuery<'_>, manifest: &Path, files: 
 }
 
 /// Whether a text contains a name or an image by which a container is linked to `module`.
-#[cfg(feature = "system")]
 pub(crate) fn may_name_module(text: &str, module: &Path, files: &Files) -> bool {
     let (tree, text) = (ProjectTree::around(module, files), relaxed_name(text));
     let index = files.cached(&tree.root, || ModuleNames::of(&tree, files));

@@ -18,7 +18,7 @@ use crate::{
         Companion, ComposeFile, ConnectCluster, EnvVar, ModuleQuery, Neighbours, ResourceRef, VariableSources,
     },
     input::env,
-    input::reader::patches::is_patch,
+    input::overlays::is_patch,
     input::yaml,
 };
 

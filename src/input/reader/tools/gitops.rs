@@ -154,16 +154,12 @@ fn deploys_client(resource: &[Line<'_>], path: &Path, files: &Files) -> bool {
 }
 
 /// Returns the YAML files of a directory, with the templates and bases that it uses.
-#[cfg_attr(not(feature = "system"), allow(unused_variables, reason = "this build follows no overlays"))]
 fn deployed_files(directory: &Path, root: &Path, files: &Files) -> Vec<PathBuf> {
     let mut paths: Vec<PathBuf> = files.list(directory).iter().map(|entry| entry.path.clone()).collect();
     paths.retain(|path| crate::input::config_source::is_yaml(path));
-    #[cfg(feature = "system")]
-    {
-        let units = paths.iter().flat_map(|path| crate::input::overlays::units_of(path, root, files));
-        for unit in crate::base::sort::sorted_unique(units) {
-            paths.extend(unit.inputs(root, &**files.file_system()).unwrap_or_default());
-        }
+    let units = paths.iter().flat_map(|path| crate::input::overlays::units_of(path, root, files));
+    for unit in crate::base::sort::sorted_unique(units) {
+        paths.extend(unit.inputs(root, &**files.file_system()).unwrap_or_default());
     }
     paths
 }

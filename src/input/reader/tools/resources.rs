@@ -3,12 +3,12 @@
 use super::lines::{Line, lines};
 use crate::{
     base::source::{Source, Span},
+    input::overlays::is_patch,
     input::{
         assembly::Files,
         camel::find_endpoint_uri,
         config_source::is_yaml,
         document::Gap,
-        reader::patches::is_patch,
         reader::{deployment::project_modules, names::STDIN},
     },
 };

@@ -14,11 +14,10 @@ use std::{
 use rayon::prelude::*;
 
 use super::{
-    archive, cause,
-    origin::{self, DecidingLine},
+    archive, cause, origin,
     process::{self, Failure},
     program::{self, MissingProgram},
-    staging::{InputHash, MAX_INPUT_MIB, RenderJob, Staged},
+    staging::{InputHash, MAX_INPUT_MIB, Staged},
 };
 use crate::{
     analysis::fix::WriteGuard,
@@ -27,6 +26,7 @@ use crate::{
         vfs::FileSystem,
     },
     input::overlays::{Tool, mask_varying_values},
+    workspace::rendering::job::{DecidingLine, RenderJob},
 };
 
 /// The time allowed for one render, and again for all renders that trace its values.

@@ -15,6 +15,7 @@ use crate::{
         vfs::FileSystem,
     },
     input::overlays::{RenderUnit, Tool, chart_copies},
+    workspace::rendering::job::RenderJob,
 };
 
 /// The name of a chart's copy.
@@ -25,14 +26,6 @@ pub(super) const MAX_INPUT_MIB: usize = 64;
 
 /// A hash of everything that a render depends on.
 pub(super) type InputHash = [u8; 32];
-
-/// A chart or overlay that may be rendered.
-#[derive(Clone, Copy)]
-pub(crate) struct RenderJob<'a> {
-    pub(crate) unit: &'a RenderUnit,
-    /// The files that the program reads, highest precedence first.
-    pub(crate) inputs: &'a [PathBuf],
-}
 
 /// The contents of a job's files.
 #[derive(Clone)]

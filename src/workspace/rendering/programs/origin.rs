@@ -6,6 +6,7 @@
 use std::{cmp::Reverse, collections::HashSet, ops::Range, path::PathBuf, sync::Arc};
 
 use super::staging::Staged;
+use crate::workspace::rendering::job::DecidingLine;
 
 /// The maximum number of confirming renders for one value.
 const MAX_PROBES: usize = 8;
@@ -14,14 +15,6 @@ const MAX_CANDIDATES_PER_FILE: usize = 1000;
 /// exponent.
 const MARKER: &str = "739153";
 const QUOTES: [char; 2] = ['"', '\''];
-
-/// The place in the project that supplies a rendered value.
-#[derive(Clone, Debug)]
-pub(crate) struct DecidingLine {
-    pub(crate) path: PathBuf,
-    /// The bytes of the value, within one line.
-    pub(crate) range: Range<usize>,
-}
 
 /// Finds the origin of the value at `range` in `text`, which is the output for `staged`.
 pub(super) fn trace(

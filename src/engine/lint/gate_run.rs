@@ -1,0 +1,126 @@
+//! The steps of `check` that need git or write files: added suppressions, `--diff-base` and baselines.
+
+use std::sync::Arc;
+
+use super::{
+    Error, NoNotices, Notices,
+    check::Check,
+    compare::{
+        baseline::Coverage,
+        diff_base,
+        review::{Comparison, review},
+    },
+    edit::suppressions,
+    pass::run::{Pass, Run},
+    request::{file_request::FileRequest, lookup::GateOptions},
+};
+use crate::{
+    analysis::report::{NotChecked, Review},
+    analysis::rule::ListedClient,
+    base::vfs::{Disk, FileSystem},
+};
+
+/// The clients found in a run, and what a reviewer needs to know about it.
+pub(crate) struct GateResult {
+    /// The clients with their guarantees. Empty unless the options or `diff_base` require them.
+    pub(crate) clients: Vec<ListedClient>,
+    pub(crate) review: Review,
+    /// The gaps that the base revision does not have.
+    pub(crate) new_gaps: Vec<NotChecked>,
+}
+
+impl Check {
+    /// Checks files on disk, with additional options that cannot be added to `Check` without a breaking
+    /// change.
+    pub(crate) fn run_with_gate_options(
+        &self,
+        gate: GateOptions,
+        notices: &mut dyn Notices,
+    ) -> Result<(Run, GateResult), Error> {
+        let open = || crate::workspace::git::WorkTree::at(&self.scope.here).map(Arc::new);
+        let work_tree = gate.tracked_only.then(open).transpose()?;
+        let file_system: Arc<dyn FileSystem> = if let Some(work_tree) = &work_tree {
+            let options = [&self.scope.config, &self.brokers.file, &self.baselines.known];
+            let named = self.scope.paths.iter().chain(options.into_iter().flatten());
+            let mut tracked = work_tree.tracked_files(named.map(|path| self.scope.here.join(path)))?;
+            if gate.renderer.is_some() {
+                super::request::rendering::built_dependencies::reveal_downloads(work_tree, &mut tracked);
+            }
+            Arc::new(tracked)
+        } else {
+            Arc::new(Disk)
+        };
+        let find = if self.diff_base.is_some() { FileRequest::recorded } else { FileRequest::new };
+        let mut request = FileRequest { work_tree, ..find(file_system, &self.scope, notices)? };
+        request.lookup.gate = gate;
+        request.reject_empty_input()?;
+        self.run_all_stages(request, notices)
+    }
+
+    pub(super) fn run_request(&self, request: FileRequest, notices: &mut dyn Notices) -> Result<Run, Error> {
+        self.run_all_stages(request, notices).map(|(run, _)| run)
+    }
+
+    fn run_all_stages(
+        &self,
+        mut request: FileRequest,
+        notices: &mut dyn Notices,
+    ) -> Result<(Run, GateResult), Error> {
+        request.lookup.gate.lists_clients |= self.diff_base.is_some();
+        let (mut pass, context) = self.check_and_fix(&mut request, notices)?;
+        if let Some(reason) = &self.add_suppressions {
+            let check = |request: &FileRequest| {
+                self.with_lost_guarantees(Pass::new(request, &context, &mut NoNotices)?, request)
+            };
+            let first = self.with_lost_guarantees(pass, &request)?;
+            let changed = suppressions::add_suppressions(first, reason, &request, check, notices)?;
+            request.lookup = request.lookup.with_overlay(changed.iter());
+            pass = Pass::new(&request, &context, notices)?;
+        }
+        pass.emit_final_notices(&request, notices);
+        let comparison = self.suppress_existing_findings(&mut pass, &request, notices)?;
+        let (review, new_gaps) = review(comparison, &self.baselines, &request, &mut pass);
+        let clients = std::mem::take(&mut pass.clients);
+        Ok((self.finish(pass, &request, notices), GateResult { clients, review, new_gaps }))
+    }
+
+    /// Adds the guarantees that were lost since the base revision to all other findings, old or new.
+    fn with_lost_guarantees(&self, mut pass: Pass, request: &FileRequest) -> Result<Pass, Error> {
+        if let Some(revision) = &self.diff_base {
+            let others = pass.run.report.findings.clone();
+            diff_base::apply(revision, &self.scope, &self.brokers, request, &mut pass, &mut NoNotices)?;
+            let is_new_gap = |finding: &crate::analysis::finding::Finding| {
+                finding.rule == "not-checked" && !others.contains(finding)
+            };
+            pass.run
+                .report
+                .findings
+                .retain(|finding| finding.rule == "guarantee-lost" || is_new_gap(finding));
+            pass.run.report.findings.extend(others);
+        }
+        Ok(pass)
+    }
+
+    /// Drops the findings that the base revision or the baseline already has.
+    fn suppress_existing_findings(
+        &self,
+        pass: &mut Pass,
+        request: &FileRequest,
+        notices: &mut dyn Notices,
+    ) -> Result<Comparison, Error> {
+        let comparison = match &self.diff_base {
+            Some(revision) => {
+                self.baselines.record_as_inputs(&request.lookup, &pass.run);
+                diff_base::apply(revision, &self.scope, &self.brokers, request, pass, notices)?
+            }
+            None => Comparison::default(),
+        };
+        let coverage = match self.diff_base {
+            Some(_) => Coverage::NewFindings,
+            None if self.scope.overrides.filters_rules() => Coverage::SomeRules,
+            None => Coverage::All,
+        };
+        pass.apply_baselines(&self.baselines, coverage, request, notices)?;
+        Ok(comparison)
+    }
+}
