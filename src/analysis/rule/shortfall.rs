@@ -6,6 +6,8 @@ use super::{
 use crate::{
     input::document::{Document, describe_environments},
     kafka::{DeliveryGuarantee, KeyId},
+    model::effective::Setting,
+    model::framework::SET_BY_WORKER,
 };
 
 /// Describes how a client falls short of a requirement, or of its own guarantees at the base revision.
@@ -70,6 +72,18 @@ impl Shortfall {
         let has_remedy = details.argument(Argument::Meant).is_some();
         let unmet = UnmetRequirement { origin, demands, condition, client, cause, has_remedy };
         Self { requirement: Some(unmet), ..Self::default() }
+    }
+
+    /// Records the setting that is responsible. With `has_caveat`, a framework takes the guarantee away instead.
+    pub(super) fn caused_by(self, key: KeyId, setting: Option<&Setting<'_>>, has_caveat: bool) -> Self {
+        let is_from_worker = !has_caveat && setting.and_then(|setting| setting.by) == Some(SET_BY_WORKER);
+        Self {
+            key: Some(key),
+            value: setting.map(Setting::display_value),
+            is_from_worker,
+            has_caveat,
+            ..self
+        }
     }
 
     /// Adds the service, the profile and the rendered environments to the name of the client.

@@ -23,8 +23,6 @@ use crate::{
     base::version::{Version, VersionSet},
     input::client::EvidenceLevel,
     kafka::DeliveryGuarantee,
-    model::effective::Setting,
-    model::framework::SET_BY_WORKER,
     model::resolve::GuaranteeStatus,
 };
 
@@ -198,17 +196,12 @@ fn check_part(
                 clients: release,
                 ..engine_finding(violated, file, entry.map(|entry| entry.span()), &details)
             };
-            let setting = client.effective.setting(key);
+            let facts = Shortfall::of_requirement(vec![condition.demand()], &details);
             let shortfall = Shortfall {
-                key: Some(key),
-                value: setting.map(Setting::display_value),
-                is_from_worker: caveat.is_none()
-                    && setting.and_then(|setting| setting.by) == Some(SET_BY_WORKER),
                 is_set: entry.is_some(),
-                has_caveat: caveat.is_some(),
                 is_certain: holds.is_some(),
                 clients: vec![part.key(Some(client))],
-                ..Shortfall::of_requirement(vec![condition.demand()], &details)
+                ..facts.caused_by(key, client.effective.setting(key), caveat.is_some())
             };
             merge_finding(findings, finding, shortfall);
         }
