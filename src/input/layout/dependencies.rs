@@ -144,7 +144,12 @@ fn find_parent(pom: &Pom, parent: &Parent, files: &Files) -> Option<Arc<BuildFil
     let above = files.ancestors(directory).skip(1).map(Path::to_owned);
     let named = iter::once_with(|| modules_named(&parent.artifact, directory, files)).flatten();
     let mut builds = relative.chain(above).chain(named).map(|directory| BuildFiles::of(&directory, files));
-    builds.find(|build| build.pom.as_ref().is_some_and(|pom| pom.artifact.as_ref() == Some(&parent.artifact)))
+    builds.find(|build| {
+        build
+            .pom
+            .as_ref()
+            .is_some_and(|pom| parent.artifact.is_empty() || pom.artifact.as_ref() == Some(&parent.artifact))
+    })
 }
 
 /// Returns the project's own modules that a dependency of the module `user` may mean.

@@ -40,7 +40,7 @@ pub(crate) struct ElementText {
     pub line: usize,
 }
 
-/// The `<parent>` element of a POM.
+/// The `<parent>` element of a POM. A name or version that it leaves out is empty.
 #[derive(Clone, Debug)]
 pub(crate) struct Parent {
     pub group: String,
@@ -108,7 +108,7 @@ impl Pom {
             group: child_text(project, "groupId").map(|text| text.text),
             artifact: child_text(project, "artifactId").map(|text| text.text),
             version: child_text(project, "version"),
-            parent: child(project, "parent").and_then(parse_parent),
+            parent: child(project, "parent").map(parse_parent),
             profiles: profiles.map(|profile| Self::parse_common_elements(path, profile)).collect(),
             ..Self::parse_common_elements(path, project)
         })
@@ -189,17 +189,21 @@ fn without_duplicates(declared: Vec<PomDependency>) -> Vec<PomDependency> {
     unique
 }
 
-fn parse_parent(node: Node<'_, '_>) -> Option<Parent> {
+fn parse_parent(node: Node<'_, '_>) -> Parent {
     let relative_path = match child(node, "relativePath") {
         None => Some("../pom.xml".into()),
         Some(node) => Some(element_text(node).text).filter(|path| !path.is_empty()),
     };
-    Some(Parent {
-        group: child_text(node, "groupId")?.text,
-        artifact: child_text(node, "artifactId")?.text,
-        version: child_text(node, "version")?,
+    // Maven 4 infers what is left out from the POM at the relative path.
+    let text = |name| {
+        child_text(node, name).unwrap_or_else(|| ElementText { text: String::new(), line: line_of(node) })
+    };
+    Parent {
+        group: text("groupId").text,
+        artifact: text("artifactId").text,
+        version: text("version"),
         relative_path,
-    })
+    }
 }
 
 fn parse_dependency(node: Node<'_, '_>) -> Option<PomDependency> {

@@ -76,7 +76,7 @@ fn a_role_stays_if_other_code_may_use_it() {
         ("shop/build.gradle", "dependencies { implementation 'test.example:kafka-spring-boot-starter:1.0' }"),
         (
             "shop/pom.xml",
-            "<project><dependencies><dependency><groupId>test.example</groupId></dependency></dependencies></project>",
+            "<project><dependencies><dependency><groupId>test.example</groupId><artifactId>core</artifactId></dependency></dependencies></project>",
         ),
         ("shop/src/main/java/Retries.java", "class Retries { @RetryableTopic void on() {} }"),
     ] {

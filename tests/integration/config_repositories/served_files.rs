@@ -204,8 +204,10 @@ fn shared_directory_gives_no_guarantee() {
 #[test]
 fn native_server_has_default_locations() {
     let own = format!("{IMPORT}{ACKS_ALL}");
-    let build =
-        ("server/build.gradle", "implementation 'org.springframework.cloud:spring-cloud-config-server'");
+    let build = (
+        "server/build.gradle",
+        "dependencies { api 'org.springframework.cloud:spring-cloud-config-server' }",
+    );
     for (served, expected) in [
         ("server/src/main/resources/config/orders.yml", "orders false"),
         ("server/config/orders.yml", "orders false"),

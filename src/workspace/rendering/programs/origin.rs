@@ -3,7 +3,7 @@
 //! Neither program reports lines. A place that holds the same text is only a candidate: it is changed in the
 //! copy, and counts if the next render shows that change in place of the value.
 
-use std::{cmp::Reverse, collections::HashSet, ops::Range, path::PathBuf, sync::Arc};
+use std::{cmp::Reverse, collections::HashSet, ops::Range, sync::Arc};
 
 use super::staging::Staged;
 use crate::workspace::rendering::job::DecidingLine;
