@@ -68,6 +68,11 @@ pub(crate) trait ProjectInfo: Send + Sync {
         None
     }
 
+    /// Whether the run checks everything in a directory, and so lists it anyway.
+    fn is_requested(&self, _directory: &Path) -> bool {
+        false
+    }
+
     /// Whether files have a place in a directory tree, rather than being texts supplied on their own.
     fn has_neighbours(&self) -> bool {
         false

@@ -14,7 +14,7 @@ use crate::{
     input::assembly::Files,
 };
 
-/// The number of directories to visit in a build that is not in a repository.
+/// The number of directories to visit in a build that is not in a repository, if the run checks only a part of it.
 const MAX_DIRECTORIES_IN_BUILD: usize = 100_000;
 /// The number of directories to visit without a repository or a build file. The root may then be a home directory.
 const MAX_DIRECTORIES_ELSEWHERE: usize = 5000;
@@ -30,14 +30,15 @@ pub(crate) struct Walk<'a, F> {
 impl<'a, F: Fn(&Path) -> bool> Walk<'a, F> {
     /// Starts a walk at `root`. It visits only those subdirectories that `enters` accepts.
     pub(crate) fn new(root: &Path, files: &'a Files, enters: F) -> Self {
-        let remaining =
-            if files.ancestors(root).last().is_some_and(|top| files.file_system().is_repository(top)) {
-                usize::MAX
-            } else if has_build_file(root, files) {
-                MAX_DIRECTORIES_IN_BUILD
-            } else {
-                MAX_DIRECTORIES_ELSEWHERE
-            };
+        let is_in_repository =
+            files.ancestors(root).last().is_some_and(|top| files.file_system().is_repository(top));
+        let remaining = if is_in_repository || files.project().is_requested(root) {
+            usize::MAX
+        } else if has_build_file(root, files) {
+            MAX_DIRECTORIES_IN_BUILD
+        } else {
+            MAX_DIRECTORIES_ELSEWHERE
+        };
         Self { files, enters, pending: VecDeque::from([root.to_owned()]), remaining }
     }
 

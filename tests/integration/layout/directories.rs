@@ -58,3 +58,13 @@ fn each_of_many_services_is_overridden_only_by_its_own_variable() {
         assert_eq!(row["guarantees"]["idempotent"].as_bool(), (index % 3 == 2).then_some(true), "{index}");
     }
 }
+
+#[test]
+fn a_large_directory_is_searched_completely_without_a_repository() {
+    let project = Project::with(&[("z/deploy/orders.yaml", DEPLOYMENT), ("orders/pom.xml", &boot_pom(""))]);
+    write_service(&project, "orders");
+    for index in 0..5000 {
+        std::fs::create_dir(project.path().join(format!("empty{index}"))).unwrap();
+    }
+    assert!(has_weak_producer(&project));
+}

@@ -61,6 +61,10 @@ impl ProjectInfo for Lookup {
             .cloned()
     }
 
+    fn is_requested(&self, directory: &Path) -> bool {
+        self.roots.iter().any(|root| directory.starts_with(root))
+    }
+
     fn has_neighbours(&self) -> bool {
         true
     }
