@@ -1,4 +1,5 @@
-//! Readers that parse files of each supported syntax into documents.
+//! Turns files into clients: the parser for each syntax, the layout of the repository, and the assemblers that combine
+//! the files of an application, a container or a module.
 
 pub(crate) mod application;
 pub(crate) mod assembly;

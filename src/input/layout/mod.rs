@@ -1,4 +1,13 @@
-//! The layout of the checked repository.
+//! Answers the questions about the checked repository's layout, so that all readers agree.
+//!
+//! | Question | Answer |
+//! |---|---|
+//! | Which directories are searched? | `skipped`, `walk` |
+//! | Which module, program and build is a file in? | `modules`, `jvm_modules` |
+//! | Is a file a test? | `source_set`, `test_paths` |
+//! | What does a module depend on? | `dependencies`, from `build_files` |
+//!
+//! `pom`, `script` and `statements` parse build files. Release detection in `workspace/build_files` uses them too.
 
 mod artifact;
 mod build_files;
