@@ -46,8 +46,8 @@ impl SingleFile {
             return Ok(Self { request, settings: None });
         }
         let settings = request.lookup.settings_for(&input, notices)?;
-        // Logs and files with unusual names are read only when named, but a configured role turns any named file
-        // into a client.
+        // Logs and files with unusual names are read only if they are marked as named. Do not mark the file if a role
+        // is configured, because the role would turn any named file into a client.
         input.named =
             settings.role.is_none() && !is_candidate(&path.file_name().unwrap_or_default().to_string_lossy());
         request.inputs.push(input);

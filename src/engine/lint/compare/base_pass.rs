@@ -36,7 +36,8 @@ const DOCUMENT_EXTENSIONS: [&str; 9] = ["adoc", "gif", "jpeg", "jpg", "md", "pdf
 pub(crate) struct BasePass {
     pub(crate) commit: String,
     pub(crate) request: FileRequest,
-    /// The findings include the unaffected ones, and `path` of each client is its current one.
+    /// The result of the check. Its report also includes the findings of `Pass::unaffected`. The `path` of each
+    /// client is the client's current path.
     pub(crate) pass: Pass,
     /// Maps old paths to current ones, both relative to the repository's root.
     pub(super) renames: BTreeMap<String, String>,
@@ -229,11 +230,13 @@ impl<'a> History<'a> {
         Ok((request, pass))
     }
 
-    /// Returns the requested paths, the reported files and their old names, as far as the commit has them.
+    /// Returns the paths to check in the commit: the requested paths and the files of the current report. A renamed
+    /// file is listed under its old name. Paths that the commit does not have are omitted.
     fn paths_to_check(&self, Revision { files, renames, .. }: &Revision, run: &Run) -> Vec<PathBuf> {
         let is_in_commit = |path: &PathBuf| {
             let path = self.absolute(path);
-            // A named file that cannot be read here would be read from the disk.
+            // Omit a file that cannot be read from the commit. If it were named, the check would read it from the
+            // disk.
             files.path_in_repository(&path).is_some()
                 && files.kind(&path).is_some_and(|kind| {
                     kind == FileKind::Directory || !files.replaces(&path) || files.read(&path).is_ok()

@@ -43,13 +43,13 @@ use crate::{
 pub(crate) struct UncomparedRenders {
     /// The reason for each manifest, by its absolute path.
     manifests: BTreeMap<PathBuf, Uncompared>,
-    /// The ids of the environments whose old rows say nothing about a loss.
+    /// The ids of the environments whose rows at the base revision cannot show whether a guarantee was lost.
     pub(crate) environments: HashSet<String>,
 }
 
 struct Uncompared {
     reason: String,
-    /// Whether it renders now, so that no gap lists it yet.
+    /// Whether the chart or overlay renders in the current revision. If so, the report has no gap for it yet.
     is_unlisted: bool,
     /// Whether an edit of the chart goes unchecked.
     hides_edit: bool,
@@ -95,7 +95,8 @@ impl UncomparedRenders {
         found
     }
 
-    /// Lists each as a gap. From preset 2026.5, the gap is a finding if it hides an edit.
+    /// Reports each of these charts and overlays as a gap. From preset 2026.5, a gap that hides an edit is also a
+    /// finding.
     pub(crate) fn report(self, request: &FileRequest, pass: &mut Pass, notices: &mut dyn Notices) {
         for (manifest, Uncompared { reason, is_unlisted, hides_edit }) in self.manifests {
             let mut tasks = pass.run.tasks.iter().chain(pass.unread.iter().map(|(task, _)| task));
@@ -131,8 +132,10 @@ impl UncomparedRenders {
     }
 }
 
-/// Returns the render of the same environment at the base revision, if it failed. For a new environment, returns one
-/// of its chart, if all of those failed.
+/// Returns the failed render at the base revision that corresponds to `file`, if any.
+///
+/// This is normally the render of the same environment. A new environment has no such render. In that case, another
+/// render of the same chart is returned, provided that all of the chart's renders failed.
 fn failed_base<'a>(file: &RenderedFile, history: &History<'_>, old: &'a BasePass) -> Option<&'a Render> {
     let top = history.git.top();
     let renamed = old.renames.iter().find(|(_, new)| normalize_path(top.join(new)) == file.manifest());

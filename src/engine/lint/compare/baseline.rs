@@ -158,8 +158,10 @@ impl Baselines {
         }
     }
 
-    /// Returns the findings that a comment or a baseline file accepts. In the report, a finding of the base
-    /// revision looks like one of a baseline, so the files are matched again. `run` is left as it was.
+    /// Returns the findings that a comment or a baseline file accepts. `run` is left unchanged.
+    ///
+    /// The report marks the findings that the base revision already had as suppressed by a baseline too. To tell the
+    /// two kinds apart, this matches the baseline files again.
     pub(crate) fn exceptions(&self, lookup: &Lookup, run: &mut Run) -> Vec<Suppressed> {
         let files = BaselineFiles { file_system: Arc::clone(&lookup.file_system), working_dir: &lookup.here };
         let (paths, report) = (self.paths_to_read(lookup, run), &mut run.report);

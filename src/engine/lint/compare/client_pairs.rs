@@ -47,7 +47,9 @@ pub(super) fn pair_revisions<'a>(
     pair(false).chain(pair(true)).collect()
 }
 
-/// Returns the row that `old` had in the container of `new`, if that no longer runs a module. Otherwise `old`.
+/// Returns the old row to compare `new` with, which is normally `old`.
+///
+/// If `new` is a container that no longer runs a module, returns the row that the client `old` had in that container.
 fn as_deployed<'a>(
     old: &'a ListedClient,
     new: &ListedClient,
@@ -89,7 +91,8 @@ fn distinctive_name(row: &ListedClient) -> Option<&str> {
     row.identity.name.as_deref().filter(|_| row.call.is_some() || row.identity.endpoint.is_some())
 }
 
-/// Returns the rows of each client on one side that is not paired by `by` or a better criterion.
+/// Returns the clients of one revision that are still unpaired, each as the indices of its rows. Only pairs that were
+/// made by `by` or a better criterion count.
 fn unpaired_clients(rows: &[&ListedClient], side: usize, pairs: &[Pair], by: PairedBy) -> Vec<Vec<usize>> {
     let paired: HashSet<usize> =
         pairs.iter().filter(|(_, own)| *own <= by).map(|(pair, _)| pair[side]).collect();
@@ -100,8 +103,8 @@ fn unpaired_clients(rows: &[&ListedClient], side: usize, pairs: &[Pair], by: Pai
     clients.filter(|rows| rows.iter().all(|row| !paired.contains(row))).collect()
 }
 
-/// Pairs the remaining clients of different services that have the same role and `mark`. This replaces their
-/// pairs by a worse criterion than `by`.
+/// Pairs the remaining clients of different services that have the same role and `mark`. If a criterion worse than
+/// `by` has already paired such a client, the new pair replaces that one.
 fn pair_across_services<'a, K: Eq + std::hash::Hash>(
     sides: &[Vec<&'a ListedClient>; 2],
     pairs: &mut Vec<Pair>,
@@ -166,7 +169,8 @@ impl<'a> UnpairedService<'a> {
         services.into_values().collect()
     }
 
-    /// Whether both have names, but none in common. Unrelated services can share boilerplate files.
+    /// Whether both services have `names`, but none in common. Files alone cannot decide this, because unrelated
+    /// services can share boilerplate files.
     fn is_unrelated_to(&self, other: &Self) -> bool {
         !self.names.is_empty() && !other.names.is_empty() && self.names.is_disjoint(&other.names)
     }
@@ -187,8 +191,10 @@ impl<'a> UnpairedService<'a> {
     }
 }
 
-/// Pairs the services whose name and location both changed: by the source files that moved from one to the other,
-/// or by their clients if only one went and one came.
+/// Pairs the services whose name and location both changed.
+///
+/// Two services are paired if source files moved from one to the other. If that leaves exactly one removed service
+/// and one added service, they are paired if their clients resemble each other.
 fn pair_renamed_services(
     sides: &[Vec<&ListedClient>; 2],
     pairs: &mut Vec<Pair>,
@@ -237,7 +243,8 @@ fn pair_with_unread([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Vec<Pai
     }
 }
 
-/// Pairs the clients of each environment that no longer renders with that failure, and with nothing else.
+/// Handles the environments that no longer render. Each old client of such an environment is paired with the row of
+/// the failed render, and its other pairs are removed.
 fn pair_with_failed_renders([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Vec<Pair>) {
     for (new, row) in now.iter().enumerate() {
         let Some(failed) = row.identity.rendered.as_ref().filter(|own| own.has_failed) else { continue };
@@ -248,8 +255,10 @@ fn pair_with_failed_renders([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut
     }
 }
 
-/// Pairs each client of a new values file or overlay with itself in an old environment: the chart's default, or one
-/// whose name it extends, or else the one from which it loses least.
+/// Pairs each client of a new values file or overlay with the same client in an old environment.
+///
+/// The chart's default environment is preferred. Next comes an environment whose name starts the new name, such as
+/// `prod` for `prod-eu`. Otherwise, the pair with the fewest lost guarantees is chosen.
 fn pair_new_environments([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Vec<Pair>) {
     let environment = |old: usize| before[old].identity.rendered.as_deref();
     let known: HashSet<_> = (0..before.len()).filter_map(environment).map(|old| &old.id).collect();

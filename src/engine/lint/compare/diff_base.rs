@@ -82,8 +82,10 @@ pub(crate) fn apply(
     Ok(Comparison { changed, bases })
 }
 
-/// Warns of each application whose files left a config repository. The server still answers it, with the shared files.
-/// Returns its clients that lose a guarantee to a setting in those files.
+/// Warns about each application whose files were removed from a config repository.
+///
+/// The config server still serves the shared files to such an application. Returns the application's clients that
+/// lose a guarantee because of a setting in the shared files.
 fn check_removed_applications(
     history: &History<'_>,
     old: &BasePass,

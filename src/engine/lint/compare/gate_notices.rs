@@ -20,7 +20,7 @@ use crate::{
 /// Maps the old name of each renamed file to its current one, both as reports spell them.
 pub(crate) type RenamedFiles = HashMap<String, String>;
 
-/// A statement about a file: the configuration file that is responsible, the text and the file's name.
+/// A statement about a file, as `((responsible configuration file, text), file name)`.
 pub(crate) type FileStatement = ((String, String), String);
 
 /// Returns the services whose guarantees each file decides.
@@ -122,7 +122,7 @@ pub(super) fn ignored_requirements(request: &FileRequest, pass: &Pass) -> BTreeS
     found
 }
 
-/// Makes one notice of the equal statements about several files.
+/// Merges the statements that differ only in the file name into one notice.
 pub(super) fn summarize(
     kind: &'static str,
     all: BTreeSet<FileStatement>,

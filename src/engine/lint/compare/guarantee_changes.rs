@@ -37,7 +37,8 @@ pub(crate) struct ChangedClient {
 }
 
 impl ChangedClient {
-    /// Marks the application as removed, and keeps only the guarantees that it had and an explicit setting rules out.
+    /// Marks the application as removed. An old guarantee is kept for comparison only if it held before and an
+    /// explicit setting now rules it out.
     pub(super) fn into_removed(mut self) -> Self {
         self.before.guarantees.retain(|old| {
             old.answer.holds == Some(true)
@@ -62,7 +63,10 @@ impl ChangedClient {
             && own.eq(theirs)
     }
 
-    /// Whether `old` is `transactional`, no file set an id, and the change disabled idempotence, which is a loss itself.
+    /// Whether the loss of `old` is only a consequence of losing idempotence, which counts as a loss of its own.
+    ///
+    /// This is the case if `old` is the `transactional` guarantee, no file set a transactional id, and the change
+    /// disabled idempotence.
     fn only_rules_out_transactions(&self, old: &ListedGuarantee) -> bool {
         old.guarantee == DeliveryGuarantee::Transactional
             && old.location.is_none()
@@ -84,8 +88,8 @@ impl ChangedClient {
 
 /// Returns the pairs of an old and a current client whose guarantees differ.
 ///
-/// In a merge, a change that the other parent made itself is left out. `merged` pairs that parent's clients with
-/// the current ones, and `inherited` those of the merge base with that parent's.
+/// In a merge, the changes that the other parent made are left out. `merged` pairs the other parent's clients with
+/// the current clients. `inherited` pairs the clients of the merge base with the other parent's clients.
 pub(crate) fn compare(
     pairs: &[[&ListedClient; 2]],
     merged: &[[&ListedClient; 2]],
@@ -102,7 +106,7 @@ pub(crate) fn compare(
         .filter(|[before, now]| now.evidence != EvidenceLevel::Test && !before.has_same_guarantees(now));
     let changed = differing.map(|&[before, now]| {
         let mut before = before.clone();
-        // A container that outlives its module can only lose a guarantee through its own variables.
+        // If a module is gone but its container remains, only the container's environment variables can cause a loss.
         if !remaining.contains(&before.identity.service) {
             before.guarantees.retain(|listed| now.has_guarantee(listed.guarantee).is_some());
         }

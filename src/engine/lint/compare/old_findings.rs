@@ -16,8 +16,10 @@ use crate::{
     input::document::ClientIdentity,
 };
 
-/// Returns, for each finding of `now`, whether `old` has it too. `renames` gives the current paths of the files of
-/// `now`, and `pairs` the clients that correspond.
+/// Returns, for each finding of `now`, whether `old` has it too.
+///
+/// `renames` maps the files of `now` to their current paths. `pairs` lists the clients of `old` with the
+/// corresponding clients of `now`.
 pub(super) fn find_old(
     old: &BasePass,
     now: &Pass,
@@ -44,7 +46,7 @@ fn subject<'a>(pass: &'a Pass, finding: &Finding) -> Option<&'a Subject> {
     pass.subjects.get(&finding.file)?.get(finding)
 }
 
-/// The owner of a mistake.
+/// The client or service in which a mistake was found.
 #[derive(PartialEq, Eq, Hash)]
 enum Owner<'a> {
     Client(&'a ClientIdentity),
@@ -57,7 +59,8 @@ enum Owner<'a> {
 struct MovedFindings<'a> {
     /// The highest severity that each mistake had for each owner.
     severities: HashMap<(&'a Mistake, Owner<'a>), Severity>,
-    /// How many findings of each mistake left their place. Any further one is a copy.
+    /// For each mistake, the number of old findings that are no longer at their old location. At most that many
+    /// findings can have moved, so any further finding is a copy.
     vacated: HashMap<&'a Mistake, usize>,
     /// The old rows of each current client, and whether their settings are unchanged.
     predecessors: HashMap<&'a ClientIdentity, Vec<(&'a ListedClient, bool)>>,
@@ -91,12 +94,14 @@ impl<'a> MovedFindings<'a> {
         moved
     }
 
-    /// Whether every client of a finding had its mistake before. If so, one vacated finding is used up.
+    /// Whether a finding is an old one that moved. Every client of the finding must have had the same mistake before.
+    /// A match uses up one count in `vacated`, unless the mistake is only about unset keys.
     fn take(&mut self, finding: &Finding, Subject { mistake, clients }: &'a Subject) -> bool {
         let had = |owner| self.severities.get(&(mistake, owner)) >= Some(&finding.severity);
         let is_old = clients.iter().all(|client| {
             if let Some(rows) = self.predecessors.get(&**client) {
-                // An unchanged row without the finding was outside the requirement's profiles.
+                // An old row may lack the finding although its settings are unchanged. Such a row was outside the
+                // requirement's profiles.
                 return rows.iter().any(|(row, _)| had(Owner::Client(&row.identity)))
                     && rows.iter().all(|(row, is_unchanged)| {
                         had(Owner::Client(&row.identity)) || *is_unchanged && mistake.is_about_requirement()

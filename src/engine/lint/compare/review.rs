@@ -93,7 +93,8 @@ fn renamed_files(base: &BasePass, report: &Report) -> RenamedFiles {
     base.renames.iter().map(|(old, new)| (name(old, &old_names), name(new, &names))).collect()
 }
 
-/// Clears the flag of each item of `now` that `before` has too. An old item accounts for one current item.
+/// Clears `is_new` for each item of `now` that is also in `before`. Each item of `before` matches at most one item of
+/// `now`.
 fn clear_known<K: Eq + Hash>(
     before: impl Iterator<Item = K>,
     now: impl Iterator<Item = K>,

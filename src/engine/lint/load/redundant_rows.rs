@@ -8,8 +8,8 @@ use std::collections::HashMap;
 use super::{inventory::Inventory, loaded::ClientId};
 use crate::{analysis::rule::ListedClient, input::client::EvidenceLevel};
 
-/// Marks the rows that other rows account for. A file that the user named keeps its rows, unless a listed
-/// client is known to load it.
+/// Marks a row as redundant if other rows describe its real clients. The rows of a file that the user named are not
+/// marked, unless a listed client is known to load that file.
 pub(crate) fn mark(rows: Vec<ListedClient>, inventory: &Inventory) -> Vec<ListedClient> {
     let by_path: HashMap<&str, usize> =
         inventory.files.iter().map(|file| file.document.source().name()).zip(0..).collect();

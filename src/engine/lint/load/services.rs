@@ -28,7 +28,8 @@ use crate::{
     kafka::Role,
 };
 
-/// A part or a gap of a file, with its identity before equal names are told apart.
+/// A part or a gap of a file, with a provisional identity. Its names may still be the same as those of another
+/// client.
 struct Located<'a> {
     part: &'a Document,
     gap: Option<Gap>,
@@ -59,7 +60,7 @@ pub(crate) fn identify(inventory: &Inventory) {
                 let qualified = format!("{} ({})", identity.service, identity.location);
                 identity.short_service = Some(std::mem::replace(&mut identity.service, qualified));
             }
-            // A framework's client has another place in each profile and container.
+            // The location of a framework's client differs between profiles and containers.
             let span = gap.as_ref().map_or_else(|| first_span(part), |gap| gap.span);
             let place = (call.is_some() || active_profiles(part).is_empty()).then_some((
                 &file.task.input.shown,
@@ -105,8 +106,10 @@ fn in_rendered_environments<'a>(
     located
 }
 
-/// Returns the number of each client's call. Numbers can differ between environments, so a construction that no
-/// environment calls twice gets 0.
+/// Returns, for each client, the number of the call that creates it.
+///
+/// The same call can have different numbers in different environments. The number is therefore replaced with 0,
+/// unless some environment calls the construction more than once.
 fn distinguishing_calls(clients: &[Located<'_>]) -> Vec<Option<usize>> {
     let number = |client: &Located<'_>| Some(client.part.client()?.call.as_ref()?.number);
     let (mut first, mut repeated) = (HashMap::new(), HashSet::new());
@@ -169,7 +172,7 @@ fn locate(
 
     let (client, is_in_code) = (part.client(), is_source_code(part.source().file_name()));
     let deployed = client.and_then(|own| own.deployed_module.clone());
-    // The containers of a workload that is a service of its own keep their names.
+    // If a workload is a service of its own, its container names stay in the names of its clients.
     let container = client
         .and_then(|own| own.environment.as_ref())
         .filter(|workload| deployed.is_some() || matches!(workload, Workload::Compose { .. }));

@@ -89,7 +89,7 @@ impl<'a> ClientsInCode<'a> {
         Self { inventory, by_module }
     }
 
-    /// Whether `row` describes settings that create no client besides these.
+    /// Whether the settings of `row` create no client other than the listed clients in code.
     pub(super) fn account_for(&self, id: ClientId, row: &ListedClient) -> bool {
         let (file, files) = (&self.inventory.files[id.file], &self.inventory.cache);
         let has_gaps = file.unread_clients.get().is_some_and(|gaps| !gaps.is_empty());
@@ -113,7 +113,7 @@ impl<'a> ClientsInCode<'a> {
         }
     }
 
-    /// Whether the code of a listed client was followed to the file of `row`.
+    /// Whether the code of a listed client is known to load the file of `row`.
     pub(crate) fn load(&self, row: &ListedClient) -> bool {
         self.by_module.values().flatten().any(|(_, client)| loads(client, &row.path))
     }
@@ -125,7 +125,10 @@ impl<'a> ClientsInCode<'a> {
         all.filter(|(row, _)| suits_all || (row.role, &row.inner) == (own.role, &own.inner)).collect()
     }
 
-    /// Whether a block on the class path decides no guarantee, and a partly read client of its build may get it.
+    /// Whether a listed client may read a HOCON block, so that the block is not a client of its own.
+    ///
+    /// The block must be on the class path and must not decide any guarantee. The client must be in the same build
+    /// and have settings that could not be read.
     fn may_read_block(&self, block: &SettingsRow<'_>) -> bool {
         let files = &self.inventory.cache;
         let build = build_root(block.module, files).unwrap_or(block.module);
@@ -136,7 +139,8 @@ impl<'a> ClientsInCode<'a> {
             && !self.may_have_unlisted_client(block)
     }
 
-    /// Whether the code beside the settings mentions their role, although no such client was found in it.
+    /// Whether the module of `settings` may have a client that was not found. This is the case if its code mentions
+    /// the role of the settings, such as `Producer`, but no listed client of the module has that role.
     fn may_have_unlisted_client(&self, settings: &SettingsRow<'_>) -> bool {
         let word = if settings.row.role == Some(Role::Producer) { "Producer" } else { "Consumer" };
         self.by_module
@@ -185,8 +189,10 @@ fn loads(client: &LayeredClient, name: &str) -> bool {
     client.layers.iter().filter_map(|layer| layer.document.as_ref()).any(|file| file.source().name() == name)
 }
 
-/// Returns, for each finding, whether it treats a settings file as a client although code loads the file and
-/// completes it. The findings of the clients in code then describe the real settings.
+/// Returns, for each finding, whether the findings of the clients in code supersede it.
+///
+/// A finding is superseded if it treats a settings file as a whole client, although code loads the file and adds
+/// settings. The findings of the clients in code then describe the real settings.
 pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: &Inventory) -> Vec<bool> {
     let (files, dependents) = (&inventory.files, inventory.dependents());
     let mut in_code = HashMap::<_, Vec<&Finding>>::new();
@@ -203,7 +209,7 @@ pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: 
         let applied = &file.task.applied;
         let is_fragment = file.document.parts().is_empty() && applied.role.is_none() && !applied.complete;
         let Some(readers) = dependents.get(&id.file).filter(|_| is_fragment) else { return false };
-        // The file alone may start although its real client does not.
+        // The file's settings may be valid by themselves, although the client that loads them fails to start.
         let may_be_moot =
             own.outcome == Outcome::WeakerGuarantee && readers.iter().any(|reader| failing.contains(reader));
         if let Some(others) = in_code.get(&(own.file, own.rule, own.span)).filter(|_| !may_be_moot) {
@@ -227,7 +233,8 @@ fn client_in_code(part: &Document) -> Option<&LayeredClient> {
     part.client().filter(|client| client.call.is_some() && !client.is_test)
 }
 
-/// Whether clients with `role` load a file, all their settings are known, and nothing else may load it.
+/// Whether every use of a settings file is known. At least one client with `role` must load the file, and the
+/// settings of all such clients in the module must be known. No other code may be able to load the file.
 fn has_only_known_uses(file: &LoadedFile, role: Role, inventory: &Inventory) -> bool {
     let (files, source) = (&inventory.cache, file.document.source());
     let path = files.path(source);
@@ -253,14 +260,14 @@ fn module_or_directory<'p>(path: &'p Path, files: &Files) -> &'p Path {
     module_of(directory, files).unwrap_or(directory)
 }
 
-/// Whether a module would find another file under the name of the one at `path`.
+/// Whether `module` has its own file with the same name as `path`, and would load that file instead.
 fn has_own_copy(module: &Path, path: &Path, files: &Files) -> bool {
     let copies =
         [module.to_owned(), module.join(MAIN_RESOURCES)].map(|directory| directory.join(file_name(path)));
     copies.iter().all(|copy| copy != path) && copies.iter().any(|copy| files.file_system().is_file(copy))
 }
 
-/// Whether the application's own configuration in the same directory has the file's path.
+/// Whether an application configuration in the same directory, such as `config.yaml`, mentions the path of `file`.
 fn is_named_in_configuration(file: &SettingsRow<'_>, files: &Files) -> bool {
     let relative = slash_path(file.path.strip_prefix(file.module).unwrap_or(file.path));
     let siblings = ["config.json", "config.toml", "config.yaml", "config.yml"]

@@ -197,7 +197,8 @@ pub(super) fn add_gaps(files: &mut [LoadedFile], cache: &Files) {
     }
 }
 
-/// Returns a file's document with the tools' gaps. They replace a gap for the whole file unless it has other clients.
+/// Returns a file's document with a gap added for each client of another tool. These gaps replace a gap for the whole
+/// file, unless the file also has other clients.
 fn with_tool_gaps(file: &LoadedFile, tools: ToolClients) -> Document {
     let document = file.document.copy();
     let document = if file.has_clients() {

@@ -56,7 +56,8 @@ struct ClientViolation {
     is_affected: bool,
     /// The other clients with the same finding.
     also_in: Vec<ClientId>,
-    /// The places in charts and overlays that hold its values, if those may be shown.
+    /// The locations in charts and overlays that hold the finding's values. Only values that may be shown are
+    /// included.
     public: Vec<(FileId, Span)>,
     /// The reasons why a timeout does not fit its saved window.
     problems: BTreeSet<String>,
@@ -153,7 +154,8 @@ pub(crate) fn collect(
         findings.evidence.public =
             public.iter().filter(|(file, _)| file.0 == index).map(|(_, span)| *span).collect();
         if inventory.renders.file(&files[index].document).is_some() {
-            // Only findings about the copies of suppression comments are left here.
+            // A rendered file contains copies of the project's suppression comments. Its only remaining findings are
+            // about those copies.
             return FileFindings::default();
         }
         findings
@@ -180,7 +182,8 @@ fn add_window_results(
     }));
 }
 
-/// Merges a container's requirement finding about an unset key into the same finding of its module.
+/// Merges the requirement findings about an unset key that occur both in a module and in a container that runs it.
+/// The module's finding is kept.
 fn merge_deployed_defaults(by_file: Vec<Vec<ClientViolation>>, files: &[LoadedFile]) -> Vec<ClientViolation> {
     let part = |found: &ClientViolation| &files[found.client.file].parts()[found.client.part];
     let key = |found: &ClientViolation| {

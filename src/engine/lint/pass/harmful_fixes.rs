@@ -150,8 +150,8 @@ impl<'a> EditedFile<'a> {
 
     fn consumers_commit(&self, finding: &Finding) -> bool {
         let all = || self.readers.iter().filter_map(|(part, file)| commits_offsets(part, file)).min();
-        // If unknown, keep an ordinary rule's fix, whose help explains how to commit. A fixed requirement
-        // would simply pass.
+        // It may be unknown whether the consumers commit. An ordinary rule then keeps its fix, because its help
+        // explains how to commit. A requirement loses its fix, because the requirement would simply pass afterwards.
         self.all_commit.get_or_init(all).unwrap_or(!finding.rule.starts_with("requirement-"))
     }
 }

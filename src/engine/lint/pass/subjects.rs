@@ -28,7 +28,8 @@ impl Mistake {
         self.demand.is_some()
     }
 
-    /// Whether it is only about keys that nobody wrote, so that there is nothing to copy.
+    /// Whether the mistake is only about keys that are not set. Such a mistake cannot have been copied from
+    /// elsewhere.
     pub(crate) fn is_omission(&self) -> bool {
         !self.settings.is_empty() && self.settings.iter().all(|(_, value)| value.is_none())
     }

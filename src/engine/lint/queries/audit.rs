@@ -42,7 +42,8 @@ impl Audit {
         let mut pass = Pass::new(&request, &context, &mut notices)?;
         pass.report_unread_input(&mut notices);
         let mut warnings = std::mem::take(&mut pass.requirement_warnings);
-        // Without its baseline, a project has fewer exceptions and still the same clients.
+        // A baseline that cannot be applied is only a warning: it affects the exceptions, but not the list of
+        // clients.
         if let Err(error) =
             pass.apply_baselines(&Baselines::default(), Coverage::SomeRules, &request, &mut NoNotices)
         {

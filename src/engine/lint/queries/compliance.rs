@@ -12,7 +12,7 @@ use crate::{
     kafka::DeliveryGuarantee,
 };
 
-/// A client's standing under the requirements. Of several, the greatest applies.
+/// A client's status under the requirements. If several statuses apply, the one that is declared last wins.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum PolicyStatus {
@@ -54,7 +54,7 @@ pub(crate) struct Standing {
     pub(crate) findings: Vec<usize>,
     /// The guarantees that hold only if the guessed release is right.
     pub(crate) assumed: Vec<DeliveryGuarantee>,
-    /// The excluded files in whose environments it falls short of a requirement.
+    /// The excluded files that define an environment in which the client does not meet a requirement.
     pub(crate) excluded_files: Vec<String>,
 }
 
@@ -77,7 +77,7 @@ impl Compliance {
                 let status = match proof {
                     Proof::Proved if matches!(key, ClientKey::Read { .. }) => PolicyStatus::Meets,
                     Proof::Proved | Proof::Assumed => PolicyStatus::Unproved,
-                    // This stands only if the report does not have the finding.
+                    // If the report has the finding, the finding's status replaces this one.
                     Proof::Missing => PolicyStatus::Excepted,
                 };
                 let standing = clients.entry(key).or_default();

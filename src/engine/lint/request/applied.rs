@@ -120,7 +120,8 @@ impl FileSettings {
         all.reduce(|union, next| union.union(&next)).unwrap_or_else(|| self.java_releases_in(document))
     }
 
-    /// Replaces the newest release, if it is only assumed, with the one that a document's classes depend on.
+    /// Uses the release that a document's class names imply, such as that of Flink's connector class. This applies
+    /// only if the newest release was assumed.
     pub(crate) fn assume_implied_release(self: &mut Arc<Self>, document: &Document) {
         let implied = document.parts().iter().filter_map(|part| part.client()?.implied_release);
         if matches!(self.client_from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear)
@@ -188,7 +189,10 @@ impl FileSettings {
     }
 }
 
-/// Whether `complete` is set for a file by the flag, or also by the project whose requirements it inherits.
+/// Whether a file counts as complete when requirements are checked.
+///
+/// The `--complete` flag is always enough. If `complete` comes from a nested `ackward.toml`, the enclosing project
+/// whose requirements the file inherits must set it too.
 pub(crate) fn is_complete_for_requirements(applied: &FileSettings, path: &Path) -> bool {
     applied.complete
         && (matches!(applied.settings.complete.by, SettingSource::Flag(_))

@@ -152,8 +152,8 @@ impl FileRequest {
         hidden.map(|input| input.shown.as_str()).collect()
     }
 
-    /// Fails if a requirement or `--fail-on-unchecked` applies and standard input is empty or an error
-    /// message, which suggests that the upstream command failed.
+    /// Fails if standard input is empty or contains an error message, which suggests that the upstream command
+    /// failed. This check runs only if a requirement or `--fail-on-unchecked` applies.
     pub(crate) fn reject_empty_input(&self) -> Result<(), Error> {
         for input in &self.inputs {
             let files::InputSource::Given(bytes) = &input.place else { continue };

@@ -311,8 +311,10 @@ impl Lookup {
         })
     }
 
-    /// Gives a manifest the oldest release that is guessed for its modules, so that a container is not credited
-    /// with newer defaults than its code. Does nothing if the guess would also apply to another client.
+    /// Gives a manifest the oldest release that is guessed for the modules that it deploys. Otherwise a container
+    /// could be checked with newer defaults than its code has.
+    ///
+    /// Does nothing if the guess would also apply to a client that does not belong to such a module.
     pub(crate) fn assume_release_of_modules(&self, manifest: &Document, applied: &mut Arc<FileSettings>) {
         let parts = manifest.parts();
         if parts.iter().filter_map(Document::client).all(|client| client.deployed_module.is_none()) {

@@ -149,7 +149,7 @@ impl Context {
         let from = task.applied.client_from;
         let is_newer = from == ReleaseOrigin::Unclear && task.applied.selection.build.is_release_newer;
         guessed_release::downgrade_for_newer_release(file.document, is_newer, &mut violations);
-        // What older releases accept says nothing about a newer one.
+        // Skip this for a release that is newer than all known ones: older releases do not show what it accepts.
         if !is_newer && matches!(from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear) {
             guessed_release::downgrade_for_guessed_release(
                 &target,

@@ -42,10 +42,12 @@ impl FailedStarts {
         Self(failures)
     }
 
-    /// Adjusts a finding that `client` shares with `others`, and returns whether it is kept.
+    /// Adjusts a finding about a weaker guarantee if its producers fail to start. `client` and `others` are the
+    /// clients that share the finding. Returns whether the finding is kept.
     ///
-    /// A conflict with idempotence is the same mistake as the weaker guarantee, so the error replaces the finding.
-    /// After any other failure the finding stays, because fixing that failure would not resolve it.
+    /// If a conflict with idempotence causes the failure, both findings report the same mistake, so only the error is
+    /// kept. If the failure has another cause, the finding is kept too, because fixing the failure would not resolve
+    /// it.
     pub(crate) fn adjust(&self, finding: &mut Finding, client: ClientId, others: &[ClientId]) -> bool {
         if self.0.is_empty() || !is_about_producer(finding, Outcome::WeakerGuarantee) {
             return true;

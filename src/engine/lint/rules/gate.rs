@@ -178,8 +178,10 @@ pub(crate) fn has_requirements(inventory: &Inventory, lookup: &Lookup) -> bool {
         || projects.any(|project| project.enclosing_layers().any(|(one, _)| one.has_requirements()))
 }
 
-/// Returns the paths whose requirements apply to a part of `file`: the file itself, the module that its container
-/// runs and, from preset 2026.4, every file that contributes to it or calls its factory.
+/// Returns the paths whose requirements apply to a part of `file`.
+///
+/// These are the file itself and the module that the part's container runs. From preset 2026.4, they also include
+/// every file that contributes to the client or calls the client's factory.
 pub(super) fn selecting_paths(
     file: &LoadedFile,
     part: &Document,

@@ -94,8 +94,8 @@ pub(super) fn downgrade_for_guessed_release(
     }
 }
 
-/// Downgrades the findings about keys that no known release has, in the clients whose release is newer than any
-/// known one. `is_java_newer` says so for the file's Java clients.
+/// Downgrades the findings about unknown keys if the client's release is newer than all known releases.
+/// `is_java_newer` specifies whether the file's Java clients have such a release.
 pub(super) fn downgrade_for_newer_release(
     document: &Document,
     is_java_newer: bool,
@@ -173,8 +173,8 @@ impl OtherProblems {
         spans(&own.finding).flat_map(|span| self.at(span)).filter(is_same_client).map(|other| &other.finding)
     }
 
-    /// Returns the releases that have this error, or on which the same settings stop the client under another
-    /// rule.
+    /// Returns the releases that have this error. If the error stops the client, this includes the releases on which
+    /// another rule reports that the same settings stop it.
     fn releases_with_error(&self, violation: &Violation) -> VersionSet {
         let own = &violation.finding;
         let same = self.at(own.span).map(|other| &other.finding).filter(|other| {

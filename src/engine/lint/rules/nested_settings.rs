@@ -1,4 +1,5 @@
-//! Keeps the `role`, `client` and `complete` of a nested `ackward.toml` from proving an inherited requirement.
+//! Prevents a nested `ackward.toml` from meeting an inherited requirement just by setting `role`, `client` or
+//! `complete`.
 
 use std::{path::Path, sync::Arc};
 
@@ -45,7 +46,8 @@ pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<(Finding, Sho
     hidden.collect()
 }
 
-/// Returns the releases that a client is known to have without a nested `client`, and the inherited requirements.
+/// Handles a nested `ackward.toml` whose `client` setting replaces a client's known releases. Returns the releases
+/// that the client would have without that setting, and the requirements that it inherits.
 pub(super) fn overruled_releases(
     file: &LoadedFile,
     part: &Document,

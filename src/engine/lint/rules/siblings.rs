@@ -59,8 +59,10 @@ impl<'a> Siblings<'a> {
         self.filter_members(|file| file.standalone_role() == Some(role))
     }
 
-    /// Pairs producers and consumers that have the same bootstrap servers, if their file names differ only in
-    /// the role or they are the only ones in the directory.
+    /// Pairs producers and consumers that have the same bootstrap servers.
+    ///
+    /// Their file names must differ only in the role, as in `orders-producer` and `orders-consumer`. The names do not
+    /// matter if the directory has only one producer and one consumer.
     pub(crate) fn pairs(&self) -> Vec<Vec<usize>> {
         if self.first().uses_legacy_pairing() {
             return vec![self.filter_members(|file| file.task.input.named)];
@@ -101,8 +103,8 @@ impl<'a> Siblings<'a> {
         parts.filter(is_broker).collect()
     }
 
-    /// Pairs each producer with a broker that it probably uses: one that advertises its bootstrap address, or
-    /// the only broker file if that specifies no host.
+    /// Pairs each producer with a broker that it probably uses. Such a broker advertises the producer's bootstrap
+    /// address. If there is only one broker file and it specifies no host, every producer is paired with it.
     pub(super) fn producers_with_brokers(&self) -> Vec<[ClientId; 2]> {
         let brokers = self.brokers();
         let mut found = Vec::new();

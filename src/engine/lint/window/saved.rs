@@ -192,8 +192,10 @@ impl SavedWindow {
     }
 }
 
-/// Keeps the transactional clients outside tests. If there is none and `presumes_one` is set, keeps those that may
-/// be transactional, or else the first, because code often adds the transactional id.
+/// Keeps the transactional clients outside tests.
+///
+/// If there are none and `presumes_one` is set, keeps the clients that may be transactional. If there are none of
+/// those either, keeps the first client, because code often adds the transactional id.
 fn most_likely_transactional(clients: Vec<&DeployedClient>, presumes_one: bool) -> Vec<&DeployedClient> {
     let rank = |client: &DeployedClient| {
         let answer = is_transactional(client);

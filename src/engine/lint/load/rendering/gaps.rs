@@ -25,8 +25,10 @@ use crate::{
     workspace::rendering::packaged_templates,
 };
 
-/// Returns a gap for each failed render, and for each output of a template that suggests a client but is neither read
-/// nor listed. `rendered` holds the files as readers see them, and `written` as the project has them.
+/// Returns a gap for each failed render and for each unread output of a template. An output is unread if it suggests
+/// a client, but contributes to no client and has no gap yet.
+///
+/// `rendered` holds the files as the readers see them. `written` holds the project's original files.
 pub(super) fn unread_files<'a>(
     loaded: &[LoadedFile],
     renders: &'a Renders,
@@ -41,7 +43,8 @@ pub(super) fn unread_files<'a>(
         }
     }
     let is_workload = |file: &RenderedFile| file.source.contains_any(&["containers:"]);
-    // A module's clients are read from its own files, even if they use nothing of the manifest.
+    // A manifest that deploys a module needs no gap. The module's clients are read from the module's own files, even
+    // if they use nothing from the manifest.
     let serves_module = |file: &RenderedFile| {
         let own = renders
             .files
@@ -119,7 +122,8 @@ pub(super) fn disabled_clients<'a>(
         .collect()
 }
 
-/// If a connector may run on several environments of a worker, makes the settings in which they differ unknown.
+/// Handles connectors whose worker is rendered in several environments. If a connector may run in more than one of
+/// them, the worker settings that differ between those environments become unknown.
 pub(crate) fn mark_ambiguous_workers(
     files: &mut [LoadedFile],
     links: &[(ClientId, ClientId)],

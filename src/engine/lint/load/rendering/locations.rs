@@ -41,7 +41,8 @@ struct RenderedSetting<'a> {
 }
 
 impl<'a> RenderedSetting<'a> {
-    /// Finds the setting at a span of a rendered file, as `client` receives it if it does.
+    /// Finds the setting at a span of a rendered file. Prefers the entry that `client` receives, and falls back to
+    /// the file's own entry.
     fn at(
         span: Span,
         document: &'a Document,
@@ -180,7 +181,7 @@ pub(crate) fn move_finding(
         } else {
             move_to_manifest(finding, file, setting.as_ref(), inventory);
         }
-        // A comment in a base does not accept the value that an overlay gives the setting.
+        // A suppression comment in a base does not apply to a value that an overlay sets.
         let applies = file.render.unit.tool == Tool::Helm
             || finding.span.is_none() && file_id(&file.base, inventory) == Some(finding.file);
         if let Some(origin) = file.origin.as_ref().filter(|_| applies) {
@@ -197,7 +198,8 @@ pub(crate) fn move_finding(
     public
 }
 
-/// Points a finding at the chart or overlay, or at the base if the overlay leaves its keys alone.
+/// Points a finding at its chart or overlay. If the overlay does not change the finding's keys, points it at the base
+/// instead.
 fn move_to_manifest(
     finding: &mut Finding,
     file: &RenderedFile,

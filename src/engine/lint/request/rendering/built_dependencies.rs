@@ -12,7 +12,8 @@ use crate::{
 
 const LOCK_FILES: [&str; 2] = ["Chart.lock", "requirements.lock"];
 
-/// Reveals the downloads of each chart that has the same dependencies and lock file in `snapshot` as on the disk.
+/// Makes the downloaded dependencies of charts visible in `snapshot`. This applies only to a chart whose declared
+/// dependencies and lock file are the same in `snapshot` as on the disk.
 pub(crate) fn reveal_downloads(work_tree: &WorkTree, snapshot: &mut Snapshot) {
     for manifest in work_tree.files_named("Chart.yaml") {
         let Some(chart) = manifest.parent() else { continue };

@@ -44,10 +44,11 @@ const MAX_LISTED_FAILURES: usize = 5;
 /// Units, each with the files through which it was found.
 type Units = BTreeMap<RenderUnit, Vec<PathBuf>>;
 
-/// Renders what the requested files belong to, and returns the request that the readers get.
+/// Renders the charts and overlays that the requested files belong to, and returns the request for the readers.
 ///
-/// Only its output shows which modules a unit deploys. So if a module is requested, the other units are rendered too,
-/// and readers find their manifests like any that are not requested.
+/// Only the output of a chart or overlay shows which modules it deploys. If a module is requested, the other charts
+/// and overlays are therefore rendered too. The readers find those manifests like any other file that was not
+/// requested.
 pub(crate) fn with_rendered_files(
     request: &FileRequest,
     renderer: &Arc<Renderer>,
@@ -101,7 +102,8 @@ pub(crate) fn with_rendered_files(
     Ok(request)
 }
 
-/// Removes the files of refused units that link outside the project, and returns a file system that hides them.
+/// Handles the charts and overlays that were rejected before rendering. If one of their files links outside the
+/// project, it is removed from `request`. Returns a file system that hides those files.
 fn without_refused_links(all: &[Arc<Render>], request: &mut FileRequest, files: &Files) -> Arc<Confined> {
     let here = &request.lookup.here;
     let exempt = request.inputs.iter().map(|input| input.path(here)).collect();
@@ -123,7 +125,8 @@ pub(crate) fn unnamed_input(path: &Path, files: &Files) -> Input {
     Input { shown: files.name(path), place: InputSource::Disk(path.into()), named: false }
 }
 
-/// Whether readers see a replaced file as empty. Others keep their text, because Compose or code may load them too.
+/// Whether the readers see a file as empty once rendered output replaces it. The other replaced files keep their
+/// text, because Compose or source code may load them too.
 pub(crate) fn is_hidden_from_readers(path: &Path) -> bool {
     is_yaml(path) && !is_application_file(file_name(path)) || path.extension().is_some_and(|end| end == "tpl")
 }
@@ -219,7 +222,8 @@ fn render_all(units: Units, renderer: &Arc<Renderer>, files: &Files) -> Result<V
     Ok(renders.into_iter().map(Arc::new).collect())
 }
 
-/// Returns each chart that fails only with its own values, and the note about it.
+/// Returns the charts that fail to render with their default values, but render with all their other values files.
+/// Each failed render is returned with a note for the user.
 fn charts_that_need_values(all: &[Arc<Render>], files: &Files) -> Vec<(Arc<Render>, String)> {
     let charts = all.chunk_by(|a, b| a.unit.manifest == b.unit.manifest).filter(|chart| chart.len() > 1);
     let notes = charts.filter_map(|chart| {
@@ -234,7 +238,8 @@ fn charts_that_need_values(all: &[Arc<Render>], files: &Files) -> Vec<(Arc<Rende
     notes.collect()
 }
 
-/// Returns the inputs that the rendered text accounts for. A chart's directory can also hold unrelated files.
+/// Returns the input files that the rendered text replaces. This need not be all inputs, because a chart's directory
+/// can also hold unrelated files.
 fn replaced_inputs(Render { unit, inputs, output, .. }: &Render, files: &Files) -> Vec<PathBuf> {
     let Ok(output) = output else { return Vec::new() };
     let is_chart = |directory: &Path| inputs.contains(&directory.join("Chart.yaml"));

@@ -27,12 +27,13 @@ pub(super) const MARKER: &str = "‹rendered›";
 /// A chart with one set of values, or an overlay, and the result of rendering it.
 pub(crate) struct Render {
     pub(crate) unit: RenderUnit,
-    /// The files that it consists of, highest precedence first. If it was refused, only the requested ones.
+    /// The files of the chart or overlay, highest precedence first. If it was rejected before rendering, only the
+    /// requested files are listed.
     pub(crate) inputs: Vec<PathBuf>,
     /// The rendered text, or the cause of the failure.
     pub(crate) output: Result<Arc<str>, String>,
     pub(crate) renderer: Arc<Renderer>,
-    /// The project's files, none of which is replaced.
+    /// The project's original files, without any replacement by rendered output.
     pub(crate) file_system: Arc<dyn FileSystem>,
 }
 
@@ -44,7 +45,7 @@ impl Render {
     }
 }
 
-/// The output of one template, or one resource of an overlay. A failed render has one, which is empty.
+/// The output of one template, or one resource of an overlay. A failed render has a single, empty `RenderedFile`.
 pub(crate) struct RenderedFile {
     pub(crate) render: Arc<Render>,
     pub(crate) source: Source,
@@ -76,7 +77,7 @@ impl RenderedFile {
         Some((line.path, Span::new(line.range.start, line.range.end)))
     }
 
-    /// Makes a client one of this environment, and removes this file's path from its identity.
+    /// Assigns a client to this file's environment, and removes this file's path from the client's identity.
     pub(crate) fn adopt(&self, identity: &mut ClientIdentity, part: &Document, project: &Project) {
         let name = &self.environment.name;
         let profile =
@@ -156,8 +157,11 @@ impl Renders {
         self.file(part).or_else(|| self.files.get(&part.client()?.container.as_ref()?.manifest))
     }
 
-    /// Returns the rendered files that come from a directory, for the file named `reader`. These exclude the other
-    /// environments of its own chart or base, and of any chart or base that has an environment of the same name.
+    /// Returns the files that were rendered from `directory` and are visible to the file named `reader`.
+    ///
+    /// If `reader` is itself rendered, the files of its own chart or base are omitted. If another chart or base has
+    /// an environment with the same name as the reader's, only that environment is used. For example, a reader in
+    /// `prod` sees another chart's `prod`, but not its `dev`.
     pub(crate) fn rendered_from(&self, directory: &Path, reader: &str) -> Vec<Source> {
         let reader = self.files.get(reader);
         let is_from = |file: &&RenderedFile| {
@@ -196,7 +200,8 @@ impl Renders {
     }
 }
 
-/// Replaces each `prefix` that a number follows, together with the number.
+/// Replaces each occurrence of `prefix` and the number after it with `replacement`. An occurrence without a number is
+/// left unchanged.
 fn replace_numbered(text: &str, prefix: &str, replacement: &str) -> String {
     let mut parts = text.split(prefix);
     let first = parts.next().unwrap_or_default().to_owned();

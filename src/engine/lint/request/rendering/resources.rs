@@ -129,7 +129,8 @@ fn template(text: &str, render: &Render) -> Option<PathBuf> {
     })
 }
 
-/// Removes the stage from a name such as `orders-prod`, unless the chart has that name with any values.
+/// Removes the stage from a name, turning `orders-prod` into `orders`. Returns `None` if the full name occurs outside
+/// the values files, because the chart then uses that name in every environment.
 fn without_stage(name: &str, render: &Render) -> Option<String> {
     let splits = [name.split_once('-'), name.rsplit_once('-').map(|(rest, stage)| (stage, rest))];
     let (_, rest) = splits.into_iter().flatten().find(|(word, _)| is_stage(word))?;
@@ -138,7 +139,8 @@ fn without_stage(name: &str, render: &Render) -> Option<String> {
     render.texts().all(|(path, text)| is_values(path) || !text.contains(name)).then(|| rest.to_owned())
 }
 
-/// Returns the lowest file that declares a resource, and the name there, which has no prefix, suffix or hash.
+/// Returns the file of the lowest base that declares a resource, and the resource's name in that file. That name
+/// lacks the prefix, suffix or hash that rendering adds.
 fn declaration(kind: &str, name: &str, render: &Render, files: &Files) -> Option<(PathBuf, String)> {
     /// The kind and the name of each resource that a file declares or generates.
     struct Declared(Vec<(String, String)>);
