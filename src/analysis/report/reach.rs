@@ -92,9 +92,10 @@ impl Reach {
         Self { causes, ..self }
     }
 
-    /// Whether an earlier finding with this scope covers a finding with the scope `current`. `functions`
-    /// lists the functions that still create clients: a finding may move to another function only if its old
-    /// one was removed.
+    /// Whether an earlier finding with this scope covers a finding with the scope `current`.
+    ///
+    /// `functions` lists the functions that still create clients. A finding that moved to another function is covered
+    /// only if its old function was removed.
     pub(super) fn covers(&self, current: &Self, functions: &HashSet<&str>) -> bool {
         let covers_profiles = match (self.profiles.is_empty(), current.profiles.is_empty()) {
             (true, true) => self.except_profiles.is_subset(&current.except_profiles),

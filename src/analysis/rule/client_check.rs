@@ -101,7 +101,7 @@ fn check_family(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
     let check = &mut FileContext { file: &input, clients, options, findings: &mut found };
     if is_java(clients) {
         native::run_file_rules(&input, clients, options, check.findings);
-        // If the encoding hides every key, that already explains each missing one.
+        // In a UTF-16 file, no key can be read. The encoding explains every missing key, so skip these checks.
         if document.decoded_as_utf16().is_none() {
             check_inner_clients(&input, clients, options, check.findings);
             check.clients = input.java_client_releases(clients);

@@ -24,7 +24,7 @@ use crate::{
 #[derive(Clone, Debug)]
 pub(crate) struct ListedClient {
     pub(crate) identity: Arc<ClientIdentity>,
-    /// The clients that were merged into this entry, as requirements know them.
+    /// The keys by which requirements identify the clients that were merged into this entry.
     pub(crate) keys: Vec<ClientKey>,
     /// The client's name within Streams, Connect or MirrorMaker 2.
     pub(crate) inner: Option<String>,
@@ -70,7 +70,8 @@ pub(crate) struct ListedClient {
     pub(crate) evidence: EvidenceLevel,
     pub(crate) group: Option<String>,
     pub(crate) guarantees: Vec<ListedGuarantee>,
-    /// The same answers in the environments that were merged into this entry, which other lines may decide.
+    /// The guarantees of the environments that were merged into this entry. Their answers are the same as this
+    /// entry's, but other lines may decide them.
     pub(crate) merged_guarantees: Vec<ListedGuarantee>,
     pub(crate) placeholder_defaults: Vec<PlaceholderDefault>,
     /// Whether a producer's retry can write a record twice. `None` if that is unknown.

@@ -1,4 +1,4 @@
-//! Merges the branches and callers of a construction in source code into its clients.
+//! Merges the rows of a constructor call in source code, which has one row for each branch and caller, into clients.
 
 use super::clients::ListedClient;
 use crate::input::client::EvidenceLevel;
@@ -10,8 +10,8 @@ pub(crate) fn merge_branches(clients: Vec<ListedClient>) -> Vec<ListedClient> {
     })
 }
 
-/// Drops redundant rows, and merges the calls that do not have different known settings. Revisions are compared
-/// before this step, because each caller can lose a guarantee.
+/// Drops redundant rows, and merges the calls of a construction unless their known settings differ. Revisions are
+/// compared before this step, because each caller can lose a guarantee separately.
 pub(crate) fn rows_to_show(mut calls: Vec<ListedClient>) -> Vec<ListedClient> {
     calls.retain(|row| !row.is_redundant);
     merge(calls, "for one caller", |a, b| {
@@ -20,7 +20,8 @@ pub(crate) fn rows_to_show(mut calls: Vec<ListedClient>) -> Vec<ListedClient> {
     })
 }
 
-/// Merges the clients of one construction that satisfy `is_same`. `scope` ends the reason for a cell that differs.
+/// Merges the clients of one construction that satisfy `is_same`. If a guarantee differs between them, `scope` is
+/// appended to its reason, as in "for one caller".
 fn merge(
     clients: Vec<ListedClient>,
     scope: &str,
@@ -51,7 +52,8 @@ fn is_same_construction(a: &ListedClient, b: &ListedClient) -> bool {
         && identity(a) == identity(b)
 }
 
-/// Whether two cells are equal, or one is unknown and no written setting decides the other.
+/// Whether two answers for a guarantee can be merged. Equal answers always can. An unknown answer can be merged with
+/// a known one only if no explicit setting decides the known one.
 fn is_compatible(a: &super::clients::ListedGuarantee, b: &super::clients::ListedGuarantee) -> bool {
     match (a.answer.holds, b.answer.holds) {
         (Some(_), None) => a.location.is_none(),
@@ -83,7 +85,8 @@ fn absorb(client: &mut ListedClient, mut other: ListedClient, scope: &str) {
     for (cell, mut new) in client.guarantees.iter_mut().zip(other.guarantees) {
         let lacking_on = cell.lacking_on.union(new.lacking_on);
         if cell.answer.holds != new.answer.holds {
-            // The reason comes from an unknown cell, or else from the one that does not hold.
+            // Take the reason from the unknown answer if there is one, and otherwise from the answer that does not
+            // hold.
             if new.answer.holds < cell.answer.holds {
                 std::mem::swap(cell, &mut new);
             }

@@ -1,4 +1,4 @@
-//! Creates the findings that the engine reports itself, and no rule's check does.
+//! Creates the findings that the engine reports itself, rather than through a rule's check.
 
 use super::{
     definition::{FileRule, Rule},

@@ -74,7 +74,8 @@ impl Shortfall {
         Self { requirement: Some(unmet), ..Self::default() }
     }
 
-    /// Records the setting that is responsible. With `has_caveat`, a framework takes the guarantee away instead.
+    /// Records the setting that is responsible. If `has_caveat` is true, the cause is a framework that removes the
+    /// guarantee, and not the setting's value.
     pub(super) fn caused_by(self, key: KeyId, setting: Option<&Setting<'_>>, has_caveat: bool) -> Self {
         let is_from_worker = !has_caveat && setting.and_then(|setting| setting.by) == Some(SET_BY_WORKER);
         Self {

@@ -57,7 +57,7 @@ pub(super) fn check_client_keys(cx: &mut FileContext<'_>) {
 /// Returns the intended key, including its prefix, for a finding about a misnamed key.
 pub(crate) fn intended_key(finding: &Finding) -> Option<String> {
     let raw_key = finding.keys.first().filter(|_| PolicyFlag::MisnamedKey.applies_to(finding))?;
-    // A line without a separator lists the key that it starts with.
+    // A finding about a missing separator has a second key: the key that the line starts with.
     if let Some(key) = finding.keys.get(1) {
         return Some(key.clone());
     }
@@ -328,7 +328,7 @@ fn report_misnamed_key<'c, 'a>(
     // The name that the client receives may itself start with a client prefix.
     let prefix = PrefixKind::Plain.split(name).map_or("", |(client, _)| client.prefix());
     let renamed = format!("{}{prefix}{intended:?}", entry.key.strip_suffix(name).unwrap_or_default());
-    // A class of the Scala clients is not valid for any new key.
+    // A value such as `kafka.serializer.StringEncoder` names a Scala client class, which no new key accepts.
     let keeps_value =
         Foreign::named(name).is_none_or(|foreign| foreign.takes_value) && !entry.value.starts_with("kafka.");
     let change = (keeps_value && !file.sets_key(intended)).then(|| entry.with_key(&renamed));
@@ -362,7 +362,7 @@ fn grade_misnamed_key(
             grade.severity = Severity::Info;
         }
     }
-    // Something else certainly completes a file with a single key.
+    // A file with a single key cannot be the whole configuration, so more settings must come from elsewhere.
     if cx.file.is_scala && cx.file.document.entries().len() == 1 && !cx.options.complete {
         grade.outcome = Outcome::SilentlyDifferent;
     }

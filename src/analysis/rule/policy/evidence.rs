@@ -63,7 +63,10 @@ pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &
         || tested_keys(finding).any(|key| !input.sets_key(key) && client.may_override(key.name()))
 }
 
-/// Names the keys that a finding assumes a missing module not to set. Its fix may override them, so it is unsafe.
+/// Qualifies a finding whose client belongs to a module that was not read.
+///
+/// The finding assumes that some keys are unset, but the module may set them, so the help lists those keys. The fix
+/// is marked as unsafe, because it may override the module's values.
 pub(super) fn add_module_condition(finding: &mut Finding, input: &RuleInput<'_>) {
     let lacks_module = input.document.client().is_some_and(|client| client.lacks_only_module);
     if !lacks_module

@@ -31,7 +31,7 @@ pub(crate) struct PartRequirements {
     pub(crate) requirements: Vec<Arc<Requirement>>,
     /// Whether the part's release is a guess, so that its defaults prove nothing.
     pub(crate) is_release_guessed: bool,
-    /// Whether the preset has no finding for a demand that holds only on the guessed release.
+    /// Whether the preset accepts a demand that holds only on the guessed release, instead of reporting a finding.
     pub(crate) accepts_guess: bool,
     /// The releases that a nested `client` replaces, and the inherited requirements that must hold on them too.
     pub(crate) overruled: Option<(VersionSet, Vec<Arc<Requirement>>)>,
@@ -76,7 +76,8 @@ pub(crate) fn check_requirements(
     violations
 }
 
-/// Returns the guarantees that rest on a default, in the parts whose release `is_guessed`.
+/// Returns the guarantees that hold only because of a default of the guessed release. `is_guessed` takes the index of
+/// a part, and returns whether that part's release is a guess.
 pub(crate) fn assumed_guarantees(
     target: &CheckTarget<'_>,
     options: &Options,
@@ -167,7 +168,7 @@ fn check_part(
                 continue;
             }
             let violated = holds.map_or(FileRule::RequirementNotProved, |_| FileRule::RequirementNotMet);
-            // A setting that all roles of a file share is one finding.
+            // Name the role only for a guarantee, so that a setting shared by all roles of a file gives one finding.
             let subject =
                 if matches!(condition, RequiredCondition::Guarantee(_)) { role.name() } else { "client" };
             let mut details = requirement.message_details(condition.to_string(), subject, &because);

@@ -79,8 +79,8 @@ impl RequiredCondition<'_> {
         }
     }
 
-    /// Returns the newest release on which the client starts, supports the features that it asks for, and still
-    /// fails the condition.
+    /// Returns the newest release on which the client fails the condition. A release counts only if the client starts
+    /// on it and the release supports the features that the client configures, such as `transactional.id`.
     pub(super) fn failing_release(
         self,
         config: &ClientConfig<'_>,

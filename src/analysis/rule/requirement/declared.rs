@@ -66,12 +66,15 @@ impl Requirement {
             .chain(self.processing.iter().map(RequiredCondition::Processing))
     }
 
-    /// Whether the requirement applies to a service. Equal names need not be told apart by path.
+    /// Whether the requirement applies to a service. If several services have the same name, the requirement can use
+    /// that name without a path.
     pub(crate) fn covers_service(&self, service: ServiceName<'_>) -> bool {
         self.services.is_empty() || self.services.iter().any(|name| service.is(name))
     }
 
-    /// Whether a demand on a client with the role `before` is no longer checked if its file has the roles `now`.
+    /// Whether changing a file's roles to `now` exempts its client from one of this requirement's demands. `before`
+    /// is the client's original role. For example, a producer's demands are not checked once the file is declared a
+    /// consumer.
     pub(crate) fn stops_checking(&self, before: Role, now: &[Role]) -> bool {
         before != Role::Broker
             && !now.contains(&before)
@@ -162,10 +165,11 @@ impl Requirement {
     }
 }
 
-/// Whether a name in `profiles` selects a rendered client. `None` if its environment does not decide that.
+/// Whether `name`, an entry of `profiles`, selects a rendered client. Returns `None` if the client's environment does
+/// not decide this.
 ///
-/// `prod` also selects `prd`, `prod2`, `prod-eu` and `prod/eu`. An environment is left out only if its chart or base
-/// has another of that name, or if it is a stage before production.
+/// `prod` also selects `prd`, `prod2`, `prod-eu` and `prod/eu`. An environment is ruled out in only two cases: its
+/// chart or base has another environment called `name`, or it is a stage before production.
 fn selects_rendered(name: &String, document: &Document) -> Option<bool> {
     let environment = document.identity().rendered.as_ref()?;
     let is_early = is_before_production(&environment.name);

@@ -13,7 +13,8 @@ use crate::{
     },
 };
 
-/// Returns the line that makes `condition` independent of the default of `key`, which messages call `name`.
+/// Returns the line that sets `key` explicitly, so that `condition` no longer depends on the key's default. `name` is
+/// the key's name in messages.
 pub(super) fn explicit_setting(
     condition: RequiredCondition<'_>,
     key: KeyId,
@@ -31,8 +32,10 @@ pub(super) fn explicit_setting(
     required_edit::assignment(client.document, None, &format!("{prefix}{name}"), &value)
 }
 
-/// Finds a setting, or else two, that meets `condition` without causing a start-up failure. Returns it as
-/// `key=value`, with the edit that sets it for the required profiles, if there is one.
+/// Finds a setting that meets `condition` without causing a start-up failure. If one setting is not enough, tries
+/// two.
+///
+/// Returns the remedy as `key=value`. If an edit can apply it to the required profiles, returns that edit too.
 pub(super) fn find_remedy(
     requirement: &Requirement,
     condition: RequiredCondition<'_>,
@@ -79,7 +82,8 @@ pub(super) fn find_remedy(
     let meets = |lines: &[(String, String)]| {
         let changed = config.with_changes(lines, &[], &prefix);
         changed.resolve_one(client.inner, effective.version).is_some_and(|after| {
-            // The next run reports a caveat that remains, with its own remedy.
+            // Accept the change even if a caveat remains, provided that the caveat has a remedy. The next run reports
+            // it.
             let caveat = condition.guarantee().and_then(|own| after.deciding_caveat(own));
             let holds =
                 condition.is_met_by(&after) == Some(true) || caveat.is_some_and(|one| one.remedy.is_some());
