@@ -110,7 +110,7 @@ impl Applications {
             .collect();
         Assembly {
             claimed,
-            // They lead from a served file to the module's code and containers.
+            // The module's own files link a served file to the module's code and containers.
             borrowed: application.own_files(files).take_while(|_| has_server).cloned().collect(),
             profiles: application.profiles.clone(),
             gaps: application.gaps(!clients.is_empty()),

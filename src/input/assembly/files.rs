@@ -88,7 +88,8 @@ pub(crate) trait ProjectInfo: Send + Sync {
         None
     }
 
-    /// Whether `complete` is set for a file, also by the project whose requirements it inherits.
+    /// Whether `complete` is set for a file. If the file inherits requirements, the project that defines them must
+    /// set it too.
     fn is_complete(&self, _file: &Path) -> bool {
         false
     }
@@ -98,8 +99,8 @@ pub(crate) trait ProjectInfo: Send + Sync {
         None
     }
 
-    /// Returns the variables that a line gives to containers that run a module, each with that module. `directory`
-    /// selects the project.
+    /// Returns the environment variables that a line of a file sets for containers that run a module. Each variable
+    /// is paired with that module. `directory` selects the project.
     #[cfg(feature = "tree-sitter")]
     fn linked_variables(
         &self,
@@ -116,7 +117,8 @@ pub(crate) trait ProjectInfo: Send + Sync {
         false
     }
 
-    /// Returns the rendered files that stand for the files of a directory, as far as `reader` may refer to them.
+    /// Returns the rendered files that replace the files of a directory. Only the files that `reader` may refer to
+    /// are included.
     fn rendered_from(&self, _directory: &Path, _reader: &Source) -> Vec<Source> {
         Vec::new()
     }

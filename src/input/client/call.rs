@@ -1,15 +1,17 @@
 //! The call in source code that creates a client.
 
-/// One way in which code reaches a construction. Its branches are separate clients for the rules.
+/// One call path by which code reaches a client's constructor. The rules check each branch of it as a separate
+/// client.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ConstructionCall {
     /// The function from which the construction was reached. The client's name starts with it.
     pub(crate) caller: String,
-    /// A number that the branches of one call share, and that differs between the caller's calls.
+    /// Identifies the call among the calls of `caller`. All branches of one call have the same number.
     pub(crate) number: usize,
     /// The hashes of the key and the value of each known setting.
     pub(crate) settings: Vec<(u64, u64)>,
-    /// Whether this branch needs a written default to be overridden, which nothing in the repository does.
+    /// Whether this branch runs only if a default in the code is overridden, and nothing in the repository overrides
+    /// it.
     pub(crate) is_hypothetical: bool,
 }
 

@@ -9,8 +9,8 @@ use crate::{
     input::{assembly::Files, client::LayeredClient},
 };
 
-/// Returns the files outside tests that import the file of `client` and name the function or variable that
-/// provides it.
+/// Returns the non-test files that may get `client` from its factory. Such a file imports the client's file, and
+/// mentions the function or variable that provides the client.
 pub(crate) fn factory_callers(client: &LayeredClient, files: &Files) -> Vec<PathBuf> {
     struct Importers(Vec<SourceFile>);
     let Some(call) = &client.call else { return Vec::new() };

@@ -181,7 +181,7 @@ impl ModuleView<'_> {
         let ancestors = files.ancestors(directory).filter(|root| {
             root.starts_with(self.module.search_root()) || directory.starts_with(root.join(name))
         });
-        // A package is on the search path only for a script in it.
+        // A directory with `__init__.py` is a package. It is on Python's search path only for a script inside it.
         let roots = ancestors
             .flat_map(|root| [root.to_owned(), root.join("src")])
             .filter(|root| !has(root, "__init__.py"));

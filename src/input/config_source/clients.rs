@@ -45,7 +45,8 @@ pub(crate) fn build_clients(
         let profile = is_specific(environment, &bound).then(|| environment.profiles.join(","));
         let drafts: Vec<_> =
             bound.clients.into_iter().map(|draft| (fingerprint(&draft, environment), draft)).collect();
-        // Rules about transactions compare the clients of one profile, changed or not.
+        // Rules about transactions compare all clients of one profile, including those that the profile does not
+        // change.
         let needs_all = drafts.iter().any(|(fingerprint, _)| !seen.contains_key(fingerprint))
             && drafts.iter().any(|(_, draft)| draft.is_set_in_file("transactional.id"));
         for (fingerprint, draft) in drafts {
@@ -178,8 +179,10 @@ fn is_shared(level: &Level) -> bool {
     level.served.as_ref().is_some_and(|scope| scope.is_shared)
 }
 
-/// Returns the source to list a client under in place of a served one: a file of its module, whose build gives the
-/// release, or else a file of its own service.
+/// Returns the property source to list a client under. This is `owner`, unless a config server serves `owner`.
+///
+/// In that case, a file of the client's module is preferred, because the module's build determines the release. The
+/// next choice is a served file that belongs only to the client's service.
 fn listing_level<'a>(owner: &'a Level, environment: &'a Environment) -> &'a Level {
     let others = environment.levels.iter().filter(|level| level.source.file.is_some());
     let preference = |level: &&Level| {
@@ -239,8 +242,10 @@ fn new_client_for_container(draft: &ClientDraft, container: &LayeredClient) -> L
     client
 }
 
-/// Adds an open layer for the application's own files, above the framework's defaults. Returns another for the
-/// delivery settings whose placeholders those files may define, which belongs on top.
+/// Adds an open layer for the application's own files, which were not read. It goes above the framework's defaults.
+///
+/// Those files may also define placeholders that delivery settings use. If so, returns a second open layer for these
+/// settings, which the caller must put on top.
 fn open_lower_layers(
     client: &mut LayeredClient,
     draft: &mut ClientDraft,
@@ -279,7 +284,7 @@ fn finish_client(
         environment.is_fragment.then(|| open_lower_layers(&mut client, &mut draft, environment)).flatten();
     let mut layers = build_layers(draft.settings, environment);
     if let Some(reason) = draft.open {
-        // Above the framework's defaults, which come first.
+        // Insert the open layer above the framework's defaults, which are the first layer.
         layers.insert(layers.len().min(1), ClientLayer::open(reason));
     }
     client.layers.extend(layers);

@@ -24,7 +24,8 @@ pub(crate) struct ResourceLayout {
     pub(crate) single_file: Option<PathBuf>,
     /// The files of the application's config server.
     pub(crate) repository: Option<Arc<ConfigRepository>>,
-    /// The application's name in `repository`, if it has no other files. `single_file` is then its first file.
+    /// The application's name in `repository`, if all of its files are in that repository. `single_file` is then the
+    /// first of those files.
     pub(crate) served_name: Option<String>,
     /// Whether the application has files of its own that are not in the project.
     pub(crate) lacks_module: bool,

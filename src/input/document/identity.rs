@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use crate::{base::text::join_and, kafka::Role};
 
-/// Identifies a container that runs a module. The manifests of two stages often use one workload name.
+/// Identifies a container that runs a module. The id includes the manifest, because the manifests of two stages often
+/// use the same workload name.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct ContainerId {
     /// The Compose service or workload, such as `workload shop`.
@@ -38,7 +39,8 @@ pub(crate) fn describe_environments(names: &[String]) -> String {
 pub(crate) struct ClientIdentity {
     /// The name of the service, which is unique in a run.
     pub(crate) service: String,
-    /// The name without the location that `service` gets if another service of the run has the same name.
+    /// The service's name without its location. It is set if `service` includes the location, which happens if
+    /// another service of the run has the same name.
     pub(crate) short_service: Option<String>,
     /// The service's directory or file, relative to the project. Empty if `ackward.toml` names the service.
     pub(crate) location: String,
@@ -113,7 +115,8 @@ impl ClientIdentity {
         }
     }
 
-    /// Removes the service's path from an id or name. It is there only if a run includes a service of the same name.
+    /// Removes the service's path from an id or name. The path is only present if the run has another service with
+    /// the same name.
     pub(crate) fn without_location(&self, text: &str) -> String {
         text.replacen(&format!(" ({})", self.location), "", 1)
     }

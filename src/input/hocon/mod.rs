@@ -97,8 +97,10 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
     Some(deployment.with_gaps(gaps))
 }
 
-/// Whether a file beside `path` replaces one of its delivery settings, and has no client of its own. Such a
-/// file only has an effect if code stacks it on top. A stage's file leaves the other stages unchanged.
+/// Whether another file in the same directory is an overlay for `path`.
+///
+/// An overlay replaces a delivery setting of `path` and has no client of its own, so it only has an effect if code
+/// stacks it on top. A file that is named after a stage does not count, because it leaves the other stages unchanged.
 fn has_overlay(path: &Path, config: &HoconConfig<'_>, files: &Files) -> bool {
     let replaces = |name: &str| {
         DeliveryUse::Decisive.keys().any(|key| name.ends_with(key))

@@ -58,7 +58,7 @@ impl Assembler for Overlays {
         if files.project().is_rendered(path) {
             return assembly;
         }
-        // Only a chart's values lead to the overrides outside its directory.
+        // A change in another directory is reported here only if `path` is a chart's values file.
         let is_own = |file: &Path| {
             file == path || file.parent() != path.parent() && chart_of_values(path, files).is_some()
         };
@@ -102,7 +102,8 @@ fn clients_in(source: &Source, files: &Files) -> Vec<LayeredClient> {
     read_deployment(source, &NoNeighbours, inputs).map(|read| read.clients).unwrap_or_default()
 }
 
-/// Whether a patch only changes settings that its target's clients have, so that it adds no client.
+/// Whether a patch only changes settings that the clients in its target already have. Such a patch cannot add a
+/// client.
 fn edits_only_listed_clients(change: &Change, files: &Files) -> bool {
     let [(at, _)] = &change.places[..] else { return false };
     if change.is_opaque
@@ -153,7 +154,8 @@ fn first_line(source: &Source, span: Span) -> Span {
     Span::new(span.start, span.start + source.text(span).lines().next().map_or(0, str::len))
 }
 
-/// Lists a template that may hold a client, and claims one that cannot, so that it is not listed.
+/// Adds a gap for a template that may contain a client. A template that cannot contain one is claimed instead, so
+/// that it is not listed as unchecked.
 fn add_template(path: &Path, files: &Files, assembly: &mut Assembly) {
     let Some(source) = files.scan(path).ok().filter(|source| source.contains_any(&["{{"])) else { return };
     let (text, chart) = (String::from_utf8_lossy(source.bytes()), charts_around(path, files).last());
@@ -204,7 +206,8 @@ fn tuned_key(change: &Change) -> Option<KeyId> {
     names.find_map(|name| tuning_key(name))
 }
 
-/// Opens the keys that a patch or an override may change, and marks the clients that are read from one.
+/// Adds open layers for the keys that a patch or an override may change. Also marks the clients that were read from a
+/// patch or an override.
 pub(crate) fn mark_overlaid_clients(assembly: &mut Assembly, files: &Files) {
     assembly.clients.retain_mut(|client| {
         let is_deployed =
@@ -231,7 +234,8 @@ pub(crate) fn mark_overlaid_clients(assembly: &mut Assembly, files: &Files) {
     });
 }
 
-/// Opens a worker in a values file for the keys that the templates set. Returns `false` if they define the worker.
+/// Handles a Connect worker that is configured in a values file. Adds an open layer for the keys that the chart's
+/// templates set. Returns `false` if the templates define the worker themselves.
 fn mark_values_worker(client: &mut LayeredClient, files: &Files) -> bool {
     let path = files.path(&client.file);
     let Some(chart) = chart_of_values(&path, files) else { return true };

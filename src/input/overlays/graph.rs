@@ -18,7 +18,7 @@ pub(super) struct Overlay {
     pub(super) directory: PathBuf,
     pub(super) manifest: PathBuf,
     pub(super) contents: Kustomization,
-    /// Its references and those of its builtin configurations, each with the file that holds it.
+    /// The references of the kustomization and of its builtin configurations, each with the file that contains it.
     pub(super) references: Vec<(Source, Reference)>,
     /// A step whose effect is not in the project.
     pub(super) unread_step: Option<FileSpan>,
@@ -66,7 +66,8 @@ impl Overlay {
         Some(Self { directory: directory.into(), manifest, contents, references, unread_step })
     }
 
-    /// Returns the files and directories that it names for some purposes.
+    /// Returns the files and directories that the kustomization refers to, if `follows` accepts the reference's
+    /// purpose.
     pub(super) fn paths(&self, follows: fn(Purpose) -> bool) -> impl Iterator<Item = PathBuf> {
         let references = self.references.iter().filter(move |(_, one)| follows(one.purpose));
         references.filter_map(|(_, one)| resolve(&self.directory, one))

@@ -35,7 +35,8 @@ pub(super) fn guarantee_key(name: &str) -> Option<&'static str> {
     is_kafka.then_some(key)
 }
 
-/// Returns the client key that a name ends with. Addresses, ids and credentials are expected to differ.
+/// Returns the client key that a name ends with. Returns `None` for addresses, ids and credentials, because those are
+/// expected to differ between environments.
 pub(super) fn tuning_key(name: &str) -> Option<KeyId> {
     let name = name.to_ascii_lowercase().replace(['_', '-'], ".");
     let has_prefix = mentions(&name, "kafka producer consumer");

@@ -73,7 +73,8 @@ fn is_read_by_chart(file: &Path, chart: &Path, files: &Files) -> bool {
     entry.map(file_name).is_some_and(is_standard_entry) || files.cached(chart, probe).0
 }
 
-/// The units of each values override, local dependency, and file that a kustomization names.
+/// Maps a path to the units that use it. It covers values overrides, local dependencies, and the files that a
+/// kustomization names.
 struct UnitIndex(HashMap<PathBuf, Vec<RenderUnit>>);
 
 impl UnitIndex {
@@ -224,7 +225,7 @@ fn aggregates_environments(overlay: &Overlay, root: &Path, files: &Files) -> boo
     let mut seen = HashSet::new();
     let mut used =
         overlay.children(|_| true, files).into_iter().flat_map(|child| child.closure(|_| true, files));
-    // Two users of one base are variants of it.
+    // If two of the listed kustomizations use the same base, they are variants of that base.
     used.any(|one| !one.contents.is_component && (is_named(&one) || !seen.insert(one.directory.clone())))
 }
 

@@ -192,7 +192,8 @@ fn value_paths(text: &str) -> impl Iterator<Item = BTreeSet<String>> {
     keys.filter(|keys| !keys.is_empty())
 }
 
-/// Returns the paths that templates use in the value of a guarantee's setting, or in a condition or loop around a client.
+/// Returns the paths of the values that may decide a guarantee. A template uses such a value either in a setting that
+/// decides a guarantee, or in a condition or loop around a client.
 fn deciding_paths(templates: &[String]) -> Vec<BTreeSet<String>> {
     let (mut deciding, mut is_indirect) = (BTreeSet::new(), false);
     for template in templates.iter().filter(|text| text.contains("{{") && has_client_settings(text)) {

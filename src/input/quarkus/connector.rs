@@ -80,7 +80,7 @@ pub(super) fn client(
     draft
 }
 
-/// Returns the prefixes of a channel's attributes, the winner last.
+/// Returns the prefixes of a channel's attributes, from lowest to highest priority.
 fn levels<'a>(channel: &'a Channel<'_>) -> [&'a str; 3] {
     ["kafka", CONNECTOR, &channel.prefix]
 }

@@ -118,7 +118,8 @@ fn check_servers_in_configuration(binder: &Binder<'_>) -> Option<Problem> {
 /// Returns Spring Boot's Kafka properties, overridden by the binder's.
 fn merged_settings(binder: &Binder<'_>, role: ClientKind, side: &str) -> Vec<LayerSetting> {
     let mut settings = boot::kafka_properties(binder, role, "ByteArray");
-    // Binders from 4.2, which comes with Spring Boot 3.4, let the connection details win. 5.0.5 no longer does.
+    // From binder 4.2, which comes with Spring Boot 3.4, the connection details take precedence. From binder 5.0.5,
+    // they no longer do.
     boot::prefer_typed_bootstrap_servers(&mut settings, binder.boot_releases(releases!("3.8.1".."4.1.2")));
     settings.extend(
         binder
@@ -242,7 +243,7 @@ fn check_default_acks(binder: &Binder<'_>, binding: &Binding<'_>, draft: &Client
                 .with_releases(releases_defaulting_to_acks_1(binder)),
         );
     }
-    // One finding for all bindings, where possible.
+    // Point at the binder's properties if there are any, so that all bindings share one finding.
     let at = environment.definitions_under(BINDER).first().copied().unwrap_or(binding.declared);
     let problem = Problem::new("binder-default-acks", format!("{BINDER}.required-acks"));
     Some(
@@ -288,7 +289,7 @@ fn configure_consumer(
     scopes: &[String],
     draft: &mut ClientDraft,
 ) {
-    // `filterStreamManagedConfiguration`
+    // The binder removes this key in `filterStreamManagedConfiguration`.
     draft.settings.retain(|setting| setting.key != "group.id");
     let commits = draft.winning_setting("enable.auto.commit").cloned();
     if remove_if(&mut draft.settings, "enable.auto.commit", |value| value.eq_ignore_ascii_case("true")) {
@@ -324,8 +325,10 @@ fn configure_consumer(
     draft.settings.extend(scopes.iter().flat_map(start_offset));
 }
 
-/// Returns the caveat of an `enable.auto.commit=true` that only newer binders remove. From 2.2.0 they remove
-/// Spring Boot's typed property, and from 3.2.6 also the entry of a map.
+/// Returns the caveat that an old binder may keep `enable.auto.commit=true`.
+///
+/// From 2.2.0, the binder removes the setting if it comes from Spring Boot's typed property. From 3.2.6, the binder
+/// also removes it if it comes from a map.
 fn kept_auto_commit(binder: &Binder<'_>, setting: &LayerSetting) -> Option<Caveat> {
     let location = setting.location()?;
     let name = location.raw_key.to_ascii_lowercase();
@@ -406,8 +409,11 @@ fn streams_client_settings(binder: &Binder<'_>, prefix: &str) -> Vec<LayerSettin
     copied
 }
 
-/// Returns a Streams client for each function that is one of several or has its own `configuration`, on top of
-/// the binder's client `shared`. Marks that client as unused if no function is left for it.
+/// Returns a Streams client for each function that needs its own. A function needs one if it has its own
+/// `configuration`, or if there are several Streams functions.
+///
+/// Each of these clients starts from the settings of `shared`, the binder's client. Marks `shared` as unused if every
+/// function has its own client.
 pub(super) fn function_clients(
     binder: &Binder<'_>,
     code: &DeclaredClients,

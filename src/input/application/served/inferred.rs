@@ -22,7 +22,7 @@ const OTHER_USES: [&str; 5] = [".java", ".kt", "Chart.yaml", "kustomization.yaml
 /// The usual names of a directory that the server searches for every application.
 const SHARED_DIRECTORIES: [&str; 7] =
     ["application", "base", "common", "commons", "defaults", "global", "shared"];
-/// The usual names of one client's own file. Such files alone name no application.
+/// The usual names of a file that configures a single client. Such a name is not evidence of an application.
 const CLIENT_FILES: [&str; 4] =
     ["admin.properties", "consumer.properties", "producer.properties", "streams.properties"];
 
@@ -144,7 +144,8 @@ fn bind_locations(repository: &ConfigRepository) -> Vec<SearchLocation> {
         let directory = &*location.directory;
         let Some(own) = owners.get(directory) else { continue };
         let relative = directory.strip_prefix(&repository.directory).unwrap_or(directory);
-        // Spring Boot itself reads `config/application.yml`, so that directory names nothing.
+        // Spring Boot itself reads `config/application.yml`, so `config` is not the name of an application or a
+        // profile.
         let parts = relative.iter().filter_map(|part| part.to_str()).filter(|part| *part != "config");
         let (stages, others): (Vec<&str>, Vec<&str>) = parts.partition(|part| names::is_usual_profile(part));
         let profile = stages.last().map(|stage| (*stage).to_owned());

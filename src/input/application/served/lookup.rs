@@ -35,7 +35,8 @@ pub(crate) fn config_repository_of(path: &Path, files: &Files) -> Option<Arc<Con
     named.or_else(|| inferred::repository(top.as_deref().unwrap_or(directory), files).filter(serves))
 }
 
-/// Whether a file has Spring properties, or may be a profile of a file that has.
+/// Whether a file has Spring properties, or may be a profile variant of such a file, as `orders-prod.yml` is of
+/// `orders.yml`.
 fn is_spring_file_or_variant(path: &Path, files: &Files) -> bool {
     let stem = file_stem(path);
     let mut bases = stem.match_indices('-').flat_map(|(end, _)| {

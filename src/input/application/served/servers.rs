@@ -30,7 +30,7 @@ const SERVER_LIBRARIES: [&str; 1] = ["cloud-config-server"];
 /// The Spring Cloud Config settings in a module's own files.
 #[derive(Default)]
 struct ConfigUse {
-    /// The server that the module is, if it serves files of the project.
+    /// The config server that the module runs, if that server serves files of the project.
     server: Option<Arc<ConfigServer>>,
     /// The application names that the module asks a server for.
     names: Vec<String>,
@@ -105,7 +105,8 @@ fn native_server(
     Some(ConfigServer { defined_in: layout.resources.clone(), search_paths: paths, doubt })
 }
 
-/// Returns the directories that a native server searches by default, except those with only its own main file.
+/// Returns the directories that a config server with the `native` profile searches by default. A directory is omitted
+/// if it holds only the server's own main file.
 fn default_locations(
     environments: &[Environment],
     layout: &ResourceLayout,

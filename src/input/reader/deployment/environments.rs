@@ -101,14 +101,16 @@ pub(crate) fn containers_running(path: &Path, files: &Files) -> Arc<[ContainerId
     Arc::clone(&files.cached(&module, find).0)
 }
 
-/// Whether the preset of `manifest` makes a linked container an environment of its module.
+/// Whether a linked container counts as an environment of its module. Except for a plain build, this depends on the
+/// preset of `manifest`.
 fn is_followed(link: &ModuleLink, manifest: &Path, files: &Files) -> bool {
     link.is_plain_build || files.project().inputs(manifest).contains(InputKind::ModuleEnvironments)
 }
 
 #[cfg(feature = "tree-sitter")]
 fn clients_in_code(module: &Path, environments: &[ModuleEnvironment], files: &Files) -> Vec<LayeredClient> {
-    // These clients are listed under their source files, so the manifest's own status would not reach them.
+    // Skip excluded and test manifests here. These clients are listed under their source files, so the manifest's
+    // exclusion would not apply to them later.
     let is_checked =
         |one: &&ModuleEnvironment| !files.project().is_excluded_or_test(&files.path(&one.container.file));
     let environments: Vec<_> = environments.iter().filter(is_checked).collect();
@@ -135,7 +137,7 @@ pub(super) fn unaccounted_clients(
             && is_followed(link, manifest, files)
             && manifests(module, files).contains(manifest)
             && ModuleEnvironment::binds_variables(&container, module, files);
-        // A pin in the module's files must not override one of these variables.
+        // Depend on the module's files, because a value pinned there must not override one of these variables.
         for client in clients.iter_mut().filter(|_| !is_accounted) {
             client.depends_on.extend(ModuleEnvironment::application_files(module, files));
         }
@@ -180,7 +182,7 @@ pub(crate) fn linked_modules(manifest: &Path, files: &Files) -> Vec<PathBuf> {
     if has_syntax_error(manifest, files)
         && let Some((source, directory)) = scan(manifest, files).zip(manifest.parent())
     {
-        // The error may hide the link itself.
+        // The syntax error may hide the line that links a container to its module.
         let may_run =
             |module: &&PathBuf| manifest.starts_with(module) || source.contains_any(&[file_name(module)]);
         modules.extend(ProjectTree::around(directory, files).modules.iter().filter(may_run).cloned());
@@ -209,7 +211,8 @@ fn definitions(variable: &LayerSetting) -> impl Iterator<Item = FileSpan> {
         .flat_map(|at| [FileSpan::from(at.entry())].into_iter().chain(at.via.clone()))
 }
 
-/// Returns a gap for the first variable that suggests a client, if no linked container in its file receives it.
+/// Returns a gap for the first environment variable that suggests a client but reaches no container that is linked to
+/// a module. Only files with such a container are checked.
 pub(super) fn unread_neighbour(deployment: &Deployment) -> Option<Gap> {
     let source = Some(deployment.document.source()).filter(|_| !deployment.modules.is_empty())?;
     let variables = deployment.modules.keys().flat_map(|index| deployment.clients[*index].settings());
@@ -226,8 +229,8 @@ pub(super) fn unread_neighbour(deployment: &Deployment) -> Option<Gap> {
     Some(Gap::new("environment", "environment variables", reason))
 }
 
-/// Returns the variables that a line gives to containers that run a module, each with that module. `directory`
-/// selects the project.
+/// Returns the environment variables that a line of `file` sets for containers that run a module. Each variable is
+/// paired with that module. `directory` selects the project.
 #[cfg(feature = "tree-sitter")]
 pub(crate) fn linked_variables(
     file: &Path,

@@ -112,7 +112,7 @@ impl Neighbours for DeploymentNeighbours<'_> {
         if base == self.path {
             self.compose_file(&upper?).map(Companion::Override)
         } else if upper.as_deref() == Some(self.path) {
-            // The base cannot check an override that is invalid YAML.
+            // An override that is invalid YAML cannot be checked as part of its base file, so it gets no base.
             self.compose_file(self.path).and(self.compose_file(&base)).map(Companion::Base)
         } else {
             self.compose_file(&base)

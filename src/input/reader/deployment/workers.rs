@@ -145,7 +145,8 @@ fn worker_of(connector: &ConnectMember, directory: &Path, files: &Files) -> Opti
         let Some(least) = candidates.clone().map(distance).min() else { continue };
         let mut nearest = candidates.filter(|worker| distance(worker) == least);
         let newest = nearest.clone().max_by_key(|worker| worker.release)?;
-        // The engine compares the environments of one rendered worker.
+        // Workers that are rendered from the same file may differ here, because the engine compares their
+        // environments later.
         let origin = |worker: &ConnectMember| files.project().origin_of(&worker.anchor.source);
         let agrees = |worker: &ConnectMember| {
             worker.policies == newest.policies || origin(worker).is_some() && origin(worker) == origin(newest)

@@ -81,7 +81,8 @@ const INDIRECT_OVERRIDES: &[&str] = &[
     "valuesfrom",
 ];
 
-/// Returns a gap for each resource that may hold or change a client outside `listed`, and the resource's span.
+/// Returns a gap for each resource that may contain or change a client, together with the resource's span. Lines
+/// inside the `listed` spans are ignored.
 pub(super) fn find_overrides(text: &str, listed: &[Span], path: &Path, files: &Files) -> Vec<(Gap, Span)> {
     if !RESOURCES.iter().any(|(_, group, ..)| text.contains(group)) {
         return Vec::new();
