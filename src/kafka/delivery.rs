@@ -21,7 +21,8 @@ pub(crate) enum DeliveryUse {
     Unclaimed,
 }
 
-/// Each setting with its uses, and the endings of its names in charts, in lower case and without separators.
+/// The delivery settings, as `(key, uses, name endings)`. The endings identify the setting in a chart, such as
+/// `maxinflight`. They are in lower case and have no separators.
 const SETTINGS: [(&str, &[DeliveryUse], &[&str]); 14] = [
     ("acks", EVERY_USE, &["acks"]),
     ("auto.offset.reset", &[Shown], &[]),
@@ -52,7 +53,7 @@ impl DeliveryUse {
     }
 }
 
-/// Returns each ending of a name in a chart, after the key that such a name sets.
+/// Returns a `(key, ending)` pair for each name ending that identifies a delivery setting in a chart.
 pub(crate) fn delivery_name_endings() -> impl Iterator<Item = (&'static str, &'static str)> {
     SETTINGS.iter().flat_map(|(key, _, endings)| endings.iter().map(move |ending| (*key, *ending)))
 }

@@ -1,4 +1,4 @@
-//! Saves the typed inputs of clients as pipelines in `ackward.toml`.
+//! Saves the inputs that the user entered for clients as pipelines in `ackward.toml`.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -176,8 +176,8 @@ impl Sizing {
         Ok(Target { config, writer: file, id, edit })
     }
 
-    /// Returns the keys of `[pipeline.transaction]` for the typed inputs. An input that the files supply, or that
-    /// was withdrawn at the prompt, has no value.
+    /// Returns the keys of `[pipeline.transaction]` for the inputs that the user entered. The value is `None` if the
+    /// files supply the input, or if the user withdrew it at the prompt.
     fn typed_inputs(
         &self,
         query: &Query,
@@ -210,8 +210,9 @@ impl Sizing {
         keys
     }
 
-    /// Whether naming `file` under the writer's role would change which clients `check` finds in it, or how sure it
-    /// is of them. A pipeline with an `id` avoids that.
+    /// Whether listing `file` under the writer's role would change the results of `check`. The role can change which
+    /// clients are found in the file, or how certain they are. A pipeline with an `id` avoids this, because it sets
+    /// no roles.
     fn role_would_change(&self, writer: &Participant, file: &Path) -> Result<bool, SizingError> {
         if self.said.writers().any(|(_, path)| self.absolute(path) == file) {
             return Ok(false);

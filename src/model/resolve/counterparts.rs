@@ -40,7 +40,8 @@ pub(crate) struct PairingKey<'a> {
     pub(crate) listeners: &'a [Listener],
     /// A hash of the client's settings, by which it is recognised under another name.
     pub(crate) settings_hash: Option<u64>,
-    /// A summary of the client's behaviour. Of clients that no name tells apart, equal ones are paired first.
+    /// A summary of the client's behaviour. If names cannot tell clients apart, those with equal behaviour are paired
+    /// first.
     pub(crate) behavior: String,
 }
 
@@ -48,7 +49,7 @@ impl<'a> From<&ClientRef<'a>> for PairingKey<'a> {
     fn from(client: &ClientRef<'a>) -> Self {
         let (document, identity) = (client.document, client.document.identity());
         let active = document.client().into_iter().flat_map(|client| &client.profiles.active);
-        // A side may lack some profiles, so the base stands in for any of them.
+        // One side may lack some profiles. A client without a profile therefore lists none, and can stand in for any.
         let active = active.filter(|_| document.profile(None).is_some());
         let is_deployed = document.client().is_some_and(|client| client.deployed_module.is_some());
         Self {
@@ -76,7 +77,7 @@ impl<'a> From<&ClientRef<'a>> for PairingKey<'a> {
 pub(crate) enum PairedBy {
     Name,
     Role,
-    /// Only the role, and one of the two already has another counterpart.
+    /// Only the role matches, and one of the two clients already has another counterpart.
     Surplus,
 }
 
@@ -150,8 +151,10 @@ fn pair_in_service(sides: [&[Row<'_>]; 2]) -> Vec<([usize; 2], PairedBy)> {
     environments.into_iter().flat_map(pair_in_environment).chain(replaced).collect()
 }
 
-/// Pairs each profile of a service with itself. A removed one is paired with a new one that has its settings or
-/// its file, unless only one of them is for production.
+/// Pairs each profile of a service with the profile of the same name on the other side.
+///
+/// A removed profile is paired with a new profile that has the same settings or the same file. This does not happen
+/// if only one of the two is for production.
 fn pair_profiles<'a>(sides: [&[Row<'a>]; 2]) -> Vec<[&'a str; 2]> {
     let keys = |side: usize| sides[side].iter().map(|row| row.key).filter(|key| key.container.is_none());
     let mut unpaired =
@@ -173,8 +176,8 @@ fn pair_profiles<'a>(sides: [&[Row<'a>]; 2]) -> Vec<[&'a str; 2]> {
     pairs
 }
 
-/// Pairs the containers of a service. A new one is paired with itself, so that it is compared with the module.
-/// A removed one no longer runs any client.
+/// Pairs the containers of a service. A new container is paired with itself, so that its clients are compared with
+/// the module's. A removed container stays unpaired, because it no longer runs any client.
 fn pair_containers<'a>(sides: [&[Row<'a>]; 2]) -> Vec<[&'a ContainerId; 2]> {
     let mut unpaired = sides.map(|side| {
         sorted_unique(side.iter().flat_map(|row| row.key.runs_in.iter().chain(row.key.container)))
@@ -197,7 +200,8 @@ fn under_profile<'a>(rows: &[Row<'a>], profile: &str) -> Vec<Row<'a>> {
     overlay(specific, rows.filter(|row| row.key.profiles.is_empty() || is_unmentioned && row.key.is_base))
 }
 
-/// Returns the clients that run in a container: those that its variables change, and the module's others.
+/// Returns the clients that run in a container. These are the clients that its environment variables change, and the
+/// module's remaining clients.
 fn in_container<'a>(rows: &[Row<'a>], container: &ContainerId, profile: &str) -> Vec<Row<'a>> {
     let deployed = rows.iter().copied().filter(|row| row.key.container == Some(container));
     overlay(deployed.collect(), under_profile(rows, profile))

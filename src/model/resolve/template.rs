@@ -56,8 +56,11 @@ impl<'a> Template<'a> {
     }
 }
 
-/// Returns the entries of a template that may take effect, but not together with the last line of every key.
-/// Either only conditional lines override such an entry, or another branch has a delivery setting.
+/// Returns the entries of a template that take effect only in some of its branches, and that a check of the last line
+/// of each key would miss.
+///
+/// There are two kinds. One is an entry that only conditional lines override. The other is a delivery setting whose
+/// condition has another branch with a delivery setting.
 pub(crate) fn branch_dependent_entries(document: &Document) -> Vec<Entry<'_>> {
     let Some(template) = Template::of(document) else { return Vec::new() };
     let delivery: Vec<Entry<'_>> =

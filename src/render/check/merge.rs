@@ -1,5 +1,5 @@
-//! Merges the findings that a rule, requirements and a lost guarantee report for one mistake, for the formats
-//! that people read.
+//! Merges the findings about one mistake for the human-readable formats. A rule, a requirement and a lost guarantee
+//! may all report the same mistake.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -74,7 +74,7 @@ fn follows_from(failure: &Finding, finding: &Finding, facts: &Shortfall) -> bool
             .any(|span| overlap(span, finding.span))
 }
 
-/// Returns the mistakes that have several findings, other than only losses.
+/// Returns the mistakes that have several findings. A mistake whose findings are all lost guarantees is omitted.
 fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'a>> {
     let line_of = |finding: &Finding| {
         (finding.file, finding.span.map(|span| report.file(finding.file).source().line_at(span.start)))
@@ -153,8 +153,8 @@ impl Mistake<'_> {
         self.shortfalls.iter().filter(|(_, facts)| facts.requirement.is_none()).map(|(finding, _)| *finding)
     }
 
-    /// Whether another shortfall comes from the same setting. Requirements stay apart if they need different
-    /// edits, or fail for different releases or inner clients.
+    /// Whether another shortfall comes from the same setting. Requirement findings are not merged if they need
+    /// different edits, or if they fail for different releases or inner clients.
     fn shares_cause(&self, finding: &Finding, shortfall: &Shortfall) -> bool {
         let (first, facts) = &self.shortfalls[0];
         let is_compatible = |new: &UnmetRequirement| {
@@ -170,8 +170,8 @@ impl Mistake<'_> {
             && shortfall.requirement.as_ref().is_none_or(is_compatible)
     }
 
-    /// Whether an ordinary rule reports this mistake: it has the same fix, or it reports the effect of the
-    /// value that costs a guarantee.
+    /// Whether the finding of an ordinary rule reports this mistake. It does if it has the same fix, or if it reports
+    /// the effect of the value that removes a guarantee.
     fn is_explained_by(&self, rule: &Finding) -> bool {
         self.shortfalls.iter().any(|(finding, facts)| {
             let has_same_fix =
@@ -186,7 +186,7 @@ impl Mistake<'_> {
                 && demands_guarantee(facts.demands())
                 && (matches!(rule.outcome, Outcome::WeakerGuarantee | Outcome::RefusesToStart)
                     || rule.outcome == Outcome::FailsLater && rule.inner.iter().any(|client| client.is_late));
-            // A failure keeps its own finding unless it has the same releases.
+            // A finding about a failure is merged only if it applies to exactly the same releases.
             let has_same_releases = rule.clients == finding.clients
                 || rule.outcome == Outcome::WeakerGuarantee && rule.clients.overlaps(finding.clients);
             (has_same_fix || reports_effect) && has_same_releases
@@ -198,7 +198,8 @@ impl Mistake<'_> {
         let all: Vec<&Finding> = required.chain(self.losses()).chain(self.rules.iter().copied()).collect();
         let worst =
             all.iter().fold(all[0], |worst, next| if next.severity > worst.severity { next } else { worst });
-        // If the answer is unknown because of a rule's finding, that finding has the line to edit.
+        // If a rule's finding is the reason why the guarantees are unknown, use its location: that is the line to
+        // edit.
         let cause = self.rules.first().filter(|_| self.shortfalls.iter().all(|(_, facts)| !facts.is_certain));
         let mut merged = Finding {
             rule: worst.rule,
@@ -224,8 +225,8 @@ impl Mistake<'_> {
         merged
     }
 
-    /// Sets the help and the fix: a requirement's remedy, or else a rule's edit of the responsible setting. The
-    /// rule's own help may offer to give up the guarantee.
+    /// Sets the help and the fix of the merged finding. A requirement's remedy is preferred, and then a rule's edit
+    /// of the responsible setting. The rule's own help is avoided, because it may suggest giving up the guarantee.
     fn choose_edit(&self, merged: &mut Finding) {
         if let Some((required, _)) = self.requirements().find(|(_, unmet)| unmet.has_remedy) {
             (merged.help, merged.fix) = (required.help.clone(), required.fix.clone());

@@ -120,8 +120,8 @@ impl RunVerdict<'_> {
     }
 }
 
-/// Describes the risk from the clients of a passing run that lack `guarantee`, which is `Idempotent` or
-/// `ManualCommit`, and names the flag that would make the run fail.
+/// Describes the risk in a passing run whose clients lack `guarantee`, and names the flag that would make the run
+/// fail. `guarantee` is `Idempotent` or `ManualCommit`.
 fn risk_note(guarantee: DeliveryGuarantee, rows: &[ListedClient], report: &Report) -> Option<String> {
     let is_producer = guarantee.role() == Role::Producer;
     let running = rows.iter().filter(|row| row.failing_on != row.releases);

@@ -75,7 +75,7 @@ impl Layer {
         assignments.sort_by_key(|one| *one.lines.start());
         let secrets: Vec<_> = assignments.iter().filter(|one| one.public_value() != one.value).collect();
         let lines: Vec<&str> = text.lines().collect();
-        // The comment of a hidden value may quote it, or an earlier one.
+        // The comment on a hidden value may quote that value or a previous one.
         let comment = |line: usize| {
             comment_at(&lines, line).filter(|text| {
                 secrets.iter().all(|one| {

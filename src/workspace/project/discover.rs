@@ -107,7 +107,8 @@ impl Projects {
                 || self.file_system.is_repository(directory);
             let enclosing =
                 directory.parent().filter(|_| !is_root).map(|parent| self.search_cached(parent, cache));
-            // An invalid file may have requirements, but older presets never read it.
+            // An invalid enclosing file may have requirements, so it is an error. Older presets never read that file,
+            // so they ignore the error.
             project.layers[0].enclosing =
                 enclosing.filter(|found| found.is_ok() || project.has_strict_preset()).transpose()?;
             return Ok(Arc::new(project));

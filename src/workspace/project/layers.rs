@@ -136,7 +136,8 @@ impl Project {
         self.layers.iter().find_map(|layer| Some((layer, layer.exclude.matching(&file, &self.here)?)))
     }
 
-    /// Whether the preset makes requirements reach into nested projects, and pass only with proof.
+    /// Whether the preset is 2026.4 or later. Requirements then also apply to nested projects, and pass only with
+    /// proof.
     pub(crate) fn has_strict_preset(&self) -> bool {
         let named = self.layers.iter().find_map(|layer| Preset::named(&layer.config.preset.as_ref()?.value));
         named.unwrap_or(Preset::DEFAULT).includes(Edition::V2026_4)
@@ -159,7 +160,8 @@ impl Project {
         all.find(|(paths, _)| paths.matching(file, &self.here).is_some()).map(|(_, service)| service)
     }
 
-    /// Returns the nearest `[config-server]` for a file. A nested one cannot prove an inherited requirement.
+    /// Returns the nearest `[config-server]` for a file. If the file inherits a requirement, the search starts at the
+    /// project that defines it. A nested project therefore cannot meet the requirement by declaring a config server.
     pub(crate) fn config_server(&self, file: &Path) -> Option<&Arc<ConfigServer>> {
         self.enclosing_layers().find(|(_, layer)| layer.config_server.is_some())?;
         let project = self.requiring_ancestor(file).unwrap_or(self);

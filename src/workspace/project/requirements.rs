@@ -45,7 +45,8 @@ impl Project {
             .collect()
     }
 
-    /// Whether a requirement passes only with proof. A nested file cannot avoid that with an older preset.
+    /// Whether a requirement passes only with proof. This is always true if requirements are inherited, so a nested
+    /// file cannot avoid it by choosing an older preset.
     pub(crate) fn has_strict_requirements(&self) -> bool {
         self.has_strict_preset() || self.inherits_requirements()
     }
@@ -73,7 +74,8 @@ impl Project {
             .last()
     }
 
-    /// Whether a nested `[[service]]` would take a file out of an inherited requirement on its own service.
+    /// Whether a nested `[[service]]` would exempt a file from an inherited requirement by renaming its service. For
+    /// example, the requirement names the service `orders`, and the nested block declares the file as `shop`.
     pub(crate) fn renames_required_service(
         &self,
         file: &Path,
@@ -90,13 +92,15 @@ impl Project {
         })
     }
 
-    /// Whether an enclosing project fails a run on its requirements for `file`.
+    /// Whether an enclosing project has requirements for `file`, and its `fail-on` lets them fail the run.
     pub(crate) fn is_enforced_from_above(&self, file: &Path) -> bool {
         self.requiring_ancestor(file).is_some_and(|outer| outer.settings(file).fail_on.value != FailOn::Never)
     }
 
-    /// Leaves exceptions to the project that has the requirements. A file that only this project excludes is
-    /// checked against requirements alone.
+    /// Restores the enclosing project's settings for the requirement rules, because only the project that defines a
+    /// requirement may grant exceptions to it.
+    ///
+    /// If only the nested project excludes `file`, the file is still checked, but only against the requirements.
     pub(super) fn protect_inherited_requirements(&self, file: &Path, settings: &mut Settings) {
         let Some(outer) = self.requiring_ancestor(file).map(|outer| outer.settings(file)) else { return };
         let toggle = |id: &str, applies| RuleToggle { rule: Sourced::default(id.into()), applies };

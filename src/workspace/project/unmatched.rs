@@ -82,8 +82,10 @@ impl Layer {
         !self.services.is_empty() || !self.overrides.is_empty()
     }
 
-    /// Checks the `[[require]]` blocks. Unless the candidates are complete, only profiles are checked.
-    /// `roots` are the files with `root = true`, and their candidates.
+    /// Returns the paths, services and profiles of the `[[require]]` blocks that select nothing.
+    ///
+    /// Unless `is_complete` says that `candidates` is complete, only profiles are checked. `roots` lists the
+    /// configuration files with `root = true`, each with its candidates.
     pub(crate) fn unmatched_in_requirements(
         &self,
         candidates: &Candidates<'_>,
@@ -190,7 +192,8 @@ impl Layer {
         found
     }
 
-    /// Whether a requirement names a `[[service]]`, covers every file, or covers one of its remaining files.
+    /// Whether a requirement applies to the `[[service]]` block at `index`. The requirement must name the service,
+    /// cover every file, or cover one of the `files` that the block still matches.
     fn has_requirement_on_service(&self, index: usize, files: &[&PathBuf], working_dir: &Path) -> bool {
         let (own, service) = &self.services[index];
         let own: Vec<_> = files.iter().filter(|file| own.matching(file, working_dir).is_some()).collect();

@@ -31,7 +31,7 @@ pub(crate) struct GovernedFile<'a> {
 }
 
 impl GovernedFile<'_> {
-    /// Describes each way in which the file's policy lets more pass than it did `before`.
+    /// Describes each way in which the file's policy is less strict than it was `before`.
     pub(crate) fn weakenings_since(self, before: Self) -> Vec<String> {
         if before.project.excluded(before.path).is_some() {
             return Vec::new();
@@ -169,7 +169,8 @@ fn weaker_rules(old: &Settings, new: &Settings) -> impl Iterator<Item = String> 
     let mut disabled: Vec<&str> = disabled.iter().map(|rule| rule.id).collect();
     disabled.extend(ignored_former_ids(new).difference(&ignored_former_ids(old)));
     let is_lowered = |rule: &&Rule| {
-        // Without a configured severity, a requirement also fails a run that only errors fail.
+        // Without a configured severity, a requirement finding fails the run even if `fail-on` is `error`. It
+        // therefore counts as an error.
         let is_error = rule.id.starts_with("requirement-") && new.fail_on.value == FailOn::Error;
         let (usual, highest) =
             if is_error { (Severity::Error, Severity::Error) } else { (rule.severity, rule.severest) };

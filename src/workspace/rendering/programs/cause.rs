@@ -87,7 +87,7 @@ fn hide_dumps(message: &mut String) {
 fn hide_values(message: &mut String, files: &[InputFile<'_>]) {
     let encoded = message.split([' ', '\n', '"', '\'', ':']).filter(|word| looks_like_base64(word));
     let mut values: BTreeSet<&str> = files.iter().flat_map(private_values).chain(encoded).collect();
-    // A parser quotes the part of a value that it takes for a name, such as that of a function.
+    // A parser's error may quote only part of a value, such as a part that it mistakes for a function name.
     let is_part = |part: &&str| {
         part.len() >= 4 && values.iter().any(|value| !value.contains([' ', '"']) && value.contains(*part))
     };

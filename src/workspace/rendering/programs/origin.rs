@@ -1,7 +1,8 @@
 //! Traces a rendered value to the line that supplies it.
 //!
-//! Neither program reports lines. A place that holds the same text is only a candidate: it is changed in the
-//! copy, and counts if the next render shows that change in place of the value.
+//! Neither Helm nor Kustomize reports source lines. Each place with the same text is therefore only a candidate. To
+//! confirm a candidate, its text is changed in the copy and the copy is rendered again. The candidate is the origin
+//! if the changed text replaces the value in the output.
 
 use std::{cmp::Reverse, collections::HashSet, ops::Range, sync::Arc};
 
@@ -25,7 +26,8 @@ pub(super) fn trace(
 ) -> Option<DecidingLine> {
     let quoted = text.get(range.clone())?;
     let value = quoted.trim_matches(QUOTES);
-    // A changed reference must not lead to a file that was not inspected as a kustomization.
+    // Give up if a file name contains the marker. A marked reference could otherwise lead to a file that was not
+    // inspected as a kustomization.
     let names_marker = staged.files.iter().any(|file| file.path.to_string_lossy().contains(MARKER));
     if names_marker || value.contains(['\n', '&', '\\']) || value.contains(MARKER) {
         return None;
@@ -51,7 +53,8 @@ pub(super) fn trace(
             let line = if output.lines().count() == text.lines().count() {
                 output.lines().nth(index)
             } else {
-                // The value also decides whether other lines appear.
+                // The line count changed, so the value also decides whether other lines appear. Find the line by its
+                // key.
                 let same = output.match_indices(key).take(occurrence).last();
                 same.filter(|_| output.matches(key).count() == text.matches(key).count())
                     .map(|(start, _)| &output[line_around(&output, start + key.len())])

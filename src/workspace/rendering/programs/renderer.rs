@@ -127,7 +127,8 @@ fn slot<K: Eq + Hash, V: Default>(cache: &Cache<K, V>, key: K) -> Arc<V> {
     Arc::clone(lock(cache).entry(key).or_default())
 }
 
-/// Returns a copy of the inputs that gives the same client settings in every render, or the reason why none does.
+/// Returns a copy of the inputs in which values that vary between renders are masked. Fails with a reason if client
+/// settings depend on such a value, for example on the time or a random number.
 fn repeatable<'a>(staged: &Staged<'a>) -> Result<Staged<'a>, String> {
     let mut files = Vec::new();
     edit_templates(staged, |path, text| {
