@@ -73,6 +73,11 @@ pub(crate) trait ProjectInfo: Send + Sync {
         false
     }
 
+    /// Whether git tracks any file below a directory.
+    fn has_tracked_files(&self, _directory: &Path, _files: &Files) -> bool {
+        false
+    }
+
     /// Whether files have a place in a directory tree, rather than being texts supplied on their own.
     fn has_neighbours(&self) -> bool {
         false

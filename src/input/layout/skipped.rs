@@ -33,12 +33,26 @@ const TOOL_DIRECTORIES: &[&str] = &[
 const VENDORING_FILES: [&str; 7] =
     [GO_MODULE, "go.work", "Gopkg.lock", "Gopkg.toml", "glide.yaml", "composer.json", "Gemfile"];
 
+/// Entries that Maven, Gradle, sbt or Cargo create in their output directory.
+const OUTPUT_ENTRIES: [&str; 10] = [
+    "CACHEDIR.TAG",
+    "classes",
+    "generated",
+    "generated-sources",
+    "libs",
+    "maven-archiver",
+    "maven-status",
+    "resources",
+    "streams",
+    "tmp",
+];
+
 /// The reason why a directory is not searched.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum SkipReason {
     /// The directory holds a tool's data or installed packages, such as `.git` or `node_modules`.
     Tool,
-    /// A build generates the directory, such as Maven's `target`.
+    /// A build has written its output to the directory, such as Maven's `target`.
     BuildOutput,
     /// A build copies the module's own files into the directory, such as `target/classes`.
     CopiedSources,
@@ -64,12 +78,22 @@ pub(crate) fn skip_reason(directory: &Path, file_system: &dyn FileSystem) -> Opt
             && file_system.is_directory(&parent.with_file_name("src"))
             && ["main", "default"].iter().any(|name| file_system.is_directory(&parent.join(name)))
     };
+    // A Gradle subproject needs no script of its own.
+    let is_gradle_project = |module: &Path| {
+        has(module, &GRADLE_SCRIPTS)
+            || has(module, &GRADLE_SETTINGS)
+            || file_system.is_directory(&module.join("src/main"))
+                && module.ancestors().any(|above| has(above, &GRADLE_SETTINGS))
+    };
+    let is_built = || OUTPUT_ENTRIES.iter().any(|name| file_system.kind(&directory.join(name)).is_some());
     let reason = match file_name(directory) {
-        "target" if has(parent, &[POM, SBT_BUILD, "Cargo.toml"]) => SkipReason::BuildOutput,
-        "build" if has(parent, &GRADLE_SCRIPTS) || has(parent, &GRADLE_SETTINGS) => SkipReason::BuildOutput,
+        "target" if has(parent, &[POM, SBT_BUILD, "Cargo.toml"]) && is_built() => SkipReason::BuildOutput,
+        "build" if is_gradle_project(parent) && is_built() => SkipReason::BuildOutput,
         "lib" if is_in_output("build", &[SETUP_SCRIPT, PYPROJECT]) => SkipReason::BuildOutput,
         "classes" | "test-classes" if is_in_output("target", &[POM]) => SkipReason::CopiedSources,
-        "resources" if is_in_output("build", &GRADLE_SCRIPTS) => SkipReason::CopiedSources,
+        "resources" if parent.ends_with("build") && parent.parent().is_some_and(is_gradle_project) => {
+            SkipReason::CopiedSources
+        }
         "main" | "test" | "default" if is_eclipse_output() => SkipReason::CopiedSources,
         "vendor" if has(parent, &VENDORING_FILES) => SkipReason::Vendored,
         name if TOOL_DIRECTORIES.contains(&name) => SkipReason::Tool,

@@ -8,7 +8,10 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use super::{modules::has_build_file, skipped::skip_reason};
+use super::{
+    modules::has_build_file,
+    skipped::{SkipReason, skip_reason},
+};
 use crate::{
     base::{source::file_name, vfs::FileKind},
     input::assembly::Files,
@@ -60,12 +63,16 @@ impl<F: Fn(&Path) -> bool> Iterator for Walk<'_, F> {
     }
 }
 
-/// Lists the directories directly in `directory`, without the skipped ones.
+/// Lists the directories directly in `directory`, without the skipped ones. Build output is not skipped if git
+/// tracks a file in it, because some projects keep manifests in `build`.
 pub(crate) fn subdirectories(directory: &Path, files: &Files) -> Vec<PathBuf> {
     let entries = files.list(directory);
-    let searched = entries.iter().filter(|entry| {
-        entry.kind == FileKind::Directory && skip_reason(&entry.path, &**files.file_system()).is_none()
-    });
+    let is_searched = |path: &Path| match skip_reason(path, &**files.file_system()) {
+        Some(SkipReason::BuildOutput) => files.project().has_tracked_files(path, files),
+        reason => reason.is_none(),
+    };
+    let searched =
+        entries.iter().filter(|entry| entry.kind == FileKind::Directory && is_searched(&entry.path));
     searched.map(|entry| entry.path.clone()).collect()
 }
 

@@ -36,6 +36,7 @@ fn output_and_vendored_code_are_skipped_only_beside_their_build_file() {
         write_service(&project, "orders");
         project.write("orders/pom.xml", boot_pom(""));
         project.write(&format!("tools/{directory}/orders.yaml"), DEPLOYMENT);
+        project.write(&format!("tools/{directory}/classes/Tool.class"), "");
         assert_eq!(has_weak_producer(&project), is_searched, "{directory} beside {neighbour}");
     }
 }
@@ -67,4 +68,28 @@ fn a_large_directory_is_searched_completely_without_a_repository() {
         std::fs::create_dir(project.path().join(format!("empty{index}"))).unwrap();
     }
     assert!(has_weak_producer(&project));
+}
+
+#[test]
+fn manifests_in_the_output_directory_count_before_a_build_or_if_git_tracks_them() {
+    let project = Project::with(&[
+        ("build.gradle", ""),
+        ("build/k8s/orders.yaml", DEPLOYMENT),
+        ("orders/pom.xml", &boot_pom("")),
+    ]);
+    write_service(&project, "orders");
+    assert!(has_weak_producer(&project));
+    project.write("build/classes/Tool.class", "");
+    assert!(!has_weak_producer(&project));
+    project.commit();
+    assert!(has_weak_producer(&project));
+}
+
+#[test]
+fn copied_resources_of_a_subproject_without_a_script_are_no_service() {
+    let project = Project::repository(&[("settings.gradle", "include 'orders'")]);
+    write_service(&project, "orders");
+    let expected = guarantees(&project);
+    project.write("orders/build/resources/main/application.properties", "spring.kafka.producer.acks=1\n");
+    assert_eq!(guarantees(&project), expected);
 }

@@ -1,7 +1,7 @@
 //! Gives the assemblers access to flags, `ackward.toml` and build files.
 
 use std::{
-    collections::BTreeSet,
+    collections::{BTreeSet, HashSet},
     path::{Path, PathBuf},
     sync::{Arc, PoisonError},
 };
@@ -10,6 +10,7 @@ use super::{
     applied::{ReleaseOrigin, is_complete_for_requirements},
     files,
     lookup::Lookup,
+    walk::with_tracked_files,
 };
 use crate::base::source::Source;
 use crate::{
@@ -63,6 +64,19 @@ impl ProjectInfo for Lookup {
 
     fn is_requested(&self, directory: &Path) -> bool {
         self.roots.iter().any(|root| directory.starts_with(root))
+    }
+
+    fn has_tracked_files(&self, directory: &Path, files: &Files) -> bool {
+        struct TrackedDirectories(HashSet<PathBuf>);
+        let Some(top) = files.ancestors(directory).last() else { return false };
+        let tracked = files.cached(top, || {
+            let (_, paths) = with_tracked_files(top, &*self.file_system, || ());
+            let paths = paths.unwrap_or_default();
+            let directories: HashSet<&Path> =
+                paths.iter().flat_map(|path| path.ancestors().skip(1)).collect();
+            TrackedDirectories(directories.into_iter().map(Path::to_owned).collect())
+        });
+        tracked.0.contains(directory)
     }
 
     fn has_neighbours(&self) -> bool {

@@ -170,7 +170,7 @@ impl Tree {
 
 /// Runs `work` while listing the git-tracked files under `root` in parallel, and returns both results.
 #[cfg_attr(not(feature = "system"), allow(unused_variables, reason = "git needs an operating system"))]
-fn with_tracked_files<T>(
+pub(super) fn with_tracked_files<T>(
     root: &Path,
     file_system: &dyn FileSystem,
     work: impl FnOnce() -> T,
