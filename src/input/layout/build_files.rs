@@ -3,11 +3,11 @@
 use std::{path::Path, sync::Arc};
 
 use super::{
-    gradle_script::GradleScript,
+    gradle_script::{GradleScript, Projects},
     names::{GRADLE_SCRIPTS, POM},
     pom::Pom,
 };
-use crate::input::assembly::Files;
+use crate::{base::source::file_name, input::assembly::Files};
 
 /// The build files in one directory. They are empty if the directory has none.
 pub(crate) struct BuildFiles {
@@ -21,7 +21,11 @@ impl BuildFiles {
     pub(crate) fn of(directory: &Path, files: &Files) -> Arc<Self> {
         files.cached(directory, || {
             let pom = read_text(directory, POM, files).map(|text| Pom::parse(&directory.join(POM), &text));
-            let script = GRADLE_SCRIPTS.iter().find_map(|name| read_text(directory, name, files));
+            // Some builds name each script after its project, with `buildFileName`.
+            let own_names =
+                ["gradle", "gradle.kts"].map(|extension| format!("{}.{extension}", file_name(directory)));
+            let mut names = GRADLE_SCRIPTS.into_iter().chain(own_names.iter().map(String::as_str));
+            let script = names.find_map(|name| read_text(directory, name, files));
             Self {
                 has_invalid_pom: matches!(pom, Some(None)),
                 pom: pom.flatten(),
@@ -34,7 +38,8 @@ impl BuildFiles {
     pub(crate) fn has_plugin(&self, names: &[&str]) -> bool {
         let maven =
             self.pom.iter().flat_map(|pom| pom.profiles.iter().chain([pom])).flat_map(|part| &part.plugins);
-        maven.chain(&self.gradle.plugins).any(|plugin| names.contains(&plugin.as_str()))
+        let gradle = self.gradle.plugins.iter().filter(|(projects, _)| *projects == Projects::Own);
+        maven.chain(gradle.map(|(_, id)| id)).any(|plugin| names.contains(&plugin.as_str()))
     }
 
     /// Whether the build may run resources through a template engine: Gradle's `expand()`, or Maven's filtering with

@@ -7,19 +7,10 @@ use std::{
 };
 
 use super::{
-    build_files::BuildFiles,
-    dependency::Dependency,
-    jvm_modules::modules_named,
-    names::POM,
-    pom::{Parent, Pom},
+    build_files::BuildFiles, dependency::Dependency, gradle_dependencies, jvm_modules::modules_named,
+    maven_dependencies,
 };
-use crate::{
-    base::source::{file_name, normalize_path},
-    input::assembly::Files,
-};
-
-/// The maximum length of a chain of parent POMs, which guards against cycles.
-const MAX_PARENTS: usize = 16;
+use crate::{base::source::file_name, input::assembly::Files};
 
 /// The dependencies of a module's production code. Those of every Maven profile and every condition count.
 #[derive(Default)]
@@ -38,10 +29,9 @@ impl Dependencies {
     pub(crate) fn direct(module: &Path, files: &Files) -> Arc<Self> {
         struct Direct(Arc<Dependencies>);
         let collect = || {
-            let mut found = Self::default();
-            found.add_maven(module, files);
-            found.add_gradle(module, files);
-            Direct(Arc::new(found))
+            let (mut libraries, has_outside_parent) = maven_dependencies::declared(module, files);
+            libraries.extend(gradle_dependencies::declared(module, files));
+            Direct(Arc::new(Self { libraries, modules: Vec::new(), has_outside_parent }))
         };
         Arc::clone(&files.cached(module, collect).0)
     }
@@ -81,6 +71,11 @@ impl Dependencies {
         self.modules.iter().any(|module| module == other) || self.libraries.iter().any(is_published)
     }
 
+    /// Whether a dependency could not be resolved, and so may be any module of the project.
+    pub(crate) fn may_hide_module(&self) -> bool {
+        self.libraries.iter().any(|library| library.group().is_none())
+    }
+
     /// Whether the name of any library contains one of `parts`.
     pub(crate) fn has_library(&self, parts: &[&str]) -> bool {
         self.libraries.iter().any(|library| library.name_contains(parts))
@@ -90,66 +85,6 @@ impl Dependencies {
     pub(crate) fn has_unfamiliar_library(&self) -> bool {
         !self.libraries.iter().all(Dependency::is_well_known)
     }
-
-    fn add_maven(&mut self, module: &Path, files: &Files) {
-        let mut build = BuildFiles::of(module, files);
-        if build.has_invalid_pom {
-            self.libraries.push(Dependency::Unresolved(POM.into()));
-        }
-        for _ in 0..MAX_PARENTS {
-            let Some(pom) = &build.pom else { return };
-            let declared = iter::once(pom).chain(&pom.profiles).flat_map(|part| &part.dependencies);
-            self.libraries.extend(
-                declared.filter(|one| !one.is_test).map(|one| Dependency::Library {
-                    group: one.group.clone(),
-                    artifact: one.artifact.clone(),
-                }),
-            );
-            let Some(parent) =
-                pom.parent.as_ref().filter(|parent| !parent.group.starts_with("org.springframework."))
-            else {
-                return;
-            };
-            let Some(next) = find_parent(pom, parent, files) else { break };
-            build = next;
-        }
-        self.has_outside_parent = true;
-    }
-
-    /// Adds the dependencies from the module's script, and from blocks such as `subprojects` in the scripts above it.
-    fn add_gradle(&mut self, module: &Path, files: &Files) {
-        let builds: Vec<_> = files.ancestors(module).map(|above| BuildFiles::of(above, files)).collect();
-        for (level, build) in builds.iter().enumerate() {
-            for (projects, dependency) in &build.gradle.dependencies {
-                if !projects.include(module, level == 0) {
-                    continue;
-                }
-                self.libraries.push(dependency.clone());
-                // A variable of the same name may be what the expression means. The expression stays, in case it is not.
-                if let Dependency::Unresolved(expression) = dependency {
-                    let variables = builds.iter().flat_map(|build| &build.gradle.variables);
-                    let named = variables.filter(|(name, _)| expression.rsplit('.').next() == Some(name));
-                    self.libraries.extend(named.map(|(_, library)| library.clone()));
-                }
-            }
-        }
-    }
-}
-
-/// Finds a POM's parent at its relative path, in a directory above it, or among the project's modules.
-fn find_parent(pom: &Pom, parent: &Parent, files: &Files) -> Option<Arc<BuildFiles>> {
-    let directory = pom.path.parent()?;
-    let relative =
-        parent.relative_path.iter().map(|path| normalize_path(directory.join(path.trim_end_matches(POM))));
-    let above = files.ancestors(directory).skip(1).map(Path::to_owned);
-    let named = iter::once_with(|| modules_named(&parent.artifact, directory, files)).flatten();
-    let mut builds = relative.chain(above).chain(named).map(|directory| BuildFiles::of(&directory, files));
-    builds.find(|build| {
-        build
-            .pom
-            .as_ref()
-            .is_some_and(|pom| parent.artifact.is_empty() || pom.artifact.as_ref() == Some(&parent.artifact))
-    })
 }
 
 /// Returns the project's own modules that a dependency of the module `user` may mean.

@@ -20,8 +20,10 @@ pub(crate) struct GradleScript {
     pub(crate) dependencies: Vec<(Projects, Dependency)>,
     /// The coordinates that are assigned to a variable or a map key, with its name.
     pub(crate) variables: Vec<(String, Dependency)>,
-    /// The ids of the plugins that the script applies to its own project.
-    pub(super) plugins: Vec<String>,
+    /// The ids of the plugins that the script applies.
+    pub(super) plugins: Vec<(Projects, String)>,
+    /// The paths of the scripts that it applies with `apply from`. A path that is not a literal is empty.
+    pub(super) applied_scripts: Vec<(Projects, String)>,
     /// Whether the script calls `expand`, which runs files through a template engine.
     pub(super) expands_files: bool,
     /// The names in the statements that give tests to a `Test` task or declare a test suite.
@@ -65,10 +67,13 @@ impl GradleScript {
             let call = Call::new(statement, &literals);
             let Some(projects) = configured_projects(statement, &literals) else { continue };
             found.expands_files |= statement.has_word(&["expand"]);
-            if projects == Projects::Own && !statement.has_word(&["false"]) {
-                found
-                    .plugins
-                    .extend(call.argument("id").or_else(|| call.argument("plugin")).map(str::to_owned));
+            if !statement.has_word(&["false"]) {
+                let plugin = call.argument("id").or_else(|| call.argument("plugin"));
+                found.plugins.extend(plugin.map(|id| (projects.clone(), id.to_owned())));
+            }
+            if statement.has_word(&["apply"]) && statement.has_word(&["from"]) {
+                let path = call.literals.last().map_or("", |literal| literal.text);
+                found.applied_scripts.push((projects.clone(), path.to_owned()));
             }
             if statement.has_word(&TEST_TASK_WORDS) {
                 let names = statement.identifiers().chain(call.literals.iter().map(|literal| literal.text));
@@ -143,15 +148,18 @@ impl<'a> Call<'a> {
             .map(|literal| literal.text)
     }
 
-    /// Whether the statement is directly in a `dependencies` block, or is a call such as `dependencies.add(…)`.
+    /// Whether the statement is directly in a `dependencies` block, is a call such as `dependencies.add(…)`, or
+    /// substitutes a project for a library.
     fn declares_dependencies(self) -> bool {
         let block = self.statement.ancestors().find(|block| !is_control_flow(*block));
-        self.statement.head().starts_with("dependencies.")
+        self.statement.head().contains("dependencies.") && self.statement.head_span() == self.statement.span()
+            || self.statement.has_word(&["substitute"]) && self.statement.head().contains("project(")
             || block.is_some_and(|block| block.has_word(&["dependencies"]))
                 && !matches!(first_word(self.statement), "def" | "val" | "var" | "String")
     }
 
-    /// Returns the dependencies that the statement adds to production code. A platform only manages versions.
+    /// Returns the dependencies that the statement adds to production code. A platform only manages versions, unless
+    /// it is one of the project's own.
     fn dependencies(self) -> Vec<Dependency> {
         let Self { statement, literals } = self;
         // A configuration may be named by a string, as in `"testImplementation"(…)` and `add("testImplementation", …)`.
@@ -161,6 +169,7 @@ impl<'a> Call<'a> {
         if is_for_tests(configuration)
             || statement.ancestors().map(first_word).any(is_for_tests)
             || statement.has_word(&["platform", "enforcedPlatform"])
+                && !statement.has_word(&["project", "projects"])
         {
             return Vec::new();
         }

@@ -5,16 +5,19 @@
 //! | Which directories are searched? | `skipped`, `walk` |
 //! | Which module, program and build is a file in? | `modules`, `jvm_modules` |
 //! | Is a file a test? | `source_set`, `test_paths` |
-//! | What does a module depend on? | `dependencies`, from `build_files` |
+//! | What does a module depend on? | `dependencies`, from `maven_dependencies` and `gradle_dependencies` |
 //!
-//! `pom`, `script` and `statements` parse build files. Release detection in `workspace/build_files` uses them too.
+//! `pom`, `catalog`, `script` and `statements` parse build files. Release detection uses them too.
 
 mod artifact;
 mod build_files;
+mod catalog;
 mod dependencies;
 mod dependency;
+mod gradle_dependencies;
 mod gradle_script;
 mod jvm_modules;
+mod maven_dependencies;
 mod modules;
 mod names;
 mod pom;
@@ -27,6 +30,7 @@ mod walk;
 
 pub(crate) use artifact::{artifact_name, go_module_path};
 pub(crate) use build_files::BuildFiles;
+pub(crate) use catalog::Catalog;
 pub(crate) use dependencies::Dependencies;
 pub(crate) use dependency::Dependency;
 pub(crate) use gradle_script::GradleScript;

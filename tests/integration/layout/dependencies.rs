@@ -59,3 +59,94 @@ fn a_gradle_dependency_counts_in_the_projects_that_its_block_configures() {
 fn a_pom_that_cannot_be_parsed_may_have_any_dependency() {
     assert!(has_consumer(&[("orders/pom.xml", "<project><dependencies>")]));
 }
+
+/// Whether `orders` is proved idempotent, although the library `events` has a weak producer factory.
+fn is_proved(build_files: &[(&str, &str)]) -> bool {
+    let project = Project::repository(build_files);
+    write_service(&project, "orders");
+    let factory = "import org.springframework.kafka.core.*;
+@Configuration class Events {
+    @Bean ProducerFactory<String, String> factory() { return new DefaultKafkaProducerFactory<>(Map.of(\"acks\", \"1\")); }
+}";
+    project.write("events/src/main/java/Events.java", factory);
+    project.run_line("check orders --client 3.9.1 --require idempotent").completed().status == 0
+}
+
+#[test]
+fn a_module_may_be_a_dependency_in_any_notation() {
+    let (block, script) = ("dependencies { api project(':events') }", "orders/build.gradle");
+    assert!(is_proved(&[(script, "dependencies { api 'org.springframework.kafka:spring-kafka' }")]));
+    for files in [
+        &[(script, "def events = project(':events')\ndependencies { api events }")][..],
+        &[(script, "dependencies { api findProject(':events') }")],
+        &[(script, "dependencies { api project(':renamed') }")],
+        &[(script, "dependencies { api platform(project(':bom')) }"), ("bom/build.gradle", block)],
+        &[(script, "apply from: \"$rootDir/gradle/events.gradle\""), ("gradle/events.gradle", block)],
+        &[(script, "apply from: 'https://builds.example.test/events.gradle'")],
+        &[(script, "plugins { id 'shop.events' }"), ("buildSrc/src/main/groovy/shop.events.gradle", block)],
+        &[(
+            script,
+            "dependencySubstitution { substitute(module('org.apache:a')).using(project(':events')) }",
+        )],
+        &[("orders/orders.gradle", block)],
+        &[("build.gradle", "subprojects.each { p -> p.dependencies.add('api', project(':events')) }")],
+    ] {
+        assert!(!is_proved(files), "{files:?}");
+    }
+}
+
+#[test]
+fn a_maven_property_may_name_a_module() {
+    let library = "<project><groupId>shop</groupId><artifactId>events</artifactId></project>";
+    let pom = boot_pom("<dependency><groupId>shop</groupId><artifactId>${bus}</artifactId></dependency>");
+    for (property, expected) in [("<bus>events</bus>", false), ("<bus>other</bus>", true), ("", false)] {
+        let pom = pom.replace("</project>", &format!("<properties>{property}</properties></project>"));
+        assert_eq!(
+            is_proved(&[("orders/pom.xml", &pom), ("events/pom.xml", library)]),
+            expected,
+            "{property}"
+        );
+    }
+}
+
+#[test]
+fn an_alias_means_the_libraries_of_its_catalogue() {
+    let catalog = "[libraries]
+spring-kafka = { module = 'org.springframework.kafka:spring-kafka' }
+bus = 'com.acme:acme-kafka-starter:1'
+[bundles]
+all = ['spring-kafka', 'bus']";
+    for (alias, expected) in
+        [("spring.kafka", false), ("bus", true), ("bundles.all", true), ("missing", true)]
+    {
+        let script = format!("dependencies {{ implementation libs.{alias} }}");
+        assert_eq!(
+            has_consumer(&[("gradle/libs.versions.toml", catalog), ("orders/build.gradle", &script)]),
+            expected,
+            "{alias}"
+        );
+    }
+}
+
+#[test]
+fn the_connector_of_quarkus_may_come_from_a_library_or_a_convention() {
+    let connector = "dependencies { api 'io.quarkus:quarkus-messaging-kafka' }";
+    let code = "import org.eclipse.microprofile.reactive.messaging.*;
+class Orders { @Channel(\"orders\") Emitter<String> emitter; }";
+    for (script, other) in [
+        ("plugins { id 'io.quarkus' }\ndependencies { api project(':events') }", "events/build.gradle"),
+        ("plugins { id 'io.quarkus'; id 'shop' }", "buildSrc/src/main/groovy/shop.gradle"),
+    ] {
+        let project = Project::repository(&[
+            ("orders/build.gradle", script),
+            ("orders/src/main/java/Orders.java", code),
+            (
+                "orders/src/main/resources/application.properties",
+                "kafka.bootstrap.servers=kafka:9092\nquarkus.http.port=80\n",
+            ),
+            (other, connector),
+        ]);
+        let rows = guarantees(&project);
+        assert!(rows.len() == 1 && rows[0].contains("\"acks-all\":false"), "{rows:?}");
+    }
+}

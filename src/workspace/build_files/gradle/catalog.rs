@@ -1,23 +1,14 @@
 //! Reads dependencies and versions from a Gradle version catalogue (`libs.versions.toml`).
 
-use std::{collections::BTreeMap, path::Path};
+use std::path::Path;
 
-use serde::Deserialize;
 use toml::{Spanned, Value};
 
 use crate::{
     base::source::file_name,
+    input::layout::Catalog,
     workspace::build_files::{coordinates::Coordinates, evidence::Evidence},
 };
-
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct Catalog {
-    versions: BTreeMap<String, Spanned<Value>>,
-    libraries: BTreeMap<String, Spanned<Value>>,
-    plugins: BTreeMap<String, Spanned<Value>>,
-    bundles: BTreeMap<String, Vec<String>>,
-}
 
 /// Returns a catalogue's libraries, bundles and plugins with their accessors, such as `libs.kafka.clients`.
 /// `is_overridden` tests whether a script also sets a named version.
@@ -26,11 +17,10 @@ pub(super) fn read(
     text: &str,
     is_overridden: impl Fn(&str) -> bool,
 ) -> Vec<(String, Coordinates)> {
-    let Ok(catalog) = toml::from_str::<Catalog>(text) else { return Vec::new() };
+    let catalog = Catalog::parse(text);
     let prefix = file_name(path).split('.').next().unwrap_or_default();
-    let accessor = |section: &str, name: &str| format!("{prefix}.{section}{}", name.replace(['-', '_'], "."));
     let entry = |(group, artifact): (String, String), value: &Spanned<Value>| {
-        let version = catalog.version_of(value);
+        let version = version_of(&catalog, value);
         let evidence =
             Coordinates::kind(&group, &artifact).zip(version.as_ref()).map(|(kind, (version, at, name))| {
                 let label = if artifact.is_empty() { &group } else { &artifact };
@@ -41,21 +31,19 @@ pub(super) fn read(
             });
         Coordinates { group, artifact, has_version: version.is_some(), evidence }
     };
-    let libraries = catalog.libraries.iter().filter_map(|(name, library)| {
-        Some((accessor("", name), entry(coordinates(library.get_ref())?, library)))
+    let libraries = catalog.libraries().into_iter().map(|library| {
+        (format!("{prefix}.{}", library.accessor), entry((library.group, library.artifact), library.entry))
     });
     let mut found: Vec<_> = libraries.collect();
-    for (bundle, names) in &catalog.bundles {
-        let names: Vec<_> = names.iter().map(|name| accessor("", name)).collect();
-        let members = found.iter().filter(|(name, _)| names.contains(name));
-        found.extend(members.map(|(_, one)| (accessor("bundles.", bundle), one.clone())).collect::<Vec<_>>());
-    }
     found.extend(catalog.plugins.iter().filter_map(|(name, plugin)| {
         let id = match plugin.get_ref() {
             Value::String(text) => text.split(':').next()?,
             table => table.get("id")?.as_str()?,
         };
-        Some((accessor("plugins.", name), entry((id.into(), String::new()), plugin)))
+        Some((
+            format!("{prefix}.plugins.{}", Catalog::accessor(name)),
+            entry((id.into(), String::new()), plugin),
+        ))
     }));
     found
 }
@@ -63,9 +51,9 @@ pub(super) fn read(
 /// Returns the line, accessor and value of each version in a catalogue. For example, the accessor of
 /// `spring-boot` is `libs.versions.spring.boot`.
 pub(super) fn versions(text: &str) -> Vec<(usize, String, String)> {
-    let Ok(catalog) = toml::from_str::<Catalog>(text) else { return Vec::new() };
+    let catalog = Catalog::parse(text);
     let versions = catalog.versions.iter().filter_map(|(name, version)| {
-        let name = format!("libs.versions.{}", name.replace(['-', '_'], "."));
+        let name = format!("libs.versions.{}", Catalog::accessor(name));
         Some((line_of(text, version.span().start), name, short_notation(version.get_ref())?))
     });
     let mut versions: Vec<_> = versions.collect();
@@ -73,38 +61,25 @@ pub(super) fn versions(text: &str) -> Vec<(usize, String, String)> {
     versions
 }
 
-impl Catalog {
-    /// Resolves the version of a library or plugin entry. Returns the version, its byte offset and, for a
-    /// `version.ref`, its key in `[versions]`.
-    fn version_of<'a>(&self, entry: &'a Spanned<Value>) -> Option<(String, usize, Option<&'a str>)> {
-        let version = match entry.get_ref() {
-            Value::String(text) => {
-                let skipped =
-                    if self.plugins.values().any(|plugin| plugin.span() == entry.span()) { 1 } else { 2 };
-                text.split(':').nth(skipped)?.to_owned()
+/// Resolves the version of a library or plugin entry. Returns the version, its byte offset and, for a
+/// `version.ref`, its key in `[versions]`.
+fn version_of<'a>(catalog: &Catalog, entry: &'a Spanned<Value>) -> Option<(String, usize, Option<&'a str>)> {
+    let version = match entry.get_ref() {
+        Value::String(text) => {
+            let skipped =
+                if catalog.plugins.values().any(|plugin| plugin.span() == entry.span()) { 1 } else { 2 };
+            text.split(':').nth(skipped)?.to_owned()
+        }
+        table => match table.get("version")? {
+            Value::Table(version) if version.contains_key("ref") => {
+                let name = version.get("ref")?.as_str()?;
+                let version = catalog.versions.get(name)?;
+                return Some((short_notation(version.get_ref())?, version.span().start, Some(name)));
             }
-            table => match table.get("version")? {
-                Value::Table(version) if version.contains_key("ref") => {
-                    let name = version.get("ref")?.as_str()?;
-                    let version = self.versions.get(name)?;
-                    return Some((short_notation(version.get_ref())?, version.span().start, Some(name)));
-                }
-                version => short_notation(version)?,
-            },
-        };
-        Some((version, entry.span().start, None))
-    }
-}
-
-/// Parses the group and artifact ids of a library entry.
-fn coordinates(library: &Value) -> Option<(String, String)> {
-    let field = |name: &str| library.get(name).and_then(Value::as_str);
-    let module = library.as_str().or_else(|| field("module"));
-    let (group, artifact) = match module {
-        Some(module) => module.split_once(':')?,
-        None => (field("group")?, field("name")?),
+            version => short_notation(version)?,
+        },
     };
-    Some((group.into(), artifact.split(':').next()?.into()))
+    Some((version, entry.span().start, None))
 }
 
 /// Converts a version to Gradle's short notation, in which `3.9.1!!` is strict and `[3,4)!!3.9.1` is

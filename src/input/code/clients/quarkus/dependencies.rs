@@ -7,7 +7,7 @@ use crate::input::{
 
 /// Whether the module uses Quarkus, and has the Kafka connector.
 pub(super) fn has_kafka_connector(module: &Module<'_>) -> bool {
-    let dependencies = Dependencies::direct(module.directory(), module.files);
+    let dependencies = module.dependencies();
     dependencies.has_library(&["messaging-kafka"])
         && (dependencies.has_library(&["quarkus"]) || is_application(module))
 }

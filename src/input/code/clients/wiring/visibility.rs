@@ -102,12 +102,14 @@ impl Surroundings {
             found.in_libraries.extend(&words.0);
         }
         let modules = module.files.cached(module.search_root(), || WordsByModule::of(module));
+        let may_hide_module = dependencies.may_hide_module();
         for (root, words) in modules.0.iter().filter(|(root, _)| *root != module.root) {
-            let is_dependency = module.depends_on(root);
+            let is_library = !words.contains(APPLICATION[0]);
+            let is_dependency = is_library && may_hide_module || module.depends_on(root);
             if is_dependency {
                 found.in_dependencies.extend(words);
             }
-            if is_dependency || !words.contains(APPLICATION[0]) {
+            if is_dependency || is_library {
                 found.in_libraries.extend(words);
             }
         }
