@@ -21,7 +21,7 @@ use crate::{
     input::layout::SourceSet,
     input::micronaut::{self, AnnotatedClient},
     input::quarkus::Quarkus,
-    input::spring::{self, DeclaredClients, Spring},
+    input::spring::{self, DeclaredClients, Spring, stream_binders},
 };
 
 /// A set of configuration files that one framework loads together.
@@ -281,7 +281,11 @@ pub(crate) fn versions_for(path: &Path, files: &Files) -> Versions {
     let project = files.project();
     Versions {
         libraries: project.frameworks(path),
-        stream_binders: project.stream_binders(path),
+        stream_binders: path
+            .parent()
+            .filter(|_| project.reads_build_files())
+            .map(|directory| stream_binders(directory, files))
+            .unwrap_or_default(),
         inputs: project.inputs(path),
     }
 }

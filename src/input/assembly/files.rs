@@ -2,7 +2,6 @@
 
 use std::{
     any::Any,
-    collections::BTreeSet,
     io,
     path::{Path, PathBuf},
     sync::{
@@ -48,9 +47,9 @@ pub(crate) trait ProjectInfo: Send + Sync {
         Vec::new()
     }
 
-    /// Returns the Spring Cloud Stream binders declared in the build file that applies to a file.
-    fn stream_binders(&self, _file: &Path) -> BTreeSet<String> {
-        BTreeSet::new()
+    /// Whether build files are used to find frameworks and their libraries. `--isolated` disables that.
+    fn reads_build_files(&self) -> bool {
+        false
     }
 
     /// Returns the releases of the Java client that apply to a file, unless they are only a guess.

@@ -33,7 +33,6 @@ pub(crate) use build_files::BuildFiles;
 pub(crate) use catalog::Catalog;
 pub(crate) use dependencies::Dependencies;
 pub(crate) use dependency::Dependency;
-pub(crate) use gradle_script::GradleScript;
 pub(crate) use jvm_modules::JvmModules;
 pub(crate) use modules::{
     build_root, deployed_module, has_build_file, is_runnable, is_source_tree, module_of, search_root,

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use super::declared::DeclaredClients;
+use super::{binder_libraries::STREAMS_LIBRARY, declared::DeclaredClients};
 use crate::{
     base::sort::group_by_key,
     input::config_source::{
@@ -70,10 +70,7 @@ pub(super) fn group_by_binder<'a>(
     let found = named_bindings(environment, &in_code);
     // Of the two Kafka binders, only this one serves message channels.
     let serves_channels = has_binder
-        && versions
-            .stream_binders
-            .iter()
-            .all(|name| name.starts_with("kafka") || name == super::STREAMS_LIBRARY);
+        && versions.stream_binders.iter().all(|name| name.starts_with("kafka") || name == STREAMS_LIBRARY);
     let (default_binder, is_only_binder) =
         (default_binder(environment), is_kafka_implicit_binder(environment, versions));
     let mut binders: BTreeMap<Option<String>, Vec<Binding<'_>>> = BTreeMap::new();
@@ -271,7 +268,7 @@ fn is_kafka_implicit_binder(environment: &Environment, versions: &Versions) -> b
         "spring.kafka.streams",
     ];
     let binders = &versions.stream_binders;
-    let is_kafka = match binders.iter().filter(|name| *name != super::STREAMS_LIBRARY).count() {
+    let is_kafka = match binders.iter().filter(|name| *name != STREAMS_LIBRARY).count() {
         0 => has(KAFKA) || has("spring.kafka") && !others.into_iter().any(has),
         count => {
             (binders.contains("kafka") || binders.contains(REACTIVE_BINDER)) && count == 1

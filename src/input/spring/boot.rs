@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::{
     binder::Binder,
+    binder_libraries::STREAMS_LIBRARY,
     keys::{self, SpringType},
     variables::match_name_style,
 };
@@ -80,7 +81,7 @@ pub(super) fn kafka_properties(binder: &Binder<'_>, role: ClientKind, format: &s
 /// application uses Streams.
 pub(super) fn is_for_streams(binder: &Binder<'_>, key: &str) -> bool {
     let has = |name| binder.versions.stream_binders.contains(name);
-    PrefixKind::Plain.split(key).is_some() && (has("kafka-streams") || has(super::STREAMS_LIBRARY))
+    PrefixKind::Plain.split(key).is_some() && (has("kafka-streams") || has(STREAMS_LIBRARY))
 }
 
 /// Binds the typed properties of one role, or the shared ones, followed by the corresponding `properties`

@@ -1,6 +1,7 @@
 //! Spring Boot and Spring Cloud Stream: which files they load, and what they pass to each Kafka client.
 
 mod binder;
+mod binder_libraries;
 mod binding_levels;
 mod bindings;
 mod boot;
@@ -21,6 +22,7 @@ mod stream;
 mod values;
 mod variables;
 
+pub(crate) use self::binder_libraries::stream_binders;
 pub(crate) use self::boot::ACK_MODE;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::boot::{TRANSACTION_PREFIX, releases_without_auto_commit, template_caveats};
@@ -48,7 +50,3 @@ pub use self::{
 pub use crate::compat::applications::{of_environment, spring_parted as parted};
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::spring::*;
-
-/// A pseudo-binder name, listed with a module's Spring Cloud Stream binders if it depends on Kafka Streams
-/// directly.
-pub(crate) const STREAMS_LIBRARY: &str = "streams-library";

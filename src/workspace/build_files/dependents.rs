@@ -10,6 +10,7 @@ use crate::{
     base::vfs::{FileSystem, Memory},
     input::assembly::{Files, NoProject},
     input::reader,
+    input::spring::stream_binders,
 };
 
 /// Determines which directories depend on a set of build files, by comparing the detected releases with those
@@ -46,7 +47,7 @@ impl BuildFileDependents {
             (
                 jvm.search_ancestors(directory, top),
                 jvm.frameworks(directory, top),
-                jvm.stream_binders(directory, top),
+                stream_binders(directory, manifests),
                 declarations_for(directory, manifests),
             )
         });

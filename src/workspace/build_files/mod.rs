@@ -1,7 +1,6 @@
 //! Detects a project's kafka-clients release, and the line that declares it, from the build files near a
 //! configuration file.
 
-mod binders;
 pub(crate) mod bindings;
 mod coordinates;
 mod dependents;
@@ -20,7 +19,7 @@ mod tests;
 mod version_spec;
 
 use std::{
-    collections::{BTreeSet, HashMap},
+    collections::HashMap,
     path::{Path, PathBuf},
     sync::Arc,
 };
@@ -102,11 +101,6 @@ impl Detector {
             }
         }
         found.into_iter().filter_map(|evidence| evidence.framework).collect()
-    }
-
-    /// Returns the Spring Cloud Stream binders declared in the nearest build file.
-    pub(crate) fn stream_binders(&mut self, directory: &Path, top: &Path) -> BTreeSet<String> {
-        binders::find(directory, top, &mut self.files)
     }
 
     /// Detects the release for `directory` by searching it and its ancestors up to the project root `top`.

@@ -150,3 +150,24 @@ class Orders { @Channel(\"orders\") Emitter<String> emitter; }";
         assert!(rows.len() == 1 && rows[0].contains("\"acks-all\":false"), "{rows:?}");
     }
 }
+
+#[test]
+fn a_binder_for_tests_does_not_replace_that_of_kafka() {
+    let binder = |name: &str, scope: &str| {
+        format!(
+            "<dependency><groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-stream-binder-{name}</artifactId><scope>{scope}</scope></dependency>"
+        )
+    };
+    let project = Project::repository(&[
+        ("pom.xml", &boot_pom(&(binder("kafka", "compile") + &binder("rabbit", "test")))),
+        (
+            "src/main/resources/application.properties",
+            "spring.cloud.stream.bindings.orders-out-0.destination=orders\n",
+        ),
+    ]);
+    let rows = guarantees(&project);
+    assert!(
+        rows.iter().any(|row| row.contains("orders-out-0") && row.contains("\"acks-all\":false")),
+        "{rows:?}"
+    );
+}

@@ -1,7 +1,7 @@
 //! Gives the assemblers access to flags, `ackward.toml` and build files.
 
 use std::{
-    collections::{BTreeSet, HashSet},
+    collections::HashSet,
     path::{Path, PathBuf},
     sync::{Arc, PoisonError},
 };
@@ -35,8 +35,8 @@ impl ProjectInfo for Lookup {
         self.query_build_files(file, Detector::frameworks).unwrap_or_default()
     }
 
-    fn stream_binders(&self, file: &Path) -> BTreeSet<String> {
-        self.query_build_files(file, Detector::stream_binders).unwrap_or_default()
+    fn reads_build_files(&self) -> bool {
+        !self.isolated
     }
 
     fn release(&self, file: &Path) -> Option<DeclaredReleases> {

@@ -75,14 +75,6 @@ pub(super) fn frameworks(directory: &Path, files: &mut BuildFileCache) -> Vec<Ev
     found
 }
 
-/// Returns the artifact ids of all dependencies of the POM in `directory`, across all profiles. Returns
-/// `None` if there is no POM.
-pub(super) fn dependency_artifact_ids(directory: &Path, files: &mut BuildFileCache) -> Option<Vec<String>> {
-    let project = MavenProject::read(&directory.join(POM), files)?;
-    let poms = project.chain.iter().flat_map(|pom| pom.profiles.iter().chain([&**pom]));
-    Some(poms.flat_map(|pom| &pom.dependencies).map(|dependency| dependency.artifact.clone()).collect())
-}
-
 #[cfg(test)]
 mod tests {
     use std::path::PathBuf;
