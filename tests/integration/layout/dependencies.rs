@@ -171,3 +171,29 @@ fn a_binder_for_tests_does_not_replace_that_of_kafka() {
         "{rows:?}"
     );
 }
+
+#[test]
+fn a_factory_that_a_library_gets_from_a_helper_may_replace_boots() {
+    for (file, method, status) in [
+        ("Events.java", "@Bean ProducerFactory<String, String> factory() { return Platform.quick(); }", 1),
+        ("Events.kt", "@Bean fun factory(): ProducerFactory<String, String> = Platform.quick()", 1),
+        (
+            "Events.java",
+            "@Bean Audit audit(ProducerFactory<String, String> factory) { return new Audit(factory); }",
+            0,
+        ),
+    ] {
+        let project =
+            Project::repository(&[("orders/build.gradle", "dependencies { api project(':events') }")]);
+        write_service(&project, "orders");
+        let code = format!(
+            "import org.springframework.kafka.core.ProducerFactory;\n@Configuration class Events {{ {method} }}"
+        );
+        project.write(&format!("events/src/main/java/{file}"), code);
+        assert_eq!(
+            project.run_line("check orders --client 3.9.1 --require idempotent").status,
+            status,
+            "{method}"
+        );
+    }
+}

@@ -7,8 +7,9 @@ use std::{
 
 use super::bean_index::BeanIndex;
 use crate::{
+    base::sort::sorted_unique,
     input::application::Application,
-    input::code::{build::ModuleListing, keys::is_delivery_key, module::Module},
+    input::code::{build::ModuleListing, keys::is_delivery_key, module::Module, source_file::SourceFile},
     input::layout::{Dependencies, Dependency, source_root},
     kafka::Role,
 };
@@ -93,10 +94,7 @@ impl Surroundings {
             let root = &library.join("src");
             let words = module.files.cached(root, || {
                 let sources = ModuleListing::for_root(root, module.files).sources(module.files);
-                let occurs = |word: &&str| {
-                    sources.iter().any(|file| !file.is_test && file.source.contains_any(&[*word]))
-                };
-                LibraryWords(WORDS.into_iter().filter(occurs).collect())
+                LibraryWords(sorted_unique(sources.iter().filter(|file| !file.is_test).flat_map(words_in)))
             });
             found.in_dependencies.extend(&words.0);
             found.in_libraries.extend(&words.0);
@@ -140,12 +138,41 @@ impl WordsByModule {
                 && file.source.contains_any(&["afka", "cloud.stream", APPLICATION[0]])
                 && let Some(directory) = file.path.parent()
             {
-                let words = WORDS.into_iter().filter(|word| file.source.contains_any(&[*word]));
-                modules.entry(source_root(directory, module.files).to_owned()).or_default().extend(words);
+                modules
+                    .entry(source_root(directory, module.files).to_owned())
+                    .or_default()
+                    .extend(words_in(file));
             }
         }
         Self(modules)
     }
+}
+
+/// Returns the [`WORDS`] in a file. A bean method that returns a factory counts as a use of its default class, because
+/// a helper may construct it.
+fn words_in(file: &SourceFile) -> impl Iterator<Item = &'static str> {
+    WORDS.into_iter().filter(|word| {
+        file.source.contains_any(&[word])
+            || word.strip_prefix("DefaultKafka").is_some_and(|interface| {
+                file.source.contains_any(&["@Bean"])
+                    && is_return_type(&String::from_utf8_lossy(file.source.bytes()), interface)
+            })
+    })
+}
+
+/// Whether a Java or Kotlin function in `code` returns the type `name`.
+fn is_return_type(code: &str, name: &str) -> bool {
+    code.match_indices(name).any(|(at, _)| {
+        let (before, after) = (code[..at].trim_end(), &code[at + name.len()..]);
+        // In Java, only type arguments and the method's name come between the type and its parameter list.
+        let head = after.split_once('(').map_or("", |(head, _)| head);
+        let method = head.rsplit_once('>').map_or(head, |(_, method)| method);
+        let is_java = after.starts_with(['<', ' '])
+            && !head.contains([')', ';', '=', '{'])
+            && method.split_whitespace().count() == 1;
+        !code[..at].ends_with(char::is_alphanumeric)
+            && (is_java || before.strip_suffix(':').is_some_and(|rest| rest.trim_end().ends_with(')')))
+    })
 }
 
 fn may_configure(application: &Application, role: Role) -> bool {
