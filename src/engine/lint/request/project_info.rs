@@ -70,7 +70,7 @@ impl ProjectInfo for Lookup {
         struct TrackedDirectories(HashSet<PathBuf>);
         let Some(top) = files.ancestors(directory).last() else { return false };
         let tracked = files.cached(top, || {
-            let (_, paths) = with_tracked_files(top, &*self.file_system, || ());
+            let ((), paths) = with_tracked_files(top, &*self.file_system, || ());
             let paths = paths.unwrap_or_default();
             let directories: HashSet<&Path> =
                 paths.iter().flat_map(|path| path.ancestors().skip(1)).collect();
