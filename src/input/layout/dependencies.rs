@@ -104,7 +104,8 @@ fn providers(dependency: &Dependency, user: &Path, files: &Files) -> Vec<PathBuf
                 let build = BuildFiles::of(module, files);
                 module != user
                     && build.pom.as_ref().is_some_and(|pom| {
-                        group.starts_with("${project.") || pom.effective_group() == Some(group)
+                        group.contains("${")
+                            || pom.effective_group().is_some_and(|own| own == group || own.contains("${"))
                     })
             };
             // Without a repository or a parent build, only the neighbouring directories can be found.

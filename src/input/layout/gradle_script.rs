@@ -233,6 +233,7 @@ mod tests {
             ("\"implementation\"(\"a:b\")", "a:b"),
             ("testImplementation 'a:b'\n\"integrationTestImplementation\"(\"a:b\")", ""),
             ("implementation platform('a:bom:1')\nconstraints { api 'a:b:1' }", ""),
+            ("// none\rapi 'a:b'\rtestImplementation 'c:d'", "a:b"),
             ("// api 'a:b'\n/* api 'c:d' */", ""),
         ] {
             assert_eq!(dependencies(&format!("dependencies {{\n{statement}\n}}")), expected, "{statement}");

@@ -35,23 +35,40 @@ impl JvmModules {
 }
 
 /// Returns the other modules called `name` that are nearest to the module `from`. The name of a module is its
-/// artifact id, or else that of its directory.
+/// artifact id, or else that of its directory. A property in an artifact id matches any text.
 pub(super) fn modules_named(name: &str, from: &Path, files: &Files) -> Vec<PathBuf> {
-    struct ByName(HashMap<String, Vec<PathBuf>>);
+    #[derive(Default)]
+    struct Names {
+        literal: HashMap<String, Vec<PathBuf>>,
+        /// The modules whose artifact id has a property, each with the text before it.
+        by_prefix: Vec<(String, PathBuf)>,
+    }
     let root = search_root(from, files);
     let all = files.cached(root, || {
-        let mut by_name = HashMap::<_, Vec<_>>::default();
+        let mut names = Names::default();
         for module in &JvmModules::below(root, files).0 {
             let build = BuildFiles::of(module, files);
-            let artifact = build.pom.as_ref().and_then(|pom| pom.artifact.as_deref());
-            by_name
-                .entry(normalized(artifact.unwrap_or_else(|| file_name(module))))
-                .or_default()
-                .push(module.clone());
+            let name = build
+                .pom
+                .as_ref()
+                .and_then(|pom| pom.artifact.as_deref())
+                .unwrap_or_else(|| file_name(module));
+            match name.split_once("${") {
+                Some((prefix, _)) => names.by_prefix.push((prefix.into(), module.clone())),
+                None => names.literal.entry(normalized(name)).or_default().push(module.clone()),
+            }
         }
-        ByName(by_name)
+        names
     });
-    let named = all.0.get(&normalized(name)).into_iter().flatten().filter(|other| *other != from);
+    let by_prefix =
+        all.by_prefix.iter().filter(|(prefix, _)| name.starts_with(prefix)).map(|(_, module)| module);
+    let named = all
+        .literal
+        .get(&normalized(name))
+        .into_iter()
+        .flatten()
+        .chain(by_prefix)
+        .filter(|other| *other != from);
     let nearest = from.ancestors().find(|above| named.clone().any(|other| other.starts_with(above)));
     named.filter(|other| nearest.is_some_and(|above| other.starts_with(above))).cloned().collect()
 }

@@ -45,6 +45,10 @@ impl Script {
     /// Creates a script from `text`, replacing its comments with spaces.
     pub(crate) fn new(text: &str, comments: Comments) -> Self {
         let mut bytes = text.as_bytes().to_vec();
+        // Groovy and Kotlin also end a line at a single CR.
+        for at in memchr::memchr_iter(b'\r', text.as_bytes()).filter(|at| !text[at + 1..].starts_with('\n')) {
+            bytes[at] = b'\n';
+        }
         let mut at = 0;
         while at < bytes.len() {
             let rest = &bytes[at..];

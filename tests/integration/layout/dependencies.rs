@@ -110,6 +110,22 @@ fn a_maven_property_may_name_a_module() {
 }
 
 #[test]
+fn a_property_in_the_name_of_a_module_matches_any_text() {
+    let library =
+        "<project><groupId>shop</groupId><artifactId>events_${scala.binary.version}</artifactId></project>";
+    for (artifact, expected) in [("events_2.13", false), ("billing_2.13", true)] {
+        let pom = boot_pom(&format!(
+            "<dependency><groupId>shop</groupId><artifactId>{artifact}</artifactId></dependency>"
+        ));
+        assert_eq!(
+            is_proved(&[("orders/pom.xml", &pom), ("events/pom.xml", library)]),
+            expected,
+            "{artifact}"
+        );
+    }
+}
+
+#[test]
 fn an_alias_means_the_libraries_of_its_catalogue() {
     let catalog = "[libraries]
 spring-kafka = { module = 'org.springframework.kafka:spring-kafka' }
