@@ -10,7 +10,7 @@ use super::{
     environment::{ContainerSpec, read_workload},
     neighbours::Neighbours,
     node::is_properties,
-    resources::{ResourceRef, VariableSources, containers, overridden_keys, pod_spec, resources},
+    resources::{ResourceRef, VariableSources, containers, overridden_keys, pod_items, resources},
     strimzi::read_strimzi_resource,
 };
 use crate::{
@@ -53,10 +53,8 @@ impl<'a> ManifestContext<'a> {
 
 /// Returns the tokens of command and script lines that run `sed`, append to a file or pass `--override`.
 fn rewritten_keys(resource: &Node<'_>) -> Vec<String> {
-    let initial =
-        pod_spec(resource).and_then(|pod| pod.get("initContainers")).into_iter().flat_map(Node::items);
-    let commands =
-        containers(resource).chain(initial).map(|container| container.join_fields(&["command", "args"]));
+    let all = pod_items(resource, "containers").chain(pod_items(resource, "initContainers"));
+    let commands = all.map(|container| container.join_fields(&["command", "args"]));
     let files = resource.get("data").into_iter().flat_map(Node::members);
     let scripts = files.filter(|file| file.name.rsplit('.').next() == Some("sh"));
     let scripts = scripts.filter_map(|script| Some(script.value.whole_text()?.0.to_owned()));
@@ -79,7 +77,7 @@ pub(super) fn has_kafka_service(documents: &[Node<'_>]) -> bool {
     )
 }
 
-/// Reads the clients and brokers of a resource or of a `List` of resources.
+/// Reads the clients and brokers of a resource, or of each one in a `List` or a `Template`.
 pub(super) fn read_manifest<'a>(root: &'a Node<'_>, context: &ManifestContext<'_>) -> Vec<Part<'a>> {
     resources(root).flat_map(|root| read_resource(root, context)).collect()
 }

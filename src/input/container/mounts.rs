@@ -6,7 +6,7 @@ use super::{
     embedded::Embedded,
     env_var::EnvVar,
     node::Node,
-    resources::{ResourceRef, pod_spec},
+    resources::{ResourceRef, pod_items},
 };
 use crate::base::source::{Source, Span};
 
@@ -46,10 +46,10 @@ pub(super) fn mounted_files(
     workload: &Node<'_>,
     lookup: &dyn Fn(&ResourceRef) -> Option<Vec<EnvVar>>,
 ) -> Vec<MountedFile> {
-    let volumes = pod_spec(workload).map_or(&[][..], |pod| items(pod, "volumes"));
+    let volumes: Vec<_> = pod_items(workload, "volumes").collect();
     let mut files = Vec::new();
     for mount in items(container, "volumeMounts") {
-        let volume = volumes.iter().find(|volume| text(volume, "name") == text(mount, "name"));
+        let volume = volumes.iter().copied().find(|volume| text(volume, "name") == text(mount, "name"));
         let Some((volume, target)) = volume.zip(text(mount, "mountPath")) else { continue };
         let projected = volume.get("projected").map_or(&[][..], |projected| items(projected, "sources"));
         for source in projected.iter().chain([volume]) {

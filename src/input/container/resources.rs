@@ -110,8 +110,7 @@ pub(crate) fn mounted_config_map_overrides(
             containers(workload).map(|container| container.join_fields(&["command", "args"])).collect();
         let keys = commands.iter().flat_map(|command| overridden_keys(command)).map(str::to_owned);
         let keys = Arc::new(keys.collect());
-        let volumes = pod_spec(workload).and_then(|pod| pod.get("volumes")).into_iter().flat_map(Node::items);
-        let maps = volumes.filter_map(|volume| {
+        let maps = pod_items(workload, "volumes").filter_map(|volume| {
             ResourceRef::from_reference("ConfigMap", volume.get("configMap")?, workload)
         });
         found.extend(maps.map(|map| (map, Arc::clone(&keys))));
@@ -119,20 +118,57 @@ pub(crate) fn mounted_config_map_overrides(
     found
 }
 
-/// Iterates over the items of a `List`, or yields `root` if it is a single resource.
+/// Iterates over the items of a `List` or the objects of an OpenShift `Template`. Any other `root` is one resource.
 pub(super) fn resources<'a, 't>(root: &'a Node<'t>) -> impl Iterator<Item = &'a Node<'t>> {
-    let items = root.get("items").filter(|_| root.get("kind").and_then(Node::text) == Some("List"));
+    let items = match root.get("kind").and_then(Node::text) {
+        Some("List") => root.get("items"),
+        Some("Template") => root.get("objects"),
+        _ => None,
+    };
     let itself = items.is_none().then_some(root);
     items.into_iter().flat_map(Node::items).filter(|item| !item.is_alias).chain(itself)
 }
 
+/// Returns the containers that keep running: the ordinary ones, and then the native sidecars.
 pub(super) fn containers<'a, 't>(workload: &'a Node<'t>) -> impl Iterator<Item = &'a Node<'t>> {
-    pod_spec(workload).and_then(|pod| pod.get("containers")).into_iter().flat_map(Node::items)
+    let is_sidecar =
+        |container: &&Node<'_>| container.get("restartPolicy").and_then(Node::text) == Some("Always");
+    pod_items(workload, "containers").chain(pod_items(workload, "initContainers").filter(is_sidecar))
 }
 
-/// Returns the pod spec of a Pod, a CronJob or any resource with a pod template.
-pub(super) fn pod_spec<'a, 't>(workload: &'a Node<'t>) -> Option<&'a Node<'t>> {
-    let spec = workload.get("spec");
-    let spec = spec.and_then(|spec| spec.get("jobTemplate")).and_then(|job| job.get("spec")).or(spec);
-    spec.and_then(|spec| spec.get("template")).and_then(|template| template.get("spec")).or(spec)
+/// Returns the items of a list, such as `volumes`, in each of a resource's pod specs.
+pub(super) fn pod_items<'a, 't>(
+    workload: &'a Node<'t>,
+    list: &'static str,
+) -> impl Iterator<Item = &'a Node<'t>> {
+    pod_specs(workload).into_iter().filter_map(move |pod| pod.get(list)).flat_map(Node::items)
+}
+
+/// Returns the pod spec of a Pod, a CronJob or a resource with a pod template. A custom resource, such as KEDA's
+/// `ScaledJob`, may instead have pod specs anywhere below its `spec`.
+pub(super) fn pod_specs<'a, 't>(workload: &'a Node<'t>) -> Vec<&'a Node<'t>> {
+    let Some(spec) = workload.get("spec") else { return Vec::new() };
+    let job = spec.get("jobTemplate").and_then(|job| job.get("spec")).unwrap_or(spec);
+    let usual = job.get("template").and_then(|template| template.get("spec")).unwrap_or(job);
+    let mut found = Vec::new();
+    if usual.get("containers").is_none() {
+        find_pod_specs(spec, &mut found);
+    }
+    if found.is_empty() { vec![usual] } else { found }
+}
+
+/// Collects the maps that have containers with an image. Without an image they are patches, such as those of a policy.
+fn find_pod_specs<'a, 't>(node: &'a Node<'t>, found: &mut Vec<&'a Node<'t>>) {
+    if node
+        .get("containers")
+        .is_some_and(|list| list.items().iter().any(|container| container.get("image").is_some()))
+    {
+        return found.push(node);
+    }
+    // The values for a chart, in a resource of Argo CD or Flux, are not yet a workload.
+    let members = node.members().iter().filter(|member| !member.name.starts_with("values"));
+    // Aliases can expand a small file enormously.
+    for child in members.map(|member| &member.value).chain(node.items()).filter(|child| !child.is_alias) {
+        find_pod_specs(child, found);
+    }
 }

@@ -292,3 +292,31 @@ fn an_unapplied_variable_is_a_loss_only_when_it_is_new() {
     project.commit();
     assert_eq!(project.run_line("--diff-base HEAD").status, 0);
 }
+
+#[test]
+fn a_container_is_read_in_any_pod_template() {
+    let container = format!("{{name: main, image: books, {WEAK}}}");
+    let sidecar = container.replace("name: main", "name: main, restartPolicy: Always");
+    let pod = format!("{{kind: Pod, metadata: {{name: job}}, spec: {{containers: [{container}]}}}}");
+    for (kind, body) in [
+        ("Pod", format!("spec: {{containers: [{{name: web, image: nginx}}], initContainers: [{sidecar}]}}")),
+        (
+            "ScaledJob",
+            format!("spec: {{jobTargetRef: {{template: {{spec: {{containers: [{container}]}}}}}}}}"),
+        ),
+        ("Cluster", format!("spec: {{groups: [{{template: {{spec: {{containers: [{container}]}}}}}}]}}")),
+        ("Template", format!("objects: [{pod}]")),
+    ] {
+        let manifest = format!("apiVersion: v1\nkind: {kind}\nmetadata: {{name: job}}\n{body}\n");
+        let found = rows(&[POM, PLACEHOLDER, (MANIFEST, &manifest)]);
+        assert_eq!(found, [DEFAULT_ROW, "ledger/producer in workload job: false"], "{kind}");
+    }
+}
+
+#[test]
+fn a_native_sidecar_does_not_make_the_link_by_name_uncertain() {
+    let manifest = workload("ledger", "x", WEAK)
+        + "      initContainers: [{name: proxy, image: y, restartPolicy: Always}]\n";
+    let found = rows(&[POM, PLACEHOLDER, (MANIFEST, &manifest)]);
+    assert_eq!(found, [DEFAULT_ROW, "ledger/producer in workload ledger: false"]);
+}

@@ -9,7 +9,7 @@ use crate::{
         ModuleLink, Neighbours, Node, Part,
         env_var::{ContainerEnv, EnvLayer, EnvVar},
         mounts::mounted_files,
-        resources::{ResourceRef, containers, pod_spec},
+        resources::{ResourceRef, containers, pod_items, pod_specs},
     },
     input::document::{Host, UNKNOWN},
 };
@@ -28,8 +28,8 @@ pub(in crate::input::container) fn read_workload<'a>(
     is_alone: bool,
     neighbours: &dyn Neighbours,
 ) -> Vec<Part<'a>> {
-    let links = pod_spec(root).and_then(|pod| pod.get("enableServiceLinks")).and_then(Node::text);
-    let (mut specs, has_sidecars) = (Vec::new(), containers(root).nth(1).is_some());
+    let links = pod_specs(root).into_iter().find_map(|pod| pod.get("enableServiceLinks")?.text());
+    let (mut specs, ordinary) = (Vec::new(), pod_items(root, "containers").count());
     let name = root.metadata("name").and_then(Node::text).unwrap_or_default();
     for container in containers(root) {
         // A name that a template fills in is only a placeholder here.
@@ -51,12 +51,21 @@ pub(in crate::input::container) fn read_workload<'a>(
             is_partial: image.is_empty(),
             ..ContainerSpec::new(Host::Kubernetes.name(), image, environment)
         };
-        spec.link(own_name.filter(|_| has_sidecars).unwrap_or(name), is_alone && !has_sidecars, neighbours);
+        if specs.len() >= ordinary {
+            // A workload is never named after a native sidecar.
+            spec.link(own_name.unwrap_or_default(), false, neighbours);
+        } else {
+            spec.link(
+                own_name.filter(|_| ordinary > 1).unwrap_or(name),
+                is_alone && ordinary == 1,
+                neighbours,
+            );
+        }
         specs.push(spec);
     }
-    if has_sidecars && specs.iter().all(|spec| spec.module.is_none()) {
+    if ordinary > 1 && specs[..ordinary].iter().all(|spec| spec.module.is_none()) {
         // Any of the containers may be the one that the workload is named after.
-        for spec in &mut specs {
+        for spec in &mut specs[..ordinary] {
             spec.link(name, is_alone, neighbours);
             spec.module = spec.module.take().map(|link| ModuleLink { is_certain: false, ..link });
         }
