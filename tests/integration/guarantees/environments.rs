@@ -320,3 +320,25 @@ fn a_native_sidecar_does_not_make_the_link_by_name_uncertain() {
     let found = rows(&[POM, PLACEHOLDER, (MANIFEST, &manifest)]);
     assert_eq!(found, [DEFAULT_ROW, "ledger/producer in workload ledger: false"]);
 }
+
+#[test]
+fn the_dockerfile_of_a_module_counts_wherever_its_image_runs() {
+    let quick = ("app/src/main/resources/application-quick.properties", "spring.kafka.producer.acks=1\n");
+    let compose = "services:\n  ledger:\n    image: books\n".to_owned();
+    for (path, manifest) in [(MANIFEST, workload("ledger", "x", "")), ("compose.yaml", compose)] {
+        for (line, expected) in [
+            ("ENV SPRING_KAFKA_PRODUCER_ACKS=1", Some("null")),
+            ("ENV SPRING_PROFILES_ACTIVE=quick", Some("false")),
+            ("ENV TZ=UTC", None),
+        ] {
+            let dockerfile = format!("FROM eclipse-temurin:21\n{line}\n");
+            let found = rows(&[POM, PLACEHOLDER, quick, ("app/Dockerfile", &dockerfile), (path, &manifest)]);
+            let deployed = found.iter().find(|row| row.contains(" ledger"));
+            assert_eq!(
+                deployed.and_then(|row| row.rsplit(' ').next()),
+                expected,
+                "{path}: {line}: {found:?}"
+            );
+        }
+    }
+}

@@ -76,15 +76,22 @@ impl ContainerSpec {
 
     /// Links the container to the module that it runs, unless it configures nothing.
     pub(crate) fn link(&mut self, name: &str, is_alone: bool, neighbours: &dyn Neighbours) {
+        if self.base_image.iter().chain([&self.image]).any(|name| Image::is_known(name)) {
+            return;
+        }
+        let modules =
+            neighbours.modules(&ModuleQuery { build: &self.build, image: &self.image, name, is_alone });
         let mut link = ModuleLink::default();
         link.read_dockerfile(&self.dockerfile);
+        if self.build.is_empty() {
+            self.read_dockerfiles_of(&modules, &mut link, neighbours);
+        }
         link.read_volumes(&self.volumes, &self.mounted);
         for text in self.texts() {
             link.read_arguments(text);
         }
         let has_variables = self.environment.is_open() || self.environment.variables().next().is_some();
-        let runs_kafka = self.base_image.iter().chain([&self.image]).any(|name| Image::is_known(name));
-        if runs_kafka || !has_variables && link == ModuleLink::default() {
+        if !has_variables && link == ModuleLink::default() {
             return;
         }
         let dockerfile = self.dockerfile.to_ascii_lowercase();
@@ -92,11 +99,33 @@ impl ContainerSpec {
             && !self.environment.is_open()
             && JVM_MARKERS.iter().any(|marker| dockerfile.contains(marker));
         link.has_setting_arguments |= self.has_unknown_options();
-        link.modules =
-            neighbours.modules(&ModuleQuery { build: &self.build, image: &self.image, name, is_alone });
+        link.modules = modules;
         // A container without an image is a patch for another one.
         link.is_certain = link.modules.len() == 1 && !(self.image.is_empty() && self.build.is_empty());
         self.module = Some(link).filter(|link| !link.modules.is_empty());
+    }
+
+    /// Records what the Dockerfiles of `modules` put into the image of a container that is not built in place.
+    fn read_dockerfiles_of(
+        &mut self,
+        modules: &[PathBuf],
+        link: &mut ModuleLink,
+        neighbours: &dyn Neighbours,
+    ) {
+        for module in modules {
+            let found =
+                ["Dockerfile", "Containerfile"].iter().find_map(|name| neighbours.source(&module.join(name)));
+            let Some(dockerfile) = found else { continue };
+            link.read_dockerfile(&String::from_utf8_lossy(dockerfile.bytes()));
+            self.depends_on.push(dockerfile);
+        }
+        // The container's own command may replace the one in the Dockerfile that selects profiles.
+        let is_ambiguous = modules.len() > 1;
+        link.argument_profiles
+            .iter_mut()
+            .filter(|_| is_ambiguous || !self.command.is_empty())
+            .for_each(String::clear);
+        link.image_profiles.iter_mut().filter(|_| is_ambiguous).for_each(String::clear);
     }
 
     /// Returns the command and the values of the variables, any of which may hold arguments.
