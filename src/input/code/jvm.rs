@@ -260,14 +260,27 @@ const TARGETS: &[ClientTarget] = &[
         ],
     )
     .for_settings_class(),
-    ClientTarget::new(VERTX, Role::Admin, &["io.vertx.kafka.admin.KafkaAdminClient.create"])
-        .with_configuration(Configuration::Argument(1)),
+    ClientTarget::new(
+        VERTX,
+        Role::Admin,
+        &[
+            "io.vertx.kafka.admin.KafkaAdminClient.create",
+            "io.vertx.mutiny.kafka.admin.KafkaAdminClient.create",
+            "io.vertx.reactivex.kafka.admin.KafkaAdminClient.create",
+            "io.vertx.rxjava.kafka.admin.KafkaAdminClient.create",
+            "io.vertx.rxjava3.kafka.admin.KafkaAdminClient.create",
+        ],
+    )
+    .with_configuration(Configuration::Argument(1)),
     producer_target(
         VERTX,
         &[
             "io.vertx.kafka.client.producer.KafkaProducer.create",
             "io.vertx.kafka.client.producer.KafkaWriteStream.create",
             "io.vertx.mutiny.kafka.client.producer.KafkaProducer.create",
+            "io.vertx.reactivex.kafka.client.producer.KafkaProducer.create",
+            "io.vertx.rxjava.kafka.client.producer.KafkaProducer.create",
+            "io.vertx.rxjava3.kafka.client.producer.KafkaProducer.create",
         ],
     )
     .with_configuration(Configuration::Argument(1)),
@@ -277,11 +290,23 @@ const TARGETS: &[ClientTarget] = &[
             "io.vertx.kafka.client.consumer.KafkaConsumer.create",
             "io.vertx.kafka.client.consumer.KafkaReadStream.create",
             "io.vertx.mutiny.kafka.client.consumer.KafkaConsumer.create",
+            "io.vertx.reactivex.kafka.client.consumer.KafkaConsumer.create",
+            "io.vertx.rxjava.kafka.client.consumer.KafkaConsumer.create",
+            "io.vertx.rxjava3.kafka.client.consumer.KafkaConsumer.create",
         ],
     )
     .with_configuration(Configuration::Argument(1)),
-    producer_target(VERTX, &["io.vertx.kafka.client.producer.KafkaProducer.createShared"])
-        .with_configuration(Configuration::Argument(2)),
+    producer_target(
+        VERTX,
+        &[
+            "io.vertx.kafka.client.producer.KafkaProducer.createShared",
+            "io.vertx.mutiny.kafka.client.producer.KafkaProducer.createShared",
+            "io.vertx.reactivex.kafka.client.producer.KafkaProducer.createShared",
+            "io.vertx.rxjava.kafka.client.producer.KafkaProducer.createShared",
+            "io.vertx.rxjava3.kafka.client.producer.KafkaProducer.createShared",
+        ],
+    )
+    .with_configuration(Configuration::Argument(2)),
     ClientTarget::new(
         SPARK_STREAMING,
         Role::Consumer,

@@ -511,3 +511,20 @@ fn scala_scripts_and_notebooks_are_listed_as_unchecked() {
         );
     }
 }
+
+#[test]
+fn every_flavour_of_the_vertx_client_is_a_client() {
+    for flavour in ["", "mutiny.", "reactivex.", "rxjava.", "rxjava3."] {
+        for call in ["create(vertx, ", "createShared(vertx, \"orders\", "] {
+            let code = format!(
+                "import io.vertx.{flavour}kafka.client.producer.KafkaProducer;
+                class A {{ void f(Vertx vertx) {{
+                    KafkaProducer.{call}Map.of(\"bootstrap.servers\", \"k:1\", \"acks\", \"1\")).flush();
+                }} }}"
+            );
+            let report = Project::with(&[("A.java", &code)]).json("guarantees --client 3.9.1");
+            let rows = report["clients"].as_array().unwrap();
+            assert!(rows.len() == 1 && rows[0]["guarantees"]["acks-all"] == false, "{code}: {report:#}");
+        }
+    }
+}
