@@ -32,6 +32,8 @@ pub(crate) enum InputKind {
     UnreadTools,
     /// Every container that runs a module, including those that are matched by name.
     ModuleEnvironments,
+    /// Rendered environments whose name is no stage, which are held to the requirements of every profile.
+    StagelessEnvironments,
 }
 
 /// A set of enabled input kinds. All are enabled by default.

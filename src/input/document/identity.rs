@@ -26,6 +26,8 @@ pub(crate) struct RenderedEnvironment {
     pub(crate) path: String,
     /// The names of all environments of the same chart or base.
     pub(crate) alternatives: Vec<String>,
+    /// Whether the name is no stage, such as `common` or `eu`, so that it may be a part of any stage.
+    pub(crate) may_be_any_stage: bool,
     pub(crate) has_failed: bool,
 }
 

@@ -46,6 +46,15 @@ impl RenderUnit {
     pub(crate) fn directory(&self) -> &Path {
         self.manifest.parent().unwrap_or(&self.manifest)
     }
+
+    /// Whether the environment has a name that is no stage. A chart with only its own values has no name.
+    pub(crate) fn names_no_stage(&self) -> bool {
+        let is_stage = |word: &str| is_stage(word.trim_end_matches(|c: char| c.is_ascii_digit()));
+        let name = self.environment.to_ascii_lowercase();
+        name != DEFAULT_ENVIRONMENT
+            && means_production(&name).is_none()
+            && !name.split(['-', '_', '.']).any(is_stage)
+    }
 }
 
 /// Returns the units that a file belongs to, among those below `root`.

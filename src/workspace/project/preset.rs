@@ -71,13 +71,16 @@ impl Preset {
                 InputKind::WrapperLibraries,
                 InputKind::UnreadTools,
                 InputKind::ModuleEnvironments,
+                InputKind::StagelessEnvironments,
             ]),
             Edition::V2026_3 => InputKinds::without(&[
                 InputKind::WrapperLibraries,
                 InputKind::UnreadTools,
                 InputKind::ModuleEnvironments,
+                InputKind::StagelessEnvironments,
             ]),
-            Edition::V2026_4 | Edition::V2026_5 => InputKinds::default(),
+            Edition::V2026_4 => InputKinds::without(&[InputKind::StagelessEnvironments]),
+            Edition::V2026_5 => InputKinds::default(),
         }
     }
 

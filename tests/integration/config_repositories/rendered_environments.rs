@@ -510,7 +510,7 @@ fn prod_selects_other_spellings_of_production() {
     let chart = Repository::chart(".Values.level");
     chart.require("profiles = ['prod']");
     chart.0.write("chart/values.yaml", "level: \"0\"\n");
-    for name in ["prd", "prod", "prod2", "producer"] {
+    for name in ["prd", "prod", "prod2", "dev-producer"] {
         chart.0.write(&format!("chart/values-{name}.yaml"), "replicas: 2\n");
     }
     assert_between(&chart.finding("check", "requirement-not-met"), "", "environments prd, prod and prod2");
@@ -628,5 +628,19 @@ fn local_dependencies_are_rendered_with_their_chart() {
     for path in ["chart", "b"] {
         let text = chart.assert_status(&format!("{GATE} {path}"), 1);
         assert!(text.contains("chart/values-prod.yaml:2"), "{text}");
+    }
+}
+
+#[test]
+fn an_environment_that_names_no_stage_is_held_to_every_profile() {
+    for (file, preset, status) in [("common", "2026.5", 1), ("common", "2026.4", 0), ("qa2-eu", "2026.5", 0)]
+    {
+        let chart = Repository::chart(".Values.level");
+        chart.0.write("chart/values-prod.yaml", "level: all\n");
+        chart.0.write(&format!("chart/values-{file}.yaml"), "level: \"1\"\n");
+        let config =
+            format!("preset = '{preset}'\n[[require]]\nprofiles = ['prod']\nguarantees = ['acks-all']\n");
+        chart.0.write("ackward.toml", config);
+        chart.assert_status("check --ignore idempotence-silently-off", status);
     }
 }

@@ -168,8 +168,8 @@ impl Requirement {
 /// Whether `name`, an entry of `profiles`, selects a rendered client. Returns `None` if the client's environment does
 /// not decide this.
 ///
-/// `prod` also selects `prd`, `prod2`, `prod-eu` and `prod/eu`. An environment is ruled out in only two cases: its
-/// chart or base has another environment called `name`, or it is a stage before production.
+/// `prod` also selects `prd`, `prod2`, `prod-eu` and `prod/eu`. An environment is ruled out in only two cases: it is
+/// a stage before production, or it names a stage while its chart or base has another environment called `name`.
 fn selects_rendered(name: &String, document: &Document) -> Option<bool> {
     let environment = document.identity().rendered.as_ref()?;
     let is_early = is_before_production(&environment.name);
@@ -187,7 +187,7 @@ fn selects_rendered(name: &String, document: &Document) -> Option<bool> {
     let has_profile = document.client().is_some_and(|client| {
         client.profiles.active.contains(name) && !client.profiles.unmentioned.contains(name)
     });
-    let is_other = environment.alternatives.contains(name)
+    let is_other = environment.alternatives.contains(name) && !environment.may_be_any_stage
         || rules_out_production
         || is_early && !is_before_production(name);
     (is_other && !has_profile).then_some(false)

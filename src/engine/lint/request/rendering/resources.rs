@@ -14,7 +14,7 @@ use crate::{
         source::{Source, file_name, slash_path},
     },
     input::{
-        assembly::Files,
+        assembly::{Files, InputKind},
         config_source::is_yaml,
         container::Node,
         document::RenderedEnvironment,
@@ -57,6 +57,8 @@ pub(crate) fn split(render: &Arc<Render>, root: &Path, files: &Files) -> Vec<Ren
             alternatives: sorted_unique(
                 units_of(&base, root, files).into_iter().map(|other| other.environment),
             ),
+            may_be_any_stage: unit.names_no_stage()
+                && files.project().inputs(&unit.manifest).contains(InputKind::StagelessEnvironments),
             has_failed: render.output.is_err(),
         });
         let render = Arc::clone(render);
