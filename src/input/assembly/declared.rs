@@ -23,8 +23,8 @@ pub(crate) struct ConfigServer {
 pub(crate) struct DeclaredService {
     pub(crate) name: String,
     pub(crate) images: Vec<String>,
-    /// The absolute paths of further values files for the service's chart.
-    pub(crate) values: Vec<PathBuf>,
+    /// The absolute paths of further values files for the service's chart, with one list for each environment.
+    pub(crate) values: Vec<Vec<PathBuf>>,
     /// The configuration file, with one entry for each variable.
     pub(crate) document: Arc<Document>,
 }

@@ -7,6 +7,7 @@ use std::{
 
 use super::strict_yaml::{Tree, parse};
 use crate::{
+    base::sort::sorted_unique,
     base::source::{Source, file_name},
     input::assembly::Files,
     input::layout::directories,
@@ -54,14 +55,25 @@ pub(super) fn chart_of_values<'p>(file: &'p Path, files: &Files) -> Option<&'p P
 
 /// Returns the values files that can be applied over a chart's own.
 pub(super) fn override_files(chart: &Path, files: &Files) -> Vec<PathBuf> {
-    let entries = files.list(chart);
-    let named =
-        entries.iter().filter(|entry| environment_of(entry.name()).is_some()).map(|entry| &entry.path);
+    sorted_unique(override_stacks(chart, files).into_iter().flatten())
+}
+
+/// Returns the values files of each environment of a chart, in the order in which Helm applies them. A file that
+/// `ackward.toml` declares is not also an environment by its name.
+pub(super) fn override_stacks(chart: &Path, files: &Files) -> Vec<Vec<PathBuf>> {
     let service = files.project().declared_service(&chart.join(MANIFEST));
-    let declared = service.iter().flat_map(|service| &service.values);
-    crate::base::sort::sorted_unique(
-        named.chain(declared).filter(|path| **path != chart.join(OWN_VALUES)).cloned(),
-    )
+    let declared = service.as_ref().map_or(&[][..], |service| &service.values);
+    let entries = files.list(chart);
+    let named = entries.iter().filter(|entry| {
+        environment_of(entry.name()).is_some() && !declared.iter().any(|stack| stack.contains(&entry.path))
+    });
+    let mut stacks: Vec<_> =
+        named.map(|entry| vec![entry.path.clone()]).chain(declared.iter().cloned()).collect();
+    // Helm always starts with the chart's own values.
+    for stack in stacks.iter_mut().filter(|stack| stack.first() == Some(&chart.join(OWN_VALUES))) {
+        stack.remove(0);
+    }
+    sorted_unique(stacks.into_iter().filter(|stack| !stack.is_empty()))
 }
 
 /// Reads all files below a directory.

@@ -8,8 +8,8 @@ use std::{
 
 use super::{
     chart::{
-        MANIFEST, charts_around, environment_of, first_document, is_chart, is_standard_entry, override_files,
-        sources_below,
+        MANIFEST, charts_around, environment_of, first_document, is_chart, is_standard_entry,
+        override_stacks, sources_below,
     },
     dependencies::chart_copies,
     graph::Overlay,
@@ -123,17 +123,24 @@ fn chart_units(chart: &Path, files: &Files) -> Arc<Vec<RenderUnit>> {
         if is_library || charts_around(&manifest, files).count() > 1 {
             return Vec::new();
         }
-        let unit = |values: Option<PathBuf>| RenderUnit {
+        let unit = |values: Vec<PathBuf>| RenderUnit {
             tool: Tool::Helm,
             manifest: manifest.clone(),
-            environment: values
-                .as_deref()
-                .map_or(DEFAULT_ENVIRONMENT, |path| values_name(path, chart))
-                .into(),
-            values: Vec::from_iter(values),
+            environment: stack_name(&values, chart).into(),
+            values,
         };
-        [None].into_iter().chain(override_files(chart, files).into_iter().map(Some)).map(unit).collect()
+        [Vec::new()].into_iter().chain(override_stacks(chart, files)).map(unit).collect()
     })
+}
+
+/// Names an environment after the last of its values files that names a stage, or else after the last file.
+fn stack_name<'p>(values: &'p [PathBuf], chart: &Path) -> &'p str {
+    let mut names = values.iter().rev().map(|path| values_name(path, chart));
+    names
+        .clone()
+        .find(|name| has_word(name, is_stage))
+        .or_else(|| names.next())
+        .unwrap_or(DEFAULT_ENVIRONMENT)
 }
 
 /// Returns `prod` for `values-prod.yaml`, `prod.yaml`, `prod/values.yaml` and `prod/CHART.yaml`.

@@ -98,9 +98,10 @@ pub(super) struct NamedService {
     /// The images that run the service, without a tag. The registry may be left out.
     #[serde(default)]
     images: Vec<Spanned<String>>,
-    /// Further values files for the service's Helm chart, relative to this file. Each is an environment.
+    /// Further values files for the service's Helm chart, relative to this file. Each is an environment. A nested
+    /// list is one environment, in which later files override earlier ones.
     #[serde(default)]
-    values: Vec<PathBuf>,
+    values: Vec<ValuesFiles>,
     /// Environment variables that are set outside the repository. A value in a manifest takes precedence.
     #[serde(default)]
     #[schemars(with = "BTreeMap<String, String>")]
@@ -133,7 +134,11 @@ impl NamedService {
             ParsedEntry::new(name.get_ref(), span(name.span()), &value.value, span(value.span()))
         });
         let images = self.images.iter().map(|image| image.value.clone()).collect();
-        let values = self.values.iter().map(|path| normalize_path(directory.join(path))).collect();
+        let values = self
+            .values
+            .iter()
+            .map(|files| files.paths().iter().map(|path| normalize_path(directory.join(path))).collect())
+            .collect();
         Ok(DeclaredService {
             values,
             ..DeclaredService::new(self.name.value.clone(), images, source, variables.collect())
@@ -186,6 +191,23 @@ impl Require {
     /// Returns the patterns under which the block is indexed: its paths, or else its services.
     pub(super) fn index_terms(&self) -> &[Spanned<String>] {
         if self.paths.is_empty() { &self.services } else { &self.paths }
+    }
+}
+
+/// The values files of one environment.
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(untagged, expecting = "expected a path or a list of paths")]
+enum ValuesFiles {
+    One(PathBuf),
+    Stacked(Vec<PathBuf>),
+}
+
+impl ValuesFiles {
+    fn paths(&self) -> &[PathBuf] {
+        match self {
+            Self::One(path) => std::slice::from_ref(path),
+            Self::Stacked(paths) => paths,
+        }
     }
 }
 

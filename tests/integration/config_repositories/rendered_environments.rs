@@ -644,3 +644,26 @@ fn an_environment_that_names_no_stage_is_held_to_every_profile() {
         chart.assert_status("check --ignore idempotence-silently-off", status);
     }
 }
+
+#[test]
+fn a_nested_list_of_values_files_is_one_environment() {
+    let id = "orders/producer/container orders";
+    for (files, prod) in [
+        ("'chart/values-prod.yaml', 'chart/values-eu.yaml'", true),
+        ("'chart/values-eu.yaml', 'chart/values-prod.yaml'", false),
+    ] {
+        let chart = Repository::chart(".Values.level");
+        chart.0.write("chart/values-eu.yaml", "level: all\n");
+        chart.0.write(
+            "ackward.toml",
+            format!("[[service]]\nname = 'orders'\npaths = ['chart/**']\nvalues = [[{files}]]\n"),
+        );
+        let expected = if prod {
+            json!([[id, ["default", "dev", "prod"], true]])
+        } else {
+            json!([[id, ["default", "dev"], true], [id, ["prod"], false]])
+        };
+        assert_eq!(chart.rows("."), expected);
+        assert_eq!(chart.rows("chart/values-eu.yaml"), json!([[id, ["prod"], prod]]));
+    }
+}
