@@ -21,6 +21,9 @@ const COMPARISONS: &str = "contains dig eq get has hasKey hasPrefix hasSuffix in
 const SETTING_WORDS: &str = "applicationid client consumer group kafka producer topic transaction";
 /// The fields whose contents a client may get under any name.
 const INPUT_FIELDS: &str = "args command data env envFrom stringData";
+/// The parts of names that may configure a client, or load its settings from elsewhere, without naming Kafka.
+const LOADING_WORDS: &str = "catalina configimport configlocation configmapref envfrom java jvm messaging \
+    micronaut profile quarkus retries secretref spring";
 /// The longest chain of named templates that a value is followed through.
 const MAX_CALL_DEPTH: usize = 16;
 const MAX_KEY_BYTES: usize = 1000;
@@ -230,6 +233,21 @@ impl<'a> Template<'a> {
         !names.into_iter().all(|name| name.is_some_and(is_credential))
     }
 
+    /// Whether a block only adds or leaves out whole entries of literal text, none of which may configure a client.
+    fn guards_unrelated_text(&self, action: &Action<'_>) -> bool {
+        let first = self.actions.partition_point(|other| other.range.start < action.range.start);
+        let mut inner = self.actions[first..].iter().take_while(|other| other.range.start < action.range.end);
+        let (key, block) = (self.key_at(action.range.start), &self.literal[action.range.clone()]);
+        action.is_block()
+            && inner.all(|other| other.code.is_empty() || is_listed(other.keyword(), "if else end"))
+            && words(key).all(|word| is_listed(word, "data env"))
+            && block.trim_start().lines().next().is_some_and(|first| first.contains(':') && !first.starts_with("value"))
+            // In an application's own YAML, a short key such as `retries` gets its meaning from the keys above it.
+            && !self.parents(action).any(|key| mentions(key, SETTING_WORDS) || mentions(key, "messaging spring"))
+            && !names_setting(block)
+            && !mentions(block, LOADING_WORDS)
+    }
+
     /// Returns the text that names the value at `offset`. The name of a variable is on the line above its `value`.
     fn key_at(&self, offset: usize) -> &str {
         let before =
@@ -287,7 +305,7 @@ pub(crate) fn mask_varying_values(texts: &[&str]) -> Result<Vec<String>, (usize,
     let mut all = Vec::new();
     for (index, (template, actions)) in templates.iter().zip(varying).enumerate() {
         let (text, mut parts, mut done) = (template.text, Vec::new(), 0);
-        for action in actions {
+        for action in actions.into_iter().filter(|action| !template.guards_unrelated_text(action)) {
             let key = template.key_at(action.range.start);
             let is_assignment = action.assigned_variable().is_some();
             let is_input = !is_assignment && template.is_input(action) && template.emits_key(action, texts);

@@ -317,6 +317,26 @@ fn a_varying_variable_with_any_name_is_not_checked() {
 }
 
 #[test]
+fn a_varying_block_of_literal_text_is_ignored_unless_it_may_configure_a_client() {
+    for (lines, is_gap) in [
+        ("- name: FONT_DIR\n  value: /tmp/fonts", false),
+        ("- name: FONT_DIR\n  value: {{ .Values.fonts }}", true),
+        ("- name: ORDERS_ACKS\n  value: '1'", true),
+        ("- name: SPRING_PROFILES_ACTIVE\n  value: quick", true),
+    ] {
+        let block =
+            format!("all\n{{{{- if .Capabilities.APIVersions.Has `a/v1` }}}}\n{lines}\n{{{{- end }}}}");
+        let run = require_acks(&block.replace('\n', "\n            "));
+        assert_eq!(
+            (run.status == 1, run.out.contains("depend on chance")),
+            (is_gap, is_gap),
+            "{lines}: {}",
+            run.out
+        );
+    }
+}
+
+#[test]
 fn a_varying_value_is_followed_through_a_secret_and_into_a_workload() {
     let secret = "apiVersion: v1\nkind: Secret\ndata:\n  mode: {{ .Release.IsUpgrade | ternary `1` `all` | b64enc }}\n";
     let workload = "{{ define `pod` }}\nspec:\n  containers: {{ .old }}\n{{ end }}\n\
