@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use bm25::{Document, SearchEngineBuilder, Tokenizer};
 use rust_stemmers::{Algorithm, Stemmer};
 
 use super::entries::{self, Entry};
@@ -35,12 +34,8 @@ pub(super) fn rank(query: &str, shown: &[&str]) -> Vec<Hit> {
     let is_name = !query.contains(char::is_whitespace);
     let query = if is_name { query } else { correct_typos(&query, &texts) };
     let (wanted, wanted_stems) = (terms(&query), stems(&query));
-    let documents =
-        texts.iter().enumerate().map(|(index, text)| Document::new(index, terms(text).join("\n")));
-    let engine =
-        SearchEngineBuilder::<usize, u32, _>::with_tokenizer_and_documents(TermPerLine, documents).build();
-    let scores =
-        engine.search(&wanted.join("\n"), None).into_iter().map(|found| (found.document.id, found.score));
+    let documents: Vec<_> = texts.iter().map(|text| terms(text)).collect();
+    let scores = bm25_scores(&wanted, &documents).into_iter().enumerate().filter(|(_, score)| *score > 0.0);
     let mut scores: Vec<_> = scores.map(|(index, score)| (index, score * entries[index].weight)).collect();
     scores.sort_by(|one, other| other.1.total_cmp(&one.1).then(one.0.cmp(&other.0)));
 
@@ -104,13 +99,24 @@ fn terms(text: &str) -> Vec<String> {
     text.lines().flat_map(of_line).collect()
 }
 
-/// Splits a list of finished terms. The engine reads each text twice, and stemming is the slowest step.
-struct TermPerLine;
-
-impl Tokenizer for TermPerLine {
-    fn tokenize(&self, text: &str) -> Vec<String> {
-        text.lines().map(str::to_owned).collect()
+/// Scores each document with Okapi BM25, using Lucene's parameters. A document without a term of the query scores 0.
+#[allow(clippy::cast_precision_loss, reason = "the counts are far below 2^24")]
+fn bm25_scores(query: &[String], documents: &[Vec<String>]) -> Vec<f32> {
+    const K1: f32 = 1.2;
+    const B: f32 = 0.75;
+    let total = documents.len() as f32;
+    let mean_length = documents.iter().map(Vec::len).sum::<usize>() as f32 / total;
+    let mut scores = vec![0.0; documents.len()];
+    for term in query {
+        let matching = documents.iter().filter(|document| document.contains(term)).count() as f32;
+        let rarity = (1.0 + (total - matching + 0.5) / (matching + 0.5)).ln();
+        for (score, document) in scores.iter_mut().zip(documents) {
+            let count = document.iter().filter(|own| *own == term).count() as f32;
+            let length = document.len() as f32 / mean_length;
+            *score += rarity * (count * (K1 + 1.0) / (count + K1 * (1.0 - B + B * length)));
+        }
     }
+    scores
 }
 
 #[cfg(test)]
