@@ -8,4 +8,5 @@ pub(crate) enum Edition {
     V2026_3,
     V2026_4,
     V2026_5,
+    V2026_6,
 }

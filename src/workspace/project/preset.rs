@@ -43,14 +43,15 @@ impl Preset {
         Self { name: "2026.4", edition: Edition::V2026_4, frozen: Some(include_str!("presets/2026.4.txt")) };
     const V2026_5: Self =
         Self { name: "2026.5", edition: Edition::V2026_5, frozen: Some(include_str!("presets/2026.5.txt")) };
+    const V2026_6: Self = Self { name: "2026.6", edition: Edition::V2026_6, frozen: None };
 
     /// Every preset, oldest first.
     pub const ALL: &'static [Self] =
-        &[Self::V2026_1, Self::V2026_2, Self::V2026_3, Self::V2026_4, Self::V2026_5];
+        &[Self::V2026_1, Self::V2026_2, Self::V2026_3, Self::V2026_4, Self::V2026_5, Self::V2026_6];
 
     /// The preset used if a project does not specify one. It changes only with a major version (before 1.0,
     /// with a minor version).
-    pub const DEFAULT: &'static Self = &Self::V2026_5;
+    pub const DEFAULT: &'static Self = &Self::V2026_6;
 
     /// Whether the preset is unreleased and still gains every stable rule.
     pub const fn is_open(&self) -> bool {
@@ -81,7 +82,7 @@ impl Preset {
                 InputKind::StagelessEnvironments,
             ]),
             Edition::V2026_4 => InputKinds::without(&[InputKind::StagelessEnvironments]),
-            Edition::V2026_5 => InputKinds::default(),
+            Edition::V2026_5 | Edition::V2026_6 => InputKinds::default(),
         }
     }
 
