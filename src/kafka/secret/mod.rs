@@ -172,40 +172,13 @@ fn is_misspelling_of(text: &str, word: &str) -> bool {
         return text.len() == word.len() && text != word && sorted_bytes(text) == sorted_bytes(word)
             || text == "jass";
     }
-    text.len().abs_diff(word.len()) <= max_edits
-        && min_edit_distance(text, word) <= max_edits
-        && edit_distance(text.as_bytes(), word.as_bytes()) <= max_edits
-}
-
-/// Returns a lower bound on the edit distance between two strings, given that an edit replaces at most one
-/// letter.
-fn min_edit_distance(a: &str, b: &str) -> usize {
-    let (a, b) = (letter_set(a), letter_set(b));
-    (a & !b).count_ones().max((b & !a).count_ones()) as usize
+    text.len().abs_diff(word.len()) <= max_edits && strsim::osa_distance(text, word) <= max_edits
 }
 
 fn sorted_bytes(text: &str) -> Vec<u8> {
     let mut bytes = text.as_bytes().to_vec();
     bytes.sort_unstable();
     bytes
-}
-
-/// Returns the edit distance between two strings, counting a transposition as one edit.
-fn edit_distance(a: &[u8], b: &[u8]) -> usize {
-    let mut before: Vec<usize> = Vec::new();
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (i, x) in a.iter().enumerate() {
-        let mut next = vec![i + 1];
-        for (j, y) in b.iter().enumerate() {
-            let mut cost = (row[j] + usize::from(x != y)).min(row[j + 1] + 1).min(next[j] + 1);
-            if i > 0 && j > 0 && *x == b[j - 1] && a[i - 1] == *y {
-                cost = cost.min(before[j - 1] + 1);
-            }
-            next.push(cost);
-        }
-        before = std::mem::replace(&mut row, next);
-    }
-    row[b.len()]
 }
 
 #[cfg(test)]

@@ -386,24 +386,10 @@ fn detect_misspelled_bootstrap(document: &Document) -> Option<InferredKind> {
     let close = |entry: &Entry<'_>| {
         (NAME.len() - 2..=NAME.len() + 2).contains(&entry.key.len())
             && entry.key.contains('.')
-            && is_within_edit_distance(entry.key.as_bytes(), NAME.as_bytes(), 2)
+            && strsim::levenshtein(entry.key, NAME) <= 2
     };
     let entry = document.entries().find(close)?;
     Some((Kind::Client, format!("a key on line {} resembles {NAME}", entry.line)))
-}
-
-/// Whether two strings differ by at most `max_edits` insertions, deletions or substitutions.
-fn is_within_edit_distance(a: &[u8], b: &[u8], max_edits: usize) -> bool {
-    match (a, b) {
-        ([], rest) | (rest, []) => rest.len() <= max_edits,
-        ([x, a @ ..], [y, b @ ..]) if x == y => is_within_edit_distance(a, b, max_edits),
-        ([_, a_rest @ ..], [_, b_rest @ ..]) => {
-            max_edits > 0
-                && [(a_rest, b), (a, b_rest), (a_rest, b_rest)]
-                    .into_iter()
-                    .any(|(a, b)| is_within_edit_distance(a, b, max_edits - 1))
-        }
-    }
 }
 
 fn not_kafka_reason(document: &Document) -> String {
