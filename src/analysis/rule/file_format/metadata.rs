@@ -79,4 +79,8 @@ pub(crate) enum PolicyFlag {
     /// The rule reports a setting for another kind of client, which is harmless if both clients share the
     /// settings.
     OtherClientKey,
+    /// The rule reports a key that no known release has, so it is downgraded for a newer release.
+    UnknownKey,
+    /// The rule's message describes a running producer, so it gets a condition if the producer may not start.
+    AssumesStart,
 }

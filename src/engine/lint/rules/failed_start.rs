@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use crate::{
     analysis::{
         finding::{Finding, InnerClient, Outcome, Severity},
-        rule::rule,
+        rule::{definition::PolicyFlag, rule},
     },
     base::version::VersionSet,
     engine::lint::load::loaded::ClientId,
@@ -69,10 +69,8 @@ impl FailedStarts {
                 return false;
             }
         }
-        if finding.clients.overlaps(failing)
-            && let Some((cause, effect)) = finding.message.split_once(" silently ")
-        {
-            finding.message = format!("if the producer starts, {cause} {effect}");
+        if finding.clients.overlaps(failing) && PolicyFlag::AssumesStart.applies_to(finding) {
+            finding.message = format!("if the producer starts, {}", finding.message.replace(" silently", ""));
         }
         true
     }

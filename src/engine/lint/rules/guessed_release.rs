@@ -109,9 +109,10 @@ pub(super) fn downgrade_for_newer_release(
         };
         let finding = &violation.finding;
         let is_unknown = |name: &String| KeyId::named_in(part.family(), name).is_none();
-        let is_about_key = finding.rule == "misspelt-key"
-            || finding.rule == "unknown-key-rejected" && finding.keys.first().is_some_and(is_unknown);
-        if is_newer && is_about_key {
+        if is_newer
+            && PolicyFlag::UnknownKey.applies_to(finding)
+            && finding.keys.first().is_some_and(is_unknown)
+        {
             violation.downgrade(DowngradeReason::NewerRelease);
         }
     }
