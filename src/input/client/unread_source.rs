@@ -9,6 +9,8 @@ pub(crate) struct UnreadSource {
     /// The reason is printed, so it must not quote values.
     pub(crate) reason: String,
     pub(crate) is_outside: bool,
+    /// Whether `--render` would read the source.
+    pub(crate) needs_rendering: bool,
 }
 
 impl UnreadSource {
@@ -17,7 +19,11 @@ impl UnreadSource {
     }
 
     pub(crate) fn outside_if(is_outside: bool, reason: impl Into<String>) -> Self {
-        Self { reason: reason.into(), is_outside }
+        Self { reason: reason.into(), is_outside, needs_rendering: false }
+    }
+
+    pub(crate) fn unrendered(reason: String) -> Self {
+        Self { needs_rendering: true, ..reason.into() }
     }
 }
 

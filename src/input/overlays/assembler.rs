@@ -21,7 +21,7 @@ use crate::{
     input::evidence::{guarantee_key, has_client_settings, mentions, squash, tuning_key, words},
     input::{
         assembly::{Assembler, Assembly, Files, InputKind},
-        client::{ClientLayer, FileSpan, Inference, LayerSetting, LayeredClient},
+        client::{ClientLayer, FileSpan, Inference, LayerSetting, LayeredClient, UnreadSource},
         config_source::is_yaml,
         container::NoNeighbours,
         document::{ClientKind, Gap},
@@ -30,7 +30,6 @@ use crate::{
     kafka::{KeyId, delivery_name_endings},
 };
 
-pub(crate) const NEXT_STEP: &str = Gap::RENDER_HINT;
 const DECLARE_VALUES: &str =
     "to render this file, add it to the chart's `[[service]] values` in ackward.toml";
 const TITLE: &str = "patches and overrides";
@@ -63,7 +62,7 @@ impl Assembler for Overlays {
             file == path || file.parent() != path.parent() && chart_of_values(path, files).is_some()
         };
         for change in changes_of(path, files).iter().filter(|change| is_own(&files.path(&change.at.source))) {
-            if let Some(mut gap) = change_gap(change, NEXT_STEP) {
+            if let Some(mut gap) = change_gap(change, Gap::RENDER_HINT) {
                 if lists_values(path, files) && edits_only_listed_clients(change, files) {
                     gap.kind = "unknown-value";
                 }
@@ -147,7 +146,7 @@ fn lists_values(path: &Path, files: &Files) -> bool {
 }
 
 fn template_gap(problem: &str) -> Gap {
-    Gap::new("template", "templates", format!("{problem}; {NEXT_STEP}"))
+    Gap::new("template", "templates", format!("{problem}; {}", Gap::RENDER_HINT))
 }
 
 fn first_line(source: &Source, span: Span) -> Span {
@@ -238,7 +237,7 @@ fn mark_values_worker(client: &mut LayeredClient, files: &Files) -> bool {
         keys.extend(words(&String::from_utf8_lossy(template.bytes())).filter_map(guarantee_key));
     }
     if !keys.is_empty() {
-        add_open_layer(client, keys, format!("a template may add settings; {NEXT_STEP}"), None);
+        add_open_layer(client, keys, format!("a template may add settings; {}", Gap::RENDER_HINT), None);
     }
     true
 }
@@ -249,13 +248,8 @@ fn apply(change: &Change, client: &mut LayeredClient) {
             client.inference = client.inference.or((change.noun == "patch").then_some(Inference::OpenLayer));
             if !client.is_open() {
                 client.assumes_no_other_settings = true;
-                client.layers.insert(
-                    0,
-                    ClientLayer::open(format!(
-                        "a {} has only some of the settings; {NEXT_STEP}",
-                        change.noun
-                    )),
-                );
+                let reason = format!("a {} has only some of the settings; {}", change.noun, Gap::RENDER_HINT);
+                client.layers.insert(0, ClientLayer::open(UnreadSource::unrendered(reason)));
             }
         }
         return;
@@ -283,8 +277,8 @@ fn apply(change: &Change, client: &mut LayeredClient) {
         return;
     }
     let what = if keys.is_empty() { "Kafka release" } else { "client" };
-    let reason = format!("a {} may change the {what}; {NEXT_STEP}", change.noun);
-    if change_gap(change, NEXT_STEP).is_none() {
+    let reason = format!("a {} may change the {what}; {}", change.noun, Gap::RENDER_HINT);
+    if change_gap(change, Gap::RENDER_HINT).is_none() {
         client.gaps.push(Gap {
             span: client.site,
             digest: Some(change.digest),
@@ -304,8 +298,8 @@ fn apply(change: &Change, client: &mut LayeredClient) {
 }
 
 fn add_open_layer(client: &mut LayeredClient, keys: Vec<&str>, reason: String, opened_at: Option<FileSpan>) {
-    let mut layer =
-        ClientLayer::open_for(sorted_unique(keys).into_iter().map(str::to_owned).collect(), reason);
+    let keys = sorted_unique(keys).into_iter().map(str::to_owned).collect();
+    let mut layer = ClientLayer::open_for(keys, UnreadSource::unrendered(reason));
     if let Some(keys) = &mut layer.open_keys {
         let written = client
             .settings()

@@ -19,7 +19,7 @@ mod units;
 mod values;
 mod varying;
 
-pub(crate) use self::assembler::{NEXT_STEP, Overlays, mark_overlaid_clients};
+pub(crate) use self::assembler::{Overlays, mark_overlaid_clients};
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::changes::touched_names;
 pub(crate) use self::changes::{is_patch, patches_in};

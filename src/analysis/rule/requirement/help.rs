@@ -2,7 +2,7 @@
 
 use crate::{
     analysis::rule::definition::Variant,
-    input::{client::Inference, document::Gap},
+    input::client::Inference,
     kafka::KeyId,
     model::{
         effective::{Certainty, StartupVerdict},
@@ -31,7 +31,7 @@ pub(super) fn for_unknown_setting(client: &ResolvedClient<'_>, key: KeyId) -> Va
     };
     let (layer, overriding) = (&layered.layers[index], &layered.layers[index + 1..]);
     let is_in_code = layered.call.is_some();
-    if layer.open.as_ref().is_some_and(|open| open.reason.contains(Gap::RENDER_HINT)) {
+    if layer.open.as_ref().is_some_and(|open| open.needs_rendering) {
         Variant::Unrendered
     } else if is_in_code && layered.inference == Some(Inference::CustomMap)
         || client.document.family().is_go()

@@ -267,13 +267,8 @@ fn contributing_paths(file: &RenderedFile, inventory: &Inventory) -> Vec<PathBuf
         let text: String = file.render.texts().map(|(_, text)| text).collect();
         let words: BTreeSet<_> = text.split(|c: char| !c.is_alphanumeric() && !"-_".contains(c)).collect();
         let is_mentioned = |part: &Document| {
-            part.identity().rendered.is_none()
-                && part
-                    .identity()
-                    .service
-                    .split(" (")
-                    .take(1)
-                    .any(|name| !name.is_empty() && words.contains(name))
+            let name = part.identity().service_name().short;
+            part.identity().rendered.is_none() && !name.is_empty() && words.contains(name)
         };
         let mentioned = inventory.files.iter().filter(|other| other.parts().iter().any(is_mentioned));
         paths.extend(mentioned.map(|other| inventory.cache.path(other.document.source())));

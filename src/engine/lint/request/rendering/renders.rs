@@ -13,8 +13,8 @@ use crate::{
         vfs::FileSystem,
     },
     input::{
-        document::{ClientIdentity, ContainerId, Document, RenderedEnvironment},
-        overlays::{NEXT_STEP, RenderUnit},
+        document::{ClientIdentity, ContainerId, Document, Gap, RenderedEnvironment},
+        overlays::RenderUnit,
     },
     model::framework::BY_WORKER,
     workspace::project::Project,
@@ -184,7 +184,7 @@ impl Renders {
         if text == "pass --render" {
             return "fix the render that failed, or exclude its chart or overlay".to_owned();
         }
-        let mut text = text.replace(NEXT_STEP, "it was not rendered").replace(" without --render", "");
+        let mut text = text.replace(Gap::RENDER_HINT, "it was not rendered").replace(" without --render", "");
         if let Some(worker) = document.worker().and_then(|worker| self.file(worker)) {
             text = text.replace(BY_WORKER, &worker.title());
         }
