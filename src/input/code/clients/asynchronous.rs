@@ -1,6 +1,6 @@
 //! Finds the listener methods that may return before they have processed their record.
 
-use super::annotations::{is_annotation_with, jvm_files_mentioning};
+use super::annotations::{count_annotations, is_annotation_with, jvm_files_mentioning};
 use crate::{
     base::source::Span,
     input::client::{Caveat, FileSpan},
@@ -25,7 +25,10 @@ pub(super) fn may_be_asynchronous(file: &SourceFile, module: &Module<'_>) -> boo
 }
 
 fn has_async(module: &Module<'_>) -> bool {
-    !module.files_mentioning("Async").is_empty()
+    module
+        .files_mentioning("Async")
+        .iter()
+        .any(|index| count_annotations(&module.sources[*index], "Async") > 0)
 }
 
 /// Whether `@Async` applies to the methods of `class` that are called `name`. It may be on a method, on its class, on

@@ -15,7 +15,10 @@ use crate::{
     input::application::Application,
     input::client::{Caveat, ClientLayer, FileSpan, LayerSetting, LayeredClient},
     input::code::{
-        clients::{annotations::fixed_setting, libraries::client_kind_of},
+        clients::{
+            annotations::{count_annotations, fixed_setting, jvm_files_mentioning},
+            libraries::client_kind_of,
+        },
         keys::{BOOTSTRAP_SERVERS, TRANSACTIONAL_ID, is_delivery_key},
         site::{CodeClient, Location, Write},
     },
@@ -143,8 +146,11 @@ impl Hooks {
         {
             add(Scope::Factories, "@AliasFor", at);
         }
-        let handlers = index.mentions(&["Async"]).into_iter();
-        for at in handlers.filter(|at| at.source.contains_any(&["@StreamListener"])) {
+        let mut handlers = jvm_files_mentioning(index.module, "StreamListener");
+        handlers.retain(|file| count_annotations(file, "StreamListener") > 0);
+        let is_in_handler =
+            |at: &Location| handlers.iter().any(|file| file.source.name() == at.source.name());
+        for at in index.mentions(&["Async"]).into_iter().filter(is_in_handler) {
             add(Scope::Bindings, "@Async", at);
         }
         // Spring Boot's template also wraps a factory that the application defines.

@@ -9,7 +9,9 @@ use super::bean_index::BeanIndex;
 use crate::{
     base::sort::sorted_unique,
     input::application::Application,
-    input::code::{build::ModuleListing, keys::is_delivery_key, module::Module, source_file::SourceFile},
+    input::code::{
+        build::ModuleListing, ir::simple_name, keys::is_delivery_key, module::Module, source_file::SourceFile,
+    },
     input::layout::{Dependencies, Dependency, source_root},
     kafka::Role,
 };
@@ -154,25 +156,15 @@ fn words_in(file: &SourceFile) -> impl Iterator<Item = &'static str> {
     WORDS.into_iter().filter(|word| {
         file.source.contains_any(&[word])
             || word.strip_prefix("DefaultKafka").is_some_and(|interface| {
-                file.source.contains_any(&["@Bean"])
-                    && is_return_type(&String::from_utf8_lossy(file.source.bytes()), interface)
+                file.source.contains_any(&["@Bean"]) && has_method_returning(file, interface)
             })
     })
 }
 
-/// Whether a Java or Kotlin function in `code` returns the type `name`.
-fn is_return_type(code: &str, name: &str) -> bool {
-    code.match_indices(name).any(|(at, _)| {
-        let (before, after) = (code[..at].trim_end(), &code[at + name.len()..]);
-        // In Java, only type arguments and the method's name come between the type and its parameter list.
-        let head = after.split_once('(').map_or("", |(head, _)| head);
-        let method = head.rsplit_once('>').map_or(head, |(_, method)| method);
-        let is_java = after.starts_with(['<', ' '])
-            && !head.contains([')', ';', '=', '{'])
-            && method.split_whitespace().count() == 1;
-        !code[..at].ends_with(char::is_alphanumeric)
-            && (is_java || before.strip_suffix(':').is_some_and(|rest| rest.trim_end().ends_with(')')))
-    })
+fn has_method_returning(file: &SourceFile, class: &str) -> bool {
+    let unit = file.source.contains_any(&[class]).then(|| file.unit()).flatten();
+    let mut methods = unit.into_iter().flat_map(|unit| unit.all_classes()).flat_map(|own| &own.functions);
+    methods.any(|method| method.return_type.as_deref().map(simple_name) == Some(class))
 }
 
 fn may_configure(application: &Application, role: Role) -> bool {
