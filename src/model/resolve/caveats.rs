@@ -21,10 +21,11 @@ impl Effective<'_> {
 }
 
 /// Records the `caveats` that concern a client, and changes its guarantees to match.
-pub(super) fn apply(effective: &mut Effective<'_>, mut caveats: Vec<Caveat>) {
-    caveats.retain(|caveat| {
+pub(super) fn apply<'c>(effective: &mut Effective<'_>, caveats: impl Iterator<Item = &'c Caveat>) {
+    let concerns = |caveat: &&Caveat| {
         caveat.guarantee.role() == effective.role && caveat.releases.contains(effective.version)
-    });
+    };
+    let mut caveats: Vec<_> = caveats.filter(concerns).cloned().collect();
     if caveats.is_empty() {
         return;
     }

@@ -215,9 +215,9 @@ impl<'a> ClientConfig<'a> {
                 certainty::keep_common_guarantees(&mut resolved.effective, &other.effective);
             }
         }
-        let mut caveats = document.client().map(|client| client.caveats.clone()).unwrap_or_default();
-        caveats.extend(self.fragment.into_iter().flat_map(|fragment| fragment.caveats(&resolved.effective)));
-        caveats::apply(&mut resolved.effective, caveats);
+        let own = document.client().into_iter().flat_map(|client| &client.caveats);
+        let of_fragment = self.fragment.map(|fragment| fragment.caveats(&resolved.effective));
+        caveats::apply(&mut resolved.effective, own.chain(of_fragment.iter().flatten()));
     }
 
     /// Returns the key prefix for a client, such as `producer.`, that has the highest priority on all of
