@@ -10,6 +10,8 @@ pub(crate) struct ExactlyOnceSink {
     /// The name of the option or method that sets the transactional id prefix.
     pub(crate) prefix_name: &'static str,
     pub(crate) limits: JobLimits,
+    /// Whether the job may run without checkpoints although `limits` has an interval.
+    pub(crate) may_skip_checkpoints: bool,
     /// The job that the sink belongs to. Sinks of one job run concurrently. `None` if the sink may not run at
     /// all.
     pub(crate) job: Option<String>,

@@ -102,6 +102,7 @@ fn assemble_script(path: &Path, files: &Files) -> Option<Assembly> {
         options: &cluster_options(path, path.parent()?, files),
         requires_prefix: requires_transactional_id_prefix(path, files),
         restart_defaults: RestartDefaults::from_build(path, files),
+        may_skip_checkpoints: false,
         is_embedded: false,
     };
     let clients = Some(job.clients()).filter(|clients| !clients.is_empty())?;

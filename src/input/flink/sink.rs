@@ -28,7 +28,7 @@ impl ExactlyOnceSink {
 
     /// Returns the caveat for a job that may run without checkpoints. Its sink then commits no transaction, or
     /// uses none.
-    pub(crate) fn checkpoints_caveat(&self) -> Caveat {
+    fn checkpoints_caveat(&self) -> Caveat {
         let reason = "the sink commits only on checkpoints, which are not known to be enabled";
         let caveat = Caveat::new(DeliveryGuarantee::Transactional, reason, Some(self.guarantee.clone()));
         Caveat { remedy: Some("the checkpoint interval in the job, without a condition".into()), ..caveat }
@@ -59,7 +59,7 @@ impl ExactlyOnceSink {
                 .problems
                 .push(Problem::for_setting("flink-checkpoints-at-least-once").with_location(mode.clone()));
         }
-        if self.limits.commit_interval.is_none() {
+        if self.limits.commit_interval.is_none() || self.may_skip_checkpoints {
             client.caveats.push(self.checkpoints_caveat());
         }
         client.depends_on.push(self.guarantee.source.clone());

@@ -31,6 +31,7 @@ pub(crate) struct SqlJob<'a> {
     /// The job options that apply unless the script overrides them.
     pub(crate) options: &'a JobOptions,
     pub(crate) requires_prefix: bool,
+    pub(crate) may_skip_checkpoints: bool,
     pub(crate) restart_defaults: Option<RestartDefaults>,
     /// Whether the script is embedded in string literals in source code. If so, its spans are not file
     /// offsets.
@@ -151,6 +152,7 @@ impl<'a> TableReader<'a> {
             prefix,
             prefix_name: PREFIX,
             limits: JobOptions(options).with_fallback(self.job.options).limits(self.job.restart_defaults),
+            may_skip_checkpoints: self.job.may_skip_checkpoints,
             is_whole_job: !self.job.is_embedded,
             topic: self.option("topic").and_then(known_value).map(str::to_owned),
             job: self.table.write_session.map(|_| client.file.name().to_owned()),

@@ -55,6 +55,7 @@ pub(super) fn apply_connector_settings(
         prefix_name: SET_PREFIX,
         limits: job_options(scanned, module)
             .limits(RestartDefaults::from_build(&scanned.file.path, module.files)),
+        may_skip_checkpoints: may_skip_checkpoints(scanned, module),
         is_whole_job: code.entry_point.rsplit('.').next() == Some("main"),
         topic: None,
         job: client.application.clone().filter(|_| !code.is_alternative),
@@ -71,9 +72,6 @@ pub(super) fn apply_connector_settings(
             .with_arg("path", deployment.file_name().escape_debug().to_string());
         client.problems.push(problem);
         client.depends_on.push(deployment);
-    }
-    if may_skip_checkpoints(scanned, module) {
-        client.caveats.push(sink.checkpoints_caveat());
     }
     sink.apply_to(client);
 }
@@ -287,14 +285,11 @@ impl<'a> EmbeddedSql<'a> {
             options: &job_options(self.scanned, module),
             requires_prefix: requires_transactional_id_prefix(&file.path, module.files),
             restart_defaults: RestartDefaults::from_build(&file.path, module.files),
+            may_skip_checkpoints: may_skip_checkpoints(self.scanned, module),
             is_embedded: true,
         };
         let mut clients = job.clients();
-        let may_skip = may_skip_checkpoints(self.scanned, module);
         for client in &mut clients {
-            client
-                .caveats
-                .extend(client.sink.as_ref().filter(|_| may_skip).map(|sink| sink.checkpoints_caveat()));
             client.is_test = file.is_test;
             client.depends_on.extend(self.scanned.consulted.iter().chain([&file.source]).cloned());
             // A fix would have to escape its text twice, for SQL and for the language around it.
