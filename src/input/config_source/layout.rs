@@ -98,6 +98,11 @@ pub(crate) fn is_application_file(file_name: &str) -> bool {
     stem_suffix(file_name) == Some("") || profile_of(file_name).is_some()
 }
 
+/// Whether a file of an application belongs to the bootstrap context.
+pub(crate) fn is_bootstrap_file(file_name: &str) -> bool {
+    file_name.starts_with("bootstrap")
+}
+
 /// Extracts the profile from a file name, such as `prod` from `application-prod.yml`.
 pub(crate) fn profile_of(file_name: &str) -> Option<&str> {
     stem_suffix(file_name)?.strip_prefix('-').filter(|profile| !profile.is_empty())

@@ -27,7 +27,7 @@ pub(crate) use environment::{ConfigDialect, Environment, Level, PropertyDefiniti
 pub(crate) use file::{ConfigFile, ConfigFiles, LoadedFiles};
 pub(crate) use framework::{AppFramework, LaunchContext, PROFILE_SETS, Versions};
 pub(crate) use layout::{
-    EXTENSIONS, ResourceLayout, is_application_file, is_yaml, path_for_profile, profile_of,
+    EXTENSIONS, ResourceLayout, is_application_file, is_bootstrap_file, is_yaml, path_for_profile, profile_of,
 };
 pub(crate) use names::{relaxed_name, split_list, variable_name};
 pub(crate) use outside::are_outside_locations;

@@ -1,6 +1,9 @@
 //! Finds the properties that make an application load settings from outside the project, such as from Consul.
 
-use super::environment::{ConfigDialect, Environment, PropertyDefinition};
+use super::{
+    environment::{ConfigDialect, Environment, PropertyDefinition},
+    layout::is_bootstrap_file,
+};
 
 /// The prefixes of Spring's property sources, each with whether it needs a server's address. A source is enabled
 /// unless its `enabled` property is false.
@@ -76,7 +79,7 @@ impl Environment {
     /// Whether Spring's bootstrap context has a property. It loads its sources before any `application` file.
     pub(crate) fn is_read_early(&self, found: &PropertyDefinition<'_>) -> bool {
         let file = self.levels[found.rank].source.file.as_ref();
-        file.is_none_or(|file| file.document.source().file_name().starts_with("bootstrap"))
+        file.is_none_or(|file| is_bootstrap_file(file.document.source().file_name()))
     }
 
     /// Returns the property that shows that the application uses the Spring source with this prefix.
@@ -88,7 +91,7 @@ impl Environment {
         };
         let early = self.definitions_under(server).into_iter().filter(is_in_bootstrap_file);
         // Without a bootstrap file, an address comes too late for anything but an import.
-        let has_bootstrap_file = self.sources().any(|file| file.file_name().starts_with("bootstrap"));
+        let has_bootstrap_file = self.sources().any(|file| is_bootstrap_file(file.file_name()));
         let own = self.definitions_under(prefix).into_iter().filter(|_| has_bootstrap_file || !needs_address);
         let shown = early.chain(own).find(|found| {
             let name = &found.property.name;

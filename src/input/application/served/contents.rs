@@ -10,7 +10,9 @@ use crate::{
     input::{
         application::detect,
         assembly::Files,
-        config_source::{ConfigFile, ConfigFiles, EXTENSIONS, is_application_file, is_yaml},
+        config_source::{
+            ConfigFile, ConfigFiles, EXTENSIONS, is_application_file, is_bootstrap_file, is_yaml,
+        },
         document::Host,
     },
 };
@@ -20,7 +22,7 @@ pub(super) fn has_served_name(path: &Path) -> bool {
     let name = file_name(path);
     name.rsplit_once('.').is_some_and(|(_, extension)| EXTENSIONS.contains(&extension))
         && !name.starts_with('.')
-        && !(name.starts_with("bootstrap") && is_application_file(name))
+        && !(is_bootstrap_file(name) && is_application_file(name))
 }
 
 /// Loads a file, unless it is a manifest, a plain client's file or a file of another framework.

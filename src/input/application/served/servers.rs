@@ -17,6 +17,7 @@ use crate::{
         assembly::{ConfigServer, Files},
         config_source::{
             AppFramework, ConfigRepository, Environment, LaunchContext, ResourceLayout, Versions, file_stem,
+            is_bootstrap_file,
         },
         spring::{Spring, requested_names},
     },
@@ -41,7 +42,7 @@ impl ConfigUse {
         files.cached(resources, || {
             let layout = ResourceLayout::for_resources(resources);
             let paths = application_files(&layout, files);
-            let has_client = paths.iter().any(|path| file_name(path).starts_with("bootstrap"))
+            let has_client = paths.iter().any(|path| is_bootstrap_file(file_name(path)))
                 && Dependencies::direct(&layout.module, files).has_library(&CLIENT_LIBRARIES);
             let mentions_server = paths.iter().filter_map(|path| files.scan(path).ok()).any(|source| {
                 source.contains_any(&["configserver:", "cloud.config"])
