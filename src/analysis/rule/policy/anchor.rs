@@ -1,11 +1,14 @@
 //! Locates a finding about a missing key at the setting that makes the key relevant.
 
-use super::keys::{entries, is_about_client_behaviour};
+use super::{
+    keys::{entries, is_about_client_behaviour},
+    violation::Violation,
+};
 use crate::{
     analysis::finding::{Finding, Outcome},
     analysis::rule::{definition::rule, input::RuleInput},
     base::source::Span,
-    input::client::Explicit,
+    input::{client::Explicit, document::Document},
     kafka::key,
 };
 
@@ -35,6 +38,23 @@ pub(super) fn assign_location(finding: &mut Finding, input: &RuleInput<'_>) {
     // The rule's label describes the absent key, not the line that the finding now points at.
     if let (Some(_), Some(key)) = (finding.span, finding.keys.first()) {
         finding.label = Some(format!("{key} is not set").into());
+    }
+}
+
+impl Violation {
+    /// Locates a requirement's finding about an unset key at the client's first setting, so that a pull request can
+    /// show it. If a caveat is the cause, the label names the client instead of the key.
+    pub(crate) fn anchor_requirement(&mut self, client: &Document) {
+        let Self { finding, shortfall: Some(shortfall), .. } = self else { return };
+        if let (None, Some(key)) = (finding.span, finding.keys.first()) {
+            let spans = client.entries().map(|entry| entry.span()).filter(|span| !span.is_empty());
+            let own = spans.filter(|span| client.locate(*span).0.name() == client.source().name());
+            finding.span = own.min_by_key(|span| span.start);
+            finding.label = Some(format!("{key} is not set").into());
+        }
+        if shortfall.has_caveat {
+            finding.label = Some("this client".into());
+        }
     }
 }
 

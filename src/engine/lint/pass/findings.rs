@@ -28,9 +28,7 @@ use crate::{
             assumptions::Assumptions,
             context::{self, Context},
             failed_start::FailedStarts,
-            gate::{
-                attach_to_first_setting, check_requirements_and_gaps, has_requirements, window_gap_violation,
-            },
+            gate::{check_requirements_and_gaps, has_requirements, window_gap_violation},
             groups::ClientGroup,
         },
         window::{WindowResults, WindowViolation},
@@ -144,10 +142,7 @@ pub(crate) fn collect(
             found.mark_fix_unsafe_if_shared(files, &dependents);
             // Do this after merging, because a baseline has one entry for all such clients of a file.
             if rendered_environment(found.client, files).is_none() {
-                attach_to_first_setting(
-                    &mut found.violation,
-                    &files[found.client.file].parts()[found.client.part],
-                );
+                found.violation.anchor_requirement(&files[found.client.file].parts()[found.client.part]);
             }
         }
         let mut findings = apply_file_settings(found, index, files, context, has_all_profiles);

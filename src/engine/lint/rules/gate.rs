@@ -280,24 +280,6 @@ pub(crate) fn is_test(file: &LoadedFile, context: &Context) -> bool {
     context.target(&file.task, &file.rule_input(0), VersionSet::NONE).is_test
 }
 
-/// Attaches a requirement finding about an unset key to the client's first setting, so that it can be shown
-/// in a pull request.
-pub(crate) fn attach_to_first_setting(
-    Violation { finding, shortfall, .. }: &mut Violation,
-    client: &Document,
-) {
-    if finding.span.is_none() && finding.rule.starts_with("requirement-") && !finding.keys.is_empty() {
-        let spans = client.entries().map(|entry| entry.span()).filter(|span| !span.is_empty());
-        finding.span = spans
-            .filter(|span| client.locate(*span).0.name() == client.source().name())
-            .min_by_key(|span| span.start);
-        finding.label = Some(format!("{} is not set", finding.keys[0]).into());
-    }
-    if shortfall.as_ref().is_some_and(|facts| facts.has_caveat) {
-        finding.label = Some("this client".into());
-    }
-}
-
 /// Lists the clients that the requested files affect, including unreadable ones, sorted by path.
 pub(crate) fn list_all_clients(inventory: &Inventory, context: &Context) -> Vec<ListedClient> {
     let files = inventory.files.iter().filter(|file| file.interest != Interest::Excluded);
