@@ -67,7 +67,7 @@ impl Document {
         Self { backing: Some(backing), ..self }
     }
 
-    /// Returns the client's service and name. They are empty until a run assigns them.
+    /// Returns the client's service and name. They are empty if the document was parsed outside a run.
     pub(crate) fn identity(&self) -> &Arc<ClientIdentity> {
         static UNASSIGNED: LazyLock<Arc<ClientIdentity>> = LazyLock::new(Arc::default);
         self.identity.get().unwrap_or(&UNASSIGNED)

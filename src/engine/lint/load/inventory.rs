@@ -13,6 +13,7 @@ use super::{
     coverage, families, links,
     loaded::{ClientId, Interest, LoadedFile},
     oversized::enforce_limits,
+    services,
 };
 use crate::engine::lint::request::rendering::{inputs, renders::Renders};
 use crate::{
@@ -85,13 +86,14 @@ type ParseResult = Result<Option<Box<ParsedInput>>, Box<(Input, Error)>>;
 
 impl Inventory {
     /// Loads the requested files, the files that share a client with them, and the pipeline members in
-    /// `partners`.
+    /// `partners`. `extend` may add files before the clients get their identities, which depend on all files.
     pub(crate) fn load(
         request: &FileRequest,
         partners: &[PathBuf],
         notices: &mut dyn Notices,
+        extend: impl FnOnce(&mut Self, &mut dyn Notices) -> Result<(), Error>,
     ) -> Result<Self, Error> {
-        if let Some(renderer) = &request.lookup.gate.renderer {
+        let mut inventory = if let Some(renderer) = &request.lookup.gate.renderer {
             let files = file_cache(request);
             let replaced = inputs::with_rendered_files(request, renderer, &files, notices)?;
             let mut inventory = Self::read(&replaced, partners, notices)?;
@@ -104,9 +106,13 @@ impl Inventory {
                 &inventory.links,
                 &inventory.renders,
             );
-            return Ok(inventory);
-        }
-        Self::read(request, partners, notices)
+            inventory
+        } else {
+            Self::read(request, partners, notices)?
+        };
+        extend(&mut inventory, notices)?;
+        services::identify(&inventory.files, &inventory.renders, &inventory.cache);
+        Ok(inventory)
     }
 
     fn read(request: &FileRequest, partners: &[PathBuf], notices: &mut dyn Notices) -> Result<Self, Error> {

@@ -6,7 +6,6 @@ use super::{
     inventory::Inventory,
     loaded::Interest,
     oversized::{FILE_SIZE, may_have_settings},
-    services,
     skipped::{not_checked_entries, report_limits},
 };
 use crate::{
@@ -103,8 +102,7 @@ pub(crate) fn load_clients(
 }
 
 pub(crate) fn load_requested(request: &FileRequest, notices: &mut dyn Notices) -> Result<Loaded, Error> {
-    let inventory = Inventory::load(request, &[], notices)?;
-    services::identify(&inventory);
+    let inventory = Inventory::load(request, &[], notices, |_, _| Ok(()))?;
     let dependents = inventory.dependents();
     let documents = inventory.files.into_iter().enumerate().filter_map(|(index, file)| match file.interest {
         Interest::Requested => {

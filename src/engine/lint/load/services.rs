@@ -10,10 +10,10 @@ use std::{
     sync::Arc,
 };
 
-use super::{inventory::Inventory, loaded::LoadedFile, unread::gaps_hiding_clients};
+use super::{loaded::LoadedFile, unread::gaps_hiding_clients};
 use crate::{
     base::source::{Span, slash_path},
-    engine::lint::parallel,
+    engine::lint::{parallel, request::rendering::renders::Renders},
     input::layout::{artifact_name, module_of},
     input::{
         application::{MAIN_RESOURCES, application_name, config_repository_of},
@@ -37,15 +37,12 @@ struct Located<'a> {
     identity: ClientIdentity,
 }
 
-/// Gives every client of a run its identity, unless that was done before.
-pub(crate) fn identify(inventory: &Inventory) {
-    if inventory.files.iter().all(|file| file.unread_clients.get().is_some()) {
-        return;
-    }
-    let mut files: Vec<&LoadedFile> = inventory.files.iter().collect();
+/// Gives every client of a run its identity.
+pub(super) fn identify(files: &[LoadedFile], renders: &Renders, cache: &Files) {
+    let mut files: Vec<&LoadedFile> = files.iter().collect();
     files.sort_by_key(|file| &file.task.input.shown);
-    let located = parallel::map(files.clone(), |file| locate_all(file, &inventory.cache));
-    let located = in_rendered_environments(located, &files, inventory);
+    let located = parallel::map(files.clone(), |file| locate_all(file, cache));
+    let located = in_rendered_environments(located, &files, renders);
     let mut locations = HashMap::<String, HashSet<String>>::new();
     for Located { identity, .. } in located.iter().flatten().filter(|client| !client.roles.is_empty()) {
         locations.entry(identity.service.clone()).or_default().insert(identity.location.clone());
@@ -89,9 +86,8 @@ pub(crate) fn identify(inventory: &Inventory) {
 fn in_rendered_environments<'a>(
     mut located: Vec<Vec<Located<'a>>>,
     files: &[&LoadedFile],
-    inventory: &Inventory,
+    renders: &Renders,
 ) -> Vec<Vec<Located<'a>>> {
-    let renders = &inventory.renders;
     for (clients, loaded) in located.iter_mut().zip(files).filter(|_| !renders.files.is_empty()) {
         for Located { part, identity, .. } in clients {
             let containers = identity.runs_in.iter().map(|id| {

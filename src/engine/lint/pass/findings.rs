@@ -74,9 +74,6 @@ pub(crate) fn collect(
     let groups = if runs_rules { ClientGroup::all(files, &inventory.links, context) } else { Vec::new() };
     let assumptions = Assumptions::new(inventory, &groups, context);
     let has_requirements = has_requirements(inventory, lookup);
-    if has_requirements {
-        services::identify(inventory);
-    }
     let from_clients = parallel::map((0..files.len()).collect(), |index| {
         let mut evaluation = Evaluation::default();
         let violations = if runs_rules { check_file(&files[index], index, context) } else { Vec::new() };
@@ -115,7 +112,6 @@ pub(crate) fn collect(
         all.retain(|_| is_superseded.next() != Some(true));
     }
     if inventory.renders.is_enabled {
-        services::identify(inventory);
         all = parallel::map_heavy(merge_inherited_from_workers(all, inventory), |mut found| {
             found.public = locations::move_finding(&mut found.violation, found.client, inventory);
             found
@@ -128,9 +124,6 @@ pub(crate) fn collect(
     );
     for found in all {
         by_file[found.violation.finding.file.0].push(found);
-    }
-    if by_file.iter().flatten().any(|found| found.violation.shortfall.is_some()) {
-        services::identify(inventory);
     }
     let dependents = inventory.dependents();
     let findings = parallel::map(by_file.into_iter().enumerate().collect(), |(index, found)| {

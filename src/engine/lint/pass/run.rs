@@ -21,7 +21,6 @@ use crate::{
             inventory::Inventory,
             loaded::{ClientId, Interest, LoadedFile},
             reading::report_unreadable,
-            services,
             skipped::{SkippedInputs, file_gaps, not_checked_entries, report_limits},
         },
         parallel,
@@ -129,15 +128,13 @@ impl Pass {
     ) -> Result<Self, Error> {
         let saved = SavedWindows::to_check(request);
         let partners = [context.pipelines.members(), saved.requested_writers()].concat();
-        let mut inventory = Inventory::load(request, &partners, notices)?;
-        load_siblings(&mut inventory, request, notices)?;
+        let mut inventory = Inventory::load(request, &partners, notices, |inventory, notices| {
+            load_siblings(inventory, request, notices)
+        })?;
         for file in inventory.files.iter_mut().filter(|file| file.interest == Interest::Related) {
             if context.pipelines.has_requested_broker(&absolute_path(&file.task.input, &context.here)) {
                 file.affected.fill(true);
             }
-        }
-        if request.lookup.gate.lists_clients {
-            services::identify(&inventory);
         }
         let mut windows = saved.check(&inventory, request, context);
         let (mut findings, evaluations) =

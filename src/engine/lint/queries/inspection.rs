@@ -10,7 +10,7 @@ use crate::{
     base::vfs::Disk,
     engine::lint::{
         Brokers, Context, Error,
-        load::{inventory::Inventory, loaded::Interest, redundant_rows, services},
+        load::{inventory::Inventory, loaded::Interest, redundant_rows},
         notices::NoNotices,
         request::{file_request::FileRequest, scope::Scope},
         rules::gate::list_file_clients,
@@ -27,8 +27,7 @@ pub(crate) fn inspect_clients<T>(
 ) -> Result<Vec<(ListedClient, Vec<T>)>, Error> {
     let request = FileRequest::new(Arc::new(Disk), scope, &mut NoNotices)?;
     let context = Context::new(request.inputs.iter(), &request.lookup, &Brokers::default())?;
-    let inventory = Inventory::load(&request, &[], &mut NoNotices)?;
-    services::identify(&inventory);
+    let inventory = Inventory::load(&request, &[], &mut NoNotices, |_, _| Ok(()))?;
     let (mut rows, mut results) = (Vec::new(), Vec::new());
     let files = inventory.files.iter();
     for file in files.filter(|file| file.interest != Interest::Excluded && file.affected.contains(&true)) {

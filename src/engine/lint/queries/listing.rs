@@ -7,7 +7,7 @@ use crate::{
     analysis::report::NotChecked,
     engine::lint::{
         Brokers, Context, Error, Lookup, Notices,
-        load::{inventory::Inventory, reading::report_unreadable, services, skipped::report_limits},
+        load::{inventory::Inventory, reading::report_unreadable, skipped::report_limits},
         request::{file_request::FileRequest, files},
         rules::{deployed::DeployedClients, siblings::load_siblings},
         window::SavedWindows,
@@ -55,12 +55,11 @@ impl Listing {
         notices: &mut dyn Notices,
     ) -> Result<Self, Error> {
         let context = Context::new(request.inputs.iter(), &request.lookup, brokers)?;
-        let mut inventory = Inventory::load(request, &saved.requested_writers(), notices)?;
-        if !saved.is_empty() {
-            // A saved window has the same broker as in `check`.
-            load_siblings(&mut inventory, request, notices)?;
-        }
-        services::identify(&inventory);
+        let inventory =
+            Inventory::load(request, &saved.requested_writers(), notices, |inventory, notices| {
+                // A saved window has the same broker as in `check`.
+                if saved.is_empty() { Ok(()) } else { load_siblings(inventory, request, notices) }
+            })?;
         let mut failed = request.failed;
         let mut gaps: Vec<NotChecked> = inventory
             .errors

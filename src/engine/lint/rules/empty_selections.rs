@@ -27,7 +27,7 @@ use crate::{
         load::{
             inventory::Inventory,
             loaded::{Interest, LoadedFile},
-            services, unread,
+            unread,
         },
         request::{file_request::FileRequest, files::named_input, lookup::Lookup, task::Task},
     },
@@ -114,9 +114,6 @@ fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context
     }
     let is_needed =
         has_requirements(inventory, lookup) || projects.iter().any(|project| project.has_requirements());
-    if is_needed {
-        services::identify(inventory);
-    }
     for file in inventory
         .files
         .iter()

@@ -31,7 +31,6 @@ use crate::{
             inventory::Inventory,
             loaded::{ClientId, Interest, LoadedFile},
             overridden::Overridden,
-            services,
             unread::{gaps_outside_tests, required_unread_clients},
         },
         parallel,
@@ -285,7 +284,6 @@ pub(crate) fn list_all_clients(inventory: &Inventory, context: &Context) -> Vec<
     let files = inventory.files.iter().filter(|file| file.interest != Interest::Excluded);
     let mut files: Vec<&LoadedFile> = files.filter(|file| file.affected.contains(&true)).collect();
     files.sort_by_key(|file| &file.task.input.shown);
-    services::identify(inventory);
     let rows = parallel::map(files, |file| merge_branches(list_file_clients(file, context)));
     let rows = rows.into_iter().flatten().collect();
     let rows = redundant_rows::mark(rows, inventory);

@@ -17,7 +17,7 @@ use crate::{
     base::text::join_and,
     engine::lint::{
         Context, Error, NoNotices,
-        load::{inventory::Inventory, loaded::ClientId, services},
+        load::{inventory::Inventory, loaded::ClientId},
         request::{
             file_request::FileRequest,
             files::{Input, named_input},
@@ -72,7 +72,6 @@ impl SavedWindows {
         if self.is_empty() {
             return results;
         }
-        services::identify(inventory);
         let writers: BTreeSet<_> = self.writers().collect();
         let producers = DeployedClients::of(inventory, context, None, |path| writers.contains(path));
         let no_flags = Pipeline::default();
