@@ -8,7 +8,7 @@ use std::{
 
 use super::{
     detect,
-    module::{Application, MAIN_RESOURCES, application_files},
+    module::{Application, application_files},
     served::{config_repository_of, repository_for_client, served_roots},
 };
 use crate::{
@@ -19,7 +19,7 @@ use crate::{
         ConfigFile, ConfigFiles, EXTENSIONS, ResourceLayout, is_application_file, is_yaml,
     },
     input::document::{Document, Host, Syntax},
-    input::layout::{SourceSet, subdirectories},
+    input::layout::{MAIN_RESOURCES, SourceSet, subdirectories},
     input::micronaut::AnnotatedClient,
     input::spring::DeclaredClients,
     input::yaml::is_unnamed_yaml,

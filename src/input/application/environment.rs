@@ -9,10 +9,9 @@ use std::{
 use super::{
     container::{add_gaps, configured_frameworks, has_prefix},
     detect::mentions_any,
-    module::{Application, MAIN_RESOURCES, Scenario},
+    module::{Application, Scenario},
     variables::{launch, profile_variable},
 };
-use crate::base::source::Source;
 use crate::input::{
     assembly::{DeclaredService, Files},
     client::{ClientLayer, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient, UnreadSource},
@@ -20,6 +19,10 @@ use crate::input::{
         ConfigFile, LaunchContext, are_outside_locations, is_yaml, known_text, split_list, variable_name,
     },
     container::{ModuleLink, SETTING_ARGUMENTS, is_address_name, is_setting_name},
+};
+use crate::{
+    base::source::Source,
+    input::layout::{MAIN_RESOURCES, MAIN_SOURCES},
 };
 
 /// The prefixes of the variables that load other configuration files.
@@ -65,7 +68,7 @@ impl ModuleEnvironment {
     }
 
     fn base(module: &Path, files: &Files) -> Option<Arc<Application>> {
-        let is_jvm = files.file_system().is_directory(&module.join("src/main"));
+        let is_jvm = files.file_system().is_directory(&module.join(MAIN_SOURCES));
         is_jvm.then(|| Application::for_root(&module.join(MAIN_RESOURCES), files))
     }
 

@@ -6,11 +6,10 @@
 
 use std::{path::Path, sync::Arc};
 
-use super::paths::MAIN_RESOURCES;
 use crate::input::{
     assembly::Files,
     config_source::{ConfigFile, ConfigFiles, Level, is_application_file},
-    layout::Dependencies,
+    layout::{Dependencies, MAIN_RESOURCES},
     spring::binding_properties,
 };
 

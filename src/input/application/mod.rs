@@ -23,7 +23,6 @@ pub(crate) use self::{
         as_application, bind_applications, bind_env_file, clients_with_neighbours, container_from_entries,
     },
     environment::ModuleEnvironment,
-    module::MAIN_RESOURCES,
     name::{application_name, written_names},
     served::config_repository_of,
 };

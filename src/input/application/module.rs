@@ -6,7 +6,6 @@ use std::{
     sync::Arc,
 };
 
-pub(crate) use super::paths::MAIN_RESOURCES;
 pub(super) use super::paths::application_files;
 use super::{
     custom_prefixes, detect, served,
@@ -22,7 +21,7 @@ use crate::{
         Versions, build_clients, build_layers, is_yaml,
     },
     input::document::{ClientKind, Gap, Host},
-    input::layout::SourceSet,
+    input::layout::{MAIN_RESOURCES, SourceSet},
     input::micronaut::{self, AnnotatedClient},
     input::quarkus::Quarkus,
     input::spring::{self, DeclaredClients, Spring, bootstrap_sources, stream_binders},

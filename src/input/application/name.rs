@@ -2,11 +2,14 @@
 
 use std::path::Path;
 
-use super::module::{Application, MAIN_RESOURCES, application_files};
-use crate::base::{placeholder, source::file_name};
+use super::module::{Application, application_files};
 use crate::input::{
     assembly::Files,
     config_source::{ConfigFiles, ResourceLayout, is_yaml, profile_of},
+};
+use crate::{
+    base::{placeholder, source::file_name},
+    input::layout::MAIN_RESOURCES,
 };
 
 /// Returns the framework's application name for a build module, or for a directory of application files.

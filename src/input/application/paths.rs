@@ -4,8 +4,6 @@ use std::path::PathBuf;
 
 use crate::input::config_source::{ConfigFiles, ResourceLayout, is_application_file};
 
-pub(crate) const MAIN_RESOURCES: &str = "src/main/resources";
-
 /// Returns the configuration files that the framework loads by naming convention, or the layout's single
 /// file.
 pub(super) fn application_files(layout: &ResourceLayout, files: &dyn ConfigFiles) -> Vec<PathBuf> {

@@ -17,10 +17,10 @@ use super::assignments::{SearchScope, SearchedFile, normalize};
 use crate::{
     base::{sort::sorted_unique, source::file_name},
     input::{
-        application::MAIN_RESOURCES,
         assembly::Files,
         client::FileSpan,
         config_source::{is_application_file, variable_name},
+        layout::MAIN_RESOURCES,
     },
 };
 

@@ -6,7 +6,10 @@ use std::{
 };
 
 use super::repository::ConfigRepository;
-use crate::{input::assembly::Files, input::layout::SourceSet};
+use crate::{
+    input::assembly::Files,
+    input::layout::{MAIN_RESOURCES, SourceSet},
+};
 
 /// The extensions of configuration files, from Spring Boot's lowest priority to its highest.
 pub(crate) const EXTENSIONS: [&str; 3] = ["yaml", "yml", "properties"];
@@ -35,10 +38,7 @@ impl ResourceLayout {
     /// Returns the layout of an application's resources. Those of a test source set inherit the main resources.
     pub(crate) fn for_source_set(resources: &Path, files: &Files) -> Self {
         let tests = source_set_of(resources).filter(|set| set.is_test(files));
-        Self {
-            inherited: tests.map(|set| set.module.join("src/main/resources")),
-            ..Self::for_resources(resources)
-        }
+        Self { inherited: tests.map(|set| set.module.join(MAIN_RESOURCES)), ..Self::for_resources(resources) }
     }
 
     /// Returns the layout of one resource directory, without inherited resources.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::layout::ResourceLayout;
-use crate::{base::vfs::FileKind, input::assembly::Files};
+use crate::{base::vfs::FileKind, input::assembly::Files, input::layout::MAIN_SOURCES};
 
 /// Returns the profiles that are required of any of an application's configuration or source files.
 pub(super) fn profiles(layout: &ResourceLayout, files: &Files) -> BTreeSet<String> {
@@ -11,7 +11,7 @@ pub(super) fn profiles(layout: &ResourceLayout, files: &Files) -> BTreeSet<Strin
     let Some(names) = files.project().required_profiles(&first).filter(|_| layout.inherited.is_none()) else {
         return BTreeSet::new();
     };
-    let (mut names, sources) = (BTreeSet::from_iter(names), layout.module.join("src/main"));
+    let (mut names, sources) = (BTreeSet::from_iter(names), layout.module.join(MAIN_SOURCES));
     if let Some(repository) = &layout.repository {
         let served = repository.files.iter().filter(|(_, owner)| {
             layout.served_name.is_none() || owner.is_none() || **owner == layout.served_name

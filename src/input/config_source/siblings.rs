@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use super::layout::{is_application_file, profile_of};
 use crate::{
     input::assembly::Files,
-    input::layout::{JvmModules, build_root},
+    input::layout::{JvmModules, MAIN_RESOURCES, build_root},
 };
 
 /// A file such as `application-kafka.yml` in the main resources of a module.
@@ -38,7 +38,7 @@ pub(super) fn profile_files(module: &Path, profile: &str, files: &Files) -> Vec<
 }
 
 fn module_profile_files(module: &Path, files: &Files) -> Vec<ProfileFile> {
-    let resources = module.join("src/main/resources");
+    let resources = module.join(MAIN_RESOURCES);
     let listings = [files.list(&resources), files.list(&resources.join("config"))];
     let entries = || listings.iter().flat_map(|listing| listing.iter());
     let is_in_library =

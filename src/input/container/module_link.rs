@@ -6,7 +6,7 @@ use super::{
     env_var::EnvVar,
     mounts::{MountedFile, is_application_file},
 };
-use crate::input::document::UNKNOWN;
+use crate::{input::document::UNKNOWN, input::layout::MAIN_RESOURCES};
 
 /// Parts of the name of a property or variable that may configure a client, in lower case and with dots.
 const SETTING_MARKERS: [&str; 15] = [
@@ -83,7 +83,7 @@ impl ModuleLink {
             let Some((instruction, rest)) = line.trim().split_once(' ') else { continue };
             match &*instruction.to_ascii_uppercase() {
                 "CMD" | "ENTRYPOINT" => self.read_arguments(rest),
-                "ADD" | "COPY" if !rest.contains("src/main/resources") => {
+                "ADD" | "COPY" if !rest.contains(MAIN_RESOURCES) => {
                     self.has_other_files |= words(rest).any(is_application_file);
                 }
                 "ENV" => {

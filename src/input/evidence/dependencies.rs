@@ -3,23 +3,17 @@
 use std::sync::Arc;
 
 use super::{
-    names::{is_listed, mentions, words},
+    names::{mentions, words},
     outline::Outline,
     types::{Evidence, Subject},
 };
 use crate::base::source::Span;
 
-const BUILD_FILES: &str = "build.gradle build.gradle.kts build.sbt go.mod package.json Pipfile pom.xml pyproject.toml \
-    requirements.txt setup.py";
 /// Parts of the names of libraries that have no producer or consumer, or that only tests use.
 const WITHOUT_CLIENTS: &str = "admin auth avro embedded instrumentation junit mock registry schema serde serializ test \
     types version";
 /// Parts of the lines and sections that do not declare a dependency of production code.
 const OTHER_SECTIONS: &str = "constraints dependencymanagement description devdep exclu keywords module name optional parent plugin scripts test url";
-
-pub(super) fn is_build_file(name: &str) -> bool {
-    is_listed(name, BUILD_FILES)
-}
 
 /// Returns the first dependency that has Kafka in its name. `original` is the text with its comments.
 pub(super) fn find_dependency(outline: &Outline<'_>, original: &[u8]) -> Option<Evidence> {

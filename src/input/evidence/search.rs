@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::{
     comments::without_comments,
-    dependencies::{find_dependency, is_build_file},
+    dependencies::find_dependency,
     names::mentions,
     outline::Outline,
     scope::{addresses_count_in, only_quotes_settings},
@@ -15,7 +15,10 @@ use super::{
 };
 use crate::{
     base::source::{Source, Span},
-    input::{camel::find_endpoint_uri, layout::FileType},
+    input::{
+        camel::find_endpoint_uri,
+        layout::{FileType, is_module_file},
+    },
 };
 
 /// Returns the evidence in a file, in order. `path` is its path in the project.
@@ -34,7 +37,7 @@ pub(crate) fn search(
     if only_quotes_settings(bytes) {
         return Vec::new();
     }
-    let (mut text, is_build) = (without_comments(name, bytes), is_build_file(name));
+    let (mut text, is_build) = (without_comments(name, bytes), is_module_file(name));
     let extension = name.rsplit('.').next().unwrap_or_default();
     let is_code = FileType::of(name) == FileType::SourceCode;
     let mut found = if is_code && !is_build { find_uses(&text, extension) } else { Vec::new() };

@@ -14,7 +14,7 @@ use crate::{
     base::vfs::FileKind,
     input::assembly::Files,
     input::document::{Gap, Limit, MAX_OFFSET},
-    input::layout::{JvmModules, build_root},
+    input::layout::{JvmModules, MAIN_RESOURCES, build_root},
 };
 
 const FILES: Limit = Limit::new(256, "included files in one HOCON configuration");
@@ -136,13 +136,7 @@ impl ModuleResources {
     fn for_enclosing_build(resources: &Path, files: &Files) -> Arc<Self> {
         let Some(root) = build_root(resources, files) else { return Arc::default() };
         files.cached(root, || {
-            Self(
-                JvmModules::below(root, files)
-                    .0
-                    .iter()
-                    .map(|module| module.join("src/main/resources"))
-                    .collect(),
-            )
+            Self(JvmModules::below(root, files).0.iter().map(|module| module.join(MAIN_RESOURCES)).collect())
         })
     }
 }

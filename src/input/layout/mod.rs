@@ -43,7 +43,10 @@ pub(crate) use modules::{
     build_root, deployed_module, has_build_file, is_runnable, is_source_tree, module_of, search_root,
     source_root,
 };
-pub(crate) use names::{GO_MODULE, GRADLE_SCRIPTS, GRADLE_SETTINGS, POM, SBT_BUILD};
+pub(crate) use names::{
+    GO_MODULE, GRADLE_SCRIPTS, GRADLE_SETTINGS, MAIN_RESOURCES, MAIN_SOURCES, PLUGIN_SOURCES, POM, SBT_BUILD,
+    is_module_file,
+};
 pub(crate) use pom::{ElementText, Parent, Pom, PomDependency};
 pub(crate) use script::{Comments, Script, ScriptLiteral};
 pub(crate) use skipped::{SkipReason, is_copy, is_hidden, skip_reason};

@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 use super::{
     names::{
         GRADLE_SCRIPTS, GRADLE_SETTINGS, JVM_MODULE_FILES, OTHER_MODULE_FILES, POM, SBT_BUILD,
-        has_jvm_build_file,
+        has_jvm_build_file, is_module_file,
     },
     source_set::SourceSet,
 };
@@ -34,9 +34,7 @@ pub(crate) fn has_build_file(directory: &Path, files: &Files) -> bool {
 fn is_module_root(directory: &Path, files: &Files) -> bool {
     struct IsModule(bool);
     let defines_module = |name: &str| {
-        JVM_MODULE_FILES.contains(&name)
-            || OTHER_MODULE_FILES.contains(&name)
-            || Path::new(name).extension().is_some_and(|extension| extension == "csproj")
+        is_module_file(name) || Path::new(name).extension().is_some_and(|extension| extension == "csproj")
     };
     let probe = || {
         files.list(directory).iter().any(|entry| defines_module(entry.name()))

@@ -36,6 +36,12 @@ fn only_their_owners_name_build_files_and_skipped_directories() {
         let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
         let has = |name: &str| code.contains(&format!("\"{name}\""));
         violations.extend(NAMES.iter().filter(|name| has(name)).map(|name| format!("{file}: {name}")));
+        let is_list = |line: &&str| {
+            !line.trim_start().starts_with("//")
+                && line.split([' ', '"']).filter(|word| NAMES.contains(word)).count() > 1
+        };
+        violations.extend(code.lines().filter(is_list).map(|line| format!("{file}: {line}")));
+        violations.extend(code.contains("\"src/main").then(|| format!("{file}: src/main")));
         // Each of these words has other meanings, but together they are a list of skipped directories.
         violations.extend((has("target") && has("build")).then(|| format!("{file}: target and build")));
     }

@@ -9,12 +9,11 @@ use super::coverage::evidence_in;
 use crate::{
     base::vfs::FileKind,
     input::{
-        application::MAIN_RESOURCES,
         assembly::Files,
         client::{ClientLayer, FileSpan, LayeredClient},
         config_source::APPLICATION_FILES,
         evidence::{Spelling, Subject, guarantee_key, is_searched},
-        layout::{deployed_module, directories, is_properties, is_source_code},
+        layout::{MAIN_RESOURCES, MAIN_SOURCES, deployed_module, directories, is_properties, is_source_code},
         reader::{modules_named_in, project_modules},
     },
 };
@@ -75,7 +74,7 @@ fn add_loadable_values(client: &mut LayeredClient, path: &Path, files: &Files) {
 fn loadable_values(root: &Path, files: &Files) -> Vec<LoadableValue> {
     let mut values = Vec::new();
     for path in project_files(root, files, |name| is_searched(name) && !is_source_code(name)) {
-        let is_in_sources = || path.ancestors().any(|above| above.ends_with("src/main"));
+        let is_in_sources = || path.ancestors().any(|above| above.ends_with(MAIN_SOURCES));
         let Some(source) = files.scan(&path).ok().filter(|_| !is_in_sources()) else { continue };
         for evidence in evidence_in(&source, files).iter() {
             if let Subject::Setting { key, spelling: Spelling::Property, weakening: Some(_) } =

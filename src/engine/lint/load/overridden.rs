@@ -9,10 +9,9 @@ use super::{
 };
 use crate::{
     input::{
-        application::MAIN_RESOURCES,
         assembly::Files,
         document::{ClientIdentity, Document},
-        layout::deployed_module,
+        layout::{MAIN_RESOURCES, deployed_module},
         overlays::charts_around,
         reader::modules_named_in,
     },

@@ -14,9 +14,9 @@ use super::{loaded::LoadedFile, unread::gaps_hiding_clients};
 use crate::{
     base::source::{Span, slash_path},
     engine::lint::{parallel, request::rendering::renders::Renders},
-    input::layout::{artifact_name, module_of},
+    input::layout::{MAIN_RESOURCES, artifact_name, module_of},
     input::{
-        application::{MAIN_RESOURCES, application_name, config_repository_of},
+        application::{application_name, config_repository_of},
         assembly::Files,
         client::{LayeredClient, Workload},
         config_source::{is_application_file, is_yaml},

@@ -13,9 +13,8 @@ use crate::{
     analysis::finding::{Finding, Outcome},
     analysis::rule::{ListedClient, rule},
     base::source::{file_name, slash_path},
-    input::layout::{build_root, module_of},
+    input::layout::{MAIN_RESOURCES, build_root, module_of},
     input::{
-        application::MAIN_RESOURCES,
         assembly::Files,
         client::{ClientLibrary, Inference, LayeredClient},
         code::{FileReferences, is_delivery_key, main_code_contains},

@@ -39,8 +39,8 @@ use crate::{
             lookup::{Lookup, Purpose},
         },
     },
+    input::layout::MAIN_RESOURCES,
     input::{
-        application::MAIN_RESOURCES,
         client::EvidenceLevel,
         document::{ClientIdentity, Document, Gap, ServiceName},
     },

@@ -9,7 +9,7 @@ use std::{
 use super::{contents, names};
 use crate::{
     base::source::file_name,
-    input::layout::{is_hidden, subdirectories},
+    input::layout::{MAIN_SOURCES, is_hidden, subdirectories},
     input::{
         assembly::Files,
         config_source::{ConfigRepository, SearchLocation, is_application_file},
@@ -104,7 +104,7 @@ fn has_shared_directory(directory: &Path, root: &Path, files: &Files) -> bool {
 }
 
 fn has_sources(directory: &Path, files: &Files) -> bool {
-    files.file_system().is_directory(&directory.join("src/main"))
+    files.file_system().is_directory(&directory.join(MAIN_SOURCES))
 }
 
 fn has_other_use(directory: &Path, files: &Files) -> bool {

@@ -11,7 +11,7 @@ use crate::{
     input::{
         assembly::Files,
         config_source::{ConfigRepository, EXTENSIONS, ResourceLayout, file_stem},
-        layout::SourceSet,
+        layout::{MAIN_RESOURCES, SourceSet},
     },
 };
 
@@ -28,7 +28,7 @@ pub(crate) fn config_repository_of(path: &Path, files: &Files) -> Option<Arc<Con
     // Searching the project for servers is slow, so most files must be ruled out first.
     let source_set = SourceSet::main_or_test_above(directory, files);
     if let Some(set) = source_set {
-        return servers::repository_of_server(&set.module.join("src/main/resources"), files).filter(serves);
+        return servers::repository_of_server(&set.module.join(MAIN_RESOURCES), files).filter(serves);
     }
     let top = inferred::top_directory(directory, files);
     if top.is_none() && !is_spring_file_or_variant(path, files) {

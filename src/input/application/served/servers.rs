@@ -11,9 +11,9 @@ use crate::{
         sort::sorted_unique,
         source::{file_name, normalize_path},
     },
-    input::layout::Dependencies,
+    input::layout::{Dependencies, MAIN_RESOURCES},
     input::{
-        application::paths::{MAIN_RESOURCES, application_files},
+        application::paths::application_files,
         assembly::{ConfigServer, Files},
         config_source::{
             AppFramework, ConfigRepository, Environment, LaunchContext, ResourceLayout, Versions, file_stem,

@@ -12,12 +12,13 @@ use super::{
 use crate::{
     base::sort::sorted_unique,
     base::source::{file_name, normalize_path},
-    input::application::{Application, Applications, MAIN_RESOURCES},
+    input::application::{Application, Applications},
     input::assembly::{Assembler, Assembly, Files},
     input::client::{LayerSetting, LayeredClient},
     input::code::{languages::front_end, module::Module},
     input::config_source::is_application_file,
     input::document::{ClientKind, Gap},
+    input::layout::MAIN_RESOURCES,
     input::spring::DeclaredClients,
     kafka::Role,
 };

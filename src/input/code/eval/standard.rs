@@ -14,6 +14,7 @@ use crate::input::code::{
     ir::{Operator, Passing},
     site::RuntimeType,
 };
+use crate::input::layout::MAIN_RESOURCES;
 
 impl Machine<'_> {
     pub(super) fn create_map(
@@ -99,7 +100,10 @@ impl Machine<'_> {
             ("Math", "toIntExact", [value]) | ("Int", "box", [value]) => self.parse_as(value, "Integer"),
             ("UUID", "randomUUID", []) => SymbolicValue::RandomUuid,
             ("", "FileReader" | "FileInputStream", [path, ..]) => SymbolicValue::Resource(
-                path.known_text()?.trim_start_matches("./").strip_prefix("src/main/resources/")?.into(),
+                path.known_text()?
+                    .trim_start_matches("./")
+                    .strip_prefix(&format!("{MAIN_RESOURCES}/"))?
+                    .into(),
             ),
             ("Collections", "unmodifiableMap" | "synchronizedMap", [value])
             | (

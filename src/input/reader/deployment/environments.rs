@@ -12,13 +12,13 @@ use super::{
     project_tree::ProjectTree,
 };
 use crate::input::{
-    application::{MAIN_RESOURCES, ModuleEnvironment, as_application, environment_clients, may_use_kafka},
+    application::{ModuleEnvironment, as_application, environment_clients, may_use_kafka},
     assembly::{Assembly, Files, InputKind},
     client::LayeredClient,
     config_source::EXTENSIONS,
     container::{Deployment, ModuleLink, report_shared_ids},
     document::{ContainerId, Gap},
-    layout::{deployed_module, is_runnable},
+    layout::{MAIN_RESOURCES, MAIN_SOURCES, deployed_module, is_runnable},
     yaml,
 };
 #[cfg(feature = "tree-sitter")]
@@ -152,7 +152,7 @@ pub(super) fn unaccounted_clients(
 /// Returns the files whose containers may run a module. A JVM module that does not use Kafka has none.
 fn manifests(module: &Path, files: &Files) -> BTreeSet<PathBuf> {
     struct Manifests(HashMap<PathBuf, BTreeSet<PathBuf>>);
-    let may_have_clients = !files.file_system().is_directory(&module.join("src/main"))
+    let may_have_clients = !files.file_system().is_directory(&module.join(MAIN_SOURCES))
         || may_use_kafka(&module.join(MAIN_RESOURCES), files);
     #[cfg(feature = "tree-sitter")]
     let may_have_clients = may_have_clients || code::mentions_kafka(&module.join("src"), files);

@@ -10,11 +10,11 @@ use super::{
     project_tree::ProjectTree,
 };
 use crate::input::{
-    application::{MAIN_RESOURCES, written_names},
+    application::written_names,
     assembly::{Files, InputKind},
     config_source::relaxed_name,
     container::ModuleQuery,
-    layout::{artifact_name, is_runnable},
+    layout::{MAIN_RESOURCES, artifact_name, is_runnable},
 };
 
 /// The publishers and names of common images that run no module of the project, even one of the same name.

@@ -12,7 +12,7 @@ use java_properties::{LineContent, PropertiesIter};
 use super::catalog;
 use crate::{
     base::source::file_name,
-    input::layout::{Comments, GRADLE_SETTINGS, GradleStatement, Script, Statements},
+    input::layout::{Comments, GRADLE_SETTINGS, GradleStatement, PLUGIN_SOURCES, Script, Statements},
     workspace::build_files::{
         coordinates::{Coordinates, Scripts},
         files::BuildFileCache,
@@ -221,7 +221,7 @@ pub(super) fn scripts_in(directory: &Path, files: &BuildFileCache) -> Vec<PathBu
     let endings = [".gradle", ".gradle.kts"];
     let mut found = files.find_by_suffix(directory, &endings);
     found.extend(files.find_by_suffix(&directory.join("gradle"), &endings));
-    for source in ["", "src/main/kotlin", "src/main/groovy", "src/main/java"] {
+    for source in PLUGIN_SOURCES {
         let all = [".gradle", ".kts", ".kt", ".groovy", ".java"];
         found.extend(files.find_by_suffix(&directory.join("buildSrc").join(source), &all));
         found.extend(files.find_by_suffix(&directory.join("build-logic").join(source), &endings));

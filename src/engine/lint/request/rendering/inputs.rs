@@ -27,9 +27,8 @@ use crate::{
             files::{Input, InputSource},
         },
     },
-    input::layout::directories,
+    input::layout::{MAIN_RESOURCES, directories},
     input::{
-        application::MAIN_RESOURCES,
         assembly::Files,
         config_source::{is_application_file, is_yaml},
         overlays::{RenderUnit, Tool, units_of},
