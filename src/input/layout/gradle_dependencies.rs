@@ -5,7 +5,7 @@ use std::{
     sync::Arc,
 };
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use super::{
     build_files::{BuildFiles, read_text},
@@ -13,7 +13,10 @@ use super::{
     dependency::Dependency,
     gradle_script::{GradleScript, Projects},
 };
-use crate::{base::source::normalize_path, input::assembly::Files};
+use crate::{
+    base::source::{Source, normalize_path},
+    input::assembly::Files,
+};
 
 /// The directories of a build that hold its convention plugins.
 const PLUGIN_DIRECTORIES: [&str; 4] = [
@@ -27,7 +30,7 @@ const PLUGIN_DIRECTORIES: [&str; 4] = [
 /// `subprojects` in the scripts above it, and from the scripts and convention plugins that those apply.
 pub(super) fn declared(module: &Path, files: &Files) -> Vec<Dependency> {
     let mut collector =
-        Collector { module, files, found: Vec::new(), variables: Vec::new(), applied: Vec::new() };
+        Collector { module, files, found: Vec::new(), variables: Vec::new(), applied: HashSet::default() };
     for directory in files.ancestors(module) {
         collector.add(&BuildFiles::of(directory, files).gradle, directory == module);
     }
@@ -40,52 +43,45 @@ struct Collector<'a> {
     found: Vec<Dependency>,
     variables: Vec<(String, Dependency)>,
     /// The scripts that were applied, each with its `is_own`. Scripts may apply each other.
-    applied: Vec<(PathBuf, bool)>,
+    applied: HashSet<(PathBuf, bool)>,
 }
 
 impl Collector<'_> {
     /// Adds a script's declarations. `is_own` is true if its top level configures the module, and not a parent.
     fn add(&mut self, script: &GradleScript, is_own: bool) {
-        let module = self.module;
+        let (module, files) = (self.module, self.files);
         let applies = |projects: &Projects| projects.include(module, is_own);
         let declared = script.dependencies.iter().filter(|(projects, _)| applies(projects));
         self.found.extend(declared.map(|(_, dependency)| dependency.clone()));
         self.variables.extend_from_slice(&script.variables);
         for (projects, id) in &script.plugins {
-            let paths = PLUGIN_DIRECTORIES
-                .map(|directory| [".gradle.kts", ".gradle"].map(|end| format!("{directory}/{id}{end}")));
-            self.apply(paths.as_flattened(), applies(projects));
+            let in_build = |above| ConventionPlugins::of(above, files).0.get(id).cloned();
+            if let Some(path) = files.ancestors(module).find_map(in_build) {
+                self.apply(&path, applies(projects));
+            }
         }
         for (projects, path) in &script.applied_scripts {
             // A path often starts with a variable, as in `$rootDir/gradle/kafka.gradle`.
             let below = path
                 .rsplit_once('$')
                 .map_or(&**path, |(_, rest)| rest.split_once('/').map_or("", |(_, below)| below));
-            if !self.apply(&[below.trim_start_matches('/').into()], applies(projects)) && applies(projects) {
-                self.found.push(Dependency::Unresolved(path.clone()));
+            let mut candidates = files
+                .ancestors(module)
+                .map(|above| normalize_path(above.join(below.trim_start_matches('/'))));
+            match candidates.find(|candidate| files.file_system().is_file(candidate)) {
+                Some(found) => self.apply(&found, applies(projects)),
+                None => self.found.extend(applies(projects).then(|| Dependency::Unresolved(path.clone()))),
             }
         }
     }
 
-    /// Adds the nearest script that has one of these paths below the module or a directory above it. Returns whether
-    /// there is one.
-    fn apply(&mut self, paths: &[String], is_own: bool) -> bool {
-        let files = self.files;
-        let mut candidates = files
-            .ancestors(self.module)
-            .flat_map(|above| paths.iter().map(|path| normalize_path(above.join(path))));
-        let Some(path) = candidates.find(|path| files.file_system().is_file(path)) else { return false };
-        if !self.applied.contains(&(path.clone(), is_own)) {
-            self.applied.push((path.clone(), is_own));
-            let parse = || {
-                files
-                    .scan(&path)
-                    .map(|source| GradleScript::parse(&String::from_utf8_lossy(source.bytes())))
-                    .unwrap_or_default()
-            };
-            self.add(&files.cached(&path, parse), is_own);
+    /// Adds the script at `path`, unless it was added before.
+    fn apply(&mut self, path: &Path, is_own: bool) {
+        if self.applied.insert((path.into(), is_own)) {
+            let parse = |source: Source| GradleScript::parse(&String::from_utf8_lossy(source.bytes()));
+            let script = self.files.cached(path, || self.files.scan(path).map(parse).unwrap_or_default());
+            self.add(&script, is_own);
         }
-        true
     }
 
     /// Replaces an alias from the version catalogue with its libraries. Any other expression stays, and gets the
@@ -103,6 +99,23 @@ impl Collector<'_> {
         in_catalog.unwrap_or_else(|| {
             let named = self.variables.iter().filter(|(name, _)| expression.rsplit('.').next() == Some(name));
             named.map(|(_, library)| library).chain([dependency]).cloned().collect()
+        })
+    }
+}
+
+/// The scripts of a build's convention plugins, by plugin id.
+struct ConventionPlugins(HashMap<String, PathBuf>);
+
+impl ConventionPlugins {
+    fn of(build: &Path, files: &Files) -> Arc<Self> {
+        files.cached(build, || {
+            let listings = PLUGIN_DIRECTORIES.map(|directory| files.list(&build.join(directory)));
+            // The first directory wins, so it is collected last.
+            let scripts = listings.iter().rev().flat_map(|entries| entries.iter()).filter_map(|entry| {
+                let id = entry.name().trim_end_matches(".kts").strip_suffix(".gradle")?;
+                Some((id.to_owned(), entry.path.clone()))
+            });
+            Self(scripts.collect())
         })
     }
 }
