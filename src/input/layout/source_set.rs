@@ -59,7 +59,7 @@ impl<'p> SourceSet<'p> {
 
     /// Like [`Self::is_test`], but it ignores the name and caches nothing. The main source set never counts, although
     /// a task may look for tests in it.
-    pub(super) fn is_run_by_test_task(self, file_system: &dyn FileSystem) -> bool {
+    pub(crate) fn is_run_by_test_task(self, file_system: &dyn FileSystem) -> bool {
         let name = file_name(self.directory);
         let runs = |directory: &Path| {
             let mut scripts =
@@ -78,7 +78,7 @@ impl<'p> SourceSet<'p> {
     }
 
     /// Whether the source set has a usual name for tests, such as `test`, `it` or `functionalTest`.
-    pub(super) fn has_test_name(self) -> bool {
+    pub(crate) fn has_test_name(self) -> bool {
         let name = file_name(self.directory);
         name == "it" || name.starts_with("test") || has_test_word(name)
     }

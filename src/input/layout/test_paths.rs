@@ -6,10 +6,7 @@
 use std::path::Path;
 
 use super::source_set::{SourceSet, has_test_word, split_words};
-use crate::{
-    base::{source::file_name, vfs::FileSystem},
-    input::assembly::Files,
-};
+use crate::{base::source::file_name, input::assembly::Files};
 
 /// Directory names that indicate tests at any depth.
 const TEST_DIRECTORIES: [&str; 9] = [
@@ -44,12 +41,6 @@ fn is_test_source_set(directory: &Path) -> bool {
     let name = file_name(directory);
     (name == "test" || name.ends_with("Test"))
         && directory.parent().is_some_and(|above| above.ends_with("src"))
-}
-
-/// Whether `path` is in a source set that a Gradle `Test` task runs. [`is_test_path`] cannot tell that from its name.
-pub(crate) fn is_run_by_test_task(path: &Path, file_system: &dyn FileSystem) -> bool {
-    let set = path.parent().and_then(SourceSet::containing);
-    set.is_some_and(|set| !set.has_test_name() && set.is_run_by_test_task(file_system))
 }
 
 /// Whether a source file below the source root `root` is test code, by its directory or by its own name.

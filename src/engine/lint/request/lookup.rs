@@ -1,7 +1,7 @@
 //! Finds the settings that apply to a file: flags first, then its project's configuration, then its build files.
 
 use std::{
-    collections::BTreeSet,
+    collections::{BTreeSet, HashMap},
     path::{Path, PathBuf},
     sync::{Arc, Mutex, PoisonError},
 };
@@ -22,7 +22,7 @@ use crate::{
     base::vfs::{Disk, FileSystem, Memory},
     engine::lint::{Error, Notices, notices::Detail},
     input::document::Document,
-    input::layout::is_run_by_test_task,
+    input::layout::SourceSet,
     workspace::build_files::{DeclaredRelease, Detected, Detector},
     workspace::project::{self, Project, Projects, Selection, SettingSource, Sourced},
 };
@@ -53,6 +53,8 @@ pub struct Lookup {
     /// The cached settings of the most recent directory, if they are the same for all its files.
     last_settings: LastDirectory<FileSettings>,
     last_project: LastDirectory<Project>,
+    /// Whether a Gradle `Test` task runs a source set, by its directory.
+    test_source_sets: Arc<Mutex<HashMap<PathBuf, bool>>>,
     emitted_notices: Arc<Mutex<BTreeSet<String>>>,
 }
 
@@ -125,6 +127,7 @@ impl Lookup {
             file_system,
             last_settings: Arc::default(),
             last_project: Arc::default(),
+            test_source_sets: Arc::default(),
             emitted_notices: Arc::default(),
         })
     }
@@ -212,6 +215,14 @@ impl Lookup {
         Ok(self.projects.for_directory(directory)?)
     }
 
+    /// Whether `path` is in a source set that a Gradle `Test` task runs, although its name does not show that.
+    pub(super) fn is_run_by_test_task(&self, path: &Path) -> bool {
+        path.parent().and_then(SourceSet::containing).filter(|set| !set.has_test_name()).is_some_and(|set| {
+            let mut known = self.test_source_sets.lock().unwrap_or_else(PoisonError::into_inner);
+            *known.entry(set.directory.into()).or_insert_with(|| set.is_run_by_test_task(&*self.file_system))
+        })
+    }
+
     fn resolve_settings(&self, path: &Path, notices: &mut dyn Notices) -> Result<FileSettings, Error> {
         let project = self.projects.of(path)?;
         for notice in &project.notices {
@@ -227,8 +238,7 @@ impl Lookup {
             (role, because)
         });
         let mut selection = Selection::of(&settings);
-        selection.build.is_run_by_test_task =
-            is_run_by_test_task(&normalize_path(self.here.join(path)), &*self.file_system);
+        selection.build.is_run_by_test_task = self.is_run_by_test_task(&normalize_path(self.here.join(path)));
         selection.build.is_release_newer = client_from == ReleaseOrigin::Unclear
             && self
                 .detect_build(&self.here.join(path), &project)

@@ -18,7 +18,7 @@ use crate::{
     input::assembly::{ConfigServer, DeclaredService, Files, FrameworkVersion, InputKinds, ProjectInfo},
     input::client::FileSpan,
     input::document::DeclaredReleases,
-    input::layout::{is_run_by_test_task, is_test_path},
+    input::layout::is_test_path,
     input::overlays::varying_mention,
     workspace::build_files::Detector,
 };
@@ -146,7 +146,7 @@ impl ProjectInfo for Lookup {
     fn is_excluded_or_test(&self, file: &Path) -> bool {
         let directory = file.parent().unwrap_or(file);
         self.root(directory).is_some_and(|root| file.strip_prefix(root).is_ok_and(is_test_path))
-            || is_run_by_test_task(file, &*self.file_system)
+            || self.is_run_by_test_task(file)
             || self.project(directory).is_ok_and(|project| project.exclusion(file).is_some())
     }
 }
