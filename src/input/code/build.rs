@@ -15,9 +15,7 @@ use super::{languages::front_end, source_file::SourceFile};
 use crate::{
     base::vfs::FileKind,
     input::assembly::Files,
-    input::layout::{
-        Dependencies, Walk, has_build_file, is_hidden, is_source_tree, search_root, subdirectories,
-    },
+    input::layout::{Dependencies, Walk, has_build_file, is_hidden, is_source_tree, search_root},
 };
 
 /// The number of directories to index without a repository or a build file. It is lower than the limit of a walk,
@@ -80,12 +78,11 @@ impl ModuleListing {
     fn read(root: &Path, files: &Files) -> Self {
         let is_tree = is_source_tree(root, files);
         let enters = |directory: &Path| is_tree && !is_hidden(directory) && !is_source_tree(directory, files);
-        let (mut sources, mut pending) = (Vec::new(), vec![root.to_owned()]);
-        while let Some(directory) = pending.pop() {
+        let mut sources = Vec::new();
+        for directory in Walk::unlimited(root, files, enters) {
             let entries = files.list(&directory);
             let own = entries.iter().filter(|entry| entry.kind == FileKind::File);
             sources.extend(own.filter_map(|entry| SourceFile::read(&entry.path, root, files)));
-            pending.extend(subdirectories(&directory, files).into_iter().filter(|path| enters(path)));
         }
         sources.sort_by(|a, b| a.source.name().cmp(b.source.name()));
         let has_marker = sources.iter().any(|file| file.has_marker);

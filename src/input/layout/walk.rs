@@ -42,7 +42,12 @@ impl<'a, F: Fn(&Path) -> bool> Walk<'a, F> {
         } else {
             MAX_DIRECTORIES_ELSEWHERE
         };
-        Self { files, enters, pending: VecDeque::from([root.to_owned()]), remaining }
+        Self { remaining, ..Self::unlimited(root, files, enters) }
+    }
+
+    /// Starts a walk that never stops early.
+    pub(crate) fn unlimited(root: &Path, files: &'a Files, enters: F) -> Self {
+        Self { files, enters, pending: VecDeque::from([root.to_owned()]), remaining: usize::MAX }
     }
 
     /// Whether every directory was visited. A walk that stopped early does not prove that a file is absent.

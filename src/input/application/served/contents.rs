@@ -51,11 +51,3 @@ pub(super) fn candidates(directory: &Path, files: &Files) -> Vec<PathBuf> {
     let named = entries.iter().filter(|entry| entry.kind == FileKind::File && has_served_name(&entry.path));
     named.map(|entry| entry.path.clone()).collect()
 }
-
-/// Lists the directories in a directory, except hidden ones.
-pub(super) fn subdirectories(directory: &Path, files: &Files) -> Vec<PathBuf> {
-    let entries = files.list(directory);
-    let visible =
-        entries.iter().filter(|entry| entry.kind == FileKind::Directory && !entry.name().starts_with('.'));
-    visible.map(|entry| entry.path.clone()).collect()
-}

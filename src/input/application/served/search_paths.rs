@@ -2,10 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use super::contents::subdirectories;
 use crate::{
-    base::source::file_name,
-    input::{assembly::Files, config_source::SearchLocation},
+    base::vfs::FileKind,
+    input::{assembly::Files, config_source::SearchLocation, layout::is_hidden},
 };
 
 /// The most wildcards that the name of one directory may have. Matching takes exponential time in their number.
@@ -32,9 +31,12 @@ pub(super) fn expand(pattern: &Path, order: usize, files: &Files) -> Vec<SearchL
             return Vec::new();
         }
         for parent in std::mem::take(&mut found) {
-            found.extend(subdirectories(&parent.directory, files).into_iter().filter_map(|directory| {
-                let bound = bind(&part, file_name(&directory), &parent)?;
-                Some(SearchLocation { directory, ..bound })
+            // The server also searches the directories that the layout skips, such as `build`.
+            let entries = files.list(&parent.directory);
+            let visible =
+                entries.iter().filter(|entry| entry.kind == FileKind::Directory && !is_hidden(&entry.path));
+            found.extend(visible.filter_map(|entry| {
+                Some(SearchLocation { directory: entry.path.clone(), ..bind(&part, entry.name(), &parent)? })
             }));
         }
     }
