@@ -86,6 +86,11 @@ pub struct Layer {
 }
 
 impl Project {
+    /// Returns the root of the repository, or `working_dir` outside a repository.
+    pub(crate) fn root<'a>(&'a self, working_dir: &'a Path) -> &'a Path {
+        if self.top.parent().is_some() { &self.top } else { working_dir }
+    }
+
     pub(super) fn read(
         file_system: &dyn FileSystem,
         path: &Path,

@@ -247,7 +247,10 @@ fn add_dependents(
     let absolute = |path: &Path| normalize_path(scope.here.join(path));
     let build_files: Vec<PathBuf> =
         named.iter().filter(|path| !path.ends_with(FILE_NAME)).map(|path| absolute(path)).collect();
-    let mut searched = sorted_unique(build_files.iter().filter_map(|path| project_root(path, lookup)));
+    let mut searched = sorted_unique(build_files.iter().filter_map(|path| {
+        let root = lookup.project(path.parent()?).ok()?.root(&lookup.here).to_owned();
+        (root.parent().is_some() && path.starts_with(&root)).then_some(root)
+    }));
     let requested =
         std::cell::LazyCell::new(|| roots.iter().map(|root| absolute(root)).collect::<HashSet<_>>());
     let is_requested = |path: &Path| path.ancestors().any(|ancestor| requested.contains(ancestor));
@@ -278,14 +281,6 @@ fn add_dependents(
     found.inputs.append(&mut inputs);
     found.inputs.sort_by(|a, b| a.shown.cmp(&b.shown));
     found.inputs.dedup_by(|a, b| a.shown == b.shown);
-}
-
-/// Returns the root of a file's project. Outside a repository, falls back to the working directory if it
-/// contains the file.
-fn project_root(file: &Path, lookup: &Lookup) -> Option<PathBuf> {
-    let project = lookup.project(file.parent()?).ok()?;
-    let mut roots = [&project.top, &lookup.here].into_iter();
-    roots.find(|root| root.parent().is_some() && file.starts_with(root)).cloned()
 }
 
 /// Whether the error is about a directory whose contents the project excludes.

@@ -59,18 +59,11 @@ impl Task {
             && settings.preset.value.includes(Edition::V2026_2)
     }
 
-    /// Returns the root directory of the file's project.
-    pub(crate) fn project_root<'a>(&'a self, working_dir: &'a Path) -> &'a Path {
-        let top = &self.applied.project.top;
-        // Outside a repository, `top` is the root of the file system.
-        if top.parent().is_some() { top } else { working_dir }
-    }
-
     /// Whether the file belongs to tests.
     pub(crate) fn is_test(&self, working_dir: &Path) -> bool {
         let path = normalize_path(self.input.path(working_dir));
         self.applied.selection.build.is_run_by_test_task
-            || path.strip_prefix(self.project_root(working_dir)).is_ok_and(is_test_path)
+            || path.strip_prefix(self.applied.project.root(working_dir)).is_ok_and(is_test_path)
     }
 
     /// Returns the releases of any family that a flag or `ackward.toml` specifies.

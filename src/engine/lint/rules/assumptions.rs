@@ -73,7 +73,7 @@ impl<'a> Assumptions<'a> {
         if finding.severity == Severity::Info || !(is_fragment && is_loaded_by_code && reads_code) {
             return;
         }
-        let (source, top) = (file.document.source(), self.context.project_root(&file.task));
+        let (source, top) = (file.document.source(), file.task.applied.project.root(&self.context.here));
         let setter = keys_assumed_absent(finding, &file.document)
             .find_map(|key| Some((key.to_owned(), setter_in_code(key, source, top, &self.inventory.cache)?)));
         if let Some((key, setter)) = setter {
@@ -112,7 +112,7 @@ impl<'a> Assumptions<'a> {
             return false;
         }
         let path = cache.path(file.document.source());
-        let top = self.context.project_root(&file.task);
+        let top = file.task.applied.project.root(&self.context.here);
         let above = path.ancestors().skip(2).take_while(|directory| directory.starts_with(top));
         let mut directories = path.parent().into_iter().chain(above);
         directories.any(|directory| {

@@ -1,6 +1,6 @@
 //! The context shared by a run, and the checks that need only one file.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use super::guessed_release;
 use crate::{
@@ -169,11 +169,6 @@ impl Context {
             edition: task.applied.settings.preset.value.edition,
             ..CheckTarget::new(file, releases)
         }
-    }
-
-    /// Returns the root directory of a file's project.
-    pub(crate) fn project_root<'a>(&'a self, task: &'a Task) -> &'a Path {
-        task.project_root(&self.here)
     }
 
     /// Finds the rules whose findings differ on other patch releases of a partial version.
