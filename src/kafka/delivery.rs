@@ -1,6 +1,6 @@
 //! The settings that decide whether records are lost, duplicated or reordered, and where each of them matters.
 
-use DeliveryUse::{Code, Decisive, OwnPrefix, RunTimeValue, Shown, SmallRye, Unclaimed};
+use DeliveryUse::{Assessed, Code, Decisive, Guarantee, RunTimeValue, Shown, SmallRye, Unclaimed};
 
 /// A purpose for which some of the delivery settings are selected.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -15,8 +15,11 @@ pub(crate) enum DeliveryUse {
     Code,
     /// The setting decides the guarantees of a SmallRye channel.
     SmallRye,
-    /// The setting shows that a prefix of the application's own holds a client.
-    OwnPrefix,
+    /// The setting decides a guarantee of a client without transactions. It also shows that a prefix of the
+    /// application's own holds a client.
+    Guarantee,
+    /// `explain` derives the risk of the setting from the guarantees, and not from findings.
+    Assessed,
     /// Preset 2026.3 reports the setting if it reaches no known client. Later presets report all that have an ending.
     Unclaimed,
 }
@@ -30,7 +33,7 @@ const SETTINGS: [(&str, &[DeliveryUse], &[&str]); 14] = [
     ("enable.auto.commit", EVERY_USE, &["autocommit"]),
     ("enable.idempotence", EVERY_USE, &["idempotence", "idempotent"]),
     ("exactly.once.source.support", &[RunTimeValue], &["exactlyoncesourcesupport"]),
-    ("isolation.level", EVERY_USE, &["isolationlevel"]),
+    ("isolation.level", UNLESS_ASSESSED, &["isolationlevel"]),
     ("max.in.flight.requests.per.connection", UNLESS_UNCLAIMED, IN_FLIGHT),
     ("processing.guarantee", &[Decisive, RunTimeValue, Code], &["processingguarantee"]),
     ("retries", UNLESS_UNCLAIMED, &["retries"]),
@@ -41,10 +44,27 @@ const SETTINGS: [(&str, &[DeliveryUse], &[&str]); 14] = [
 ];
 const IN_FLIGHT: &[&str] =
     &["requestsperconnection", "maxinflight", "maxinflightrequest", "maxinflightrequests", "maxopenrequests"];
-const EVERY_USE: &[DeliveryUse] = &[Decisive, Shown, RunTimeValue, Code, SmallRye, OwnPrefix, Unclaimed];
-const UNLESS_UNCLAIMED: &[DeliveryUse] = &[Decisive, Shown, RunTimeValue, Code, SmallRye, OwnPrefix];
+const EVERY_USE: &[DeliveryUse] =
+    &[Decisive, Shown, RunTimeValue, Code, SmallRye, Guarantee, Assessed, Unclaimed];
+const UNLESS_UNCLAIMED: &[DeliveryUse] =
+    &[Decisive, Shown, RunTimeValue, Code, SmallRye, Guarantee, Assessed];
+const UNLESS_ASSESSED: &[DeliveryUse] =
+    &[Decisive, Shown, RunTimeValue, Code, SmallRye, Guarantee, Unclaimed];
+/// The word of each key that an application's own name for the setting usually keeps.
+const STEMS: [&str; 8] =
+    ["acks", "commit", "flight", "guarantee", "idempoten", "isolation", "retries", "transaction"];
 
 impl DeliveryUse {
+    /// Whether a lower-case `name` contains the stem of one of these settings.
+    pub(crate) fn is_suggested_by(self, name: &str) -> bool {
+        STEMS.iter().any(|stem| name.contains(stem) && self.keys().any(|key| key.contains(stem)))
+    }
+
+    /// Whether a lower-case `name` ends with the last word of one of these settings.
+    pub(crate) fn may_be_named(self, name: &str) -> bool {
+        self.keys().filter_map(|key| key.rsplit('.').next()).any(|word| name.ends_with(word))
+    }
+
     /// Returns the keys that have this use, in alphabetical order.
     pub(crate) fn keys(self) -> impl Iterator<Item = &'static str> + Clone {
         SETTINGS.iter().filter(move |(_, uses, _)| uses.contains(&self)).map(|(key, ..)| *key)

@@ -14,7 +14,7 @@ use crate::{
         rule::{ListedClient, rule},
     },
     input::document::{Document, Entry},
-    kafka::Role,
+    kafka::{DeliveryUse, Role},
 };
 
 /// Framework settings that can drop records: the end of the key, parts of its harmless values, and the role.
@@ -121,8 +121,7 @@ impl Hazard {
 
 /// Returns the risks that a finding bears on, unless each client's own guarantees already account for it.
 fn risks_of(finding: &Finding) -> impl Iterator<Item = Risk> {
-    const ASSESSED: [&str; 5] = ["acks", "retries", "idempotence", "per.connection", "auto.commit"];
-    let is_assessed = finding.keys.iter().any(|key| ASSESSED.iter().any(|end| to_dotted(key).ends_with(end)));
+    let is_assessed = finding.keys.iter().any(|key| DeliveryUse::Assessed.may_be_named(&to_dotted(key)));
     let linked = symptoms()
         .iter()
         .filter(move |symptom| !is_assessed && symptom.rules.iter().any(|id| id == finding.rule));

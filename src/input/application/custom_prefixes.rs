@@ -35,7 +35,7 @@ pub(super) fn clients(environment: &Environment, framework: Host) -> Vec<ClientD
     }
     // `retries` may be the application's own option rather than Kafka's.
     let is_delivery = |(key, _): &(KeyId, PropertyDefinition<'_>)| {
-        DeliveryUse::OwnPrefix.includes(key.name()) && *key != key::RETRIES
+        DeliveryUse::Guarantee.includes(key.name()) && *key != key::RETRIES
     };
     blocks.retain(|(prefix, _), block| match role_in_prefix(prefix) {
         Some(_) => block.iter().any(|(key, _)| *key != key::RETRIES),
@@ -55,7 +55,7 @@ pub(super) fn clients(environment: &Environment, framework: Host) -> Vec<ClientD
         !found.property.name.ends_with(key.name()) || found.property.text.contains("${")
     };
     let decides_delivery =
-        |(key, _): &(KeyId, PropertyDefinition<'_>)| DeliveryUse::OwnPrefix.includes(key.name());
+        |(key, _): &(KeyId, PropertyDefinition<'_>)| DeliveryUse::Guarantee.includes(key.name());
     if !blocks.values().any(|block| block.iter().any(decides_delivery) && block.iter().any(needs_binding)) {
         return Vec::new();
     }
@@ -74,7 +74,7 @@ pub(super) fn clients(environment: &Environment, framework: Host) -> Vec<ClientD
                     setting.value = LayerValue::Unknown;
                 }
                 LayerValue::Known(text)
-                    if DeliveryUse::OwnPrefix.includes(key.name()) || key == key::AUTO_OFFSET_RESET =>
+                    if DeliveryUse::Guarantee.includes(key.name()) || key == key::AUTO_OFFSET_RESET =>
                 {
                     *text = text.to_lowercase().replace("read-", "read_");
                 }

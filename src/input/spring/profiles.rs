@@ -13,6 +13,7 @@ use crate::{
     input::client::{LayerValue, Problem},
     input::config_source::{Environment, LaunchContext, PROFILE_SETS, Property, profile_of, split_list},
     input::document::Gap,
+    kafka::DeliveryUse,
 };
 
 const ACTIVE: &str = "spring.profiles.active";
@@ -218,7 +219,6 @@ impl ProfileActivator<'_> {
 
 /// Whether a profile for development or testing overrides a delivery setting of the base configuration.
 fn hides_production_setting(environment: &Environment) -> bool {
-    const ENDINGS: [&str; 6] = ["acks", "idempotence", "retries", "connection", "level", "commit"];
     environment.profiles.iter().any(|name| is_before_production(name))
         && ["spring.kafka", "spring.cloud.stream.kafka"]
             .iter()
@@ -228,7 +228,7 @@ fn hides_production_setting(environment: &Environment) -> bool {
                 let all = environment.get(&found.property.name);
                 let specific =
                     all.iter().filter(|one| environment.levels[one.rank].is_profile_specific).count();
-                ENDINGS.iter().any(|ending| name.ends_with(ending)) && (1..all.len()).contains(&specific)
+                DeliveryUse::Guarantee.may_be_named(&name) && (1..all.len()).contains(&specific)
             })
 }
 

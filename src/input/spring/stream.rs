@@ -17,7 +17,7 @@ use crate::{
         ClientDraft, Environment, audit::CLOUD_STREAM, framework_defaults, is_for_other_role, known_text,
     },
     input::document::{ClientKind, Host},
-    kafka::{DeliveryGuarantee, java_trim},
+    kafka::{DeliveryGuarantee, DeliveryUse, java_trim},
 };
 
 const BINDER: &str = "spring.cloud.stream.kafka.binder";
@@ -374,8 +374,9 @@ pub(super) fn add_streams_binder(binder: &Binder<'_>, draft: &mut ClientDraft) {
         .iter()
         .flat_map(|map| binder.environment.definitions_under(&format!("{KAFKA}.streams.{map}")))
         .chain(named);
-    let delivery = [".guarantee", ".acks", ".idempotence", ".retries", ".per.connection", ".isolation.level"];
-    if unread.any(|found| delivery.iter().any(|end| found.property.name.ends_with(end))) {
+    // Streams always disables auto-commit.
+    let delivery = DeliveryUse::RunTimeValue.keys().filter(|key| *key != "enable.auto.commit");
+    if unread.any(|found| delivery.clone().any(|key| found.property.name.ends_with(key))) {
         draft.overridden_by = Some("a Streams binding or a named binder has delivery settings");
     }
 }

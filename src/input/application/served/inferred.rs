@@ -14,6 +14,7 @@ use crate::{
         assembly::Files,
         config_source::{ConfigRepository, SearchLocation, is_application_file},
     },
+    kafka::DeliveryUse,
 };
 
 const MAX_DEPTH: usize = 4;
@@ -88,9 +89,7 @@ pub(super) fn repository(directory: &Path, files: &Files) -> Option<Arc<ConfigRe
 
 /// Whether a directory such as `shared`, in or near `directory`, has an `application` file with a delivery setting.
 fn has_shared_directory(directory: &Path, root: &Path, files: &Files) -> bool {
-    const WORDS: [&str; 8] =
-        ["acks", "commit", "flight", "guarantee", "idempotence", "isolation", "retries", "transaction"];
-    let is_about_delivery = |key: &str| key.contains("kafka") && WORDS.iter().any(|word| key.contains(word));
+    let is_about_delivery = |key: &str| key.contains("kafka") && DeliveryUse::Code.is_suggested_by(key);
     let parents = files.ancestors(directory).take(3).take_while(|above| above.starts_with(root));
     parents
         .flat_map(|parent| SHARED_DIRECTORIES.map(|name| parent.join(name)))

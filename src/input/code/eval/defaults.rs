@@ -11,12 +11,12 @@ use super::{
     names::{ClassRef, Interpolated, WrittenDefault, find_client_target},
     value::{Call, SymbolicValue, Width, runtime_type_from_name},
 };
-use crate::base::placeholder;
 use crate::input::code::{
     ir::{Expr, ExprKind, Field, Function, Modifiers, Name, accessor_name, simple_name},
     keys::is_delivery_key,
     site::{Location, RuntimeType},
 };
+use crate::{base::placeholder, kafka::DeliveryUse};
 
 /// The maximum length of a string literal whose location is tracked. No delivery setting has a longer value.
 const MAX_LITERAL_LENGTH: usize = 24;
@@ -33,8 +33,7 @@ const VARIABLE_READERS: &[&str] = &[
 ];
 
 fn is_named_after_setting(name: &str) -> bool {
-    let name = name.to_lowercase();
-    ["acks", "commit", "idempoten", "isolation"].iter().any(|word| name.contains(word))
+    DeliveryUse::Unclaimed.is_suggested_by(&name.to_lowercase())
 }
 
 impl Machine<'_> {
