@@ -14,6 +14,7 @@ pub mod driver;
 pub mod headroom;
 pub mod inputs;
 pub mod inverse;
+pub(crate) mod keys;
 pub mod latencies;
 pub(crate) mod measurements;
 pub mod millis;

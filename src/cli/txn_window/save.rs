@@ -16,8 +16,8 @@ use crate::{
     txn_window::inputs::InputName,
 };
 
-/// Adjusts the options for `--save`: a new pipeline's name selects nothing, and without a file the project's only
-/// transactional one is meant.
+/// Adjusts the options for `--save`. `--pipeline` may name a pipeline that does not exist yet. If no file is named,
+/// the working directory is searched for a transactional client.
 pub(super) fn prepare(args: &WindowArgs, sizing: &mut Sizing) -> Result<(), CliError> {
     if sizing.given.is_some() {
         return Err(CliError::Unread(

@@ -22,6 +22,7 @@ use crate::{
         document::{Document, Host},
     },
     kafka::Role,
+    txn_window::keys::may_affect_window,
 };
 
 /// A producer or an unreadable client, with the worker and broker settings found in other files.
@@ -138,9 +139,7 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
     let (mut merged, mut positions) = (Vec::<DeployedClient>::new(), HashMap::<_, Vec<usize>>::new());
     for client in clients {
         let (listed, (_, document)) = (&client.listed, &client.config);
-        let settings = document
-            .entries()
-            .filter(|entry| WINDOW_WORDS.iter().any(|word| entry.key.to_lowercase().contains(word)));
+        let settings = document.entries().filter(|entry| may_affect_window(entry.key));
         let key = (
             (listed.id(), listed.location(), listed.title(), listed.unread.clone()),
             settings
@@ -178,10 +177,6 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
     }
     merged
 }
-
-/// Parts of the names of the settings that a window depends on, in any client library.
-const WINDOW_WORDS: [&str; 7] =
-    ["transaction", "timeout", "interval", "linger", "guarantee", "exactly", "policy"];
 
 /// Keeps the unread clients of a file, and one producer of each part.
 fn producer_rows(mut clients: Vec<ListedClient>) -> Vec<ListedClient> {

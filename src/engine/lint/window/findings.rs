@@ -15,35 +15,18 @@ use crate::{
     base::version::{Family, Version, VersionSet, release},
     engine::lint::{Context, Task},
     input::reader,
-    kafka::{Client, KeyId, Role, key, prefix::PrefixKind},
+    kafka::{Role, key},
     model::classify::classify_as,
     txn_window::{
         answer::{Answer, RANDOM_ID_RULE},
         driver::Driver,
-        inputs::{BROKER_MAX_KEY, InputName, SWEEP_KEY},
+        inputs::{BROKER_MAX_KEY, InputName},
+        keys::{WindowKey, window_key},
         millis::Millis,
         note::Note,
         sources::Origin,
     },
 };
-
-/// A key that affects the window, and the input that it supplies.
-type WindowKey = (&'static str, Option<InputName>);
-
-const KEYS: [WindowKey; 12] = [
-    ("commit.interval.ms", Some(InputName::CommitInterval)),
-    ("exactly.once.source.support", None),
-    ("max.poll.interval.ms", Some(InputName::MaxPollInterval)),
-    ("offset.flush.interval.ms", Some(InputName::CommitInterval)),
-    ("processing.guarantee", None),
-    ("transaction.boundary", None),
-    ("transaction.boundary.interval.ms", Some(InputName::CommitInterval)),
-    ("transaction.timeout.ms", Some(InputName::Timeout)),
-    ("transaction.two.phase.commit.enable", None),
-    ("transactional.id", None),
-    (BROKER_MAX_KEY, Some(InputName::BrokerMax)),
-    (SWEEP_KEY, Some(InputName::Sweep)),
-];
 
 /// Lints the participants' files, and converts the findings about the transaction window to notes. Each note
 /// is paired with the releases that it applies to.
@@ -167,16 +150,4 @@ fn affected_window_key(finding: &Finding) -> Option<&'static WindowKey> {
     let intended = intended_key(finding);
     let mut keys = finding.keys.iter().take(key_count).map(String::as_str).chain(intended.as_deref());
     keys.find_map(window_key).filter(|_| finding.outcome != Outcome::Hygiene)
-}
-
-/// Looks up a window key, ignoring a client prefix.
-fn window_key(key: &str) -> Option<&'static WindowKey> {
-    let key = KeyId::named_in_any_family(key).next().map_or(key, |key| key.java_or_self().name());
-    let is_for_client = |prefix: &str| {
-        let mut known = PrefixKind::ALL.into_iter().flat_map(PrefixKind::prefixes);
-        prefix.is_empty()
-            || prefix.ends_with("properties.")
-            || known.any(|(known, client)| client != Client::Admin && prefix.ends_with(known))
-    };
-    KEYS.iter().find(|(name, _)| key.strip_suffix(name).is_some_and(is_for_client))
 }

@@ -1,0 +1,55 @@
+//! The settings that a transaction window depends on.
+
+use super::inputs::{BROKER_MAX_KEY, InputName, SWEEP_KEY};
+use crate::kafka::{Client, KeyId, prefix::PrefixKind};
+
+/// A key that affects the window, and the input that it supplies.
+pub(crate) type WindowKey = (&'static str, Option<InputName>);
+
+const KEYS: [WindowKey; 12] = [
+    ("commit.interval.ms", Some(InputName::CommitInterval)),
+    ("exactly.once.source.support", None),
+    ("max.poll.interval.ms", Some(InputName::MaxPollInterval)),
+    ("offset.flush.interval.ms", Some(InputName::CommitInterval)),
+    ("processing.guarantee", None),
+    ("transaction.boundary", None),
+    ("transaction.boundary.interval.ms", Some(InputName::CommitInterval)),
+    ("transaction.timeout.ms", Some(InputName::Timeout)),
+    ("transaction.two.phase.commit.enable", None),
+    ("transactional.id", None),
+    (BROKER_MAX_KEY, Some(InputName::BrokerMax)),
+    (SWEEP_KEY, Some(InputName::Sweep)),
+];
+
+/// The other keys that decide which timeouts a client accepts.
+const LIMITING_KEYS: [&str; 7] = [
+    "config.override.policy",
+    "delivery.timeout.ms",
+    "exactly.once.support",
+    "linger.ms",
+    "message.timeout.ms",
+    "queue.buffering.max.ms",
+    "socket.timeout.ms",
+];
+
+/// Looks up a window key, ignoring a client prefix.
+pub(crate) fn window_key(key: &str) -> Option<&'static WindowKey> {
+    let key = java_name(key);
+    let is_for_client = |prefix: &str| {
+        let mut known = PrefixKind::ALL.into_iter().flat_map(PrefixKind::prefixes);
+        prefix.is_empty()
+            || prefix.ends_with("properties.")
+            || known.any(|(known, client)| client != Client::Admin && prefix.ends_with(known))
+    };
+    KEYS.iter().find(|(name, _)| key.strip_suffix(name).is_some_and(is_for_client))
+}
+
+/// Whether a key of any client library, under any prefix, can change a window or its advice.
+pub(crate) fn may_affect_window(key: &str) -> bool {
+    let key = java_name(key);
+    KEYS.iter().map(|(name, _)| name).chain(&LIMITING_KEYS).any(|name| key.ends_with(name))
+}
+
+fn java_name(key: &str) -> &str {
+    KeyId::named_in_any_family(key).next().map_or(key, |key| key.java_or_self().name())
+}
