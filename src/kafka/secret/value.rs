@@ -149,7 +149,7 @@ fn assigned_secret_start(key: &str, value: &str) -> Option<usize> {
         let is_stray = || {
             (value.as_bytes()[sign] == b'=' || after.starts_with(' '))
                 && KeyId::named(key).is_some()
-                && after.split(',').next().is_none_or(|port| port.trim().parse::<u16>().is_err())
+                && !starts_with_port(after)
                 && !is_public_setting(name, after)
         };
         if assigns && (mentions_secret(name) || is_stray()) {
@@ -158,6 +158,12 @@ fn assigned_secret_start(key: &str, value: &str) -> Option<usize> {
         from = sign + 1;
     }
     None
+}
+
+/// Whether the first item of a list is a port. It stops at the next assignment, so that a value is read only once.
+fn starts_with_port(list: &str) -> bool {
+    let item = list.split_inclusive([',', '=', ':']).next().unwrap_or_default();
+    item.trim_end_matches(',').trim().parse::<u16>().is_ok()
 }
 
 #[cfg(test)]
