@@ -83,8 +83,11 @@ pub(super) fn configures_kafka(file: &ConfigFile) -> bool {
 pub(super) fn has_prefix(file: &ConfigFile, prefixes: &[&str]) -> bool {
     file.document.entries().any(|entry| {
         let unprefixed = entry.key.split_once('.').filter(|(profile, _)| profile.starts_with('%'));
-        let name = relaxed_name(unprefixed.map_or(entry.key, |(_, name)| name));
-        prefixes.iter().any(|prefix| name.starts_with(prefix))
+        let name = unprefixed.map_or(entry.key, |(_, name)| name);
+        let initial = name.bytes().find(|byte| !b"-_".contains(byte)).map(|byte| byte.to_ascii_lowercase());
+        prefixes
+            .iter()
+            .any(|prefix| prefix.bytes().next() == initial && relaxed_name(name).starts_with(prefix))
     })
 }
 

@@ -15,6 +15,7 @@ use crate::{
         },
         document::Host,
     },
+    kafka::KeyId,
 };
 
 /// Whether a config server could serve a file with this name.
@@ -38,6 +39,14 @@ pub(super) fn load_with_client_keys(path: &Path, files: &Files) -> Option<Arc<Co
         None => detect::has_prefix(&file, &["apiversion"]) || file_name(path).contains("compose"),
     };
     (!is_foreign).then_some(file)
+}
+
+/// Finds a key of Kafka's own that starts a line of a properties file, without parsing the file.
+pub(super) fn first_client_key(path: &Path, files: &Files) -> Option<KeyId> {
+    let source = files.scan(path).ok().filter(|_| !is_yaml(path))?;
+    // The line after a backslash may be part of a value.
+    let mut lines = str::from_utf8(source.bytes()).ok()?.split('\\').next()?.lines();
+    lines.find_map(|line| KeyId::named(line.split_once('=')?.0.trim_ascii()))
 }
 
 pub(super) fn is_spring_file(path: &Path, files: &Files) -> bool {

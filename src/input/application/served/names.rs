@@ -97,8 +97,14 @@ impl Names {
 /// are left out.
 pub(super) fn add_files(repository: &mut ConfigRepository, is_named: bool, files: &Files) {
     let paths = repository.locations.iter().flat_map(|at| contents::candidates(&at.directory, files));
-    let (plain, mut loaded): (BTreeMap<PathBuf, Arc<ConfigFile>>, _) = paths
-        .filter_map(|path| contents::load_with_client_keys(&path, files).map(|file| (path, file)))
+    let load = |path: PathBuf| contents::load_with_client_keys(&path, files).map(|file| (path, file));
+    // Most files of plain clients need not be parsed.
+    let (unparsed, others): (Vec<_>, Vec<_>) = paths
+        .map(|path| (contents::first_client_key(&path, files), path))
+        .partition(|(key, _)| key.is_some());
+    let (mut plain, mut loaded): (BTreeMap<PathBuf, Arc<ConfigFile>>, _) = others
+        .into_iter()
+        .filter_map(|(_, path)| load(path))
         .partition(|(_, file)| detect::is_plain_client(file));
     let mut names = Names::default();
     names.profiles.extend(files.project().profiles().into_iter().flatten().cloned());
@@ -110,6 +116,11 @@ pub(super) fn add_files(repository: &mut ConfigRepository, is_named: bool, files
         names.profiles.extend(files.project().required_profiles(path).into_iter().flatten());
     }
     // A key such as `acks` may only be the value of another file's placeholder.
+    plain.extend(
+        unparsed
+            .into_iter()
+            .filter_map(|(key, path)| names.placeholders.contains(key?.name()).then(|| load(path))?),
+    );
     loaded.extend(plain.into_iter().filter(|(_, file)| {
         file.document
             .entries()
