@@ -32,12 +32,16 @@ impl OutputArgs {
         inputs: impl IntoIterator<Item = &'a PathBuf>,
         terminal: &mut Terminal,
     ) -> Result<(), CliError> {
-        if let Some(path) = self.output.as_ref().filter(|path| path.as_os_str() != "-") {
+        if let Some(path) = self.output.as_ref().filter(|path| !is_stdout(path)) {
             refuse_input(path, inputs)?;
             terminal.redirect_to(path.clone());
         }
         Ok(())
     }
+}
+
+pub(super) fn is_stdout(path: &Path) -> bool {
+    path.as_os_str() == "-"
 }
 
 /// Fails if `path` is an input: one of `named`, or a file that a directory search would read.

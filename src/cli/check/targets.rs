@@ -5,7 +5,10 @@ use std::collections::HashSet;
 use super::{CheckArgs, FormatSpec};
 use crate::{
     base::source::normalize_path,
-    cli::{CliError, report_file::refuse_input},
+    cli::{
+        CliError,
+        report_file::{is_stdout, refuse_input},
+    },
     render::check::Format,
 };
 
@@ -16,16 +19,13 @@ pub(super) fn resolve(args: &CheckArgs) -> Result<Vec<FormatSpec>, CliError> {
     if targets.is_empty() {
         targets.push(FormatSpec { format: Format::Text, file: None });
     }
-    if targets.iter().filter(|target| target.file.is_none()).count() > 1 {
-        return Err(CliError::FormatsOverlap);
-    }
     let mut seen = HashSet::new();
     for target in &mut targets {
-        target.file = target.file.take().or_else(|| args.output.clone());
-        let Some(path) = &target.file else { continue };
-        if !seen.insert(normalize_path(path)) {
-            return Err(CliError::FileTwice(path.clone()));
+        target.file = target.file.take().or_else(|| args.output.clone()).filter(|path| !is_stdout(path));
+        if !seen.insert(target.file.as_ref().map(normalize_path)) {
+            return Err(target.file.clone().map_or(CliError::FormatsOverlap, CliError::FileTwice));
         }
+        let Some(path) = &target.file else { continue };
         let flags = [&args.broker.broker, &args.known.baseline];
         refuse_input(path, args.reading.named_files().chain(flags.into_iter().flatten()))?;
     }

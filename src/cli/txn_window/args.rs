@@ -9,6 +9,7 @@ use clap::{
 use strum::{EnumMessage, VariantArray};
 
 use crate::{
+    cli::report_file::is_stdout,
     cli::{
         check::BrokerArgs,
         reading::{ProjectArgs, ReleaseArgs},
@@ -254,6 +255,10 @@ impl From<&InputArgs> for Transaction {
 }
 
 impl WindowArgs {
+    pub(super) fn output_file(&self) -> Option<&PathBuf> {
+        self.output.as_ref().filter(|path| !is_stdout(path))
+    }
+
     /// Converts the flags to the equivalent `[[pipeline]]` table of `ackward.toml`.
     pub fn to_pipeline(&self) -> Pipeline {
         let FileArgs { latencies, latency_column, latency_percentile, latency_unit, .. } = self.files.clone();

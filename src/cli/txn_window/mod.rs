@@ -33,7 +33,7 @@ use crate::{
 };
 
 pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
-    if let Some(path) = &args.output {
+    if let Some(path) = args.output_file() {
         refuse_input(path, args.files.named_files().chain(&args.broker.broker))?;
     }
     let (mut sizing, profiles) = (build_sizing(args)?, &args.files.profile);
@@ -332,7 +332,7 @@ fn should_offer_prompt(args: &WindowArgs) -> bool {
 }
 
 fn prints_text(args: &WindowArgs) -> bool {
-    args.format == WindowFormat::Text && args.output.is_none()
+    args.format == WindowFormat::Text && args.output_file().is_none()
 }
 
 /// The name of the `explain` page on exactly-once delivery.

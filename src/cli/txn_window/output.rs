@@ -34,7 +34,7 @@ fn print(
     write: impl FnOnce(TextStyle, &mut dyn Write) -> io::Result<()>,
 ) -> Result<(), CliError> {
     let style = terminal.look;
-    let Some(path) = &args.output else { return Ok(write(style, terminal.out())?) };
+    let Some(path) = args.output_file() else { return Ok(write(style, terminal.out())?) };
     let failed = |error| CliError::Write { path: path.clone(), error };
     let mut out = BufWriter::new(File::create(path).map_err(failed)?);
     write(TextStyle { color: false, ..style }, &mut out).and_then(|()| out.flush()).map_err(failed)

@@ -354,3 +354,16 @@ fn a_failed_command_keeps_the_previous_report() {
     assert_eq!(project.run_line("explain xyzzy -o report.txt").status, 2);
     assert_eq!(project.read("report.txt"), "previous");
 }
+
+#[test]
+fn a_dash_as_the_output_file_is_standard_output() {
+    let project = Project::with(&[("producer.properties", "acks=1")]);
+    for command in
+        ["check", "effective", "txn-window --commit-interval 30s --commit-latency 12s --restart 3m"]
+    {
+        let printed = project.run_line(command).completed().out;
+        assert_eq!(project.run_line(&format!("{command} -o -")).out, printed);
+        assert!(!project.path().join("-").exists(), "{command}");
+    }
+    assert_eq!(project.run_line("--format text --format json=-").status, 2);
+}
