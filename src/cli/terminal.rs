@@ -1,8 +1,7 @@
 //! Standard output and standard error, with colour and width detection.
 
 use std::{
-    env,
-    fs::{self, File},
+    env, fs,
     io::{self, BufWriter, IsTerminal, Write},
     path::{Path, PathBuf},
 };
@@ -12,6 +11,7 @@ use anstyle::{AnsiColor, Style};
 
 use super::{CliError, progress::DelayedProgressBar};
 use crate::{
+    analysis::fix::{finish_writes_on_signal, write_report},
     engine::lint::{self, Notices, Progress},
     render::{TextStyle, escaped},
 };
@@ -96,7 +96,7 @@ impl Terminal {
     /// Flushes standard output.
     pub fn flush(&mut self) -> Result<(), CliError> {
         if let Some((path, text)) = &self.report_file {
-            write_to_file(path, |out| out.write_all(text))?;
+            write_to_file(path, true, |out| out.write_all(text))?;
         }
         Ok(self.out.flush()?)
     }
@@ -144,16 +144,19 @@ impl Notices for Terminal {
     }
 }
 
-/// Creates a file, and its directory if that is missing.
+/// Writes a report to a file. If `creates_directory` is true, a missing directory is created.
 pub(super) fn write_to_file<T>(
     path: &Path,
+    creates_directory: bool,
     write: impl FnOnce(&mut dyn Write) -> io::Result<T>,
 ) -> Result<T, CliError> {
-    let result = path.parent().map_or(Ok(()), fs::create_dir_all).and_then(|()| {
-        let mut out = BufWriter::new(File::create(path)?);
-        let written = write(&mut out)?;
-        out.flush().map(|()| written)
-    });
+    let result =
+        path.parent().filter(|_| creates_directory).map_or(Ok(()), fs::create_dir_all).and_then(|()| {
+            let mut report = Vec::new();
+            let written = write(&mut report)?;
+            finish_writes_on_signal();
+            write_report(path, &report).map(|()| written)
+        });
     result.map_err(|error| CliError::Write { path: path.into(), error })
 }
 

@@ -20,6 +20,8 @@ pub(crate) use self::references::References;
 pub(crate) use self::verify::verify_comments;
 pub(crate) use self::verify::{SideEffect, verify, verify_fixes};
 #[cfg(feature = "system")]
+pub(crate) use self::write::write_report;
+#[cfg(feature = "system")]
 pub use self::write::{WriteError, write_new, write_over};
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::fix::*;

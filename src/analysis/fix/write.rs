@@ -84,6 +84,28 @@ pub fn write_new(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
     }
 }
 
+/// Writes a report atomically, so that a full disk leaves the previous one. A path that cannot be replaced is written
+/// in place: a device, a pipe, a mounted file, or a file in a read-only directory.
+pub(crate) fn write_report(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    use io::ErrorKind::{PermissionDenied, ReadOnlyFilesystem, ResourceBusy};
+    // These are links to open files, which a shell may have redirected to a regular file.
+    let is_stream =
+        ["/dev/fd", "/dev/stderr", "/dev/stdout", "/proc"].iter().any(|name| path.starts_with(name));
+    if is_stream || path.symlink_metadata().is_ok() && !path.is_file() {
+        return fs::write(path, bytes);
+    }
+    // `write_new` would keep the modification time of an unchanged report, which build tools compare.
+    match fs::read(path).map_or_else(|_| write_new(path, bytes), |old| write_over(path, &old, bytes)) {
+        Ok(()) => Ok(()),
+        Err(WriteError::Io(error))
+            if !matches!(error.kind(), PermissionDenied | ReadOnlyFilesystem | ResourceBusy) =>
+        {
+            Err(error)
+        }
+        Err(_) => fs::write(path, bytes),
+    }
+}
+
 /// Creates a temporary file in the same directory as `path`, so that renaming it copies no data. The file is
 /// deleted unless it is persisted.
 #[cfg_attr(not(unix), allow(unused_variables, reason = "only Unix has modes"))]

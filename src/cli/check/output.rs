@@ -62,7 +62,9 @@ pub(super) fn write(
     for target in targets {
         run.report.not_checked.clone_from(if target.format.is_for_people() { noted_gaps } else { &all_gaps });
         let omitted = match &target.file {
-            Some(path) => write_to_file(path, |out| write_format(args, target, run, result, plain, out))?,
+            Some(path) => {
+                write_to_file(path, true, |out| write_format(args, target, run, result, plain, out))?
+            }
             None if args.mend.diff => 0,
             None if run.piped.is_some() => write_format(args, target, run, result, plain, terminal.err())?,
             None => write_format(args, target, run, result, style, terminal.out())?,

@@ -1,14 +1,11 @@
 //! Prints the results of `txn-window`, and applies `--fix` and `--diff`.
 
-use std::{
-    fs::File,
-    io::{self, BufWriter, Write},
-};
+use std::io::{self, Write};
 
 use super::args::{WindowArgs, WindowFormat};
 use crate::{
     analysis::{fix::finish_writes_on_signal, rule::ListedClient},
-    cli::{CliError, Status, Terminal},
+    cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
         lint::{Notices, files, replace},
         sizing::{Overview, Query, Sizing, write_timeouts},
@@ -35,9 +32,7 @@ fn print(
 ) -> Result<(), CliError> {
     let style = terminal.look;
     let Some(path) = args.output_file() else { return Ok(write(style, terminal.out())?) };
-    let failed = |error| CliError::Write { path: path.clone(), error };
-    let mut out = BufWriter::new(File::create(path).map_err(failed)?);
-    write(TextStyle { color: false, ..style }, &mut out).and_then(|()| out.flush()).map_err(failed)
+    write_to_file(path, false, |out| write(TextStyle { color: false, ..style }, out))
 }
 
 pub(super) fn print_solutions(

@@ -367,3 +367,34 @@ fn a_dash_as_the_output_file_is_standard_output() {
     }
     assert_eq!(project.run_line("--format text --format json=-").status, 2);
 }
+
+/// A limit on the size of files makes a write fail half-way, as a full disk does.
+#[cfg(unix)]
+#[test]
+fn a_failed_write_keeps_the_previous_report() {
+    let project = Project::with(&[("producer.properties", "acks=1"), ("report.txt", "previous")]);
+    for command in [
+        "check --format sarif",
+        "rules",
+        "txn-window --commit-interval 1s --commit-latency 1s --restart 1s --format svg",
+    ] {
+        let script = format!("trap '' XFSZ; ulimit -f 1; exec \"$0\" {command} -o report.txt");
+        let mut shell = std::process::Command::new("sh");
+        let run = shell
+            .args(["-c", &script, env!("CARGO_BIN_EXE_ackward")])
+            .current_dir(project.path())
+            .output()
+            .unwrap();
+        assert_eq!(run.status.code(), Some(2), "{command}");
+        assert!(String::from_utf8_lossy(&run.stderr).contains("report.txt"), "{command}");
+        assert_eq!(project.read("report.txt"), "previous");
+        assert_eq!(
+            std::fs::read_dir(project.path())
+                .unwrap()
+                .filter(|entry| entry.as_ref().unwrap().path().is_file())
+                .count(),
+            2
+        );
+    }
+    assert!(project.run_line("rules -o /dev/stdout").completed().out.contains("idempotence-silently-off"));
+}
