@@ -17,7 +17,7 @@ const BASELINE: &str = "ackward-baseline.json";
 
 /// The commit hash of each past ackward release, paired with the fixture findings that the release did not
 /// report.
-const RELEASES: [(&str, &[&str]); 5] = [
+const RELEASES: [(&str, &[&str]); 6] = [
     (
         "f210034",
         &[
@@ -29,6 +29,7 @@ const RELEASES: [(&str, &[&str]); 5] = [
     ("a4be2af", &[]),
     ("c000bdc", &[]),
     ("a7bde36", &[]),
+    ("3645176", &[]),
 ];
 
 /// Gives the containers that run the module `orders` an unrelated image. From preset 2026.4 they
@@ -109,10 +110,12 @@ fn every_command_finds_the_recorded_clients_under_every_preset() {
         // link a Compose service to its module.
         let newer = ["\tlibrdkafka-", "/spring-value-invalid-", "/required/compose.yaml"];
         let is_newer = |row: &str| newer.iter().any(|part| row.contains(part));
-        // Version 0.4.0 recorded two containers as environments of their module, which older presets do not link.
+        // From version 0.4.0, two containers are environments of their module, which older presets do not link.
         let linked = ["/required/compose.yaml", "/required/k8s/orders.yaml"];
         let is_unlinked = |row: &str| {
-            commit == "a7bde36" && preset.name < "2026.4" && linked.iter().any(|part| row.contains(part))
+            ["a7bde36", "3645176"].contains(&commit)
+                && preset.name < "2026.4"
+                && linked.iter().any(|part| row.contains(part))
         };
         let is_compared = |row: &&str| (preset.name != "2026.1" || !is_newer(row)) && !is_unlinked(row);
         let (found, expected) =
@@ -212,7 +215,7 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
         "3.0.0 and 3.1.0 ignore their own default of true (KAFKA-13598), although the",
     ];
     let command = "guarantees 3.9.1/required 3.1.0";
-    for (commit, released_preset) in [("c000bdc", "2026.3"), ("a7bde36", "2026.4")] {
+    for (commit, released_preset) in [("c000bdc", "2026.3"), ("a7bde36", "2026.4"), ("3645176", "2026.5")] {
         let project = unpack_fixture_project(commit, "project.json");
         let released = |name| fixture(commit, name).replace(REWORDED[0], REWORDED[1]);
         let (config, csv) = (project.read("ackward.toml"), released("guarantees.csv"));
@@ -237,9 +240,15 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
 
 #[test]
 fn a_released_pipeline_gives_the_same_window() {
-    let released = serde_json::from_str(&fixture("a7bde36", "txn-window.json")).unwrap();
-    let project = unpack_fixture_project("a7bde36", "project.json");
-    assert_extends(&project.json("txn-window --pipeline ledger --check"), &released, "txn-window");
+    for (commit, pipeline) in [("a7bde36", "ledger"), ("3645176", "payments")] {
+        let released = serde_json::from_str(&fixture(commit, "txn-window.json")).unwrap();
+        let project = unpack_fixture_project(commit, "project.json");
+        assert_extends(
+            &project.json(&format!("txn-window --pipeline {pipeline} --check")),
+            &released,
+            commit,
+        );
+    }
 }
 
 #[test]
