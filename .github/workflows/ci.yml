@@ -31,6 +31,8 @@ jobs:
       - run: cargo test --locked
         env:
           ALL_CASES: 1
+          # Windows cannot run the wrapper, which is a shell script.
+          RUSTC_WORKSPACE_WRAPPER: ${{ runner.os != 'Windows' && format('{0}/.ci/optimize-library', github.workspace) || '' }}
 
   lint:
     name: Format, lint, and the oldest compiler

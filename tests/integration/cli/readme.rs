@@ -95,6 +95,21 @@ fn ci_runs_the_test_command_of_the_readme() {
 }
 
 #[test]
+fn every_harness_has_a_caller() {
+    let [run, full, weekly] =
+        [".ci/run", ".ci/full", ".github/workflows/proof.yml"].map(|path| fs::read_to_string(path).unwrap());
+    let (parts, _) = full.split_once("parts=(").unwrap().1.split_once(')').unwrap();
+    assert!(weekly.contains(&format!("part: [{}]", parts.replace(' ', ", "))));
+    let callers = [run, full, weekly].concat();
+    let calls = callers.lines().filter(|line| line.contains("harness") && !line.starts_with('#'));
+    let words: Vec<_> = calls.flat_map(|line| line.split([' ', '/', ';'])).collect();
+    for entry in fs::read_dir("tests/harness").unwrap().map(Result::unwrap) {
+        let name = entry.file_name().into_string().unwrap();
+        assert!(!entry.path().join("run").is_file() || words.contains(&name.as_str()), "{name}");
+    }
+}
+
+#[test]
 fn relative_links_lead_to_a_file_and_a_heading() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let mut broken = Vec::new();

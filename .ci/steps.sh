@@ -1,0 +1,25 @@
+# shellcheck shell=bash
+# The functions that the scripts in this directory share; to be sourced.
+
+say() { printf '\n== %s (after %s s)\n' "$*" "$SECONDS"; }
+# check COMMAND…: prints the output in one piece at the end, so that parallel checks do not mix theirs.
+check() {
+    local log status=0 start=$SECONDS
+    log=$(mktemp)
+    "$@" > "$log" 2>&1 || status=$?
+    say "$*: exit $status in $((SECONDS - start)) s"
+    cat "$log" && rm "$log"
+    return "$status"
+}
+# need COMMAND PACKAGE: installs what the machine lacks.
+need() {
+    command -v "$1" >/dev/null && return
+    $(command -v sudo) apt-get install -qy --no-install-recommends "$2" || {
+        $(command -v sudo) apt-get update -q && $(command -v sudo) apt-get install -qy --no-install-recommends "$2"
+    }
+}
+
+# What a minimal toolchain lacks.
+for component in rustfmt clippy; do
+    cargo "${component/rustfmt/fmt}" --version >/dev/null 2>&1 || rustup component add "$component"
+done
