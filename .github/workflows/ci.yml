@@ -47,7 +47,7 @@ jobs:
       - run: cargo fmt --check
       - run: cargo clippy --locked --all-targets -- -D warnings
       - run: tests/harness/lint-scripts/run
-      - run: tests/harness/dependencies/run
+      - run: tests/harness/dependencies/run advisories
       - run: tests/harness/semver/run
       - name: Check with the compiler that Cargo.toml names
         run: |
