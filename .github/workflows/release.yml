@@ -49,6 +49,7 @@ jobs:
     permissions:
       contents: read
     strategy:
+      fail-fast: false
       matrix:
         include:
           - { target: x86_64-unknown-linux-gnu, runner: ubuntu-24.04, wheel: --zig --compatibility manylinux2014 }
@@ -132,7 +133,8 @@ jobs:
 
   github:
     name: Publish on GitHub
-    if: github.ref_type == 'tag'
+    # A target that fails to build is left out. The workflow still fails, so that it is noticed.
+    if: github.ref_type == 'tag' && !cancelled() && needs.source.result == 'success'
     needs: [build, source]
     runs-on: ubuntu-24.04
     environment: release
@@ -146,6 +148,8 @@ jobs:
           pattern: '{package,wheel}-*'
           path: files
           merge-multiple: true
+      - name: Require at least one binary
+        run: ls files/*.whl
       - name: Checksums
         run: cd files && sha256sum -- * > SHA256SUMS && cat SHA256SUMS
       - uses: actions/attest@59d89421af93a897026c735860bf21b6eb4f7b26 # v4.1.0
@@ -161,7 +165,7 @@ jobs:
 
   pypi:
     name: Publish on PyPI
-    if: github.ref_type == 'tag' && vars.RELEASE_PYPI == 'true'
+    if: github.ref_type == 'tag' && !cancelled() && needs.source.result == 'success' && vars.RELEASE_PYPI == 'true'
     needs: [build, source]
     runs-on: ubuntu-24.04
     environment: pypi
@@ -173,4 +177,6 @@ jobs:
           pattern: wheel-*
           path: wheels
           merge-multiple: true
+      - name: Require at least one binary
+        run: ls wheels/*.whl
       - run: pipx run --spec uv==0.9.5 uv publish --trusted-publishing always wheels/*
