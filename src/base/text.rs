@@ -66,6 +66,19 @@ pub fn format_releases(set: VersionSet, requested: VersionSet) -> String {
     join_and(&parts)
 }
 
+/// Returns the last part of a dotted name, such as a class without its package.
+pub(crate) fn simple_name(path: &str) -> &str {
+    path.bytes().rposition(|byte| byte == b'.').map_or(path, |dot| &path[dot + 1..])
+}
+
+pub(crate) fn is_digits(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+pub(crate) const fn is_key_char(char: char) -> bool {
+    char.is_ascii_alphanumeric() || matches!(char, '.' | '-' | '_')
+}
+
 /// Whether a character can be part of a class name or an address, neither of which should be split in output.
 pub const fn is_name_char(char: char) -> bool {
     char.is_ascii_alphanumeric() || matches!(char, '.' | '$' | '_' | '-' | ':' | '/' | '[' | ']')

@@ -2,6 +2,7 @@
 
 use super::{definition::Variant, nearest};
 use crate::{
+    base::text::simple_name,
     base::version::{Version, VersionSet},
     kafka::{Class, Definition, Type, VendorClass, class_named, key},
 };
@@ -67,10 +68,6 @@ fn find_by_simple_name(text: &str, version: Version) -> Option<&'static str> {
         .filter(|class| class.contains('.') && simple_name(class) == simple_name(name));
     let only = names.next()?;
     names.all(|other| other == only).then_some(only)
-}
-
-fn simple_name(name: &str) -> &str {
-    name.rsplit('.').next().unwrap_or(name)
 }
 
 /// Returns the deserializer that matches a serializer, or the serializer that matches a deserializer.

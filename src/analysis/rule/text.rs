@@ -17,11 +17,6 @@ pub(super) fn split_list(text: &str) -> impl Iterator<Item = &str> {
     text.split(',').map(java_trim)
 }
 
-/// The name of a class without its package.
-pub(super) fn simple_name(class: &str) -> &str {
-    class.rsplit_once('.').map_or(class, |(_, name)| name)
-}
-
 impl<'a> Entry<'a> {
     /// Returns the value, trimmed as Kafka trims it. The result may be a placeholder.
     pub(super) fn trimmed(self) -> &'a str {

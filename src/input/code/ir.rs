@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::target::{ClientTarget, TypedLibrary};
+pub(crate) use crate::base::text::simple_name;
 use crate::{
     base::source::{Source, Span},
     kafka::Role,
@@ -456,11 +457,6 @@ impl Expr {
             _ => None,
         }
     }
-}
-
-/// Returns the last segment of a dotted path: `c` for `a.b.c`.
-pub(crate) fn simple_name(path: &str) -> &str {
-    path.bytes().rposition(|byte| byte == b'.').map_or(path, |dot| &path[dot + 1..])
 }
 
 /// Returns `owner.name`, or just `name` if `owner` is empty.

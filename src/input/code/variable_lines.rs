@@ -15,6 +15,7 @@ use foldhash::{HashMap, fast::FixedState};
 
 use super::assignments::{SearchScope, SearchedFile, normalize};
 use crate::{
+    base::text::simple_name,
     base::{sort::sorted_unique, source::file_name},
     input::{
         assembly::Files,
@@ -69,7 +70,7 @@ impl VariableLines {
             for (line, value) in file.assignments(&normalized) {
                 let Some(at) = file.location(line) else { continue };
                 if !words(&file.source.text(at.span))
-                    .any(|word| is_spelling(word) || last_part(word) == variable)
+                    .any(|word| is_spelling(word) || simple_name(word) == variable)
                 {
                     continue;
                 }
@@ -118,11 +119,6 @@ fn without_dashes(word: &str) -> &str {
     word.trim_start_matches("-D").trim_start_matches('-')
 }
 
-/// Returns the part after the last dot, such as `ACKS` in `env.ACKS`.
-fn last_part(word: &str) -> &str {
-    word.rsplit('.').next().unwrap_or(word)
-}
-
 /// Returns at least those settings files that have one of `spellings` as a word.
 fn files_mentioning<'a>(spellings: &[&str], scope: &'a SearchScope, files: &Files) -> Vec<&'a PathBuf> {
     struct Searches(AtomicUsize);
@@ -145,7 +141,7 @@ fn files_mentioning<'a>(spellings: &[&str], scope: &'a SearchScope, files: &File
         WordIndex(sorted_unique(sources.flat_map(|(index, source)| {
             let text = String::from_utf8_lossy(source.bytes());
             let hashes = sorted_unique(
-                words(&text).flat_map(|word| [without_dashes(word), last_part(word)]).map(hash),
+                words(&text).flat_map(|word| [without_dashes(word), simple_name(word)]).map(hash),
             );
             hashes.into_iter().map(move |hash| (hash, index))
         })))

@@ -1,6 +1,9 @@
 //! Recognises Kafka settings by their names, in any spelling.
 
-use crate::kafka::{KeyId, Role, delivery_name_endings};
+use crate::{
+    base::text::is_key_char,
+    kafka::{KeyId, Role, delivery_name_endings},
+};
 
 /// The prefixes under which frameworks, workers and connectors take a client's settings, without separators.
 pub(super) const CLIENT_PREFIXES: &str =
@@ -24,12 +27,8 @@ pub(crate) fn squash(text: &str) -> String {
     text.chars().filter(|c| !matches!(c, '.' | '-' | '_')).map(|c| c.to_ascii_lowercase()).collect()
 }
 
-pub(super) fn is_name_char(next: char) -> bool {
-    next.is_ascii_alphanumeric() || matches!(next, '.' | '-' | '_')
-}
-
 pub(crate) fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|next| !is_name_char(next)).filter(|word| !word.is_empty())
+    text.split(|next| !is_key_char(next)).filter(|word| !word.is_empty())
 }
 
 /// Returns what precedes `ending` in a name, ignoring case and separators. `ending` has neither.

@@ -3,13 +3,13 @@
 use std::{cell::LazyCell, collections::HashSet, sync::Arc};
 
 use super::{
-    names::{CLIENT_PREFIXES, DeliveryName, is_listed, is_name_char, mentions, squash, strip_ending, words},
+    names::{CLIENT_PREFIXES, DeliveryName, is_listed, mentions, squash, strip_ending, words},
     outline::{MAX_CONTEXT_BYTES, Outline, Section},
     tools::is_not_a_client,
     types::{Evidence, Spelling, Subject},
     weak::Weakening,
 };
-use crate::{base::source::Span, kafka::Role};
+use crate::{base::source::Span, base::text::is_key_char, kafka::Role};
 
 /// The endings of names that only Kafka's addresses have.
 const KAFKA_ADDRESSES: [&str; 4] =
@@ -320,7 +320,7 @@ fn is_in_name_field(before: &str) -> bool {
 
 /// Whether a text starts with a number, a placeholder or a word that a delivery setting accepts.
 fn is_usual_value(value: &str) -> bool {
-    let first = value.split(|next| !is_name_char(next)).next().unwrap_or_default();
+    let first = value.split(|next| !is_key_char(next)).next().unwrap_or_default();
     value.starts_with('$')
         || value.starts_with("{{")
         || first.parse::<i64>().is_ok()
@@ -354,7 +354,7 @@ fn for_each_name<'a>(code: &'a str, line: usize, mut visit: impl FnMut(&Name<'a>
     let mut name = Name { text: "", line, before: Vec::new(), after: "", object_start: "" };
     let (mut at, mut start, mut outer_starts) = (0, 0, Vec::new());
     while let Some(&byte) = code.as_bytes().get(at) {
-        let length = code[at..].find(|next| !is_name_char(next)).unwrap_or(code.len() - at);
+        let length = code[at..].find(|next| !is_key_char(next)).unwrap_or(code.len() - at);
         match byte {
             _ if length > 0 => {
                 name.text = code[at..at + length].trim_end_matches(['-', '.']);

@@ -1,7 +1,7 @@
 //! Tells whether the value of a delivery setting takes a guarantee away, without knowing the client that gets it.
 
-use super::names::{is_listed, is_name_char, squash};
-use crate::kafka::DeliveryGuarantee;
+use super::names::{is_listed, squash};
+use crate::{base::text::is_key_char, kafka::DeliveryGuarantee};
 
 /// A value that takes a guarantee away.
 #[derive(Clone, PartialEq, Eq)]
@@ -19,7 +19,7 @@ impl Weakening {
         // `${A:-1}` is 1 in a shell, but -1 in Spring.
         let text = default
             .map_or(text, |(_, value)| value.strip_prefix('-').filter(|rest| *rest != "1").unwrap_or(value));
-        let word = text.split(|next| !is_name_char(next)).next()?;
+        let word = text.split(|next| !is_key_char(next)).next()?;
         let (number, word) = (word.parse::<i64>().ok(), squash(word.rsplit('.').next()?));
         let (guarantee, value) = match (key, number) {
             ("acks", Some(0 | 1)) => (DeliveryGuarantee::AcksAll, &*word),

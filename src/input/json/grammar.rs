@@ -103,7 +103,7 @@ impl Grammar for Json {
 }
 
 /// Escapes `text` for use in a JSON string, without adding the quotes.
-fn escape_string(text: &str) -> String {
+pub(crate) fn escape_string(text: &str) -> String {
     let quoted = serde_json::Value::from(text).to_string();
     quoted[1..quoted.len() - 1].to_owned()
 }

@@ -8,6 +8,7 @@ mod scan;
 
 use memchr::memchr2;
 
+pub(crate) use self::grammar::escape_string;
 use self::{
     grammar::Json,
     parse::{ParsedJson, parse},

@@ -36,11 +36,6 @@ pub(super) fn to_kebab_case(element: &str) -> String {
     name
 }
 
-/// Whether a name element is a list index.
-pub(super) fn is_index(element: &str) -> bool {
-    !element.is_empty() && element.bytes().all(|byte| byte.is_ascii_digit())
-}
-
 /// Strips the `spring.kafka.` prefix and returns the rest in kebab case, as Spring Boot documents it. Returns
 /// `None` if the prefix is missing.
 #[must_use]

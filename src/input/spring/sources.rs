@@ -4,12 +4,10 @@ use std::{cmp::Reverse, collections::HashMap, sync::Arc};
 
 use serde_json::Value as Json;
 
-use super::{
-    names::{elements, is_index},
-    variables,
-};
+use super::{names::elements, variables};
 use crate::{
     base::source::Span,
+    base::text::is_digits,
     input::client::{Editable, LayerSetting},
     input::config_source::{ConfigFile, Property, PropertySource},
     input::yaml::Shape,
@@ -34,7 +32,7 @@ pub(super) fn from_file(file: &Arc<ConfigFile>) -> Vec<PropertySource> {
 /// Sets the property's name to `name`, without brackets or a trailing list index.
 fn with_normalised_name(mut property: Property, name: &str) -> Property {
     let mut parts = elements(name);
-    if name.ends_with(']') && parts.pop_if(|last| is_index(last)).is_some() {
+    if name.ends_with(']') && parts.pop_if(|last| is_digits(last)).is_some() {
         (property.shape, property.location.editable) = (Shape::Item, Editable::NONE);
     }
     Property { name: parts.join("."), ..property }

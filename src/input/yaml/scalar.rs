@@ -1,18 +1,13 @@
 //! Formats strings as plain or quoted YAML scalars.
 
 use crate::base::source::{Source, Span};
+pub(super) use crate::input::json::escape_string;
 
 /// Returns the quote character that encloses `span`, if any.
 pub(super) fn enclosing_quote(source: &Source, span: Span) -> Option<char> {
     let quote = *source.bytes().get(span.start.checked_sub(1)?)?;
     let closes = source.bytes().get(span.end) == Some(&quote);
     (matches!(quote, b'"' | b'\'') && closes).then(|| char::from(quote))
-}
-
-/// Escapes `text` for use in a double-quoted scalar, without adding the quotes.
-pub(super) fn escape_string(text: &str) -> String {
-    let quoted = serde_json::Value::from(text).to_string();
-    quoted[1..quoted.len() - 1].to_owned()
 }
 
 /// Whether `text` contains only characters that are safe in an unquoted scalar.

@@ -3,6 +3,7 @@
 
 use crate::{
     base::source::{Source, Span},
+    input::config_source::is_yaml,
     input::env,
     input::reader,
     lsp::positions::BYTE_ORDER_MARK,
@@ -40,7 +41,9 @@ impl<'a> Cursor<'a> {
             .map(|span| CursorLine::new(&text[span.start..span.end]));
         let lines: Vec<CursorLine<'_>> = lines.collect();
         let is_continuation = number > 1 && lines[number - 2].rest.ends_with('\\');
-        if is_continuation || !(is_yaml(name) || reader::is_properties(name) || env::is_env_file_name(name)) {
+        if is_continuation
+            || !(is_yaml(name.as_ref()) || reader::is_properties(name) || env::is_env_file_name(name))
+        {
             return None;
         }
         let line = source.line_span(number)?;
@@ -55,13 +58,13 @@ impl<'a> Cursor<'a> {
             key: before.key,
             is_in_value,
             replaced: Span::new(offset - typed.len(), line.end - remainder.len()),
-            is_in_map: is_yaml(name) && !before.lead.contains('-'),
+            is_in_map: is_yaml(name.as_ref()) && !before.lead.contains('-'),
             is_embedded: before.lead.contains('-'),
             parents: String::new(),
             siblings: Vec::new(),
         };
         cursor.find_siblings(&lines, number);
-        if is_yaml(name) {
+        if is_yaml(name.as_ref()) {
             cursor.find_parents(&lines[..number - 1]);
         }
         Some(cursor)
@@ -88,7 +91,7 @@ impl<'a> Cursor<'a> {
                 continue;
             }
             if line.rest.trim_start_matches([':', ' ']).starts_with('|') {
-                (self.is_embedded, self.is_in_map) = (true, is_yaml(line.key));
+                (self.is_embedded, self.is_in_map) = (true, is_yaml(line.key.as_ref()));
                 return;
             }
             self.parents = format!("{}.{}", line.key, self.parents);
@@ -169,8 +172,4 @@ fn indent_width(lead: &str) -> usize {
 
 fn is_word_character(char: char) -> bool {
     char.is_alphanumeric() || "._-%>".contains(char)
-}
-
-fn is_yaml(name: &str) -> bool {
-    name.rsplit_once('.').is_some_and(|(_, extension)| matches!(&*extension.to_lowercase(), "yaml" | "yml"))
 }

@@ -161,7 +161,7 @@ fn producer_guarantees(effective: &Effective<'_>) -> Vec<GuaranteeLine> {
         (Some(true), _) => off(),
         (Some(false), Some(true)) => "idempotence discards duplicates".into(),
         (Some(false), _) if acknowledged_by == Some(Acknowledged::Nobody) => "no acknowledgements".into(),
-        (Some(false), _) if is_explicit(effective, key::RETRIES) => "no retries".into(),
+        (Some(false), _) if effective.is_set(key::RETRIES) => "no retries".into(),
         _ => String::new(),
     };
     add("duplicates on retry", duplicates_on_retry.map(yes_no), reason);
@@ -232,10 +232,6 @@ fn consumer_guarantees(effective: &Effective<'_>) -> Vec<GuaranteeLine> {
 
 fn yes_no(yes: bool) -> &'static str {
     if yes { "yes" } else { "no" }
-}
-
-fn is_explicit(effective: &Effective<'_>, key: KeyId) -> bool {
-    effective.is_set(key)
 }
 
 /// Whether a setting is shown without `--all`.

@@ -8,7 +8,7 @@ use super::{
     cells::Tone,
     page::{Headline, Line, Page, Section, TITLE, format_prose},
 };
-use crate::render::escape_xml;
+use crate::render::escape_xml as text;
 
 pub(super) fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
     // A browser normalises line endings before it compares the hash.
@@ -118,9 +118,4 @@ fn prose(value: &str) -> String {
 
 fn code(value: &str) -> String {
     format!("<code>{}</code>", text(value))
-}
-
-/// Escapes text. Everything that is not a constant passes through here, and none of it enters an attribute.
-fn text(value: &str) -> String {
-    escape_xml(value)
 }

@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 
 use super::{
     draw::{Anchor, MARGIN, WIDTH, line, text},
+    line::scale_rounded,
     messages,
 };
 use crate::txn_window::{
@@ -94,11 +95,11 @@ impl PlotArea {
     }
 
     fn x_position(&self, raw: i64) -> i64 {
-        LEFT + proportion(raw - self.from, self.to - self.from, RIGHT - LEFT)
+        LEFT + scale_rounded(raw - self.from, self.to - self.from, RIGHT - LEFT)
     }
 
     fn y_position(&self, value: Millis) -> i64 {
-        (self.bottom - proportion(value.get(), self.max_stall, HEIGHT)).max(self.top)
+        (self.bottom - scale_rounded(value.get(), self.max_stall, HEIGHT)).max(self.top)
     }
 
     fn is_in_range(&self, value: Millis) -> bool {
@@ -225,10 +226,4 @@ impl PlotArea {
         let (anchor, at) = if x < RIGHT - 60 { (Anchor::Start, x + 5) } else { (Anchor::End, x - 5) };
         text(out, at, self.bottom - 26, "halo strong", anchor, &label);
     }
-}
-
-/// Returns `length * part / whole`, rounded to the nearest integer.
-fn proportion(part: i64, whole: i64, length: i64) -> i64 {
-    let (part, whole, length) = (i128::from(part), i128::from(whole.max(1)), i128::from(length));
-    i64::try_from((2 * part * length + whole).div_euclid(2 * whole)).unwrap_or(0)
 }

@@ -135,8 +135,8 @@ impl Scale {
 }
 
 /// Returns `value * length / full`, rounded to the nearest integer.
-fn scale_rounded(value: i64, full: i64, length: i64) -> i64 {
-    let (value, full, length) = (i128::from(value), i128::from(full), i128::from(length));
+pub(super) fn scale_rounded(value: i64, full: i64, length: i64) -> i64 {
+    let (value, full, length) = (i128::from(value), i128::from(full.max(1)), i128::from(length));
     i64::try_from((2 * value * length + full).div_euclid(2 * full)).unwrap_or(0)
 }
 

@@ -1,6 +1,7 @@
 //! Resolves a version string from a build file to the kafka-clients releases that it can refer to.
 
 use crate::{
+    base::text::is_digits,
     base::version::{RELEASES, Version, VersionSet},
     kafka::{apache_release_for_platform, releases_beginning_with},
 };
@@ -66,7 +67,7 @@ pub(super) fn parse_fork(text: &str) -> ReleaseMatch {
 /// Parses a fixed version, ignoring anything after the Kafka release number: `3.9.1`, `3.7.0.redhat-00007`,
 /// `3.4.1.7.1.9.0-387`.
 fn parse_exact(text: &str) -> ReleaseMatch {
-    let numbers: Vec<&str> = text.split(['.', '-', '_']).take_while(|part| is_number(part)).collect();
+    let numbers: Vec<&str> = text.split(['.', '-', '_']).take_while(|part| is_digits(part)).collect();
     let expected_len = if numbers.first() == Some(&"0") { 4 } else { 3 };
     let release = numbers[..expected_len.min(numbers.len())].join(".");
     let Some(version) = Version::parse(&release) else {
@@ -97,7 +98,7 @@ fn confluent_platform_version(text: &str) -> Option<String> {
     let (platform, suffix) = text.split_once('-')?;
     let build = suffix.rsplit('-').next()?;
     // Before Platform 5.3, a `-cp1` build carried the Apache Kafka version.
-    let is_patch = build.strip_prefix("cp").is_some_and(is_number)
+    let is_patch = build.strip_prefix("cp").is_some_and(is_digits)
         && !matches!(platform.split('.').next(), Some("0" | "1" | "2"));
     if !matches!(build, "ccs" | "ce") && !is_patch {
         return None;
@@ -138,10 +139,6 @@ fn select_newest(text: &str, clients: VersionSet) -> ReleaseMatch {
         }
         None => ReleaseMatch::Unclear("it matches no known release".into()),
     }
-}
-
-fn is_number(text: &str) -> bool {
-    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use crate::{
     base::source::{Source, Span},
+    base::text::is_key_char,
     kafka::{KeyId, is_public_setting, looks_like_name},
 };
 
@@ -27,7 +28,7 @@ pub(super) fn reveal_names(source: &Source, any_name: bool, mut reveal: impl FnM
 /// Returns the length of a leading `"name":`, including any whitespace before it.
 fn json_name_len(bytes: &[u8]) -> Option<usize> {
     let quoted = bytes.trim_ascii_start().strip_prefix(b"\"")?;
-    let (name, rest) = quoted.split_at(quoted.iter().position(|byte| !is_name_char(char::from(*byte)))?);
+    let (name, rest) = quoted.split_at(quoted.iter().position(|byte| !is_key_char(char::from(*byte)))?);
     let rest = rest.strip_prefix(b"\":")?;
     looks_like_name(name).then_some(bytes.len() - rest.len())
 }
@@ -41,7 +42,7 @@ fn directive_len(text: &str) -> Option<usize> {
 /// allow list.
 fn visible_assignment_len(text: &str, any_name: bool) -> Option<usize> {
     let bare = text.strip_prefix("export ").unwrap_or(text);
-    let (name, rest) = bare.split_at(bare.find(|char| !is_name_char(char))?);
+    let (name, rest) = bare.split_at(bare.find(|char| !is_key_char(char))?);
     let rest = rest.trim_start_matches(['"', '\'', ' ']);
     // `user:password` and the padding of Base64 are not assignments.
     let value = match rest.split_at_checked(1)? {
@@ -53,10 +54,6 @@ fn visible_assignment_len(text: &str, any_name: bool) -> Option<usize> {
         return None;
     }
     let word = value.trim_matches([' ', '"', '\'', ',']);
-    let is_word = word.chars().all(|char| is_name_char(char) || matches!(char, ':' | '/' | ','));
+    let is_word = word.chars().all(|char| is_key_char(char) || matches!(char, ':' | '/' | ','));
     Some(if is_word && is_public_setting(name, word) { text.len() } else { text.len() - value.len() })
-}
-
-fn is_name_char(char: char) -> bool {
-    char.is_ascii_alphanumeric() || matches!(char, '.' | '_' | '-')
 }

@@ -5,15 +5,11 @@ use super::participant::Participant;
 use crate::{
     base::text::join_and,
     base::version::{Family, Version},
-    input::document::{Document, Entry},
+    input::document::Document,
     kafka::{KeyId, Role, Value, family::property, key},
     model::effective::{Cause, RawSetting, ValueOrigin, resolve},
     txn_window::{advice::Advice, answer::Answer, millis::Millis, note::Note, request::Request},
 };
-
-fn raw_setting(entry: Entry<'_>) -> RawSetting<'_> {
-    RawSetting::from_entry(entry.key, entry.value, entry.index)
-}
 
 /// Sets the timeout key for the client family, and adds notes on how the current and the advised timeout
 /// affect librdkafka.
@@ -49,7 +45,8 @@ fn timeout_effect_note(
 ) -> Option<Note> {
     let text = timeout.get().to_string();
     let added = [("transactional.id", "id"), ("transaction.timeout.ms", &text)];
-    let entries = producer.into_iter().flat_map(Document::entries).map(raw_setting);
+    let entries = producer.into_iter().flat_map(Document::entries);
+    let entries = entries.map(|entry| RawSetting::from_entry(entry.key, entry.value, entry.index));
     let settings: Vec<RawSetting<'_>> =
         entries.chain(added.map(|(key, value)| RawSetting::from_entry(key, value, 0))).collect();
     let effective = resolve(Role::Producer, release, &settings, false)?;

@@ -3,6 +3,7 @@
 use super::search::SyntaxSearch;
 use crate::{
     base::source::{BYTE_ORDER_MARK, Span},
+    base::text::is_key_char,
     input::document::{Entry, Separator, SyntaxKind},
 };
 
@@ -31,7 +32,7 @@ pub(super) fn check_foreign_syntax(search: &mut SyntaxSearch<'_>, entry: Entry<'
     } else if key.starts_with('[') && bare {
         let whole = search.document.source().text(entry.span());
         let inside = whole.trim_end().strip_prefix('[').and_then(|text| text.strip_suffix(']'));
-        if inside.is_some_and(|text| text.chars().all(|c| is_name_char(c) || c == ' ')) {
+        if inside.is_some_and(|text| text.chars().all(|c| is_key_char(c) || c == ' ')) {
             search.add(SyntaxKind::SectionHeader, entry.span());
         }
     } else if ["<<<<<<<", "|||||||", ">>>>>>>"].contains(&key) && bare {
@@ -51,9 +52,5 @@ pub(super) fn check_foreign_syntax(search: &mut SyntaxSearch<'_>, entry: Entry<'
 
 /// Whether `text` could be the name of a setting or an environment variable.
 pub(super) fn is_name(text: &str) -> bool {
-    text.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_') && text.chars().all(is_name_char)
-}
-
-fn is_name_char(c: char) -> bool {
-    c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_')
+    text.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_') && text.chars().all(is_key_char)
 }

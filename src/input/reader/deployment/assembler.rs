@@ -8,9 +8,9 @@ use std::{
 
 use super::{
     directory::{
-        Directory, VARIABLE_MARKERS, compose_files_containing, contains_any, defines_variables, extension,
-        file_name, has_client_file, has_connect_cluster, has_containers, imports_variables, is_compose,
-        is_yaml, mounts_files, parent, scan,
+        Directory, VARIABLE_MARKERS, compose_files_containing, defines_variables, extension, file_name,
+        has_client_file, has_connect_cluster, has_containers, imports_variables, is_compose, is_yaml,
+        mounts_files, parent, scan,
     },
     environments::{assemble_module, configured_module, linked_modules, unaccounted_clients},
     neighbours::DeploymentNeighbours,
@@ -124,10 +124,7 @@ fn file_roots(path: &Path, files: &Files) -> Vec<PathBuf> {
     let mut roots = match name {
         ".env" => projects_with(&["services:", "include:"]),
         _ if name.contains("Dockerfile") => projects_with(&["build:"]),
-        _ if env::is_env_file_name(name)
-            || contains_any(&source, VARIABLE_MARKERS)
-            || !is_candidate(name) =>
-        {
+        _ if env::is_env_file_name(name) || source.contains_any(VARIABLE_MARKERS) || !is_candidate(name) => {
             projects_with(&["env_file", "extends"])
         }
         _ => Vec::new(),
@@ -167,8 +164,8 @@ fn yaml_roots(path: &Path, source: &Source, files: &Files) -> Vec<PathBuf> {
             directory().connect_clusters.iter().map(|(other, _)| other.clone()).filter(|other| other != path),
         );
     }
-    let is_root = contains_any(source, YAML_MARKERS)
-        || contains_any(source, VARIABLE_MARKERS)
+    let is_root = source.contains_any(YAML_MARKERS)
+        || source.contains_any(VARIABLE_MARKERS)
         || imports_variables(source) && !directory().workloads.is_empty()
         || mounts_files(source) && directory().workloads.iter().any(|workload| workload == path)
         || has_containers(source)

@@ -8,7 +8,6 @@ use std::{
 };
 
 use super::project_tree::has_modules;
-pub(super) use crate::base::source::file_name;
 use crate::{
     base::source::Source,
     base::vfs::FileKind,
@@ -18,6 +17,7 @@ use crate::{
     },
     input::yaml,
 };
+pub(super) use crate::{base::source::file_name, input::config_source::is_yaml};
 
 /// The number of directory levels to search, counting upwards from the file's directory.
 const MAX_LEVELS: usize = 5;
@@ -77,7 +77,7 @@ impl Directory {
                     .connect_clusters
                     .extend(clusters.into_iter().flatten().map(|cluster| (entry.path.clone(), cluster)));
             }
-            if contains_any(&source, &["--override"]) {
+            if source.contains_any(&["--override"]) {
                 let mounts = yaml::inspect(&source, |documents, _| mounted_config_map_overrides(documents));
                 for mount in mounts.into_iter().flatten().filter(|(_, keys)| !keys.is_empty()) {
                     directory.overridden_mounts.entry(mount.0.id.clone()).or_default().push(mount);
@@ -98,7 +98,7 @@ impl Directory {
         // A variable of any name may fill a placeholder of a module.
         if sources().any(is_workload)
             && (has_files
-                || sources().any(|source| contains_any(source, VARIABLE_MARKERS))
+                || sources().any(|source| source.contains_any(VARIABLE_MARKERS))
                 || has_modules(path, files))
         {
             directory.index(manifests, is_workload);
@@ -159,7 +159,7 @@ pub(super) fn compose_files_containing(words: &[&str], directory: &Path, files: 
     for directory in
         nearby_directories(directory, files).0.iter().flatten().map(|path| Directory::of(path, files))
     {
-        let matching = directory.compose_files.iter().filter(|(_, source)| contains_any(source, words));
+        let matching = directory.compose_files.iter().filter(|(_, source)| source.contains_any(words));
         found.extend(matching.map(|(path, _)| path.clone()));
     }
     found
@@ -169,49 +169,38 @@ pub(super) fn scan(path: &Path, files: &Files) -> Option<Source> {
     files.scan(path).ok()
 }
 
-pub(super) fn contains_any(source: &Source, words: &[&str]) -> bool {
-    source.contains_any(words)
-}
-
 pub(super) fn is_compose(source: &Source) -> bool {
     source.bytes().starts_with(b"services:")
-        || contains_any(source, &["\nservices:", "\u{feff}services:"])
-        || source.file_name().contains("compose") && contains_any(source, &["include:"])
+        || source.contains_any(&["\nservices:", "\u{feff}services:"])
+        || source.file_name().contains("compose") && source.contains_any(&["include:"])
 }
 
 /// Whether a file may have a Kubernetes workload.
 pub(super) fn has_containers(source: &Source) -> bool {
-    contains_any(source, &["containers:"]) && !contains_any(source, &["openAPIV3Schema"])
+    source.contains_any(&["containers:"]) && !source.contains_any(&["openAPIV3Schema"])
 }
 
 pub(super) fn has_connect_cluster(source: &Source) -> bool {
-    contains_any(source, &["KafkaConnect"]) && contains_any(source, &["bootstrapServers"])
+    source.contains_any(&["KafkaConnect"]) && source.contains_any(&["bootstrapServers"])
 }
 
 pub(super) fn imports_variables(source: &Source) -> bool {
-    contains_any(source, &["envFrom", "configMapKeyRef"])
+    source.contains_any(&["envFrom", "configMapKeyRef"])
 }
 
 pub(super) fn mounts_files(source: &Source) -> bool {
-    contains_any(source, &["volumeMounts"]) && contains_any(source, &["configMap:", "secret:"])
+    source.contains_any(&["volumeMounts"]) && source.contains_any(&["configMap:", "secret:"])
 }
 
 /// Whether a ConfigMap or Secret may hold the file of an application or a worker.
 pub(super) fn has_client_file(source: &Source) -> bool {
     defines_variables(source)
-        && contains_any(source, &["kafka", "messaging", "bootstrap.servers"])
-        && contains_any(
-            source,
-            &["application.", "application-", "spring", "mp.messaging", "offset.storage."],
-        )
+        && source.contains_any(&["kafka", "messaging", "bootstrap.servers"])
+        && source.contains_any(&["application.", "application-", "spring", "mp.messaging", "offset.storage."])
 }
 
 pub(super) fn defines_variables(source: &Source) -> bool {
-    contains_any(source, &["ConfigMap", "stringData", "kind: Secret", "ExternalSecret", "SealedSecret"])
-}
-
-pub(super) fn is_yaml(path: &Path) -> bool {
-    ["yml", "yaml"].iter().any(|known| extension(path).eq_ignore_ascii_case(known))
+    source.contains_any(&["ConfigMap", "stringData", "kind: Secret", "ExternalSecret", "SealedSecret"])
 }
 
 pub(super) fn extension(path: &Path) -> &str {

@@ -8,7 +8,7 @@ use std::{
 };
 
 use super::{
-    directory::{DEPLOYMENT_DIRECTORIES, contains_any, file_name, nearby_directories, parent, scan},
+    directory::{DEPLOYMENT_DIRECTORIES, file_name, nearby_directories, parent, scan},
     parse::deployment,
 };
 use crate::{
@@ -52,12 +52,12 @@ impl Assembler for Workers {
     fn roots(&self, path: &Path, files: &Files) -> Vec<PathBuf> {
         let Some(source) = read_config_file(path, files) else { return Vec::new() };
         let directory = parent(path);
-        if contains_any(&source, WORKER_MARKERS)
+        if source.contains_any(WORKER_MARKERS)
             && members_in_file(path, files).iter().any(|member| member.is_worker)
         {
             return connector_directories_near(directory, files).0.clone();
         }
-        contains_any(&source, CONNECTOR_MARKERS).then(|| directory.to_owned()).into_iter().collect()
+        source.contains_any(CONNECTOR_MARKERS).then(|| directory.to_owned()).into_iter().collect()
     }
 
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {
@@ -131,7 +131,7 @@ fn worker_of(connector: &ConnectMember, directory: &Path, files: &Files) -> Opti
         let rendered = group
             .iter()
             .flat_map(|directory| files.project().rendered_from(directory, &connector.anchor.source));
-        let rendered = rendered.filter(|source| contains_any(source, WORKER_MARKERS));
+        let rendered = rendered.filter(|source| source.contains_any(WORKER_MARKERS));
         let rendered: Vec<_> =
             rendered.flat_map(|source| members_in_file(&files.path(&source), files).to_vec()).collect();
         let candidates = found
@@ -170,7 +170,7 @@ fn members_in_directory(directory: &Path, markers: &[&str], files: &Files) -> Ve
     let candidates =
         entries.iter().filter(|entry| entry.kind == FileKind::File && is_candidate(entry.name()));
     let marked = candidates.filter(|entry| {
-        read_config_file(&entry.path, files).is_some_and(|source| contains_any(&source, markers))
+        read_config_file(&entry.path, files).is_some_and(|source| source.contains_any(markers))
     });
     marked.flat_map(|entry| members_in_file(&entry.path, files).to_vec()).collect()
 }
