@@ -1,6 +1,8 @@
 //! Searches text for many secret strings at once.
 
-use std::ops::Range;
+use std::{collections::BTreeSet, ops::Range};
+
+use aho_corasick::AhoCorasick;
 
 /// The minimum length of a secret that is searched for in messages. Shorter ones would match inside ordinary
 /// words.
@@ -12,8 +14,8 @@ pub(super) const MIN_PATTERN_LEN: usize = 4;
 pub(super) struct SecretMatcher {
     /// The strings to search for, sorted by `build_index`.
     patterns: Vec<Box<[u8]>>,
-    /// A bit set of the hashed prefixes of the patterns. Several patterns may share a bit.
-    prefix_filter: Vec<u64>,
+    /// Finds the first bytes of the patterns. An automaton of whole secrets would need many times their size.
+    prefixes: Option<AhoCorasick>,
 }
 
 impl SecretMatcher {
@@ -21,29 +23,21 @@ impl SecretMatcher {
         self.patterns.push(text.as_bytes().into());
     }
 
-    /// Sorts the patterns and builds the prefix filter. Call this after the last `add` and before searching.
+    /// Sorts the patterns and indexes their prefixes. Call this after the last `add` and before searching.
     pub(super) fn build_index(&mut self) {
         self.patterns.sort_unstable();
         self.patterns.dedup();
-        self.prefix_filter = vec![0; self.patterns.len().next_power_of_two()];
-        for text in &self.patterns {
-            if let Some((word, bit)) = filter_slot(text, self.prefix_filter.len()) {
-                self.prefix_filter[word] |= bit;
-            }
-        }
+        let prefixes: BTreeSet<_> = self.patterns.iter().map(|text| &text[..MIN_PATTERN_LEN]).collect();
+        let build = |prefixes| AhoCorasick::new(prefixes).expect("a file has far fewer than 2^31 bytes");
+        self.prefixes = (!prefixes.is_empty()).then(|| build(prefixes));
     }
 
     /// Returns the ranges of `text` that match a pattern, in order. Overlapping matches are merged.
     pub(super) fn find_matches(&self, text: &[u8]) -> Vec<Range<usize>> {
         let mut found: Vec<Range<usize>> = Vec::new();
-        if self.patterns.is_empty() {
-            return found;
-        }
-        for start in 0..text.len() {
-            let rest = &text[start..];
-            let may_begin = filter_slot(rest, self.prefix_filter.len())
-                .is_some_and(|(word, bit)| self.prefix_filter[word] & bit != 0);
-            let Some(length) = may_begin.then(|| self.longest_prefix_len(rest)).flatten() else { continue };
+        let candidates = self.prefixes.iter().flat_map(|prefixes| prefixes.find_overlapping_iter(text));
+        for start in candidates.map(|prefix| prefix.start()) {
+            let Some(length) = self.longest_prefix_len(&text[start..]) else { continue };
             match found.last_mut() {
                 Some(last) if start < last.end => last.end = last.end.max(start + length),
                 _ => found.push(start..start + length),
@@ -67,12 +61,6 @@ impl SecretMatcher {
             text = &text[..shared];
         }
     }
-}
-
-/// Hashes the first bytes of `text` to a word index and a bit mask in the prefix filter.
-fn filter_slot(text: &[u8], words: usize) -> Option<(usize, u64)> {
-    let hash = u32::from_le_bytes(*text.first_chunk::<MIN_PATTERN_LEN>()?).wrapping_mul(0x9e37_79b1) >> 8;
-    Some((hash as usize / 64 % words, 1 << (hash % 64)))
 }
 
 #[cfg(test)]
