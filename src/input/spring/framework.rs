@@ -12,7 +12,7 @@ use super::{
     declared::DeclaredClients,
     keys,
     misplaced::correct_misplaced_property,
-    profiles, reactive, stream,
+    profiles, reactive, stream, streams_binder,
 };
 #[cfg(feature = "tree-sitter")]
 use crate::input::config_source::{ConfigFile, Level};
@@ -215,8 +215,8 @@ fn add_boot_clients(binder: &Binder<'_>, code: &DeclaredClients, clients: &mut V
             if role == ClientKind::Streams
                 && (streams_binder.is_some() || has_streams_function(environment, code))
             {
-                stream::add_streams_binder(binder, &mut client);
-                clients.extend(stream::function_clients(binder, code, &mut client));
+                streams_binder::add_streams_binder(binder, &mut client);
+                clients.extend(streams_binder::function_clients(binder, code, &mut client));
             }
             clients.push(client);
         }

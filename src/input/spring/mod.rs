@@ -20,6 +20,7 @@ mod profiles;
 mod reactive;
 mod sources;
 mod stream;
+mod streams_binder;
 mod values;
 mod variables;
 
