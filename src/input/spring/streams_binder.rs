@@ -10,10 +10,11 @@ use super::{
     stream::{BINDER, brokers},
 };
 use crate::{
+    base::version::{VersionSet, releases},
     input::client::LayerSetting,
-    input::config_source::{ClientDraft, known_text},
+    input::config_source::{ClientDraft, is_for_other_role, known_text},
     input::document::{ClientKind, Host},
-    kafka::DeliveryUse,
+    kafka::{DeliveryUse, KeyId},
 };
 
 /// Adds the properties of the Kafka Streams binder to Spring Boot's Streams client.
@@ -25,47 +26,69 @@ pub(super) fn add_streams_binder(binder: &Binder<'_>, draft: &mut ClientDraft) {
     draft.settings.extend(binder.bind_map(&format!("{prefix}.configuration")));
     draft.map = prefix.split('.').chain(["configuration"]).map(str::to_owned).collect();
     draft.settings.extend(streams_client_settings(binder, &prefix));
-    let unread = ["bindings", "default"];
-    let mut named = binder.environment.definitions_under(BINDERS);
-    named.retain(|found| found.property.name.contains(".kafka.streams."));
-    let mut unread = unread
-        .iter()
-        .flat_map(|map| binder.environment.definitions_under(&format!("{KAFKA}.streams.{map}")))
-        .chain(named);
-    // Streams always disables auto-commit.
-    let delivery = DeliveryUse::RunTimeValue.keys().filter(|key| *key != "enable.auto.commit");
-    if unread.any(|found| delivery.clone().any(|key| found.property.name.ends_with(key))) {
-        draft.overridden_by = Some("a Streams binding or a named binder has delivery settings");
-    }
 }
 
-/// Returns the delivery settings that the Streams binder copies from the producer's and the consumer's
-/// properties, as `streamConfigGlobalProperties` does. They get a client prefix, so they win over plain keys.
+/// The copied keys that the binder or Streams replaces afterwards.
+const REPLACED_KEYS: [&str; 11] = [
+    "allow.auto.create.topics",
+    "bootstrap.servers",
+    "client.id",
+    "enable.auto.commit",
+    "group.id",
+    "group.protocol",
+    "key.deserializer",
+    "key.serializer",
+    "partition.assignment.strategy",
+    "value.deserializer",
+    "value.serializer",
+];
+
+/// Returns the settings that the Streams binder copies from the producer's and the consumer's properties, as
+/// `streamConfigGlobalProperties` does. They get a client prefix and come last, so they win over all other keys.
 fn streams_client_settings(binder: &Binder<'_>, prefix: &str) -> Vec<LayerSetting> {
-    let producer = ["acks", "enable.idempotence", "max.in.flight.requests.per.connection", "retries"];
-    let sides = [
-        (ClientKind::Producer, "producer", &producer[..]),
-        (ClientKind::Consumer, "consumer", &["isolation.level"][..]),
-    ];
+    // Binder 3.0, for Spring Boot 2.3 and older, copies nothing.
+    let copying = binder.boot_releases(releases!("2.6.0"..));
     let definitions = binder.environment.definitions_under("spring");
     let mut copied = Vec::new();
-    for (role, side, keys) in sides {
+    for (role, side) in [(ClientKind::Producer, "producer"), (ClientKind::Consumer, "consumer")] {
         let mut merged = boot::kafka_properties(binder, role, "ByteArray");
         merged.extend(binder.bind_map(&format!("{prefix}.configuration")));
         merged.extend(binder.bind_map(&format!("{prefix}.{side}-properties")));
+        merged.retain(|LayerSetting { key, .. }| {
+            KeyId::named(key).is_some() && !is_for_other_role(key, role) && !REPLACED_KEYS.contains(&&**key)
+        });
         // Spring Boot's defaults equal Kafka's, so they matter only if they override a property.
         merged.retain(|setting| {
-            keys.contains(&&*setting.key)
-                && (setting.location().is_some()
-                    || definitions.iter().any(|found| found.property.name.ends_with(&setting.key)))
+            setting.location().is_some()
+                || definitions.iter().any(|found| found.property.name.ends_with(&setting.key))
         });
-        copied.extend(
-            merged
-                .into_iter()
-                .map(|setting| LayerSetting { key: format!("{side}.{}", setting.key), ..setting }),
-        );
+        copied.extend(merged.into_iter().map(|setting| LayerSetting {
+            key: format!("{side}.{}", setting.key),
+            releases: Some(setting.releases.map_or(copying, |own| own.intersection(copying))),
+            ..setting
+        }));
     }
     copied
+}
+
+/// Returns the `configuration` map of a function's first input, unless that binding may have another name.
+fn input_configuration(binder: &Binder<'_>, function: &str) -> Option<String> {
+    let renamed = binder.environment.definitions_under(&format!("{STREAM}.function.bindings"));
+    renamed.is_empty().then(|| format!("{KAFKA}.streams.bindings.{function}-in-0.consumer.configuration"))
+}
+
+/// Whether a binding or a named binder sets a guarantee or the transaction window, outside the maps in `applied`.
+fn has_unread_settings(binder: &Binder<'_>, applied: &[String]) -> bool {
+    let mut unread = binder.environment.definitions_under(BINDERS);
+    unread.retain(|found| found.property.name.contains(".kafka.streams."));
+    for map in ["bindings", "default"] {
+        unread.extend(binder.environment.definitions_under(&format!("{KAFKA}.streams.{map}")));
+    }
+    unread.retain(|found| !applied.iter().any(|map| found.property.name.starts_with(map)));
+    // Streams always disables auto-commit.
+    let keys = DeliveryUse::RunTimeValue.keys().filter(|key| *key != "enable.auto.commit");
+    keys.chain(["transaction.timeout.ms"])
+        .any(|key| unread.iter().any(|found| found.property.name.ends_with(key)))
 }
 
 /// Returns a Streams client for each function that needs its own. A function needs one if it has its own
@@ -92,6 +115,16 @@ pub(super) fn function_clients(
             functions.entry(function.name.as_str()).or_insert(declared);
         }
     }
+    let is_only_function = streams.len() == 1
+        && bound.iter().all(Option::is_some)
+        && code.uses(ClientKind::Streams) != Some(true);
+    let placed =
+        streams.iter().filter(|function| is_only_function || functions.contains_key(&*function.name));
+    let inputs: Vec<_> = placed.filter_map(|function| input_configuration(binder, &function.name)).collect();
+    if has_unread_settings(binder, &inputs) {
+        shared.overridden_by = Some("a Streams binding or a named binder has delivery settings");
+    }
+    let shared_input = inputs.first().filter(|_| !functions.contains_key(&*streams[0].name));
     shared.is_unused = code.uses(ClientKind::Streams) != Some(true)
         && !streams.is_empty()
         && bound.iter().all(|function| {
@@ -109,13 +142,18 @@ pub(super) fn function_clients(
                 .filter(|setting| setting.key != "application.id")
                 .cloned()
                 .chain(binder.bind_map(&map))
+                .chain(input_configuration(binder, name).iter().flat_map(|input| binder.bind_map(input)))
                 .collect(),
             overridden_by: shared.overridden_by,
             ..ClientDraft::new(Host::Spring, ClientKind::Streams, &map, declared)
         }
     });
     let mut clients: Vec<_> = clients.collect();
-    clients.iter_mut().chain([shared]).for_each(drop_forced_copies);
+    shared.settings.extend(shared_input.into_iter().flat_map(|input| binder.bind_map(input)));
+    for client in clients.iter_mut().chain([shared]) {
+        drop_forced_copies(client);
+        apply_copied_isolation(client);
+    }
     clients
 }
 
@@ -128,5 +166,15 @@ fn drop_forced_copies(draft: &mut ClientDraft) {
             !matches!(&*setting.key, "consumer.isolation.level" | "producer.enable.idempotence")
                 || setting.location().is_some_and(|at| at.raw_key.to_lowercase().contains("streams"))
         });
+    }
+}
+
+/// Lets the copy of Spring Boot's default, `read_uncommitted`, win over an `isolation.level` without a prefix.
+fn apply_copied_isolation(draft: &mut ClientDraft) {
+    let default =
+        draft.winning_setting("consumer.isolation.level").filter(|setting| setting.location().is_none());
+    let Some(overridden) = default.and_then(|setting| setting.releases) else { return };
+    for setting in draft.settings.iter_mut().filter(|setting| setting.key == "isolation.level") {
+        setting.releases = Some(setting.releases.unwrap_or(VersionSet::ALL).difference(overridden));
     }
 }

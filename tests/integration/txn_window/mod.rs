@@ -17,6 +17,7 @@ mod overview;
 mod prompt;
 mod save;
 mod saved;
+mod streams_binder;
 mod summary;
 mod trials;
 

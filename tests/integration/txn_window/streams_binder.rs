@@ -1,0 +1,58 @@
+//! Replays the settings that the real Streams binder of Spring Cloud Stream gave to its clients.
+
+use serde_json::Value;
+
+use crate::{project::Project, sample::one_in};
+
+const FUNCTION: &str = "import java.util.function.Function;\nimport org.apache.kafka.streams.kstream.KStream;\n\
+    import org.springframework.context.annotation.*;\n@Configuration\nclass Flow {\n  @Bean\n  \
+    Function<KStream<String, String>, KStream<String, String>> take() { return in -> in; }\n}\n";
+
+#[test]
+fn the_clients_get_the_recorded_values() {
+    let recorded = std::fs::read_to_string("fixtures/oracle/streams-binder/recorded.jsonl").unwrap();
+    let mut disagreements = Vec::new();
+    for (index, line) in one_in(10, recorded.lines().enumerate()) {
+        let case: Value = serde_json::from_str(line).unwrap();
+        let [boot, binder, properties] =
+            ["boot", "binder", "properties"].map(|name| case[name].as_str().unwrap());
+        let pom = format!(
+            "<project><parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId>\
+             <version>{boot}</version></parent><artifactId>orders</artifactId><dependencies><dependency>\
+             <groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-stream-binder-kafka-streams</artifactId>\
+             <version>{binder}</version></dependency></dependencies></project>"
+        );
+        let project = Project::with(&[
+            ("pom.xml", &pom),
+            ("src/main/java/Flow.java", FUNCTION),
+            ("src/main/resources/application.properties", properties),
+        ]);
+        let (report, mut starts) = (project.json("effective --all"), true);
+        for (role, owner) in [("producer", "streams"), ("consumer", "streams main consumer")] {
+            let files = report["files"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .filter(|file| file["role"] == role && file["client_of"] == owner);
+            let client =
+                &files.max_by_key(|file| file["id"].to_string().contains("take")).unwrap()["clients"][0];
+            starts &= client["construction"]["outcome"] != "refuses";
+            for (key, real) in case[role].as_object().unwrap() {
+                let own = client["settings"]
+                    .as_array()
+                    .unwrap()
+                    .iter()
+                    .find(|setting| setting["key"] == *key)
+                    .map(|setting| &setting["value"]);
+                if own != Some(real) {
+                    disagreements
+                        .push(format!("line {}: the {role} has {key}={real}, not {own:?}", index + 1));
+                }
+            }
+        }
+        if case["starts"] != starts {
+            disagreements.push(format!("line {}: the error is {}", index + 1, case["error"]));
+        }
+    }
+    assert!(disagreements.is_empty(), "{disagreements:#?}");
+}
