@@ -5,7 +5,7 @@ use crate::txn_window::{driver::Driver, inputs::InputName};
 pub(super) const fn input_hint(input: InputName, driver: Option<Driver>) -> &'static str {
     match (input, driver) {
         (InputName::CommitInterval, Some(Driver::Flink)) => {
-            "see execution.checkpointing.interval or enableCheckpointing()"
+            "see execution.checkpointing.interval or enableCheckpointing(); in batch mode, give the longest run of the job"
         }
         (InputName::CommitInterval, Some(Driver::Streams | Driver::Connect))
         | (InputName::Timeout | InputName::MaxPollInterval, _) => {

@@ -23,6 +23,8 @@ pub(crate) struct ExactlyOnceSink {
 
 /// A job's checkpoint and restart options, which constrain its transactions.
 pub(crate) struct JobLimits {
+    /// Whether the job runs in batch mode, which takes no checkpoints. `None` if that is decided at run time.
+    pub(crate) is_batch: Option<bool>,
     pub(crate) commit_interval: Option<Period>,
     /// The delay before the first restart. Its value is unknown if the restart strategy is unknown.
     pub(crate) restart_delay: Option<Period>,
@@ -41,6 +43,11 @@ pub(crate) struct JobLimits {
 }
 
 impl JobLimits {
+    /// Returns the time between checkpoints, unless batch mode disables them.
+    pub(crate) fn active_interval(&self) -> Option<&Period> {
+        self.commit_interval.as_ref().filter(|_| self.is_batch != Some(true))
+    }
+
     pub(crate) fn periods(&self) -> impl Iterator<Item = &Period> {
         [
             &self.commit_interval,

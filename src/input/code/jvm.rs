@@ -92,6 +92,8 @@ const JOB_METHODS: &[&str] = &[
     "setCheckpointingConsistencyMode",
     "setTolerableCheckpointFailureNumber",
     "setRestartStrategy",
+    "setRuntimeMode",
+    "inBatchMode",
     "noRestart",
     "fixedDelayRestart",
     "failureRateRestart",

@@ -76,7 +76,7 @@ pub(super) fn with_subdirectories(base: &Path) -> impl Iterator<Item = PathBuf> 
 
 fn read_config(path: &Path, files: &Files) -> Option<JobOptions> {
     let source = files.scan(path).ok()?;
-    ["checkpointing", "restart-strategy"]
+    ["checkpointing", "restart-strategy", "runtime-mode"]
         .iter()
         .find_map(|word| memmem::find(source.bytes(), word.as_bytes()))?;
     let (document, _) = yaml::read_properties(&source);

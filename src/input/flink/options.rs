@@ -20,6 +20,7 @@ pub(crate) enum JobOption {
     InitialBackoff,
     MaxBackoff,
     Mode,
+    RuntimeMode,
     /// The `flinkVersion` of a `FlinkDeployment`.
     FlinkVersion,
 }
@@ -52,6 +53,7 @@ impl JobOption {
             "execution.checkpointing.mode" | "CHECKPOINTING_MODE" | "CHECKPOINTING_CONSISTENCY_MODE" => {
                 Self::Mode
             }
+            "execution.runtime-mode" | "RUNTIME_MODE" => Self::RuntimeMode,
             _ => return None,
         })
     }
@@ -139,6 +141,11 @@ impl JobOptions {
                 .as_ref()
                 .filter(|_| is_at_least_once)
                 .map(|mode| mode.at.clone()),
+            is_batch: match self.text(JobOption::RuntimeMode).map(str::to_lowercase).as_deref() {
+                Some("batch") => Some(true),
+                Some("streaming") => Some(false),
+                _ => self.0[JobOption::RuntimeMode as usize].is_none().then_some(false),
+            },
             commit_interval: self.commit_interval(),
             restart_delay: first,
             longest_restart_delay: longest,

@@ -185,3 +185,15 @@ fn a_timeout_is_not_lowered_if_the_file_may_belong_to_a_flink_job() {
         assert!(project.read("producer.properties").contains(expected), "{application}");
     }
 }
+
+#[test]
+fn the_interval_of_a_batch_job_must_be_given() {
+    for (mode, status) in [("streaming", 0), ("automatic", 0), ("batch", 2)] {
+        let job = super::flink_job(&format!("SET 'execution.runtime-mode' = '{mode}';\n"), 900_000);
+        let project = Project::with(&[("job.sql", &job)]);
+        let command = "txn-window . --commit-latency 2s --restart 5s --check --fail-on-unchecked";
+        let run = project.run_line(command);
+        assert_eq!((run.status, run.out.contains("in batch mode")), (status, mode != "streaming"), "{mode}");
+        assert_eq!(project.run_line(&format!("{command} --commit-interval 1h")).status, 1, "{mode}");
+    }
+}

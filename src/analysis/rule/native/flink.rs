@@ -10,7 +10,7 @@ use crate::{
 
 /// Reports a transaction timeout that expires before even the fastest checkpoint completes.
 pub(super) fn check_interval(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let interval = ExactlyOnceSink::of(cx.own.file.document)?.limits.commit_interval.as_ref()?;
+    let interval = ExactlyOnceSink::of(cx.own.file.document)?.limits.active_interval()?;
     (1..=interval.millis?).contains(&transaction_timeout(cx)?).then(|| timeout_problem(interval))?
 }
 
@@ -18,7 +18,7 @@ pub(super) fn check_interval(cx: &ClientContext<'_>) -> Option<ClientProblem> {
 /// first restart.
 pub(super) fn check_restart(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let limits = &ExactlyOnceSink::of(cx.own.file.document)?.limits;
-    let interval = limits.commit_interval.as_ref().and_then(|interval| interval.millis).unwrap_or(0);
+    let interval = limits.active_interval().and_then(|interval| interval.millis).unwrap_or(0);
     let (delay, remaining) =
         (limits.restart_delay.as_ref()?, transaction_timeout(cx)?.checked_sub(interval)?);
     (1..=delay.millis?).contains(&remaining).then(|| timeout_problem(delay))?

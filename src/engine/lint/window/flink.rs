@@ -23,9 +23,13 @@ pub(super) fn add_inputs(query: &mut Query, participants: &[Participant]) {
         let message = format!("{path} has no sink that is known to be exactly-once; the result assumes one");
         return request.notes.push(Note::warning(message));
     };
-    for (input, period) in
-        [(InputName::CommitInterval, &limits.commit_interval), (InputName::Restart, &limits.restart_delay)]
-    {
+    if limits.is_batch != Some(false) {
+        request.notes.push(Note::warning("in batch mode a job takes no checkpoints, and commits when its input ends; --commit-interval must cover its longest run"));
+    }
+    for (input, period) in [
+        (InputName::CommitInterval, limits.active_interval()),
+        (InputName::Restart, limits.restart_delay.as_ref()),
+    ] {
         let Some(period) = period else { continue };
         let Some((value, origin)) = known_duration(period) else {
             let message = format!("{} has an unknown or invalid value; include it in --{input}", period.name);

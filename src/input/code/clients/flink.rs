@@ -220,6 +220,8 @@ fn options_set_by(call: &MethodCall) -> Vec<(JobOption, Option<&str>)> {
         "setMinPauseBetweenCheckpoints" => vec![argument(JobOption::MinPause, 0)],
         "setCheckpointTimeout" => vec![argument(JobOption::CheckpointTimeout, 0)],
         "setTolerableCheckpointFailureNumber" => vec![argument(JobOption::TolerableFailures, 0)],
+        "setRuntimeMode" => vec![argument(JobOption::RuntimeMode, 0)],
+        "inBatchMode" => vec![(JobOption::RuntimeMode, Some("batch"))],
         "noRestart" => vec![strategy("none")],
         "fixedDelayRestart" => vec![strategy("fixed-delay"), argument(JobOption::FixedDelay, 1)],
         "failureRateRestart" => vec![strategy("failure-rate"), argument(JobOption::FailureRateDelay, 2)],
