@@ -10,6 +10,7 @@ mod files;
 mod fix;
 mod flink;
 mod gate;
+mod guidance;
 mod hook;
 mod measurements;
 mod overview;
