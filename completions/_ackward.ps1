@@ -336,7 +336,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--broker', '--broker', [CompletionResultType]::ParameterName, 'Broker configuration; - reads the output of kafka-configs.sh --describe --all from standard input')
             [CompletionResult]::new('--broker-set', '--broker-set', [CompletionResultType]::ParameterName, 'A broker setting; can be repeated')
             [CompletionResult]::new('--broker-version', '--broker-version', [CompletionResultType]::ParameterName, 'The broker release, whose defaults then apply')
-            [CompletionResult]::new('--vary', '--vary', [CompletionResultType]::ParameterName, 'Vary an input over a range, e.g. restart=60s..720s/60s; repeatable')
+            [CompletionResult]::new('--vary', '--vary', [CompletionResultType]::ParameterName, 'Vary an input over a range or a list, e.g. restart=60s..720s/60s or restart=3m,6m; repeatable')
             [CompletionResult]::new('--format', '--format', [CompletionResultType]::ParameterName, 'Output format')
             [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'Write the report to this file')
             [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'Write the report to this file')

@@ -12,6 +12,7 @@ use super::{
     quantity::Quantity,
     window::{Excess, Verdict, Window},
 };
+use crate::base::sort::sorted_unique;
 
 /// The maximum number of rows in a table.
 const MAX_ROWS: i64 = 1_000;
@@ -20,9 +21,8 @@ const MAX_ROWS: i64 = 1_000;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Range {
     input: InputName,
-    from: i64,
-    to: i64,
-    step: i64,
+    /// The values in ascending order. There is at least one.
+    values: Vec<i64>,
     unit_warning: Option<String>,
 }
 
@@ -30,7 +30,7 @@ impl Range {
     /// Returns the varied input and its first value.
     #[must_use]
     pub fn start(&self) -> (InputName, Quantity) {
-        (self.input, Quantity::of(self.input, self.from))
+        (self.input, Quantity::of(self.input, self.values[0]))
     }
 
     /// Returns a warning if seconds were probably intended: a number has no unit and is less than a second.
@@ -45,19 +45,25 @@ impl Range {
 #[error("{0}")]
 pub struct RangeError(String);
 
-/// Parses a range of the form `INPUT=FROM..TO/STEP`.
+/// Parses a range of the form `INPUT=FROM..TO/STEP`, or a list such as `INPUT=A,B,C`.
 pub fn parse_range(text: &str) -> Result<Range, RangeError> {
-    let syntax_error =
-        || RangeError("invalid range: use INPUT=FROM..TO/STEP, as in restart=60s..720s/60s".to_owned());
+    let syntax_error = || {
+        RangeError("invalid range: use INPUT=FROM..TO/STEP, as in restart=60s..720s/60s, or a list, as in restart=180s,360s".to_owned())
+    };
     let (name, values) = text.split_once('=').ok_or_else(syntax_error)?;
-    let (first, rest) = values.split_once("..").ok_or_else(syntax_error)?;
-    let (last, by) = rest.split_once('/').ok_or_else(syntax_error)?;
     let variable = InputName::VARIANTS.iter().copied().filter(|input| !is_fixed(*input));
     let input = variable.clone().find(|input| input.name() == name.trim()).ok_or_else(|| {
         let known: Vec<&str> = variable.map(InputName::name).collect();
         RangeError(format!("unknown input: use one of {}", known.join(", ")))
     })?;
     let read = |text| Quantity::read(input, text).map_err(RangeError);
+    if values.contains(',') && !values.contains("..") {
+        let items = values.split(',').map(read).collect::<Result<Vec<_>, _>>()?;
+        let values = sorted_unique(items.iter().map(|(value, _)| value.raw()));
+        return Ok(Range { input, values, unit_warning: items.into_iter().find_map(|(_, warning)| warning) });
+    }
+    let (first, rest) = values.split_once("..").ok_or_else(syntax_error)?;
+    let (last, by) = rest.split_once('/').ok_or_else(syntax_error)?;
     let ((from, first_warning), (to, last_warning)) = (read(first)?, read(last)?);
     let (step, step_warning) =
         if input == InputName::Headroom { (parse_factor_step(by)?, None) } else { read(by)? };
@@ -71,7 +77,8 @@ pub fn parse_range(text: &str) -> Result<Range, RangeError> {
     if (to - from) / step >= MAX_ROWS {
         return Err(RangeError(format!("more than {MAX_ROWS} rows: use a larger step")));
     }
-    Ok(Range { input, from, to, step, unit_warning: first_warning.or(last_warning).or(step_warning) })
+    let values = (0..=(to - from) / step).map(|index| from + index * step).collect();
+    Ok(Range { input, values, unit_warning: first_warning.or(last_warning).or(step_warning) })
 }
 
 /// Whether an input cannot be varied with `--vary`.
@@ -147,12 +154,7 @@ impl Variation {
     /// Varies one input of `base`, keeping the others fixed.
     #[must_use]
     pub fn of(range: &Range, base: &Inputs) -> Self {
-        let mut rows = Vec::new();
-        let mut raw = range.from;
-        while raw <= range.to {
-            rows.push(Row::new(range.input, raw, base));
-            raw += range.step;
-        }
+        let rows = range.values.iter().map(|raw| Row::new(range.input, *raw, base)).collect();
         let crossings = [(Verdict::Fits, base.headroom), (Verdict::HeadroomLost, Headroom::ONE)]
             .into_iter()
             // If the requested headroom is 1, the two thresholds coincide.

@@ -51,8 +51,8 @@ pub struct WindowArgs {
     #[command(flatten)]
     pub broker: BrokerArgs,
 
-    /// Vary an input over a range, e.g. restart=60s..720s/60s; repeatable
-    #[arg(long, value_name = "INPUT=FROM..TO/STEP", value_parser = parse_range, help_heading = "Answer")]
+    /// Vary an input over a range or a list, e.g. restart=60s..720s/60s or restart=3m,6m; repeatable
+    #[arg(long, value_name = "INPUT=VALUES", value_parser = parse_range, help_heading = "Answer")]
     pub vary: Vec<Range>,
 
     /// Exit with 1 if the timeout does not fit or, without a timeout, if no value fits

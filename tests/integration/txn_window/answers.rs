@@ -211,3 +211,10 @@ fn every_format_can_be_written_to_a_file() {
         assert_eq!(project.read("out"), to_stdout.out, "{format}");
     }
 }
+
+#[test]
+fn a_list_of_values_gives_the_same_table_as_their_range() {
+    let vary = |values| super::run(&format!("{} --vary restart={values}", super::LEDGER));
+    assert_eq!(vary("9m,180s,360s,3m").completed().out, vary("3m..9m/3m").completed().out);
+    assert_eq!(vary("3m,").status, 2);
+}
