@@ -71,6 +71,12 @@ pub(crate) fn simple_name(path: &str) -> &str {
     path.bytes().rposition(|byte| byte == b'.').map_or(path, |dot| &path[dot + 1..])
 }
 
+/// Quotes an argument of a suggested command, if a shell would split or expand it.
+pub(crate) fn shell_word(text: &str) -> String {
+    let is_plain = text.chars().all(|char| char.is_alphanumeric() || "-_./,".contains(char));
+    if is_plain { text.into() } else { format!("'{}'", text.replace('\'', r"'\''")) }
+}
+
 pub(crate) fn is_digits(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }

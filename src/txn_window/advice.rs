@@ -1,6 +1,6 @@
 //! Decides whether to keep the current timeout or to change it.
 
-use super::{answer::Answer, millis::Millis, note::Note};
+use super::{answer::Answer, inputs::KEY_LIMIT, millis::Millis, note::Note};
 
 /// The recommended action for the transaction timeout.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -54,6 +54,10 @@ pub(crate) struct Solution {
     pub(crate) advice: Advice,
     /// Whether the current timeout violates a requirement of the project.
     pub(crate) breaks_requirement: bool,
+    /// The reason why the client's files or the project allow no advice.
+    pub(crate) obstacle: Option<String>,
+    /// The lowest and the highest timeout around the advice that the project and the client allow.
+    pub(crate) allowed: [Millis; 2],
 }
 
 impl Solution {
@@ -63,12 +67,14 @@ impl Solution {
             requested,
             raised,
             breaks_requirement: false,
+            obstacle: None,
+            allowed: [Millis::ZERO, KEY_LIMIT],
         }
     }
 
     /// Replaces the advice with a warning that explains why there is none.
     pub(crate) fn withhold_advice(&mut self, reason: &str) {
-        self.advice = Advice::None;
+        (self.advice, self.obstacle) = (Advice::None, Some(reason.into()));
         self.add_note(&Note::warning(format!("no advice: {reason}")));
     }
 
@@ -90,6 +96,13 @@ impl Solution {
         } else {
             Advice::Set(timeout)
         };
+    }
+
+    /// Returns the lowest and the highest timeout that `--check` accepts, if there are any.
+    pub(crate) fn fitting_range(&self) -> Option<[Millis; 2]> {
+        let (answer, [min, max]) = (self.answer(), self.allowed);
+        let [from, to] = [answer.window.required.max(min), answer.window.ceiling.min(max)];
+        (from <= to && answer.has_transactions && self.obstacle.is_none()).then_some([from, to])
     }
 
     pub(crate) fn lowers_timeout(&self) -> bool {

@@ -237,6 +237,11 @@ impl Answer {
         matches!(self.origin(InputName::BrokerMax), None | Some(Origin::Default(_)))
     }
 
+    /// Describes the cheapest change of an input after which a timeout fits. `None` if one fits already.
+    pub(crate) fn input_to_change(&self) -> Option<String> {
+        Some(self.mends.first()?.describe(&self.inputs))
+    }
+
     /// Whether a transaction that times out loses its records, as in Flink. Other applications resend them.
     pub(crate) fn abort_loses_records(&self) -> bool {
         self.driver == Some(Driver::Flink)

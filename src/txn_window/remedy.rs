@@ -28,6 +28,28 @@ pub enum Remedy {
     Headroom(Headroom),
 }
 
+impl Remedy {
+    pub(crate) fn describe(self, inputs: &Inputs) -> String {
+        let rolling = "requires a rolling restart";
+        match self {
+            Self::CommitInterval(to) => {
+                format!("shorten the commit interval from {} to {to}", inputs.commit_interval)
+            }
+            Self::Restart(to) => format!("shorten the restart from {} to {to}", inputs.restart),
+            Self::Visibility(to) => format!("raise the visibility limit to {to}"),
+            Self::BrokerMax(to) => {
+                format!("raise the broker's transaction.max.timeout.ms to {}: {rolling}", to.get())
+            }
+            Self::VisibilityAndBrokerMax(visibility, broker_max) => format!(
+                "raise the visibility limit to {visibility} and the broker's transaction.max.timeout.ms to {}: \
+             {rolling}",
+                broker_max.get()
+            ),
+            Self::Headroom(max) => format!("or accept a headroom of ×{}", max.format_truncated(3)),
+        }
+    }
+}
+
 /// Returns the remedies for these inputs, cheapest first. The list is empty if the timeout already fits.
 #[must_use]
 pub fn remedies(inputs: &Inputs) -> Vec<Remedy> {

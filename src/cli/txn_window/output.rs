@@ -45,16 +45,16 @@ pub(super) fn print_solutions(
         WindowFormat::Json => json::write(solutions, out),
         WindowFormat::Svg => svg::write(solutions, out),
         WindowFormat::Text | WindowFormat::Markdown => {
-            let complete = solutions.iter().map(|solution| (solution.answer(), Some(solution.advice)));
+            let complete = solutions.iter().map(|solution| (solution.answer(), Some(solution)));
             let partial = without_interval.iter().map(|answer| (answer, None));
-            complete.chain(partial).enumerate().try_for_each(|(index, (answer, advice))| {
+            complete.chain(partial).enumerate().try_for_each(|(index, (answer, solution))| {
                 if index > 0 {
                     writeln!(out)?;
                 }
-                match (args.format, advice) {
-                    (WindowFormat::Markdown, Some(advice)) => markdown::write(answer, advice, out),
+                match (args.format, solution) {
+                    (WindowFormat::Markdown, Some(solution)) => markdown::write(solution, out),
                     (WindowFormat::Markdown, None) => markdown::write_without_interval(answer, out),
-                    (_, Some(advice)) => text::write(answer, advice, args.verbose, style, out),
+                    (_, Some(solution)) => text::write(solution, args.verbose, style, out),
                     (_, None) => text::write_without_interval(answer, style, out),
                 }
             })

@@ -141,7 +141,7 @@ fn solve_or_reprompt(query: &mut Query, terminal: &mut Terminal) -> Result<Optio
 fn show_solution(solution: &Solution, verbose: bool, terminal: &mut Terminal) -> Result<(), CliError> {
     let style = terminal.look;
     writeln!(terminal.out())?;
-    text::write(solution.answer(), solution.advice, verbose, style, terminal.out())?;
+    text::write(solution, verbose, style, terminal.out())?;
     terminal.flush()
 }
 

@@ -11,7 +11,7 @@ use super::{
 use crate::{
     render::check::escape_markdown,
     txn_window::{
-        advice::Advice,
+        advice::{Advice, Solution},
         answer::Answer,
         inputs::InputName,
         millis::{Millis, group_thousands},
@@ -22,11 +22,12 @@ use crate::{
 
 /// Writes the Markdown report for one pipeline.
 pub fn markdown(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
-    write(answer, Advice::of(answer), out)
+    write(&Solution::new(answer.clone(), None), out)
 }
 
-pub(crate) fn write(answer: &Answer, advice: Advice, out: &mut dyn Write) -> io::Result<()> {
-    write_header(answer, &summary::rows(answer, advice), out)?;
+pub(crate) fn write(solution: &Solution, out: &mut dyn Write) -> io::Result<()> {
+    let (answer, advice) = (solution.answer(), solution.advice);
+    write_header(answer, &summary::rows(solution), out)?;
     write_inputs(answer, out)?;
     write_derivation(answer, advice, out)?;
     write_assessment(answer, out)?;

@@ -35,7 +35,7 @@ pub(crate) fn write_text(
             writeln!(out)?;
         }
         if let Some(solution) = &overview.solution {
-            text::write(solution.answer(), solution.advice, verbose, style, out)?;
+            text::write(solution, verbose, style, out)?;
             continue;
         }
         writeln!(out, "{}", escaped(&title(&overview.client)))?;
@@ -58,7 +58,7 @@ pub(crate) fn write_markdown(overviews: &[Overview], out: &mut dyn Write) -> io:
     }
     for overview in overviews {
         if let Some(solution) = &overview.solution {
-            markdown::write(solution.answer(), solution.advice, out)?;
+            markdown::write(solution, out)?;
             writeln!(out)?;
             continue;
         }
@@ -96,9 +96,7 @@ fn summary_rows(overview: &Overview) -> Vec<SummaryRow> {
 /// Returns the window, the critical commit interval and any advised change, each with its explanation.
 pub(crate) fn window_statements(overview: &Overview) -> Vec<(String, String)> {
     let rows = match &overview.solution {
-        Some(solution) => {
-            summary::rows(solution.answer(), solution.advice).split_off(usize::from(solution.passes()))
-        }
+        Some(solution) => summary::rows(solution).split_off(usize::from(solution.passes())),
         None => summary_rows(overview).split_off(1),
     };
     rows.iter().map(|row| (row.statement.clone(), row.explanation(|verdict, _| verdict.into()))).collect()

@@ -12,7 +12,7 @@ use super::{
     text::{Statement, detail_rows},
 };
 use crate::txn_window::{
-    advice::Advice,
+    advice::{Advice, Solution},
     answer::Answer,
     assessment::Assessment,
     inputs::InputName,
@@ -41,7 +41,7 @@ impl WindowView {
     pub(crate) fn of(answer: &Answer) -> Self {
         let row = |Statement(name, figure, text)| [name.to_owned(), figure, text];
         let advice = Advice::of(answer);
-        let summary = summary::rows(answer, advice);
+        let summary = summary::timeout_rows(&Solution::new(answer.clone(), None));
         let details = detail_rows(answer, advice, false).into_iter().map(row);
         let poll_fix =
             messages::poll_interval_problem(answer).map(|[_, _, setting]| format!("set {setting}"));

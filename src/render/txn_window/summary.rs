@@ -3,8 +3,9 @@
 use anstyle::AnsiColor;
 
 use super::messages;
+use crate::render::escaped;
 use crate::txn_window::{
-    advice::Advice,
+    advice::{Advice, Solution},
     answer::Answer,
     assessment::Assessment,
     headroom::Headroom,
@@ -41,11 +42,24 @@ impl SummaryRow {
     }
 }
 
+/// Returns the rows of a report's summary. If no timeout fits, the first names the input to change.
+pub(super) fn rows(solution: &Solution) -> Vec<SummaryRow> {
+    let change = solution
+        .answer()
+        .input_to_change()
+        .map(|change| SummaryRow::new("change an input first".into(), change));
+    change.into_iter().chain(timeout_rows(solution)).collect()
+}
+
 /// Returns the rows for the advised timeout, the window and the critical commit interval, followed by each
 /// current setting that must change.
-pub(super) fn rows(answer: &Answer, advice: Advice) -> Vec<SummaryRow> {
-    let mut rows = vec![advised_timeout_row(answer, advice)];
-    rows.extend(limit_rows(&answer.inputs, true));
+pub(super) fn timeout_rows(solution: &Solution) -> Vec<SummaryRow> {
+    let (answer, advice) = (solution.answer(), solution.advice);
+    let mut advised = advised_timeout_row(answer, advice);
+    advised.reason.extend(solution.obstacle.as_deref().map(escaped));
+    let [window, critical] = limit_rows(&answer.inputs, true);
+    let mut rows: Vec<_> =
+        [advised, window].into_iter().chain(fitting_row(solution)).chain([critical]).collect();
     rows.extend(broker_file_row(answer));
     if let Some(present) = answer.judgement.as_ref().filter(|_| !matches!(advice, Advice::Keep(_))) {
         let problems: Vec<String> =
@@ -98,6 +112,19 @@ pub(super) fn rows_without_interval(answer: &Answer) -> Vec<SummaryRow> {
         current_timeout_row(present, reason)
     }));
     rows
+}
+
+fn fitting_row(solution: &Solution) -> Option<SummaryRow> {
+    let (answer, [from, to]) = (solution.answer(), solution.fitting_range()?);
+    let condition = if messages::poll_interval_problem(answer).is_some() {
+        ", once the poll interval is raised"
+    } else {
+        ""
+    };
+    Some(SummaryRow::new(
+        format!("fitting range: {from} to {to}"),
+        format!("with the {}× headroom{condition}", answer.inputs.headroom),
+    ))
 }
 
 /// Returns a row that names the file setting the broker's maximum, if there is one.

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::analysis::finding::Severity;
 use crate::render::{TextStyle, check::severity_style, escaped};
-use crate::txn_window::advice::Advice;
+use crate::txn_window::advice::{Advice, Solution};
 use crate::txn_window::answer::Answer;
 use crate::txn_window::inputs::InputName;
 use crate::txn_window::latencies::Percentile;
@@ -27,19 +27,19 @@ const MARGIN: &str = "  ";
 
 /// Writes the full text report, including the derivation.
 pub fn text(answer: &Answer, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
-    write(answer, Advice::of(answer), true, style, out)
+    write(&Solution::new(answer.clone(), None), true, style, out)
 }
 
 /// Writes the summary and the number line. Includes the derivation if `verbose` is set.
 pub(crate) fn write(
-    answer: &Answer,
-    advice: Advice,
+    solution: &Solution,
     verbose: bool,
     style: TextStyle,
     out: &mut dyn Write,
 ) -> io::Result<()> {
+    let (answer, advice) = (solution.answer(), solution.advice);
     let mut page = Page::new(style, out);
-    page.write_header(answer, &summary::rows(answer, advice))?;
+    page.write_header(answer, &summary::rows(solution))?;
     page.write_number_line(answer, advice)?;
     page.write_statements(&detail_rows(answer, advice, verbose))?;
     page.write_constraints_and_remedies(answer, verbose)?;

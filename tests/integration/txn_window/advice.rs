@@ -207,7 +207,7 @@ fn the_verdict_and_the_advice_come_first() {
     let (brief, verbose) = (lines(""), lines("-v"));
     assert!(brief.starts_with("keep properties.transaction.timeout.ms=900000   fits: "), "{brief}");
     assert!(
-        brief.lines().count() <= 12 && !brief.contains("target") && verbose.contains("target"),
+        brief.lines().count() == 13 && !brief.contains("target") && verbose.contains("target"),
         "{brief}"
     );
 }

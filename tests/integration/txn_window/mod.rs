@@ -16,6 +16,7 @@ mod measurements;
 mod overview;
 #[cfg(unix)]
 mod prompt;
+mod remedies;
 mod save;
 mod saved;
 mod streams_binder;

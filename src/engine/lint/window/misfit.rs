@@ -2,14 +2,10 @@
 
 use crate::{
     analysis::finding::Severity,
+    base::text::shell_word,
     txn_window::{
-        advice::{Advice, Solution},
-        answer::Answer,
-        assessment::{Assessment, TimeoutProblem},
-        inputs::InputName,
-        millis::Millis,
-        sources::Origin,
-        window::Verdict,
+        advice::Solution, answer::Answer, assessment::TimeoutProblem, inputs::InputName, millis::Millis,
+        sources::Origin, window::Verdict,
     },
 };
 
@@ -92,23 +88,43 @@ pub(super) fn describe_window(answer: &Answer) -> String {
 /// Returns the help for a rejected solution. `advised` is the value to set, which may suit further releases.
 pub(super) fn describe_remedy(solution: &Solution, advised: Option<Millis>, pipeline: &str) -> String {
     let answer = solution.answer();
-    let name = if pipeline.contains(' ') { format!("'{pipeline}'") } else { pipeline.into() };
-    let details = format!("`ackward txn-window --pipeline {name}` shows what else to change");
-    let fits = |timeout| Assessment::of(timeout, &answer.inputs).passes();
-    let timeout = match (advised, solution.advice) {
-        (Some(timeout), _) if fits(timeout) => {
-            Some(format!("set {}", timeout.format_assignment(answer.timeout_key)))
+    let name = shell_word(pipeline);
+    if let Some(change) = answer.input_to_change() {
+        return format!(
+            "{change}, because no timeout fits these inputs; `ackward txn-window --pipeline {name}` shows the alternatives"
+        );
+    }
+    if !answer.has_transactions {
+        return "upgrade the client to a release with transactions".into();
+    }
+    if let Some(obstacle) = &solution.obstacle {
+        return obstacle.clone();
+    }
+    let mut steps = Vec::new();
+    if solution.fitting_range().is_none() {
+        steps.push(format!(
+            "allow {} in [[require]], and set it",
+            answer.window.required.format_assignment("transaction.timeout.ms")
+        ));
+    } else if let Some(timeout) = advised {
+        steps.push(format!("set {}", timeout.format_assignment(answer.timeout_key)));
+        if answer.origin(InputName::Timeout).is_some_and(Origin::is_override) {
+            steps.push(format!("save `timeout = \"{}\"` in the pipeline", timeout.as_flag()));
         }
-        (Some(timeout), _) => Some(format!(
-            "set {}, the best available; {details}",
-            timeout.format_assignment(answer.timeout_key)
-        )),
-        (None, Advice::Keep(timeout)) if !fits(timeout) => {
-            Some(format!("{timeout} is the best available; {details}"))
+    }
+    if let Some(poll) = answer.poll.filter(|poll| !poll.is_within_limit()) {
+        steps.push(format!("set max.poll.interval.ms={}", poll.recommended.get()));
+        if answer
+            .origin(InputName::MaxPollInterval)
+            .is_some_and(|origin| matches!(origin, Origin::Project { .. } | Origin::Default(_)))
+        {
+            steps.push(format!(
+                "save `max-poll-interval = \"{}\"` in the pipeline",
+                poll.recommended.as_flag()
+            ));
         }
-        (None, _) => None,
-    };
-    let poll = answer.poll.filter(|poll| !poll.is_within_limit());
-    let poll = poll.map(|poll| format!("set max.poll.interval.ms={}", poll.recommended.get()));
-    timeout.into_iter().chain(poll).reduce(|timeout, poll| format!("{timeout}; {poll}")).unwrap_or(details)
+    }
+    let errors = answer.notes.iter().filter(|note| note.severity == Severity::Error && steps.is_empty());
+    let helps: Vec<_> = errors.map(|note| note.help.as_ref().unwrap_or(&note.message).clone()).collect();
+    [steps, helps].concat().join("; ")
 }

@@ -14,7 +14,7 @@ use crate::{
         document::{Document, Entry, Host},
         reader::is_source_code,
     },
-    kafka::{KeyId, Role, key},
+    kafka::{KeyId, Role, Value, key},
     model::{
         classify::{classify, classify_as},
         resolve::{ClientConfig, Closeness, ResolvedClient},
@@ -137,6 +137,12 @@ impl Participant {
         let policy = self.document.last("connector.client.config.override.policy");
         let name = policy.and_then(|policy| policy.value.trim().rsplit('.').next()).unwrap_or_default();
         matches!(name.trim_end_matches("ConnectorClientConfigOverridePolicy"), "None" | "Principal")
+    }
+
+    pub(crate) fn uses_two_phase_commit(&self, release: Version) -> bool {
+        self.resolve(release, |_, client| {
+            client.effective.value(key::TRANSACTION_TWO_PHASE_COMMIT_ENABLE) == Some(&Value::Boolean(true))
+        }) == Some(true)
     }
 
     /// Returns the entry that sets the transaction timeout.

@@ -9,7 +9,7 @@ use super::{
     requirements,
 };
 use crate::txn_window::{
-    advice::Solution,
+    advice::{Advice, Solution},
     answer::{Answer, SolveError},
     driver::Driver,
     inputs::InputName,
@@ -20,7 +20,7 @@ use crate::txn_window::{
     request::Request,
     sources::{Candidate, Origin},
 };
-use crate::{input::document::Host, kafka::Role};
+use crate::{base::version::Version, input::document::Host, kafka::Role};
 
 /// A solver request together with the clients and constraints that it was derived from.
 ///
@@ -137,18 +137,8 @@ impl Query {
     pub(crate) fn solve(&self) -> Result<Solution, SolveError> {
         let mut solution = self.solve_window()?;
         if let Some(owner) = self.owner() {
-            let highest = requirements::constrain_advice(&mut solution, owner);
-            match solution
-                .advice
-                .timeout()
-                .map(|timeout| owner.lowest_accepted_timeout(self.request.client, timeout, highest))
-            {
-                Some(Some(accepted)) => solution.recommend_timeout(accepted),
-                Some(None) => {
-                    solution.withhold_advice("the client's other settings reject every timeout that fits");
-                }
-                None => {}
-            }
+            requirements::constrain_advice(&mut solution, owner);
+            keep_client_running(&mut solution, owner, self.request.client);
         }
         let notes = [
             job_limits::lowered_timeout_warning(&solution).filter(|_| self.lowers_flink_timeout(&solution)),
@@ -209,4 +199,27 @@ impl Query {
         }
         raised
     }
+}
+
+/// Limits the advice to the timeouts with which the client still starts.
+fn keep_client_running(solution: &mut Solution, owner: &Participant, release: Version) {
+    let Some(advised) = solution.advice.timeout() else { return };
+    if owner.uses_two_phase_commit(release) {
+        if matches!(solution.advice, Advice::Keep(_))
+            && advised == solution.answer().default_timeout
+            && owner.timeout_entry(release).is_none()
+        {
+            solution.allowed = [advised; 2];
+        } else {
+            solution.withhold_advice("first remove transaction.two.phase.commit.enable, because the producer fails to start if it also has a timeout");
+        }
+        return;
+    }
+    let (window, [min, max]) = (&solution.answer().window, solution.allowed);
+    let (from, to) = (window.required.max(min).min(advised), window.ceiling.min(max));
+    let Some(lowest) = owner.lowest_accepted_timeout(release, from, to) else {
+        return solution.withhold_advice("the client's other settings reject every timeout that fits");
+    };
+    solution.allowed[0] = lowest;
+    solution.recommend_timeout(advised.max(lowest));
 }

@@ -8,9 +8,8 @@ use crate::{
     txn_window::{advice::Solution, millis::Millis, note::Note, window::Window},
 };
 
-/// Adjusts the advised timeout to the nearest value in the window that `[[require]]` allows, and returns the
-/// upper end of that allowed range.
-pub(super) fn constrain_advice(solution: &mut Solution, owner: &Participant) -> Millis {
+/// Adjusts the advised timeout to the nearest value in the window that `[[require]]` allows.
+pub(super) fn constrain_advice(solution: &mut Solution, owner: &Participant) {
     let Window { floor, ceiling, .. } = solution.answer().window;
     let requirements = owner.applied.project.requirements(owner.document.source().name().as_ref());
     let (mut ranges, mut demands) = (vec![(i64::MIN, i64::MAX)], Vec::new());
@@ -27,7 +26,7 @@ pub(super) fn constrain_advice(solution: &mut Solution, owner: &Participant) -> 
         .current_timeout()
         .is_some_and(|present| intersect(&ranges, (present.get(), present.get())).is_empty());
     let Some(advised) = solution.advice.timeout().map(Millis::get).filter(|_| !demands.is_empty()) else {
-        return ceiling;
+        return;
     };
     let (demands, fitting) = (join_and(&demands), intersect(&ranges, (floor.get(), ceiling.get())));
     // Prefer a longer timeout, which keeps the headroom.
@@ -36,7 +35,7 @@ pub(super) fn constrain_advice(solution: &mut Solution, owner: &Participant) -> 
         .min_by_key(|&(min, max)| (max < advised, advised.clamp(min, max).abs_diff(advised)));
     let Some([min, max]) = nearest.map(|(min, max)| [Millis::new(min), Millis::new(max)]) else {
         solution.withhold_advice(&format!("{demands}, which leaves no value in the window"));
-        return ceiling;
+        return;
     };
     solution.recommend_timeout(Millis::new(advised).clamp(min, max));
     let message = format!("{demands}, so the advice is between {min} and {max}");
@@ -45,7 +44,7 @@ pub(super) fn constrain_advice(solution: &mut Solution, owner: &Participant) -> 
     } else {
         Note::info(message)
     });
-    max
+    solution.allowed = [min, max];
 }
 
 /// Whether a requirement applies to the owner's profile. A timeout set outside any profile always counts,

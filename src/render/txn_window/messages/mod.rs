@@ -187,23 +187,7 @@ pub fn describe_shortfall(answer: &Answer) -> Option<String> {
 /// Formats a remedy as an instruction, such as `shorten the restart from 720 s to 193 s`.
 #[must_use]
 pub fn describe_remedy(remedy: &Remedy, answer: &Answer) -> String {
-    let rolling = "requires a rolling restart";
-    match remedy {
-        Remedy::CommitInterval(to) => {
-            format!("shorten the commit interval from {} to {to}", answer.inputs.commit_interval)
-        }
-        Remedy::Restart(to) => format!("shorten the restart from {} to {to}", answer.inputs.restart),
-        Remedy::Visibility(to) => format!("raise the visibility limit to {to}"),
-        Remedy::BrokerMax(to) => {
-            format!("raise the broker's transaction.max.timeout.ms to {}: {rolling}", to.get())
-        }
-        Remedy::VisibilityAndBrokerMax(visibility, broker_max) => format!(
-            "raise the visibility limit to {visibility} and the broker's transaction.max.timeout.ms to {}: \
-             {rolling}",
-            broker_max.get()
-        ),
-        Remedy::Headroom(max) => format!("or accept a headroom of ×{}", max.format_truncated(3)),
-    }
+    remedy.describe(&answer.inputs)
 }
 
 /// Returns the note that precedes the remedies if neither a shorter commit interval nor a shorter restart is
