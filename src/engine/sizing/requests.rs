@@ -6,8 +6,10 @@ use super::options::Sizing;
 use crate::{
     base::{source::normalize_path, version::VersionSet},
     engine::lint::{
-        Listing, Notices, ReleaseSpec, note_releases,
-        window::{LocatedPipeline, Query, SizedClient, Sizer, SizingError},
+        Listing, Notices, ReleaseSpec,
+        files::InputSource,
+        note_releases,
+        window::{self, LocatedPipeline, Query, SizedClient, Sizer, SizingError, is_same_client},
     },
     kafka::Role,
     txn_window::request::Request,
@@ -94,13 +96,29 @@ impl Sizing {
                 (&other.config_path, &other.pipeline.name) == (&located.config_path, &located.pipeline.name)
             });
         }
-        let participants = sizer.participants(located, &self.paths, None, notices)?;
+        let mut participants = sizer.participants(located, &self.paths, None, notices)?;
         let releases = match participants.iter().find(|one| one.role != Role::Broker) {
             Some(client) => client.applied.clients,
             None => self.requested_or_newest_releases(located, notices)?,
         };
-        let facts = sizer.broker_facts(located, &participants)?;
-        Ok(vec![sizer.queries(located, participants, releases, facts)?])
+        let producer = participants
+            .iter()
+            .find(|one| one.role == Role::Producer && matches!(one.input.place, InputSource::Disk(_)))
+            .cloned();
+        let Some(producer) = producer else {
+            return Ok(vec![sizer.queries(located, participants, releases, None)?]);
+        };
+        let listing = Listing::of_file(producer.input.shown.clone().into(), &sizer.lookup)?;
+        let client = listing
+            .producers
+            .all
+            .iter()
+            .find(|client| is_same_client(&window::participants(client)[0], &producer));
+        // A consumer does not belong to the producer merely because they share a file.
+        if self.said.consumer.is_none() && located.pipeline.consumer.is_none() && client.is_some() {
+            participants.retain(|one| one.role != Role::Consumer || one.input != producer.input);
+        }
+        Ok(vec![sizer.queries(located, participants, releases, client)?])
     }
 
     /// Sizes the clients of the wanted windows. Several clients of one window are told apart by their titles.

@@ -165,9 +165,12 @@ impl Sizing {
                 .chain(self.said.members().map(|(_, path)| path))
                 .chain(self.said.broker.as_deref())
                 .any(|named| self.absolute(named) == self.absolute(path));
+            let is_found_with_writer = participant.role == Role::Consumer
+                && self.said.consumer.is_none()
+                && query.reads(&participant.input.shown);
             if is_writer && existing.is_none_or(|existing| existing.writer().is_none()) {
                 edit.keys.insert(0, (role_key(participant.role), relative(&file)));
-            } else if is_named && !is_writer {
+            } else if is_named && !is_writer && !is_found_with_writer {
                 edit.keys.push((role_key(participant.role), relative(path)));
             }
         }

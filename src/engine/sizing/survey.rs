@@ -8,7 +8,7 @@ use std::{
 
 use super::options::Sizing;
 use crate::{
-    analysis::rule::{BrokerFacts, ListedClient},
+    analysis::rule::ListedClient,
     base::source::normalize_path,
     base::version::{Version, VersionSet},
     engine::lint::{
@@ -55,7 +55,7 @@ impl Sizing {
     pub(crate) fn has_measured_inputs(&self) -> Result<bool, SizingError> {
         let pipeline = Arc::new(LocatedPipeline::empty(&self.here));
         let releases = VersionSet::one(Version::NEWEST);
-        let queries = self.sizer(&[])?.queries(&pipeline, Vec::new(), releases, BrokerFacts::default())?;
+        let queries = self.sizer(&[])?.queries(&pipeline, Vec::new(), releases, None)?;
         Ok(queries.iter().flat_map(Query::missing_inputs).all(|input| input == InputName::CommitInterval))
     }
 
@@ -132,7 +132,7 @@ impl Sizing {
                 Some(true) => {
                     let releases = client.listed.releases.newest().into_iter().collect();
                     let queries =
-                        sizer.queries(&no_pipeline, participants(&client), releases, client.brokers)?;
+                        sizer.queries(&no_pipeline, participants(&client), releases, Some(&client))?;
                     survey.clients.push(SizedClient { listed: client.listed, id: Some(client.id), queries });
                 }
                 Some(false) => {}

@@ -14,6 +14,7 @@ mod late_commit;
 mod layer;
 mod library;
 mod listeners;
+mod offset_link;
 mod problem;
 mod profiles;
 mod setting;
@@ -32,6 +33,7 @@ pub(crate) use late_commit::LateCommit;
 pub(crate) use layer::ClientLayer;
 pub(crate) use library::{ClientLibrary, Registry, ReleaseSource};
 pub(crate) use listeners::Listener;
+pub(crate) use offset_link::{OffsetLink, OffsetRoute};
 pub(crate) use problem::Problem;
 pub(crate) use setting::{
     BranchVariation, Editable, Explicit, LayerOrigin, LayerSetting, LayerValue, OtherReader, Provenance,

@@ -11,6 +11,7 @@ use super::{
     layer::ClientLayer,
     library::{ClientLibrary, ReleaseSource},
     listeners::Listener,
+    offset_link::OffsetLink,
     problem::Problem,
     profiles::Profiles,
     setting::LayerSetting,
@@ -102,6 +103,7 @@ pub(crate) struct LayeredClient {
     /// Whether the client is known to have started, because it was read from a log.
     pub(crate) has_started: bool,
     pub(crate) caveats: Vec<Caveat>,
+    pub(crate) offset_links: Vec<OffsetLink>,
     pub(crate) late_commit: Option<LateCommit>,
     /// The configured classes whose names suggest the opposite of their function, such as a `…Serializer`
     /// that deserializes.
@@ -168,6 +170,7 @@ impl LayeredClient {
             has_started: false,
             reads_only_external_topics: false,
             caveats: Vec::new(),
+            offset_links: Vec::new(),
             late_commit: None,
             misnamed_classes: Vec::new(),
             insertion: None,

@@ -317,6 +317,7 @@ fn finish_client(
     client.channel = draft.channel;
     client.is_binding = draft.is_binding;
     client.caveats = draft.caveats;
+    client.offset_links = draft.offset_links;
     client.is_unused = draft.is_unused;
     client.replicas = client.replicas.or(draft.replicas);
     client.depends_on.extend(draft.depends_on);

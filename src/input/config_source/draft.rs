@@ -4,7 +4,7 @@ use super::environment::PropertyDefinition;
 use crate::{
     base::source::Source,
     base::version::VersionSet,
-    input::client::{Caveat, FileSpan, LayerOrigin, LayerSetting, LayerValue, Problem},
+    input::client::{Caveat, FileSpan, LayerOrigin, LayerSetting, LayerValue, OffsetLink, Problem},
     input::document::{ClientKind, Host},
     kafka::{Client, DeliveryUse, KeyId},
 };
@@ -41,6 +41,7 @@ pub(crate) struct ClientDraft {
     /// Whether the settings are configured, but the application never creates the client.
     pub(crate) is_unused: bool,
     pub(crate) caveats: Vec<Caveat>,
+    pub(crate) offset_links: Vec<OffsetLink>,
     /// The source files that declare the client.
     pub(crate) depends_on: Vec<Source>,
     /// The number of instances specified in the application's deployment settings.
@@ -70,6 +71,7 @@ impl ClientDraft {
             is_unused: false,
             overridden_by: None,
             caveats: Vec::new(),
+            offset_links: Vec::new(),
             depends_on: Vec::new(),
             replicas: None,
             settings: Vec::new(),

@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use super::{attributes::is_for_connector, caveats, channels::Channel, declared::DeclaredChannels};
 use crate::{
     base::version::{VersionSet, release, releases},
-    input::client::{CaveatEffect, LayerSetting, LayerValue, Problem},
+    input::client::{CaveatEffect, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem},
     input::config_source::{
         ClientDraft, Environment, PropertyDefinition, Versions, framework_defaults, is_for_other_role,
         known_text,
@@ -72,6 +72,13 @@ pub(super) fn client(
     draft.settings.extend(drop_empty_values(own));
     finish(&mut draft, environment, channel);
     draft.caveats = caveats::find(&draft, &levels(channel), environment, versions);
+    let strategy = levels(channel)
+        .into_iter()
+        .rev()
+        .find_map(|level| environment.text(&format!("{level}.commit-strategy")));
+    if channel.role == ClientKind::Producer || strategy.as_deref() == Some("ignore") {
+        draft.offset_links.push(OffsetLink { route: OffsetRoute::Channel, is_certain: false });
+    }
     if !environment.is_fragment {
         draft.problems.extend(check_default_acks(&draft, channel));
         draft.problems.extend(check_auto_commit(&draft, channel));

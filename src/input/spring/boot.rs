@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     base::version::{VersionSet, releases},
-    input::client::{Caveat, LayerOrigin, LayerSetting, LayerValue, Problem},
+    input::client::{Caveat, LayerOrigin, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem},
     input::config_source::{
         ClientDraft, Environment, PropertyDefinition, Versions, audit, framework_defaults, is_for_other_role,
         known_text, relaxed_name,
@@ -150,6 +150,10 @@ pub(super) fn client(binder: &Binder<'_>, role: ClientKind, declared: PropertyDe
     draft.settings = kafka_properties(binder, role, "String");
     prefer_typed_bootstrap_servers(&mut draft.settings, binder.boot_releases(CONNECTION_DETAILS));
     prefer_typed_security_protocol(binder, role, &mut draft.settings);
+    // Only the prefix makes Spring Boot create a transaction manager.
+    if role != ClientKind::Producer || !binder.environment.get(TRANSACTION_PREFIX).is_empty() {
+        draft.offset_links.push(OffsetLink { route: OffsetRoute::ListenerContainer, is_certain: true });
+    }
     if role == ClientKind::Producer {
         let mut prefix = binder.bind_field(TRANSACTION_PREFIX, SpringType::Text, "transactional.id");
         // The factory appends a counter, so an empty prefix enables transactions too.

@@ -17,7 +17,7 @@ use super::{
 #[cfg(feature = "tree-sitter")]
 use crate::input::config_source::{ConfigFile, Level};
 use crate::{
-    input::client::LayerSetting,
+    input::client::{LayerSetting, OffsetLink, OffsetRoute},
     input::config_source::{
         AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, PropertyDefinition, Versions,
         audit, is_for_other_role, relaxed_name,
@@ -131,6 +131,7 @@ fn binder_clients(binder: &Binder<'_>, code: &DeclaredClients) -> Vec<ClientDraf
     for (name, bindings) in bindings::group_by_binder(binder.environment, binder.versions, code) {
         let prefix: Vec<_> = name.iter().map(|name| format!("{}.{name}", bindings::BINDERS)).collect();
         let caveats = audit::CLOUD_STREAM.for_properties("named-binder", &prefix, binder.environment);
+        let link = OffsetLink { route: OffsetRoute::Binder(name.clone()), is_certain: true };
         let nested = name.map(|name| bindings::binder_environment(binder.environment, &name));
         let nested = nested.as_ref().map(|environment| Binder::new(environment, binder.versions));
         let own = nested.as_ref().unwrap_or(binder);
@@ -140,6 +141,9 @@ fn binder_clients(binder: &Binder<'_>, code: &DeclaredClients) -> Vec<ClientDraf
                 let mut client = stream::client(own, binding);
                 if binding.role == ClientKind::Consumer {
                     reactive::record_acknowledgement(own, binding, code, &mut client);
+                }
+                if binding.option(own.environment, "transaction-manager").is_none() {
+                    client.offset_links.push(link.clone());
                 }
                 client.problems.extend(check_levels(binder, binding));
                 client

@@ -14,6 +14,7 @@ mod guidance;
 mod hook;
 mod measurements;
 mod overview;
+mod pairing;
 #[cfg(unix)]
 mod prompt;
 mod remedies;

@@ -6,13 +6,12 @@ use crate::engine::lint::Scope;
 use crate::{
     analysis::report::NotChecked,
     engine::lint::{
-        Brokers, Context, Error, Lookup, Notices,
+        Brokers, Context, Error, Lookup, NoNotices, Notices,
         load::{inventory::Inventory, reading::report_unreadable, skipped::report_limits},
         request::{file_request::FileRequest, files},
         rules::{deployed::DeployedClients, siblings::load_siblings},
         window::SavedWindows,
     },
-    kafka::Role,
 };
 
 /// The producers that some files configure, and the saved windows of their projects.
@@ -39,13 +38,19 @@ impl Listing {
         lookup: &Lookup,
         notices: &mut dyn Notices,
     ) -> Result<Option<Self>, Error> {
-        let mut inputs: Vec<_> = paths.iter().map(|path| files::named_input(path, &lookup.here)).collect();
-        inputs.retain(|input| lookup.file_system.is_file(&input.path(&lookup.here)));
-        inputs.sort_by(|a, b| a.shown.cmp(&b.shown));
-        inputs.dedup();
-        let request = FileRequest::for_inputs(lookup.clone().with_roots(paths), inputs);
+        let request = request_for(paths, lookup);
         let saved = SavedWindows::of(&request);
         (!saved.is_empty()).then(|| Self::load(&request, saved, &Brokers::default(), notices)).transpose()
+    }
+
+    /// Lists the producers of one file.
+    pub(crate) fn of_file(path: PathBuf, lookup: &Lookup) -> Result<Self, Error> {
+        Self::load(
+            &request_for(&[path], lookup),
+            SavedWindows::default(),
+            &Brokers::default(),
+            &mut NoNotices,
+        )
     }
 
     fn load(
@@ -57,8 +62,7 @@ impl Listing {
         let context = Context::new(request.inputs.iter(), &request.lookup, brokers)?;
         let inventory =
             Inventory::load(request, &saved.requested_writers(), notices, |inventory, notices| {
-                // A saved window has the same broker as in `check`.
-                if saved.is_empty() { Ok(()) } else { load_siblings(inventory, request, notices) }
+                load_siblings(inventory, request, notices)
             })?;
         let mut failed = request.failed;
         let mut gaps: Vec<NotChecked> = inventory
@@ -72,10 +76,17 @@ impl Listing {
             );
         }
         failed |= report_limits(&gaps, notices);
-        let mut named = inventory.files.iter().filter(|file| file.task.input.named);
-        let broker =
-            named.find(|file| file.standalone_role() == Some(Role::Broker)).map(|file| &*file.document);
-        let producers = DeployedClients::of(&inventory, &context, broker, |_| true);
+        let named: Vec<_> =
+            (0..inventory.files.len()).filter(|index| inventory.files[*index].task.input.named).collect();
+        let producers = DeployedClients::of(&inventory, &context, &named, |_| true);
         Ok(Self { producers, saved, is_complete: !failed })
     }
+}
+
+fn request_for(paths: &[PathBuf], lookup: &Lookup) -> FileRequest {
+    let mut inputs: Vec<_> = paths.iter().map(|path| files::named_input(path, &lookup.here)).collect();
+    inputs.retain(|input| lookup.file_system.is_file(&input.path(&lookup.here)));
+    inputs.sort_by(|a, b| a.shown.cmp(&b.shown));
+    inputs.dedup();
+    FileRequest::for_inputs(lookup.clone().with_roots(paths), inputs)
 }

@@ -6,7 +6,11 @@ use std::{
     sync::Arc,
 };
 
-use super::{gate::list_every_client, groups::ClientGroup};
+use super::{
+    gate::list_every_client,
+    groups::ClientGroup,
+    offset_pairs::{Pairing, ServiceClients},
+};
 use crate::{
     analysis::rule::{BrokerFacts, ListedClient},
     base::sort::sorted_unique,
@@ -37,6 +41,9 @@ pub(crate) struct DeployedClient {
     /// The Connect worker, if the client belongs to a connector.
     pub(crate) worker: Option<(Arc<Task>, Arc<Document>)>,
     pub(crate) brokers: BrokerFacts,
+    /// The consumers whose offsets the producer may commit.
+    pub(crate) consumers: Vec<(Arc<Task>, Arc<Document>)>,
+    pub(crate) pairing: Pairing,
     /// The absolute paths of the files that configure the client.
     files: Vec<PathBuf>,
     worker_files: Vec<PathBuf>,
@@ -57,12 +64,12 @@ pub(crate) struct DeployedClients {
 }
 
 impl DeployedClients {
-    /// Lists the producers that read a file for which `is_wanted` holds. `broker` is a broker's file that the user
-    /// named for all of them.
+    /// Lists the producers that read a file for which `is_wanted` holds. `named` are the files that the user named
+    /// for all of them, of which a broker's and a consumer's count.
     pub(crate) fn of(
         inventory: &Inventory,
         context: &Context,
-        broker: Option<&Document>,
+        named: &[usize],
         is_wanted: impl Fn(&PathBuf) -> bool,
     ) -> Self {
         let Inventory { files, links, cache, .. } = inventory;
@@ -74,9 +81,27 @@ impl DeployedClients {
         };
         let workers: HashMap<ClientId, ClientId> = links.iter().rev().copied().collect();
         let mut nearby = HashMap::<ClientId, Vec<&Document>>::new();
+        let with_role = |members: &[usize], role| -> Vec<ClientId> {
+            members
+                .iter()
+                .filter(|file| files[**file].standalone_role() == Some(role))
+                .map(|&file| ClientId { file, part: 0 })
+                .collect()
+        };
+        let broker = with_role(named, Role::Broker).first().map(|id| document(*id));
+        let (services, named_consumers, mut neighbours) =
+            (ServiceClients::of(files), with_role(named, Role::Consumer), HashMap::new());
         for group in ClientGroup::all(files, links, context) {
-            if let ClientGroup::Cluster([producer, broker]) = group {
-                nearby.entry(producer).or_default().push(document(broker));
+            match group {
+                ClientGroup::Cluster([producer, broker]) => {
+                    nearby.entry(producer).or_default().push(document(broker));
+                }
+                ClientGroup::Files(members, _) => {
+                    for producer in with_role(&members, Role::Producer) {
+                        neighbours.insert(producer, with_role(&members, Role::Consumer));
+                    }
+                }
+                _ => {}
             }
         }
         let mut all = Vec::new();
@@ -98,12 +123,20 @@ impl DeployedClients {
                     ),
                 };
                 let worker = workers.get(&id).copied();
+                let (pairing, consumers) = match neighbours.remove(&id) {
+                    _ if named_consumers.len() == 1 => (Pairing::Known, named_consumers.clone()),
+                    Some(consumers) => (Pairing::Nearby, consumers),
+                    None => services.consumers_of(id, document(id)),
+                };
+                let paired = consumers.iter().filter(|_| pairing == Pairing::Known);
                 all.push(DeployedClient {
                     id,
-                    is_affected: [Some(id), worker]
-                        .iter()
-                        .flatten()
+                    is_affected: paired
+                        .chain(&worker)
+                        .chain([&id])
                         .any(|id| files[id.file].affected[id.part]),
+                    consumers: consumers.iter().copied().map(with_task).collect(),
+                    pairing,
                     listed,
                     roles: file.client(id).classification.roles(),
                     config: with_task(id),
@@ -170,6 +203,7 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
             continue;
         };
         let known = &mut merged[index];
+        known.consumers.extend(client.consumers.into_iter().filter(|_| client.pairing == known.pairing));
         known.is_affected |= client.is_affected;
         known.listed.environments =
             sorted_unique(known.listed.environments.drain(..).chain(client.listed.environments));

@@ -9,5 +9,6 @@ pub(super) mod gate;
 pub(super) mod groups;
 mod guessed_release;
 mod nested_settings;
+pub(super) mod offset_pairs;
 pub(super) mod only_broker;
 pub(super) mod siblings;

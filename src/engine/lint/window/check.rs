@@ -73,7 +73,7 @@ impl SavedWindows {
             return results;
         }
         let writers: BTreeSet<_> = self.writers().collect();
-        let producers = DeployedClients::of(inventory, context, None, |path| writers.contains(path));
+        let producers = DeployedClients::of(inventory, context, &[], |path| writers.contains(path));
         let no_flags = Pipeline::default();
         let mut sizer =
             Sizer::new(request.lookup.without_gate(), &no_flags, None).with_brokers(context.facts.as_ref());

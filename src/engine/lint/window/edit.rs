@@ -277,7 +277,7 @@ impl<'a> TimeoutWriter<'a> {
     }
 }
 
-fn is_same_client(one: &Participant, other: &Participant) -> bool {
+pub(crate) fn is_same_client(one: &Participant, other: &Participant) -> bool {
     let identity = |client: &Participant| {
         let document = &client.document;
         (

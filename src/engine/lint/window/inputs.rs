@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use super::{
-    brokers, error::SizingError, findings, flink, librdkafka, participant::Participant,
+    brokers, consumer, error::SizingError, findings, flink, librdkafka, participant::Participant,
     pipeline::LocatedPipeline, query::Query, sizer::Sizer, supplied, values,
 };
 use crate::{
     analysis::rule::BrokerFacts,
     base::version::VersionSet,
-    engine::lint::request::files::Input,
+    engine::lint::{request::files::Input, rules::deployed::DeployedClient},
     txn_window::{
         inputs::InputName,
         measurements::Measurements,
@@ -28,14 +28,18 @@ struct LatencyFile {
 }
 
 impl Sizer<'_> {
-    /// Builds one query for each release of a pipeline.
+    /// Builds one query for each release of a pipeline. `client` supplies the broker and the consumer that were not named.
     pub(crate) fn queries(
         &mut self,
         located: &Arc<LocatedPipeline>,
         mut participants: Vec<Participant>,
         releases: VersionSet,
-        mut facts: BrokerFacts,
+        client: Option<&DeployedClient>,
     ) -> Result<Vec<Query>, SizingError> {
+        let mut facts = self.broker_facts(located, &participants)?;
+        if let Some(client) = client.filter(|_| facts == *BrokerFacts::NONE) {
+            facts.clone_from(&client.brokers);
+        }
         if self.flags.broker.is_none() {
             self.project_brokers.fill_missing_limits(&mut facts, &participants, located, &self.lookup);
         }
@@ -51,6 +55,8 @@ impl Sizer<'_> {
         let known =
             findings::with_broker_max(facts.clone(), maximum.map(|Duration(duration)| duration.millis));
         let found = findings::check_files(&participants, known, driver, &self.lookup.here);
+        let named = participants.len();
+        let unknown_poll = client.and_then(|client| consumer::add_paired(&mut participants, client, driver));
         let query = |release| {
             let mut request = Request::new(release);
             request.driver = driver;
@@ -70,7 +76,11 @@ impl Sizer<'_> {
                 ..request.into()
             };
             flink::add_inputs(&mut query, &participants);
-            values::add_inputs(&mut query.request, &participants);
+            if query.request.sources.get(InputName::MaxPollInterval).is_none() {
+                query.request.notes.extend(unknown_poll.clone());
+            }
+            values::add_inputs(&mut query.request, &participants[..named]);
+            values::add_paired_consumer(&mut query.request, participants.get(named));
             if let Some(measured) = &measured {
                 measured.add_inputs(&mut query);
             }

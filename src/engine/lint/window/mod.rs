@@ -2,6 +2,7 @@
 
 pub(crate) mod brokers;
 mod check;
+mod consumer;
 mod edit;
 mod error;
 mod files;
@@ -35,7 +36,7 @@ pub(crate) use {
     sizer::{Sizer, input_for},
 };
 pub(crate) use {
-    edit::{TimeoutEdits, write_timeouts},
+    edit::{TimeoutEdits, is_same_client, write_timeouts},
     overview::{Acceptance, Overview},
     participant::Participant,
     supplied::takes_precedence,

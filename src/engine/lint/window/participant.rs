@@ -14,7 +14,7 @@ use crate::{
         document::{Document, Entry, Host},
         reader::is_source_code,
     },
-    kafka::{KeyId, Role, Value, key},
+    kafka::{Role, Value, key},
     model::{
         classify::{classify, classify_as},
         resolve::{ClientConfig, Closeness, ResolvedClient},
@@ -93,9 +93,7 @@ impl Participant {
     }
 
     pub(crate) fn is_transactional(&self) -> bool {
-        let name = key::TRANSACTIONAL_ID.counterpart(self.document.family()).map_or("", KeyId::name);
-        self.document.last(name).is_some()
-            || self.document.framework_settings().iter().any(|given| given.key == name)
+        self.document.has_transactional_id()
     }
 
     /// Whether the client may be transactional. False only if it certainly has no transactional id.
@@ -122,10 +120,11 @@ impl Participant {
         Some(read(config, clients.iter().find(is_main).or_else(|| clients.iter().find(writes_records))?))
     }
 
-    /// Returns the `max.poll.interval.ms` of a framework's input consumer.
+    /// Returns the `max.poll.interval.ms` of a consumer, or of a framework's input consumer.
     pub(crate) fn poll_interval(&self, release: Version) -> Option<Millis> {
         let configs = ClientConfig::all(&self.document, &classify_as(&self.document, self.role, ""), false);
-        let clients = configs.first()?.resolve(release);
+        let written = configs.first()?.as_written();
+        let clients = written.as_ref().unwrap_or(&configs[0]).resolve(release);
         let consumer = clients
             .iter()
             .find(|client| client.effective.role == Role::Consumer && client.handles_application_records())?;

@@ -11,7 +11,7 @@ use super::{
     transactional::is_transactional,
 };
 use crate::{
-    analysis::rule::{BrokerFacts, ListedClient},
+    analysis::rule::ListedClient,
     base::{sort::sorted_unique, text::join_and},
     engine::lint::{
         Error, NoNotices,
@@ -183,11 +183,7 @@ impl SavedWindow {
             },
             |client| client.listed.clone(),
         );
-        let mut facts = sizer.broker_facts(&self.located, &participants)?;
-        if let Some(client) = client.filter(|_| facts == *BrokerFacts::NONE) {
-            facts.clone_from(&client.brokers);
-        }
-        let queries = sizer.queries(&self.located, participants, listed.releases, facts)?;
+        let queries = sizer.queries(&self.located, participants, listed.releases, client)?;
         Ok((!queries.is_empty()).then(|| SizedClient { listed, id: client.map(|client| client.id), queries }))
     }
 }

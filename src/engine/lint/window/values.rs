@@ -80,6 +80,8 @@ pub(super) fn add_inputs(request: &mut Request, parts: &[Participant]) {
     if let Some(producer) = parts.iter().find(|part| part.role == Role::Producer) {
         if Host::of(&producer.document) == Some(Host::Spring) {
             request.driver.get_or_insert(Driver::Spring);
+            // The service may only send.
+            request.without_default.extend(chosen_driver.is_none().then_some(InputName::MaxPollInterval));
         }
         add_first_set_value(request, parts, InputName::Timeout, &[(Role::Producer, TIMEOUT)]);
         let release = request.client;
@@ -118,6 +120,33 @@ pub(super) fn add_inputs(request: &mut Request, parts: &[Participant]) {
             request.notes.push(Note::warning(message).at(entry.source().name(), entry.line));
         }
     }
+}
+
+/// Adds the poll interval of a consumer that the user did not name. Its value counts as it is written, even below an
+/// outside source.
+pub(super) fn add_paired_consumer(request: &mut Request, consumer: Option<&Participant>) {
+    let (input, release) = (InputName::MaxPollInterval, request.client);
+    let Some((consumer, interval)) = consumer.and_then(|one| Some((one, one.poll_interval(release)?))) else {
+        return;
+    };
+    request.driver.get_or_insert(Driver::Loop);
+    let value = InputValue::of(consumer, "max.poll.interval.ms", release);
+    let origin = value.entry.map_or_else(
+        || Origin::Release(format!("the consumer's default: not set in {}", consumer.input.shown)),
+        |entry| Origin::File {
+            place: format!("{}:{}", entry.source().name(), entry.line),
+            key: entry.raw_key().into(),
+        },
+    );
+    if value.is_overridable {
+        if request.sources.get(input).is_some() && value.entry.is_none() {
+            return;
+        }
+        request
+            .notes
+            .push(Note::info("max.poll.interval.ms is checked as written; it may differ at run time"));
+    }
+    request.sources.offer_time(input, interval, origin);
 }
 
 /// Returns the key that sets the timeout in the owner's file, or the key to add if it is not set.

@@ -280,6 +280,7 @@ fn build_client(
             .cloned()
             .collect(),
         late_commit: poll_loops::late_commit(code, scanned.file),
+        offset_links: super::offset_calls::offset_links(code, module),
         uses_application: code.uses_spring_properties(),
         ..LayeredClient::new(&site.source, LayerBuilder { code, documents, scenario, variations }.layers())
     };

@@ -12,7 +12,7 @@ use super::{
     },
 };
 use crate::{
-    input::client::{Caveat, ClientLayer, LayerSetting, LayerValue, LayeredClient, Listener},
+    input::client::{Caveat, ClientLayer, LayerSetting, LayerValue, LayeredClient, Listener, OffsetRoute},
     input::code::{
         ir::{Expr, ExprKind, Function, Name, simple_name},
         jvm::SPRING,
@@ -41,6 +41,7 @@ pub(super) struct Listeners {
     /// there are no such calls.
     max_direct_arguments: Option<usize>,
     manual_modes: Vec<ManualAckMode>,
+    has_plain_containers: bool,
     /// The caveats of asynchronous listeners, each with the listener's name and factory.
     caveats: Vec<(String, Option<Provider>, Vec<Caveat>)>,
     /// Whether listeners or containers have properties that are unknown or cannot be attributed to one
@@ -75,6 +76,7 @@ impl Listeners {
         };
         let mut listeners = Self {
             has_one_factory,
+            has_plain_containers: wiring.has_plain_containers,
             read_only_external_topics: super::topics::are_disjoint(module) == Some(true),
             max_direct_arguments: max_create_consumer_arguments(module, scanned),
             ..Self::default()
@@ -183,6 +185,7 @@ impl Listeners {
     /// Returns the consumer that a direct `createConsumer` call creates. Only a listener container disables
     /// auto-commit, so that default is removed.
     fn direct_consumer(&self, mut client: LayeredClient, arguments: usize) -> LayeredClient {
+        client.offset_links.retain(|link| link.route != OffsetRoute::ListenerContainer);
         client.name = client.nested_name(Some(CREATE_CONSUMER.into()));
         for layer in &mut client.layers {
             layer.settings.retain(|setting| {
@@ -198,6 +201,9 @@ impl Listeners {
     }
 
     fn container_consumers(&self, mut factory: LayeredClient) -> Vec<LayeredClient> {
+        factory
+            .offset_links
+            .retain(|link| !self.has_plain_containers || link.route != OffsetRoute::ListenerContainer);
         factory.reads_only_external_topics = self.read_only_external_topics;
         // `None` stands for the listeners that share the factory's client.
         let caveats_of = |listener: Option<&str>, factory: &LayeredClient| -> Vec<Caveat> {

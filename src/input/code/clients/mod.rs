@@ -20,6 +20,7 @@ mod libraries;
 mod listeners;
 mod lookup;
 mod micronaut;
+mod offset_calls;
 mod plugins;
 mod poll_loops;
 mod problems;

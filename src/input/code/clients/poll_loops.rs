@@ -18,7 +18,7 @@ use crate::{
     kafka::Role,
 };
 
-const POLLS: &[&str] = &["poll", "consume", "Poll", "ReadMessage"];
+pub(super) const POLLS: &[&str] = &["poll", "consume", "Poll", "ReadMessage"];
 const COMMITS: &[&str] = &["commit", "commitSync", "commitAsync", "Commit", "CommitMessage", "CommitOffsets"];
 
 /// The members of a record or a batch that do not give its contents, in lower case.
@@ -92,22 +92,22 @@ fn may_switch_modes(code: &CodeClient, file: &SourceFile) -> bool {
 
 /// A call of a function or method.
 #[derive(Clone)]
-struct Call<'a> {
-    receiver: Option<&'a Expr>,
-    name: &'a str,
-    arguments: Vec<&'a Expr>,
-    span: Span,
+pub(super) struct Call<'a> {
+    pub receiver: Option<&'a Expr>,
+    pub name: &'a str,
+    pub arguments: Vec<&'a Expr>,
+    pub span: Span,
 }
 
 impl<'a> Call<'a> {
-    fn of(expression: &'a Expr) -> Option<Self> {
+    pub(super) fn of(expression: &'a Expr) -> Option<Self> {
         let ExprKind::Call(callee, arguments) = &expression.kind else { return None };
         let receiver = if let ExprKind::Member(owner, _) = &callee.kind { Some(&**owner) } else { None };
         let arguments = arguments.iter().map(|argument| &argument.value).collect();
         Some(Self { receiver, name: callee.last_name()?, arguments, span: expression.span })
     }
 
-    fn all(code: &'a Expr) -> impl Iterator<Item = Self> {
+    pub(super) fn all(code: &'a Expr) -> impl Iterator<Item = Self> {
         code.descendants().filter_map(Self::of)
     }
 

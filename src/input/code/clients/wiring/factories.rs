@@ -44,6 +44,8 @@ const SENDING_ANNOTATIONS: [&str; 2] = ["RetryableTopic", "SendTo"];
 #[derive(Default)]
 pub(in super::super) struct Wiring {
     pub declared: DeclaredClients,
+    /// Whether the listeners use container factories of the application that have no transaction manager.
+    pub has_plain_containers: bool,
     /// The roles for which a factory bean replaces Spring Boot's.
     pub replaced: Vec<Role>,
     /// The roles for which it is unknown whose factory is used.
@@ -200,6 +202,14 @@ impl Wiring {
     /// Records who provides the producer factory. Returns whether Spring Boot's is used, if that is known.
     fn wire_producers(&mut self, cx: &Context<'_>) -> Option<bool> {
         let Context { index, surroundings, .. } = cx;
+        self.has_plain_containers = cx.uses_boot_container() == Some(false)
+            && !index.has_any(&[
+                "ConcurrentKafkaListenerContainerFactoryConfigurer",
+                "kafkaAwareTransactionManager",
+                "setKafkaAwareTransactionManager",
+                "setTransactionManager",
+                "containerProperties.transactionManager",
+            ]);
         let (factories, templates) = (index.of_type(&PRODUCER_FACTORIES), index.of_type(&TEMPLATES));
         if factories.iter().any(|bean| bean.is_certain()) {
             self.replaced.push(Role::Producer);

@@ -1,0 +1,113 @@
+//! Pairs a transactional producer with the consumers whose offsets it commits.
+
+use std::collections::HashMap;
+
+use crate::{
+    engine::lint::load::loaded::{ClientId, LoadedFile},
+    input::{
+        client::{LayeredClient, OffsetRoute},
+        document::Document,
+    },
+    kafka::Role,
+};
+
+/// How sure it is that a producer commits the offsets of some consumers.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Pairing {
+    /// Code or a framework sends their offsets to the producer, or the user named them.
+    Known,
+    /// The service sends offsets to a transaction, but several clients may be meant.
+    Ambiguous,
+    /// They only run beside the producer, and count if `--for` says that it has a consumer.
+    Nearby,
+}
+
+/// The clients that each service creates.
+pub(super) struct ServiceClients<'a>(HashMap<&'a str, Vec<Member<'a>>>);
+
+#[derive(Clone, Copy)]
+struct Member<'a> {
+    id: ClientId,
+    role: Role,
+    document: &'a Document,
+}
+
+impl<'a> ServiceClients<'a> {
+    pub(super) fn of(files: &'a [LoadedFile]) -> Self {
+        let mut services = HashMap::<_, Vec<_>>::new();
+        for (file, loaded) in files.iter().enumerate().filter(|(_, file)| file.has_clients()) {
+            for (part, document) in loaded.parts().iter().enumerate() {
+                if document
+                    .client()
+                    .is_some_and(|client| client.is_unused || client.is_test || client.is_unattached())
+                {
+                    continue;
+                }
+                let id = ClientId { file, part };
+                let members = loaded.client(id).classification.roles().into_iter().map(|role| Member {
+                    id,
+                    role,
+                    document,
+                });
+                services.entry(&*document.identity().service).or_default().extend(members);
+            }
+        }
+        Self(services)
+    }
+
+    pub(super) fn consumers_of(&self, id: ClientId, producer: &Document) -> (Pairing, Vec<ClientId>) {
+        let mut peers = self.0.get(&*producer.identity().service).cloned().unwrap_or_default();
+        peers.retain(|peer| {
+            peer.document
+                .client()
+                .zip(producer.client())
+                .is_none_or(|(one, other)| may_run_together(one, other))
+        });
+        let (mut pairing, mut paired) = (Pairing::Nearby, Vec::new());
+        for link in producer.client().into_iter().flat_map(|client| &client.offset_links) {
+            let (producers, is_producer_known) = users(&peers, &link.route, Role::Producer);
+            let (consumers, is_consumer_known) = users(&peers, &link.route, Role::Consumer);
+            if !producers.contains(&id) || consumers.is_empty() {
+                continue;
+            }
+            if is_producer_known && is_consumer_known {
+                paired.extend(consumers);
+            } else {
+                pairing = Pairing::Ambiguous;
+            }
+        }
+        if !paired.is_empty() {
+            return (Pairing::Known, paired);
+        }
+        (pairing, peers.iter().filter(|peer| peer.role == Role::Consumer).map(|peer| peer.id).collect())
+    }
+}
+
+/// Returns the clients of a role that may use a route, and whether they are known to.
+fn users(peers: &[Member<'_>], route: &OffsetRoute, role: Role) -> (Vec<ClientId>, bool) {
+    let (mut certain, mut possible) = (Vec::new(), Vec::new());
+    for peer in peers.iter().filter(|peer| peer.role == role) {
+        let mut links = peer.document.client().into_iter().flat_map(|client| &client.offset_links);
+        match links.find(|link| link.route == *route) {
+            Some(link) if link.is_certain => certain.push(peer.id),
+            Some(_) if role == Role::Consumer || peer.document.has_transactional_id() => possible.push(peer),
+            _ => {}
+        }
+    }
+    if !certain.is_empty() {
+        return (certain, true);
+    }
+    let name = |peer: &Member<'_>| peer.document.identity().id(Some(role), None);
+    (
+        possible.iter().map(|peer| peer.id).collect(),
+        possible.iter().all(|peer| name(peer) == name(possible[0])),
+    )
+}
+
+/// Whether two clients of a service share a profile and a container. A client without either runs in all.
+fn may_run_together(one: &LayeredClient, other: &LayeredClient) -> bool {
+    let (own, others) = (&one.profiles.active, &other.profiles.active);
+    let shares_profile = own.is_empty() || others.is_empty() || own.iter().any(|name| others.contains(name));
+    shares_profile
+        && one.container.as_ref().zip(other.container.as_ref()).is_none_or(|(own, other)| own == other)
+}

@@ -1,0 +1,43 @@
+//! Chooses the consumer whose poll interval bounds a producer's transactions.
+
+use std::sync::Arc;
+
+use super::participant::Participant;
+use crate::{
+    engine::lint::rules::{deployed::DeployedClient, offset_pairs::Pairing},
+    kafka::Role,
+    txn_window::{driver::Driver, inputs::InputName, note::Note},
+};
+
+/// Adds the client's consumer to `participants`, unless the user named one. Of several, it takes the one with the
+/// shortest poll interval. Returns a warning if a poll interval may matter but is unknown.
+pub(super) fn add_paired(
+    participants: &mut Vec<Participant>,
+    client: &DeployedClient,
+    driver: Option<Driver>,
+) -> Option<Note> {
+    let has = |role| participants.iter().any(|one| one.role == role);
+    if has(Role::Consumer) || !has(Role::Producer) {
+        return None;
+    }
+    let unchecked = |reason: &str| {
+        let message = format!(
+            "max.poll.interval.ms was not checked, because {reason}; specify it with --max-poll-interval"
+        );
+        Note::warning(message).about(InputName::MaxPollInterval)
+    };
+    match (driver, client.pairing) {
+        (Some(Driver::Loop | Driver::Spring), _) | (None, Pairing::Known) => {}
+        (None, Pairing::Ambiguous) => {
+            return Some(unchecked("it is unknown which consumer's offsets this producer commits"));
+        }
+        _ => return None,
+    }
+    let release = client.listed.releases.newest()?;
+    let consumers = client.consumers.iter().filter(|(_, document)| document.family() == release.family());
+    let consumers = consumers
+        .map(|(task, document)| Participant::new(Role::Consumer, task, &task.input, Arc::clone(document)));
+    let (known, unknown): (Vec<_>, Vec<_>) = consumers.partition(|one| one.poll_interval(release).is_some());
+    participants.extend(known.into_iter().min_by_key(|one| one.poll_interval(release)));
+    unknown.first().map(|one| unchecked(&format!("its value in {} is unknown", one.input.shown)))
+}
