@@ -7,6 +7,9 @@ use proptest::{option, prelude::*, sample::select, test_runner::RngSeed};
 use super::{flink_job, hook::misfits, run_in};
 use crate::{project::Project, sample::sample_size};
 
+const COMPOSE_BROKER: &str = "services:\n  dev:\n    image: apache/kafka:3.9.1\n    environment:\n      \
+    KAFKA_PROCESS_ROLES: broker\n      KAFKA_TRANSACTION_MAX_TIMEOUT_MS: 7200000\n";
+
 #[derive(Clone, Copy, Debug)]
 enum Application {
     Plain,
@@ -28,6 +31,8 @@ struct Case {
     broker_max: Option<u32>,
     saved: String,
     is_repository: bool,
+    has_consumer: bool,
+    has_compose_broker: bool,
 }
 
 impl Case {
@@ -39,6 +44,7 @@ impl Case {
                 .unwrap_or_default()
         };
         let (interval, plain) = (self.interval * 1000, format!("transactional.id=a\n{}", timeout("")));
+        let consumer = |text: String| if self.has_consumer { text } else { String::new() };
         match self.application {
             Application::Plain => ("producer = 'a/p.properties'", vec![("a/p.properties", plain)]),
             Application::Loop => (
@@ -56,7 +62,10 @@ impl Case {
                         "a/application.properties",
                         "spring.kafka.producer.transaction-id-prefix=a\n\
                          spring.kafka.producer.properties.transaction.timeout.ms=450000\n"
-                            .into(),
+                            .to_owned()
+                            + &consumer(format!(
+                                "spring.kafka.consumer.properties.max.poll.interval.ms={interval}\n"
+                            )),
                     ),
                 ],
             ),
@@ -91,8 +100,13 @@ impl Case {
                 let code = format!(
                     "import java.util.Properties;\nimport org.apache.kafka.clients.producer.KafkaProducer;\n\
                      class A {{\n  void run() {{\n    Properties p = new Properties();\n    \
-                     p.put(\"transactional.id\", \"a\");\n{}    new KafkaProducer<>(p);\n  }}\n}}\n",
-                    put.unwrap_or_default()
+                     p.put(\"transactional.id\", \"a\");\n{}    var out = new KafkaProducer<>(p);\n{}  }}\n}}\n",
+                    put.unwrap_or_default(),
+                    consumer(format!(
+                        "    var in = new org.apache.kafka.clients.consumer.KafkaConsumer<>(\
+                         java.util.Map.of(\"max.poll.interval.ms\", \"{interval}\"));\n    \
+                         out.sendOffsetsToTransaction(offsets, in.groupMetadata());\n"
+                    ))
                 );
                 ("producer = 'a/A.java'", vec![("a/A.java", code)])
             }
@@ -117,6 +131,9 @@ impl Case {
                 "ops/server.properties",
                 format!("process.roles=broker\ntransaction.max.timeout.ms={maximum}000\n"),
             );
+        }
+        if self.has_compose_broker {
+            project.write("compose.yaml", COMPOSE_BROKER);
         }
         project
     }
@@ -147,8 +164,15 @@ fn case(application: Application) -> impl Strategy<Value = Case> {
     let releases = select(&["3.9.1", "3.3.1,4.1.2", "auto"][..]);
     let timeout = option::weighted(0.8, select(&[60, 300, 450, 450, 470, 900, 1_000][..]));
     let broker_max = option::weighted(0.4, select(&[300, 900, 3_600][..]));
-    (releases, timeout, select(&[10, 30, 100][..]), broker_max, saved_inputs(), any::<bool>()).prop_map(
-        move |(releases, timeout, interval, broker_max, saved, is_repository)| Case {
+    (releases, timeout, select(&[10, 30, 100][..]), broker_max, saved_inputs(), any::<[bool; 3]>()).prop_map(
+        move |(
+            releases,
+            timeout,
+            interval,
+            broker_max,
+            saved,
+            [is_repository, has_consumer, has_compose_broker],
+        )| Case {
             application,
             releases,
             timeout,
@@ -156,6 +180,8 @@ fn case(application: Application) -> impl Strategy<Value = Case> {
             broker_max,
             saved,
             is_repository,
+            has_consumer,
+            has_compose_broker,
         },
     )
 }
@@ -185,7 +211,7 @@ fn check_and_txn_window_agree() {
                 .rfind(|name| case.files().0.lines().next().unwrap().contains(name))
                 .unwrap();
             prop_assert_eq!(!misfits(&project.json(&format!("check {writer}"))).is_empty(), is_reported);
-            for path in ["", ".", writer] {
+            for path in ["", ".", "a", "--pipeline a", writer] {
                 let run = run_in(&project, &format!("{path} --check"));
                 prop_assert_eq!(run.status, i32::from(is_reported), "{}: {}{}", path, run.out, run.err);
             }
@@ -200,4 +226,25 @@ fn check_and_txn_window_agree() {
         runner.run(&case(application), agree).unwrap_or_else(|error| panic!("{error}"));
     }
     assert_eq!(verdicts.into_inner().len(), 2, "the cases must include both verdicts");
+}
+
+#[test]
+fn both_commands_use_the_deployed_broker_without_a_saved_window() {
+    for (timeout, maximum, is_rejected) in [(3_600_000, 3_600_000, false), (450_000, 120_000, true)] {
+        let project = Project::repository(&[
+            ("a/producer.properties", &super::ledger_producer(timeout)),
+            ("ops/server.properties", &format!("process.roles=broker\ntransaction.max.timeout.ms={maximum}")),
+            ("compose.yaml", COMPOSE_BROKER),
+        ]);
+        for path in ["a", "a/producer.properties"] {
+            let check = project.run_line(&format!("{path} --format concise"));
+            assert_eq!(
+                [check.status, run_in(&project, &format!("{path} --check")).status],
+                [i32::from(is_rejected); 2]
+            );
+            assert_eq!(check.out.contains("ops/server.properties:2"), is_rejected, "{}", check.out);
+        }
+        project.write("ackward.toml", "preset = '2026.5'");
+        assert_eq!(project.run_line("a").status, 0);
+    }
 }

@@ -12,7 +12,7 @@ use crate::{
     analysis::finding::{Edit, FileId, Finding},
     analysis::report::FindingFacts,
     analysis::report::{Causes, Reach},
-    analysis::rule::{Evaluation, Violation, with_profile_suffix},
+    analysis::rule::{Evaluation, Rule, Violation, rule, with_profile_suffix},
     analysis::suppress::{self, Suppressed},
     base::sort::sorted_unique,
     base::source::Span,
@@ -34,6 +34,7 @@ use crate::{
         window::{WindowResults, WindowViolation},
     },
     input::document::describe_environments,
+    txn_window::inputs::BROKER_MAX_KEY,
 };
 
 /// The findings in one file.
@@ -151,7 +152,7 @@ pub(crate) fn collect(
     (findings, evaluations)
 }
 
-/// Adds the findings of the saved windows, and drops those that assume a broker maximum although one is saved.
+/// Adds the findings of the saved windows, and drops those that assume a broker maximum although it is known.
 fn add_window_results(
     all: &mut Vec<ClientViolation>,
     windows: &mut WindowResults,
@@ -159,8 +160,9 @@ fn add_window_results(
     lookup: &Lookup,
 ) {
     all.retain(|found| {
-        found.violation.finding.rule != "transaction-timeout-above-default-maximum"
-            || !windows.with_broker_max.contains(&found.client)
+        !windows.with_broker_max.contains(&found.client)
+            || rule(found.violation.finding.rule).and_then(Rule::assumed_broker_setting)
+                != Some(BROKER_MAX_KEY)
     });
     all.extend(windows.violations.drain(..).map(|WindowViolation { client, violation, problems }| {
         ClientViolation { problems, ..ClientViolation::new(violation, client, true) }

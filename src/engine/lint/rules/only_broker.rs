@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// Returns the settings common to all brokers under `roots`, provided that exactly one non-test file defines
-/// brokers.
+/// brokers. A Compose file counts only if no other file defines any.
 pub(crate) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<BrokerFacts> {
     let (file_system, here) = (&*lookup.file_system, &lookup.here);
     let mut inputs =
@@ -28,9 +28,25 @@ pub(crate) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<Br
         !reader::is_source_code(&input.shown)
             && !lookup.is_excluded_or_test(&normalize_path(input.path(here)))
     });
-    let read = |input| shared_settings(&reader::read(files::read_in(file_system, &input, here).ok()?));
-    let mut brokers = parallel::map(inputs, read).into_iter().flatten();
-    brokers.next().filter(|_| brokers.next().is_none())
+    let read = |input| files::read_in(file_system, input, here).ok();
+    // Callers only need the limits of transactions, and most projects set neither.
+    let limits = [
+        "transaction.max",
+        "transaction.abort",
+        "TRANSACTION_MAX",
+        "TRANSACTION_ABORT",
+        "transaction_max",
+        "transaction_abort",
+    ];
+    inputs.iter().filter_map(read).find(|source| source.contains_any(&limits))?;
+    let brokers = parallel::map(inputs.iter().collect(), |input| {
+        let source = read(input)?;
+        Some((reader::is_compose(&source), shared_settings(&reader::read(source))?))
+    });
+    let (local, deployed): (Vec<_>, Vec<_>) =
+        brokers.into_iter().flatten().partition(|(is_compose, _)| *is_compose);
+    let [(_, only)] = <[_; 1]>::try_from(if deployed.is_empty() { local } else { deployed }).ok()?;
+    Some(only)
 }
 
 /// Whether a file defines brokers.

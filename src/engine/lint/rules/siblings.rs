@@ -175,7 +175,7 @@ pub(crate) fn unpaired_producer_notes(files: &[LoadedFile], context: &Context) -
     });
     let broker_note = without_broker.split_first().map(|((first, broker), rest)| {
         format!(
-            "no broker is known for {first}{}, so broker limits were not checked; pass its file, such as {broker}, with --broker",
+            "no broker is known for {first}{}, so most broker limits were not checked; pass its file, such as {broker}, with --broker",
             and_more(rest.len())
         )
     });

@@ -6,6 +6,7 @@ use std::{
 };
 
 use super::{
+    broker_maximum,
     error::SizingError,
     query::Query,
     rejection::{Rejected, WindowViolation},
@@ -39,7 +40,7 @@ pub(crate) struct WindowResults {
     pub(crate) gaps: Vec<(ClientId, Gap)>,
     /// The clients in `gaps` whose timeout the files do not decide.
     pub(crate) without_timeout: HashSet<ClientId>,
-    /// The clients whose saved window has a broker maximum, so that the default one does not matter.
+    /// The clients whose broker maximum is saved or defined in the project, so that the default one does not matter.
     pub(crate) with_broker_max: HashSet<ClientId>,
     /// The pipelines that are invalid, by the file of their clients.
     pub(crate) errors: Vec<(Input, Error)>,
@@ -68,17 +69,34 @@ impl SavedWindows {
         request: &FileRequest,
         context: &Context,
     ) -> WindowResults {
+        let no_flags = Pipeline::default();
+        let mut sizer =
+            Sizer::new(request.lookup.without_gate(), &no_flags, None).with_brokers(context.facts.as_ref());
+        let mut results = self.check_saved(&mut sizer, inventory, request, context);
+        for (client, violations) in
+            broker_maximum::check(&mut sizer, inventory, context, &results.with_broker_max)
+        {
+            results.with_broker_max.insert(client);
+            results.violations.extend(violations);
+        }
+        results
+    }
+
+    fn check_saved(
+        &self,
+        sizer: &mut Sizer<'_>,
+        inventory: &Inventory,
+        request: &FileRequest,
+        context: &Context,
+    ) -> WindowResults {
         let mut results = WindowResults::default();
         if self.is_empty() {
             return results;
         }
         let writers: BTreeSet<_> = self.writers().collect();
         let producers = DeployedClients::of(inventory, context, &[], |path| writers.contains(path));
-        let no_flags = Pipeline::default();
-        let mut sizer =
-            Sizer::new(request.lookup.without_gate(), &no_flags, None).with_brokers(context.facts.as_ref());
         let (mut all, mut rejected) = (Vec::new(), Vec::new());
-        for (located, clients) in self.size(&mut sizer, &producers, &[], |_| true) {
+        for (located, clients) in self.size(sizer, &producers, &[], |_| true) {
             let Some((_, writer)) = located.writer() else { continue };
             let input = input_at(&writer, request);
             match clients {
@@ -96,7 +114,7 @@ impl SavedWindows {
                 continue;
             };
             let maximum = client.newest().request.sources.get(InputName::BrokerMax);
-            results.with_broker_max.extend(maximum.filter(|own| own.origin.is_override()).map(|_| id));
+            results.with_broker_max.extend(maximum.filter(|own| own.origin.is_explicit()).map(|_| id));
             let gap = |reason: &str| {
                 let reason = format!("pipeline {}: {reason}", located.name);
                 (in_writer, Gap::new("saved-window", "saved windows", reason))
@@ -141,7 +159,7 @@ impl SavedWindows {
         results.gaps.dedup_by(|(one, gap), (other, known)| (one.file, gap) == (other.file, known));
         let advised = rejected.iter().filter_map(|one| one.advised.as_ref());
         let timeouts: Vec<_> = advised.map(|(query, _, timeout)| (*query, *timeout)).collect();
-        results.violations.extend(rejected.iter().map(|one| one.violation(&sizer, &timeouts, inventory)));
+        results.violations.extend(rejected.iter().map(|one| one.violation(sizer, &timeouts, inventory)));
         results
     }
 }

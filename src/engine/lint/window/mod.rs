@@ -1,5 +1,6 @@
 //! Step 4: derives the inputs of a client's transaction window from flags, `ackward.toml` and its files, and solves it.
 
+mod broker_maximum;
 pub(crate) mod brokers;
 mod check;
 mod consumer;

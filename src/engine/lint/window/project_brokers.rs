@@ -39,11 +39,13 @@ impl ProjectBrokers {
     }
 }
 
-/// Returns the paths to search for a broker: the client's repository, or else the directory of its pipeline, or else
+/// Returns the paths to search for a broker: the client's repository, or else the directory of its `ackward.toml`, or else
 /// the requested directories.
 fn search_roots(client: &Participant, located: &LocatedPipeline, lookup: &Lookup) -> Vec<PathBuf> {
     let top = &client.applied.project.top;
-    let top = if top.parent().is_none() && located.config_path.is_some() { &located.directory } else { top };
+    let nearest = client.applied.project.layers.first().map(|layer| &layer.folder);
+    let configured = located.config_path.as_ref().map(|_| &located.directory).or(nearest);
+    let top = configured.filter(|_| top.parent().is_none()).unwrap_or(top);
     if lookup.isolated || top.parent().is_none() {
         let is_directory = |path: &&PathBuf| lookup.file_system.kind(path) == Some(FileKind::Directory);
         return lookup.roots.iter().filter(is_directory).cloned().collect();

@@ -169,7 +169,7 @@ pub(super) fn scan(path: &Path, files: &Files) -> Option<Source> {
     files.scan(path).ok()
 }
 
-pub(super) fn is_compose(source: &Source) -> bool {
+pub(crate) fn is_compose(source: &Source) -> bool {
     source.bytes().starts_with(b"services:")
         || source.contains_any(&["\nservices:", "\u{feff}services:"])
         || source.file_name().contains("compose") && source.contains_any(&["include:"])

@@ -10,6 +10,7 @@ mod project_tree;
 mod workers;
 
 pub(super) use assembler::Deployments;
+pub(crate) use directory::is_compose;
 pub(crate) use environments::containers_running;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use environments::linked_variables;
