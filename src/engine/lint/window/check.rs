@@ -29,7 +29,10 @@ use crate::{
     input::document::Gap,
     kafka::key,
     txn_window::{advice::Solution, answer::SolveError, inputs::InputName, sources::Origin},
-    workspace::{git::display_path_in, project::Pipeline},
+    workspace::{
+        git::display_path_in,
+        project::{Pipeline, preset::Edition},
+    },
 };
 
 /// The results of the saved windows in one pass. File ids are indices into the inventory.
@@ -135,8 +138,11 @@ impl SavedWindows {
                 }
                 Ok(solved) if solved.iter().all(|(_, solution)| solution.passes()) => {
                     let unread = solved.iter().find_map(|(_, solution)| solution.answer().unread.first());
+                    let input = unread
+                        .map(|(input, _)| *input)
+                        .or(lacks_poll_interval(client.newest()).then_some(InputName::MaxPollInterval));
                     results.gaps.extend(
-                        unread.map(|(input, _)| gap(&format!("the {} is not certain", input.description()))),
+                        input.map(|input| gap(&format!("the {} is not certain", input.description()))),
                     );
                 }
                 Ok(solved) => rejected.push(Rejected::new(located, client, id, solved)),
@@ -172,6 +178,13 @@ fn is_timeout_unknown(query: &Query, solution: &Solution) -> bool {
     answer.judgement.is_none()
         || !answer.origin(InputName::Timeout).is_some_and(Origin::is_override)
             && layers.any(|layer| layer.open_keys.is_some() && layer.is_open_for(timeout))
+}
+
+/// Whether a consumer's poll interval may bound the window but is unknown. Older presets do not report this.
+fn lacks_poll_interval(query: &Query) -> bool {
+    query.owner().is_some_and(|owner| owner.applied.settings.preset.value.includes(Edition::V2026_6))
+        && query.request.sources.get(InputName::MaxPollInterval).is_none()
+        && query.request.notes.iter().any(|note| note.about == Some(InputName::MaxPollInterval))
 }
 
 fn input_at(path: &Path, request: &FileRequest) -> Input {
