@@ -88,6 +88,10 @@ pub(crate) struct ListedClient {
     pub(crate) declared: DeclaredFacts,
     /// Whether a producer's retry can write a record twice. `None` if that is unknown.
     pub(crate) duplicates_on_retry: Option<bool>,
+    /// Whether the client has a transactional id, but no saved window.
+    pub(crate) needs_window: bool,
+    /// The transaction timeout as written, in milliseconds, on the newest release.
+    pub(crate) transaction_timeout: Option<i64>,
     /// The reason why the client's guarantees could not be determined, if any.
     pub(crate) unread: Option<String>,
 }
@@ -156,6 +160,8 @@ impl ListedClient {
             placeholder_defaults: Vec::new(),
             declared: DeclaredFacts::default(),
             duplicates_on_retry: None,
+            needs_window: false,
+            transaction_timeout: None,
             unread: None,
         }
     }
@@ -233,6 +239,13 @@ impl ListedClient {
             .take_if(|known| Some(*known) != client.effective.guarantees.duplicates_on_retry);
         self.guarantees.iter_mut().for_each(|listed| listed.add_release(client, written));
     }
+}
+
+/// Returns whether a client's settings make it transactional, and its timeout.
+fn transaction_facts(ResolvedClient { effective, .. }: &ResolvedClient<'_>) -> (bool, Option<i64>) {
+    let has_id = effective.guarantees.transactional == Some(true)
+        || effective.withdrawn.contains(&DeliveryGuarantee::Transactional);
+    (has_id, effective.certain_value(key::TRANSACTION_TIMEOUT_MS).and_then(Value::as_number))
 }
 
 fn release_if_failing(client: &ResolvedClient<'_>) -> VersionSet {
@@ -360,6 +373,8 @@ impl<'a> ResolvablePart<'a> {
             new.failing_on = release_if_failing(client);
             new.group = group.map(Setting::display_value);
             new.duplicates_on_retry = client.effective.guarantees.duplicates_on_retry;
+            (new.needs_window, new.transaction_timeout) =
+                written.as_ref().map_or_else(|| transaction_facts(client), transaction_facts);
             (new.role, new.releases) = (Some(role), VersionSet::one(client.effective.version));
             listed.extend(Some(new).filter(|new| !new.guarantees.is_empty()));
         });

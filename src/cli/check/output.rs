@@ -7,7 +7,9 @@ use crate::{
     analysis::finding::{Finding, Severity},
     analysis::report::Report,
     base::sort::group_by_key,
+    base::text::shell_word,
     cli::{CliError, Terminal, terminal::write_to_file},
+    engine::lint::files::InputSource,
     engine::lint::{GateResult, Notices, Run},
     render::{
         TextStyle,
@@ -134,8 +136,23 @@ fn write_format(
         for paragraph in verdict.paragraphs().into_iter().chain(fixable) {
             writeln!(out, "{}", style.fill(&paragraph, "", "  "))?;
         }
+        let release =
+            args.reading.release.client.as_ref().map(|spec| format!(" --client {}", shell_word(spec)));
+        if let Some(hint) =
+            verdict.sizing_hint(&release.unwrap_or_default()).filter(|_| may_suggest_sizing(args, run))
+        {
+            // The line is not wrapped, so that its command can be copied.
+            writeln!(out, "{hint}")?;
+        }
     }
     Ok(0)
+}
+
+/// Whether to name `txn-window`. A hook would repeat that on every commit, and standard input has no path to name.
+fn may_suggest_sizing(args: &CheckArgs, run: &Run) -> bool {
+    let is_hook = args.known.diff_base.is_some()
+        || ["PRE_COMMIT", "GIT_INDEX_FILE"].iter().any(|name| std::env::var_os(name).is_some());
+    !is_hook && run.tasks.iter().all(|task| matches!(task.input.place, InputSource::Disk(_)))
 }
 
 /// Writes the number of findings per rule, most frequent first.

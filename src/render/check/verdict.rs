@@ -1,6 +1,9 @@
 //! The closing summary of the text output: the findings, the clients checked, and anything omitted.
 
-use std::collections::{BTreeSet, HashSet};
+use std::{
+    collections::{BTreeSet, HashSet},
+    path::Path,
+};
 
 use super::{
     exceptions::count_suppressed,
@@ -14,7 +17,7 @@ use crate::{
         suppress::SuppressedBy,
     },
     base::{
-        sort::group_by_key,
+        sort::{group_by_key, sorted_unique},
         text::{self, and_more, pluralize_with_verb},
         version::VersionSet,
     },
@@ -22,6 +25,7 @@ use crate::{
     kafka::{DeliveryGuarantee, Role},
     model::{classify::Kind, effective::Era},
     render::{effective::role_name, escaped, guarantees::distinct_clients, join_and, pluralize},
+    txn_window::millis::Millis,
     workspace::{build_files::is_build_file, project::FILE_NAME},
 };
 
@@ -106,6 +110,30 @@ impl RunVerdict<'_> {
             (files, all) if files == all => format!("Found {counts} in {checked}."),
             (files, _) => format!("Found {counts} in {files} of {checked}."),
         }
+    }
+
+    /// Returns the line that names the command to size the producers without a saved window. `flags` ends that command.
+    pub(crate) fn sizing_hint(&self, flags: &str) -> Option<String> {
+        let mut rows: Vec<_> =
+            self.clients.iter().filter(|client| client.needs_window && !client.is_redundant).collect();
+        rows.retain(|client| client.evidence != EvidenceLevel::Test && client.identity.rendered.is_none());
+        let first = rows.first().filter(|_| !self.is_incomplete)?;
+        let timeouts = sorted_unique(rows.iter().map(|client| client.transaction_timeout.map(Millis::new)));
+        let state = match timeouts[..] {
+            [None] => "The transaction timeout is unknown".into(),
+            [Some(only)] => format!("The transaction timeout is {only}"),
+            [Some(min), .., Some(max)] => format!("The transaction timeouts are {min} to {max}"),
+            _ => "Some transaction timeouts are unknown".into(),
+        };
+        let common = Path::new(&first.path)
+            .ancestors()
+            .find(|above| rows.iter().all(|client| Path::new(&client.path).starts_with(above)));
+        let path = common.and_then(Path::to_str).filter(|path| !path.is_empty()).unwrap_or(".");
+        let pronoun = if timeouts.len() == 1 { "it" } else { "them" };
+        Some(format!(
+            "{state}; size {pronoun} with `ackward txn-window {}{flags}`.",
+            escaped(&text::shell_word(path))
+        ))
     }
 
     /// Describes how many displayed findings can be fixed, and with which flags.
@@ -258,10 +286,15 @@ fn describe_states(clients: &[&ListedClient]) -> String {
     if counts.is_empty() { String::new() } else { format!(", {}", join_and(&counts)) }
 }
 
-/// Describes a client's failure to start, or else a producer's idempotence. The number orders the states.
+/// Describes a client's failure to start, or else whether a producer is transactional or idempotent. The number orders the states.
 fn client_state(client: &ListedClient) -> Option<(u8, String)> {
     if let Some(failure) = client.describe_failure() {
         return Some((5, failure));
+    }
+    match client.answers(DeliveryGuarantee::Transactional) {
+        [Some(true), _] => return Some((0, "transactional".into())),
+        [None, Some(true)] => return Some((1, "transactional as written".into())),
+        _ => {}
     }
     let lacking = client.releases_lacking(DeliveryGuarantee::Idempotent);
     Some(match client.has_guarantee(DeliveryGuarantee::Idempotent) {

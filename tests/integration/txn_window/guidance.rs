@@ -18,3 +18,31 @@ fn explain_gives_the_cure() {
         assert!(out.contains(cure) && !out.contains("remove transactional.id"), "{out}");
     }
 }
+
+#[test]
+fn check_names_the_solver_until_a_window_is_saved_but_not_in_a_hook() {
+    let project = Project::repository(&[("producer.properties", &super::ledger_producer(450_000))]);
+    project.commit();
+    let out = project.run_line("check").out;
+    assert!(out.contains("transactional."), "{out}");
+    assert!(
+        out.ends_with(
+            "The transaction timeout is 450 s; size it with `ackward txn-window producer.properties`.\n"
+        ),
+        "{out}"
+    );
+    let under_pre_commit = crate::project::Run::of(project.command(&["check"]).env("PRE_COMMIT", "1"), b"");
+    for run in [under_pre_commit, project.run_line("--diff-base HEAD"), project.run_line("--quiet")] {
+        assert!(run.status == 0 && !run.out.contains("txn-window"), "{}", run.out);
+    }
+    project.write("ackward.toml", super::LEDGER_PIPELINE);
+    assert!(!project.run_line("check").out.contains("txn-window"));
+    project.write("my jobs/job.sql", super::flink_job("", 900_000));
+    project.write("my jobs/producer.properties", "transactional.id=b");
+    assert!(
+        project
+            .run_line("check")
+            .out
+            .contains("60 s to 900 s; size them with `ackward txn-window 'my jobs'`")
+    );
+}

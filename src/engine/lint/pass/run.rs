@@ -139,7 +139,7 @@ impl Pass {
         let mut windows = saved.check(&inventory, request, context);
         let (mut findings, evaluations) =
             findings::collect(&inventory, context, &request.lookup, &mut windows);
-        let WindowResults { gaps, mut errors, .. } = windows;
+        let WindowResults { gaps, mut errors, sized, .. } = windows;
         harmful_fixes::remove_harmful_fixes(&mut findings, &inventory, &context.here);
         let is_piped = |file: &&LoadedFile| matches!(file.task.input.place, InputSource::Given(_));
         let run = Run {
@@ -174,6 +174,9 @@ impl Pass {
             skipped,
             errors,
         };
+        for client in pass.clients.iter_mut().filter(|client| client.needs_window) {
+            client.needs_window = !sized.contains(&client.id());
+        }
         let ids = pass.list_files(&inventory, &findings);
         pass.keep_files_with_weak_values(&inventory, &ids);
         pass.add_findings(findings, &ids);

@@ -313,6 +313,9 @@ fn list_parts(file: &LoadedFile, context: &Context, is_listed: impl Fn(usize) ->
             let releases = applied.releases_for(part);
             client.declared.has_release = releases.from == ReleaseOrigin::Settings;
             client.declared.is_complete = applied.complete && part.client().is_some();
+            // Without this rule, saved windows are not looked up.
+            client.needs_window &=
+                applied.selection.rules.contains(FileRule::TransactionTimeoutDoesNotFit.into());
             client.release_reason = releases.because;
         }
         clients.retain(|client| is_listed(client.part));

@@ -45,6 +45,8 @@ pub(crate) struct WindowResults {
     pub(crate) without_timeout: HashSet<ClientId>,
     /// The clients whose broker maximum is saved or defined in the project, so that the default one does not matter.
     pub(crate) with_broker_max: HashSet<ClientId>,
+    /// The ids of the clients that have a saved window.
+    pub(crate) sized: HashSet<String>,
     /// The pipelines that are invalid, by the file of their clients.
     pub(crate) errors: Vec<(Input, Error)>,
 }
@@ -111,6 +113,7 @@ impl SavedWindows {
             }
         }
         for (located, input, client) in &all {
+            results.sized.insert(client.listed.id());
             // A gap is listed under the pipeline's file, because the client's own may be a rendered one.
             let in_writer = inventory.index_named(&input.shown).map(|file| ClientId { file, part: 0 });
             let Some((id, in_writer)) = client.id.or(in_writer).zip(in_writer.or(client.id)) else {
