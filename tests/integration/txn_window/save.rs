@@ -175,3 +175,14 @@ fn saving_says_whether_the_window_can_be_checked() {
     project.write("producer.properties", "transactional.id=a\ntransaction.timeout.ms=${env:T}\n");
     assert!(run_in(&project, "--restart 180s --save").err.contains("cannot confirm the window"));
 }
+
+#[test]
+fn a_removed_key_keeps_its_comments() {
+    let project = super::ledger(450_000);
+    project.write("ackward.toml", format!("{}# agreed\ntimeout = '9m' # in May\n", super::LEDGER_PIPELINE));
+    run_in(&project, "producer.properties --timeout 450s --save").completed();
+    assert_eq!(
+        project.read("ackward.toml"),
+        format!("{}# agreed\n# timeout = '9m' # in May\n", super::LEDGER_PIPELINE)
+    );
+}

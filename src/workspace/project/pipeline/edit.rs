@@ -1,6 +1,6 @@
 //! Writes pipelines to the text of an `ackward.toml`, keeping its comments and order.
 
-use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, Table, TableLike, Value};
+use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, RawString, Table, TableLike, Value};
 
 /// New values for some keys of one pipeline.
 #[derive(Default)]
@@ -61,6 +61,7 @@ impl PipelineEdit {
         }
         let empty =
             if is_inline { Item::Value(InlineTable::new().into()) } else { Item::Table(Table::new()) };
+        let is_on_lines = pipeline.get("transaction").is_some_and(Item::is_table);
         let Some(inputs) = pipeline.entry("transaction").or_insert(empty).as_table_like_mut() else { return };
         for (key, value) in &self.inputs {
             match value {
@@ -69,7 +70,7 @@ impl PipelineEdit {
                     set(inputs, key, value.parse().unwrap_or_else(|_| value.into()));
                 }
                 Some(value) => set(inputs, key, value.into()),
-                None => drop(inputs.remove(key)),
+                None => remove(inputs, key, is_on_lines),
             }
         }
     }
@@ -83,4 +84,18 @@ fn set(table: &mut dyn TableLike, key: &str, mut value: Value) {
     } else {
         table.insert(key, Item::Value(value));
     }
+}
+
+/// Removes a key. If it has a line of its own with comments, that line becomes a comment too.
+fn remove(table: &mut dyn TableLike, name: &str, is_on_own_line: bool) {
+    if let Some((mut key, item)) = table.get_key_value_mut(name).filter(|_| is_on_own_line) {
+        let (above, value) = (
+            key.leaf_decor().prefix().and_then(RawString::as_str).unwrap_or_default().to_owned(),
+            item.to_string(),
+        );
+        if (above.contains('#') || value.contains('#')) && !value.contains('\n') {
+            return key.leaf_decor_mut().set_prefix(above + "# ");
+        }
+    }
+    table.remove(name);
 }
