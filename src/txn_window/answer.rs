@@ -131,11 +131,13 @@ impl Answer {
             }
         }
         sources.fill_defaults();
-        unread.retain(|(input, _)| {
+        unread.retain(|(input, question)| {
             // A timeout from a file remains uncertain if unread settings may replace it.
             let is_definitive =
                 if *input == InputName::Timeout { Origin::is_override } else { Origin::is_explicit };
-            sources.get(*input).is_none_or(|winner| !is_definitive(&winner.origin))
+            let is_open = sources.get(*input).is_none_or(|winner| !is_definitive(&winner.origin));
+            notes.retain(|note| is_open || note != question);
+            is_open
         });
         let inputs = sources.inputs().map_err(|names| {
             match unread.iter().find(|(unread, _)| names.contains(unread)) {

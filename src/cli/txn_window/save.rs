@@ -65,8 +65,16 @@ pub(super) fn write(
     for saved in sizing.save(clients, args.files.pipeline.as_deref())? {
         terminal.note(&format!("saved pipeline {} in {}", saved.name, saved.path));
     }
-    let is_uncertain =
-        |client: &ToSave<'_>| client.query.solve().is_ok_and(|solution| !solution.answer().unread.is_empty());
+    let is_uncertain = |ToSave { query, .. }: &ToSave<'_>| {
+        let is_contradicted = |input: &InputName| {
+            query.supplied.iter().any(|(name, own)| {
+                name == input
+                    && query.request.sources.get(*input).is_some_and(|typed| typed.value != own.value)
+            })
+        };
+        query.request.unread.iter().any(|(input, _)| is_contradicted(input))
+            || query.solve().is_ok_and(|solution| !solution.answer().unread.is_empty())
+    };
     if clients.iter().any(is_uncertain) {
         terminal.warning("`ackward check` cannot confirm the window, because the files leave a value uncertain; set it there, or save it with its flag, such as --timeout");
     } else {

@@ -192,8 +192,12 @@ impl Sizing {
             let supplied = query.supplied.iter().find(|(name, _)| *name == input).map(|(_, own)| own.value);
             match query.request.sources.get(input) {
                 Some(typed) if matches!(typed.origin, Origin::Flag(_) | Origin::Prompt) => {
-                    let is_supplied = supplied
-                        .is_some_and(|own| own == typed.value || takes_precedence(input, own, typed.value));
+                    // An equal timeout confirms one that an outside source may replace.
+                    let confirms = input == InputName::Timeout
+                        && query.request.unread.iter().any(|(unread, _)| *unread == input);
+                    let is_supplied = supplied.is_some_and(|own| {
+                        own == typed.value && !confirms || takes_precedence(input, own, typed.value)
+                    });
                     keys.push((input.name(), (!is_supplied).then(|| typed.value.as_flag())));
                 }
                 Some(_) => {}

@@ -186,3 +186,19 @@ fn a_removed_key_keeps_its_comments() {
         format!("{}# agreed\n# timeout = '9m' # in May\n", super::LEDGER_PIPELINE)
     );
 }
+
+#[test]
+fn a_saved_timeout_confirms_the_one_below_an_outside_source() {
+    let base = "spring.config.import=vault://\nspring.kafka.producer.transaction-id-prefix=a\nspring.kafka.consumer.group-id=a\n";
+    let line = "spring.kafka.producer.properties.transaction.timeout.ms=";
+    for written in [String::new(), format!("{line}450000")] {
+        let project = Project::repository(&[("application.properties", &format!("{base}{written}"))]);
+        run_in(&project, &format!(". {} --save", super::LEDGER)).completed();
+        assert_eq!(run_in(&project, "--check").status, 2);
+        run_in(&project, ". --timeout 450s --save").completed();
+        let run = run_in(&project, "--check");
+        assert!(run.status == 0 && !run.out.contains("--timeout"), "{}{}", run.out, run.err);
+        project.write("application.properties", format!("{base}{line}60000"));
+        assert_eq!(run_in(&project, "--check").status, 1);
+    }
+}
