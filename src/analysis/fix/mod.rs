@@ -20,9 +20,9 @@ pub(crate) use self::references::References;
 pub(crate) use self::verify::verify_comments;
 pub(crate) use self::verify::{SideEffect, verify, verify_fixes};
 #[cfg(feature = "system")]
-pub(crate) use self::write::write_report;
-#[cfg(feature = "system")]
 pub use self::write::{WriteError, write_new, write_over};
+#[cfg(feature = "system")]
+pub(crate) use self::write::{create_new, write_report};
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::fix::*;
 use crate::{analysis::finding::Finding, base::source::Source, input::document::Document, input::reader};

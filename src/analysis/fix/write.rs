@@ -74,14 +74,25 @@ pub fn write_new(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
         Ok(old) => write_over(path, &old, bytes),
         Err(error) if error.kind() == io::ErrorKind::NotFound => {
             let _guard = WriteGuard::acquire();
-            let mut file = temp_file_next_to(path, 0o666)?;
-            file.write_all(bytes)?;
-            file.as_file().sync_data()?;
-            file.persist(path).map_err(|error| error.error)?;
+            new_temp_file(path, bytes)?.persist(path).map_err(|error| error.error)?;
             Ok(())
         }
         Err(error) => Err(error.into()),
     }
+}
+
+/// Atomically creates a file. Fails if it exists.
+pub(crate) fn create_new(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
+    let _guard = WriteGuard::acquire();
+    new_temp_file(path, bytes)?.persist_noclobber(path).map_err(|error| error.error)?;
+    Ok(())
+}
+
+fn new_temp_file(path: &Path, bytes: &[u8]) -> io::Result<NamedTempFile> {
+    let mut file = temp_file_next_to(path, 0o666)?;
+    file.write_all(bytes)?;
+    file.as_file().sync_data()?;
+    Ok(file)
 }
 
 /// Writes a report atomically, so that a full disk leaves the previous one. A path that cannot be replaced is written

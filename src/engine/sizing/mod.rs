@@ -4,6 +4,8 @@
 //! [`Notices`](crate::lint::Notices).
 
 #[cfg(feature = "system")]
+mod config_file;
+#[cfg(feature = "system")]
 mod fix;
 mod options;
 mod pipelines;

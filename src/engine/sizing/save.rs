@@ -1,19 +1,20 @@
 //! Saves the inputs that the user entered for clients as pipelines in `ackward.toml`.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
-    fs, io,
+    collections::BTreeSet,
     path::{Path, PathBuf},
 };
 
 use strum::VariantArray as _;
 
-use super::options::Sizing;
+use super::{
+    config_file::{EditedConfig, lock_directories},
+    options::Sizing,
+};
 use crate::{
-    analysis::fix::write_new,
-    base::source::{Source, normalize_path, relative_path, slash_path},
+    base::source::{normalize_path, relative_path, slash_path},
     engine::lint::{
-        Error, NoNotices, files, load_clients,
+        NoNotices, files, load_clients,
         window::{LocatedPipeline, Participant, Query, SizingError, takes_precedence},
     },
     input::document::Document,
@@ -22,7 +23,7 @@ use crate::{
     txn_window::{inputs::InputName, sources::Origin},
     workspace::{
         git::display_path,
-        project::{Config, FILE_NAME, pipeline::edit::PipelineEdit},
+        project::{FILE_NAME, pipeline::edit::PipelineEdit},
     },
 };
 
@@ -55,6 +56,29 @@ impl Sizing {
         clients: &[ToSave<'_>],
         name: Option<&str>,
     ) -> Result<Vec<SavedPipeline>, SizingError> {
+        let configs: BTreeSet<_> =
+            self.targets(clients, name)?.into_iter().map(|target| target.config).collect();
+        let _locks = lock_directories(&configs);
+        // Another process may have taken a name while this one waited.
+        let targets = self.targets(clients, name)?;
+        let edited = configs.iter().map(|config| {
+            EditedConfig::new(config, &self.here, |text| {
+                targets
+                    .iter()
+                    .filter(|target| target.config == *config)
+                    .try_fold(text.to_owned(), |text, target| target.edit.apply(&text))
+            })
+        });
+        edited.collect::<Result<Vec<_>, _>>()?.into_iter().try_for_each(EditedConfig::write)?;
+        let saved = |target: Target| SavedPipeline {
+            path: display_path(&target.config, &self.here),
+            name: target.edit.name,
+        };
+        Ok(targets.into_iter().map(saved).collect())
+    }
+
+    /// Plans one pipeline for each client that no earlier one covers.
+    fn targets(&self, clients: &[ToSave<'_>], name: Option<&str>) -> Result<Vec<Target>, SizingError> {
         let mut clients: Vec<_> = clients.iter().collect();
         // A base file comes before its profiles, so that one pipeline covers them all.
         clients.sort_by_key(|client| client.query.writer().map_or(0, |writer| self.files_of(writer).len()));
@@ -73,26 +97,7 @@ impl Sizing {
                 targets.push(self.target(client, name, &targets)?);
             }
         }
-        let mut texts = BTreeMap::new();
-        for Target { config, edit, .. } in &targets {
-            let path = display_path(config, &self.here);
-            let text = texts.remove(config).map_or_else(|| read_config(config, &path), Ok)?;
-            let text = edit.apply(&text).map_err(|cause| Error::Write {
-                path: path.clone().into(),
-                error: io::Error::other(cause),
-            })?;
-            Config::parse(&Source::new(path, text.clone().into())).map_err(Error::from)?;
-            texts.insert(config, text);
-        }
-        for (config, text) in texts {
-            write_new(config, text.as_bytes())
-                .map_err(|error| Error::Mend { path: display_path(config, &self.here), error })?;
-        }
-        let saved = |target: Target| SavedPipeline {
-            path: display_path(&target.config, &self.here),
-            name: target.edit.name,
-        };
-        Ok(targets.into_iter().map(saved).collect())
+        Ok(targets)
     }
 
     /// Returns the absolute paths of the files that configure a participant.
@@ -235,13 +240,6 @@ impl Sizing {
         };
         Ok(writer.role == Role::MirrorMaker
             || loaded.iter().any(|(task, document)| task.input.shown == input.shown && changes(document)))
-    }
-}
-
-fn read_config(path: &Path, shown: &str) -> Result<String, Error> {
-    match fs::read_to_string(path) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(String::new()),
-        read => read.map_err(|error| Error::Read { path: shown.into(), error }),
     }
 }
 

@@ -202,3 +202,22 @@ fn a_saved_timeout_confirms_the_one_below_an_outside_source() {
         assert_eq!(run_in(&project, "--check").status, 1);
     }
 }
+
+#[cfg(unix)]
+#[test]
+fn first_saves_at_the_same_time_keep_every_pipeline() {
+    let project = Project::repository(&[]);
+    let files: Vec<_> = (0..8).map(|index| format!("{index}/application.properties")).collect();
+    for file in &files {
+        // The services have the same name, so their pipelines compete for it.
+        project.write(file, "spring.application.name=a\nspring.kafka.producer.transaction-id-prefix=a");
+    }
+    std::thread::scope(|scope| {
+        for file in &files {
+            let project = &project;
+            scope.spawn(move || run_in(project, &format!("{file} {} --save", super::LEDGER)).completed());
+        }
+    });
+    let saved = project.read("ackward.toml");
+    assert!(files.iter().all(|file| saved.contains(file)), "{saved}");
+}

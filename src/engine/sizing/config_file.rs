@@ -1,0 +1,61 @@
+//! Edits an `ackward.toml` without losing what another process writes at the same time.
+
+use std::{
+    collections::BTreeSet,
+    fs::{self, File},
+    io,
+    path::{Path, PathBuf},
+};
+
+use crate::{
+    analysis::fix::{create_new, write_over},
+    base::source::Source,
+    engine::lint::Error,
+    workspace::{git::display_path, project::Config},
+};
+
+/// Waits until no other save uses the directories of these files. The files themselves may not exist yet.
+///
+/// Where a directory cannot be locked, as on Windows, [`EditedConfig::write`] reports a conflict instead.
+pub(super) fn lock_directories(configs: &BTreeSet<PathBuf>) -> Vec<File> {
+    let directories: BTreeSet<_> =
+        configs.iter().filter_map(|config| config.parent()?.canonicalize().ok()).collect();
+    directories.iter().flat_map(File::open).filter(|directory| directory.lock().is_ok()).collect()
+}
+
+/// A valid new text for an `ackward.toml`, which is not written yet.
+pub(super) struct EditedConfig<'a> {
+    path: &'a Path,
+    shown: String,
+    old: Option<String>,
+    new: String,
+}
+
+impl<'a> EditedConfig<'a> {
+    pub(super) fn new(
+        path: &'a Path,
+        working_dir: &Path,
+        edit: impl FnOnce(&str) -> Result<String, String>,
+    ) -> Result<Self, Error> {
+        let shown = display_path(path, working_dir);
+        let old = match fs::read_to_string(path) {
+            Ok(text) => Some(text),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => None,
+            Err(error) => return Err(Error::Read { path: shown, error }),
+        };
+        let new = edit(old.as_deref().unwrap_or_default())
+            .map_err(|cause| Error::Write { path: shown.clone().into(), error: io::Error::other(cause) })?;
+        Config::parse(&Source::new(shown.clone(), new.clone().into()))?;
+        Ok(Self { path, shown, old, new })
+    }
+
+    /// Writes the file, unless it changed after it was read.
+    pub(super) fn write(self) -> Result<(), Error> {
+        let written = match self.old {
+            Some(old) if old == self.new => Ok(()),
+            Some(old) => write_over(self.path, old.as_bytes(), self.new.as_bytes()),
+            None => create_new(self.path, self.new.as_bytes()),
+        };
+        written.map_err(|error| Error::Mend { path: self.shown, error })
+    }
+}
