@@ -38,6 +38,9 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
     }
     let (mut sizing, profiles) = (build_sizing(args)?, &args.files.profile);
     if args.save {
+        if sizing.repair_pipelines(terminal)? && sizing.is_empty() && !args.fix {
+            return Ok(Status::Clean);
+        }
         save::prepare(args, &mut sizing)?;
     }
     let has_directory = sizing.paths.iter().any(|path| path.is_dir());

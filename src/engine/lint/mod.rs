@@ -37,6 +37,7 @@ pub use compare::base_releases::BaseReleases;
 pub use compare::baseline::Baselines;
 pub use error::{Error, describe_io_error, did_you_mean};
 pub(crate) use load::loaded::LoadedFile;
+pub(crate) use load::moved_files::MissingFile;
 pub use load::reading::Reading;
 pub(crate) use load::reading::load_clients;
 pub use load::release_notices::note_releases;

@@ -9,6 +9,8 @@ mod config_file;
 mod fix;
 mod options;
 mod pipelines;
+#[cfg(feature = "system")]
+mod repair;
 mod requests;
 #[cfg(feature = "system")]
 mod save;

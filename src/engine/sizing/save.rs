@@ -23,7 +23,10 @@ use crate::{
     txn_window::{inputs::InputName, sources::Origin},
     workspace::{
         git::display_path,
-        project::{FILE_NAME, pipeline::edit::PipelineEdit},
+        project::{
+            FILE_NAME,
+            pipeline::{edit::PipelineEdit, role_key},
+        },
     },
 };
 
@@ -240,17 +243,6 @@ impl Sizing {
         };
         Ok(writer.role == Role::MirrorMaker
             || loaded.iter().any(|(task, document)| task.input.shown == input.shown && changes(document)))
-    }
-}
-
-const fn role_key(role: Role) -> &'static str {
-    match role {
-        Role::Consumer => "consumer",
-        Role::Streams => "streams",
-        Role::ConnectWorker => "worker",
-        Role::Connector => "connector",
-        Role::Broker => "broker",
-        _ => "producer",
     }
 }
 

@@ -221,3 +221,45 @@ fn first_saves_at_the_same_time_keep_every_pipeline() {
     let saved = project.read("ackward.toml");
     assert!(files.iter().all(|file| saved.contains(file)), "{saved}");
 }
+
+/// Runs the `txn-window` command that an error names.
+fn run_suggested_command(project: &Project, error: &str) {
+    let (_, rest) = error.split_once("`ackward txn-window ").expect(error);
+    assert_eq!(run_in(project, rest.split('`').next().unwrap()).status, 0, "{error}");
+}
+
+#[test]
+fn the_error_for_a_moved_file_gives_the_line_and_the_command() {
+    for new in ["a/producer.properties", "ledger.properties", "a/ledger.properties"] {
+        let project = super::ledger(450_000);
+        project.write("a/notes.txt", "");
+        project.commit();
+        project.git(&["mv", "producer.properties", new]);
+        let run = project.run_line(&format!("{new} --tracked --diff-base HEAD"));
+        assert!(
+            run.status == 2
+                && run.err.contains(&format!("`producer = \"{new}\"`"))
+                && !run.err.contains("weakened"),
+            "{}",
+            run.err
+        );
+        run_suggested_command(&project, &run.err);
+        assert_eq!(project.read("ackward.toml"), super::LEDGER_PIPELINE.replace("producer.properties", new));
+        let run = project.run_line("--tracked --diff-base HEAD");
+        assert!(run.status == 0 && !run.err.contains("weakened"), "{}", run.err);
+    }
+}
+
+#[test]
+fn a_deleted_file_leaves_its_pipeline_and_no_input_is_lost() {
+    let project = super::ledger(450_000);
+    project
+        .write("ackward.toml", super::LEDGER_PIPELINE.replace("\n\n", "\nconsumer = 'gone.properties'\n\n"));
+    run_suggested_command(&project, &project.run_line("check").err);
+    assert_eq!(project.read("ackward.toml"), super::LEDGER_PIPELINE);
+    std::fs::remove_file(project.path().join("producer.properties")).unwrap();
+    project.write("audit-producer.properties", "acks=all");
+    run_suggested_command(&project, &project.run_line("check").err);
+    assert_eq!(project.read("ackward.toml").replace("# ", ""), super::LEDGER_PIPELINE);
+    assert_eq!(project.run_line("check").status, 0);
+}

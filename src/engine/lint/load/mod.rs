@@ -6,6 +6,7 @@ mod families;
 pub(super) mod inventory;
 pub(super) mod links;
 pub(super) mod loaded;
+pub(super) mod moved_files;
 mod outside_sources;
 pub(super) mod overridden;
 mod oversized;

@@ -11,7 +11,6 @@ use crate::{
     analysis::rule::BrokerFacts,
     base::source::normalize_path,
     engine::lint::Error,
-    workspace::git::display_path_in,
     workspace::project::{Pipeline, Spanned},
 };
 
@@ -30,7 +29,12 @@ struct ResolvedPipeline {
 }
 
 impl Pipelines {
-    pub(crate) fn of<'a>(inputs: impl Iterator<Item = &'a Input>, lookup: &Lookup) -> Result<Self, Error> {
+    /// `missing_file` returns the error for a pipeline in a directory, if one of its files does not exist.
+    pub(crate) fn of<'a>(
+        inputs: impl Iterator<Item = &'a Input>,
+        lookup: &Lookup,
+        missing_file: impl Fn(&Pipeline, &Path) -> Option<String>,
+    ) -> Result<Self, Error> {
         let (mut projects, mut requested) = (BTreeMap::new(), HashSet::new());
         for input in inputs {
             let project = lookup.project_of(input)?;
@@ -57,11 +61,8 @@ impl Pipelines {
                 let invalid = |cause| {
                     Error::from(layer.error(pipeline, format!("pipeline {}: {cause}", pipeline.value.name)))
                 };
-                if let Some(missing) = members.iter().find(|member| !lookup.file_system.is_file(member)) {
-                    return Err(invalid(format!(
-                        "{}: no such file",
-                        display_path_in(&*lookup.file_system, missing, &lookup.here)
-                    )));
+                if let Some(cause) = missing_file(&pipeline.value, &layer.folder) {
+                    return Err(invalid(cause));
                 }
                 let origin = format!("{}:{}", layer.shown, layer.line(pipeline));
                 let facts =

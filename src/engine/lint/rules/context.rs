@@ -9,6 +9,7 @@ use crate::{
     analysis::suppress::{self, Suppressed},
     base::version::VersionSet,
     compat::engine::Retired,
+    engine::lint::load::moved_files::MissingFile,
     engine::lint::{
         Error, ReleaseOrigin,
         load::reading::Reading,
@@ -80,7 +81,9 @@ impl Context {
         Ok(Self {
             here: lookup.here.clone(),
             facts,
-            pipelines: Pipelines::of(inputs, lookup)?,
+            pipelines: Pipelines::of(inputs, lookup, |pipeline, directory| {
+                MissingFile::error(pipeline, &pipeline.name, directory, lookup)
+            })?,
             ..Self::default()
         })
     }

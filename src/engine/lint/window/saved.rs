@@ -15,7 +15,7 @@ use crate::{
     base::{sort::sorted_unique, text::join_and},
     engine::lint::{
         Error, NoNotices,
-        load::loaded::ClientId,
+        load::{loaded::ClientId, moved_files::MissingFile},
         request::file_request::FileRequest,
         rules::{
             deployed::{DeployedClient, DeployedClients},
@@ -80,11 +80,16 @@ impl SavedWindows {
         let windows = saved.flat_map(LocatedPipeline::split_by_writer).filter_map(|located| {
             let (pipeline, (_, writer)) = (&located.pipeline, located.writer()?);
             let latencies = pipeline.transaction.as_ref()?.latencies.as_deref();
-            let files =
-                pipeline.members().map(|(_, path)| path).chain(pipeline.broker.as_deref()).chain(latencies);
+            let files = pipeline.files().map(|(_, path)| path).chain(latencies);
+            // After a rename, a hook names only the new path.
+            let missing = MissingFile::all(pipeline, &located.directory, lookup).into_iter();
+            let moved = missing
+                .filter(|file| file.are_similar || lookup.gate.has_base)
+                .flat_map(|file| file.candidates);
             let is_requested = files
                 .map(|path| located.absolute(path))
                 .chain(located.config_file())
+                .chain(moved)
                 .any(|path| request.covers(&path))
                 || pipeline.broker.is_none() && *names_broker;
             Some(SavedWindow { located: located.into(), writer, is_requested })
@@ -139,8 +144,10 @@ impl SavedWindow {
         let Self { located, writer, is_requested } = self;
         let invalid = |cause: &str| Error::from(located.error(cause));
         let shown = display_path_in(&*sizer.lookup.file_system, writer, &sizer.lookup.here);
-        if !sizer.lookup.file_system.is_file(writer) {
-            return Err(invalid(&format!("{shown}: no such file")).into());
+        if let Some(cause) =
+            MissingFile::error(&located.pipeline, &located.name, &located.directory, &sizer.lookup)
+        {
+            return Err(invalid(&cause).into());
         }
         let mut clients: Vec<_> =
             producers.reading(writer).filter(|client| client.listed.role.is_some()).collect();
@@ -149,8 +156,12 @@ impl SavedWindow {
             clients.retain(|client| stable_id(&client.listed) == client.listed.identity.without_location(id));
             // `--profile` leaves out the clients of other profiles.
             if clients.is_empty() && sizer.lookup.profiles.is_none() {
-                let others =
-                    if known.is_empty() { String::new() } else { format!("; it has {}", join_and(&known)) };
+                let others = known
+                    .first()
+                    .map(|first| {
+                        format!("; it has {}, so write `id = {first:?}` or remove `id`", join_and(&known))
+                    })
+                    .unwrap_or_default();
                 return Err(invalid(&format!("{shown} has no producer with the id {id}{others}")).into());
             }
         } else if clients.is_empty() && !located.may_only_feed {

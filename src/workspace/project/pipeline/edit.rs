@@ -15,9 +15,10 @@ pub(crate) struct PipelineEdit {
 impl PipelineEdit {
     /// Returns `text` with the pipeline updated, or added at the end.
     pub(crate) fn apply(&self, text: &str) -> Result<String, String> {
-        let body = text.trim_start_matches('\u{feff}');
-        let mut document: DocumentMut =
-            body.parse().map_err(|error: toml_edit::TomlError| error.message().to_owned())?;
+        edit_document(text, |document, body| self.apply_to(document, body))
+    }
+
+    fn apply_to(&self, document: &mut DocumentMut, body: &str) -> String {
         let is_own = |table: &dyn TableLike| table.get("name").and_then(Item::as_str) == Some(&self.name);
         let is_updated = match document.get_mut("pipeline") {
             Some(Item::ArrayOfTables(tables)) => tables
@@ -34,11 +35,7 @@ impl PipelineEdit {
             }
             _ => false,
         };
-        let edited = if is_updated { document.to_string() } else { self.append_to(body) };
-        // toml_edit writes only line feeds.
-        let edited =
-            if body.contains("\r\n") { edited.replace("\r\n", "\n").replace('\n', "\r\n") } else { edited };
-        Ok(text[..text.len() - body.len()].to_owned() + &edited)
+        if is_updated { document.to_string() } else { self.append_to(body) }
     }
 
     /// Appends the pipeline as text, because toml_edit would put it above the file's last comments.
@@ -76,8 +73,23 @@ impl PipelineEdit {
     }
 }
 
+/// Parses `text` and returns what `edit` makes of it, with the same byte order mark and line endings.
+pub(super) fn edit_document(
+    text: &str,
+    edit: impl FnOnce(&mut DocumentMut, &str) -> String,
+) -> Result<String, String> {
+    let body = text.trim_start_matches('\u{feff}');
+    let mut document: DocumentMut =
+        body.parse().map_err(|error: toml_edit::TomlError| error.message().to_owned())?;
+    let edited = edit(&mut document, body);
+    // toml_edit writes only line feeds.
+    let edited =
+        if body.contains("\r\n") { edited.replace("\r\n", "\n").replace('\n', "\r\n") } else { edited };
+    Ok(text[..text.len() - body.len()].to_owned() + &edited)
+}
+
 /// Sets a key, and keeps the comments around its old value.
-fn set(table: &mut dyn TableLike, key: &str, mut value: Value) {
+pub(super) fn set(table: &mut dyn TableLike, key: &str, mut value: Value) {
     if let Some(old) = table.get_mut(key).and_then(Item::as_value_mut) {
         value.decor_mut().clone_from(old.decor());
         *old = value;
@@ -87,7 +99,7 @@ fn set(table: &mut dyn TableLike, key: &str, mut value: Value) {
 }
 
 /// Removes a key. If it has a line of its own with comments, that line becomes a comment too.
-fn remove(table: &mut dyn TableLike, name: &str, is_on_own_line: bool) {
+pub(super) fn remove(table: &mut dyn TableLike, name: &str, is_on_own_line: bool) {
     if let Some((mut key, item)) = table.get_key_value_mut(name).filter(|_| is_on_own_line) {
         let (above, value) = (
             key.leaf_decor().prefix().and_then(RawString::as_str).unwrap_or_default().to_owned(),

@@ -3,6 +3,8 @@
 
 #[cfg(feature = "system")]
 pub(crate) mod edit;
+#[cfg(feature = "system")]
+pub(crate) mod repair;
 mod values;
 
 use std::{
@@ -119,6 +121,23 @@ impl Pipeline {
         let connect = if self.connector.is_some() { Role::Connector } else { Role::ConnectWorker };
         let with_role = |role| self.members().filter(move |(own, _)| *own == role);
         [Role::Streams, connect, Role::Producer].into_iter().flat_map(with_role)
+    }
+
+    /// Returns the files of the clients and of the broker.
+    pub(crate) fn files(&self) -> impl Iterator<Item = (Role, &Path)> {
+        self.members().chain(self.broker.as_deref().map(|path| (Role::Broker, path)))
+    }
+}
+
+/// Returns the key of `[[pipeline]]` that names the file of a role.
+pub(crate) const fn role_key(role: Role) -> &'static str {
+    match role {
+        Role::Consumer => "consumer",
+        Role::Streams => "streams",
+        Role::ConnectWorker => "worker",
+        Role::Connector => "connector",
+        Role::Broker => "broker",
+        _ => "producer",
     }
 }
 

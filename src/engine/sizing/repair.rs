@@ -1,0 +1,84 @@
+//! Repairs the pipelines whose files were moved or deleted, as the first step of `--save`.
+
+use std::path::PathBuf;
+
+use super::{
+    config_file::{EditedConfig, lock_directories},
+    options::Sizing,
+};
+use crate::{
+    base::source::{normalize_path, relative_path},
+    engine::lint::{
+        MissingFile, Notices,
+        window::{LocatedPipeline, SizingError},
+    },
+    workspace::project::pipeline::{
+        repair::{comment_out, replace_path},
+        role_key,
+    },
+};
+
+impl Sizing {
+    /// Points pipelines to the new paths of their files. Returns whether anything was changed.
+    ///
+    /// A deleted file is dropped only from the pipeline that `--pipeline` names.
+    pub(crate) fn repair_pipelines(&self, notices: &mut dyn Notices) -> Result<bool, SizingError> {
+        let named = self.paths.iter().map(PathBuf::as_path).chain(self.said.files().map(|(_, path)| path));
+        let named: Vec<_> = named.map(|path| normalize_path(self.here.join(path))).collect();
+        let directory = named.iter().flat_map(|path| path.ancestors()).find(|path| path.is_dir());
+        let project = self.sizer(&[])?.lookup.project(directory.unwrap_or(&self.here))?;
+        let pipelines = project.enclosing_layers().flat_map(|(_, layer)| LocatedPipeline::all_in(layer));
+        let mut is_changed = false;
+        for located in
+            pipelines.filter(|located| self.pipeline.as_ref().is_none_or(|name| *name == located.name))
+        {
+            // A new lookup sees the earlier repairs, so that two pipelines do not take the same file.
+            for missing in MissingFile::all(&located.pipeline, &located.directory, &self.sizer(&[])?.lookup) {
+                let new =
+                    self.successor(&missing, &named).map(|path| relative_path(path, &located.directory));
+                if new.is_some()
+                    || self.pipeline.is_some() && named.is_empty() && missing.candidates.is_empty()
+                {
+                    notices.note(&self.repair(&located, &missing, new.as_deref())?);
+                    is_changed = true;
+                }
+            }
+        }
+        Ok(is_changed)
+    }
+
+    /// Returns the file that replaces a missing one: the only candidate under the `named` paths. Unless it resembles
+    /// the missing file, the user must name both it and the pipeline.
+    fn successor<'a>(&self, missing: &'a MissingFile, named: &[PathBuf]) -> Option<&'a PathBuf> {
+        let mut selected = missing
+            .candidates
+            .iter()
+            .filter(|path| named.is_empty() || named.iter().any(|root| path.starts_with(root)));
+        let only = selected.next().filter(|_| selected.next().is_none())?;
+        (missing.are_similar || self.pipeline.is_some() && named.contains(only)).then_some(only)
+    }
+
+    /// Replaces or removes one file of a pipeline, and describes the change.
+    fn repair(
+        &self,
+        located: &LocatedPipeline,
+        missing: &MissingFile,
+        new: Option<&str>,
+    ) -> Result<String, SizingError> {
+        let (config, name, old) =
+            (located.config_file().unwrap_or_default(), &located.name, missing.written.to_string_lossy());
+        let _locks = lock_directories(&[config.clone()].into());
+        if new.is_none() && located.pipeline.writers().map(|(_, path)| path).eq([&missing.written]) {
+            EditedConfig::new(&config, &self.here, |text| comment_out(text, name))?.write()?;
+            return Ok(format!("commented out pipeline {name}, because {old} no longer exists"));
+        }
+        EditedConfig::new(&config, &self.here, |text| {
+            replace_path(text, name, role_key(missing.role), &old, new)
+        })?
+        .write()?;
+        Ok(new.map_or_else(
+            || format!("removed {old} from pipeline {name}"),
+            |new| format!("replaced {old} with {new} in pipeline {name}"),
+        ))
+    }
+}

@@ -1,0 +1,65 @@
+//! Updates the text of an `ackward.toml` after a pipeline's file was moved or deleted.
+
+use toml_edit::{DocumentMut, Item, TableLike, Value};
+
+use super::edit::{edit_document, remove, set};
+
+/// Replaces the path `old` under a pipeline's `key` and in its plural, such as `producers`. Without `new`, removes it.
+pub(crate) fn replace_path(
+    text: &str,
+    name: &str,
+    key: &str,
+    old: &str,
+    new: Option<&str>,
+) -> Result<String, String> {
+    edit_document(text, |document, _| {
+        let Some(index) = position(document, name) else { return document.to_string() };
+        let item = &mut document["pipeline"][index];
+        let is_on_lines = item.is_table();
+        if let Some(pipeline) = item.as_table_like_mut() {
+            if pipeline.get(key).and_then(Item::as_str) == Some(old) {
+                match new {
+                    Some(new) => set(pipeline, key, new.into()),
+                    None => remove(pipeline, key, is_on_lines),
+                }
+            }
+            replace_in_list(pipeline, &format!("{key}s"), old, new);
+        }
+        document.to_string()
+    })
+}
+
+fn replace_in_list(pipeline: &mut dyn TableLike, key: &str, old: &str, new: Option<&str>) {
+    let Some(list) = pipeline.get_mut(key).and_then(Item::as_array_mut) else { return };
+    let Some(index) = list.iter().position(|path| path.as_str() == Some(old)) else { return };
+    match new {
+        Some(new) => list.replace(index, new),
+        None => list.remove(index),
+    };
+}
+
+/// Turns a pipeline into comments at the end of the file, so that its measurements are not lost.
+pub(crate) fn comment_out(text: &str, name: &str) -> Result<String, String> {
+    edit_document(text, |document, _| {
+        let mut removed = DocumentMut::new();
+        match (position(document, name), document.get_mut("pipeline")) {
+            (Some(index), Some(Item::ArrayOfTables(all))) => {
+                removed["pipeline"] = Item::ArrayOfTables([all.remove(index)].into_iter().collect());
+            }
+            (Some(index), Some(Item::Value(Value::Array(all)))) => {
+                removed["pipeline"] = Item::Value(Value::from_iter([all.remove(index)]));
+            }
+            _ => {}
+        }
+        let mut text = document.to_string();
+        for line in removed.to_string().lines() {
+            text.extend([if line.is_empty() || line.starts_with('#') { "" } else { "# " }, line, "\n"]);
+        }
+        text
+    })
+}
+
+fn position(document: &DocumentMut, name: &str) -> Option<usize> {
+    let mut all = (0..).map_while(|index: usize| document.get("pipeline")?.get(index));
+    all.position(|pipeline| pipeline.get("name").and_then(Item::as_str) == Some(name))
+}
