@@ -1,6 +1,12 @@
 //! Decides whether to keep the current timeout or to change it.
 
-use super::{answer::Answer, inputs::KEY_LIMIT, millis::Millis, note::Note};
+use super::{
+    answer::Answer,
+    inputs::{InputName, KEY_LIMIT},
+    millis::Millis,
+    note::Note,
+    sources::Origin,
+};
 
 /// The recommended action for the transaction timeout.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -103,6 +109,11 @@ impl Solution {
         let (answer, [min, max]) = (self.answer(), self.allowed);
         let [from, to] = [answer.window.required.max(min), answer.window.ceiling.min(max)];
         (from <= to && answer.has_transactions && self.obstacle.is_none()).then_some([from, to])
+    }
+
+    /// Whether the current timeout comes from a flag, the prompt or a pipeline.
+    pub(crate) fn has_given_timeout(&self) -> bool {
+        self.requested.origin(InputName::Timeout).is_some_and(Origin::is_override)
     }
 
     pub(crate) fn lowers_timeout(&self) -> bool {

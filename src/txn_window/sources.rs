@@ -71,7 +71,7 @@ impl fmt::Display for Origin {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Flag(flag) => write!(f, "--{flag}"),
-            Self::Prompt => f.write_str("answered"),
+            Self::Prompt => f.write_str("the prompt"),
             Self::Project { path, pipeline } => write!(f, "{path}, pipeline {pipeline}"),
             Self::File { place, key } => write!(f, "{place} ({key})"),
             Self::Measured(description) | Self::Release(description) | Self::Default(description) => {

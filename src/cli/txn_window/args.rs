@@ -255,6 +255,10 @@ impl From<&InputArgs> for Transaction {
 }
 
 impl WindowArgs {
+    pub(super) fn prints_text(&self) -> bool {
+        self.format == WindowFormat::Text && self.output_file().is_none()
+    }
+
     pub(super) fn output_file(&self) -> Option<&PathBuf> {
         self.output.as_ref().filter(|path| !is_stdout(path))
     }

@@ -6,30 +6,30 @@ mod hints;
 mod output;
 mod prompt;
 mod save;
+mod session;
+mod solve;
 mod terminal_input;
 
 use std::io::{self, IsTerminal};
 
 use args::WindowFormat;
 pub(super) use args::{InputArgs, WindowArgs};
+use session::Session;
+use solve::{query_error, solve, solve_by_release, solve_without_interval};
+use terminal_input::Prompter;
 
 use super::{CliError, Status, Terminal, reading, report_file::refuse_input};
 use crate::{
     analysis::rule::ListedClient,
     engine::{
         lint::Notices,
-        sizing::{self, Overview, Query, SizedClient, Sizing, Survey, ToSave},
+        sizing::{Overview, Query, SizedClient, Sizing, Survey, ToSave},
     },
     render::{
         escaped,
         txn_window::{exactly_once, overview},
     },
-    txn_window::{
-        advice::Solution,
-        answer::{Answer, SolveError},
-        inputs::InputName,
-        sources::Origin,
-    },
+    txn_window::{advice::Solution, answer::SolveError},
 };
 
 pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
@@ -135,12 +135,18 @@ fn solve_discovered_clients(
     let has_inputs =
         |client: &&SizedClient| client.newest().missing_inputs().is_empty() || !args.vary.is_empty();
     let (complete, incomplete): (Vec<_>, Vec<_>) = clients.iter().partition(has_inputs);
-    if args.save && (incomplete.is_empty() || !should_offer_prompt(args)) {
+    // `--fix` edits the clients that have their inputs without asking about the others.
+    let asks = should_offer_prompt(args) && (!args.fix || complete.is_empty());
+    let is_only = clients.len() == 1
+        && is_interactive(args)
+        && (args.diff || args.fix || args.format == WindowFormat::Svg);
+    if !incomplete.is_empty() && (asks || is_only) {
+        let status = prompt_for_client(args, sizing, &clients, &undecided, terminal)?;
+        return Ok(if is_complete { status } else { Status::Failed });
+    }
+    if args.save {
         save::require_one_client(args, sizing, &clients)?;
         incomplete.iter().try_for_each(|client| solve(client.newest()).map(drop))?;
-        if clients.is_empty() {
-            save::write(args, sizing, &[], terminal)?;
-        }
     }
     let needs_window = args.fix || args.diff || args.format == WindowFormat::Svg;
     let status = if !clients.is_empty() && (needs_window || incomplete.is_empty()) {
@@ -151,7 +157,7 @@ fn solve_discovered_clients(
         incomplete.iter().try_for_each(|client| solve(client.newest()).map(drop))?;
         status
     } else {
-        list_clients(args, sizing, &clients, &undecided, terminal)?
+        list_clients(args, &clients, &undecided, terminal)?
     };
     let unchecked =
         gate::Unchecked { incomplete: &incomplete, undecided: &undecided, has_clients: !clients.is_empty() };
@@ -159,10 +165,34 @@ fn solve_discovered_clients(
     Ok(if is_complete { status } else { Status::Failed })
 }
 
-/// Prints each client's window or overview, and offers to prompt for one client's missing inputs.
-fn list_clients(
+/// Asks for the missing inputs of one client, which the user chooses if there are several.
+fn prompt_for_client(
     args: &WindowArgs,
     sizing: &Sizing,
+    clients: &[SizedClient],
+    undecided: &[ListedClient],
+    terminal: &mut Terminal,
+) -> Result<Status, CliError> {
+    let mut prompter = Prompter::new(terminal)?;
+    let titles: Vec<_> =
+        clients.iter().map(|client| overview::title(&client.listed)).chain(["none".into()]).collect();
+    let index = if clients.len() == 1 {
+        writeln!(prompter.terminal.err(), "Sizing the transaction timeout of {}", escaped(&titles[0]))?;
+        Some(0)
+    } else {
+        list_clients(args, clients, undecided, prompter.terminal)?;
+        prompter.choose("size which client's timeout?", &titles)?
+    };
+    let Some(chosen) = index.and_then(|index| clients.get(index)) else { return Ok(Status::Clean) };
+    let shares_file = |other: &SizedClient| {
+        other.listed.id() != chosen.listed.id() && other.newest().reads(&chosen.listed.path)
+    };
+    Session { args, sizing, prompter }.run(chosen.newest().clone(), clients.iter().any(shares_file))
+}
+
+/// Prints each client's window or overview.
+fn list_clients(
+    args: &WindowArgs,
     clients: &[SizedClient],
     undecided: &[ListedClient],
     terminal: &mut Terminal,
@@ -172,20 +202,6 @@ fn list_clients(
         overviews.push(Overview::of(client).map_err(|error| query_error(client.newest(), error))?);
     }
     output::print_overviews(args, &overviews, undecided, terminal)?;
-    if should_offer_prompt(args) && !clients.is_empty() {
-        terminal.flush()?;
-        if let Some(index) =
-            prompt::choose_client(clients.iter().map(|client| overview::title(&client.listed)), terminal)?
-        {
-            let (chosen, mut query) = (&clients[index].listed, clients[index].newest().clone());
-            let shares_file =
-                |other: &SizedClient| other.listed.id() != chosen.id() && other.newest().reads(&chosen.path);
-            if prompt::run_interactive(&mut query, false, args.verbose, terminal)?.is_some() {
-                let client = ToSave { query: &query, is_one_of_several: clients.iter().any(shares_file) };
-                save::offer(args, sizing, client, terminal)?;
-            }
-        }
-    }
     if args.check && !overviews.iter().all(Overview::passes) {
         return Ok(Status::Findings);
     }
@@ -196,63 +212,45 @@ fn list_clients(
 fn solve_all(
     args: &WindowArgs,
     sizing: &Sizing,
-    pipelines: Vec<Vec<Query>>,
+    mut pipelines: Vec<Vec<Query>>,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
-    let (mut solutions, mut advice, mut is_printed) = (Vec::new(), Vec::new(), args.diff);
-    let (mut partial, mut unsaved, is_only) = (Vec::new(), Vec::new(), pipelines.len() == 1);
-    for mut queries in pipelines {
-        for query in &mut queries {
-            query.request.vary.clone_from(&args.vary);
-            if args.save {
-                query.request.sources.drop_replaced_saved_values();
-            }
+    for query in pipelines.iter_mut().flatten() {
+        query.request.vary.clone_from(&args.vary);
+        if args.save {
+            query.request.sources.drop_replaced_saved_values();
         }
-        let Some(newest) = queries.last() else { continue };
-        let is_incomplete = || matches!(newest.solve(), Err(SolveError::Missing(..) | SolveError::Unread(_)));
-        let without_interval = solve_without_interval(args, &queries)?;
-        let solved = if is_interactive(args) && is_only && is_incomplete() {
-            is_printed |= prints_text(args);
-            if prints_text(args) {
-                output::print_solutions(args, &[], &without_interval, terminal)?;
-                terminal.flush()?;
-            }
-            let (mut query, asks_all) = (newest.clone(), sizing.is_empty() && newest.pipeline.is_none());
-            let Some(solution) = prompt::run_interactive(&mut query, asks_all, args.verbose, terminal)?
-            else {
-                return Ok(if should_offer_prompt(args) && !args.save {
-                    Status::Clean
-                } else {
-                    Status::Failed
-                });
-            };
-            save::offer(args, sizing, ToSave { query: &query, is_one_of_several: false }, terminal)?;
-            vec![solution]
-        } else if without_interval.is_empty() {
-            unsaved.extend(args.save.then(|| newest.clone()));
-            solve_by_release(&queries, Query::solve)?
-        } else {
-            partial.extend(without_interval);
-            continue;
-        };
-        let has_typed_timeout =
-            |one: &Solution| one.requested.origin(InputName::Timeout).is_some_and(Origin::is_override);
-        if (args.fix || args.diff) && solved.iter().any(has_typed_timeout) {
-            return Err(CliError::Unread(
-                "--fix and --diff need the client's own timeout, but another is given".into(),
-            ));
-        }
-        let longest = solved.iter().max_by_key(|one| one.advice.length());
-        advice.extend(longest.map(|longest| (newest.clone(), longest.clone())));
-        solutions.extend(solved);
     }
-    if !is_printed {
+    if let [queries] = &pipelines[..]
+        && let Some(newest) = queries.last().filter(|_| is_interactive(args))
+        && let Err(SolveError::Missing(..) | SolveError::Unread(_)) = newest.solve()
+    {
+        if args.prints_text() {
+            output::print_solutions(args, &[], &solve_without_interval(args, queries)?, terminal)?;
+        }
+        return Session { args, sizing, prompter: Prompter::new(terminal)? }.run(newest.clone(), false);
+    }
+    let (mut solutions, mut advice, mut partial) = (Vec::new(), Vec::new(), Vec::new());
+    for queries in pipelines {
+        let without_interval = solve_without_interval(args, &queries)?;
+        let solved =
+            if without_interval.is_empty() { solve_by_release(&queries, Query::solve)? } else { Vec::new() };
+        let longest = solved.iter().max_by_key(|one| one.advice.length());
+        advice.extend(queries.last().cloned().zip(longest.cloned()));
+        solutions.extend(solved);
+        partial.extend(without_interval);
+    }
+    output::require_own_timeouts(args, &solutions)?;
+    if !args.diff {
         output::print_solutions(args, &solutions, &partial, terminal)?;
     }
-    if !unsaved.is_empty() {
+    if args.save && !advice.is_empty() {
+        for (_, solution) in &advice {
+            save::warn_if_nothing_fits(solution, terminal);
+        }
         let clients: Vec<_> =
-            unsaved.iter().map(|query| ToSave { query, is_one_of_several: false }).collect();
-        save::write(args, sizing, &clients, terminal)?;
+            advice.iter().map(|(query, _)| ToSave { query, is_one_of_several: false }).collect();
+        save::write(args, sizing, &clients, args.fix, terminal)?;
     }
     if args.fix || args.diff {
         for note in solutions.iter().flat_map(|solution| &solution.requested.notes).filter(|_| args.diff) {
@@ -267,75 +265,14 @@ fn solve_all(
     gate::require_certainty(args, solutions.iter())
 }
 
-/// Solves the queries assuming the shortest commit interval. Returns an empty list unless the interval is the
-/// only missing input and no flag requires it.
-fn solve_without_interval(args: &WindowArgs, queries: &[Query]) -> Result<Vec<Answer>, sizing::SizingError> {
-    let needs_interval = args.check
-        || args.save
-        || args.fix
-        || args.diff
-        || !args.vary.is_empty()
-        || matches!(args.format, WindowFormat::Json | WindowFormat::Svg);
-    let lacks_only_interval = |query: &Query| {
-        let answer = Answer::of(query.request.clone());
-        matches!(answer, Err(SolveError::Missing(inputs, _)) if inputs == [InputName::CommitInterval])
-    };
-    if needs_interval || !queries.iter().all(lacks_only_interval) {
-        return Ok(Vec::new());
-    }
-    let mut queries = queries.to_vec();
-    for query in &mut queries {
-        query.request.sources.default_to_shortest_interval();
-    }
-    Ok(solve_by_release(&queries, Query::solve_window)?
-        .iter()
-        .map(|solution| solution.answer().clone())
-        .collect())
-}
-
-/// Solves each query, and merges the releases that have the same solution.
-fn solve_by_release(
-    queries: &[Query],
-    solve: fn(&Query) -> Result<Solution, SolveError>,
-) -> Result<Vec<Solution>, sizing::SizingError> {
-    let mut solutions: Vec<Solution> = Vec::new();
-    for query in queries {
-        let mut solution = solve(query).map_err(|error| query_error(query, error))?;
-        let is_same = |known: &&mut Solution| {
-            known.requested.is_same_as(&solution.requested) && known.advice == solution.advice
-        };
-        let Some(known) = solutions.iter_mut().find(is_same) else {
-            solutions.push(solution);
-            continue;
-        };
-        for answer in solution.answers_mut() {
-            answer.clients = answer.clients.union(known.requested.clients);
-        }
-        *known = solution;
-    }
-    Ok(solutions)
-}
-
-fn solve(query: &Query) -> Result<Solution, sizing::SizingError> {
-    query.solve().map_err(|error| query_error(query, error))
-}
-
-fn query_error(query: &Query, error: SolveError) -> sizing::SizingError {
-    sizing::SizingError::Answer { pipeline: query.request.pipeline.clone(), error }
-}
-
 /// Whether the user can be prompted: the session is on a terminal and `--check` is off.
 fn is_interactive(args: &WindowArgs) -> bool {
     !args.check && io::stdin().is_terminal() && io::stderr().is_terminal()
 }
 
-/// Whether to offer the interactive prompt, which requires that no other output or edit was requested.
+/// Whether to offer the interactive prompt, which requires that no other output was requested.
 fn should_offer_prompt(args: &WindowArgs) -> bool {
-    is_interactive(args) && prints_text(args) && !args.fix && !args.diff && args.vary.is_empty()
-}
-
-fn prints_text(args: &WindowArgs) -> bool {
-    args.format == WindowFormat::Text && args.output_file().is_none()
+    is_interactive(args) && args.prints_text() && !args.diff && args.vary.is_empty()
 }
 
 /// The name of the `explain` page on exactly-once delivery.

@@ -77,6 +77,18 @@ pub(super) fn print_overviews(
     })
 }
 
+/// Fails if an edit is requested, but the advice is not about the timeout in the client's files.
+pub(super) fn require_own_timeouts(args: &WindowArgs, solutions: &[Solution]) -> Result<(), CliError> {
+    if (args.fix || args.diff)
+        && solutions.iter().any(|one| one.has_given_timeout() && !matches!(one.advice, Advice::Keep(_)))
+    {
+        return Err(CliError::Unread(
+            "--fix and --diff need the client's own timeout, but another is given".into(),
+        ));
+    }
+    Ok(())
+}
+
 /// Writes each advised timeout to its configuration, or prints the diff. Returns a failing status if a
 /// timeout cannot be written safely.
 pub(super) fn apply_advice(

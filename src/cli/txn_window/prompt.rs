@@ -1,21 +1,14 @@
-//! The interactive mode: prompts for each input, shows the result, lets the user change values, and prints
-//! the equivalent command line.
+//! Asks for the inputs of a window, shows the result, and lets the user change values.
 
 use std::fmt;
 
 use strum::VariantArray as _;
 
-use super::{
-    hints::input_hint,
-    terminal_input::{ask, choose, explain},
-};
+use super::{hints::input_hint, solve::query_error, terminal_input::Prompter};
 use crate::{
     cli::{CliError, Terminal},
-    engine::sizing::{self, Query},
-    render::{
-        escaped,
-        txn_window::{command::command, messages, text},
-    },
+    engine::sizing::Query,
+    render::txn_window::{messages, text},
     txn_window::{
         advice::Solution,
         answer::{Answer, SolveError},
@@ -33,54 +26,64 @@ use crate::{
 const EXTRA_INPUTS: [InputName; 5] =
     [InputName::Visibility, InputName::Sweep, InputName::BrokerMax, InputName::Headroom, InputName::Timeout];
 
-/// Prompts for the missing inputs, shows the solution and lets the user adjust it in `query`. With `all`, also prompts
-/// for the application type, headroom and timeout. Returns `None` if an input required for the floor stays
-/// unknown.
-pub(super) fn run_interactive(
+/// Prompts for the missing inputs and shows the solution. With `all`, also prompts for the application type, headroom
+/// and timeout. Returns `None` if an input required for the floor stays unknown.
+pub(super) fn collect_inputs(
     query: &mut Query,
     all: bool,
     verbose: bool,
-    terminal: &mut Terminal,
+    prompter: &mut Prompter<'_>,
 ) -> Result<Option<Solution>, CliError> {
     let request = &mut query.request;
     let needs_driver = all && request.driver.is_none();
     if needs_driver {
-        request.driver = Some(prompt_driver(terminal)?);
+        request.driver = Some(prompt_driver(prompter)?);
     }
-    let optional = [InputName::Headroom, InputName::Timeout].into_iter().filter(|_| all);
+    let optional = [InputName::Headroom, InputName::Timeout]
+        .into_iter()
+        .filter(|input| all || request.unread.iter().any(|(unread, _)| unread == input));
     let pending = InputName::FLOOR.into_iter().chain([InputName::Visibility]).chain(optional);
     let pending: Vec<InputName> = pending.filter(|input| request.sources.get(*input).is_none()).collect();
     let mut at = 0;
     while let Some(input) = pending.get(at) {
-        match prompt_input(request, *input, terminal)? {
+        match prompt_input(request, *input, prompter)? {
             Reply::Answered | Reply::Unknown => at += 1,
             Reply::Back if at > 0 => at -= 1,
-            Reply::Back if needs_driver => request.driver = Some(prompt_driver(terminal)?),
+            Reply::Back if needs_driver => request.driver = Some(prompt_driver(prompter)?),
             Reply::Back => return Err(CliError::Cancelled),
         }
     }
     if !query.missing_inputs().is_empty() {
-        return show_missing_inputs(query.clone(), terminal).map(|()| None);
+        return show_missing_inputs(query.clone(), prompter.terminal).map(|()| None);
     }
-    let mut solution = solve_or_reprompt(query, terminal)?.ok_or(CliError::Cancelled)?;
-    show_solution(&solution, verbose, terminal)?;
-    while let Some(input) = prompt_next_change(solution.answer(), terminal)? {
+    let solution = solve_or_reprompt(query, prompter)?.ok_or(CliError::Cancelled)?;
+    show_solution(&solution, verbose, prompter.terminal)?;
+    Ok(Some(solution))
+}
+
+/// Lets the user change inputs from a menu, and returns the last solution.
+pub(super) fn change_inputs(
+    query: &mut Query,
+    mut solution: Solution,
+    verbose: bool,
+    prompter: &mut Prompter<'_>,
+) -> Result<Solution, CliError> {
+    while let Some(input) = prompt_next_change(solution.answer(), prompter)? {
         let before = query.clone();
-        let changed = match prompt_input(&mut query.request, input, terminal)? {
-            Reply::Answered => solve_or_reprompt(query, terminal)?,
+        let changed = match prompt_input(&mut query.request, input, prompter)? {
+            Reply::Answered => solve_or_reprompt(query, prompter)?,
             Reply::Back | Reply::Unknown => None,
         };
         let Some(changed) = changed else {
             *query = before;
             continue;
         };
-        show_solution(&changed, verbose, terminal)?;
-        writeln!(terminal.out(), "\n{}", describe_changes(&solution, &changed))?;
-        terminal.flush()?;
+        show_solution(&changed, verbose, prompter.terminal)?;
+        writeln!(prompter.terminal.out(), "\n{}", describe_changes(&solution, &changed))?;
+        prompter.terminal.flush()?;
         solution = changed;
     }
-    writeln!(terminal.out(), "\n{}", command(solution.answer()))?;
-    Ok(Some(solution))
+    Ok(solution)
 }
 
 /// Prints the partial result and a hint for each missing input.
@@ -99,39 +102,20 @@ fn show_missing_inputs(mut query: Query, terminal: &mut Terminal) -> Result<(), 
     Ok(())
 }
 
-/// Asks the user which client to enter missing inputs for, and returns its index.
-pub(super) fn choose_client(
-    titles: impl Iterator<Item = String>,
-    terminal: &mut Terminal,
-) -> Result<Option<usize>, CliError> {
-    let mut items: Vec<String> = titles.map(|title| escaped(&title).into_owned()).collect();
-    let count = items.len();
-    let question = if count == 1 {
-        items = vec!["yes".into(), "no".into()];
-        "size this client's timeout now?"
-    } else {
-        items.push("none".into());
-        "size which client's timeout?"
-    };
-    Ok(choose(question, items, terminal)?.filter(|index| *index < count))
-}
-
 /// Solves the query, prompting again for each invalid input. Returns `None` if the user skips such a prompt.
-fn solve_or_reprompt(query: &mut Query, terminal: &mut Terminal) -> Result<Option<Solution>, CliError> {
+fn solve_or_reprompt(query: &mut Query, prompter: &mut Prompter<'_>) -> Result<Option<Solution>, CliError> {
     loop {
         let error = match query.solve() {
             Ok(solution) => return Ok(Some(solution)),
             Err(error) => error,
         };
         let SolveError::Input(input, _) = &error else {
-            return Err(
-                sizing::SizingError::Answer { pipeline: query.request.pipeline.clone(), error }.into()
-            );
+            return Err(query_error(query, error));
         };
-        writeln!(terminal.out(), "{error}")?;
-        terminal.flush()?;
+        writeln!(prompter.terminal.out(), "{error}")?;
+        prompter.terminal.flush()?;
         if let Reply::Back | Reply::Unknown =
-            prompt_input(&mut query.request, input.input().unwrap_or(InputName::CommitInterval), terminal)?
+            prompt_input(&mut query.request, input.input().unwrap_or(InputName::CommitInterval), prompter)?
         {
             return Ok(None);
         }
@@ -165,32 +149,39 @@ enum Reply {
     Back,
 }
 
-fn prompt_driver(terminal: &mut Terminal) -> Result<Driver, CliError> {
-    explain(
+fn prompt_driver(prompter: &mut Prompter<'_>) -> Result<Driver, CliError> {
+    prompter.explain(
         "The kind of application decides what each input means. In later questions, Esc goes back.",
-        terminal,
     )?;
-    let choices = Driver::VARIANTS.iter().copied().map(DriverChoice).collect();
-    let index = choose("what kind of application is it?", choices, terminal)?;
+    let choices = Driver::VARIANTS.iter().copied().map(DriverChoice).collect::<Vec<_>>();
+    let index = prompter.choose("what kind of application is it?", &choices)?;
     index.map(|index| Driver::VARIANTS[index]).ok_or(CliError::Cancelled)
 }
 
 /// Prompts for one input and replaces its value in `request`.
-fn prompt_input(request: &mut Request, input: InputName, terminal: &mut Terminal) -> Result<Reply, CliError> {
+fn prompt_input(
+    request: &mut Request,
+    input: InputName,
+    prompter: &mut Prompter<'_>,
+) -> Result<Reply, CliError> {
     let meaning = request.driver.and_then(|driver| driver.meaning_of(input)).unwrap_or(input.help_text());
     let otherwise = if is_optional(input) { "or type \"none\"" } else { "or type \"unknown\"" };
-    writeln!(terminal.err())?;
-    explain(&format!("{meaning}; {}; {otherwise}", input_hint(input, request.driver)), terminal)?;
+    writeln!(prompter.terminal.err())?;
+    prompter.explain(&format!("{meaning}; {}; {otherwise}", input_hint(input, request.driver)))?;
     let proposed = initial_value(request, input).or_else(|| is_optional(input).then(|| "none".into()));
     let question = match input {
         InputName::Timeout => "current timeout?".to_owned(),
         _ => format!("{}?", input.description()),
     };
-    let Some(parsed) = ask(&question, proposed.as_deref(), |typed| parse_reply(input, typed), terminal)?
+    let Some(parsed) = prompter.ask(&question, proposed.as_deref(), |typed| parse_reply(input, typed))?
     else {
         return Ok(Reply::Back);
     };
-    if parsed.is_some() && parsed == request.sources.get(input).map(|present| present.value) {
+    let is_confirmation = request.unread.iter().any(|(unread, _)| *unread == input);
+    if !is_confirmation
+        && parsed.is_some()
+        && parsed == request.sources.get(input).map(|present| present.value)
+    {
         return Ok(Reply::Answered);
     }
     request.notes.retain(|note| note.rule.is_some() || note.about != Some(input));
@@ -255,14 +246,15 @@ impl fmt::Display for MenuAction {
     }
 }
 
-fn prompt_next_change(answer: &Answer, terminal: &mut Terminal) -> Result<Option<InputName>, CliError> {
+fn prompt_next_change(answer: &Answer, prompter: &mut Prompter<'_>) -> Result<Option<InputName>, CliError> {
     let value =
         |input| answer.origins.iter().find(|(name, _)| *name == input).map(|(_, candidate)| candidate.value);
     let poll = [InputName::MaxPollInterval].into_iter().filter(|input| value(*input).is_some());
     let inputs: Vec<InputName> = InputName::FLOOR.into_iter().chain(EXTRA_INPUTS).chain(poll).collect();
     let changes = inputs.iter().map(|input| MenuAction::Change(*input, value(*input)));
-    writeln!(terminal.out())?;
-    let index = choose("what next?", [MenuAction::Done].into_iter().chain(changes).collect(), terminal)?;
+    writeln!(prompter.terminal.out())?;
+    let index =
+        prompter.choose("what next?", &[MenuAction::Done].into_iter().chain(changes).collect::<Vec<_>>())?;
     Ok(index.and_then(|index| Some(inputs[index.checked_sub(1)?])))
 }
 
@@ -293,6 +285,7 @@ fn describe_changes(before: &Solution, after: &Solution) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::render::txn_window::command::command;
     use crate::txn_window::testing::example_request;
 
     #[test]

@@ -1,9 +1,6 @@
 //! Saves the inputs of sized clients, for `--save` and at the end of the prompt.
 
-use super::{
-    args::WindowArgs,
-    terminal_input::{choose, explain},
-};
+use super::args::WindowArgs;
 use crate::{
     base::sort::sorted_unique,
     cli::{CliError, Terminal},
@@ -12,9 +9,11 @@ use crate::{
         sizing::{Query, SizedClient, Sizing, ToSave, takes_precedence},
     },
     render::join_and,
-    txn_window::advice::Advice,
+    txn_window::advice::{Advice, Solution},
     txn_window::inputs::InputName,
 };
+
+const NO_CLIENT: &str = "nothing was saved: --save needs the file of a transactional client";
 
 /// Adjusts the options for `--save`. `--pipeline` may name a pipeline that does not exist yet. If no file is named,
 /// the working directory is searched for a transactional client.
@@ -33,12 +32,15 @@ pub(super) fn prepare(args: &WindowArgs, sizing: &mut Sizing) -> Result<(), CliE
     Ok(())
 }
 
-/// Fails if `--save` found several clients although the user named none.
+/// Fails if `--save` found no client, or several although the user named none.
 pub(super) fn require_one_client(
     args: &WindowArgs,
     sizing: &Sizing,
     clients: &[SizedClient],
 ) -> Result<(), CliError> {
+    if clients.is_empty() {
+        return Err(CliError::Unread(NO_CLIENT.into()));
+    }
     let ids = sorted_unique(clients.iter().map(|client| client.listed.id()));
     if ids.len() > 1 && args.files.paths.is_empty() && sizing.pipeline.is_none() {
         let paths = sorted_unique(clients.iter().map(|client| &client.listed.path));
@@ -55,12 +57,11 @@ pub(super) fn write(
     args: &WindowArgs,
     sizing: &Sizing,
     clients: &[ToSave<'_>],
+    will_edit: bool,
     terminal: &mut Terminal,
 ) -> Result<(), CliError> {
-    if clients.is_empty() || !clients.iter().all(|client| can_save(client.query)) {
-        return Err(CliError::Unread(
-            "nothing was saved: --save needs the file of a transactional client".into(),
-        ));
+    if !clients.iter().all(|client| can_save(client.query)) {
+        return Err(CliError::Unread(NO_CLIENT.into()));
     }
     for saved in sizing.save(clients, args.files.pipeline.as_deref())? {
         terminal.note(&format!("saved pipeline {} in {}", saved.name, saved.path));
@@ -80,9 +81,14 @@ pub(super) fn write(
     } else {
         terminal.note("`ackward check` now checks the window");
         let is_advised = |client: &ToSave<'_>| {
-            client.query.solve().is_ok_and(|solution| matches!(solution.advice, Advice::Set(_)))
+            client.query.solve().is_ok_and(|solution| {
+                matches!(solution.advice, Advice::Set(_))
+                    && solution.fitting_range().is_some()
+                    && !solution.has_given_timeout()
+                    && client.query.unsafe_fix_reason(&solution).is_none()
+            })
         };
-        if !args.fix && clients.iter().any(is_advised) {
+        if !will_edit && clients.iter().any(is_advised) {
             terminal.note("`ackward txn-window --fix` writes the advised timeout");
         }
     }
@@ -108,34 +114,14 @@ pub(super) fn write(
     Ok(())
 }
 
-/// Ends the prompt: saves the client's inputs if `--save` is set or the user agrees.
-pub(super) fn offer(
-    args: &WindowArgs,
-    sizing: &Sizing,
-    client: ToSave<'_>,
-    terminal: &mut Terminal,
-) -> Result<(), CliError> {
-    if !args.save {
-        if sizing.isolated || sizing.given.is_some() {
-            return Ok(());
-        }
-        if !can_save(client.query) {
-            terminal.note(
-                "to check this window on every commit, add the client's file and --save to that command",
-            );
-            return Ok(());
-        }
-        explain(
-            "With saved inputs, `ackward check` and its hook report a timeout that leaves the window.",
-            terminal,
-        )?;
-        if choose("save these inputs in ackward.toml?", vec!["yes", "no"], terminal)? != Some(0) {
-            return Ok(());
-        }
+pub(super) fn warn_if_nothing_fits(solution: &Solution, terminal: &mut Terminal) {
+    if let Some(change) = solution.answer().input_to_change() {
+        terminal.warning(&format!(
+            "no timeout fits these inputs, so `ackward check` fails once they are saved; first {change}"
+        ));
     }
-    write(args, sizing, &[client], terminal)
 }
 
-fn can_save(query: &Query) -> bool {
+pub(super) fn can_save(query: &Query) -> bool {
     query.pipeline.is_some() || query.may_have_transactions()
 }

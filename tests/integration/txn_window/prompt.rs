@@ -7,7 +7,6 @@ use rexpect::session::{PtySession, spawn_command};
 use crate::project::Project;
 
 const TIMEOUT_MS: Option<u64> = Some(20_000);
-const DOWN: &str = "\u{1b}[B";
 const ESCAPE: &str = "\u{1b}";
 const UP: &str = "\u{1b}[A";
 const CTRL_A: &str = "\u{1}";
@@ -43,7 +42,7 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     send_line(&mut session, "30x");
     session.exp_string("unknown unit").unwrap();
     session.exp_string("commit interval?").unwrap();
-    send_line(&mut session, &format!("{CTRL_U}30s"));
+    send_line(&mut session, "30s");
     session.exp_string("commit latency?").unwrap();
     send_line(&mut session, "12s");
     session.exp_string("restart?").unwrap();
@@ -52,14 +51,14 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     send_line(&mut session, "480000");
     session.exp_string("add a unit").unwrap();
     session.exp_string("visibility limit?").unwrap();
-    send_line(&mut session, "ms");
+    send_line(&mut session, &format!("{UP}ms"));
     for question in ["headroom?", "current timeout?"] {
         session.exp_string(question).unwrap();
         send_line(&mut session, "");
     }
     session.exp_string("transaction.timeout.ms=450000").unwrap();
     session.exp_string("what next?").unwrap();
-    send_line(&mut session, &DOWN.repeat(3));
+    send_line(&mut session, "4");
     session.exp_string("restart?").unwrap();
     send_line(&mut session, "360s");
     // Match around the arrows between the numbers, because the session reads only ASCII.
@@ -97,7 +96,7 @@ fn escape_goes_back_and_invalid_input_repeats_the_prompt() {
     send_line(&mut session, "30s");
     session.exp_string("transaction.timeout.ms=60000").unwrap();
     session.exp_string("what next?").unwrap();
-    send_line(&mut session, DOWN);
+    send_line(&mut session, "2");
     session.exp_string("commit interval?").unwrap();
     session.send(ESCAPE).unwrap();
     session.flush().unwrap();
@@ -123,7 +122,7 @@ fn an_answer_is_edited_as_in_a_shell() {
         [("180s", "20s".to_owned(), " 62 s"), ("20s", format!("{UP}{CTRL_A}7"), " 762 s")]
     {
         session.exp_string("what next?").unwrap();
-        send_line(&mut session, &DOWN.repeat(3));
+        send_line(&mut session, "4");
         session.exp_string(&format!("restart? [{proposed}]")).unwrap();
         send_line(&mut session, &keys);
         session.exp_string("changed: floor").unwrap();
@@ -189,8 +188,6 @@ fn the_check_flag_disables_the_prompt() {
 fn the_prompt_selects_a_client_and_has_no_defaults_for_measurements() {
     let project = Project::repository(&[("job.sql", &super::flink_job("", 900_000))]);
     let mut session = start_session(&project, &["."]);
-    session.exp_string("size this client's timeout now?").unwrap();
-    send_line(&mut session, "");
     session.exp_string("commit latency?").unwrap();
     send_line(&mut session, "");
     session.exp_string("commit latency?").unwrap();
@@ -200,11 +197,9 @@ fn the_prompt_selects_a_client_and_has_no_defaults_for_measurements() {
     session.exp_string("visibility limit?").unwrap();
     send_line(&mut session, "");
     session.exp_string("keep properties.transaction.timeout.ms=900000").unwrap();
-    session.exp_string("what next?").unwrap();
-    send_line(&mut session, "");
-    session.exp_string("--commit-latency 2s --restart 60s").unwrap();
     session.exp_string("save these inputs in ackward.toml?").unwrap();
-    send_line(&mut session, DOWN);
+    send_line(&mut session, "n");
+    session.exp_string("--commit-latency 2s --restart 60s").unwrap();
     session.exp_eof().unwrap();
     assert!(!project.path().join("ackward.toml").exists());
 }
@@ -215,11 +210,11 @@ fn the_prompt_saves_the_inputs_of_the_chosen_client() {
     let project = Project::repository(&[("job.sql", &job)]);
     let mut session = start_session(&project, &[]);
     for (question, reply) in [
-        ("size which client's timeout?", DOWN),
+        ("size which client's timeout?", "2"),
         ("commit latency?", "12s"),
         ("restart?", "3m"),
         ("visibility limit?", "8m"),
-        ("what next?", ""),
+        ("to job.sql?", "no"),
         ("save these inputs in ackward.toml?", ""),
     ] {
         session.exp_string(question).unwrap();
@@ -236,16 +231,113 @@ fn the_prompt_saves_the_inputs_of_the_chosen_client() {
 fn the_prompt_discovers_the_flink_job_and_accepts_unknown_as_an_answer() {
     let project = Project::repository(&[("job.sql", &super::flink_job("", 900_000))]);
     let mut session = start_session(&project, &[]);
-    for (question, reply) in [
-        ("size this client's timeout now?", ""),
-        ("commit latency?", "2s"),
-        ("restart?", "unknown"),
-        ("visibility limit?", "unknown"),
-    ] {
+    for (question, reply) in
+        [("commit latency?", "2s"), ("restart?", "unknown"), ("visibility limit?", "unknown")]
+    {
         session.exp_string(question).unwrap();
         send_line(&mut session, reply);
     }
     session.exp_string("No timeout can be advised").unwrap();
     session.exp_string("--restart: pass a JobManager log").unwrap();
     session.exp_eof().unwrap();
+}
+
+const PASTED: &str = "30s\r12s\r3m\r8m";
+const EDIT: &str = "write transaction.timeout.ms=450000 to producer.properties?";
+const SAVE: &str = "save these inputs in ackward.toml?";
+
+/// Gives each reply after its question, and returns the exit status and all output.
+fn converse(project: &Project, flags: &str, replies: &[(&str, &str)]) -> (i32, String) {
+    let (mut session, mut output) =
+        (start_session(project, &flags.split_whitespace().collect::<Vec<_>>()), String::new());
+    for (question, reply) in replies {
+        output += &session.exp_string(question).unwrap();
+        send_line(&mut session, reply);
+    }
+    output += &session.exp_eof().unwrap();
+    match session.process().wait().unwrap() {
+        rexpect::process::WaitStatus::Exited(_, status) => (status, output),
+        other => panic!("{other:?}"),
+    }
+}
+
+fn unsized_producer() -> Project {
+    Project::with(&[("producer.properties", "bootstrap.servers=kafka:9092\ntransactional.id=a\n")])
+}
+
+#[test]
+fn pasted_answers_lead_to_a_written_timeout_and_saved_inputs() {
+    for (flags, offers, is_edited, is_saved) in [
+        ("producer.properties", &[(EDIT, ""), (SAVE, "")][..], true, true),
+        (".", &[(EDIT, "no"), (SAVE, "y")], false, true),
+        ("", &[(EDIT, "yes"), (SAVE, "no")], true, false),
+        ("producer.properties --fix", &[(SAVE, "no")], true, false),
+        ("--save", &[(EDIT, "no")], false, true),
+        ("--fix --save", &[], true, true),
+        ("--producer producer.properties --fix --save", &[], true, true),
+        ("producer.properties --diff", &[], false, false),
+    ] {
+        let project = unsized_producer();
+        let (status, output) = converse(&project, flags, &[&[("commit interval?", PASTED)], offers].concat());
+        assert_eq!(status, 0, "{flags}: {output}");
+        assert_eq!(
+            project.read("producer.properties").contains("transaction.timeout.ms=450000"),
+            is_edited,
+            "{flags}"
+        );
+        assert_eq!(project.path().join("ackward.toml").exists(), is_saved, "{flags}");
+        assert_eq!(project.run_line("check").status, i32::from(is_saved && !is_edited), "{flags}");
+    }
+}
+
+#[test]
+fn an_invalid_answer_drops_the_rest_of_a_paste() {
+    let project = unsized_producer();
+    let mut session = start_session(&project, &[]);
+    session.exp_string("commit interval?").unwrap();
+    session.send("30\r1s\r2s\r3s\r").unwrap();
+    session.flush().unwrap();
+    session.exp_string("add a unit").unwrap();
+    session.exp_string("commit interval?").unwrap();
+    send_line(&mut session, PASTED);
+    session.exp_string(EDIT).unwrap();
+}
+
+#[test]
+fn inputs_for_which_nothing_fits_get_a_warning_and_can_be_changed() {
+    let (project, too_long) = (unsized_producer(), ("commit interval?", "30s\r12s\r12m\r8m"));
+    let (_, output) = converse(&project, "", &[too_long, (SAVE, "")]);
+    assert!(
+        output.contains("no timeout fits these inputs") && !project.path().join("ackward.toml").exists(),
+        "{output}"
+    );
+    let replies = [
+        too_long,
+        (SAVE, "change"),
+        ("what next?", "4"),
+        ("restart?", "3m"),
+        ("what next?", ""),
+        (EDIT, ""),
+        (SAVE, ""),
+    ];
+    assert_eq!(converse(&project, "", &replies).0, 0);
+    assert!(project.read("ackward.toml").contains("restart = \"180s\""));
+}
+
+#[test]
+fn lowering_a_flink_timeout_at_the_prompt_needs_unsafe_fixes() {
+    for (flags, offers, status, is_edited) in [
+        ("--save", &[][..], 0, false),
+        ("--save --fix", &[], 1, false),
+        ("--save --unsafe-fixes", &[("to job.sql?", "")], 0, true),
+    ] {
+        let project = Project::with(&[("job.sql", &super::flink_job("", 900_000))]);
+        let (own, output) =
+            converse(&project, flags, &[&[("commit latency?", "2s\r3m\r8m")], offers].concat());
+        assert_eq!(
+            (own, project.read("job.sql").contains("470000")),
+            (status, is_edited),
+            "{flags}: {output}"
+        );
+    }
 }

@@ -1,0 +1,138 @@
+//! Sizes one client at the prompt, and ends by offering to write its timeout and to save its inputs.
+
+use std::slice;
+
+use super::{args::WindowArgs, output, prompt, save, terminal_input::Prompter};
+use crate::{
+    cli::{CliError, Status},
+    engine::{
+        lint::Notices,
+        sizing::{Query, Sizing, ToSave, write_timeouts},
+    },
+    render::{join_and, txn_window::command::command},
+    txn_window::advice::{Advice, Solution},
+};
+
+pub(super) struct Session<'a> {
+    pub(super) args: &'a WindowArgs,
+    pub(super) sizing: &'a Sizing,
+    pub(super) prompter: Prompter<'a>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Decision {
+    Yes,
+    No,
+    ChangeInputs,
+}
+
+impl Session<'_> {
+    /// Runs the session. `is_one_of_several` says that the client's file has other transactional clients.
+    pub(super) fn run(mut self, mut query: Query, is_one_of_several: bool) -> Result<Status, CliError> {
+        let Self { args, sizing, .. } = self;
+        let asks_all = sizing.is_empty() && query.pipeline.is_none();
+        let Some(mut solution) =
+            prompt::collect_inputs(&mut query, asks_all, args.verbose, &mut self.prompter)?
+        else {
+            let needs_result =
+                args.save || args.fix || args.diff || !args.prints_text() || !args.vary.is_empty();
+            return Ok(if needs_result { Status::Failed } else { Status::Clean });
+        };
+        // Without a client's file there is nothing to offer, so the session ends with the menu.
+        let mut shows_menu = !save::can_save(&query);
+        let [edit, store] = loop {
+            if shows_menu {
+                solution = prompt::change_inputs(&mut query, solution, args.verbose, &mut self.prompter)?;
+            }
+            shows_menu = true;
+            writeln!(self.prompter.terminal.err())?;
+            let edit = self.offer_edit(&query, &solution)?;
+            let store =
+                if edit == Decision::ChangeInputs { edit } else { self.offer_save(&query, &solution)? };
+            if store != Decision::ChangeInputs {
+                break [edit, store].map(|decision| decision == Decision::Yes);
+            }
+        };
+        let terminal = self.prompter.terminal;
+        output::require_own_timeouts(args, slice::from_ref(&solution))?;
+        if store {
+            save::write(args, sizing, &[ToSave { query: &query, is_one_of_several }], edit, terminal)?;
+        } else if !edit {
+            writeln!(terminal.out(), "{}", command(solution.answer()))?;
+            if !save::can_save(&query) && !sizing.isolated {
+                terminal.note(
+                    "to check this window on every commit, add the client's file and --save to that command",
+                );
+            }
+        }
+        if !args.prints_text() {
+            output::print_solutions(args, slice::from_ref(&solution), &[], terminal)?;
+        }
+        if edit {
+            output::apply_advice(args, sizing, &[(query, solution)], terminal)
+        } else {
+            Ok(Status::Clean)
+        }
+    }
+
+    /// Offers to write the advised timeout, if that is possible and allowed.
+    fn offer_edit(&mut self, query: &Query, solution: &Solution) -> Result<Decision, CliError> {
+        if self.args.fix || self.args.diff {
+            return Ok(Decision::Yes);
+        }
+        let Advice::Set(timeout) = solution.advice else { return Ok(Decision::No) };
+        if query.owner().is_none() || solution.has_given_timeout() || self.sizing.given.is_some() {
+            return Ok(Decision::No);
+        }
+        if let Some(risk) = query.unsafe_fix_reason(solution).filter(|_| !self.args.unsafe_fixes) {
+            self.prompter
+                .terminal
+                .warning(&format!("the timeout stays, because {risk}; --fix --unsafe-fixes changes it"));
+            return Ok(Decision::No);
+        }
+        let edits = write_timeouts(self.sizing, &self.args.files.profile, &[(query, timeout)])?;
+        edits.failures.iter().for_each(|failure| self.prompter.terminal.warning(failure));
+        if edits.files.is_empty() {
+            return Ok(Decision::No);
+        }
+        let (setting, files) = (
+            timeout.format_assignment(solution.answer().timeout_key),
+            join_and(&edits.files.keys().collect::<Vec<_>>()),
+        );
+        self.offer(&format!("write {setting} to {files}?"), solution)
+    }
+
+    fn offer_save(&mut self, query: &Query, solution: &Solution) -> Result<Decision, CliError> {
+        if !self.args.save
+            && (self.args.diff
+                || self.sizing.isolated
+                || self.sizing.given.is_some()
+                || !save::can_save(query))
+        {
+            return Ok(Decision::No);
+        }
+        save::warn_if_nothing_fits(solution, self.prompter.terminal);
+        if self.args.save {
+            return Ok(Decision::Yes);
+        }
+        self.prompter
+            .explain("With saved inputs, `ackward check` and its hook report a timeout that does not fit.")?;
+        self.offer("save these inputs in ackward.toml?", solution)
+    }
+
+    /// Asks a question. Enter accepts it only if some timeout fits the inputs.
+    fn offer(&mut self, question: &str, solution: &Solution) -> Result<Decision, CliError> {
+        let proposed = if solution.answer().input_to_change().is_some() { "no" } else { "yes" };
+        let decision = self.prompter.ask(
+            &format!("{question} (yes, no, change)"),
+            Some(proposed),
+            |typed| match &*typed.to_lowercase() {
+                "y" | "yes" => Ok(Decision::Yes),
+                "n" | "no" => Ok(Decision::No),
+                "c" | "change" => Ok(Decision::ChangeInputs),
+                _ => Err("type \"yes\" or \"no\", or \"change\" to change an input".into()),
+            },
+        )?;
+        Ok(decision.unwrap_or(Decision::ChangeInputs))
+    }
+}
