@@ -21,10 +21,12 @@ use terminal_input::Prompter;
 use super::{CliError, Status, Terminal, reading, report_file::refuse_input};
 use crate::{
     analysis::rule::ListedClient,
+    base::source::file_name,
     engine::{
-        lint::Notices,
+        lint::{NoNotices, Notices},
         sizing::{Overview, Query, SizedClient, Sizing, Survey, ToSave},
     },
+    kafka::Role,
     render::{
         escaped,
         txn_window::{exactly_once, overview},
@@ -52,6 +54,15 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
         if has_directory || !survey.clients.is_empty() {
             return solve_discovered_clients(args, &sizing, survey, terminal);
         }
+    }
+    if stands_for_other_clients(args, &sizing) {
+        let mut survey = sizing.survey(profiles, terminal)?;
+        if matches!(args.format, WindowFormat::Json | WindowFormat::Svg) && !args.fix {
+            // These formats have one result for a file, so it is that of a client which does not fit.
+            survey.clients.sort_by_cached_key(|client| Overview::of(client).is_ok_and(|one| one.passes()));
+            survey.clients.truncate(1);
+        }
+        return solve_discovered_clients(args, &sizing, survey, terminal);
     }
     let mut pipelines = sizing.queries(profiles, terminal)?;
     if args.check && sizing.is_empty() && sizing.pipeline.is_none() {
@@ -111,6 +122,30 @@ fn lacks_measured_inputs(args: &WindowArgs, sizing: &Sizing) -> bool {
     let has_inputs = inputs.commit_latency.or(inputs.restart).is_some() || files.latencies.is_some();
     let has_pipeline = sizing.pipeline.is_some() || sizing.config.is_some() || files.role_flag().is_some();
     !(has_inputs || has_pipeline || sizing.paths.is_empty() || sizing.given.is_some()) && args.vary.is_empty()
+}
+
+/// Whether the one named file has several transactional clients without saved inputs, or code creates its client.
+fn stands_for_other_clients(args: &WindowArgs, sizing: &Sizing) -> bool {
+    let [path] = &sizing.paths[..] else { return false };
+    if args.save
+        || sizing.pipeline.is_some()
+        || sizing.config.is_some()
+        || sizing.given.is_some()
+        || args.files.role_flag().is_some()
+        || !path.is_file()
+    {
+        return false;
+    }
+    let Ok(Survey { clients, failures, .. }) = sizing.survey(&args.files.profile, &mut NoNotices) else {
+        return false;
+    };
+    let is_unsaved_producer = |query: &Query| {
+        query.pipeline.is_none() && query.writer().is_some_and(|one| one.role == Role::Producer)
+    };
+    if !failures.is_empty() || !clients.iter().all(|client| is_unsaved_producer(client.newest())) {
+        return false;
+    }
+    clients.len() > 1 || clients.iter().any(|client| !path.ends_with(file_name(client.listed.path.as_ref())))
 }
 
 /// Computes the valid timeout range for each client that has all required inputs, and prints a settings

@@ -102,7 +102,7 @@ fn a_fix_never_shortens_the_timeout_of_another_client() {
     let shared =
         format!("kafka.transaction.timeout.ms=900000\n{QUARKUS}{}", QUARKUS.replace("orders", "refunds"));
     let project = Project::repository(&[("application.properties", &shared)]);
-    let one = run_in(&project, &format!("application.properties {INPUTS} --visibility 5m --fix"));
+    let one = run_in(&project, &format!("--producer application.properties {INPUTS} --visibility 5m --fix"));
     assert!(
         one.status == 1 && one.err.contains("outgoing.orders.transaction.timeout.ms=290000"),
         "{}",

@@ -133,3 +133,16 @@ fn a_neighbouring_consumer_counts_only_for_a_loop() {
         );
     }
 }
+
+#[test]
+fn a_named_file_is_checked_in_all_its_profiles() {
+    let text = format!(
+        "{PRODUCER}spring.kafka.consumer.group-id=a\n#---\nspring.config.activate.on-profile=prod\n{CONSUMER}"
+    );
+    assert_status(&[(APPLICATION, &text)], "", 1);
+    let run = run_in(
+        &Project::with(&[(APPLICATION, &text)]),
+        &format!("{APPLICATION} {LEDGER} --check --format json"),
+    );
+    assert_eq!((run.status, run.json()["floor_ms"].as_i64()), (1, Some(222_000)));
+}
