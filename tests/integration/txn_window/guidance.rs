@@ -46,3 +46,15 @@ fn check_names_the_solver_until_a_window_is_saved_but_not_in_a_hook() {
             .contains("60 s to 900 s; size them with `ackward txn-window 'my jobs'`")
     );
 }
+
+#[test]
+fn brokers_that_agree_supply_their_maximum() {
+    let project = super::ledger(450_000);
+    for id in 1..=2 {
+        project.write(
+            &format!("kafka/{id}/server.properties"),
+            format!("broker.id={id}\nlog.dirs=/data\ntransaction.max.timeout.ms=300000\n"),
+        );
+    }
+    assert_eq!(project.json("txn-window")["ceiling_ms"], 300_000);
+}

@@ -1,4 +1,4 @@
-//! Finds the one file that defines a project's brokers.
+//! Finds the settings of a project's brokers.
 
 use std::path::PathBuf;
 
@@ -18,8 +18,8 @@ use crate::{
     model::classify::classify,
 };
 
-/// Returns the settings common to all brokers under `roots`, provided that exactly one non-test file defines
-/// brokers. A Compose file counts only if no other file defines any.
+/// Returns the settings common to all brokers under `roots`, except those of tests.
+/// A Compose file counts only if no other file defines any.
 pub(crate) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<BrokerFacts> {
     let (file_system, here) = (&*lookup.file_system, &lookup.here);
     let mut inputs =
@@ -45,8 +45,13 @@ pub(crate) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<Br
     });
     let (local, deployed): (Vec<_>, Vec<_>) =
         brokers.into_iter().flatten().partition(|(is_compose, _)| *is_compose);
-    let [(_, only)] = <[_; 1]>::try_from(if deployed.is_empty() { local } else { deployed }).ok()?;
-    Some(only)
+    let all = if deployed.is_empty() { local } else { deployed };
+    all.into_iter().map(|(_, facts)| facts).reduce(|mut common, other| {
+        common
+            .settings
+            .retain(|key, fact| other.settings.get(key).is_some_and(|own| own.value == fact.value));
+        common
+    })
 }
 
 /// Whether a file defines brokers.

@@ -1,4 +1,4 @@
-//! Reads the broker limits from a project's only broker definition, if the user specifies no broker.
+//! Reads the limits on which a project's brokers agree, if the user specifies no broker.
 
 use std::{collections::HashMap, path::PathBuf};
 
