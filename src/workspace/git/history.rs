@@ -182,6 +182,17 @@ pub(crate) fn tracked_files(directory: &Path) -> Result<Vec<PathBuf>, GitError> 
     Ok(String::from_utf8_lossy(&listing).split_terminator('\0').map(|path| directory.join(path)).collect())
 }
 
+/// Whether `other` was in the last commit that had the missing file `old`, and so is not its new name.
+pub(crate) fn existed_together(directory: &Path, old: &Path, other: &Path) -> bool {
+    let output = |arguments: &[&str], path: &Path| {
+        let all = arguments.iter().map(OsStr::new).chain(["--".as_ref(), path.as_os_str()]);
+        String::from_utf8_lossy(&run_git(directory, all).unwrap_or_default()).trim().to_owned()
+    };
+    let has = |commit: &str, path| !output(&["ls-tree", commit], path).is_empty();
+    let last = if has("HEAD", old) { "HEAD".into() } else { output(&["rev-list", "-1", "HEAD"], old) + "^" };
+    has(&last, other)
+}
+
 fn write_blob(blob: &Blob, bytes: &[u8], directory: &Path) -> io::Result<()> {
     let relative = Path::new(&blob.path);
     if relative.components().any(|part| !matches!(part, Component::Normal(_))) {

@@ -263,3 +263,15 @@ fn a_deleted_file_leaves_its_pipeline_and_no_input_is_lost() {
     assert_eq!(project.read("ackward.toml").replace("# ", ""), super::LEDGER_PIPELINE);
     assert_eq!(project.run_line("check").status, 0);
 }
+
+#[test]
+fn a_file_that_existed_beside_the_deleted_one_is_not_its_new_name() {
+    let project = super::ledger(450_000);
+    project.write("audit-producer.properties", "transactional.id=audit\n");
+    project.commit();
+    project.git(&["rm", "-q", "producer.properties"]);
+    assert_eq!(run_in(&project, "--save --fix").status, 2);
+    project.commit();
+    assert_eq!(run_in(&project, "--save --fix").status, 2);
+    assert_eq!(project.read("ackward.toml"), super::LEDGER_PIPELINE);
+}

@@ -60,6 +60,9 @@ impl MissingFile {
             ([is_suitable, path.file_name() == old.file_name(), path.parent() == old.parent()], path)
         });
         let ranked = ranked.filter(|([is_suitable, has_name, _], _)| *is_suitable || *has_name);
+        #[cfg(feature = "system")]
+        let ranked =
+            ranked.filter(|(_, path)| !crate::workspace::git::existed_together(directory, &old, path));
         let ([is_suitable, has_name, has_directory], candidates) =
             group_by_key(ranked).into_iter().max_by_key(|(rank, _)| *rank).unwrap_or_default();
         Self {
