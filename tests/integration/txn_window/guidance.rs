@@ -58,3 +58,13 @@ fn brokers_that_agree_supply_their_maximum() {
     }
     assert_eq!(project.json("txn-window")["ceiling_ms"], 300_000);
 }
+
+#[test]
+fn a_new_timeout_is_not_put_under_an_unrelated_condition() {
+    let code = "import org.apache.kafka.clients.producer.KafkaProducer;\nclass A {\n static final boolean TLS = true;\n void run() {\n  \
+                var p = new java.util.Properties();\n  p.put(\"transactional.id\", \"a\");\n  if (TLS) {\n    \
+                p.put(\"security.protocol\", \"SSL\");\n  }\n  new KafkaProducer<>(p, k, v);\n }\n}\n";
+    let project = Project::with(&[("A.java", code)]);
+    project.run_line(&format!("txn-window A.java {} --fix", super::LEDGER)).completed();
+    assert!(project.read("A.java").contains("\"450000\");\n  if (TLS)"), "{}", project.read("A.java"));
+}

@@ -269,8 +269,18 @@ impl<'a> TimeoutWriter<'a> {
         edits.extend(entry.and_then(|entry| replace_arithmetic(entry, &value)));
         if entry.is_none() && reader::is_source_code(document.source().file_name()) {
             edits.extend(insert_builder_call(document, &key, &value));
+            // A line that is indented further than the transactional id may be under another condition.
+            let limit = document
+                .last(key::TRANSACTIONAL_ID.name())
+                .or_else(|| document.entries().next())
+                .map(indentation);
             edits.extend(
-                document.entries().rev().filter_map(|entry| insert_similar_line(entry, &key, &value)).take(3),
+                document
+                    .entries()
+                    .rev()
+                    .filter(|entry| Some(indentation(*entry)) <= limit)
+                    .filter_map(|entry| insert_similar_line(entry, &key, &value))
+                    .take(3),
             );
         }
         edits
@@ -302,6 +312,12 @@ fn apply(source: &Source, change: Change) -> Option<Result<Source, SideEffect>> 
 fn line_before(source: &Source, offset: usize) -> Option<(&str, usize)> {
     let start = memchr::memrchr(b'\n', &source.bytes()[..offset]).map_or(0, |end| end + 1);
     Some((source.borrowed_text(Span::new(start, offset))?, start))
+}
+
+fn indentation(entry: Entry<'_>) -> usize {
+    let (source, span) = entry.document().locate(entry.key_span);
+    let before = line_before(source, span.start).filter(|_| reader::is_source_code(source.file_name()));
+    before.map_or(usize::MAX, |(text, _)| text.len() - text.trim_start().len())
 }
 
 /// Adds `setProperty` to the builder of a Flink sink, before the call that selects exactly-once.
