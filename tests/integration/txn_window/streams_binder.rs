@@ -56,3 +56,16 @@ fn the_clients_get_the_recorded_values() {
     }
     assert!(disagreements.is_empty(), "{disagreements:#?}");
 }
+
+#[test]
+fn a_timeout_that_the_binder_copies_fits_a_long_commit_interval() {
+    let lines =
+        ["processing.guarantee=exactly_once_v2", "commit.interval.ms=20000", "transaction.timeout.ms=60000"];
+    let text =
+        lines.map(|line| format!("spring.cloud.stream.kafka.streams.binder.configuration.{line}\n")).concat();
+    let run = super::run_in(
+        &Project::with(&[("application.properties", &text)]),
+        ". --commit-latency 2s --restart 5s --check",
+    );
+    assert_eq!(run.status, 0, "{}", run.out);
+}

@@ -71,8 +71,8 @@ pub(super) fn check_files(
 }
 
 /// Lints a synthetic configuration built from the values in `answer`. Rules that have already been reported
-/// are omitted.
-pub(super) fn check_values(answer: &Answer) -> Vec<Note> {
+/// are omitted. `timeout_key` is the key under which the client or its framework gets the timeout.
+pub(super) fn check_values(answer: &Answer, timeout_key: &str) -> Vec<Note> {
     let (Some(timeout), Some(client)) = (answer.timeout(), answer.clients.newest()) else {
         return Vec::new();
     };
@@ -84,7 +84,7 @@ pub(super) fn check_values(answer: &Answer) -> Vec<Note> {
         let timeout_line = match answer.origin(InputName::Timeout) {
             Some(Origin::Release(_)) => String::new(),
             // The key in the file may have a framework's prefix or spelling.
-            _ if answer.timeout_key.to_lowercase().contains("producer") => {
+            _ if timeout_key.to_lowercase().contains("producer") => {
                 timeout.format_assignment(Driver::Streams.timeout_key())
             }
             _ => timeout.format_assignment(Driver::Plain.timeout_key()),

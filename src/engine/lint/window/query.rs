@@ -52,8 +52,13 @@ impl From<Request> for Query {
 
 /// Solves a request, and adds the findings that a configuration with its values would have.
 pub fn answer(request: Request) -> Result<Answer, SolveError> {
+    answer_for(request, None)
+}
+
+fn answer_for(request: Request, owner: Option<&Participant>) -> Result<Answer, SolveError> {
+    let entry = owner.and_then(|owner| owner.timeout_entry(request.client));
     let mut answer = Answer::of(request)?;
-    let found = findings::check_values(&answer);
+    let found = findings::check_values(&answer, entry.map_or(answer.timeout_key, |entry| entry.key));
     answer.add_notes(found);
     Ok(answer)
 }
@@ -131,6 +136,7 @@ impl Query {
         let raised = self.request_with_lower_bounds();
         let mut requested = self.request.clone();
         requested.notes.clone_from(&raised.as_ref().unwrap_or(&self.request).notes);
+        let answer = |request| answer_for(request, self.owner());
         Ok(Solution::new(answer(requested)?, raised.map(answer).transpose()?))
     }
 
