@@ -148,9 +148,10 @@ fn a_sibling_broker_file_is_used_or_suggested() {
     assert_prints(&project, "--broker-set transaction.max.timeout.ms=900000", 0, &[]);
     assert_prints(&project, "--broker-version 3.9.1", 1, &used);
     project.write("server.properties", format!("{BROKER}advertised.listeners=PLAINTEXT://other:9092"));
-    assert_prints(&project, "producer.properties", 0, &used[1..]);
     // The only broker of a project supplies the maximum, as it does for `txn-window`.
-    assert_prints(&project, ".", 1, &["assuming the broker in server.properties"]);
+    for path in [".", "producer.properties"] {
+        assert_prints(&project, path, 1, &["assuming the broker in server.properties", "--broker"]);
+    }
 }
 
 #[test]

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
-use super::support::reported_rules;
 use crate::project::Project;
 
 const RULE: &str = "auto-commit-overtakes-commit";
@@ -18,8 +17,9 @@ struct Recording {
     files: BTreeMap<String, String>,
 }
 
-fn is_reported(project: &Project) -> bool {
-    reported_rules(project, "").iter().any(|rule| rule == RULE)
+fn reports_loss(project: &Project) -> bool {
+    let run = project.run_line("check --client 3.9.1 --format concise");
+    run.completed().out.lines().any(|line| line.contains(RULE) && line.contains(" lost"))
 }
 
 #[test]
@@ -27,7 +27,7 @@ fn exactly_the_consumers_that_lost_records_are_reported() {
     for line in include_str!("../../../fixtures/wiring/commits/poll-loops.jsonl").lines() {
         let Recording { name, processed, committed, files } = serde_json::from_str(line).unwrap();
         let files: Vec<_> = files.iter().map(|(path, text)| (&**path, &**text)).collect();
-        assert_eq!(is_reported(&Project::with(&files)), committed > processed, "{name}");
+        assert_eq!(reports_loss(&Project::with(&files)), committed > processed, "{name}");
     }
 }
 
@@ -57,10 +57,10 @@ fn only_a_regular_commit_after_the_processing_counts() {
         let steps = steps.replace('\n', "\n  ");
         let code =
             format!("c = CREATE\nwhile True:\n  m = c.poll(1)\n  if m.error():\n    continue\n  {steps}\n");
-        assert_eq!(is_reported(&python(&code)), expected, "{code}");
+        assert_eq!(reports_loss(&python(&code)), expected, "{code}");
     }
     let at_shutdown = "c = CREATE\nwhile True:\n  try:\n    while True:\n      store(c.poll(1))\n  finally:\n    c.commit()\n";
-    assert!(!is_reported(&python(at_shutdown)));
+    assert!(!reports_loss(&python(at_shutdown)));
 }
 
 #[test]
@@ -79,14 +79,14 @@ fn the_loop_must_use_the_consumer_that_has_auto_commit() {
         let code = code
             .replace("LOOP", "while True:\n    store(c.poll(1))\n    c.commit()")
             .replace("MANUAL", &manual);
-        assert_eq!(is_reported(&python(&code)), expected, "{code}");
+        assert_eq!(reports_loss(&python(&code)), expected, "{code}");
     }
     let class = "class Worker:\n  def __init__(self):\n    self.c = CREATE\n  def run(self):\n    while True:\n      \
                  for m in self.c.consume(9):\n        self.store(m)\n      self.c.commit()\n";
     let project = python(class);
-    assert!(is_reported(&project));
+    assert!(reports_loss(&project));
     project.write("ackward.toml", "preset = \"2026.4\"\n");
-    assert!(!is_reported(&project));
+    assert!(!reports_loss(&project));
 }
 
 #[test]
@@ -101,12 +101,12 @@ fn an_option_that_chooses_between_the_two_is_left_alone() {
              while True:\n    store(c.poll(1))\n    if not auto: c.commit()\n"
         );
         let code = if expected { code.replace("if not auto: ", "") } else { code };
-        assert_eq!(is_reported(&python(&code)), expected, "{code}");
+        assert_eq!(reports_loss(&python(&code)), expected, "{code}");
     }
 }
 
 #[test]
-fn a_java_loop_is_left_alone_if_disabling_auto_commit_would_change_nothing() {
+fn a_java_loop_shows_no_loss_if_disabling_auto_commit_would_change_nothing() {
     let process = "for (var record : consumer.poll(WAIT)) store(record);";
     for (body, cleanup, expected) in [
         (format!("{process} consumer.commitSync();"), "consumer.close();", true),
@@ -120,7 +120,7 @@ fn a_java_loop_is_left_alone_if_disabling_auto_commit_would_change_nothing() {
              new KafkaConsumer<>(Map.of(\"bootstrap.servers\", \"kafka:9092\", \"group.id\", \"ledger\"));\n  \
              void run() {{ try {{ while (true) {{ {body} }} }} finally {{ {cleanup} }} }}\n}}\n"
         );
-        assert_eq!(is_reported(&Project::with(&[("Worker.java", &code)])), expected, "{code}");
+        assert_eq!(reports_loss(&Project::with(&[("Worker.java", &code)])), expected, "{code}");
     }
 }
 
@@ -129,5 +129,5 @@ fn go_has_the_same_timer() {
     let code = "package main\nimport \"github.com/confluentinc/confluent-kafka-go/v2/kafka\"\nfunc main() {\n\
                 c, _ := kafka.NewConsumer(&kafka.ConfigMap{\"bootstrap.servers\": \"kafka:9092\", \"group.id\": \"ledger\"})\n\
                 for {\nm, err := c.ReadMessage(-1)\nif err == nil {\nstore(m.Value)\nc.CommitMessage(m)\n}\n}\n}\n";
-    assert!(is_reported(&Project::with(&[("main.go", code)])));
+    assert!(reports_loss(&Project::with(&[("main.go", code)])));
 }

@@ -6,6 +6,7 @@ mod commits;
 mod examples;
 mod flink;
 mod frameworks;
+mod own_commits;
 mod programs;
 mod recorded_frameworks;
 mod robustness;

@@ -1,17 +1,19 @@
 //! The conditions for exactly-once delivery that go beyond one setting: commits, replicas and brokers.
 
 use crate::{
+    analysis::finding::{Outcome, Severity},
     analysis::rule::{
         client_context::ClientContext,
         completeness::Completeness,
-        definition::{Argument, FileRule, GuaranteeRef, KeyRef, Variant},
+        definition::{Argument, FileRule, KeyRef, Variant},
+        edition::Edition,
         facts::LOG_REPLICAS,
         file_context::FileContext,
         message::display_key,
         report::ClientProblem,
     },
-    base::version::{Version, release},
-    input::client::{ClientLibrary, LateCommit},
+    base::version::{Family, Version, release},
+    input::client::LateCommit,
     input::document::{Document, Entry, Host},
     kafka::{Role, Value, family::property, java_trim, key},
 };
@@ -39,23 +41,33 @@ pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
         .then(|| ClientProblem::new([key::ENABLE_AUTO_COMMIT, key::ISOLATION_LEVEL]).variant(variant))
 }
 
-/// Reports a consumer whose code commits after processing, although auto-commit can come first.
+/// Reports a consumer whose code commits offsets, although auto-commit can come first.
 pub(super) fn check_late_commit(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let client = cx.own.file.document.client()?;
-    let LateCommit { at, variant } = client.late_commit.as_ref()?;
-    let is_java = client.library == ClientLibrary::Java;
-    let keys = [key::ENABLE_AUTO_COMMIT, property::ENABLE_AUTO_OFFSET_STORE];
-    let commits = cx.value(KeyRef::Guarantee(GuaranteeRef::AutoCommit))?.as_bool()?;
-    // An interval of 0 stops the timer of librdkafka.
-    let has_timer = is_java || cx.number(property::AUTO_COMMIT_INTERVAL_MS)? > 0;
-    let is_certain =
-        !keys.iter().take(if is_java { 1 } else { 2 }).any(|key| client.may_override(key.name()));
-    let place = format!("{}:{}", at.source.file_name().escape_debug(), at.line());
-    (commits && has_timer && is_certain).then_some(())?;
+    let (client, effective) = (cx.own.file.document.client()?, cx.own.effective);
+    let LateCommit { at, variant, shows_loss } = client.late_commit.as_ref()?;
+    if !shows_loss && cx.own.file.edition < Edition::V2026_6 {
+        return None;
+    }
+    let setting = effective.setting(key::ENABLE_AUTO_COMMIT)?;
+    if !effective.guarantees.auto_commit? || client.may_override(setting.definition.key.name()) {
+        return None;
+    }
+    if client.library.family() == Family::Librdkafka {
+        let store = property::ENABLE_AUTO_OFFSET_STORE;
+        if !effective.value(store)?.as_bool()? || client.may_override(store.name()) {
+            return None;
+        }
+        // An interval of 0 stops the timer.
+        if cx.number(property::AUTO_COMMIT_INTERVAL_MS)? == 0 {
+            return None;
+        }
+    }
+    let is_deliberate = client.library.family() == Family::Java && setting.entry().is_some() && !shows_loss;
     Some(
         ClientProblem::new([key::ENABLE_AUTO_COMMIT])
             .variant(Variant::named(variant)?)
-            .arg(Argument::Path, place),
+            .grade_if(is_deliberate, Severity::Info, Outcome::WeakerGuarantee)
+            .arg(Argument::Path, format!("{}:{}", at.source.file_name().escape_debug(), at.line())),
     )
 }
 

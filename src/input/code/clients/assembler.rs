@@ -15,7 +15,9 @@ use super::{
     flink::{self, EmbeddedSql},
     imports::imports_client_library,
     layers::LayerBuilder,
-    libraries, plugins, poll_loops, problems, references,
+    libraries,
+    own_commits::own_commit,
+    plugins, poll_loops, problems, references,
     scan::{ScannedFile, scan},
     typed, unattached,
     variation::Variations,
@@ -279,11 +281,13 @@ fn build_client(
             .chain(scenario.into_iter().flat_map(Scenario::sources))
             .cloned()
             .collect(),
-        late_commit: poll_loops::late_commit(code, scanned.file),
+        late_commit: poll_loops::late_commit(code, scanned.file)
+            .or_else(|| own_commit(code, scanned.file, module)),
         offset_links: super::offset_calls::offset_links(code, module),
         uses_application: code.uses_spring_properties(),
         ..LayeredClient::new(&site.source, LayerBuilder { code, documents, scenario, variations }.layers())
     };
+    client.depends_on.extend(client.late_commit.iter().map(|commit| commit.at.source.clone()));
     client.metadata.profile = scenario.and_then(Scenario::profile);
     client.inference = code.is_inferred().then_some(Inference::CustomMap);
     if code.target.library == ALPAKKA {

@@ -75,9 +75,11 @@ pub(super) fn late_commit(code: &CodeClient, file: &SourceFile) -> Option<LateCo
         loops.find_map(|found| {
             let variant = if is_java { found.java_variant(scope)? } else { "timer" };
             let at = FileSpan { source: file.source.clone(), span: found.commit.span };
-            scope
-                .holds_client(found.commit.receiver?, code, &file.source, &scopes)
-                .then_some(LateCommit { at, variant })
+            scope.holds_client(found.commit.receiver?, code, &file.source, &scopes).then_some(LateCommit {
+                at,
+                variant,
+                shows_loss: true,
+            })
         })
     })
 }
@@ -313,7 +315,7 @@ fn regular_parts(body: &Expr) -> Vec<&Expr> {
     parts
 }
 
-fn leaves_loop(code: &Expr) -> bool {
+pub(super) fn leaves_loop(code: &Expr) -> bool {
     match &code.kind {
         ExprKind::Block(statements) => statements.last().is_some_and(leaves_loop),
         ExprKind::Exit(label, _) => &**label == RETURN || label.starts_with(BREAK),

@@ -11,7 +11,7 @@ use crate::{
 /// The code of one function, or the initializers of one class.
 pub(super) struct Scope<'a> {
     class: &'a ClassDef,
-    function: Option<&'a Function>,
+    pub function: Option<&'a Function>,
     /// The name that the evaluator gives to this code as an entry point.
     entry_point: Name,
     code: Vec<&'a Expr>,
@@ -38,6 +38,21 @@ impl<'a> Scope<'a> {
 
     pub(super) fn expressions(&self) -> impl Iterator<Item = &'a Expr> {
         self.code.iter().flat_map(|code| code.descendants())
+    }
+
+    /// Returns `target` and the expressions around it, the outermost first.
+    pub(super) fn path_to(&self, target: &Expr) -> Vec<&'a Expr> {
+        let (mut path, mut pending): (_, Vec<_>) =
+            (Vec::new(), self.code.iter().map(|code| (0, *code)).collect());
+        while let Some((depth, part)) = pending.pop() {
+            path.truncate(depth);
+            path.push(part);
+            if std::ptr::eq(part, target) {
+                break;
+            }
+            part.for_each_child(&mut |child| pending.push((depth + 1, child)));
+        }
+        path
     }
 
     /// Whether `variable`, in this scope of `file`, is assigned only once, and holds `client`. A parameter counts if
@@ -81,7 +96,7 @@ impl<'a> Scope<'a> {
     }
 
     /// Returns the values that this scope assigns to `name`, except null and those of mere declarations.
-    fn values_of(&self, name: &Name) -> impl Iterator<Item = &'a Expr> {
+    pub(super) fn values_of(&self, name: &Name) -> impl Iterator<Item = &'a Expr> {
         let values = self.expressions().filter_map(move |part| match &part.kind {
             ExprKind::Let(own, value) if own == name => Some(&**value),
             ExprKind::Assign(place, value) if variable_name(place) == Some(name) => Some(&**value),

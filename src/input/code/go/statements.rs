@@ -170,7 +170,7 @@ fn lower_switch(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
             Some(values) => arms
                 .push((Expr::any_of(lowering.lower_all(&children(values)).into_iter().map(test), at), body)),
             None if case.kind() == "default_case" => otherwise = body,
-            None => arms.push((Expr::unknown(at), body)),
+            None => arms.push((Expr::unknown(children(case).into_iter().next().map_or(at, span)), body)),
         }
     }
     let alias = lowering.field_text(node, "alias").map(|alias| Expr::unknown(at).bind(alias));
