@@ -2,7 +2,7 @@
 
 use strum::VariantArray;
 
-/// A kind of input that was added after the first preset.
+/// A kind of input that was added after the first preset. The kinds are in the order of their presets.
 #[derive(Clone, Copy, PartialEq, Eq, VariantArray)]
 pub(crate) enum InputKind {
     SourceCode,
@@ -34,6 +34,8 @@ pub(crate) enum InputKind {
     ModuleEnvironments,
     /// Rendered environments whose name is no stage, which are held to the requirements of every profile.
     StagelessEnvironments,
+    /// Kafka settings that are in the wrong block of a Spring file, or in a map that the wrong client gets.
+    StraySettings,
 }
 
 /// A set of enabled input kinds. All are enabled by default.
@@ -43,10 +45,11 @@ pub(crate) struct InputKinds {
 }
 
 impl InputKinds {
-    pub(crate) const NONE: Self = Self::without(InputKind::VARIANTS);
+    pub(crate) const NONE: Self = Self { excluded: InputKind::VARIANTS };
 
-    pub(crate) const fn without(excluded: &'static [InputKind]) -> Self {
-        Self { excluded }
+    /// Returns the kinds that are older than `first`.
+    pub(crate) const fn before(first: InputKind) -> Self {
+        Self { excluded: InputKind::VARIANTS.split_at(first as usize).1 }
     }
 
     pub(crate) fn contains(self, kind: InputKind) -> bool {

@@ -39,11 +39,11 @@ fn common_properties(role: ClientKind) -> &'static [&'static str] {
 }
 
 /// The name under which Spring reads a property.
-struct CorrectName<'a> {
+pub(super) struct CorrectName<'a> {
     /// The prefix, the binding's name and, for most properties, `consumer` or `producer`.
-    level: String,
+    pub level: String,
     /// The rest of the name, as it is written.
-    field: &'a str,
+    pub field: &'a str,
 }
 
 impl<'a> CorrectName<'a> {
@@ -97,7 +97,7 @@ pub(super) fn check_levels(binder: &Binder<'_>, binding: &Binding<'_>) -> Vec<Pr
             found.extend(correct.map(|correct| (definition, correct)));
         }
     }
-    group_into_problems(found)
+    group_into_problems(MISPLACED_IN_BINDING, found)
 }
 
 /// Reports `bindings` and `kafka` under `default`, which only has the properties of a single binding.
@@ -118,11 +118,14 @@ pub(super) fn check_default_block(environment: &Environment) -> Vec<Problem> {
             found.extend(is_ignored(environment, definition, &correct).then_some((definition, correct)));
         }
     }
-    group_into_problems(found)
+    group_into_problems(MISPLACED_IN_BINDING, found)
 }
 
 /// Creates a problem for each misplaced property. Those of a YAML block that move together are one problem.
-fn group_into_problems(mut found: Vec<(PropertyDefinition<'_>, CorrectName<'_>)>) -> Vec<Problem> {
+pub(super) fn group_into_problems(
+    rule: &'static str,
+    mut found: Vec<(PropertyDefinition<'_>, CorrectName<'_>)>,
+) -> Vec<Problem> {
     found.sort_by_key(|(definition, _)| (definition.rank, definition.property.location.value_span));
     let blocks = found.chunk_by(|(first, first_name), (next, next_name)| {
         first.property.location.entry().document().syntax() == Syntax::Yaml
@@ -133,7 +136,7 @@ fn group_into_problems(mut found: Vec<(PropertyDefinition<'_>, CorrectName<'_>)>
     let problems = blocks.map(|block| {
         let (first, CorrectName { level, field }) = &block[0];
         let keys = block.iter().map(|(definition, _)| definition.property.name.clone()).collect();
-        Problem { keys, ..first.property.problem(MISPLACED_IN_BINDING) }
+        Problem { keys, ..first.property.problem(rule) }
             .variant(if block.len() == 1 { "one" } else { "several" })
             .with_arg("meant", format!("{level}.{field}"))
     });

@@ -12,11 +12,14 @@ use super::{
     declared::DeclaredClients,
     keys,
     misplaced::correct_misplaced_property,
-    profiles, reactive, stream, streams_binder,
+    profiles, reactive,
+    stray_keys::check_stray_keys,
+    stream, streams_binder,
 };
 #[cfg(feature = "tree-sitter")]
 use crate::input::config_source::{ConfigFile, Level};
 use crate::{
+    input::assembly::InputKind,
     input::client::{LayerSetting, OffsetLink, OffsetRoute},
     input::config_source::{
         AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, PropertyDefinition, Versions,
@@ -72,7 +75,11 @@ impl Spring {
         }
         clients.sort_by_key(|client| client.role);
         let problems = [binder.failures.into_inner(), check_default_block(environment)].concat();
-        BoundClients { clients, problems }
+        let mut bound = BoundClients { clients, problems };
+        if versions.inputs.contains(InputKind::StraySettings) && !bound.clients.is_empty() {
+            bound.problems.extend(check_stray_keys(environment, &bound));
+        }
+        bound
     }
 }
 

@@ -8,7 +8,7 @@ use super::{
 use crate::{input::config_source::relaxed_name, input::document::ClientKind, kafka::KeyId};
 
 /// Returns the Kafka client setting that the trailing elements of a property name refer to, in any spelling.
-fn client_key(names: &[&str]) -> Option<KeyId> {
+pub(super) fn client_key(names: &[&str]) -> Option<KeyId> {
     let kebab: Vec<String> = names.iter().map(|name| to_kebab_case(name)).collect();
     // `compression-type` is also a property of the binder.
     let is_binder_property = matches!(&kebab[..], [name] if name == "compression-type");

@@ -19,6 +19,7 @@ mod names;
 mod profiles;
 mod reactive;
 mod sources;
+mod stray_keys;
 mod stream;
 mod streams_binder;
 mod values;
@@ -42,6 +43,7 @@ pub(crate) use self::{
     conditions::{BeanCondition, stage_profiles},
     declared::FunctionBean,
     framework::kafka_properties_in,
+    stray_keys::UNKNOWN_TO_SPRING,
 };
 pub use self::{
     description::PropertyDescription,

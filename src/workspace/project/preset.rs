@@ -67,22 +67,11 @@ impl Preset {
     pub(crate) fn inputs(&self) -> InputKinds {
         match self.edition {
             Edition::V2026_1 => InputKinds::NONE,
-            Edition::V2026_2 => InputKinds::without(&[
-                InputKind::UnclaimedSettings,
-                InputKind::GoClients,
-                InputKind::WrapperLibraries,
-                InputKind::UnreadTools,
-                InputKind::ModuleEnvironments,
-                InputKind::StagelessEnvironments,
-            ]),
-            Edition::V2026_3 => InputKinds::without(&[
-                InputKind::WrapperLibraries,
-                InputKind::UnreadTools,
-                InputKind::ModuleEnvironments,
-                InputKind::StagelessEnvironments,
-            ]),
-            Edition::V2026_4 => InputKinds::without(&[InputKind::StagelessEnvironments]),
-            Edition::V2026_5 | Edition::V2026_6 => InputKinds::default(),
+            Edition::V2026_2 => InputKinds::before(InputKind::UnclaimedSettings),
+            Edition::V2026_3 => InputKinds::before(InputKind::WrapperLibraries),
+            Edition::V2026_4 => InputKinds::before(InputKind::StagelessEnvironments),
+            Edition::V2026_5 => InputKinds::before(InputKind::StraySettings),
+            Edition::V2026_6 => InputKinds::default(),
         }
     }
 

@@ -10,6 +10,7 @@ mod recorded;
 mod running;
 mod settings_files;
 mod single_files;
+mod stray_keys;
 mod transaction_managers;
 mod wiring;
 

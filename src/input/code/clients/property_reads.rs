@@ -1,15 +1,21 @@
 //! The framework properties that a module's code reads itself, by name or through a configuration class.
 
+use std::path::Path;
+
 use foldhash::HashSet;
 use memchr::memmem;
 
 use crate::{
+    input::assembly::Files,
     input::client::{LayeredClient, OtherReader},
     input::code::{
+        build::BuildIndex,
         ir::{ClassDef, ExprKind, LiteralValue},
         module::Module,
     },
     input::config_source::relaxed_name,
+    input::layout::search_root,
+    input::spring::UNKNOWN_TO_SPRING,
     kafka::KeyId,
 };
 
@@ -63,6 +69,35 @@ impl PropertyReads {
         let name = relaxed_name(without_profile.map_or(raw_key, |(_, name)| name));
         let mut ends = name.match_indices('.').map(|(dot, _)| dot).chain([name.len()]);
         self.named.contains(&name) || ends.any(|end| self.bound.contains(&name[..end]))
+    }
+}
+
+/// Removes the problems about stray Spring keys that code reads, by name or by prefix. A library elsewhere in the
+/// build may read them for the module at `root`.
+pub(super) fn drop_read_stray_keys(clients: &mut [LayeredClient], root: &Path, files: &Files) {
+    struct SpringNames(HashSet<String>);
+    let is_read = |key: &String| {
+        let build = search_root(root, files);
+        let names = files.cached(build, || {
+            let (index, mut names) = (BuildIndex::for_root(build, files), HashSet::default());
+            let code = ["java", "kt", "scala"]
+                .iter()
+                .flat_map(|extension| index.files_with_extension(extension.as_ref()));
+            for file in code.filter_map(|id| index.file(id, files)).filter(|file| !file.is_test) {
+                let text = file.source.bytes();
+                names.extend(memmem::find_iter(text, "spring.").filter_map(|at| quoted_name(text, at)));
+            }
+            SpringNames(names)
+        });
+        let key = relaxed_name(key) + ".";
+        key.match_indices('.')
+            .skip(1)
+            .any(|(dot, _)| names.0.contains(&key[..dot]) || names.0.contains(&key[..=dot]))
+    };
+    for client in clients {
+        client
+            .problems
+            .retain(|problem| problem.rule != UNKNOWN_TO_SPRING || !problem.keys.iter().any(is_read));
     }
 }
 

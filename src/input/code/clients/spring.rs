@@ -7,6 +7,7 @@ use super::{
     adjust::{adjust_clients, is_listener_consumer},
     assembler::{ModuleClients, assemble_scanned, module_clients, module_root},
     plugins::record_misnamed_classes,
+    property_reads::drop_read_stray_keys,
     scan::scan,
 };
 use crate::{
@@ -110,6 +111,7 @@ pub(crate) fn framework_clients(
 
 /// Adjusts an application's clients to reflect the code in `module`.
 fn apply_code(clients: &mut Vec<LayeredClient>, code: &ModuleClients, module: &Path, files: &Files) {
+    drop_read_stray_keys(clients, module, files);
     adjust_clients(clients, &code.usage, &code.assembly.clients, &code.usage.micronaut.unread);
     record_misnamed_classes(clients, module, files);
 }
