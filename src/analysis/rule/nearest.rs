@@ -84,6 +84,11 @@ fn has_similar_words(name: &str, key: &str) -> bool {
     differing().count() <= 1 && differing().all(is_typo)
 }
 
+/// Whether two dotted names differ only in the forms of their words, such as `number` for `num`.
+pub(super) fn has_same_stems(name: &str, key: &str) -> bool {
+    name.bytes().next() == key.bytes().next() && name.split('.').map(stem).eq(key.split('.').map(stem))
+}
+
 /// Normalises a word to its singular, abbreviated form.
 fn stem(word: &str) -> &str {
     /// Unabbreviated and irregular word forms, with their stems.

@@ -70,6 +70,9 @@ pub(super) fn check_stray_keys(environment: &Environment, bound: &BoundClients) 
         if text.trim().is_empty() || environment.levels[definition.rank].source.file.is_none() {
             continue;
         }
+        if relaxed_name(name).strip_prefix("spring.kafka.").and_then(keys::documented_name).is_some() {
+            continue;
+        }
         let Some(property) = KafkaProperty::parse(name) else { continue };
         let Some(correct) = property.correct_name(environment, &bound.clients) else { continue };
         let mut problems = bound.clients.iter().flat_map(|client| &client.problems).chain(&bound.problems);

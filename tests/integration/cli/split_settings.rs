@@ -57,7 +57,10 @@ CONNECT_PRODUCER_LINGER__MS=5
 ";
     let project = Project::with(&[("compose.yml", compose), ("env/worker.env", variables)]);
     for args in [&["."][..], &["env/worker.env"]] {
-        assert_eq!(findings(&project, args), ["env/worker.env:3 value-not-accepted 3.5.0"]);
+        assert_eq!(
+            findings(&project, args),
+            ["env/worker.env:3 value-not-accepted 3.5.0", "env/worker.env:4 key-in-other-style 3.5.0"]
+        );
     }
 }
 

@@ -7,6 +7,7 @@ mod catalogue;
 mod complete;
 mod projects;
 mod reference;
+mod slips;
 mod templates;
 mod trials;
 mod unknown_values;

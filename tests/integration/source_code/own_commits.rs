@@ -8,7 +8,7 @@ fn severities(files: &[(&str, &str)]) -> String {
     let findings = report["findings"].as_array().unwrap().iter();
     let own = findings.filter(|finding| finding["rule"] == "auto-commit-overtakes-commit");
     own.inspect(|finding| {
-        assert!(finding["message"].as_str().unwrap().ends_with("without the code"), "{finding}")
+        assert!(finding["message"].as_str().unwrap().ends_with("without the code"), "{finding}");
     })
     .map(|finding| finding["severity"].as_str().unwrap())
     .collect()

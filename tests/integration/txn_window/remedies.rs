@@ -19,7 +19,7 @@ fn follow(project: &Project, step: &str) {
         ["set", line, ..] => set(PRODUCER, line),
         ["first", "remove", key, ..] => set(PRODUCER, key),
         ["change", "the", "setting", "that", "disables", "idempotence", ..] => {
-            set(PRODUCER, "enable.idempotence=true")
+            set(PRODUCER, "enable.idempotence=true");
         }
         ["save", key, "=", value, ..] => set("ackward.toml", &format!("{key} = {value}")),
         ["shorten", "the", "restart", "from", _, _, "to", value, unit, ..] => {

@@ -1,6 +1,11 @@
 //! Checks the key names in the files of Streams and Connect, including client keys after a prefix.
 
-use super::{foreign, foreign::KeyOwner, framework_config::check_key_release, names};
+use super::{
+    foreign,
+    foreign::{Foreign, KeyOwner},
+    framework_config::check_key_release,
+    names, slips,
+};
 use crate::{
     analysis::{
         finding::Outcome,
@@ -38,7 +43,7 @@ pub(super) fn check_keys(cx: &mut FileContext<'_>) {
         } else if role == Role::Connector {
             match entry.key.strip_prefix(ICEBERG_PREFIX) {
                 Some(name) => check_prefixed_key(cx, entry, name, &Client::ALL),
-                None => report_typo(cx, entry, entry.key, nearest_connector_key(entry.key)),
+                None => report_typo(cx, entry, entry.key, nearest_connector_key(entry.key), connector_keys()),
             }
         } else if role == Role::ConnectWorker && has_plugin_prefix(entry.key) {
             let intended = nearest_framework_key(&WORKERS, entry.key);
@@ -47,6 +52,7 @@ pub(super) fn check_keys(cx: &mut FileContext<'_>) {
                 entry,
                 entry.key,
                 intended.filter(|key| !entry.key.starts_with(&format!("{key}."))),
+                worker_keys(),
             );
         } else if KeyId::named(entry.key).is_none() {
             check_unprefixed_key(cx, entry);
@@ -85,6 +91,7 @@ pub(super) fn check_prefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>, nam
                     entry,
                     name,
                     listed.or_else(|| nearest::closest_key(name, is_read)).map(KeyId::name),
+                    KeyId::all().filter(|key| is_read(*key)).map(KeyId::name),
                 );
             }
         }
@@ -97,7 +104,8 @@ fn check_unprefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>) {
     let (name, role) = (entry.key, cx.file.role);
     let is_read = |key: KeyId| Client::ALL.into_iter().any(|client| key.is_known_to(client));
     let listed = foreign::correct_known_typo(name);
-    if listed.is_none() && diagnose_unknown_name(cx, entry, name, is_read) {
+    let is_typo = Foreign::named(name).is_some_and(|foreign| foreign.whose == KeyOwner::Typo);
+    if !is_typo && diagnose_unknown_name(cx, entry, name, is_read) {
         return;
     }
     let framework_key = || match role {
@@ -111,7 +119,23 @@ fn check_unprefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>) {
         _ => None,
     };
     let client_key = listed.or_else(|| nearest::closest_key(name, is_read));
-    report_typo(cx, entry, name, client_key.map(KeyId::name).or_else(framework_key));
+    // A listed typo has one meaning, which the search for slips knows.
+    let intended =
+        client_key.map(KeyId::name).or_else(framework_key).filter(|_| listed.is_some() || !is_typo);
+    if role == Role::Streams {
+        let client_keys = KeyId::all().filter(|key| is_read(*key)).map(KeyId::name);
+        report_typo(cx, entry, name, intended, Framework::Streams.names().chain(client_keys));
+    } else {
+        report_typo(cx, entry, name, intended, worker_keys());
+    }
+}
+
+fn worker_keys() -> impl Iterator<Item = &'static str> {
+    WORKERS.into_iter().flat_map(Framework::names)
+}
+
+fn connector_keys() -> impl Iterator<Item = &'static str> {
+    Framework::SinkConnector.names().chain(Framework::SourceConnector.names())
 }
 
 /// Reports an unknown name that is caused by a missing key-value separator. Returns true in that case, or if
@@ -135,13 +159,12 @@ fn nearest_framework_key(frameworks: &[Framework], name: &str) -> Option<&'stati
 
 /// Returns the standard connector key that `name` is probably a misspelling of.
 fn nearest_connector_key(name: &str) -> Option<&'static str> {
-    let known = || Framework::SinkConnector.names().chain(Framework::SourceConnector.names());
     let may_be_typo = name.len() >= MIN_TYPO_LENGTH
         && name.contains('.')
         && KeyId::named(name).is_none()
         && !foreign::is_listed(name)
-        && !known().any(|known| known == name);
-    may_be_typo.then(|| nearest::closest_name(known().filter(|known| known.contains('.')), name))?
+        && !connector_keys().any(|known| known == name);
+    may_be_typo.then(|| nearest::closest_name(connector_keys().filter(|known| known.contains('.')), name))?
 }
 
 /// Returns the worker key that results from removing one inner word of `name`, as in
@@ -170,13 +193,22 @@ pub(super) fn has_plugin_prefix(name: &str) -> bool {
         && !KeyOwner::Connect.keys().any(|key| key == name)
 }
 
-/// Reports `name`, the end of an entry's key, as a misspelling of `intended`. Does nothing if that is `None`.
-fn report_typo(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, intended: Option<&str>) {
-    let Some(intended) = intended else { return };
+/// Reports `name`, the end of an entry's key, as a misspelling of `intended`. If that is `None`, it may
+/// still be a slip in one of the `known` keys.
+fn report_typo(
+    cx: &mut FileContext<'_>,
+    entry: Entry<'_>,
+    name: &str,
+    intended: Option<&'static str>,
+    known: impl Iterator<Item = &'static str>,
+) {
+    let slip = || slips::find_slip(cx.file, name, known);
+    let Some((rule, intended)) = intended.map(|key| (FileRule::MisspeltKey, key)).or_else(slip) else {
+        return;
+    };
     let prefix = entry.key.strip_suffix(name).unwrap_or_default();
     let severity = KeyId::named(intended).map(|key| cx.misnamed_key_grade(key).severity);
-    let report =
-        cx.report_at(FileRule::MisspeltKey, entry).arg(Argument::Meant, format!("{prefix}{intended}"));
+    let report = cx.report_at(rule, entry).arg(Argument::Meant, format!("{prefix}{intended}"));
     // Other rules decide whether the framework starts without the key.
     if let Some(severity) = severity {
         report.grade(severity, Outcome::SilentlyDifferent);

@@ -21,6 +21,7 @@ pub(super) mod problems;
 mod registry;
 pub(super) mod security;
 mod serdes;
+mod slips;
 mod spring;
 mod storage;
 mod streams;

@@ -2,6 +2,7 @@
 
 use super::{
     foreign::{Foreign, KeyOwner},
+    slips,
     spring::applies_to_streams,
 };
 use crate::{
@@ -73,13 +74,10 @@ pub(crate) fn intended_key(finding: &Finding) -> Option<String> {
             .or_else(|| KeyId::named(name))
             .or_else(|| normalize_key_style(name))
             .or_else(|| nearest::closest_key(name, |_| true));
-        let others = || {
-            nearest::closest_name(
-                FrameworkKey::all().map(|key| key.name).chain(KeyOwner::Broker.keys()),
-                name,
-            )
-        };
-        Some(format!("{prefix}{}", client_key.map(KeyId::name).or_else(others)?))
+        let known = || FrameworkKey::all().map(|key| key.name).chain(KeyOwner::Broker.keys());
+        let others = || nearest::closest_name(known(), name);
+        let slip = || Some(slips::closest_by_slip(name, known().chain(KeyId::all().map(KeyId::name)))?.1);
+        Some(format!("{prefix}{}", client_key.map(KeyId::name).or_else(others).or_else(slip)?))
     })
 }
 
@@ -191,6 +189,11 @@ fn check_unknown_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, cli
         report_misnamed_key(cx, FileRule::PrefixedKeyIgnored, entry, releases_with_key(key, clients), None)
             .grade(severity, Outcome::Ignored)
             .arg(Argument::Meant, key.name());
+    } else if let Some((rule, key)) =
+        slips::find_slip(file, name, KeyId::all().filter(|key| key.name().starts_with(name)).map(KeyId::name))
+        && let Some(key) = KeyId::named(key).filter(|key| is_read(*key))
+    {
+        report_misnamed_key(cx, rule, entry, releases_with_key(key, clients), Some(key));
     }
 }
 
@@ -215,16 +218,7 @@ fn normalize_key_style(name: &str) -> Option<KeyId> {
     if !name.contains(['_', '-']) && !name.bytes().any(|byte| byte.is_ascii_uppercase()) {
         return None;
     }
-    let mut dotted = String::with_capacity(name.len() + 4);
-    let camel = name.starts_with(|char: char| char.is_ascii_lowercase()) && !name.contains(['_', '-', '.']);
-    for char in name.chars() {
-        match char {
-            '_' | '-' => dotted.push('.'),
-            char if camel && char.is_ascii_uppercase() => dotted.extend(['.', char.to_ascii_lowercase()]),
-            char => dotted.push(char.to_ascii_lowercase()),
-        }
-    }
-    KeyId::named(&dotted)
+    KeyId::named(&slips::to_dotted(name))
 }
 
 /// Whether the newest release accepts a value for a key.

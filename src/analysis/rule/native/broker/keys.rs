@@ -1,6 +1,6 @@
 //! Checks the key names in a broker's file.
 
-use super::super::{foreign, foreign::KeyOwner, framework_keys::MIN_TYPO_LENGTH, names};
+use super::super::{foreign, foreign::KeyOwner, framework_keys::MIN_TYPO_LENGTH, names, slips::find_slip};
 use crate::{
     analysis::rule::{
         definition::{Argument, FileRule, Variant},
@@ -40,14 +40,16 @@ pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
                 .arg(Argument::Owner, join_and(&names::clients_with_key(key)))
                 .arg(Argument::Meant, intended);
         } else if !names::check_framework_separator(cx, entry)
-            && entry.key.len() >= MIN_TYPO_LENGTH
             && named.is_none()
             && !foreign::is_listed(entry.key)
-            && let Some(intended) = nearest::closest_name(KeyOwner::Broker.keys(), entry.key)
         {
-            cx.report_at(FileRule::MisspeltKey, entry)
-                .variant(Variant::Broker)
-                .arg(Argument::Meant, intended);
+            let typo = nearest::closest_name(KeyOwner::Broker.keys(), entry.key)
+                .filter(|_| entry.key.len() >= MIN_TYPO_LENGTH);
+            let slip = || find_slip(cx.file, entry.key, KeyOwner::Broker.keys());
+            let Some((rule, intended)) = typo.map(|key| (FileRule::MisspeltKey, key)).or_else(slip) else {
+                continue;
+            };
+            cx.report_at(rule, entry).variant(Variant::Broker).arg(Argument::Meant, intended);
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::{
     super::framework_keys::{MIN_TYPO_LENGTH, check_prefixed_key},
+    super::slips::find_slip,
     key_parts::{KeyParts, clusters, known_clusters},
 };
 use crate::{
@@ -36,29 +37,40 @@ pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
         let Some(parts) = clusters.as_ref().map(|clusters| KeyParts::of(entry.key, clusters)) else {
             continue;
         };
-        if let Some(client) = parts.receiver() {
+        // MirrorMaker has keys of its own that start like a client's, such as `admin.timeout.ms`.
+        if parts.client.is_some()
+            && let Some((rule, intended)) = find_slip(cx.file, entry.key, known_keys())
+        {
+            cx.report_at(rule, entry).arg(Argument::Meant, intended);
+        } else if let Some(client) = parts.receiver() {
             cx.with_releases(cx.clients.intersection(MEASURED), |cx| {
                 check_prefixed_key(cx, entry, parts.name, &[client]);
             });
-        } else if parts.client.is_none()
-            && are_clusters_known
-            && let Some(intended) = suggest_mirror_maker_key(parts.name)
-        {
-            let prefix = entry.key.strip_suffix(parts.name).unwrap_or_default();
-            cx.report_at(FileRule::MisspeltKey, entry).arg(Argument::Meant, format!("{prefix}{intended}"));
+        } else if parts.client.is_none() && are_clusters_known {
+            let typo = suggest_mirror_maker_key(parts.name).map(|key| (FileRule::MisspeltKey, key));
+            if let Some((rule, intended)) = typo.or_else(|| find_slip(cx.file, parts.name, known_keys())) {
+                let prefix = entry.key.strip_suffix(parts.name).unwrap_or_default();
+                cx.report_at(rule, entry).arg(Argument::Meant, format!("{prefix}{intended}"));
+            }
         }
     }
 }
 
+fn known_keys() -> impl Iterator<Item = &'static str> {
+    Framework::MirrorMaker.names().chain(Framework::Distributed.names())
+}
+
 /// Suggests the closest MirrorMaker 2 or worker key for the misspelled `name`.
 fn suggest_mirror_maker_key(name: &str) -> Option<&'static str> {
-    let known = || Framework::MirrorMaker.names().chain(Framework::Distributed.names());
     // Quotes have their own rule.
-    if name.starts_with(['"', '\'']) || KeyId::named(name).is_some() || known().any(|known| known == name) {
+    if name.starts_with(['"', '\''])
+        || KeyId::named(name).is_some()
+        || known_keys().any(|known| known == name)
+    {
         return None;
     }
     let listed = TYPOS.into_iter().find(|(typo, _)| *typo == name).map(|(_, intended)| intended);
-    listed.or_else(|| nearest::closest_name(known(), name).filter(|_| name.len() >= MIN_TYPO_LENGTH))
+    listed.or_else(|| nearest::closest_name(known_keys(), name).filter(|_| name.len() >= MIN_TYPO_LENGTH))
 }
 
 /// Reports a `*.blacklist` or `*.exclude` filter on releases that support only the other spelling, and so

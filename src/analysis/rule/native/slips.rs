@@ -1,0 +1,79 @@
+//! Recognises the slips in a key's name that are more than a wrong letter, in the same way for every role.
+
+use super::foreign::{Foreign, KeyOwner};
+use crate::{
+    analysis::rule::{definition::FileRule, edition::Edition, input::RuleInput, nearest},
+    kafka::KeyId,
+};
+
+/// Names that applications and connectors commonly define themselves, although they resemble a key.
+const OWN_NAMES: [&str; 2] = ["topic.regex", "window.size"];
+
+/// Returns the key among `known` that `name` stands for, and the rule that reports the slip in `file`.
+pub(super) fn find_slip(
+    file: &RuleInput<'_>,
+    name: &str,
+    known: impl Iterator<Item = &'static str>,
+) -> Option<(FileRule, &'static str)> {
+    // Under its own prefix, an application chooses its own names.
+    if file.edition < Edition::V2026_6 || file.is_prefixed() {
+        return None;
+    }
+    let (rule, key) = closest_by_slip(name, known)?;
+    // Beside the real key, the name is probably the application's.
+    file.get(key).is_none().then_some((rule, key))
+}
+
+/// Like [`find_slip`], but without regard to the rest of the file.
+pub(super) fn closest_by_slip(
+    name: &str,
+    known: impl Iterator<Item = &'static str>,
+) -> Option<(FileRule, &'static str)> {
+    let listed = Foreign::named(name);
+    if KeyId::named(name).is_some()
+        || listed.is_some_and(|listed| listed.whose != KeyOwner::Typo)
+        || OWN_NAMES.contains(&name)
+    {
+        return None;
+    }
+    // Quotes have their own rule.
+    if name.starts_with(['"', '\'']) {
+        return None;
+    }
+    let (listed, dotted, mut found) =
+        (listed.and_then(|listed| listed.meant).map(KeyId::name), to_dotted(name), None);
+    for key in known {
+        if key == name {
+            return None;
+        }
+        if key.len() == dotted.len()
+            && key.replace(['_', '-'], ".").eq_ignore_ascii_case(&dotted)
+            && key.contains('.')
+        {
+            found = Some((FileRule::KeyInOtherStyle, key));
+        } else if listed == Some(key)
+            || name.contains('.') && (lacks_unit(name, key) || nearest::has_same_stems(name, key))
+        {
+            found.get_or_insert((FileRule::MisspeltKey, key));
+        }
+    }
+    found
+}
+
+fn lacks_unit(name: &str, key: &str) -> bool {
+    matches!(key.strip_prefix(name), Some(".ms" | ".bytes" | ".seconds"))
+}
+
+/// Converts a name such as `bootstrap_servers`, `BOOTSTRAP-SERVERS` or `bootstrapServers` to Kafka's style.
+pub(super) fn to_dotted(name: &str) -> String {
+    let mut dotted = String::with_capacity(name.len() + 4);
+    let camel = name.starts_with(|char: char| char.is_ascii_lowercase()) && !name.contains(['_', '-', '.']);
+    for char in name.chars() {
+        match char {
+            '_' | '-' => dotted.push('.'),
+            char if camel && char.is_ascii_uppercase() => dotted.extend(['.', char.to_ascii_lowercase()]),
+            char => dotted.push(char.to_ascii_lowercase()),
+        }
+    }
+    dotted
+}
