@@ -248,3 +248,15 @@ fn kafka_template_findings_are_marked_inferred_if_the_factory_is_customized() {
     assert_eq!(run.json()["findings"][0]["evidence"], "inferred");
     assert!(run.err.contains("Templates.java has settings that were not checked"), "{}", run.err);
 }
+
+#[test]
+fn a_map_with_only_consumer_keys_is_reported_for_a_producer() {
+    for (more, expected) in [("", 1), (r#"props.put("acks", "all");"#, 0)] {
+        let code = super::support::sender_class(&format!(
+            r#"props.put("group.id", "g"); {more} new org.apache.kafka.clients.consumer.KafkaConsumer<>(props, k, v);"#
+        ));
+        let run = Project::with(&[("Sender.java", &code)])
+            .run_line("check --format json --select key-of-other-client");
+        assert_eq!(run.findings().len(), expected, "{code}");
+    }
+}

@@ -4,13 +4,14 @@ use foldhash::{HashMap, HashSet};
 
 use crate::{
     base::source::Span,
+    input::assembly::InputKind,
     input::client::{LayeredClient, OtherReader},
     input::code::{
         ir::{ClassDef, Function},
         module::Module,
-        site::{CodeClient, Location, Write},
+        site::{CodeClient, KeyForm, Location, Write},
     },
-    kafka::KeyId,
+    kafka::{Client, KeyId},
 };
 
 /// Whether a client is constructed or configured in a function that neither the module nor a framework calls.
@@ -61,6 +62,15 @@ pub(super) fn mark_shared_settings(
     module: &Module<'_>,
 ) {
     let role = code.target.role;
+    if has_only_opposite_keys(code)
+        && module
+            .files
+            .project()
+            .inputs(&module.files.path(&code.site.source))
+            .contains(InputKind::StraySettings)
+    {
+        return;
+    }
     let is_for_role =
         |key: &str| KeyId::named(key).zip(role.client()).is_some_and(|(key, role)| key.is_known_to(role));
     let is_shared = |write: &Write| {
@@ -84,6 +94,22 @@ pub(super) fn mark_shared_settings(
             setting.other_reader = Some(OtherReader::Client);
         }
     }
+}
+
+/// Whether a producer gets a consumer's map, or the reverse. A map that is shared on purpose has keys for both.
+fn has_only_opposite_keys(code: &CodeClient) -> bool {
+    let (own, opposite) = match code.target.role.client() {
+        Some(Client::Producer) => (Client::Producer, Client::Consumer),
+        Some(Client::Consumer) => (Client::Consumer, Client::Producer),
+        _ => return false,
+    };
+    let has_key_only_for = |one, other| {
+        let written = code.writes().filter(|write| write.place.key_form != KeyForm::Library);
+        written
+            .filter_map(|write| KeyId::named(&write.key))
+            .any(|key| key.is_known_to(one) && !key.is_known_to(other))
+    };
+    has_key_only_for(opposite, own) && !has_key_only_for(own, opposite)
 }
 
 /// Returns the innermost named function around a location.
