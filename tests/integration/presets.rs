@@ -105,3 +105,20 @@ fn config_schema_is_valid_and_agrees_with_the_parser() {
         assert!(!parses(text), "the reader takes\n{text}");
     }
 }
+
+#[test]
+fn a_short_poll_interval_is_a_warning_only_from_2026_6() {
+    let project = crate::project::Project::with(&[(
+        "consumer.properties",
+        "bootstrap.servers=k:9092\ngroup.id=g\nmax.poll.interval.ms=5000\n",
+    )]);
+    for number in 1..=6 {
+        project.write("ackward.toml", format!("preset = '2026.{number}'\n"));
+        let report = project.json("check --client 3.9.1");
+        assert_eq!(
+            report["findings"][0]["severity"],
+            if number == 6 { "warning" } else { "info" },
+            "{number}"
+        );
+    }
+}

@@ -83,4 +83,6 @@ pub(crate) enum PolicyFlag {
     UnknownKey,
     /// The rule's message describes a running producer, so it gets a condition if the producer may not start.
     AssumesStart,
+    /// The rule was lowered to info, and raised again later. The first two presets still list its original severity.
+    FormerlyInfo,
 }

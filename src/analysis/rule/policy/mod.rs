@@ -68,6 +68,7 @@ const FILE_POLICY: &[(Reason, Action)] = &[
     (reasons::environment_may_override, Action::Cap(Severity::Warning)),
     (reasons::ignored_setting_is_redundant, Action::Cap(Severity::Info)),
     (reasons::schema_registry_url_is_unused, Action::Cap(Severity::Info)),
+    (reasons::preset_predates_the_warning, Action::Cap(Severity::Info)),
     (reasons::release_is_part_of_a_range, Action::Cap(Severity::Info)),
 ];
 

@@ -277,6 +277,10 @@ pub(super) fn release_is_part_of_a_range(input: &RuleInput<'_>, finding: &Findin
             .any(|(first, last)| first == last && finding.clients.contains(first))
 }
 
+pub(super) fn preset_predates_the_warning(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    input.edition < Edition::V2026_3 && PolicyFlag::FormerlyInfo.applies_to(finding)
+}
+
 pub(super) fn client_has_started(input: &RuleInput<'_>, finding: &Finding) -> bool {
     finding.outcome == Outcome::RefusesToStart
         && input.document.client().is_some_and(|client| client.has_started)
