@@ -36,6 +36,8 @@ pub(crate) enum InputKind {
     StagelessEnvironments,
     /// Kafka settings that are in the wrong block of a Spring file, or in a map that the wrong client gets.
     StraySettings,
+    /// Containers that configure nothing, but run several replicas of a module.
+    BareReplicas,
 }
 
 /// A set of enabled input kinds. All are enabled by default.

@@ -73,6 +73,8 @@ pub(crate) struct LayeredClient {
     pub(crate) container: Option<ContainerId>,
     /// The listeners that are known to use this consumer.
     pub(crate) listeners: Vec<Listener>,
+    /// Whether the code shows that no listener container starts this Spring producer's transactions.
+    pub(crate) serves_no_listener: bool,
     /// Whether the consumer's topics are known, and its module sends to none of them.
     pub(crate) reads_only_external_topics: bool,
     /// The client's framework, profile, release and container. `given` and `partly` are derived from the
@@ -168,6 +170,7 @@ impl LayeredClient {
             is_test: false,
             is_unused: false,
             has_started: false,
+            serves_no_listener: false,
             reads_only_external_topics: false,
             caveats: Vec::new(),
             offset_links: Vec::new(),

@@ -41,6 +41,8 @@ pub(crate) struct ModuleQuery<'a> {
     pub(crate) name: &'a str,
     /// Whether its file defines no other service or workload.
     pub(crate) is_alone: bool,
+    /// Whether the container matters only because it has several replicas.
+    pub(crate) is_bare: bool,
 }
 
 /// The build module that a container runs.

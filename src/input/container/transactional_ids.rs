@@ -31,10 +31,10 @@ pub(crate) fn report_shared_ids(clients: &mut [LayeredClient]) {
         let first = first_uses.entry(shared).or_insert_with(|| service.to_owned());
         if first != service {
             // Before 3.0, spring-kafka's listener containers append the input partition.
-            let is_spring = Host::Spring.is_source_of(&client.metadata);
+            let is_per_partition = Host::Spring.is_source_of(&client.metadata) && !client.serves_no_listener;
             let problem = Problem::new("transactional-id-shared", &at.raw_key).with_location(at.entry());
             let problem = problem.variant("services").with_arg("owner", service).with_arg("part", &*first);
-            client.problems.push(problem.with_releases(if is_spring {
+            client.problems.push(problem.with_releases(if is_per_partition {
                 releases!("3.3.0"..)
             } else {
                 VersionSet::ALL

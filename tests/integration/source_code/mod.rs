@@ -4,6 +4,7 @@ mod annotations;
 mod commands;
 mod commits;
 mod examples;
+mod fencing;
 mod flink;
 mod frameworks;
 mod own_commits;

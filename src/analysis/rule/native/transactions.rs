@@ -78,8 +78,9 @@ pub(super) fn check_shared_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let (_, entry) = cx.entry(KeyRef::Own(key::TRANSACTIONAL_ID))?;
     let may_vary = entry.literal().is_none() || document.text(entry.value_span).contains(['$', '{']);
     // Before 3.0, spring-kafka's listener containers append the input partition and need a common prefix.
-    let is_per_partition =
-        Host::of(document) == Some(Host::Spring) && cx.own.effective.version < release!("3.3.0");
+    let is_per_partition = Host::of(document) == Some(Host::Spring)
+        && cx.own.effective.version < release!("3.3.0")
+        && !document.client()?.serves_no_listener;
     (!may_vary && !is_per_partition && !entry.trimmed().is_empty()).then(|| {
         ClientProblem::new([key::TRANSACTIONAL_ID])
             .variant(Variant::Replicas)

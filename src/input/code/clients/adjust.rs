@@ -133,6 +133,10 @@ fn adjust_spring_client(
     let is_role =
         |role: &Role| client.name.is_none() && client.metadata.reader == Some(client_kind_of(*role));
     let role = [Role::Producer, Role::Consumer].into_iter().find(is_role);
+    client.serves_no_listener = role == Some(Role::Producer)
+        && usage.wiring.declared.uses(ClientKind::Consumer) == Some(false)
+        && !usage.wiring.replaced.contains(&Role::Consumer)
+        && in_code.iter().all(|other| other.is_test || other.role != Some(Role::Consumer));
     usage.add_plugin_keys(client);
     if !client.is_unused {
         usage.hooks.apply(client);

@@ -77,13 +77,18 @@ impl ContainerSpec {
         parts.filter(|part| part.count() > 0 || part.module.is_some() || part.mounts.is_some()).collect()
     }
 
-    /// Links the container to the module that it runs, unless it configures nothing.
+    /// Links the container to the module that it runs, unless it is a single instance that configures nothing.
     pub(crate) fn link(&mut self, name: &str, is_alone: bool, neighbours: &dyn Neighbours) {
         if self.base_image.iter().chain([&self.image]).any(|name| Image::is_known(name)) {
             return;
         }
-        let modules =
-            neighbours.modules(&ModuleQuery { build: &self.build, image: &self.image, name, is_alone });
+        let modules = neighbours.modules(&ModuleQuery {
+            build: &self.build,
+            image: &self.image,
+            name,
+            is_alone,
+            is_bare: false,
+        });
         let mut link = ModuleLink::default();
         link.read_dockerfile(&self.dockerfile);
         if self.build.is_empty() {
@@ -95,7 +100,10 @@ impl ContainerSpec {
         }
         let has_variables = self.environment.is_open() || self.environment.variables().next().is_some();
         if !has_variables && link == ModuleLink::default() {
-            return;
+            let query = ModuleQuery { build: &self.build, image: &self.image, name, is_alone, is_bare: true };
+            if self.replicas.is_none_or(|replicas| replicas < 2) || neighbours.modules(&query).is_empty() {
+                return;
+            }
         }
         let dockerfile = self.dockerfile.to_ascii_lowercase();
         link.is_plain_build = link == ModuleLink::default()

@@ -41,6 +41,9 @@ const THIRD_PARTY_IMAGES: [&str; 18] = [
 
 /// Returns the modules that a container in `manifest` may run. There are several if its name is ambiguous.
 pub(super) fn find_modules(container: &ModuleQuery<'_>, manifest: &Path, files: &Files) -> Vec<PathBuf> {
+    if container.is_bare && !files.project().inputs(manifest).contains(InputKind::BareReplicas) {
+        return Vec::new();
+    }
     if let Some(built) = container.build.iter().find(|directory| is_runnable(directory, files)) {
         return vec![built.clone()];
     }
