@@ -34,3 +34,32 @@ fn replicas_share_a_prefix_even_if_their_workload_sets_nothing() {
         assert_eq!(run.findings().len(), expected, "{client} {replicas} {member} {preset}");
     }
 }
+
+#[test]
+fn a_generated_id_stays_random_through_a_chain_of_calls() {
+    let go = (
+        "main.go",
+        "package main\nimport (\n\"fmt\"\n\"github.com/google/uuid\"\n\"github.com/twmb/franz-go/pkg/kgo\"\n)\n\
+         func main() {\nid := VALUE\nkgo.NewClient(kgo.TransactionalID(id))\n}\n",
+    );
+    let python = (
+        "main.py",
+        "import uuid\nfrom confluent_kafka import Producer\nProducer({'transactional.id': VALUE})\n",
+    );
+    let java = ("Sender.java", &*super::support::sender_class(r#"props.put("transactional.id", VALUE);"#));
+    for ((name, code), value, expected) in [
+        (go, "uuid.New().String()", 1),
+        (go, r#""tx-" + uuid.Must(uuid.NewV7()).String()"#, 1),
+        (go, r#"fmt.Sprintf("tx-%s", uuid.New())"#, 1),
+        (go, "uuid.NewSHA1(space, host).String()", 0),
+        (go, r#"fmt.Sprintf("tx-%s", host)"#, 0),
+        (python, "uuid.uuid4().hex[:8]", 1),
+        (python, "'tx-{}'.format(uuid.uuid4())", 1),
+        (python, "uuid.uuid5(space, host).hex", 0),
+        (java, r#"UUID.randomUUID().toString().replace("-", "").substring(0, 8)"#, 1),
+    ] {
+        let project = Project::with(&[(name, &code.replace("VALUE", value))]);
+        let run = project.run_line("check --format json --select transactional-id-random");
+        assert_eq!(run.findings().len(), expected, "{value}");
+    }
+}

@@ -234,7 +234,12 @@ fn eval_string_method(text: &str, name: &str, arguments: &[SymbolicValue]) -> Op
         ("trimIndent", []) => strip_indent(trim_blank_lines(text), false),
         ("trimMargin", []) => strip_margin(trim_blank_lines(text)),
         ("stripMargin", []) => strip_margin(text),
-        ("substring" | "take" | "replace" | "replaceAll", _) if text.chars().eq([RANDOM]) => text.to_owned(),
+        ("String" | "get" | "hex" | "replace" | "replaceAll" | "substring" | "take" | "takeLast", _)
+            if text.chars().eq([RANDOM]) =>
+        {
+            text.to_owned()
+        }
+        ("format", _) if text.matches("{}").count() == arguments.len() => return random_text(arguments),
         ("replace", [old, new @ SymbolicValue::Text(_)])
             if text.len() * new.to_java_string().len() < 1 << 20 =>
         {
@@ -247,6 +252,13 @@ fn eval_string_method(text: &str, name: &str, arguments: &[SymbolicValue]) -> Op
         _ => return None,
     };
     Some(SymbolicValue::text(&result))
+}
+
+/// Returns an unknown text that differs on every run, if one of the `parts` that it is formatted from does.
+pub(super) fn random_text(parts: &[SymbolicValue]) -> Option<SymbolicValue> {
+    let is_random =
+        parts.iter().any(|part| matches!(part, SymbolicValue::Text(text) if text.contains(RANDOM)));
+    is_random.then(|| SymbolicValue::text(&format!("{HOLE}{RANDOM}")))
 }
 
 fn trim_blank_lines(text: &str) -> &str {

@@ -30,7 +30,10 @@ impl Machine<'_> {
     pub(super) fn call_typed_library(&mut self, path: &str, call: Call<'_>) -> Option<SymbolicValue> {
         let (library, name) = match (path, call.operands) {
             ("time.Duration", [number]) => return Some(number.value.clone()),
-            ("fmt.Sprintf", [template, _, ..]) => return literal_parts(template.value.known_text()?),
+            ("fmt.Sprintf", [template, _, ..]) => {
+                return super::scalars::random_text(&call.values())
+                    .or_else(|| literal_parts(template.value.known_text()?));
+            }
             ("append", [slice, items @ ..]) => return self.append_options(slice, items),
             _ => self.dialect().typed_library(path)?,
         };

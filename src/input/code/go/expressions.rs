@@ -138,7 +138,10 @@ fn lower_call(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
             ExprKind::Call(callee.into(), vec![Expr::text(versions.last_name()?, *span).into()]).at(at)
         }
         ("Itoa", [_]) => ExprKind::Template(values).at(at),
-        ("NewString", []) => ExprKind::Template(vec![Expr::text(&RANDOM.to_string(), at)]).at(at),
+        ("Must", [_]) if callee.dotted_name().as_deref() == Some("uuid.Must") => values.pop()?,
+        (_, []) if generates_id(&callee) => {
+            ExprKind::Template(vec![Expr::text(&RANDOM.to_string(), at)]).at(at)
+        }
         ("Set", [Expr { kind: ExprKind::Literal(LiteralValue::Text(text)), span }]) if text.contains('=') => {
             let (ExprKind::Member(map, _), (key, value)) = (callee.kind, text.split_once('=')?) else {
                 return None;
@@ -159,6 +162,14 @@ fn lower_call(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
             ExprKind::Call(callee.into(), arguments.collect()).at(at)
         }
     })
+}
+
+/// Whether a function of a well-known package returns a new id on every call.
+fn generates_id(callee: &Expr) -> bool {
+    let path = callee.dotted_name().unwrap_or_default();
+    path.ends_with("NewString")
+        || path.starts_with("uuid.New")
+        || matches!(&*path, "ksuid.New" | "ulid.Make" | "xid.New")
 }
 
 fn is_confluent_package(lowering: &Lowering<'_>, package: &Expr) -> bool {
