@@ -263,3 +263,21 @@ fn symptoms_are_complete_and_their_links_resolve() {
         assert_eq!(list("codes").find(|code| !codes.contains(&format!("\t{code}\t"))), None);
     }
 }
+
+#[test]
+fn lost_records_are_explained_with_the_default_error_handler_of_spring() {
+    let project = crate::project::Project::with(&[(
+        "application.properties",
+        "spring.kafka.consumer.group-id=g\nspring.kafka.listener.ack-mode=manual\n",
+    )]);
+    for question in [
+        "lost records",
+        "offsets-committed-unasked",
+        "why is the offset committed in MANUAL AckMode when my listener throws?",
+    ] {
+        for arguments in [&["explain", question][..], &["explain", question, "."]] {
+            let text = project.run(arguments).out.split_whitespace().collect::<Vec<_>>().join(" ");
+            assert!(text.contains("default error handler"), "{arguments:?}: {text}");
+        }
+    }
+}
