@@ -61,6 +61,30 @@ pub(crate) fn without_comments(file_name: &str, bytes: &[u8]) -> String {
     String::from_utf8(text).unwrap_or_default()
 }
 
+/// Prepares a text that is not code. A quoted string may hold a whole file, so its line breaks become real. The
+/// options of Kafka's tools configure no service, so they are removed. All offsets stay the same.
+pub(super) fn settings_text(text: &str) -> String {
+    const TOOLS: [&str; 6] =
+        ["-console-consumer", "-console-producer", "er-perf-test", "kafka-verifiable-", "kafkacat", "kcat"];
+    let mut bytes = text.replace("\\n", " \n").into_bytes();
+    for start in TOOLS.iter().flat_map(|tool| memmem::find_iter(text.as_bytes(), tool)) {
+        let name = text[start..].bytes().take(40).position(|byte| byte == b' ' || byte == b'\n');
+        let mut at = start + name.unwrap_or(0);
+        if !matches!(bytes[at..], [b' ', b'-' | b'\\', ..]) {
+            continue;
+        }
+        while let Some(&byte) = bytes.get(at).filter(|byte| !b"\n;&|".contains(byte)) {
+            bytes[at] = b' ';
+            at += 1 + if byte == b'\\' {
+                bytes[at + 1..].iter().take(2).position(|next| *next == b'\n').map_or(0, |end| end + 1)
+            } else {
+                0
+            };
+        }
+    }
+    String::from_utf8(bytes).unwrap_or_default()
+}
+
 /// Returns the markers of the block comment or long Python string that starts `rest`.
 fn block_at(
     rest: &[u8],

@@ -14,9 +14,9 @@ const TRIGGERS: &str = "afka AFKA ootstrap.server ootstrap_server ootstrap-serve
     ABLE_AUTO_COMMIT isolation.level onnector.class CONNECT_ essaging ESSAGING cloud.stream cloud_stream cloud-stream loudStream \
     CLOUD_STREAM stream: argoproj.io/ fluxcd.io/ confluent mskconnect faust quixstreams goka sarama franz-go go-queue";
 
-/// The extensions of media, archives, compiled code, data, schemas, and lock and ignore files.
-const SKIPPED_EXTENSIONS: &str = "avdl avsc bin class css dll dockerignore drawio eot exe gif gitignore gz helmignore ico ignore jar jpeg jpg jsonl lock lockfile \
-    map mp4 ndjson otf parquet pdf png proto puml pyc scss so sum svg tgz tsv ttf war webp woff woff2 xsd zip";
+/// The extensions of media, archives, compiled code, data, schemas, and backup, lock and ignore files.
+const SKIPPED_EXTENSIONS: &str = "avdl avsc bak bin class css dll dockerignore drawio eot exe gif gitignore gz helmignore ico ignore jar jpeg jpg jsonl lock lockfile \
+    map mp4 ndjson orig otf parquet pdf png proto puml pyc rej scss so sum svg tgz tsv ttf war webp woff woff2 xsd zip";
 /// The names of lock files, of metadata, and of ackward's own configuration, whose requirements quote settings.
 const SKIPPED_NAMES: &str = "ackward.toml additional-spring-configuration-metadata.json package-lock.json \
     pnpm-lock.yaml spring-configuration-metadata.json verification-metadata.xml";

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::{
-    comments::without_comments,
+    comments::{settings_text, without_comments},
     dependencies::find_dependency,
     names::mentions,
     outline::Outline,
@@ -55,8 +55,7 @@ pub(crate) fn search(
         return found;
     }
     if !is_code {
-        // A quoted string may hold a whole file.
-        text = text.replace("\\n", " \n");
+        text = settings_text(&text);
     }
     let outline = Outline::new(&text);
     let (tools, mut blocks) = if is_code || extension == "json" || FileType::of(name) == FileType::Script {
@@ -65,12 +64,13 @@ pub(crate) fn search(
         find_tools(&outline, &text)
     };
     Span::merge_overlapping(&mut blocks);
+    let names_kafka = mentions(name, "kafka") || text.contains("afka") || text.contains("AFKA");
     let settings = SettingSearch {
         outline: &outline,
         path,
         other_keys,
-        mentions_kafka: mentions(name, "kafka")
-            || ["afka", "AFKA", "ootstrap", "OOTSTRAP"].iter().any(|word| text.contains(word)),
+        names_kafka,
+        mentions_kafka: names_kafka || text.contains("ootstrap") || text.contains("OOTSTRAP"),
         finds_addresses: !is_build && addresses_count_in(path, bytes),
     };
     let is_in_tool = |one: &Evidence| {

@@ -12,8 +12,7 @@ use super::{
 use crate::{base::source::Span, base::text::is_key_char, kafka::Role};
 
 /// The endings of names that only Kafka's addresses have.
-const KAFKA_ADDRESSES: [&str; 4] =
-    ["bootstrapservers", "bootstrapserver", "metadatabrokerlist", "seedbrokers"];
+const KAFKA_ADDRESSES: [&str; 3] = ["bootstrapservers", "metadatabrokerlist", "seedbrokers"];
 /// The endings of names that are Kafka's addresses if any key above them names Kafka.
 const BROKER_ADDRESSES: [&str; 3] = ["brokers", "brokerlist", "bootstrap"];
 /// The endings of names that are Kafka's addresses only directly after the word Kafka.
@@ -29,6 +28,9 @@ const PROSE_KEYS: &str = "comment description help message note summary title";
 /// The greatest number of lines between the fields `name` and `value` of one setting.
 const MAX_FIELD_DISTANCE: usize = 3;
 const DATABASES: &str = "database datasource hibernate hikari jdbc";
+/// Other libraries that have keys such as `idempotence` and `max-open-requests`.
+const OTHER_LIBRARIES: &str =
+    "akkahttp amqp cassandra connectionpool datastax httpclient mongo pekkohttp rabbit redis";
 const FRAMEWORKS: [&str; 6] = ["spring", "mpmessaging", "quarkus", "micronaut", "camel", "connect"];
 
 /// One occurrence of a name.
@@ -47,6 +49,9 @@ pub(super) struct SettingSearch<'a> {
     pub(super) outline: &'a Outline<'a>,
     pub(super) path: &'a str,
     pub(super) other_keys: &'a [&'static str],
+    /// Whether the file has the word Kafka.
+    pub(super) names_kafka: bool,
+    /// Whether the file has the word Kafka or bootstrap.
     pub(super) mentions_kafka: bool,
     pub(super) finds_addresses: bool,
 }
@@ -190,6 +195,9 @@ impl SettingSearch<'_> {
         let is_in_kafka_file = mentions(file_name, "kafka producer consumer") && !mentions(file_name, "sql");
         let is_possible = match setting.key {
             _ if mentions(path, DATABASES) && setting.is_common || is_not_a_client(path, "") => false,
+            _ if mentions(path, OTHER_LIBRARIES) && !is_in_kafka && !has_role && name.text != setting.key => {
+                false
+            }
             "retries" => {
                 let parent = self.parent_word(name, setting.prefix);
                 let is_direct =
@@ -224,6 +232,10 @@ impl SettingSearch<'_> {
                     || parent.ends_with("kafkabroker")
             })
         };
+        // Installers and other clusters have one bootstrap server too.
+        if ends_with(&"bootstrapserver") {
+            return self.names_kafka || name.after.contains(":909");
+        }
         KAFKA_ADDRESSES.iter().any(ends_with)
             || self.mentions_kafka
                 && (BROKER_ADDRESSES.iter().any(ends_with) && path.contains("kafka")
@@ -304,10 +316,13 @@ impl SettingSearch<'_> {
     }
 }
 
-/// Whether a value is neither a number nor a switch, as that of `num_brokers` is.
+/// Whether a value is not a number, a switch or the rest of a JMX bean's name.
 fn may_be_address(value: &str) -> bool {
     let first = value.split([' ', ',', '"', '\'', '}']).next().unwrap_or_default();
-    first.parse::<i64>().is_err() && !is_listed(first, "true false")
+    first.parse::<i64>().is_err()
+        && !is_listed(first, "true false")
+        && !first.contains("type=")
+        && !first.starts_with("name=")
 }
 
 /// Whether the text before a name ends in a field such as `name = "`, or in a path that starts there.

@@ -18,7 +18,7 @@ const PRODUCER_WORDS: &str =
 const CONSUMER_WORDS: &str = "consume consumer listener reader receiver source spout subscribe subscriber";
 /// The words that show that a name is data or a part of a client, such as `ProducerRecord` or `RebalanceListener`.
 const OTHER_WORDS: &str = "ack acks admin callback config configuration context deserializer err error event \
-    address description exception failure fenced header health interceptor listing message metadata metric mock offset \
+    address description exception failure fenced header health interceptor listing message metadata metric mock name offset \
     option properties rebalance record registry request response result retry serde serialization serializer settings \
     stats status test utils";
 /// The parts of names and packages that show that a client neither produces nor consumes.
@@ -139,7 +139,10 @@ impl<'a> KafkaImport<'a> {
         let calls = self.library.map_or(&[][..], |library| library.calls);
         let role = if let Some((_, role)) = calls.iter().find(|(call, _)| name.is_called && is_call(call)) {
             *role
-        } else if self.library.is_none() && self.is_general_client(declared, is_certain) {
+        } else if self.library.is_none()
+            && (name.is_called || name.text != "client")
+            && self.is_general_client(declared, is_certain)
+        {
             None
         } else {
             // A class such as `SendEmail` is a message. Only Go has functions with a capital, and they need their package.

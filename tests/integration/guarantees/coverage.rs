@@ -169,6 +169,19 @@ fn words_that_configure_no_client_are_no_evidence() {
         ("topics.sh", "kafka-topics.sh --bootstrap-server k:9092 --list\necho \"$KAFKA_ACKS\"\n"),
         (".github/workflows/ci.yml", "env:\n  KAFKA_BOOTSTRAP_SERVERS: localhost:9092\n"),
         ("freight/.env", "KAFKA_BROKERS=k:9092\n"),
+        ("tail.sh", "kafka-console-consumer.sh --topic a \\\n  --isolation-level read_uncommitted\n"),
+        ("send.sh", "echo a | kcat -b kafka:9092 -X enable.idempotence=false\n"),
+        (
+            "a.conf",
+            "kafka-topic = a\npekko.http.pool.max-open-requests = 256\ndatastax.default-idempotence = false\n",
+        ),
+        ("beans.yaml.j2", "- bean: 'kafka.server:type=ReplicaManager'\n"),
+        ("firewall.rb", "bootstrap_server = node['installer']\n"),
+        ("Out.java.orig", "kafka.put(ProducerConfig.ACKS_CONFIG, \"1\");\n"),
+        (
+            "guard/Guard.java",
+            "import org.apache.kafka.common.network.ListenerName;\nclass Guard { Object a = new ListenerName(b); }\n",
+        ),
         ("deploy/job.nomad", "job \"freight\" {\n  env {\n    KAFKA_BROKERS = \"k:9092\"\n  }\n}\n"),
         (
             "freight/src/main/java/A.java",
