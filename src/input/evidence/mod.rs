@@ -15,6 +15,7 @@ mod dependencies;
 mod imports;
 mod libraries;
 mod names;
+mod occurrence;
 mod outline;
 mod scope;
 mod search;

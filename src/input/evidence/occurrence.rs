@@ -1,0 +1,160 @@
+//! Finds the names in a line of any syntax, with their values and the keys above them.
+
+use super::{
+    names::{is_listed, mentions, squash, strip_ending, words},
+    outline::{MAX_CONTEXT_BYTES, Outline},
+};
+use crate::base::text::is_key_char;
+
+/// The values that a delivery setting can have, apart from numbers and placeholders.
+const VALUES: &str = "all at_least_once at-least-once exactly_once exactly_once_v2 false leader no none off on one \
+    read_committed read_uncommitted read-committed read-uncommitted true yes";
+/// The keys whose values are prose, which may quote a setting.
+const PROSE_KEYS: &str = "comment description help message note summary title";
+/// The greatest number of lines between the fields `name` and `value` of one setting.
+const MAX_FIELD_DISTANCE: usize = 3;
+
+/// One occurrence of a name.
+pub(super) struct Name<'a> {
+    pub(super) text: &'a str,
+    /// The index of its line.
+    pub(super) line: usize,
+    /// The parts of its line that enclose it, followed by the text since the last bracket or comma.
+    pub(super) before: Vec<&'a str>,
+    pub(super) after: &'a str,
+    /// The text between the name and the last opening brace before it.
+    object_start: &'a str,
+}
+
+impl Outline<'_> {
+    /// Whether a name is in the text of a field such as `description`.
+    pub(super) fn is_in_prose(&self, name: &Name<'_>) -> bool {
+        let is_prose_field = |text: &str| {
+            text.split_once([':', '='])
+                .is_some_and(|(key, _)| is_listed(key.trim_matches([' ', '"']), PROSE_KEYS))
+        };
+        let is_prose_block =
+            |line: &&str| is_prose_field(line) && line.trim_end_matches('-').ends_with(['|', '>']);
+        name.before.last().is_some_and(|before| is_prose_field(before))
+            || self.path(name.line).nth(1).is_some_and(|line| is_prose_block(&line.code))
+    }
+
+    /// Returns the keys above a name and the name itself, in lower case and without separators.
+    pub(super) fn key_path(&self, name: &Name<'_>) -> String {
+        let above: Vec<&str> = self.path(name.line).skip(1).map(|line| line.code).collect();
+        let above = above.into_iter().rev().map(|code| &code[..code.len().min(MAX_CONTEXT_BYTES)]);
+        let parts = above.chain(name.before.iter().copied()).chain([name.text]);
+        parts
+            .flat_map(str::chars)
+            .filter(char::is_ascii_alphanumeric)
+            .map(|next| next.to_ascii_lowercase())
+            .collect()
+    }
+
+    /// Returns the text directly before the last words of a name: its `prefix`, or else the enclosing key.
+    pub(super) fn parent_word(&self, name: &Name<'_>, prefix: &str) -> String {
+        let own = name.before.iter().rev().skip(1).copied();
+        let above = self.path(name.line).skip(1).map(|line| line.code);
+        let parent = [prefix].into_iter().chain(own).chain(above).find_map(|text| words(text).last());
+        squash(parent.unwrap_or_default())
+    }
+
+    /// Returns the value that a name is given, or `None` if the name is only mentioned.
+    pub(super) fn value<'n>(&'n self, name: &Name<'n>) -> Option<&'n str> {
+        let unquoted = |text: &'n str| text.trim_start_matches([' ', '\t', '"', '\'', '`', '\\']);
+        let after = unquoted(name.after.trim_start_matches(['"', '\'', '\\', ']']));
+        let (lines, own) = (&self.lines, &self.lines[name.line]);
+        let distances = 1..=MAX_FIELD_DISTANCE;
+        let neighbours = distances.flat_map(|far| [Some(name.line + far), name.line.checked_sub(far)]);
+        let mut neighbours = neighbours.filter_map(|index| lines.get(index?));
+        let assigned =
+            ["=>", ":=", "?=", "=", ":"].iter().find_map(|separator| after.strip_prefix(separator));
+        match assigned.map(unquoted) {
+            Some(value) if value.starts_with(['=', ':', '}', ',']) || is_listed(value, "{} [] null ~") => {
+                None
+            }
+            Some("" | "{" | "|" | ">" | ">-" | "[") => {
+                let inner = lines.get(name.line + 1).filter(|next| next.parent == Some(name.line))?;
+                let is_scalar = !inner.code.contains(": ") && !inner.code.ends_with(':');
+                inner
+                    .value_of("value")
+                    .or_else(|| inner.value_of("default"))
+                    .or(is_scalar.then_some(inner.code))
+            }
+            Some(value) => Some(value),
+            // The name is itself a value, as in `name: KAFKA_ACKS`, and its own value is in a field beside it.
+            None if name.before.last().is_some_and(|before| is_in_name_field(before)) => {
+                let beside =
+                    neighbours.find(|other| other.group == own.group && mentions(other.key(), "value"));
+                let on_line = [name.after.split('}').next().unwrap_or_default(), name.object_start]
+                    .into_iter()
+                    .find_map(|text| Some(&text[text.to_ascii_lowercase().find("value")?..]));
+                let field = on_line.or(beside.map(|line| line.code))?;
+                Some(field.split_once([':', '=', '>']).map_or(field, |(_, value)| unquoted(value)))
+            }
+            None => {
+                let is_reference = name.before.last().is_some_and(|before| before.ends_with('$'))
+                    || name.text.contains("Values.")
+                    || after.starts_with(['}', ')']);
+                let value = unquoted(after.trim_start_matches([',', '>', '(', '<', '|', '~', ' ']));
+                let value =
+                    if value.ends_with('{') { lines.get(name.line + 1)?.value_of("default")? } else { value };
+                // Code passes a key and its value as two arguments.
+                let is_argument = name.text.contains('.')
+                    && after.starts_with(',')
+                    && name
+                        .before
+                        .last()
+                        .is_some_and(|before| before.ends_with("(\"") || before.ends_with("('"));
+                (!is_reference && (is_argument || is_usual_value(value) || value.contains(":909")))
+                    .then_some(value)
+            }
+        }
+    }
+}
+
+/// Whether the text before a name ends in a field such as `name = "`, or in a path that starts there.
+fn is_in_name_field(before: &str) -> bool {
+    let field = before.split_once('/').filter(|_| before.ends_with('/')).map_or(before, |(field, _)| field);
+    words(field)
+        .last()
+        .is_some_and(|word| ["name", "key"].iter().any(|ending| strip_ending(word, ending).is_some()))
+}
+
+/// Whether a text starts with a number, a placeholder or a word that a delivery setting accepts.
+pub(super) fn is_usual_value(value: &str) -> bool {
+    let first = value.split(|next| !is_key_char(next)).next().unwrap_or_default();
+    value.starts_with('$')
+        || value.starts_with("{{")
+        || first.parse::<i64>().is_ok()
+        || is_listed(first, VALUES)
+}
+
+/// Calls `visit` with each name in a line, and its offset. Brackets and commas in the line decide what encloses it.
+pub(super) fn for_each_name<'a>(code: &'a str, line: usize, mut visit: impl FnMut(&Name<'a>, usize)) {
+    const MAX_BRACKETS: usize = 32;
+    let near = |start: usize, end: usize| &code[start.max(end.saturating_sub(MAX_CONTEXT_BYTES))..end];
+    let mut name = Name { text: "", line, before: Vec::new(), after: "", object_start: "" };
+    let (mut at, mut start, mut outer_starts) = (0, 0, Vec::new());
+    while let Some(&byte) = code.as_bytes().get(at) {
+        let length = code[at..].find(|next| !is_key_char(next)).unwrap_or(code.len() - at);
+        match byte {
+            _ if length > 0 => {
+                name.text = code[at..at + length].trim_end_matches(['-', '.']);
+                name.after = &code[at + name.text.len()..code.len().min(at + length + MAX_CONTEXT_BYTES)];
+                name.object_start = near(0, at).rsplit_once('{').map_or("", |(_, fields)| fields);
+                name.before.push(near(start, at));
+                visit(&name, at);
+                name.before.pop();
+            }
+            b'{' | b'[' if outer_starts.len() < MAX_BRACKETS => {
+                name.before.push(near(start, at));
+                outer_starts.push(std::mem::replace(&mut start, at + 1));
+            }
+            b'}' | b']' if name.before.pop().is_some() => start = outer_starts.pop().unwrap_or(0),
+            b',' if !outer_starts.is_empty() => start = at + 1,
+            _ => {}
+        }
+        at += length.max(1);
+    }
+}
