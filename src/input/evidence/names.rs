@@ -9,7 +9,7 @@ use crate::{
 pub(super) const CLIENT_PREFIXES: &str =
     "springkafka mpmessaging connectproducer connectconsumer produceroverride consumeroverride";
 /// The words that may follow the name of a setting, as in `KAFKA_IDEMPOTENCE_ENABLED`.
-const SUFFIXES: [&str; 4] = ["config", "enabled", "enable", "value"];
+pub(super) const SUFFIXES: [&str; 4] = ["config", "enabled", "enable", "value"];
 
 /// Whether `word` is in the space-separated `list`, ignoring case.
 pub(super) fn is_listed(word: &str, list: &str) -> bool {

@@ -22,8 +22,8 @@ pub(super) struct Name<'a> {
     /// The parts of its line that enclose it, followed by the text since the last bracket or comma.
     pub(super) before: Vec<&'a str>,
     pub(super) after: &'a str,
-    /// The text between the name and the last opening brace before it.
-    object_start: &'a str,
+    /// The end of the text before it on its line.
+    pub(super) lead: &'a str,
 }
 
 impl Outline<'_> {
@@ -86,9 +86,12 @@ impl Outline<'_> {
             None if name.before.last().is_some_and(|before| is_in_name_field(before)) => {
                 let beside =
                     neighbours.find(|other| other.group == own.group && mentions(other.key(), "value"));
-                let on_line = [name.after.split('}').next().unwrap_or_default(), name.object_start]
-                    .into_iter()
-                    .find_map(|text| Some(&text[text.to_ascii_lowercase().find("value")?..]));
+                let on_line = [
+                    name.after.split('}').next().unwrap_or_default(),
+                    name.lead.rsplit_once('{').map_or("", |(_, fields)| fields),
+                ]
+                .into_iter()
+                .find_map(|text| Some(&text[text.to_ascii_lowercase().find("value")?..]));
                 let field = on_line.or(beside.map(|line| line.code))?;
                 Some(field.split_once([':', '=', '>']).map_or(field, |(_, value)| unquoted(value)))
             }
@@ -134,15 +137,15 @@ pub(super) fn is_usual_value(value: &str) -> bool {
 pub(super) fn for_each_name<'a>(code: &'a str, line: usize, mut visit: impl FnMut(&Name<'a>, usize)) {
     const MAX_BRACKETS: usize = 32;
     let near = |start: usize, end: usize| &code[start.max(end.saturating_sub(MAX_CONTEXT_BYTES))..end];
-    let mut name = Name { text: "", line, before: Vec::new(), after: "", object_start: "" };
+    let mut name = Name { text: "", line, before: Vec::new(), after: "", lead: "" };
     let (mut at, mut start, mut outer_starts) = (0, 0, Vec::new());
     while let Some(&byte) = code.as_bytes().get(at) {
-        let length = code[at..].find(|next| !is_key_char(next)).unwrap_or(code.len() - at);
+        let length = code[at..].bytes().take_while(|next| is_key_char(char::from(*next))).count();
         match byte {
             _ if length > 0 => {
                 name.text = code[at..at + length].trim_end_matches(['-', '.']);
                 name.after = &code[at + name.text.len()..code.len().min(at + length + MAX_CONTEXT_BYTES)];
-                name.object_start = near(0, at).rsplit_once('{').map_or("", |(_, fields)| fields);
+                name.lead = near(0, at);
                 name.before.push(near(start, at));
                 visit(&name, at);
                 name.before.pop();

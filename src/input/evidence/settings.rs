@@ -1,16 +1,23 @@
 //! Finds delivery settings, broker addresses, connector classes and bindings by their names and values.
 
-use std::{cell::LazyCell, collections::HashSet, sync::Arc};
+use std::{
+    cell::LazyCell,
+    collections::HashSet,
+    sync::{Arc, LazyLock},
+};
 
 use super::{
-    names::{CLIENT_PREFIXES, DeliveryName, is_listed, mentions, squash, strip_ending},
+    names::{CLIENT_PREFIXES, DeliveryName, SUFFIXES, is_listed, mentions, squash, strip_ending},
     occurrence::{Name, for_each_name, is_usual_value},
     outline::{Outline, Section},
     tools::is_not_a_client,
     types::{Evidence, Spelling, Subject},
     weak::Weakening,
 };
-use crate::{base::source::Span, kafka::Role};
+use crate::{
+    base::source::Span,
+    kafka::{Role, delivery_name_endings},
+};
 
 /// The endings of names that only Kafka's addresses have.
 const KAFKA_ADDRESSES: [&str; 3] = ["bootstrapservers", "metadatabrokerlist", "seedbrokers"];
@@ -21,6 +28,8 @@ const ADDRESSES: &str =
     "address addresses addr addrs broker brokerurl endpoint host hosts server servers uri url urls";
 /// The words that may directly precede a producer's `retries`. Elsewhere it is usually the application's own option.
 const BEFORE_RETRIES: &str = "config configuration kafka override producer properties props";
+/// The endings of the names that are evidence, apart from settings and addresses.
+const OTHER_ENDINGS: [&str; 4] = ["connectorclass", "definition", "destination", "readuncommitted"];
 const DATABASES: &str = "database datasource hibernate hikari jdbc";
 /// Other libraries that have keys such as `idempotence` and `max-open-requests`.
 const OTHER_LIBRARIES: &str =
@@ -40,18 +49,22 @@ pub(super) struct SettingSearch<'a> {
 
 impl SettingSearch<'_> {
     pub(super) fn run(&self) -> Vec<Evidence> {
-        let (mut found, mut last_section) = (Vec::new(), None::<(usize, Arc<Section>)>);
+        let (mut found, mut last_section) = (Vec::new(), None::<(_, Arc<Section>)>);
         let mut groups_with_address = HashSet::new();
         for (index, line) in self.outline.lines.iter().enumerate() {
-            last_section.take_if(|_| line.inline_image().is_some());
             for_each_name(line.code, index, |name, offset| {
+                if !self.may_be_evidence(name.text) {
+                    return;
+                }
                 let Some((subject, role, needs_address)) = self.classify(name) else { return };
                 if strip_ending(name.text, KAFKA_ADDRESSES[0]).is_some() {
                     groups_with_address.insert(line.group);
                 }
-                last_section.take_if(|(group, _)| *group != line.group);
+                // A container in braces is a section of its own.
+                let id = (line.group, line.inline_image().map(|_| index));
+                last_section.take_if(|(last, _)| *last != id);
                 let (_, section) =
-                    last_section.get_or_insert_with(|| (line.group, self.outline.section(index).into()));
+                    last_section.get_or_insert_with(|| (id, self.outline.section(index).into()));
                 let is_address = matches!(subject, Subject::Address(_));
                 if is_address && (!self.finds_addresses || is_not_a_client(&section.title, self.path)) {
                     return;
@@ -60,10 +73,25 @@ impl SettingSearch<'_> {
                 let evidence = Evidence { span, subject, role, section: Arc::clone(section) };
                 found.push((evidence, needs_address.then_some(line.group)));
             });
-            last_section.take_if(|_| line.inline_image().is_some());
         }
         found.retain(|(_, group)| group.is_none_or(|group| groups_with_address.contains(&group)));
         found.into_iter().map(|(evidence, _)| evidence).collect()
+    }
+
+    /// Rules out most names by their last letters, before anything around them is examined.
+    fn may_be_evidence(&self, name: &str) -> bool {
+        static KNOWN: LazyLock<foldhash::HashSet<u32>> = LazyLock::new(|| {
+            let others = [&KAFKA_ADDRESSES[..], &BROKER_ADDRESSES, &SUFFIXES, &OTHER_ENDINGS].concat();
+            delivery_name_endings()
+                .map(|(_, ending)| ending)
+                .chain(ADDRESSES.split(' '))
+                .chain(others)
+                .map(last_letters)
+                .collect()
+        });
+        let own = last_letters(name);
+        KNOWN.contains(&own)
+            || self.other_keys.iter().any(|key| key.ends_with(name) || last_letters(key) == own)
     }
 
     /// Returns what a name is evidence of, its role, and whether it only counts beside `bootstrap.servers`.
@@ -211,6 +239,12 @@ impl SettingSearch<'_> {
                 && (BROKER_ADDRESSES.iter().any(ends_with) && path.contains("kafka")
                     || ADDRESSES.split(' ').any(follows_kafka))
     }
+}
+
+/// Packs the last three letters of a name, ignoring case and separators.
+fn last_letters(name: &str) -> u32 {
+    let letters = name.bytes().rev().filter(u8::is_ascii_alphanumeric).take(3);
+    letters.fold(0, |packed, letter| packed << 8 | u32::from(letter.to_ascii_lowercase()))
 }
 
 /// Whether a value is not a number, a switch or the rest of a JMX bean's name.

@@ -20,7 +20,13 @@ const MAX_WORDS: usize = 128;
 /// Returns the evidence for each tool and role in each document, and the blocks that configure those tools.
 pub(super) fn find_tools(outline: &Outline<'_>, text: &str) -> (Vec<Evidence>, Vec<Span>) {
     let lowercase = text.to_ascii_lowercase();
-    let tools: Vec<&Tool> = Tool::all().filter(|tool| lowercase.contains(tool.marker)).collect();
+    let has_words = |pattern: &str| {
+        pattern
+            .split(' ')
+            .all(|choices| choices == ">" || choices.split('|').any(|word| lowercase.contains(word)))
+    };
+    let tools: Vec<&Tool> =
+        Tool::all().filter(|tool| lowercase.contains(tool.marker) && has_words(tool.pattern)).collect();
     let (mut found, mut blocks, mut disabled) =
         (Vec::<(usize, Span, Evidence)>::new(), Vec::new(), Vec::new());
     // The words of the current line and of those that enclose it, each with the index of its line.
