@@ -195,14 +195,14 @@ fn value_paths(text: &str) -> impl Iterator<Item = BTreeSet<String>> {
 /// Returns the paths of the values that may decide a guarantee. A template uses such a value either in a setting that
 /// decides a guarantee, or in a condition or loop around a client.
 fn deciding_paths(templates: &[String]) -> Vec<BTreeSet<String>> {
-    let (mut deciding, mut is_indirect) = (BTreeSet::new(), false);
+    let (mut deciding, mut pending) = (BTreeSet::new(), Vec::new());
     for template in templates.iter().filter(|text| text.contains("{{") && has_client_settings(text)) {
         let (mut conditions, mut awaits_value) = (Vec::new(), false);
         for line in template.lines() {
             let has_key = words(line).any(|word| guarantee_key(word).is_some());
             if has_key || awaits_value {
                 deciding.insert(line);
-                is_indirect |= actions(line).any(|action| mentions(action, "include template $"));
+                pending.push(line);
             }
             if has_key || awaits_value || has_client_settings(line) {
                 deciding.extend(conditions.iter().flatten());
@@ -220,10 +220,39 @@ fn deciding_paths(templates: &[String]) -> Vec<BTreeSet<String>> {
             }
         }
     }
-    // A variable or a named template may pass on any value that it reads.
-    for template in templates.iter().filter(|_| is_indirect) {
-        let has_definitions = template.contains("define ");
-        deciding.extend(template.lines().filter(|line| has_definitions || line.contains("= ")));
+    let mut followed = BTreeSet::new();
+    while let Some(line) = pending.pop() {
+        let names = actions(line).flat_map(|action| action.split([' ', '(', ')', '|', ',']));
+        let names = names.filter_map(|name| {
+            if name.starts_with('$') { name.split('.').next() } else { name.starts_with('"').then_some(name) }
+        });
+        for name in names.filter(|name| name.len() > 1 && followed.insert(*name)) {
+            pending.extend(
+                templates
+                    .iter()
+                    .filter(|text| text.contains(name))
+                    .flat_map(|text| defining_lines(text, name)),
+            );
+        }
+        deciding.insert(line);
     }
     deciding.into_iter().flat_map(value_paths).collect()
+}
+
+/// Returns the lines that give a `$variable` or a quoted named template its value.
+fn defining_lines<'t>(template: &'t str, name: &str) -> Vec<&'t str> {
+    if !name.starts_with('$') {
+        return template
+            .split("define ")
+            .filter(|body| body.starts_with(name))
+            .flat_map(str::lines)
+            .collect();
+    }
+    let is_reassigned = template.contains(&format!("{name} = "));
+    let defines = |action: &str| {
+        action.split_once('=').is_some_and(|(left, right)| {
+            left.contains(name) || left.starts_with("$_") && right.contains(name)
+        }) || is_reassigned && action.contains("if ")
+    };
+    template.lines().filter(|line| actions(line).any(defines)).collect()
 }

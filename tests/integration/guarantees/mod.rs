@@ -5,6 +5,7 @@ mod build_releases;
 mod caveats;
 mod changes;
 mod channels;
+mod chart_values;
 mod code_values;
 mod constructions;
 mod coverage;
