@@ -35,6 +35,7 @@ impl Gap {
     pub(crate) const UNCLAIMED_VARIABLE: &'static str = "unclaimed-variable";
     /// The kind of gap for a transaction timeout that reaches no known client, in a project that checks timeouts.
     pub(crate) const UNREAD_TIMEOUT: &'static str = "unread-timeout";
+    pub(crate) const FAILED_RENDER: &'static str = "render";
     /// The kind of gap for the values and patches of Argo CD and Flux.
     pub(crate) const GITOPS: &'static str = "gitops";
 

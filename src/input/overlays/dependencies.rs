@@ -36,13 +36,20 @@ pub(crate) fn declared_dependencies(chart: &Path, file_system: &dyn FileSystem) 
 
 /// Returns the entries of `charts` in `built` for the remote dependencies that a chart declares and lacks in `bare`.
 pub(crate) fn downloads_for(chart: &Path, bare: &dyn FileSystem, built: &dyn FileSystem) -> Vec<PathBuf> {
-    let missing =
-        declared_dependencies(chart, bare).into_iter().filter(|Dependency { name, repository, .. }| {
-            !repository.is_empty()
-                && !repository.starts_with(LOCAL)
-                && packages_of(name, chart, bare).is_empty()
-        });
-    missing.flat_map(|dependency| packages_of(&dependency.name, chart, built)).collect()
+    absent_dependencies(chart, bare)
+        .iter()
+        .filter(|one| !one.repository.is_empty())
+        .flat_map(|one| packages_of(&one.name, chart, built))
+        .collect()
+}
+
+/// Returns the dependencies that a chart has neither in `charts` nor elsewhere in the project.
+pub(crate) fn absent_dependencies(chart: &Path, file_system: &dyn FileSystem) -> Vec<Dependency> {
+    let mut declared = declared_dependencies(chart, file_system);
+    declared.retain(|one| {
+        !one.repository.starts_with(LOCAL) && packages_of(&one.name, chart, file_system).is_empty()
+    });
+    declared
 }
 
 /// Returns the directories and archives in `charts` that hold the dependency `name`.

@@ -24,7 +24,7 @@ pub(crate) use self::assembler::{Overlays, mark_overlaid_clients};
 pub(crate) use self::changes::touched_names;
 pub(crate) use self::changes::{is_patch, patches_in};
 pub(crate) use self::dependencies::{
-    chart_copies, declared_dependencies, dependency_directory, downloads_for,
+    absent_dependencies, chart_copies, declared_dependencies, dependency_directory, downloads_for,
 };
 pub(crate) use self::disabled::{OutputCounts, has_disabled_client};
 pub(crate) use self::graph::files_used_by;

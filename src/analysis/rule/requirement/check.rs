@@ -16,6 +16,7 @@ use crate::{
         target::CheckTarget,
     },
     input::client::EvidenceLevel,
+    input::document::Gap,
     kafka::DeliveryGuarantee,
     model::resolve::{ClientConfig, GuaranteeStatus, ResolvedClient},
 };
@@ -92,7 +93,10 @@ fn check_part(
     };
     if requirement.conditions().any(|condition| is_undecidable(&condition)) {
         let first = document.entries().next().map(|entry| entry.span());
-        let finding = requirement.unverified_finding(file, first, None, UNKNOWN_ROLE);
+        let finding = requirement.unverified_finding(
+            file,
+            &Gap { span: first, ..Gap::new("role", "unknown roles", UNKNOWN_ROLE) },
+        );
         if let Some((finding, mut facts)) = finding {
             facts.clients.push(part.key(None));
             findings.push((Finding { clients: part.input.releases, ..finding }, facts));

@@ -14,10 +14,7 @@ use crate::{
         required_value::ValueConstraint,
         shortfall::Shortfall,
     },
-    base::{
-        source::Span,
-        stage::{is_before_production, is_production, means_production},
-    },
+    base::stage::{is_before_production, is_production, means_production},
     input::{
         config_source::is_application_file,
         document::{Document, Gap, ServiceName},
@@ -147,26 +144,23 @@ impl Requirement {
     }
 
     /// Creates a finding for a requirement that cannot be verified because the client's settings or role are
-    /// unknown. Returns `None` if it demands nothing of `role`.
-    pub(crate) fn unverified_finding(
-        &self,
-        file: FileId,
-        span: Option<Span>,
-        role: Option<Role>,
-        reason: &str,
-    ) -> Option<(Finding, Shortfall)> {
-        let role = role.filter(|role| role.client().is_some());
+    /// unknown. Returns `None` if it demands nothing of the gap's role.
+    pub(crate) fn unverified_finding(&self, file: FileId, gap: &Gap) -> Option<(Finding, Shortfall)> {
+        let role = gap.role.filter(|role| role.client().is_some());
         let relevant =
             self.conditions().filter(|condition| role.is_none_or(|role| condition.applies_to(role)));
         let (demands, conditions): (Vec<_>, Vec<_>) =
             relevant.map(|condition| (condition.demand(), condition.to_string())).unzip();
-        let details = self.message_details(crate::base::text::join_and(&conditions), "client", reason);
-        let variant =
-            if reason.contains(Gap::RENDER_HINT) { Variant::UnreadTemplate } else { Variant::Unread };
+        let details = self.message_details(crate::base::text::join_and(&conditions), "client", &gap.reason);
+        let variant = match gap.kind {
+            Gap::FAILED_RENDER => Variant::FailedRender,
+            _ if gap.reason.contains(Gap::RENDER_HINT) => Variant::UnreadTemplate,
+            _ => Variant::Unread,
+        };
         let details = Details { variant: Some(variant), ..details };
         let shortfall = Shortfall::of_requirement(demands, &details);
         (!conditions.is_empty())
-            .then(|| (engine_finding(FileRule::RequirementNotProved, file, span, &details), shortfall))
+            .then(|| (engine_finding(FileRule::RequirementNotProved, file, gap.span, &details), shortfall))
     }
 
     pub(super) fn message_details(&self, condition: String, role: &str, reason: &str) -> Details {

@@ -105,7 +105,7 @@ pub(crate) fn check_requirements_and_gaps(
         .collect();
     for (gap, identity) in required_unread_clients(file) {
         let not_read = |requirement: &Arc<Requirement>| {
-            let (finding, mut facts) = requirement.unverified_finding(id, gap.span, gap.role, &gap.reason)?;
+            let (finding, mut facts) = requirement.unverified_finding(id, gap)?;
             facts.clients.push(unread_key(file, gap));
             Some((finding, facts))
         };

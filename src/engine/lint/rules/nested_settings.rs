@@ -19,6 +19,7 @@ use crate::{
         },
     },
     input::document::Document,
+    input::document::Gap,
     model::classify::{classify, classify_as},
     workspace::{build_files::bindings::release_of, project::SettingSource},
 };
@@ -39,7 +40,7 @@ pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<(Finding, Sho
     let hidden = requirements.iter().filter_map(|requirement| {
         let lost = *before.iter().find(|role| requirement.stops_checking(**role, &now))?;
         let reason = format!("{} changes its role from `{lost}`", applied.project.layers[0].shown);
-        let (finding, shortfall) = requirement.unverified_finding(id, span, Some(lost), &reason)?;
+        let (finding, shortfall) = requirement.unverified_finding(id, &Gap { span, role: Some(lost), ..Gap::new("role", "changed roles", reason) })?;
         let help = "give the file the same `role` in the nested ackward.toml and in the one that has the requirement";
         Some((Finding { help: Some(help.into()), ..finding }, shortfall))
     });

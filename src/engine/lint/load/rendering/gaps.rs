@@ -24,7 +24,7 @@ use crate::{
 pub(super) fn failed_renders(renders: &Renders) -> impl Iterator<Item = (&RenderedFile, Gap)> {
     renders.files.values().filter_map(|file| {
         let cause = file.render.output.as_ref().err()?;
-        Some((file, Gap::new("render", "failed renders", format!("cannot be rendered: {cause}"))))
+        Some((file, Gap::new(Gap::FAILED_RENDER, "failed renders", format!("cannot be rendered: {cause}"))))
     })
 }
 

@@ -14,7 +14,7 @@ use super::{
 use crate::{
     base::{
         sort::{group_by_key, sorted_unique},
-        source::{escaped, file_name},
+        source::{Source, escaped, file_name},
         text::{join_and, pluralize},
         vfs::Memory,
     },
@@ -31,7 +31,8 @@ use crate::{
     input::{
         assembly::Files,
         config_source::{is_application_file, is_yaml},
-        overlays::{RenderUnit, Tool, units_of},
+        evidence::{has_client_settings, is_searched, search},
+        overlays::{RenderUnit, Tool, absent_dependencies, units_of},
         reader::{configured_module, is_candidate, is_source_code, may_name_module},
     },
     workspace::rendering::{Confined, RenderJob, Renderer},
@@ -68,6 +69,13 @@ pub(crate) fn with_rendered_files(
     for (render, note) in charts_that_need_values(&all, files) {
         request.lookup.notify_once(&note, |note| notices.note(note));
         all.retain(|other| !Arc::ptr_eq(other, &render));
+    }
+    for render in all.extract_if(.., |render| render.output.is_err() && !may_hide_client(render, files)) {
+        let note = format!(
+            "{} cannot be rendered, but has no Kafka client",
+            escaped(&files.name(&render.unit.manifest))
+        );
+        request.lookup.notify_once(&note, |note| notices.note(note));
     }
     if request.lookup.gate.detail == Detail::Brief {
         for note in failure_notes(&all, files) {
@@ -177,6 +185,26 @@ fn may_deploy(render: &Render, modules: &BTreeSet<PathBuf>, files: &Files) -> bo
     let service = files.project().declared_service(&render.unit.manifest).map(|service| service.name.clone());
     let text: String = render.texts().map(|(path, text)| files.name(path) + &text).chain(service).collect();
     modules.iter().any(|module| may_name_module(&text, module, files))
+}
+
+/// Whether a failed render has evidence of a client, or parts that cannot be searched.
+fn may_hide_client(render: &Render, files: &Files) -> bool {
+    let Render { unit, inputs, file_system, .. } = render;
+    if unit.inputs(&root_of(&unit.manifest, files), &**file_system).is_err() {
+        return true;
+    }
+    let mut charts =
+        inputs.iter().filter(|path| path.ends_with("Chart.yaml")).filter_map(|path| path.parent());
+    if charts.any(|chart| !absent_dependencies(chart, &**file_system).is_empty()) {
+        return true;
+    }
+    if inputs.iter().any(|path| path.extension().is_some_and(|extension| extension == "tgz")) {
+        return true;
+    }
+    render.texts().filter(|(path, _)| is_searched(file_name(path))).any(|(path, text)| {
+        has_client_settings(&text)
+            || !search(&Source::new(file_name(path), text.into_bytes()), "", false, &[]).is_empty()
+    })
 }
 
 /// Returns a note for each cause of failed renders.
