@@ -20,6 +20,7 @@ pub(crate) mod librdkafka;
 pub(crate) mod log;
 pub(crate) mod micronaut;
 pub(crate) mod overlays;
+pub(crate) mod ownership;
 pub mod properties;
 pub mod quarkus;
 pub mod reader;

@@ -89,6 +89,17 @@ impl Report {
         table.shortfall(finding).filter(|shortfall| shortfall.is_strict)
     }
 
+    /// Returns the place of the gap that lists the override at which a finding is reported.
+    pub(super) fn overridden_gap(&self, finding: &Finding) -> Option<Span> {
+        self.file(finding.file)
+            .document
+            .backing::<FindingFacts>()?
+            .shortfall(finding)?
+            .overriding
+            .as_ref()?
+            .gap
+    }
+
     pub(crate) fn record_shortfall(&mut self, finding: &Finding, shortfall: Shortfall) {
         let document = &mut self.files[finding.file.0].document;
         if let Some(table) = document.backing::<FindingFacts>() {

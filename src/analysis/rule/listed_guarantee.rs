@@ -41,10 +41,14 @@ impl ListedGuarantee {
 
     fn of(guarantee: DeliveryGuarantee, client: &ResolvedClient<'_>) -> Self {
         let answer = client.guarantee_status(guarantee);
-        let location = answer.entry.map(|entry| {
-            let (source, span) = client.document.locate(client.document.entry(entry).span());
-            (source.name().to_owned(), span, source.line_at(span.start))
-        });
+        let overriding = client
+            .deciding_overrides(Some(guarantee), &answer)
+            .first()
+            .map(|line| (&line.at.source, line.at.span));
+        let place =
+            overriding.or_else(|| Some(client.document.locate(client.document.entry(answer.entry?).span())));
+        let location =
+            place.map(|(source, span)| (source.name().to_owned(), span, source.line_at(span.start)));
         let lacking_on =
             (answer.holds == Some(false)).then_some(client.effective.version).into_iter().collect();
         Self { guarantee, answer, lacking_on, location, written: None, visible: None }

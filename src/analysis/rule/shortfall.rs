@@ -4,6 +4,7 @@ use super::{
     definition::Argument, evaluation::ClientKey, message::Details, required_value::PROCESSING_GUARANTEE,
 };
 use crate::{
+    base::source::Span,
     input::document::{Document, describe_environments},
     kafka::{DeliveryGuarantee, KeyId},
     model::effective::Setting,
@@ -34,6 +35,16 @@ pub(crate) struct Shortfall {
     pub(crate) is_strict: bool,
     /// The clients that fall short of the requirement.
     pub(crate) clients: Vec<ClientKey>,
+    /// The override that is responsible. The finding is reported there.
+    pub(crate) overriding: Option<OverridePlace>,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct OverridePlace {
+    pub(crate) file: String,
+    pub(crate) span: Span,
+    /// The place of the gap that lists the line, if there is one.
+    pub(crate) gap: Option<Span>,
 }
 
 /// The part of a requirement that one finding reports.

@@ -109,17 +109,10 @@ pub(crate) trait ProjectInfo: Send + Sync {
         None
     }
 
-    /// Returns the environment variables that a line of a file sets for containers that run a module. Each variable
-    /// is paired with that module. `directory` selects the project.
+    /// Whether a line of the project may replace a default of the code in `directory`.
     #[cfg(feature = "tree-sitter")]
-    fn linked_variables(
-        &self,
-        _file: &Path,
-        _line: usize,
-        _directory: &Path,
-        _files: &Files,
-    ) -> Vec<(String, PathBuf)> {
-        Vec::new()
+    fn may_override(&self, _default: &WrittenDefault, _directory: &Path, _files: &Files) -> bool {
+        false
     }
 
     /// Whether a file is checked through the rendered output of its chart or overlay.
@@ -153,6 +146,19 @@ pub(crate) trait ProjectInfo: Send + Sync {
     fn is_excluded_or_test(&self, _file: &Path) -> bool {
         false
     }
+}
+
+/// The value that code uses for an environment variable or a property that the deployment does not set.
+#[cfg(feature = "tree-sitter")]
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(crate) struct WrittenDefault {
+    pub name: String,
+    /// The default, or `None` if the variable is only expected to be unset.
+    pub value: Option<String>,
+    /// Whether the value already reflects the module's application files.
+    pub is_property: bool,
+    /// Whether the evaluation for a container reads that container's value instead.
+    pub reads_environments: bool,
 }
 
 /// A version of a framework or library that bundles kafka-clients.

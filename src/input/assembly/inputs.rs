@@ -38,6 +38,8 @@ pub(crate) enum InputKind {
     StraySettings,
     /// Containers that configure nothing, but run several replicas of a module.
     BareReplicas,
+    /// Lines in any file that may set any name on the way to a value, even if they are not known to be weak.
+    EveryOverride,
 }
 
 /// A set of enabled input kinds. All are enabled by default.

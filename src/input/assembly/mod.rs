@@ -9,6 +9,8 @@ mod merge;
 
 pub(crate) use assembler::{Assembler, Assembly, WorkerLink};
 pub(crate) use declared::{ConfigServer, DeclaredService};
+#[cfg(feature = "tree-sitter")]
+pub(crate) use files::WrittenDefault;
 pub(crate) use files::{Files, FrameworkVersion, NoProject, ProjectInfo};
 pub(crate) use inputs::{InputKind, InputKinds};
 pub(crate) use merge::{AssembledFile, merge};

@@ -47,6 +47,8 @@ pub(crate) struct Provenance {
     pub(crate) uses_default: bool,
     /// The names in the value's placeholders that nothing defines.
     pub(crate) unset_names: Vec<String>,
+    /// The other names in the value's placeholders.
+    pub(crate) defined_names: Vec<String>,
 }
 
 /// The value of a setting, to the extent that it is known statically.

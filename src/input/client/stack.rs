@@ -10,6 +10,7 @@ use super::{
     late_commit::LateCommit,
     layer::ClientLayer,
     library::{ClientLibrary, ReleaseSource},
+    line_override::Override,
     listeners::Listener,
     offset_link::OffsetLink,
     problem::Problem,
@@ -105,6 +106,7 @@ pub(crate) struct LayeredClient {
     /// Whether the client is known to have started, because it was read from a log.
     pub(crate) has_started: bool,
     pub(crate) caveats: Vec<Caveat>,
+    pub(crate) overrides: Vec<Override>,
     pub(crate) offset_links: Vec<OffsetLink>,
     pub(crate) late_commit: Option<LateCommit>,
     /// The configured classes whose names suggest the opposite of their function, such as a `…Serializer`
@@ -173,6 +175,7 @@ impl LayeredClient {
             serves_no_listener: false,
             reads_only_external_topics: false,
             caveats: Vec::new(),
+            overrides: Vec::new(),
             offset_links: Vec::new(),
             late_commit: None,
             misnamed_classes: Vec::new(),
@@ -281,6 +284,10 @@ impl LayeredClient {
         let problems = self.problems.iter().filter_map(|problem| problem.file.as_ref());
         let caveats = self.caveats.iter().filter_map(|caveat| Some(&caveat.at.as_ref()?.source));
         let others = documents.chain(problems).chain(caveats).chain(&self.depends_on);
-        [&self.file].into_iter().chain(settings).chain(others)
+        [&self.file]
+            .into_iter()
+            .chain(settings)
+            .chain(others)
+            .chain(self.overrides.iter().map(|line| &line.at.source))
     }
 }

@@ -7,7 +7,6 @@
     allow(dead_code, reason = "each language uses only part of the shared code")
 )]
 
-mod assignments;
 mod bindings;
 mod build;
 mod callers;
@@ -30,7 +29,6 @@ mod languages;
 mod literals;
 mod markers;
 mod module;
-mod overrides;
 #[cfg(feature = "python")]
 mod python;
 mod python_markers;
@@ -41,7 +39,6 @@ mod site;
 mod source_file;
 mod syntax;
 mod target;
-mod variable_lines;
 mod view;
 
 pub(crate) use self::clients::{
@@ -49,7 +46,6 @@ pub(crate) use self::clients::{
     mentions_kafka,
 };
 pub(crate) use self::literals::{Fragment, Literals};
-pub(crate) use self::overrides::mark_overridden_placeholders;
 pub(crate) use self::{
     file_references::{FileReferences, main_code_contains},
     keys::is_delivery_key,

@@ -10,14 +10,14 @@ use std::{
 use super::{
     build::{IndexedFileId, ModuleListing},
     clients::imports::JVM_PACKAGES,
-    eval::{ANY_OBJECT, DeclarationRef, EvalEnvironment, Interpolated, WrittenDefault},
+    eval::{ANY_OBJECT, DeclarationRef, EvalEnvironment, Interpolated},
     ir::{CompilationUnit, PARENT_PACKAGE, THIS_PACKAGE, simple_name},
     module::Module,
-    overrides,
     source_file::SourceFile,
 };
 use crate::{
     base::source::{Source, file_name},
+    input::assembly::WrittenDefault,
     input::layout::{go_module_path, source_root},
 };
 
@@ -279,7 +279,8 @@ impl EvalEnvironment for ModuleView<'_> {
     }
 
     fn may_override(&self, default: &WrittenDefault) -> bool {
-        self.file.is_test || overrides::may_override(default, self.module)
+        self.file.is_test
+            || self.module.files.project().may_override(default, self.module.root, self.module.files)
     }
 
     fn resource(&self, path: &str) -> Option<Source> {

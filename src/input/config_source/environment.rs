@@ -187,6 +187,7 @@ impl Environment {
             referenced,
             uses_default: !unset_names.is_empty(),
             unset_names,
+            defined_names: definitions.iter().map(|reference| reference.property.name.clone()).collect(),
         }));
         LayerSetting { provenance, ..LayerSetting::new(key, value, LayerOrigin::File(location)) }
     }

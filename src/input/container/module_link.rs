@@ -6,7 +6,7 @@ use super::{
     env_var::EnvVar,
     mounts::{MountedFile, is_application_file},
 };
-use crate::{input::document::UNKNOWN, input::layout::MAIN_RESOURCES};
+use crate::{input::document::UNKNOWN, input::layout::MAIN_RESOURCES, kafka::KeyId};
 
 /// Parts of the name of a property or variable that may configure a client, in lower case and with dots.
 const SETTING_MARKERS: [&str; 15] = [
@@ -93,7 +93,10 @@ impl ModuleLink {
                     let rest = rest.trim().replace(['"', '\''], "");
                     let rest = if rest.contains('=') { rest } else { rest.replacen(' ', "=", 1) };
                     for word in words(&rest).filter(|word| !word.starts_with('-')) {
-                        read_assignment(word, &mut self.image_profiles, &mut self.has_image_variables);
+                        // The search for overrides finds the variables that set one key.
+                        if !sets_one_key(word.split('=').next().unwrap_or(word)) {
+                            read_assignment(word, &mut self.image_profiles, &mut self.has_image_variables);
+                        }
                     }
                 }
                 _ => {}
@@ -162,6 +165,17 @@ fn read_assignment(word: &str, profiles: &mut Option<String>, has_settings: &mut
 pub(crate) fn is_setting_name(name: &str) -> bool {
     let dotted = dotted(name);
     SETTING_MARKERS.iter().any(|marker| dotted.contains(marker)) && !is_address_name(name)
+}
+
+/// Whether a name is for one of Kafka's keys or the application's own, and so selects no other source of settings.
+fn sets_one_key(name: &str) -> bool {
+    let dotted = dotted(name);
+    let is_kafka_key =
+        dotted.match_indices('.').any(|(at, _)| KeyId::named(dotted[at..].trim_matches('.')).is_some());
+    is_kafka_key
+        || ![".spring.", ".mp.", ".quarkus.", ".smallrye.", ".micronaut.", ".camel."]
+            .iter()
+            .any(|start| dotted.starts_with(start))
 }
 
 fn dotted(name: &str) -> String {

@@ -22,6 +22,8 @@ pub(crate) struct Gap {
     pub(crate) digest: Option<u16>,
     /// Whether the unread settings are outside the repository.
     pub(crate) is_outside: bool,
+    /// Whether the gap may be a client of its own. It is not if it only overrides or mentions a listed one.
+    pub(crate) has_row: bool,
 }
 
 impl Gap {
@@ -56,6 +58,7 @@ impl Gap {
             role: None,
             digest: None,
             is_outside: false,
+            has_row: true,
         }
     }
 

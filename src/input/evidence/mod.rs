@@ -6,10 +6,12 @@
 //! | Module | Finds |
 //! |---|---|
 //! | `settings` | delivery settings, broker addresses, connector classes and bindings |
+//! | `assignments` | the lines that set a name which its caller gives |
 //! | `signatures` | the clients of the known `tools`, such as log shippers |
 //! | `uses` | code that uses a client from another package, with `imports` and `libraries` |
 //! | `dependencies` | Kafka libraries in build files |
 
+mod assignments;
 mod comments;
 mod dependencies;
 mod imports;
@@ -27,12 +29,14 @@ mod uses;
 mod weak;
 
 pub(crate) use self::{
+    assignments::{Assignment, SETTERS, find_assignments},
     comments::without_comments,
     libraries::Support,
     names::{guarantee_key, has_client_settings, mentions, squash, tuning_key, words},
-    outline::{Line, Outline},
+    outline::{Line, Outline, Section},
     scope::{is_documentation, is_searched, is_worth_searching},
     search::search,
+    tools::is_not_a_client,
     types::{Evidence, LibraryUse, Spelling, Subject},
-    weak::Weakening,
+    weak::{Weakening, literal},
 };

@@ -12,7 +12,7 @@ use crate::input::layout::FileType;
 const TRIGGERS: &str = "afka AFKA ootstrap.server ootstrap_server ootstrap-server ootstrapServer ootstrapserver \
     OOTSTRAP_SERVER OOTSTRAPSERVER broker.list dempotence DEMPOTENCE roducer RODUCER able.auto.commit \
     ABLE_AUTO_COMMIT isolation.level onnector.class CONNECT_ essaging ESSAGING cloud.stream cloud_stream cloud-stream loudStream \
-    CLOUD_STREAM stream: argoproj.io/ fluxcd.io/ confluent mskconnect faust quixstreams goka sarama franz-go go-queue";
+    CLOUD_STREAM cloud.function stream: argoproj.io/ fluxcd.io/ confluent mskconnect faust quixstreams goka sarama franz-go go-queue";
 
 /// The extensions of media, archives, compiled code, data, schemas, and backup, lock and ignore files.
 const SKIPPED_EXTENSIONS: &str = "avdl avsc bak bin class css dll dockerignore drawio eot exe gif gitignore gz helmignore ico ignore jar jpeg jpg jsonl lock lockfile \

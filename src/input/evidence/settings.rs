@@ -16,6 +16,7 @@ use super::{
 };
 use crate::{
     base::source::Span,
+    input::config_source::audit::weakening_keys,
     kafka::{Role, delivery_name_endings},
 };
 
@@ -86,6 +87,7 @@ impl SettingSearch<'_> {
                 .map(|(_, ending)| ending)
                 .chain(ADDRESSES.split(' '))
                 .chain(others)
+                .chain(weakening_keys())
                 .map(last_letters)
                 .collect()
         });
@@ -98,36 +100,35 @@ impl SettingSearch<'_> {
     fn classify(&self, name: &Name<'_>) -> Option<(Subject, Option<Role>, bool)> {
         let path = LazyCell::new(|| self.outline.key_path(name));
         let spelling = || spelling(name.text, &path);
-        if let Some(setting) = DeliveryName::of(name.text) {
+        let setting = |key, value: &str| Subject::Setting {
+            key,
+            spelling: spelling(),
+            value: value.into(),
+            weakening: Weakening::of(key, value),
+        };
+        if let Some(known) = DeliveryName::of(name.text) {
             let value = self.outline.value(name).filter(|_| !self.outline.is_in_prose(name))?;
-            let counts = self.is_kafka_setting(&setting, value, &path, name)?;
-            return Some((
-                Subject::Setting {
-                    key: setting.key,
-                    spelling: spelling(),
-                    weakening: Weakening::of(setting.key, value),
-                },
-                setting.role(),
-                !counts,
-            ));
+            let counts = self.is_kafka_setting(&known, value, &path, name)?;
+            return Some((setting(known.key, value), known.role(), !counts));
         }
         if let Some(key) = self.other_keys.iter().find(|key| self.is_framework_setting(key, name, &path)) {
             let role = role_named_last(&path, &["producer", "outgoing"], &["consumer", "incoming"]);
-            return Some((Subject::Setting { key, spelling: spelling(), weakening: None }, role, false));
+            return Some((setting(key, self.outline.value(name)?), role, false));
+        }
+        if let Some(key) = weakening_keys().find(|key| self.is_framework_setting(key, name, &path)) {
+            let value = self.outline.value(name)?;
+            return Some((setting(key, value), Some(Weakening::of(key, value)?.guarantee.role()), false));
         }
         if strip_ending(name.text, "readuncommitted") == Some("") {
             let is_value = name.before.last().is_some_and(|before| before.contains([':', '=', '>', ',']));
-            return (self.mentions_kafka && is_value && !mentions(&path, DATABASES)).then(|| {
-                (
-                    Subject::Setting {
-                        key: "isolation.level",
-                        spelling: spelling(),
-                        weakening: Weakening::of("isolation.level", name.text),
-                    },
-                    Some(Role::Consumer),
-                    false,
-                )
-            });
+            return (self.mentions_kafka && is_value && !mentions(&path, DATABASES))
+                .then(|| (setting("isolation.level", name.text), Some(Role::Consumer), false));
+        }
+        if strip_ending(name.text, "definition").is_some()
+            && path.starts_with("springcloud")
+            && path.contains("function")
+        {
+            return Some((Subject::Functions, None, false));
         }
         if strip_ending(name.text, "connectorclass").is_some() {
             let class = self.outline.value(name)?;
@@ -164,7 +165,7 @@ impl SettingSearch<'_> {
         name: &Name<'_>,
         path: &LazyCell<String, impl FnOnce() -> String>,
     ) -> bool {
-        let last_word = key.rsplit('.').next().unwrap_or(key);
+        let last_word = key.rsplit(['.', '-']).next().unwrap_or(key);
         if strip_ending(name.text, last_word).is_none() || !path.ends_with(&squash(key)) {
             return false;
         }

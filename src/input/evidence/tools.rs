@@ -102,7 +102,7 @@ const KINDS_WITHOUT_CLIENTS: &str = "ExternalSecret Kafka KafkaTopic KafkaUser S
 const BROKERS: &str = "cp-enterprise-kafka cp-kafka cp-server kafka redpanda";
 
 /// Whether the title of a section, or the path of its file, shows a broker, an admin tool or a monitor.
-pub(super) fn is_not_a_client(title: &str, path: &str) -> bool {
+pub(crate) fn is_not_a_client(title: &str, path: &str) -> bool {
     let label = title.lines().next().unwrap_or_default();
     let value = |key: &str| label.strip_prefix(key).map(|value| value.trim_matches([' ', '"', '\'']));
     let image = value("image:").and_then(|image| words(image.rsplit('/').next()?).next());

@@ -28,6 +28,8 @@ pub(crate) enum Subject {
     Setting {
         key: &'static str,
         spelling: Spelling,
+        /// The text from the start of the value. It may hold a secret.
+        value: String,
         weakening: Option<Weakening>,
     },
     /// The address of a broker.
@@ -35,6 +37,8 @@ pub(crate) enum Subject {
     ConnectorClass,
     /// A binding of Spring Cloud Stream, whose binder may or may not be Kafka's.
     Binding,
+    /// The list of the functions that Spring Cloud Stream binds.
+    Functions,
     /// The URI of a Camel endpoint.
     Endpoint,
     Tool(&'static Tool),
@@ -46,6 +50,7 @@ pub(crate) enum Subject {
     /// Code that uses a client from another package.
     Use(LibraryUse),
     /// An import from a Kafka library. It shows what the code does with a dependency, and is no client by itself.
+    /// It has a role if it names a producer or a consumer.
     Import,
     /// A Kafka library in a build file.
     Dependency(String),
@@ -61,6 +66,13 @@ pub(crate) enum Spelling {
     /// Any other variable, such as `ORDERS_KAFKA_ACKS`.
     Variable,
     Other,
+}
+
+impl Spelling {
+    /// Whether every application of a framework reads the name.
+    pub(crate) const fn is_of_framework(self) -> bool {
+        matches!(self, Self::Property | Self::FrameworkVariable)
+    }
 }
 
 #[derive(Clone)]

@@ -58,8 +58,12 @@ pub(super) fn find_uses(text: &str, extension: &str) -> Vec<Evidence> {
         kafka.iter().filter(|own| own.import.is_open || own.has_calls()).take(MAX_LOOKAHEAD).collect();
     let evidence = |span, subject, role| Evidence { span, subject, role, section: Arc::default() };
     let first = kafka.iter().find(|own| own.is_all_kafka);
+    let names = kafka.iter().filter(|own| own.library.is_some()).flat_map(|own| &own.import.names);
+    let role = names
+        .filter(|(_, name)| name.ends_with("Consumer") || name.ends_with("Producer"))
+        .find_map(|(_, name)| role_of(name));
     let mut found =
-        Vec::from_iter(first.map(|own| evidence(Span::at(own.import.span.start), Subject::Import, None)));
+        Vec::from_iter(first.map(|own| evidence(Span::at(own.import.span.start), Subject::Import, role)));
     let mut declared = HashSet::new();
     for name in identifiers(text, &imports) {
         if name.is_declared {

@@ -1,7 +1,10 @@
 //! Tells whether the value of a delivery setting takes a guarantee away, without knowing the client that gets it.
 
-use super::names::{is_listed, squash};
-use crate::{base::text::is_key_char, kafka::DeliveryGuarantee};
+use super::{
+    names::{is_listed, squash},
+    occurrence::is_usual_value,
+};
+use crate::{base::text::is_key_char, input::config_source::audit::weakened_by, kafka::DeliveryGuarantee};
 
 /// A value that takes a guarantee away.
 #[derive(Clone, PartialEq, Eq)]
@@ -13,7 +16,7 @@ pub(crate) struct Weakening {
 
 impl Weakening {
     /// Judges the text after `key`. For a placeholder, its default counts.
-    pub(super) fn of(key: &str, text: &str) -> Option<Self> {
+    pub(crate) fn of(key: &str, text: &str) -> Option<Self> {
         let default =
             text.strip_prefix("${").and_then(|placeholder| placeholder.split('}').next()?.split_once(':'));
         // `${A:-1}` is 1 in a shell, but -1 in Spring.
@@ -40,8 +43,22 @@ impl Weakening {
             ("processing.guarantee", None) if word == "atleastonce" => {
                 (DeliveryGuarantee::Transactional, "at_least_once")
             }
-            _ => return None,
+            _ => {
+                let guarantee = weakened_by(key, &literal(text)?)?;
+                return Some(Self { guarantee, setting: key.into() });
+            }
         };
         Some(Self { guarantee, setting: format!("{key}={value}") })
     }
+}
+
+/// Returns the literal value that starts a text, in Kafka's spelling. Returns `None` for a placeholder or an expression.
+pub(crate) fn literal(text: &str) -> Option<String> {
+    let (word, rest) = text.split_at(text.find(|next| !is_key_char(next)).unwrap_or(text.len()));
+    let next = rest.trim_start_matches([' ', '"', '\'']);
+    let is_expression = rest.starts_with(['$', '{', '(', '[', '%'])
+        || ["?", "+", "*", "|", "if ", "or "].iter().any(|operator| next.starts_with(operator));
+    let word =
+        if is_usual_value(word) { word.to_ascii_lowercase().replace("read-", "read_") } else { word.into() };
+    (!word.is_empty() && !is_expression).then_some(word)
 }

@@ -67,7 +67,6 @@ pub(crate) fn patches_in(file: &Path, files: &Files) -> Vec<Span> {
 }
 
 /// Returns the changes in `file`, each with the names that it touches.
-#[cfg(feature = "tree-sitter")]
 pub(crate) fn touched_names(file: &Path, files: &Files) -> Vec<(FileSpan, BTreeSet<String>)> {
     let own = changes_of(file, files).into_iter().filter(|change| files.path(&change.at.source) == file);
     own.filter(|change| !change.places.is_empty() && change.noun != IMAGE_CHANGE)

@@ -20,7 +20,6 @@ mod values;
 mod varying;
 
 pub(crate) use self::assembler::{Overlays, mark_overlaid_clients};
-#[cfg(feature = "tree-sitter")]
 pub(crate) use self::changes::touched_names;
 pub(crate) use self::changes::{is_patch, patches_in};
 pub(crate) use self::dependencies::{

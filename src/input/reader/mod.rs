@@ -10,9 +10,10 @@ use std::sync::Arc;
 
 pub(crate) use self::assemblers::{ASSEMBLERS, assemble_in_memory};
 pub(crate) use self::deployment::containers_running;
-#[cfg(feature = "tree-sitter")]
 pub(crate) use self::deployment::linked_variables;
-pub(crate) use self::deployment::{configured_module, is_compose, may_name_module, modules_named_in};
+pub(crate) use self::deployment::{
+    configured_module, is_compose, may_name_module, modules_named_by, modules_named_in,
+};
 use self::encoding::read_properties;
 pub(crate) use self::unsupported::is_read_as_code;
 #[cfg_attr(not(ackward_semver), doc(hidden))]

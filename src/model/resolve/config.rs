@@ -11,7 +11,10 @@ use super::{
 };
 use crate::{
     base::version::Version,
-    input::{client::LayeredClient, document::Document},
+    input::{
+        client::{LayeredClient, Override},
+        document::Document,
+    },
     kafka::{Role, Value, key},
     model::{
         classify::{Classification, classify_as},
@@ -217,7 +220,9 @@ impl<'a> ClientConfig<'a> {
         }
         let own = document.client().into_iter().flat_map(|client| &client.caveats);
         let of_fragment = self.fragment.map(|fragment| fragment.caveats(&resolved.effective));
-        caveats::apply(&mut resolved.effective, own.chain(of_fragment.iter().flatten()));
+        let overrides = document.client().into_iter().flat_map(|client| &client.overrides);
+        let of_overrides: Vec<_> = overrides.flat_map(Override::caveats).collect();
+        caveats::apply(&mut resolved.effective, own.chain(of_fragment.iter().flatten()).chain(&of_overrides));
     }
 
     /// Returns the key prefix for a client, such as `producer.`, that has the highest priority on all of

@@ -3,7 +3,7 @@
 use super::{client::ResolvedClient, startup::parse_failure};
 use crate::{
     base::version::Family,
-    input::client::{ClientLayer, FileSpan},
+    input::client::{ClientLayer, FileSpan, Override},
     kafka::{DeliveryGuarantee, KeyId, Value, family::property, key},
     model::effective::{
         Acknowledged, Certainty, Effective, Reads, SetBy, Setting, StartupVerdict, ValueOrigin,
@@ -95,6 +95,9 @@ impl ResolvedClient<'_> {
             Some(_) => None,
         };
         let status = self.status_for_key(deciding.unwrap_or(keys[0]), holds);
+        if let Some(line) = self.deciding_overrides(Some(guarantee), &status).first() {
+            return GuaranteeStatus { because: line.reason.clone() + &reference_to(&line.at), ..status };
+        }
         if let Some(caveat) = client.deciding_caveat(guarantee) {
             let because = caveat.reason.clone() + &caveat.at.as_ref().map(reference_to).unwrap_or_default();
             return GuaranteeStatus { entry: None, because, ..status };
@@ -103,6 +106,22 @@ impl ResolvedClient<'_> {
             Some(because) => GuaranteeStatus { because: because.into(), ..status },
             None => status,
         }
+    }
+
+    /// Returns the overrides that make a guarantee, or else the setting of `status`, unknown.
+    pub(crate) fn deciding_overrides(
+        &self,
+        guarantee: Option<DeliveryGuarantee>,
+        status: &GuaranteeStatus,
+    ) -> Vec<&Override> {
+        let own = [status.key.java_or_self()];
+        let keys = guarantee.map_or(&own[..], |guarantee| guarantee.keys());
+        let decides = |line: &&Override| {
+            guarantee.is_some_and(|own| line.removes.contains(&own))
+                || keys.iter().any(|key| key.name() == line.key)
+        };
+        let client = self.document.client().filter(|_| status.holds.is_none());
+        client.into_iter().flat_map(|client| &client.overrides).filter(decides).collect()
     }
 
     /// Whether this client handles the application's records, rather than a framework's internal state.

@@ -5,16 +5,16 @@ use proptest::{prelude::*, sample::select, test_runner::RngSeed};
 use super::spring_service;
 use crate::{project::Project, sample::sample_size};
 
-const GATE: &str = "check --client 3.9.1 --require idempotent,read-committed --format concise";
-const POM: &str = "<project><artifactId>freight</artifactId><dependencies><dependency>\
+pub(super) const GATE: &str = "check --client 3.9.1 --require idempotent,read-committed --format concise";
+pub(super) const POM: &str = "<project><artifactId>freight</artifactId><dependencies><dependency>\
     <groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId></dependency></dependencies></project>";
 const SENDER: &str = "package shop;\nimport org.springframework.kafka.core.KafkaTemplate;\n\
     @org.springframework.stereotype.Service class Sender { Sender(KafkaTemplate<String, String> out) {} }\n";
-const SETTINGS: &str = "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.producer.acks=all\n\
+pub(super) const SETTINGS: &str = "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.producer.acks=all\n\
     spring.kafka.consumer.group-id=a\nspring.kafka.consumer.isolation-level=read_committed\n";
 
 /// Returns a repository whose service passes [`GATE`], with more files.
-fn service(files: &[(&str, &str)]) -> Project {
+pub(super) fn service(files: &[(&str, &str)]) -> Project {
     let own = [
         ("freight/pom.xml", POM),
         ("freight/src/main/java/shop/Sender.java", SENDER),
@@ -24,7 +24,7 @@ fn service(files: &[(&str, &str)]) -> Project {
 }
 
 /// Returns the path, line and reason of each unread client.
-fn unread(project: &Project) -> Vec<String> {
+pub(super) fn unread(project: &Project) -> Vec<String> {
     let report = project.json("guarantees");
     let rows = report["clients"].as_array().unwrap().iter().filter(|row| row["not_read"].is_string());
     rows.map(|row| format!("{}:{} {}", row["path"], row["line"], row["not_read"]).replace('"', "")).collect()
@@ -55,7 +55,7 @@ fn spelled(words: &str, style: usize) -> String {
 }
 
 /// Ways to write a setting.
-const FORMS: [&str; 14] = [
+pub(super) const FORMS: [&str; 14] = [
     "%name%=%value%",
     "%name% = \"%value%\"",
     "%name%: '%value%'",
@@ -83,7 +83,7 @@ fn weak_setting() -> impl Strategy<Value = String> {
     )
 }
 
-fn file_name() -> impl Strategy<Value = String> {
+pub(super) fn file_name() -> impl Strategy<Value = String> {
     let known = [
         "Dockerfile",
         "job.nomad",
@@ -118,7 +118,7 @@ fn invented_library() -> impl Strategy<Value = (String, String)> {
     )
 }
 
-fn commented(text: &str, marker: &str) -> String {
+pub(super) fn commented(text: &str, marker: &str) -> String {
     text.lines().flat_map(|line| [marker, line, "\n"]).collect()
 }
 

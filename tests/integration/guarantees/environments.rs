@@ -48,9 +48,9 @@ fn a_workload_is_linked_by_the_application_the_artifact_or_the_directory() {
         let found = rows(&[POM, PLACEHOLDER, (MANIFEST, &workload(name, image, WEAK))]);
         assert_eq!(found, [DEFAULT_ROW, &format!("ledger/producer in workload {name}: false")]);
     }
-    for (name, image) in [("other", "other"), ("ledger", "postgres:17")] {
-        assert_eq!(rows(&[POM, PLACEHOLDER, (MANIFEST, &workload(name, image, WEAK))]), [UNKNOWN_ROW]);
-    }
+    let with = |name, image| rows(&[POM, PLACEHOLDER, (MANIFEST, &workload(name, image, WEAK))]);
+    assert_eq!(with("other", "other"), [DEFAULT_ROW, "other/producer in default: null"]);
+    assert_eq!(with("ledger", "postgres:17"), [UNKNOWN_ROW]);
 }
 
 #[test]
@@ -240,7 +240,10 @@ fn the_container_of_another_module_may_override_a_default_in_a_library() {
     let code = FACTORY.replace("app.acks", "app.acks:all").replace("SpringBootApplication", "Configuration");
     let compose = ("compose.yaml", "services:\n  app: {build: app, environment: [APP_ACKS=1]}\n");
     let found = rows_of(&Project::with(&[
-        POM,
+        (
+            POM.0,
+            "<project><dependencies><dependency><groupId>acme</groupId><artifactId>lib</artifactId></dependency></dependencies></project>",
+        ),
         PLACEHOLDER,
         compose,
         ("lib/pom.xml", "<project/>"),
@@ -332,11 +335,13 @@ fn the_dockerfile_of_a_module_counts_wherever_its_image_runs() {
         for (line, expected) in [
             ("ENV SPRING_KAFKA_PRODUCER_ACKS=1", Some("null")),
             ("ENV SPRING_PROFILES_ACTIVE=quick", Some("false")),
-            ("ENV TZ=UTC", None),
+            ("ENV TZ=UTC", Some("true")),
         ] {
             let dockerfile = format!("FROM eclipse-temurin:21\n{line}\n");
             let found = rows(&[POM, PLACEHOLDER, quick, ("app/Dockerfile", &dockerfile), (path, &manifest)]);
-            let deployed = found.iter().find(|row| row.contains(" ledger"));
+            // A container that changes nothing has no row of its own.
+            let deployed =
+                [" ledger", "in default"].iter().find_map(|name| found.iter().find(|row| row.contains(name)));
             assert_eq!(
                 deployed.and_then(|row| row.rsplit(' ').next()),
                 expected,

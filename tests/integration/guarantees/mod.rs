@@ -21,6 +21,7 @@ mod losses;
 mod micronaut;
 mod one_finding;
 mod outside_sources;
+mod overrides;
 mod policy_column;
 mod proof;
 mod report_page;

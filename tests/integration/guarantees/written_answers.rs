@@ -99,7 +99,7 @@ fn a_mounted_config_map_of_the_project_is_no_outside_source() {
     for (file, expected) in [
         (None, "unknown/yes, yes/yes"),
         (Some("server.port: 80"), "yes/yes"),
-        (Some("level: 1"), "unknown/unknown, yes/yes"),
+        (Some("level: 1"), "unknown/unknown, unknown/unknown"),
     ] {
         let project = deployed(
             properties,
@@ -224,7 +224,7 @@ fn a_requirement_accepts_the_written_answer_only_if_it_says_so() {
         [&report["policy_totals"][0]["meets"], &report["policy_totals"][0]["meets_as_written"]],
         [0, 1]
     );
-    project.write("task.json", r#"{"environment": [{"name": "KAFKA_ACKS", "value": "all"}]}"#);
+    project.write("task.json", r#"{"environment": [{"name": "KAFKA_ACKS", "value": "1"}]}"#);
     assert_eq!(project.run_line("check").status, 1);
 }
 

@@ -43,6 +43,7 @@ const ORDER: &[&str] = &[
     "input/code",
     "input/log",
     "input/reader",
+    "input/ownership",
     "model/classify",
     "model/family",
     "model/effective",

@@ -194,10 +194,13 @@ fn checking_a_module_does_not_load_other_modules_of_its_compose_file() {
         "b/src/main/resources/application.yml",
     );
     let compose =
-        "services:\n  a: {build: a, environment: [ACKS=7]}\n  b: {build: b, environment: [ACKS=7]}\n";
+        "services:\n  a: {build: a, environment: [CODEC=7]}\n  b: {build: b, environment: [CODEC=7]}\n";
     let mut files = vec![("compose.yaml", compose.into())];
     files.extend(["a/Dockerfile", "b/Dockerfile"].map(|name| (name, DOCKERFILE.into())));
-    files.extend([requested, other].map(|name| (name, "spring.kafka.producer.acks: ${ACKS}\n".into())));
+    // The variable of a delivery setting would be searched for in every file.
+    files.extend(
+        [requested, other].map(|name| (name, "spring.kafka.producer.compression-type: ${CODEC}\n".into())),
+    );
     let recording = Arc::new(Recording::new(Arc::new(memory_file_system(&files, working_dir))));
     assert_eq!(findings(recording.clone(), scope_for_file(requested), working_dir).len(), 1);
     assert!(!recording.paths().contains(&working_dir.join(other)));

@@ -50,6 +50,15 @@ pub(super) fn match_findings(
                 })
             });
     }
+    // An entry for an unread client covers all findings at the overrides that its gap lists.
+    let mut covered_gaps = HashMap::new();
+    for ((finding, current), is_covered) in report.findings.iter().zip(known).zip(&mut covered) {
+        let Some(gap) = report.overridden_gap(finding).filter(|_| !*is_covered) else { continue };
+        *is_covered = *covered_gaps.entry((finding.file, gap)).or_insert_with(|| {
+            let entries = by_key.get(&[&*current.path, finding.rule, ""]);
+            entries.into_iter().flatten().any(|index| try_decrement(rest[*index].1))
+        });
+    }
     covered
 }
 

@@ -91,7 +91,7 @@ fn check_part(
     let is_undecidable = |condition: &RequiredCondition<'_>| {
         part.has_unknown_role() && matches!(condition, RequiredCondition::Guarantee(_))
     };
-    if requirement.conditions().any(|condition| is_undecidable(&condition)) {
+    if !own.is_mention && requirement.conditions().any(|condition| is_undecidable(&condition)) {
         let first = document.entries().next().map(|entry| entry.span());
         let finding = requirement.unverified_finding(
             file,
@@ -115,11 +115,13 @@ fn check_part(
             match check.judge(proved, written) {
                 Ok(proof) => evaluation.demands.push((part.key(Some(client)), condition.demand(), proof)),
                 Err(unmet) => {
-                    let (finding, shortfall) = match written.filter(|_| unmet.is_written) {
+                    let reports = match written.filter(|_| unmet.is_written) {
                         Some(written) => check.report(unmet, written, part),
                         None => check.report(unmet, proved, part),
                     };
-                    merge_finding(findings, finding, shortfall);
+                    for (finding, shortfall) in reports {
+                        merge_finding(findings, finding, shortfall);
+                    }
                 }
             }
         }
@@ -128,9 +130,9 @@ fn check_part(
 
 /// Adds `new` to `findings`, or merges its release and client into an equal finding.
 fn merge_finding(findings: &mut Vec<(Finding, Shortfall)>, new: Finding, shortfall: Shortfall) {
-    let Some((known, facts)) =
-        findings.iter_mut().find(|(known, _)| (known.span, &known.message) == (new.span, &new.message))
-    else {
+    let Some((known, facts)) = findings.iter_mut().find(|(known, facts)| {
+        (known.span, &known.message, &facts.overriding) == (new.span, &new.message, &shortfall.overriding)
+    }) else {
         return findings.push((new, shortfall));
     };
     facts.clients.extend(shortfall.clients);

@@ -16,7 +16,7 @@ use crate::{
         engine_finding::engine_finding,
         evaluation::Proof,
         required_value::PROCESSING_GUARANTEE,
-        shortfall::Shortfall,
+        shortfall::{OverridePlace, Shortfall},
     },
     base::version::{Version, VersionSet},
     input::client::Caveat,
@@ -24,12 +24,15 @@ use crate::{
 };
 
 /// The requirements of one part of a file.
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct PartRequirements {
     pub(crate) requirements: Vec<Arc<Requirement>>,
     /// Whether the part's release is a guess, so that its defaults prove nothing.
     pub(crate) is_release_guessed: bool,
     /// Whether the preset accepts a demand that holds only on the guessed release, instead of reporting a finding.
     pub(crate) accepts_guess: bool,
+    /// Whether the part only says how the clients of other rows connect.
+    pub(crate) is_mention: bool,
     /// Whether the preset reports a written value as not met even below an outside source.
     pub(crate) judges_written_values: bool,
     /// The releases that a nested `client` replaces, and the inherited requirements that must hold on them too.
@@ -168,7 +171,29 @@ impl DemandCheck<'_> {
         }
     }
 
+    /// Returns one finding for each override that is responsible, so that an exception for one does not hide another.
     pub(super) fn report(
+        &self,
+        unmet: Unmet,
+        subject: Subject<'_, '_, '_>,
+        part: &ResolvablePart<'_>,
+    ) -> Vec<(Finding, Shortfall)> {
+        let overrides = subject.1.deciding_overrides(self.condition.guarantee(), &unmet.status);
+        if overrides.is_empty() {
+            return vec![self.finding(unmet, subject, part)];
+        }
+        let findings = overrides.into_iter().map(|line| {
+            let status = GuaranteeStatus { because: line.reason.clone(), ..unmet.status };
+            let (finding, facts) =
+                self.finding(Unmet { status, variant: Variant::Override, ..unmet }, subject, part);
+            let place =
+                OverridePlace { file: line.at.source.name().into(), span: line.at.span, gap: line.gap };
+            (finding, Shortfall { overriding: Some(place), is_set: true, has_caveat: false, ..facts })
+        });
+        findings.collect()
+    }
+
+    fn finding(
         &self,
         unmet: Unmet,
         (config, client): Subject<'_, '_, '_>,

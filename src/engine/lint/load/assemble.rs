@@ -74,8 +74,6 @@ fn add_units(mut units: Vec<AssemblyUnit>, files: &Files, assemblies: &mut BTree
         crate::input::overlays::mark_overlaid_clients(&mut assembly, files);
         for client in &mut assembly.clients {
             super::outside_sources::verify(client, files);
-            #[cfg(feature = "tree-sitter")]
-            crate::input::code::mark_overridden_placeholders(client, files);
         }
         ((index, root), assembly)
     }));

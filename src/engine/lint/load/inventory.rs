@@ -2,7 +2,7 @@
 //! configuration uses it.
 
 use std::{
-    collections::HashMap,
+    collections::{BTreeSet, HashMap},
     mem::take,
     path::{Path, PathBuf},
     sync::Arc,
@@ -12,6 +12,7 @@ use super::{
     assemble::{Assemblies, AssemblyUnit, assemble, assembly_units_for},
     coverage, families, links,
     loaded::{ClientId, Interest, LoadedFile},
+    overrides::find_named_overrides,
     oversized::enforce_limits,
     services,
 };
@@ -31,6 +32,7 @@ use crate::{
     },
     input::assembly::{AssembledFile, Files, InputKind},
     input::document::{ClientKind, Document, Gap, SourceMap, Syntax, unparsed_document},
+    input::ownership::evidence_in,
     input::reader,
     kafka::Role,
     model::classify::{Classification, Kind, classify},
@@ -217,10 +219,22 @@ impl Inventory {
             }
         }
         super::unread::mark_imports_of_listed_clients(&mut self.files);
-        coverage::add_gaps(&mut self.files, request, &self.cache);
+        let (mut overrides, foreign) = find_named_overrides(&self.files, &self.renders, &self.cache);
+        let named: BTreeSet<_> = overrides
+            .sources()
+            .chain(foreign.iter().map(|(source, _)| source))
+            .map(|source| self.cache.path(source))
+            .collect();
+        for path in &named {
+            self.load_overriding_file(path, request, notices)?;
+        }
+        let foreign =
+            foreign.into_iter().filter_map(|(source, one)| Some((self.index_of(&source)?, one))).collect();
+        let gaps = coverage::add_gaps(&mut self.files, &mut overrides, foreign, request, &self.cache);
+        overrides.apply(&mut self.files, &gaps);
         for file in self.files.split_off(first) {
             let name = file.document.source().name();
-            if file.document.gaps().is_empty() {
+            if file.document.gaps().is_empty() && !named.contains(&self.cache.path(file.document.source())) {
                 self.by_name.remove(name);
             } else {
                 self.by_name.insert(name.into(), self.files.len());
@@ -228,6 +242,31 @@ impl Inventory {
             }
         }
         Ok(())
+    }
+
+    /// Loads a file without its clients, so that findings can point at one of its lines.
+    fn load_overriding_file(
+        &mut self,
+        path: &Path,
+        request: &FileRequest,
+        notices: &mut dyn Notices,
+    ) -> Result<(), Error> {
+        let PendingInput { input, .. } = self.prepare_related_input(path.into(), None, request);
+        let Some(source) = self.cache.scan(path).ok().filter(|source| self.index_of(source).is_none()) else {
+            return Ok(());
+        };
+        let interest = if request.covers(path) { Interest::Requested } else { Interest::Related };
+        let document = Arc::new(unparsed_document(&source, Syntax::Properties));
+        let classification = Classification { kind: Kind::NotKafka, ..classify(&document) };
+        let parsed = ParsedInput {
+            input,
+            interest,
+            is_claimed: false,
+            has_only_evidence: true,
+            document,
+            classification,
+        };
+        self.add(Ok(Some(Box::new(parsed))), request, notices)
     }
 
     /// Loads a [new](Self::is_new) sibling file as a standalone document. Returns `None` if it is unrelated
@@ -447,9 +486,8 @@ impl PendingInput {
             || classification.kind != Kind::NotKafka
             || !document.gaps().is_empty()
             || may_configure_librdkafka(&document);
-        let has_only_evidence = !is_kept
-            && interest == Interest::Requested
-            && !coverage::evidence_in(document.source(), cache).is_empty();
+        let has_only_evidence =
+            !is_kept && interest == Interest::Requested && !evidence_in(document.source(), cache).is_empty();
         let parsed = ParsedInput { input, interest, is_claimed, has_only_evidence, document, classification };
         Ok((is_kept || has_only_evidence).then(|| Box::new(parsed)))
     }

@@ -9,6 +9,7 @@ use crate::{
     analysis::finding::FileId,
     analysis::rule::File,
     engine::lint::request::{applied::ReleaseOrigin, task::Task},
+    input::client::LayeredClient,
     input::document::{ClientIdentity, Document, Gap},
     kafka::Role,
     model::classify::Classification,
@@ -28,6 +29,8 @@ pub(crate) struct LoadedFile {
     pub(crate) affected: Vec<bool>,
     /// The modules that the file's unclaimed settings name. Their requirements apply to its gaps.
     pub(crate) named_modules: Vec<PathBuf>,
+    /// Whether the file as a whole only overrides or mentions the clients of other rows.
+    pub(crate) is_mention: bool,
     /// Whether an import in this file leaves the settings of a listed client open.
     pub(crate) opens_listed_client: bool,
     /// The parts of the file that may hide a client. Set when the clients are assigned to services.
@@ -68,6 +71,7 @@ impl LoadedFile {
             is_claimed: false,
             affected,
             named_modules: Vec::new(),
+            is_mention: false,
             opens_listed_client: false,
             unread_clients: OnceLock::new(),
         }
@@ -118,4 +122,19 @@ impl LoadedFile {
     pub(crate) fn uses_legacy_pairing(&self) -> bool {
         !self.task.applied.settings.preset.value.includes(Edition::V2026_2)
     }
+}
+
+/// Returns the clients that readers have assembled, and that a service creates outside its tests.
+pub(super) fn layered_clients(files: &[LoadedFile]) -> impl Iterator<Item = (ClientId, &LayeredClient)> {
+    let files = files.iter().enumerate().filter(|(_, file)| {
+        !file.document.parts().is_empty()
+            && file.is_checked()
+            && !file.task.is_test(&file.task.applied.project.here)
+    });
+    let parts = files.flat_map(|(file, own)| {
+        own.parts().iter().enumerate().map(move |(part, one)| (ClientId { file, part }, one))
+    });
+    parts
+        .filter_map(|(id, part)| Some((id, part.client()?)))
+        .filter(|(_, client)| !client.is_test && !client.is_unused && !client.is_unattached())
 }

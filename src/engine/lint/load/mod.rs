@@ -9,6 +9,7 @@ pub(super) mod loaded;
 pub(super) mod moved_files;
 mod outside_sources;
 pub(super) mod overridden;
+mod overrides;
 mod oversized;
 pub(super) mod reading;
 pub(super) mod redundant_rows;

@@ -2,17 +2,15 @@
 
 use std::path::PathBuf;
 
-use super::{
-    coverage::{evidence_in, may_weaken_any_service},
-    loaded::LoadedFile,
-    services::module_or_directory_name,
-};
+use super::{loaded::LoadedFile, services::module_or_directory_name};
 use crate::{
     input::{
         assembly::Files,
         document::{ClientIdentity, Document},
+        evidence::{Evidence, Subject},
         layout::{MAIN_RESOURCES, deployed_module},
         overlays::charts_around,
+        ownership::{Owner, evidence_in},
         reader::modules_named_in,
     },
     workspace::project::preset::Edition,
@@ -41,7 +39,11 @@ impl Overridden {
         {
             return Self::Services(Vec::new());
         }
-        if evidence_in(source, files).iter().any(|one| may_weaken_any_service(one, source, files)) {
+        let weakens_any = |one: &Evidence| {
+            matches!(one.subject, Subject::Setting { spelling, weakening: Some(_), .. } if spelling.is_of_framework())
+                && *Owner::of(source, one.span, &one.section, files) == Owner::Nobody
+        };
+        if evidence_in(source, files).iter().any(weakens_any) {
             return Self::Any;
         }
         if !has_only_variables && !is_in_chart() {

@@ -60,6 +60,7 @@ pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
             && open().any(|client| !is_in_code || client.site == gap.span)
     };
     let mut gaps = gaps_outside_tests(file);
+    gaps.retain(|gap| gap.has_row && !(file.is_mention && gap.span.is_none()));
     gaps.retain(|gap| !(gap.is_outside && file.opens_listed_client));
     gaps.retain(|gap| !NON_HIDING_GAP_KINDS.contains(&gap.kind) && !belongs_to_listed_client(gap));
     gaps

@@ -9,7 +9,7 @@ use crate::engine::lint::load::rendering::locations;
 #[cfg(feature = "tree-sitter")]
 use crate::engine::lint::load::settings_files;
 use crate::{
-    analysis::finding::{Edit, FileId, Finding},
+    analysis::finding::{Edit, FileId, Finding, Related},
     analysis::report::FindingFacts,
     analysis::report::{Causes, Reach},
     analysis::rule::{Evaluation, Rule, Violation, rule, with_profile_suffix},
@@ -105,6 +105,7 @@ pub(crate) fn collect(
     for found in &mut all {
         relocate(&mut found.violation.finding, inventory);
         move_to_suppressing_file(&mut found.violation, found.client.file, files);
+        move_to_override(&mut found.violation, found.client, inventory);
     }
     #[cfg(feature = "tree-sitter")]
     {
@@ -294,6 +295,34 @@ fn move_to_suppressing_file(violation: &mut Violation, client_file: usize, files
     );
     if let Some(moved) = suppressed.pop() {
         *finding = moved.finding;
+    }
+}
+
+/// Moves a requirement's finding to the override that causes it, unless a comment suppresses it at the client or at
+/// the override's gap. The client's line stays as a related place, where baselines find it.
+fn move_to_override(violation: &mut Violation, client: ClientId, inventory: &Inventory) {
+    let Some(facts) = &violation.shortfall else { return };
+    let (Some(place), demands) = (facts.overriding.clone(), facts.demands().to_vec()) else { return };
+    let Some(file) = inventory.index_named(&place.file).map(FileId) else { return };
+    violation.anchor_requirement(&inventory.files[client.file].parts()[client.part]);
+    let is_suppressed = |finding: &Finding| {
+        let document = &inventory.files[finding.file.0].document;
+        suppress::silence_with_demands(document, finding.file, vec![finding.clone()], &|_| demands.clone())
+            .0
+            .is_empty()
+    };
+    let finding = &mut violation.finding;
+    if is_suppressed(finding) {
+        return;
+    }
+    finding.related.push(Related {
+        file: finding.file,
+        span: finding.span.unwrap_or(Span::at(0)),
+        message: "the client".into(),
+    });
+    (finding.file, finding.span, finding.label) = (file, place.gap, Some("may override the client".into()));
+    if place.gap.is_none() || !is_suppressed(finding) {
+        finding.span = Some(place.span);
     }
 }
 

@@ -112,14 +112,13 @@ impl ProjectInfo for Lookup {
     }
 
     #[cfg(feature = "tree-sitter")]
-    fn linked_variables(
+    fn may_override(
         &self,
-        file: &Path,
-        line: usize,
+        default: &crate::input::assembly::WrittenDefault,
         directory: &Path,
         files: &Files,
-    ) -> Vec<(String, PathBuf)> {
-        crate::input::reader::linked_variables(file, line, directory, files)
+    ) -> bool {
+        crate::input::ownership::may_override(default, directory, files)
     }
 
     fn is_rendered(&self, file: &Path) -> bool {

@@ -89,6 +89,7 @@ pub(crate) fn check_requirements_and_gaps(
             requirements,
             is_release_guessed,
             accepts_guess,
+            is_mention: file.is_mention,
             judges_written_values: file.task.applied.settings.preset.value.includes(Edition::V2026_5),
             overruled: overruled_releases(file, part, inventory, lookup),
         }
@@ -318,7 +319,7 @@ fn list_parts(file: &LoadedFile, context: &Context, is_listed: impl Fn(usize) ->
                 applied.selection.rules.contains(FileRule::TransactionTimeoutDoesNotFit.into());
             client.release_reason = releases.because;
         }
-        clients.retain(|client| is_listed(client.part));
+        clients.retain(|client| is_listed(client.part) && !(file.is_mention && client.role.is_none()));
     }
     let evidence = if target.is_test { EvidenceLevel::Test } else { EvidenceLevel::Observed };
     clients.extend(file.unread_clients.get().into_iter().flatten().map(|(gap, identity)| ListedClient {

@@ -236,7 +236,10 @@ fn overridden_site_gap(
     let is_site = |at: &Location| at.overlaps_site(site, &unit.source);
     let client = clients.iter().find(|client| is_replaced(client) && client.inputs.iter().any(is_site))?;
     let reason = format!("{} may replace this value of {key}", client.target.library);
-    Some((unit.source.clone(), Gap::new("source-code", "source code", reason).at(site.span)))
+    Some((
+        unit.source.clone(),
+        Gap { has_row: false, ..Gap::new("source-code", "source code", reason).at(site.span) },
+    ))
 }
 
 fn spans_by_file<'a>(locations: impl Iterator<Item = &'a Location>) -> HashMap<&'a str, HashSet<Span>> {

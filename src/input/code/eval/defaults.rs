@@ -8,7 +8,7 @@ use std::{collections::BTreeMap, sync::Arc};
 use super::{
     guard::Guard,
     machine::{Frame, Machine, Operation},
-    names::{ClassRef, Interpolated, WrittenDefault, find_client_target},
+    names::{ClassRef, Interpolated, find_client_target},
     value::{Call, SymbolicValue, Width, runtime_type_from_name},
 };
 use crate::input::code::{
@@ -16,7 +16,7 @@ use crate::input::code::{
     keys::is_delivery_key,
     site::{Location, RuntimeType},
 };
-use crate::{base::placeholder, kafka::DeliveryUse};
+use crate::{base::placeholder, input::assembly::WrittenDefault, kafka::DeliveryUse};
 
 /// The maximum length of a string literal whose location is tracked. No delivery setting has a longer value.
 const MAX_LITERAL_LENGTH: usize = 24;

@@ -11,10 +11,11 @@ use std::{
 
 use super::{
     file_run,
-    names::{DeclarationRef, EvalEnvironment, Interpolated, WrittenDefault},
+    names::{DeclarationRef, EvalEnvironment, Interpolated},
 };
 use crate::{
     base::source::Source,
+    input::assembly::WrittenDefault,
     input::code::{ir::CompilationUnit, site::Evaluation},
 };
 

@@ -47,5 +47,5 @@ mod value;
 
 pub(super) use self::{
     incremental::evaluate,
-    names::{ANY_OBJECT, DeclarationRef, EvalEnvironment, Interpolated, WrittenDefault},
+    names::{ANY_OBJECT, DeclarationRef, EvalEnvironment, Interpolated},
 };

@@ -12,6 +12,7 @@ use foldhash::HashMap;
 
 use crate::{
     base::source::Source,
+    input::assembly::WrittenDefault,
     input::code::{
         constants,
         ir::{ClassDef, CompilationUnit, Field, Import, Name, THIS_PACKAGE, qualify, simple_name},
@@ -52,18 +53,6 @@ pub(crate) trait EvalEnvironment {
 
     /// Returns an environment variable that the deployment may set. An unknown value is a hole.
     fn variable(&self, name: &str) -> Option<Interpolated>;
-}
-
-/// The value that code uses for an environment variable or a property that the deployment does not set.
-#[derive(Clone, PartialEq, Eq, Hash)]
-pub(crate) struct WrittenDefault {
-    pub name: String,
-    /// The default, or `None` if the variable is only expected to be unset.
-    pub value: Option<String>,
-    /// Whether the value already reflects the module's application files.
-    pub is_property: bool,
-    /// Whether the evaluation for a container reads that container's value instead.
-    pub reads_environments: bool,
 }
 
 /// A template with its placeholders resolved.

@@ -70,6 +70,25 @@ impl Audit {
     }
 }
 
+/// Returns the rows of the properties by which a channel or a template may lose a guarantee.
+fn weakening_rows() -> impl Iterator<Item = &'static Row> {
+    SMALLRYE
+        .0
+        .iter()
+        .chain(&*SPRING.0)
+        .filter(|row| row.effect.is_some() && matches!(row.scope, "incoming" | "boot"))
+}
+
+pub(crate) fn weakening_keys() -> impl Iterator<Item = &'static str> {
+    weakening_rows().map(|row| row.name)
+}
+
+/// Returns the first guarantee that a value of one of the [`weakening_keys`] may take away.
+pub(crate) fn weakened_by(key: &str, value: &str) -> Option<DeliveryGuarantee> {
+    let row = weakening_rows().find(|row| row.name == key && !row.is_harmless(value))?;
+    row.guarantees.split(',').find_map(DeliveryGuarantee::named)
+}
+
 impl Row {
     fn is_harmless(&self, value: &str) -> bool {
         value.is_empty() || self.harmless.split(',').any(|one| relaxed_name(one) == relaxed_name(value))

@@ -11,6 +11,9 @@ use super::{
     parse::deployment,
     project_tree::ProjectTree,
 };
+use crate::input::client::{FileSpan, LayerSetting};
+#[cfg(feature = "tree-sitter")]
+use crate::input::code;
 use crate::input::{
     application::{ModuleEnvironment, as_application, environment_clients, may_use_kafka},
     assembly::{Assembly, Files, InputKind},
@@ -20,11 +23,6 @@ use crate::input::{
     document::{ContainerId, Gap},
     layout::{MAIN_RESOURCES, MAIN_SOURCES, deployed_module, is_runnable},
     yaml,
-};
-#[cfg(feature = "tree-sitter")]
-use crate::input::{
-    client::{FileSpan, LayerSetting},
-    code,
 };
 
 /// Returns the module whose clients a source file or a main resource may configure.
@@ -207,7 +205,6 @@ fn has_syntax_error(manifest: &Path, files: &Files) -> bool {
 }
 
 /// Returns the places that define a container's variable and its value.
-#[cfg(feature = "tree-sitter")]
 fn definitions(variable: &LayerSetting) -> impl Iterator<Item = FileSpan> {
     variable
         .location()
@@ -217,7 +214,6 @@ fn definitions(variable: &LayerSetting) -> impl Iterator<Item = FileSpan> {
 
 /// Returns the environment variables that a line of `file` sets for containers that run a module. Each variable is
 /// paired with that module. `directory` selects the project.
-#[cfg(feature = "tree-sitter")]
 pub(crate) fn linked_variables(
     file: &Path,
     line: usize,

@@ -12,11 +12,10 @@ mod workers;
 pub(super) use assembler::Deployments;
 pub(crate) use directory::is_compose;
 pub(crate) use environments::containers_running;
-#[cfg(feature = "tree-sitter")]
 pub(crate) use environments::linked_variables;
 pub(crate) use project_tree::project_modules;
 pub(super) use workers::Workers;
 pub(crate) use {
     environments::configured_module,
-    modules::{may_name_module, modules_named_in},
+    modules::{may_name_module, modules_named_by, modules_named_in},
 };

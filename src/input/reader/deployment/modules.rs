@@ -89,18 +89,20 @@ pub(crate) fn may_name_module(text: &str, module: &Path, files: &Files) -> bool 
 /// Returns the modules that a text, or the path of its `file`, names by whole words. A `[[service]]` block that
 /// matches the file names its modules too.
 pub(crate) fn modules_named_in(text: &str, file: &Path, files: &Files) -> Vec<PathBuf> {
+    let path = file.strip_prefix(&ProjectTree::around(parent(file), files).root).unwrap_or(file);
+    modules_named_by(&format!("{text} {}", path.display()), file, files)
+}
+
+/// Like [`modules_named_in`], but the words of the path do not count.
+pub(crate) fn modules_named_by(text: &str, file: &Path, files: &Files) -> Vec<PathBuf> {
     /// The most words that a module's name is expected to have.
     const MAX_WORDS: usize = 8;
     let tree = ProjectTree::around(parent(file), files);
     let index = files.cached(&tree.root, || ModuleNames::of(&tree, files));
-    let path = file.strip_prefix(&tree.root).unwrap_or(file).to_string_lossy();
     let declared =
         files.project().declared_service(file).and_then(|service| index.services.get(&service.name));
     let mut found: Vec<&PathBuf> = declared.into_iter().flatten().collect();
-    for token in [text, &path]
-        .iter()
-        .flat_map(|text| text.split(|next: char| next.is_whitespace() || "\"',".contains(next)))
-    {
+    for token in text.split(|next: char| next.is_whitespace() || "\"',".contains(next)) {
         let mut suffixes =
             std::iter::successors(Some(without_tag(token)), |image| Some(image.split_once('/')?.1));
         found.extend(suffixes.find_map(|image| index.images.get(image)).into_iter().flatten());

@@ -2,29 +2,44 @@
 
 use std::{
     cell::{OnceCell, RefCell},
-    collections::{HashMap, HashSet},
+    collections::{BTreeMap, HashMap, HashSet},
     path::{Path, PathBuf},
-    sync::Arc,
 };
 
 use super::{
-    listed::{Listed, Roles, service_of},
+    gaps::is_reported,
+    listed::{Listed, Roles},
     packages::is_in_project,
+    standing::{
+        Standing::{self, Harmless, Mention, Override, Read, UnreadClient, Unused},
+        Unaccounted,
+    },
 };
 use crate::{
     base::source::{Span, file_name},
-    engine::lint::{load::loaded::LoadedFile, request::file_request::FileRequest},
+    engine::lint::{
+        load::{
+            loaded::{ClientId, LoadedFile, layered_clients},
+            overrides::{Change, Overrides},
+        },
+        request::file_request::FileRequest,
+    },
     input::{
         assembly::Files,
+        client::FileSpan,
+        config_source::is_application_file,
         document::{Document, Gap},
-        evidence::{Evidence, LibraryUse, Spelling, Subject, Support, squash},
-        layout::{
-            Dependencies, GRADLE_SCRIPTS, POM, build_root, deployed_module, has_build_file, is_source_code,
+        evidence::{
+            Evidence, LibraryUse, Spelling, Subject, Support, guarantee_key, is_not_a_client, squash,
         },
+        layout::{Dependencies, GRADLE_SCRIPTS, POM, build_root, deployed_module, is_source_code},
         overlays::{charts_around, patches_in},
-        reader::{is_read_as_code, modules_named_in},
+        ownership::{Owner, includes, service_of},
+        reader::{is_read_as_code, linked_variables, modules_named_in},
     },
     kafka::Role,
+    model::classify::Kind,
+    workspace::project::preset::Edition,
 };
 
 /// The starts of the keys that a framework's reader handles. `%` starts a profile of Quarkus.
@@ -32,10 +47,15 @@ const FRAMEWORK_KEYS: [&str; 6] = ["%", "camel", "micronaut", "mp.", "quarkus", 
 
 pub(super) struct Accounting<'a> {
     listed: Listed<'a>,
+    files: &'a [LoadedFile],
+    /// The clients of applications and of code, by their service.
+    clients: BTreeMap<PathBuf, Vec<ClientId>>,
     request: &'a FileRequest,
     cache: &'a Files,
-    /// The services whose code imports anything from a Kafka library.
+    /// The services whose code imports from a Kafka library, but no producer or consumer.
     importers: HashSet<PathBuf>,
+    /// The service and the role of each unread client in code.
+    unread_libraries: HashSet<(PathBuf, Option<Role>)>,
     /// The services that have production code.
     with_code: OnceCell<HashSet<PathBuf>>,
     /// The results of `has_related_client`.
@@ -52,53 +72,41 @@ struct Searched<'a> {
 }
 
 impl<'a> Accounting<'a> {
-    /// Returns the evidence in `found` that nothing accounts for, with the same indices of files.
+    /// Returns the evidence in `found` that nothing accounts for, and the files that only say how to connect.
     pub(super) fn unaccounted(
         files: &'a [LoadedFile],
-        found: &[(usize, Arc<Vec<Evidence>>)],
+        found: BTreeMap<usize, Vec<Evidence>>,
+        overrides: &mut Overrides,
         request: &'a FileRequest,
         cache: &'a Files,
-    ) -> Vec<(usize, Vec<Evidence>)> {
-        let mut left: Vec<_> = found.iter().map(|(index, evidence)| (*index, evidence.to_vec())).collect();
-        let with_evidence = || found.iter().filter(|(_, evidence)| !evidence.is_empty());
-        if with_evidence().next().is_none() {
-            return left;
+    ) -> (Unaccounted, Vec<usize>) {
+        let mut left: Unaccounted = found
+            .into_iter()
+            .map(|(index, own)| (index, own.into_iter().map(|one| (one, UnreadClient)).collect()))
+            .collect();
+        if left.iter().all(|(_, own)| own.is_empty()) {
+            return (left, Vec::new());
         }
-        let path = |index: usize| cache.path(files[index].document.source());
-        let imports =
-            |evidence: &[Evidence]| evidence.iter().any(|one| matches!(one.subject, Subject::Import));
-        let mut this = Self {
-            listed: Listed::new(
-                files,
-                with_evidence().map(|(index, _)| files[*index].document.source().name()),
-                cache,
-            ),
-            request,
-            cache,
-            importers: with_evidence()
-                .filter(|(_, own)| imports(own))
-                .map(|(index, _)| service_of(&path(*index), cache))
-                .collect(),
-            with_code: OnceCell::new(),
-            related: RefCell::default(),
-        };
+        let mut this = Self::new(files, &left, request, cache);
         // What remains of each round is an unread client, and so accounts for the weaker evidence of later rounds.
         for round in 0..=LAST_ROUND {
             let mut unread = Vec::new();
             for (index, evidence) in
-                left.iter_mut().filter(|(_, own)| own.iter().any(|one| round_of(one) == round))
+                left.iter_mut().filter(|(_, own)| own.iter().any(|(one, _)| round_of(one) == round))
             {
-                let searched = Searched {
-                    file: &files[*index],
-                    path: path(*index),
-                    gaps: files[*index].document.gaps(),
-                    patches: patches_in(&path(*index), cache),
-                };
-                evidence.retain(|one| round_of(one) != round || !this.accounts_for(one, &searched));
-                let clients = evidence
-                    .iter()
-                    .filter(|one| !matches!(one.subject, Subject::Tool(tool) if tool.is_shipper()));
-                let roles: Roles = clients.filter(|one| round_of(one) == round).map(|one| one.role).collect();
+                let (file, mut roles) = (&files[*index], Roles::new());
+                let path = cache.path(file.document.source());
+                let searched =
+                    Searched { file, gaps: file.document.gaps(), patches: patches_in(&path, cache), path };
+                for (one, standing) in evidence.iter_mut().filter(|(one, _)| round_of(one) == round) {
+                    *standing = this.standing_of(one, &searched, overrides);
+                    if *standing == UnreadClient && matches!(one.subject, Subject::Use(_)) {
+                        this.unread_libraries.insert((service_of(&searched.path, cache), one.role));
+                    }
+                    let is_shipper = matches!(one.subject, Subject::Tool(tool) if tool.is_shipper());
+                    roles.extend((*standing == UnreadClient && !is_shipper).then_some(one.role));
+                }
+                evidence.retain(|(_, standing)| standing.has_gap());
                 // The values files of one chart describe the same clients.
                 if round == ADDRESSES_ROUND && !roles.is_empty() {
                     let chart = charts_around(&searched.path, cache).next();
@@ -111,53 +119,252 @@ impl<'a> Accounting<'a> {
             }
             this.related.take();
         }
-        left
+        (left, (0..files.len()).filter(|index| this.only_connects(&files[*index])).collect())
     }
 
-    fn accounts_for(&self, evidence: &Evidence, searched: &Searched<'_>) -> bool {
-        let Searched { file, path, .. } = searched;
-        let (source, section) = (file.document.source(), evidence.section.span);
-        let line = source.whole_line(evidence.span.start);
-        let is_used = |span| self.listed.uses(source, span) == Some(true) || searched.has_gap_in(span);
-        match &evidence.subject {
-            Subject::Tool(_) | Subject::Override { .. } => false,
-            Subject::Import => true,
-            _ if searched.is_reported_whole()
-                || searched.patches.iter().any(|patch| patch.contains(evidence.span.start)) =>
-            {
-                true
+    fn new(files: &'a [LoadedFile], found: &Unaccounted, request: &'a FileRequest, cache: &'a Files) -> Self {
+        let (mut clients, mut imports) = (BTreeMap::<_, Vec<_>>::new(), HashMap::<_, bool>::new());
+        for (id, client) in layered_clients(files) {
+            if client.call.is_some() || client.application.is_some() && !client.lacks_application_files {
+                let service = client
+                    .deployed_module
+                    .clone()
+                    .unwrap_or_else(|| service_of(&cache.path(&client.file), cache));
+                clients.entry(service).or_default().push(id);
             }
-            Subject::Setting { spelling, .. } => {
-                is_used(line)
-                    || self.fills_used_placeholder(line, searched)
-                    || *spelling == Spelling::Other
-                        && file.has_clients()
-                        && is_source_code(source.file_name())
-                    || *spelling == Spelling::Other && self.listed.uses(source, line).is_some()
-                    || self.is_unused_by_framework(evidence, *spelling, searched)
-            }
-            Subject::Address(spelling) => {
-                is_used(if evidence.section.label.is_some() { section } else { line })
-                    || self.is_unused_by_framework(evidence, *spelling, searched)
-                    || self.belongs_to_listed_service(evidence, searched)
-                        && !self.is_of_unlisted_consumer(line, searched)
-            }
-            Subject::ConnectorClass => is_used(line) || file.has_clients() && file.document.has_parse_error(),
-            Subject::Endpoint => is_used(line),
-            Subject::Binding => {
-                // The applications that include a library are only known if its whole build was requested.
-                let is_partial = build_root(path, self.cache).is_some_and(|root| !self.request.covers(root));
-                self.listed.feeds_client(source) && (file.is_claimed || evidence.role.is_some())
-                    || is_partial && evidence.role.is_some()
-                    || !Dependencies::transitive(&service_of(path, self.cache), self.cache)
-                        .has_library(&["binder-kafka", "stream-kafka"])
-                    || file.is_claimed && crate::input::config_source::is_application_file(source.file_name())
-            }
-            Subject::Use(used) => {
-                searched.has_gap_in(line) || self.accounts_for_use(used, evidence.role, searched)
-            }
-            Subject::Dependency(name) => self.accounts_for_dependency(name, path),
         }
+        let found = found.iter().filter(|(_, own)| !own.is_empty()).map(|(index, own)| (&files[*index], own));
+        for (file, own) in found.clone() {
+            for (import, _) in own.iter().filter(|(one, _)| matches!(one.subject, Subject::Import)) {
+                let service = service_of(&cache.path(file.document.source()), cache);
+                *imports.entry(service).or_default() |= import.role.is_some() && accepts_new_doubt(file);
+            }
+        }
+        let listed = Listed::new(files, found.map(|(file, _)| file.document.source().name()), cache);
+        let importers = imports
+            .into_iter()
+            .filter(|(_, names_client)| !names_client)
+            .map(|(service, _)| service)
+            .collect();
+        Self {
+            listed,
+            files,
+            clients,
+            request,
+            cache,
+            importers,
+            unread_libraries: HashSet::new(),
+            with_code: OnceCell::new(),
+            related: RefCell::default(),
+        }
+    }
+
+    fn standing_of(
+        &self,
+        evidence: &Evidence,
+        searched: &Searched<'_>,
+        overrides: &mut Overrides,
+    ) -> Standing {
+        let Searched { file, path, .. } = searched;
+        let line = file.document.source().whole_line(evidence.span.start);
+        match &evidence.subject {
+            Subject::Tool(_) | Subject::Override { .. } => UnreadClient,
+            Subject::Import => Unused,
+            _ if searched.is_reported_whole() => Read,
+            _ if searched.patches.iter().any(|patch| patch.contains(evidence.span.start)) => Read,
+            Subject::Setting { key, spelling, value, .. } => {
+                self.read_setting(evidence, *spelling, line, searched).unwrap_or_else(|| {
+                    self.unread_setting(
+                        evidence,
+                        *spelling,
+                        Change { key, value, role: evidence.role },
+                        searched,
+                        overrides,
+                    )
+                })
+            }
+            Subject::Address(spelling) => self.address(evidence, *spelling, line, searched),
+            Subject::ConnectorClass | Subject::Endpoint if self.is_used(line, searched) => Read,
+            Subject::ConnectorClass if file.has_clients() && file.document.has_parse_error() => Read,
+            Subject::Binding | Subject::Functions => self.binding(evidence, searched),
+            Subject::Use(_) if searched.has_gap_in(line) => Read,
+            Subject::Use(used) if self.accounts_for_use(used, evidence.role, searched) => Read,
+            Subject::Dependency(name) if self.accounts_for_dependency(name, path) => Harmless,
+            _ => UnreadClient,
+        }
+    }
+
+    fn is_used(&self, span: Span, searched: &Searched<'_>) -> bool {
+        self.listed.uses(searched.file.document.source(), span) == Some(true) || searched.has_gap_in(span)
+    }
+
+    /// Returns the standing of a setting that a reader has seen.
+    fn read_setting(
+        &self,
+        evidence: &Evidence,
+        spelling: Spelling,
+        line: Span,
+        searched: &Searched<'_>,
+    ) -> Option<Standing> {
+        let (file, source) = (searched.file, searched.file.document.source());
+        if self.is_used(line, searched) || self.fills_used_placeholder(line, searched) {
+            return Some(Read);
+        }
+        if spelling == Spelling::Other && file.has_clients() && is_source_code(source.file_name()) {
+            return Some(Read);
+        }
+        if spelling == Spelling::Other && self.listed.uses(source, line).is_some() {
+            return Some(Unused);
+        }
+        self.is_unused_by_framework(evidence, spelling, searched).then_some(Unused)
+    }
+
+    /// Offers a setting to the clients of its owner, unless some clients are known to read its name.
+    fn unread_setting(
+        &self,
+        evidence: &Evidence,
+        spelling: Spelling,
+        change: Change<'_>,
+        Searched { file, path, .. }: &Searched<'_>,
+        overrides: &mut Overrides,
+    ) -> Standing {
+        let at = FileSpan { source: file.document.source().clone(), span: evidence.span };
+        let owner = Owner::of(&at.source, at.span, &evidence.section, self.cache);
+        let is_framework_key = spelling.is_of_framework();
+        let has_readers = match *owner {
+            // Code configures its own client, and a worker is no part of a module.
+            _ if is_source_code(at.source.file_name()) && !is_framework_key => false,
+            _ if at.source.text(at.span).starts_with("CONNECT_") => false,
+            Owner::Modules(_) => true,
+            Owner::Nobody => is_framework_key,
+            Owner::OtherService | Owner::UnknownName => false,
+        };
+        if has_readers
+            && is_reported(evidence, file)
+            && (is_framework_key || overrides.changes(&at, change.key).is_none())
+        {
+            let reached = self.clients.iter().filter(|(service, _)| owner.reaches(service, path, self.cache));
+            for id in reached.flat_map(|(_, ids)| ids) {
+                overrides.add(*id, &at, change, self.files, self.cache);
+            }
+        }
+        match overrides.changes(&at, change.key) {
+            _ if *owner == Owner::OtherService => UnreadClient,
+            Some(true) => Override,
+            Some(false) => Harmless,
+            None if owner
+                .modules()
+                .iter()
+                .any(|module| self.unread_libraries.contains(&(module.clone(), evidence.role))) =>
+            {
+                Mention
+            }
+            None => UnreadClient,
+        }
+    }
+
+    fn address(
+        &self,
+        evidence: &Evidence,
+        spelling: Spelling,
+        line: Span,
+        searched: &Searched<'_>,
+    ) -> Standing {
+        let (source, section, path, cache) =
+            (searched.file.document.source(), &evidence.section, &searched.path, self.cache);
+        if self.is_used(if section.label.is_some() { section.span } else { line }, searched) {
+            return Read;
+        }
+        if self.is_unused_by_framework(evidence, spelling, searched) {
+            return Unused;
+        }
+        if is_source_code(source.file_name()) || self.is_of_unlisted_consumer(line, searched) {
+            return UnreadClient;
+        }
+        let owner = Owner::of(source, evidence.span, section, cache);
+        // The clients of a module that was not requested are not known.
+        let has_client =
+            |module: &PathBuf| !self.request.covers(module) || self.has_related_client(module, None);
+        if owner.modules().iter().any(has_client) {
+            return Harmless;
+        }
+        // Older presets accept any module near the line as its owner.
+        let directory = path.parent().unwrap_or(path);
+        let enclosing = deployed_module(directory, cache).filter(|_| !section.has_literal_image);
+        if enclosing.iter().any(has_client)
+            || !accepts_new_doubt(searched.file)
+                && modules_named_in(&section.title, path, cache).iter().any(has_client)
+        {
+            return Harmless;
+        }
+        let build =
+            build_root(directory, cache).filter(|_| enclosing.is_none() && !section.has_literal_image);
+        if build.is_some_and(|root| self.listed.services.keys().any(|service| service.starts_with(root))) {
+            return Harmless;
+        }
+        // Only values, variables and ConfigMaps just pass an address on.
+        if section.is_container
+            || section.title.starts_with("kind:") && !section.title.starts_with("kind: ConfigMap")
+        {
+            return UnreadClient;
+        }
+        let chart = charts_around(path, cache).next();
+        if self.listed.feeds_client(source) || chart.is_some_and(|chart| self.listed.has_client(chart, None))
+        {
+            return Harmless;
+        }
+        // A chart deploys a workload, and a pipeline names its input or output.
+        if *owner != Owner::Nobody || chart.is_some() || evidence.role.is_some() || self.clients.is_empty() {
+            return UnreadClient;
+        }
+        Mention
+    }
+
+    fn binding(&self, evidence: &Evidence, Searched { file, path, .. }: &Searched<'_>) -> Standing {
+        let (source, service) = (file.document.source(), service_of(path, self.cache));
+        if !Dependencies::transitive(&service, self.cache).has_library(&["binder-kafka", "stream-kafka"]) {
+            return Unused;
+        }
+        // The applications that include a library are only known if its whole build was requested.
+        let is_partial = build_root(path, self.cache).is_some_and(|root| !self.request.covers(root));
+        if matches!(evidence.subject, Subject::Functions) {
+            let is_missing =
+                accepts_new_doubt(file) && !is_partial && !self.listed.has_client(&service, None);
+            return if is_missing { UnreadClient } else { Read };
+        }
+        if evidence.role.is_some() && (is_partial || self.listed.feeds_client(source)) {
+            return Read;
+        }
+        if file.is_claimed && (self.listed.feeds_client(source) || is_application_file(source.file_name())) {
+            return Read;
+        }
+        UnreadClient
+    }
+
+    /// Whether a file has only the connection settings of a service that has a row, or those of an admin tool.
+    fn only_connects(&self, file: &LoadedFile) -> bool {
+        let document = &file.document;
+        if self.clients.is_empty() || file.task.input.named || !file.has_clients() {
+            return false;
+        }
+        let mut entries = file.parts().iter().flat_map(Document::entries);
+        if !file.classification.zip_parts(document).all(|(_, own)| own.kind == Kind::Client)
+            || entries.any(|entry| guarantee_key(entry.key).is_some())
+        {
+            return false;
+        }
+        if is_not_a_client("", document.source().name()) {
+            return true;
+        }
+        let path = self.cache.path(document.source());
+        let is_workload = document.source().contains_any(&["image:", "apiVersion:"])
+            || charts_around(&path, self.cache).next().is_some();
+        let module = path.parent().and_then(|directory| deployed_module(directory, self.cache));
+        !is_workload
+            && !is_source_code(file_name(&path))
+            && module.is_none_or(|module| {
+                self.clients.keys().any(|own| *own == module || includes(&module, own, self.cache))
+            })
     }
 
     /// Whether a framework's reader has seen a property or variable, and found that no client gets it.
@@ -171,7 +378,10 @@ impl<'a> Accounting<'a> {
         let line = file.document.source().line_at(evidence.span.start);
         let is_property = || {
             let key = file.document.entry_on(line).map(|entry| entry.key.to_ascii_lowercase());
-            key.is_some_and(|key| FRAMEWORK_KEYS.iter().any(|start| key.starts_with(start)))
+            // Quarkus writes `env.vars` into the manifest that it generates.
+            key.is_some_and(|key| {
+                FRAMEWORK_KEYS.iter().any(|start| key.starts_with(start)) && !key.contains(".env.vars.")
+            })
         };
         // `--profile` leaves out the other profiles, and a syntax error is reported by itself.
         file.is_claimed
@@ -204,42 +414,6 @@ impl<'a> Accounting<'a> {
             .any(|entry| entry.key.strip_prefix(section).is_some_and(|rest| squash(rest) == "groupid"))
             && self.request.covers(&service)
             && !self.has_related_client(&service, Some(Role::Consumer))
-    }
-
-    /// Whether an address is in the files or the container of a service that has a row.
-    fn belongs_to_listed_service(
-        &self,
-        evidence: &Evidence,
-        Searched { file, path, .. }: &Searched<'_>,
-    ) -> bool {
-        let (source, section, cache) = (file.document.source(), &evidence.section, self.cache);
-        if is_source_code(source.file_name()) {
-            return false;
-        }
-        let directory = path.parent().unwrap_or(path);
-        // The clients of a module that was not requested are not known.
-        let has_client =
-            |module: &Path| !self.request.covers(module) || self.has_related_client(module, None);
-        let is_in_service = || {
-            let enclosing = deployed_module(directory, cache);
-            let has_inner_client =
-                |root: &Path| self.listed.services.keys().any(|service| service.starts_with(root));
-            // A directory with a Dockerfile and a script may only package the module around it.
-            let outer = enclosing.iter().filter_map(|inner| deployed_module(inner.parent()?, cache));
-            enclosing.as_deref().is_some_and(has_client)
-                || outer
-                    .filter(|_| !enclosing.iter().any(|inner| has_build_file(inner, cache)))
-                    .any(|outer| has_client(&outer))
-                || enclosing.is_none() && build_root(directory, cache).is_some_and(has_inner_client)
-        };
-        // Values, variables and ConfigMaps only pass an address on.
-        let passes_on = !section.is_container
-            && (!section.title.starts_with("kind:") || section.title.starts_with("kind: ConfigMap"));
-        let is_in_chart =
-            || charts_around(path, cache).take(1).any(|chart| self.listed.has_client(chart, None));
-        modules_named_in(&section.title, path, cache).iter().any(|module| has_client(module))
-            || !section.has_literal_image && is_in_service()
-            || passes_on && (self.listed.feeds_client(source) || is_in_chart())
     }
 
     fn accounts_for_use(
@@ -302,15 +476,11 @@ impl<'a> Accounting<'a> {
 
     /// Whether a service has a client of a role, or a module that it includes or is included by has one.
     fn has_related_client(&self, service: &Path, role: Option<Role>) -> bool {
-        let includes = |user: &Path, library: &Path| {
-            let dependencies = Dependencies::transitive(user, self.cache);
-            dependencies.may_include(library)
-        };
         let search = || {
             let mut others = self.listed.services.keys().filter(|other| self.listed.has_client(other, role));
             others.any(|other| {
                 deployed_module(other, self.cache).as_ref() == Some(other)
-                    && (includes(other, service) || includes(service, other))
+                    && (includes(other, service, self.cache) || includes(service, other, self.cache))
             })
         };
         self.listed.has_client(service, role)
@@ -318,16 +488,18 @@ impl<'a> Accounting<'a> {
     }
 }
 
-const ADDRESSES_ROUND: u8 = 3;
-const LAST_ROUND: u8 = 4;
+const ADDRESSES_ROUND: u8 = 4;
+const LAST_ROUND: u8 = 5;
 
 /// Returns the round in which a piece of evidence is accounted for. The surest evidence of a client comes first.
 fn round_of(evidence: &Evidence) -> u8 {
     match &evidence.subject {
-        Subject::Use(used) if used.library.is_some_and(|library| library.support == Support::Read) => 1,
-        Subject::Address(_) if evidence.section.is_container => 2,
+        Subject::Use(used) if used.library.is_some_and(|library| library.support == Support::Read) => 2,
+        Subject::Setting { .. } => 1,
+        Subject::Address(_) if evidence.section.is_container => 3,
         Subject::Address(_) => ADDRESSES_ROUND,
         Subject::Dependency(_) => LAST_ROUND,
+        Subject::Functions => 3,
         _ => 0,
     }
 }
@@ -351,12 +523,12 @@ fn is_inferred(part: &Document) -> bool {
 
 /// Whether a line gives one of Spring Boot's variables to a module. The module's clients are known even if their
 /// factory beans ignore it.
-#[cfg_attr(not(feature = "tree-sitter"), allow(unused_variables, reason = "this build reads no source code"))]
 fn is_bound_by_module(path: &Path, line: usize, files: &Files) -> bool {
-    #[cfg(feature = "tree-sitter")]
-    return crate::input::reader::linked_variables(path, line, path.parent().unwrap_or(path), files)
+    linked_variables(path, line, path.parent().unwrap_or(path), files)
         .iter()
-        .any(|(name, _)| name.starts_with("SPRING_KAFKA_"));
-    #[cfg(not(feature = "tree-sitter"))]
-    false
+        .any(|(name, _)| name.starts_with("SPRING_KAFKA_"))
+}
+
+fn accepts_new_doubt(file: &LoadedFile) -> bool {
+    file.task.applied.settings.preset.value.includes(Edition::V2026_6)
 }

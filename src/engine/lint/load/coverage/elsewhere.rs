@@ -5,14 +5,17 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use super::search::{evidence_in, modules_of};
 use crate::{
-    base::{sort::sorted_unique, source::Source, vfs::FileKind},
+    base::{
+        sort::sorted_unique,
+        source::{Source, file_name},
+    },
     engine::lint::{parallel, request::file_request::FileRequest},
     input::{
         assembly::Files,
-        evidence::{Evidence, Subject, Support, is_searched},
-        layout::{Walk, deployed_module, is_source_code},
+        evidence::{Evidence, Subject, Support},
+        layout::{deployed_module, is_source_code},
+        ownership::{Owner, ProjectSearch, evidence_in},
         reader::configured_module,
     },
 };
@@ -54,17 +57,16 @@ pub(in super::super) fn files_naming_requested_services<'a>(
         configured.or_else(|| files.project().root(module))
     };
     for root in sorted_unique(modules.iter().filter_map(root_of)) {
-        for directory in Walk::new(&root, files, |directory| !request.covers(directory)) {
-            let entries = files.list(&directory);
-            let own =
-                entries.iter().filter(|entry| entry.kind == FileKind::File && is_searched(entry.name()));
-            let own = own.filter(|entry| !is_source_code(entry.name()) || is_in_module(&entry.path));
-            paths.extend(own.map(|entry| entry.path.clone()).filter(|path| !request.covers(path)));
-        }
+        let search = ProjectSearch::around(&root, files);
+        let own = search.paths.iter().filter(|path| path.starts_with(&root) && !request.covers(path));
+        paths.extend(own.filter(|path| !is_source_code(file_name(path)) || is_in_module(path)).cloned());
     }
     let names_module = |source: &Source, evidence: &Evidence| match &evidence.subject {
-        Subject::Setting { .. } => {
-            modules_of(evidence, source, files).iter().any(|own| modules.contains(own))
+        Subject::Setting { spelling, weakening, .. } => {
+            match &*Owner::of(source, evidence.span, &evidence.section, files) {
+                Owner::Nobody => weakening.is_some() && spelling.is_of_framework(),
+                owner => owner.modules().iter().any(|own| modules.contains(own)),
+            }
         }
         Subject::Use(used) => used.library.is_none_or(|library| library.support != Support::Read),
         _ => false,

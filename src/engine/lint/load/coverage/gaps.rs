@@ -5,7 +5,7 @@ use std::{
     path::PathBuf,
 };
 
-use super::{listed::service_of, search::modules_of};
+use super::standing::{Standing, Unaccounted};
 use crate::{
     analysis::suppress::lines_with_gap_exception,
     base::{sort::sorted_unique, source::Span},
@@ -16,6 +16,7 @@ use crate::{
         evidence::{Evidence, LibraryUse, Spelling, Subject, Support},
         layout::{FileType, is_candidate},
         overlays::charts_around,
+        ownership::{Owner, service_of},
     },
     kafka::{DeliveryUse, Role},
     model::classify::{Dialect, Kind},
@@ -31,6 +32,8 @@ pub(super) struct FileGaps {
     pub(super) has_evidence: bool,
     /// The modules that its unclaimed settings name.
     pub(super) services: Vec<PathBuf>,
+    /// The offset of each piece of evidence, with the place of its gap.
+    pub(super) places: Vec<(usize, Span)>,
 }
 
 /// The evidence of one unread client.
@@ -55,28 +58,32 @@ enum Group {
 
 impl FileGaps {
     /// Returns the gaps of each file in `unaccounted`, in the same order.
-    pub(super) fn of_all(
-        files: &[LoadedFile],
-        unaccounted: &[(usize, Vec<Evidence>)],
-        cache: &Files,
-    ) -> Vec<Self> {
+    pub(super) fn of_all(files: &[LoadedFile], unaccounted: &Unaccounted, cache: &Files) -> Vec<Self> {
         let mut all: Vec<Self> = unaccounted.iter().map(|_| Self::default()).collect();
+        let mut clients = HashSet::new();
         let mut groups = BTreeMap::<Group, Vec<(usize, &Evidence)>>::new();
         for (at, (index, evidence)) in unaccounted.iter().enumerate().filter(|(_, (_, own))| !own.is_empty())
         {
             let (file, own) = (&files[*index], &mut all[at]);
             let path = cache.path(file.document.source());
-            let inputs = file.task.applied.settings.preset.value.inputs();
+            clients.extend(
+                evidence
+                    .iter()
+                    .filter(|(_, standing)| *standing == Standing::UnreadClient)
+                    .map(|(one, _)| (at, one.span)),
+            );
+            let evidence: Vec<_> = evidence.iter().map(|(one, _)| one).collect();
             let whole = whole_file_gap(file, cache);
             let has_use = evidence.iter().any(|one| matches!(one.subject, Subject::Use(_)));
-            for one in evidence {
-                let is_reported = first_preset(one, file).is_none_or(|kind| inputs.contains(kind));
+            for &one in &evidence {
+                let is_reported = is_reported(one, file);
                 let group = match &one.subject {
                     Subject::Tool(_) | Subject::Override { .. } if is_reported => {
                         Group::Section { file: at, start: one.span.start }
                     }
                     _ if whole.is_some() => {
                         own.has_evidence = true;
+                        own.places.push((one.span.start, Span::at(0)));
                         continue;
                     }
                     _ if !is_reported => continue,
@@ -107,7 +114,9 @@ impl FileGaps {
             let (source, mut seen) = (file.document.source(), HashSet::new());
             let distinct =
                 settings.filter(|one| one.section.title.is_empty() || seen.insert(&one.section.title));
-            own.services = sorted_unique(distinct.flat_map(|one| modules_of(one, source, cache)));
+            own.services = sorted_unique(
+                distinct.flat_map(|one| Owner::of(source, one.span, &one.section, cache).modules().to_vec()),
+            );
             let has_tool =
                 evidence.iter().any(|one| matches!(one.subject, Subject::Tool(_) | Subject::Override { .. }));
             // Without any other gap, a file is listed by its classification.
@@ -134,8 +143,12 @@ impl FileGaps {
                     members.iter().min_by_key(|(_, one)| rank(one)).map(|(at, one)| (*at, *one, one.span)),
                 );
             }
+            for (at, one) in &members {
+                all[*at].places.push((one.span.start, places[0].2));
+            }
+            let has_row = members.iter().any(|(at, one)| clients.contains(&(*at, one.span)));
             for (at, one, span) in places {
-                all[at].added.push(Gap { role, ..describe(one, file(at)).at(span) });
+                all[at].added.push(Gap { role, has_row, ..describe(one, file(at)).at(span) });
             }
         }
         all
@@ -219,6 +232,12 @@ fn unsupported_format(file: &LoadedFile) -> Option<(&'static str, &'static str, 
         }
         _ => None,
     }
+}
+
+/// Whether the preset of its file reports a piece of evidence.
+pub(super) fn is_reported(evidence: &Evidence, file: &LoadedFile) -> bool {
+    first_preset(evidence, file)
+        .is_none_or(|kind| file.task.applied.settings.preset.value.inputs().contains(kind))
 }
 
 /// Returns the kind of input that a preset must read to report a piece of evidence. `None` means every preset.
@@ -344,7 +363,7 @@ fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
         (subject, _) => {
             let name = match subject {
                 Subject::Setting { key, .. } => key,
-                Subject::Binding => "a binding",
+                Subject::Binding | Subject::Functions => "a binding",
                 _ => "a Camel endpoint",
             };
             Gap::new(

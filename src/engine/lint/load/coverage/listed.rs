@@ -11,8 +11,8 @@ use crate::{
     input::{
         assembly::Files,
         client::{LayerSetting, LayeredClient},
-        layout::deployed_module,
         overlays::charts_around,
+        ownership::service_of,
     },
     kafka::Role,
 };
@@ -54,6 +54,9 @@ impl<'a> Listed<'a> {
                 {
                     listed.add_lines(at.source(), at.entry().key_span.cover(at.value_span), is_client);
                     at.via.iter().for_each(|via| listed.add_lines(&via.source, via.span, is_client));
+                }
+                for at in client.iter().flat_map(|own| &own.caveats).flat_map(|caveat| &caveat.at) {
+                    listed.add_lines(&at.source, at.span, is_client);
                 }
                 if file.has_clients()
                     && client.is_none_or(|own| !own.is_test && !own.is_unused && !own.is_unattached())
@@ -139,12 +142,4 @@ fn client_role(role: Role) -> Option<Option<Role>> {
         Role::ShareConsumer => Some(Some(Role::Consumer)),
         _ => Some(None),
     }
-}
-
-/// Returns the directory of the module that a file is in. Without one, all code of the project is one service.
-pub(super) fn service_of(file: &Path, cache: &Files) -> PathBuf {
-    let directory = file.parent().unwrap_or(file);
-    deployed_module(directory, cache)
-        .or_else(|| cache.project().root(directory))
-        .unwrap_or_else(|| directory.into())
 }

@@ -6,26 +6,37 @@ mod elsewhere;
 mod gaps;
 mod listed;
 mod packages;
-mod search;
+mod standing;
 mod weak_values;
 
-use std::sync::Arc;
-
-pub(crate) use self::weak_values::{WeakValue, weak_evidence, weak_values};
-use self::{accounting::Accounting, gaps::FileGaps};
-pub(super) use self::{
-    elsewhere::files_naming_requested_services,
-    search::{evidence_in, may_weaken_any_service},
+use std::{
+    collections::{BTreeMap, HashMap},
+    sync::Arc,
 };
-use super::loaded::{Interest, LoadedFile};
+
+pub(super) use self::elsewhere::files_naming_requested_services;
+pub(crate) use self::weak_values::{WeakValue, weak_evidence, weak_values};
+use self::{accounting::Accounting, gaps::FileGaps, standing::Standing};
+use super::{
+    loaded::{Interest, LoadedFile},
+    overrides::Overrides,
+};
 use crate::{
+    base::source::Span,
     engine::lint::{parallel, request::file_request::FileRequest},
-    input::{assembly::Files, document::Gap, evidence::Evidence},
+    input::{assembly::Files, document::Gap, evidence::Evidence, ownership::evidence_in},
     model::classify::Kind,
 };
 
-/// Adds a gap for the evidence that nothing accounts for, and removes the gaps of files without such evidence.
-pub(super) fn add_gaps(files: &mut [LoadedFile], request: &FileRequest, cache: &Files) {
+/// Adds a gap for the evidence that nothing accounts for, and removes the gaps of files without such evidence. Returns
+/// the place of each line's gap, by file and offset. `foreign` is the evidence that the search for names found.
+pub(super) fn add_gaps(
+    files: &mut [LoadedFile],
+    overrides: &mut Overrides,
+    foreign: Vec<(usize, Evidence)>,
+    request: &FileRequest,
+    cache: &Files,
+) -> HashMap<(String, usize), Span> {
     let is_searched = |file: &LoadedFile| {
         let is_plain_client = file.has_clients() && file.document.parts().is_empty();
         file.interest == Interest::Requested
@@ -34,13 +45,30 @@ pub(super) fn add_gaps(files: &mut [LoadedFile], request: &FileRequest, cache: &
             && !file.task.is_test(&file.task.applied.project.here)
     };
     let found = parallel::map(files.iter().zip(0_usize..).collect(), |(file, index)| {
-        is_searched(file).then(|| (index, evidence_in(file.document.source(), cache)))
+        is_searched(file).then(|| (index, evidence_in(file.document.source(), cache).to_vec()))
     });
-    let found: Vec<(usize, Arc<Vec<Evidence>>)> = found.into_iter().flatten().collect();
-    let unaccounted = Accounting::unaccounted(files, &found, request, cache);
-    let gaps = FileGaps::of_all(files, &unaccounted, cache);
-    for ((index, _), FileGaps { added, has_evidence, services }) in unaccounted.into_iter().zip(gaps) {
+    let mut found: BTreeMap<usize, Vec<Evidence>> = found.into_iter().flatten().collect();
+    for (index, evidence) in foreign {
+        if let Some(own) = found.get_mut(&index) {
+            own.retain(|one| one.span != evidence.span);
+            own.push(evidence);
+        }
+    }
+    let (unaccounted, mentions) = Accounting::unaccounted(files, found, overrides, request, cache);
+    let (gaps, mut all_places) = (FileGaps::of_all(files, &unaccounted, cache), HashMap::new());
+    for index in mentions {
+        files[index].is_mention = true;
+    }
+    for ((index, evidence), FileGaps { added, has_evidence, services, places }) in
+        unaccounted.into_iter().zip(gaps)
+    {
         let file = &mut files[index];
+        all_places.extend(
+            places.into_iter().map(|(start, gap)| ((file.document.source().name().to_owned(), start), gap)),
+        );
+        file.is_mention |= has_evidence
+            && !file.has_clients()
+            && evidence.iter().all(|(_, standing)| *standing != Standing::UnreadClient);
         if !has_evidence && !file.has_clients() {
             if matches!(file.classification.kind, Kind::Dialect(dialect) if dialect.is_only_a_syntax()) {
                 file.classification.kind = Kind::NotKafka;
@@ -54,4 +82,5 @@ pub(super) fn add_gaps(files: &mut [LoadedFile], request: &FileRequest, cache: &
         }
         file.named_modules = services;
     }
+    all_places
 }

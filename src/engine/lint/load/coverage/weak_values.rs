@@ -2,10 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::{
-    listed::Listed,
-    search::{evidence_in, modules_of},
-};
+use super::listed::Listed;
 use crate::{
     base::source::{Source, Span, file_name},
     engine::lint::load::{
@@ -17,6 +14,7 @@ use crate::{
         evidence::{Evidence, Spelling, Subject, Weakening, search},
         layout::is_source_code,
         overlays::charts_around,
+        ownership::{Owner, evidence_in},
     },
 };
 
@@ -112,7 +110,10 @@ fn in_render_inputs(evidence: &Evidence, file: &LoadedFile, inventory: &Inventor
 
 impl WeakValue {
     fn new(evidence: &Evidence, source: &Source, has_row: bool, cache: &Files) -> Option<Self> {
-        let (path, mut scopes) = (cache.path(source), modules_of(evidence, source, cache));
+        let (path, mut scopes) = (
+            cache.path(source),
+            Owner::of(source, evidence.span, &evidence.section, cache).modules().to_vec(),
+        );
         scopes.extend(charts_around(&path, cache).next().map(Path::to_owned));
         let weakening = evidence.weakening()?.clone();
         Some(Self { file: source.name().into(), span: evidence.span, weakening, scopes, has_row })

@@ -7,11 +7,11 @@ use super::{
     visibility::Surroundings,
 };
 use crate::{
-    base::source::{Span, file_name},
+    base::source::Span,
     input::application::{Application, Scenario},
+    input::assembly::WrittenDefault,
     input::client::{FileSpan, LayeredClient, Problem},
     input::code::{
-        assignments::SearchScope,
         clients::annotations::{code_occurrences, jvm_files_mentioning},
         ir::{ClassDef, Field, Function},
         module::Module,
@@ -129,19 +129,11 @@ fn applies_boot_settings(index: &BeanIndex<'_>, file: &SourceFile) -> bool {
     })
 }
 
-/// Whether a Dockerfile, script or manifest may set the module's ack mode. Spring's files and Compose files are
-/// left out, because it is known which modules they apply to.
-fn may_be_set_at_launch(module: &Module<'_>) -> bool {
-    let scope = SearchScope::around(module.root, module.files);
-    scope.settings_with(&["ACK_MODE", "ACKMODE", "ACK-MODE", "ack-mode", "ackMode"], module.files).iter().any(
-        |file| {
-            let (name, sources) = (file_name(&file.path), file.path.with_file_name("src"));
-            ["listenerackmode", "listener.ackmode"].iter().any(|key| file.text.contains(key))
-                && !name.starts_with("application")
-                && !name.contains("compose")
-                && (sources == module.root || !module.files.file_system().is_directory(&sources))
-        },
-    )
+/// Whether a Dockerfile, script or manifest may set the module's ack mode.
+fn may_be_set_at_launch(Module { root, files, .. }: &Module<'_>) -> bool {
+    let unset =
+        WrittenDefault { name: ACK_MODE.into(), value: None, is_property: true, reads_environments: true };
+    files.project().may_override(&unset, root, files)
 }
 
 /// Returns the type of a method's plain `Acknowledgment` parameter, if the default factory decides its ack mode.

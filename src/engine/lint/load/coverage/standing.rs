@@ -1,0 +1,29 @@
+//! What a piece of evidence turns out to be.
+
+use crate::input::evidence::Evidence;
+
+/// The evidence that gets a gap, with the index of each file.
+pub(super) type Unaccounted = Vec<(usize, Vec<(Evidence, Standing)>)>;
+
+/// The reason why a piece of evidence is reported, or why it is not.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Standing {
+    /// A listed client gets the line, or a reader's gap reports it.
+    Read,
+    /// It configures and creates no client.
+    Unused,
+    /// It belongs to a service that has a row, and changes none of its answers.
+    Harmless,
+    /// It may change a listed client. It has a gap, but no row.
+    Override,
+    /// It shows no further client. It has a gap, but no row.
+    Mention,
+    /// It has a gap and a row.
+    UnreadClient,
+}
+
+impl Standing {
+    pub(super) const fn has_gap(self) -> bool {
+        matches!(self, Self::Override | Self::Mention | Self::UnreadClient)
+    }
+}

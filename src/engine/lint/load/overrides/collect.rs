@@ -1,0 +1,106 @@
+//! Collects the overrides of each client, and adds them to it as open layers.
+
+use std::{
+    collections::{BTreeMap, HashMap},
+    sync::Arc,
+};
+
+use super::effect::{Change, Effect};
+use crate::{
+    base::{
+        sort::group_by_key,
+        source::{Source, Span},
+    },
+    engine::lint::load::loaded::{ClientId, LoadedFile},
+    input::{
+        assembly::Files,
+        client::{ClientLayer, FileSpan, Override, attach},
+        document::Document,
+    },
+};
+
+#[derive(Default)]
+pub(in super::super) struct Overrides {
+    /// The overrides of each client, with the keys that they may set.
+    found: BTreeMap<ClientId, Vec<(Override, Vec<String>)>>,
+    /// The settings that change nothing by themselves. Together they still may.
+    harmless: HashMap<ClientId, Vec<(String, String)>>,
+    /// Whether each line that reaches a client changes any, by file, line and key.
+    lines: HashMap<(String, usize, &'static str), bool>,
+}
+
+impl Overrides {
+    /// Records that the line `at` may reach a client.
+    pub(in super::super) fn add(
+        &mut self,
+        id: ClientId,
+        at: &FileSpan,
+        change: Change<'_>,
+        files: &[LoadedFile],
+        cache: &Files,
+    ) {
+        let (file, harmless) = (&files[id.file], self.harmless.entry(id).or_default());
+        let Effect { settings, removes, changes_answer, changes_value } =
+            Effect::of(change, harmless, file, id);
+        if settings.is_empty() {
+            return;
+        }
+        let is_checked =
+            || cache.project().checked_keys(&cache.path(file.document.source())).contains(&change.key);
+        let changes = changes_answer || changes_value && is_checked();
+        *self.lines.entry((at.source.name().into(), at.line(), change.key)).or_default() |= changes;
+        if !changes {
+            return harmless.extend(settings.into_iter().filter(|_| changes_value));
+        }
+        let known = self.found.entry(id).or_default();
+        if known.iter().any(|(one, _)| {
+            (one.key, one.at.source.name(), one.at.line()) == (change.key, at.source.name(), at.line())
+        }) {
+            return;
+        }
+        let reason = format!("{} may override {}", at.source.file_name().escape_debug(), change.key);
+        let line = Override { at: at.clone(), key: change.key, reason, removes, gap: None };
+        known.push((line, settings.into_iter().map(|(key, _)| key).collect()));
+    }
+
+    /// Returns whether a line changes any client, or `None` if it reaches none.
+    pub(in super::super) fn changes(&self, at: &FileSpan, key: &'static str) -> Option<bool> {
+        self.lines.get(&(at.source.name().into(), at.line(), key)).copied()
+    }
+
+    pub(in super::super) fn sources(&self) -> impl Iterator<Item = &Source> {
+        self.found.values().flatten().map(|(line, _)| &line.at.source)
+    }
+
+    /// Adds the overrides to their clients. `gaps` has the place of each line's gap, by file and offset.
+    pub(in super::super) fn apply(self, files: &mut [LoadedFile], gaps: &HashMap<(String, usize), Span>) {
+        for (index, parts) in
+            group_by_key(self.found.into_iter().map(|(id, lines)| (id.file, (id.part, lines))))
+        {
+            let document = &files[index].document;
+            // Plain parts come before those that have layers.
+            let plain: Vec<_> = document
+                .parts()
+                .iter()
+                .take_while(|part| part.client().is_none())
+                .map(Document::copy)
+                .collect();
+            let mut clients: Vec<_> = document.parts().iter().filter_map(Document::client).cloned().collect();
+            for (part, lines) in parts {
+                let client = &mut clients[part - plain.len()];
+                client.assumes_no_other_settings |= !client.is_open();
+                for (mut line, keys) in lines {
+                    line.gap = gaps.get(&(line.at.source.name().into(), line.at.span.start)).copied();
+                    let mut layer = ClientLayer::open_for(keys.clone(), &*line.reason);
+                    // Idempotence changes neither a written `acks` nor written `retries`.
+                    layer.open_keys =
+                        layer.open_keys.filter(|_| line.key != "enable.idempotence").or(Some(keys));
+                    client.layers.push(ClientLayer { opened_at: Some(line.at.clone()), ..layer });
+                    client.overrides.push(line);
+                }
+            }
+            files[index].document =
+                Arc::new(attach(document.shared_copy().copy().with_parts(plain), clients));
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! Resolves a client with and without a line's value, to see what that line can change.
+
+use crate::{
+    engine::lint::load::loaded::{ClientId, LoadedFile},
+    input::{
+        document::UNKNOWN,
+        evidence::{Weakening, literal},
+    },
+    kafka::{DeliveryGuarantee, KeyId, Role},
+    model::{
+        effective::{Effective, StartupVerdict},
+        resolve::ClientConfig,
+    },
+};
+
+/// A value that a line may give to a setting.
+#[derive(Clone, Copy)]
+pub(in super::super) struct Change<'a> {
+    /// The Java client's name of the setting, or a framework's key.
+    pub(in super::super) key: &'static str,
+    /// The text from the start of the value.
+    pub(in super::super) value: &'a str,
+    pub(in super::super) role: Option<Role>,
+}
+
+#[derive(Default)]
+pub(super) struct Effect {
+    /// The value under each key that takes it. Empty if the client has another role.
+    pub(super) settings: Vec<(String, String)>,
+    /// The guarantees that the client may lose.
+    pub(super) removes: Vec<DeliveryGuarantee>,
+    pub(super) changes_answer: bool,
+    pub(super) changes_value: bool,
+}
+
+impl Effect {
+    /// Tries a change on top of the `earlier` ones, which changed nothing by themselves.
+    pub(super) fn of(
+        change: Change<'_>,
+        earlier: &[(String, String)],
+        file: &LoadedFile,
+        id: ClientId,
+    ) -> Self {
+        let (part, mut effect) = (file.client(id), Self::default());
+        let key = KeyId::named(change.key).and_then(|key| key.counterpart(part.document.family()));
+        let value = literal(change.value).unwrap_or_else(|| UNKNOWN.into());
+        let weakened = Weakening::of(change.key, change.value).map(|weak| weak.guarantee);
+        let releases = file.task.applied.releases_for(part.document).clients;
+        for config in ClientConfig::all(part.document, part.classification, file.task.applied.complete) {
+            for before in releases.iter().flat_map(|release| config.resolve_known_settings(None, release)) {
+                let Effective { role, version, .. } = before.effective;
+                if !before.handles_application_records() || change.role.is_some_and(|own| own != role) {
+                    continue;
+                }
+                let prefix = config.prefix(before.inner, &[version]);
+                let setting =
+                    (key.map_or(change.key.into(), |key| format!("{prefix}{}", key.name())), value.clone());
+                let added = [earlier, std::slice::from_ref(&setting)].concat();
+                for after in
+                    config.with_changes(&added, &[], &prefix).resolve_known_settings(before.inner, version)
+                {
+                    effect.compare(&before.effective, &after.effective, key, weakened);
+                }
+                effect.settings.extend(Some(setting).filter(|new| !effect.settings.contains(new)));
+            }
+        }
+        effect
+    }
+
+    fn compare(
+        &mut self,
+        before: &Effective<'_>,
+        after: &Effective<'_>,
+        key: Option<KeyId>,
+        weakened: Option<DeliveryGuarantee>,
+    ) {
+        let [failed, fails] = [before.construction().verdict, after.construction().verdict]
+            .map(|verdict| verdict == StartupVerdict::Refuses);
+        self.changes_value |= key.is_some_and(|key| {
+            before.value(key).map(ToString::to_string) != after.value(key).map(ToString::to_string)
+        });
+        self.changes_answer |= failed != fails;
+        for guarantee in DeliveryGuarantee::for_role(before.role) {
+            let (held, holds) = (guarantee.is_provided_by(before), guarantee.is_provided_by(after));
+            let is_removed = match held {
+                Some(false) => false,
+                _ if weakened == Some(guarantee) => true,
+                Some(true) => holds != held || fails && !failed,
+                None => holds == Some(false),
+            };
+            self.changes_answer |= is_removed || held.is_some() && holds != held;
+            self.removes.extend(Some(guarantee).filter(|new| is_removed && !self.removes.contains(new)));
+        }
+    }
+}

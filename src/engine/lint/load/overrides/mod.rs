@@ -1,0 +1,9 @@
+//! Finds the lines that no reader applies to a client, but that may change it, and makes those answers unknown.
+
+mod collect;
+mod effect;
+mod names;
+
+pub(super) use collect::Overrides;
+pub(super) use effect::Change;
+pub(super) use names::find_named_overrides;

@@ -1,0 +1,320 @@
+//! Searches the project for every name on the way to a client's deciding values.
+
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::{collect::Overrides, effect::Change};
+use crate::{
+    base::{
+        placeholder,
+        source::{Source, file_name},
+    },
+    engine::lint::{
+        load::loaded::{ClientId, LoadedFile, layered_clients},
+        request::rendering::renders::Renders,
+    },
+    input::{
+        application::config_repository_of,
+        assembly::{Files, InputKind},
+        client::{FileSpan, LayerSetting, LayeredClient},
+        config_source::is_application_file,
+        evidence::{
+            Assignment, Evidence, Spelling, Subject, Weakening, find_assignments, guarantee_key, squash,
+            words,
+        },
+        layout::{MAIN_RESOURCES, MAIN_SOURCES, is_properties, is_source_code},
+        overlays::charts_around,
+        ownership::{Owner, ProjectSearch, evidence_in, preset_accepts_doubt, service_of},
+        reader::linked_variables,
+    },
+    kafka::{DeliveryUse, KeyId},
+};
+
+/// How a client gets the value of a name.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Route {
+    /// A placeholder or code has a default for it.
+    Default,
+    /// The application defines it, but a deployment takes precedence.
+    Defined,
+    /// It is Kafka's own key, in a file that code loads at run time.
+    LoadedFile,
+    /// A template puts this value of its chart into the setting.
+    ChartValue,
+}
+
+/// A client whose names are searched for.
+struct Reader<'a> {
+    id: ClientId,
+    client: &'a LayeredClient,
+    module: PathBuf,
+    files: &'a [LoadedFile],
+    renders: &'a Renders,
+    cache: &'a Files,
+}
+
+/// Returns the overrides, and the lines that give one of the names to a service outside the project.
+pub(in super::super) fn find_named_overrides(
+    files: &[LoadedFile],
+    renders: &Renders,
+    cache: &Files,
+) -> (Overrides, Vec<(Source, Evidence)>) {
+    let (mut overrides, mut foreign) = (Overrides::default(), Vec::new());
+    for (id, client) in layered_clients(files) {
+        let path = cache.path(&client.file);
+        if !files[id.file].task.applied.settings.preset.value.inputs().contains(InputKind::ModuleEnvironments)
+        {
+            continue;
+        }
+        let module = client.deployed_module.clone().unwrap_or_else(|| service_of(&path, cache));
+        let reader = Reader { id, client, module, files, renders, cache };
+        for (key, name, route) in reader.names(&path) {
+            reader.add_lines(key, &name, route, &mut overrides, &mut foreign);
+        }
+        if !client.lacks_application_files && client.unread_sources().any(|source| source.is_outside) {
+            reader.add_imported_properties(&mut overrides);
+        }
+    }
+    (overrides, foreign)
+}
+
+impl Reader<'_> {
+    /// Returns each name with the Java client's key that it decides.
+    fn names(&self, path: &Path) -> BTreeSet<(&'static str, String, Route)> {
+        let (checked, mut names, mut seen) =
+            (self.cache.project().checked_keys(path), BTreeSet::new(), BTreeSet::new());
+        for setting in self.client.settings().rev().filter(|setting| seen.insert(&setting.key)) {
+            let java = KeyId::named_in(self.client.library.family(), &setting.key)
+                .map_or(&*setting.key, |key| key.java_or_self().name());
+            let Some(key) =
+                guarantee_key(java).or_else(|| checked.iter().copied().find(|key| java.ends_with(key)))
+            else {
+                continue;
+            };
+            let own = names_of(setting, self.cache);
+            let values = self.chart_values(setting).into_iter().map(|name| (name, Route::ChartValue));
+            names.extend(own.into_iter().chain(values).map(|(name, route)| (key, name, route)));
+        }
+        for key in DeliveryUse::Code.keys().chain(checked).filter(|_| self.client.call.is_some()) {
+            let mut outside = self
+                .client
+                .overriding_layers(key)
+                .filter(|layer| layer.open.as_ref().is_some_and(|source| source.is_outside));
+            if outside
+                .any(|layer| layer.opened_at.as_ref().is_some_and(|at| is_source_code(at.source.file_name())))
+            {
+                names.insert((key, key.into(), Route::LoadedFile));
+            }
+        }
+        names
+    }
+
+    /// Returns the paths of the values that a template puts into a rendered setting.
+    fn chart_values(&self, setting: &LayerSetting) -> Vec<String> {
+        let Some(at) = setting.location() else { return Vec::new() };
+        let Some(rendered) =
+            self.renders.files.get(at.via.as_ref().map_or(at.source(), |via| &via.source).name())
+        else {
+            return Vec::new();
+        };
+        let name =
+            setting.provenance.as_ref().and_then(|own| own.defined_names.last()).unwrap_or(&at.raw_key);
+        let template = rendered.origin.as_ref().and_then(|path| rendered.render.file_system.read(path).ok());
+        let lines = find_assignments(&Source::new("template.yaml", template.unwrap_or_default()), name);
+        lines
+            .iter()
+            .flat_map(|line| words(&line.value))
+            .filter_map(|word| Some(word.strip_prefix(".Values.")?.into()))
+            .collect()
+    }
+
+    fn add_lines(
+        &self,
+        key: &'static str,
+        name: &str,
+        route: Route,
+        overrides: &mut Overrides,
+        foreign: &mut Vec<(Source, Evidence)>,
+    ) {
+        let Self { files, cache, .. } = *self;
+        let search = ProjectSearch::around(&self.module, cache);
+        let mut add = |at: &FileSpan, value: &str| {
+            overrides.add(self.id, at, Change { key, value, role: None }, files, cache)
+        };
+        cache
+            .project()
+            .varying_assignment(name)
+            .filter(|_| route == Route::Default)
+            .inspect(|at| add(at, ""));
+        for line in search.assignments(name, cache).iter() {
+            let (FileSpan { source, span }, path) = (&line.at, cache.path(&line.at.source));
+            let owner = Owner::of(source, *span, &line.section, cache);
+            let is_foreign = *owner == Owner::OtherService && line.section.has_literal_image;
+            if !(is_foreign || route == Route::ChartValue || owner.reaches(&self.module, &path, cache))
+                || !self.may_read(line, route, &path)
+            {
+                continue;
+            }
+            let weakening = Weakening::of(key, &line.value);
+            if weakening.is_none() && !accepts_doubt(route, source, cache) {
+                continue;
+            }
+            if is_foreign {
+                let role = weakening.as_ref().map(|weak| weak.guarantee.role());
+                let subject = Subject::Setting {
+                    key,
+                    spelling: Spelling::Variable,
+                    value: line.value.clone(),
+                    weakening,
+                };
+                // Without a weak value, the image may as well be this service under another name.
+                if role.is_some() {
+                    foreign.push((
+                        source.clone(),
+                        Evidence { span: *span, subject, role, section: Arc::clone(&line.section) },
+                    ));
+                    continue;
+                }
+            }
+            search
+                .positional_patch(&line.at, cache)
+                .filter(|_| route == Route::Default)
+                .inspect(|patch| add(patch, ""));
+            // A container that runs the module has its own clients, which get the variable.
+            let linked = linked_variables(&path, line.at.line(), &self.module, cache);
+            if !linked
+                .iter()
+                .any(|(variable, module)| *module == self.module && squash(variable) == squash(name))
+            {
+                add(&line.at, &line.value);
+            }
+        }
+    }
+
+    /// Whether a line is in a place from which the client may get it, and no reader has applied it.
+    fn may_read(&self, line: &Assignment, route: Route, path: &Path) -> bool {
+        let (source, cache) = (&line.at.source, self.cache);
+        if route == Route::LoadedFile {
+            let name = source.text(line.at.span);
+            if is_source_code(source.file_name()) || self.reads_file(source) {
+                return false;
+            }
+            if source.file_name().contains(".properties") {
+                return !line.has_prefix || guarantee_key(&name).is_some();
+            }
+            // Scripts and health checks have retries too.
+            let is_own_word = name != "retries"
+                || source.contains_any(&["acks", "bootstrap.servers"]) && !line.section.is_container;
+            return !line.has_prefix && !name.contains(char::is_uppercase) && is_own_word;
+        }
+        if line.has_prefix || self.reads_file(source) && line.section.label.is_none() {
+            return false;
+        }
+        if route == Route::ChartValue {
+            let rendered = self.renders.of_client(&self.files[self.id.file].parts()[self.id.part]);
+            let chart = rendered.map(|file| file_name(file.render.unit.directory()));
+            return charts_around(path, cache).next().is_none() && source.contains_any(chart.as_slice());
+        }
+        // The readers of applications stack the files of a directory and of a config repository.
+        let own = || self.client.sources().map(|own| cache.path(own));
+        if config_repository_of(path, cache).is_some() {
+            return own().all(|own| config_repository_of(&own, cache).is_none());
+        }
+        !is_application_file(source.file_name())
+            || !path.ancestors().any(|above| above.ends_with(MAIN_RESOURCES))
+                && own().all(|own| own.parent() != path.parent())
+    }
+
+    fn reads_file(&self, source: &Source) -> bool {
+        self.client.sources().any(|own| own.name() == source.name())
+    }
+
+    /// Adds the weak values of a framework's properties that an outside source may load from the project, as from a `ConfigMap`.
+    fn add_imported_properties(&self, overrides: &mut Overrides) {
+        let Self { files, cache, .. } = *self;
+        let search = ProjectSearch::around(&self.module, cache);
+        let candidates = cache.cached(&search.root, || {
+            let outside_code = search
+                .files_with(&[], cache)
+                .into_iter()
+                .filter(|source| !source.name().contains(MAIN_SOURCES));
+            let found = outside_code.map(|source| (evidence_in(&source, cache), source));
+            found.filter(|(all, _)| all.iter().any(|one| one.weakening().is_some())).collect::<Vec<_>>()
+        });
+        for (all, source) in candidates.iter().filter(|(_, source)| !self.reads_file(source)) {
+            for one in all.iter() {
+                let Subject::Setting { key, spelling: Spelling::Property, value, weakening: Some(_) } =
+                    &one.subject
+                else {
+                    continue;
+                };
+                // A value that is above every outside source stays certain.
+                if self.client.may_override(key)
+                    && Owner::of(source, one.span, &one.section, cache).reaches(
+                        &self.module,
+                        &cache.path(source),
+                        cache,
+                    )
+                {
+                    let at = FileSpan { source: source.clone(), span: one.span };
+                    overrides.add(self.id, &at, Change { key, value, role: one.role }, files, cache);
+                }
+            }
+        }
+    }
+}
+
+/// Returns the variables and properties that give a setting its value.
+fn names_of(setting: &LayerSetting, files: &Files) -> Vec<(String, Route)> {
+    if let Some(own) = &setting.provenance {
+        let unset = own.unset_names.iter().map(|name| (name.clone(), Route::Default));
+        return unset.chain(own.defined_names.iter().map(|name| (name.clone(), Route::Defined))).collect();
+    }
+    let Some(at) = setting.location().filter(|at| is_source_code(at.source().file_name())) else {
+        return Vec::new();
+    };
+    let mut names = Vec::new();
+    for (source, span) in at
+        .via
+        .iter()
+        .map(|via| (&via.source, via.source.whole_line(via.span.start)))
+        .chain([(at.source(), at.value_span)])
+    {
+        let text = source.text(span);
+        let is_name = |word: &&str| {
+            words(word).next() == Some(word)
+                && (word.contains('.') || !word.contains(char::is_lowercase))
+                && word.starts_with(char::is_alphabetic)
+                && KeyId::named(word).is_none()
+        };
+        let quoted = text
+            .split(['"', '\''])
+            .skip(1)
+            .step_by(2)
+            .filter(is_name)
+            .filter(|_| text.contains("nv") || text.contains("getProperty"));
+        names.extend(quoted.chain(placeholder::names(&text)).map(|name| (name.to_owned(), Route::Defined)));
+        if is_application_file(source.file_name())
+            && let Ok(document) = files.document(&files.path(source))
+        {
+            names.extend(
+                document
+                    .entry_on(source.line_at(span.start))
+                    .map(|entry| (entry.key.to_owned(), Route::Defined)),
+            );
+        }
+    }
+    names
+}
+
+/// Whether the preset counts a line whose value is not known to be weak.
+fn accepts_doubt(route: Route, source: &Source, files: &Files) -> bool {
+    match route {
+        Route::Default => preset_accepts_doubt(source, files),
+        Route::LoadedFile if is_properties(source.file_name()) => true,
+        _ => files.project().inputs(&files.path(source)).contains(InputKind::EveryOverride),
+    }
+}

@@ -1,0 +1,108 @@
+//! Finds the lines that may set a given variable or property.
+
+use std::sync::Arc;
+
+use super::{
+    comments::{settings_text, without_comments},
+    names::{squash, strip_ending},
+    occurrence::{Name, for_each_name, is_usual_value},
+    outline::{Outline, Section},
+    scope::only_quotes_settings,
+};
+use crate::{
+    base::source::{Source, Span},
+    input::{
+        client::FileSpan,
+        layout::{is_module_file, is_source_code},
+    },
+};
+
+/// The code that sets a variable or a property of its own process.
+pub(crate) const SETTERS: [&str; 8] = [
+    "System.setProperty(",
+    "Setenv(",
+    "environ[",
+    "environ.setdefault(",
+    "environ.update(",
+    "putenv(",
+    "setDefaultProperties(",
+    "SpringApplicationBuilder",
+];
+
+/// A line that may give a name a value.
+pub(crate) struct Assignment {
+    pub(crate) at: FileSpan,
+    /// The text from the start of the value. It is empty if the value comes from elsewhere.
+    pub(crate) value: String,
+    /// Whether the name has a prefix, which only some libraries remove.
+    pub(crate) has_prefix: bool,
+    pub(crate) section: Arc<Section>,
+}
+
+/// Returns the lines of a file that may set `wanted`, in any spelling.
+pub(crate) fn find_assignments(source: &Source, wanted: &str) -> Vec<Assignment> {
+    if only_quotes_settings(source.bytes()) {
+        return Vec::new();
+    }
+    let is_code = is_source_code(source.file_name()) && !is_module_file(source.file_name());
+    let text = without_comments(source.file_name(), source.bytes());
+    let text = if is_code { text } else { settings_text(&text) };
+    let (outline, squashed, mut found) = (Outline::new(&text), squash(wanted), Vec::new());
+    for (index, line) in outline.lines.iter().enumerate() {
+        for_each_name(line.code, index, |name, offset| {
+            let Some(has_prefix) = compare(name, wanted, &squashed, &outline) else { return };
+            let Some(value) = assigned_value(name, is_code, &outline) else { return };
+            let span = Span::new(line.span.start + offset, line.span.start + offset + name.text.len());
+            let at = FileSpan { source: source.clone(), span };
+            found.push(Assignment {
+                at,
+                value: value.into(),
+                has_prefix,
+                section: outline.section(index).into(),
+            });
+        });
+    }
+    found
+}
+
+/// Returns whether `name` is `wanted` with a prefix, or `None` if it is another name.
+fn compare(name: &Name<'_>, wanted: &str, squashed: &str, outline: &Outline<'_>) -> Option<bool> {
+    let Some(prefix) = strip_ending(name.text, squashed) else {
+        let is_last_key =
+            wanted.contains('.') && strip_ending(name.text, wanted.rsplit(['.', '-']).next()?).is_some();
+        return (is_last_key && outline.key_path(name).ends_with(squashed)).then_some(false);
+    };
+    let is_variable = |text: &str| !text.contains(|next: char| next.is_ascii_lowercase());
+    if prefix.ends_with("env.vars.") || prefix.ends_with('.') && is_variable(&name.text[prefix.len()..]) {
+        return Some(false);
+    }
+    let is_plain = matches!(prefix, "" | "--" | "-D");
+    Some(!is_plain || is_variable(wanted) && !is_variable(name.text))
+}
+
+/// Returns the value that a line gives to a name, or `None` if it only reads or mentions the name.
+fn assigned_value<'n>(name: &Name<'n>, is_code: bool, outline: &'n Outline<'n>) -> Option<&'n str> {
+    let is_reference =
+        ["$", "${", "${?", "$(", "%", "{{", "{{ "].iter().any(|start| name.lead.ends_with(start));
+    if is_reference && !name.after.starts_with(":=") || outline.is_in_prose(name) {
+        return None;
+    }
+    let value = outline.value(name);
+    if !is_code {
+        // `docker run -e NAME` passes the variable on.
+        return value.or(name
+            .text
+            .bytes()
+            .all(|byte| !byte.is_ascii_lowercase() && byte != b'.')
+            .then_some(""));
+    }
+    if SETTERS.iter().any(|setter| name.lead.contains(setter)) {
+        return value.or(name.after.trim_start_matches(['"', '\'']).starts_with(',').then_some(""));
+    }
+    let is_argument = name.after.trim_start_matches(['"', '\'']).starts_with(',');
+    let is_stored = ["put(", "of(", "Property(", "Map("].iter().any(|call| name.lead.contains(call))
+        && !name.lead.contains("get");
+    value.filter(|value| {
+        if is_argument { is_stored } else { is_usual_value(value) || name.lead.ends_with(['"', '\'']) }
+    })
+}

@@ -1,0 +1,79 @@
+//! Decides whether a project may override a default in source code.
+
+use std::path::Path;
+
+use super::{
+    owner::Owner,
+    search::{ProjectSearch, preset_accepts_doubt},
+};
+use crate::{
+    base::placeholder,
+    input::{
+        assembly::{Files, WrittenDefault},
+        config_source::is_application_file,
+        evidence::{Assignment, SETTERS, Weakening, literal},
+        layout::deployed_module,
+        reader::linked_variables,
+    },
+    kafka::DeliveryUse,
+};
+
+/// Whether a line of the project may replace a default of the code in `directory`.
+pub(crate) fn may_override(default: &WrittenDefault, directory: &Path, files: &Files) -> bool {
+    let search = ProjectSearch::around(directory, files);
+    let module = deployed_module(directory, files).unwrap_or_else(|| directory.into());
+    let (mut names, mut next) = (vec![default.name.clone()], 0);
+    while let Some(name) = names.get(next).cloned() {
+        next += 1;
+        for line in search.assignments(&name, files).iter() {
+            let path = files.path(&line.at.source);
+            let is_own_file = is_application_file(line.at.source.file_name())
+                && ["", "main/resources"].iter().any(|own| path.parent() == Some(&directory.join(own)));
+            if default.is_property && is_own_file {
+                let new =
+                    placeholder::names(&line.value).filter(|new| names.iter().all(|known| known != new));
+                names.extend(new.map(str::to_owned).collect::<Vec<_>>());
+            } else if replaces(line, default, &module, &search, files) {
+                return true;
+            }
+        }
+    }
+    !search.is_complete
+}
+
+fn replaces(
+    line: &Assignment,
+    default: &WrittenDefault,
+    module: &Path,
+    search: &ProjectSearch,
+    files: &Files,
+) -> bool {
+    let (source, path) = (&line.at.source, files.path(&line.at.source));
+    // An image of another name may still be built from this code.
+    let owner = Owner::of(source, line.at.span, &line.section, files);
+    if *owner != Owner::OtherService && !owner.reaches(module, &path, files) {
+        return false;
+    }
+    if search.positional_patch(&line.at, files).is_some() {
+        return true;
+    }
+    if default.value.as_deref().and_then(literal).is_some_and(|own| literal(&line.value) == Some(own)) {
+        return false;
+    }
+    // A container that runs the module has its own clients, which get the variable.
+    let is_read = |variable: &str| {
+        if default.is_property {
+            !line.has_prefix && variable == source.text(line.at.span)
+        } else {
+            variable == default.name
+        }
+    };
+    let linked = linked_variables(&path, line.at.line(), module, files);
+    if default.reads_environments && linked.iter().any(|(variable, user)| user == module && is_read(variable))
+    {
+        return false;
+    }
+    preset_accepts_doubt(source, files)
+        || source.contains_any(&SETTERS)
+        || DeliveryUse::Guarantee.keys().any(|key| Weakening::of(key, &line.value).is_some())
+}

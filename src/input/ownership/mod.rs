@@ -1,0 +1,11 @@
+//! Searches a whole project for the lines that may change a client, and decides whose lines they are.
+
+#[cfg(feature = "tree-sitter")]
+mod defaults;
+mod owner;
+mod search;
+
+#[cfg(feature = "tree-sitter")]
+pub(crate) use defaults::may_override;
+pub(crate) use owner::{Owner, includes, service_of};
+pub(crate) use search::{ProjectSearch, evidence_in, preset_accepts_doubt};

@@ -1,0 +1,163 @@
+//! Decides which service a line belongs to.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use crate::{
+    base::{
+        sort::sorted_unique,
+        source::{Source, Span, file_name},
+    },
+    input::{
+        application::config_repository_of,
+        assembly::Files,
+        evidence::{Section, mentions, squash},
+        layout::{
+            Dependencies, MAIN_SOURCES, SBT_BUILD, build_root, deployed_module, has_build_file,
+            is_module_file,
+        },
+        reader::{linked_variables, modules_named_by, modules_named_in},
+    },
+};
+
+/// The starts of the names of directories that deploy other code, even if they have a build file.
+const DEPLOYING: &str =
+    "ansible cdk chart deploy docker helm iac infra k8s kube ops pulumi script terraform tool";
+
+/// The owner of a line that no client gets.
+#[derive(PartialEq, Eq, Debug)]
+pub(crate) enum Owner {
+    /// The modules that the line is in or names.
+    Modules(Vec<PathBuf>),
+    /// An image or a served application whose code is not in the project.
+    OtherService,
+    /// A job or resource whose name matches no module. It may still run one.
+    UnknownName,
+    /// Nothing says whose line it is.
+    Nobody,
+}
+
+impl Owner {
+    /// Returns the owner of the name at `span`, which is in `section`.
+    pub(crate) fn of(source: &Source, span: Span, section: &Section, files: &Files) -> Arc<Self> {
+        let path = files.path(source);
+        files.cached(&path.join(span.start.to_string()), || Self::find(source, span, section, &path, files))
+    }
+
+    fn find(source: &Source, span: Span, section: &Section, path: &Path, files: &Files) -> Self {
+        let directory = path.parent().unwrap_or(path);
+        let or =
+            |modules: Vec<PathBuf>, other| if modules.is_empty() { other } else { Self::Modules(modules) };
+        let linked = linked_variables(path, source.line_at(span.start), directory, files);
+        if !linked.is_empty() {
+            return Self::Modules(sorted_unique(linked.into_iter().map(|(_, module)| module)));
+        }
+        if let Some(name) = config_repository_of(path, files).as_ref().and_then(|served| served.owner(path)) {
+            return or(modules_named_by(name, path, files), Self::OtherService);
+        }
+        // The variable's own name says who reads it, but not who gets this value.
+        let own_name = source.text(span);
+        let title = section.title.lines().map(|line| {
+            line.split_once(&*own_name).map_or(line, |(start, _)| {
+                start.trim_end_matches([' ', '"', ':', '=']).trim_end_matches("name")
+            })
+        });
+        let title = title.collect::<Vec<_>>().join("\n");
+        if section.has_literal_image {
+            return or(modules_named_by(&title, path, files), Self::OtherService);
+        }
+        // A command names its program beside the setting, as in `java -Dacks=1 -jar orders.jar`.
+        let command = title.is_empty().then(|| rest_of_line(span, source));
+        let mut named = modules_named_in(command.as_ref().unwrap_or(&title), path, files);
+        if let Some(service) = enclosing_service(directory, files) {
+            named.retain(|module| module.starts_with(&service) && !path.starts_with(module));
+            return or(named, Self::Modules(vec![service]));
+        }
+        named.retain(|module| !path.starts_with(module));
+        or(
+            named,
+            if title.contains('"') || title.contains("name") { Self::UnknownName } else { Self::Nobody },
+        )
+    }
+
+    pub(crate) fn modules(&self) -> &[PathBuf] {
+        if let Self::Modules(modules) = self { modules } else { &[] }
+    }
+
+    /// Whether the line, which is in `file`, may reach a client in `module` that reads its name.
+    pub(crate) fn reaches(&self, module: &Path, file: &Path, files: &Files) -> bool {
+        let Self::Modules(owners) = self else { return *self != Self::OtherService };
+        owners.iter().any(|owner| {
+            if owner == module || includes(owner, module, files) {
+                return true;
+            }
+            // A library's resources are on the class path of its users.
+            if file.starts_with(owner.join("src")) {
+                return includes(module, owner, files);
+            }
+            module.starts_with(owner)
+        })
+    }
+}
+
+/// Returns the nearest module around a directory that is more than the packaging or deployment of another.
+fn enclosing_service(directory: &Path, files: &Files) -> Option<PathBuf> {
+    let module = deployed_module(directory, files)?;
+    let Some(parent) = module.parent().filter(|_| files.project().root(&module).as_ref() != Some(&module))
+    else {
+        return Some(module);
+    };
+    let has_cdk = ["cdk.json", "cdktf.json", "Pulumi.yaml"]
+        .iter()
+        .any(|name| files.file_system().is_file(&module.join(name)));
+    if !has_cdk && files.file_system().is_directory(&module.join(MAIN_SOURCES)) {
+        return Some(module);
+    }
+    if has_cdk || DEPLOYING.split(' ').any(|start| file_name(&module).starts_with(start)) {
+        return enclosing_service(parent, files);
+    }
+    enclosing_service(parent, files).filter(|_| !has_build_file(&module, files)).or(Some(module))
+}
+
+/// Whether the module `user` may run the code of `library`.
+pub(crate) fn includes(user: &Path, library: &Path, files: &Files) -> bool {
+    if Dependencies::transitive(user, files).may_include(library) {
+        return true;
+    }
+    let text = |path: &Path| {
+        files
+            .source(path)
+            .map(|source| String::from_utf8_lossy(source.bytes()).into_owned())
+            .unwrap_or_default()
+    };
+    // The dependencies between the modules of other build tools are not modelled, so a mention counts.
+    if let Some(build) = build_root(user, files) {
+        let depends =
+            |project: &str| project.contains("dependsOn") && mentions(project, &squash(file_name(user)));
+        return library.starts_with(build) && text(&build.join(SBT_BUILD)).split("lazy val ").any(depends);
+    }
+    files
+        .list(user)
+        .iter()
+        .any(|entry| is_module_file(entry.name()) && text(&entry.path).contains(file_name(library)))
+}
+
+/// Returns the directory of the module that a file is in. Without one, all code of the project is one service.
+pub(crate) fn service_of(file: &Path, files: &Files) -> PathBuf {
+    let directory = file.parent().unwrap_or(file);
+    deployed_module(directory, files)
+        .or_else(|| files.project().root(directory))
+        .unwrap_or_else(|| directory.into())
+}
+
+/// Returns the text before and after `span` on its line, up to a limit on each side.
+fn rest_of_line(span: Span, source: &Source) -> String {
+    const MAX_BYTES: usize = 256;
+    let on_line = |byte: &&u8| **byte != b'\n';
+    let (before, after) = (&source.bytes()[..span.start], &source.bytes()[span.end..]);
+    let start = before.len() - before.iter().rev().take(MAX_BYTES).take_while(on_line).count();
+    let end = after.iter().take(MAX_BYTES).take_while(on_line).count();
+    String::from_utf8_lossy(&[&before[start..], &after[..end]].join(&b' ')).into_owned()
+}

@@ -1,0 +1,165 @@
+//! Runs the one search of `input::evidence` on the files of a project.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use crate::{
+    base::{
+        source::{Source, file_name, slash_path},
+        vfs::FileKind,
+    },
+    input::{
+        assembly::{Files, InputKind},
+        client::FileSpan,
+        evidence::{
+            Assignment, Evidence, SETTERS, find_assignments, is_documentation, is_searched,
+            is_worth_searching, search, squash,
+        },
+        layout::{Walk, is_module_file, is_source_code, is_test_code, search_root, source_root, split_words},
+        overlays::{find_overrides, touched_names},
+        reader::is_read_as_code,
+        vendored::kafka_python_version_file,
+    },
+};
+
+/// Words of the code that gives variables to another program.
+const LAUNCHERS: [&str; 7] =
+    ["awscdk", "aws_cdk", "pulumi", "kubernetes", "k8s.io", "ProcessBuilder", "subprocess"];
+
+/// Returns the evidence in a file. Tests, documentation and copies of a library have none.
+pub(crate) fn evidence_in(source: &Source, files: &Files) -> Arc<Vec<Evidence>> {
+    if !is_worth_searching(source.file_name(), source.bytes()) {
+        return Arc::default();
+    }
+    let path = files.path(source);
+    files.cached(&path, || {
+        let Some(relative) = searched_path(&path, files) else { return Vec::new() };
+        let keys = files.project().checked_keys(&path);
+        let mut found = search(source, &slash_path(relative), is_read_as_code(source.file_name()), &keys);
+        find_overrides(source, &mut found, files);
+        found
+    })
+}
+
+/// Returns a file's path in its project, unless it is documentation, test code or a copy of a library.
+fn searched_path<'p>(path: &'p Path, files: &Files) -> Option<&'p Path> {
+    let (directory, name) = (path.parent()?, file_name(path));
+    let relative = files.project().root(directory).and_then(|root| path.strip_prefix(root).ok());
+    let is_test = is_source_code(name) && is_test_code(path, source_root(directory, files), files);
+    let is_copy = path.extension().is_some_and(|extension| extension == "py")
+        && directory.ancestors().any(|above| kafka_python_version_file(above, files).is_some());
+    Some(relative.unwrap_or(Path::new(name)))
+        .filter(|relative| !is_test && !is_copy && !is_documentation(relative))
+}
+
+/// The files of a project that are searched.
+pub(crate) struct ProjectSearch {
+    pub(crate) root: PathBuf,
+    pub(crate) paths: Vec<PathBuf>,
+    /// Whether all directories were listed.
+    #[cfg(feature = "tree-sitter")]
+    pub(super) is_complete: bool,
+}
+
+impl ProjectSearch {
+    pub(crate) fn around(directory: &Path, files: &Files) -> Arc<Self> {
+        let build = search_root(directory, files);
+        let root = files
+            .project()
+            .root(directory)
+            .filter(|root| build.starts_with(root))
+            .unwrap_or_else(|| build.into());
+        files.cached(&root, || {
+            let (mut walk, mut paths) = (Walk::new(&root, files, |_| true), Vec::new());
+            for entries in walk.by_ref().map(|directory| files.list(&directory)) {
+                let own = entries
+                    .iter()
+                    .filter(|entry| entry.kind != FileKind::Directory && is_searched(entry.name()));
+                paths.extend(own.map(|entry| entry.path.clone()));
+            }
+            Self {
+                root: root.clone(),
+                paths,
+                #[cfg(feature = "tree-sitter")]
+                is_complete: walk.is_complete(),
+            }
+        })
+    }
+
+    /// Returns the production files that may set a name, and contain all `words` in one of the usual cases.
+    pub(crate) fn files_with(&self, words: &[&str], files: &Files) -> Vec<Source> {
+        /// Larger files are read again for each search, to save memory.
+        const MAX_KEPT_BYTES: usize = 1 << 16;
+        let texts = files.cached(&self.root, || {
+            let texts = self
+                .paths
+                .iter()
+                .filter(|path| !files.project().is_excluded_or_test(path))
+                .filter_map(|path| {
+                    let (source, name) = (files.scan(path).ok()?, file_name(path));
+                    let may_set = !is_read_as_code(name)
+                        || is_module_file(name)
+                        || source.contains_any(&SETTERS)
+                        || source.contains_any(&LAUNCHERS);
+                    (may_set && !source.bytes().contains(&0) && searched_path(path, files).is_some()).then(
+                        || (path.clone(), Some(source).filter(|own| own.bytes().len() < MAX_KEPT_BYTES)),
+                    )
+                });
+            texts.collect::<Vec<(PathBuf, Option<Source>)>>()
+        });
+        // Without its first letter, a word in lower case also matches camel case.
+        let cases: Vec<_> = words
+            .iter()
+            .map(|word| (word.to_uppercase(), word.to_lowercase().chars().skip(1).collect::<String>()))
+            .collect();
+        let sources = texts.iter().filter_map(|(path, kept)| kept.clone().or_else(|| files.scan(path).ok()));
+        sources
+            .filter(|source| cases.iter().all(|(upper, lower)| source.contains_any(&[lower, upper])))
+            .collect()
+    }
+
+    /// Returns the lines that may set a variable or a property.
+    pub(crate) fn assignments(&self, name: &str, files: &Files) -> Arc<Vec<Assignment>> {
+        files.cached(&self.root.join(format!("\0{name}")), || {
+            let numbered =
+                name.split(['.', '_', '-']).filter(|word| word.contains(|next: char| next.is_ascii_digit()));
+            let words: Vec<_> = numbered.chain(split_words(name)).collect();
+            self.files_with(&words, files).iter().flat_map(|source| find_assignments(source, name)).collect()
+        })
+    }
+
+    /// Finds a JSON patch that may change a workload's variable by its position, and so without its name.
+    pub(crate) fn positional_patch(&self, variable: &FileSpan, files: &Files) -> Option<FileSpan> {
+        struct Patches(Vec<Source>);
+        const PATH: [&str; 3] = ["/containers/", "/env/", "/value"];
+        variable.source.contains_any(&["containers:"]).then_some(())?;
+        let name = squash(&variable.source.text(variable.span));
+        files.cached(&self.root, || Patches(self.files_with(&PATH, files))).0.iter().find_map(|source| {
+            let text = String::from_utf8_lossy(source.bytes());
+            let line = text.lines().position(|line| {
+                PATH.iter().all(|part| line.contains(part)) && !line.trim_start().starts_with('#')
+            })?;
+            // A kustomization identifies the patch's target, and so the variable.
+            let changes = touched_names(&files.path(source), files);
+            if changes.is_empty() {
+                return Some(FileSpan { source: source.clone(), span: source.line_span(line + 1)? });
+            }
+            changes
+                .into_iter()
+                .find(|(_, names)| names.iter().any(|own| squash(own).ends_with(&name)))
+                .map(|(at, _)| at)
+        })
+    }
+}
+
+/// Whether the preset lets a line in `source` replace a default although its value is not known to be weak. Presets
+/// before 2026.6 do that only for some kinds of file.
+pub(crate) fn preset_accepts_doubt(source: &Source, files: &Files) -> bool {
+    const KINDS: &str = "Dockerfile bash bat cfg conf env gradle hcl ini j2 json jsonnet kts properties ps1 sh tf tfvars toml tpl xml yaml yml";
+    let (name, path) = (source.file_name(), files.path(source));
+    files.project().inputs(&path).contains(InputKind::EveryOverride)
+        || path.extension().is_none()
+        || name.split('.').any(|part| KINDS.split(' ').any(|kind| kind == part))
+}

@@ -1,0 +1,184 @@
+//! A line that no reader applies is an override, an unread client or a mention. Only the second has a row.
+
+use proptest::{prelude::*, sample::select, test_runner::RngSeed};
+
+use super::coverage::{FORMS, GATE, POM, SETTINGS, commented, file_name, service, unread};
+use crate::{project::Project, sample::sample_size};
+
+const OWN: &str = "freight/src/main/resources/application.properties";
+const RELAY: &str = "freight/src/main/java/shop/Relay.java";
+
+fn relay(statements: &str) -> String {
+    format!(
+        "package shop;\nclass Relay {{ public static void main(String[] args) {{\nvar p = new java.util.Properties();\n\
+        p.put(\"bootstrap.servers\", \"k:9092\");\n{statements}\nnew org.apache.kafka.clients.producer.KafkaProducer<>(p, k, v); }} }}\n"
+    )
+}
+
+/// Returns a service that reads `acks` from a variable, in one of three ways.
+fn reading(variable: &str, way: usize, files: &[(String, String)]) -> Project {
+    let project = service(&[
+        ("tolls/pom.xml", &POM.replace("freight", "tolls")),
+        ("tolls/src/main/resources/application.properties", SETTINGS),
+    ]);
+    let property = variable.to_lowercase().replace('_', ".");
+    match way {
+        0 => project.write(OWN, SETTINGS.replace("=all", &format!("=${{{variable}:all}}"))),
+        1 => project.write(OWN, SETTINGS.replace("=all", &format!("=${{{property}}}\n{property}=all"))),
+        _ => project.write(
+            RELAY,
+            relay(&format!("p.put(\"acks\", System.getenv().getOrDefault(\"{variable}\", \"all\"));")),
+        ),
+    };
+    for (path, text) in files {
+        project.write(path, text);
+    }
+    project
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: sample_size(30, 300), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 16, ..ProptestConfig::default() })]
+
+    #[test]
+    fn only_a_weak_value_for_the_services_variable_fails_it(variable in "[A-Z]{3,8}_[A-Z]{2,6}[0-9]?", way in 0..3_usize, name in file_name(), form in select(&FORMS[..])) {
+        let [weak, same] = ["1", "all"].map(|value| format!("{form}\n").replace("%name%", &variable).replace("%value%", value));
+        let path = format!("deploy/{name}");
+        let project = reading(&variable, way, &[(path.clone(), weak.clone())]);
+        let run = project.run_line(GATE);
+        prop_assert!(run.status == 1 && run.out.starts_with(&path), "{}{}", run.out, run.err);
+        prop_assert_eq!(unread(&project), [""; 0]);
+
+        let mut harmless = vec![(path, commented(&weak, "// ")), (format!("freight/{name}"), same)];
+        harmless.extend(["tests", "docs", "tolls"].map(|directory| (format!("{directory}/{name}"), weak.clone())));
+        let run = reading(&variable, way, &harmless).run_line(&format!("{GATE} --fail-on-unchecked"));
+        prop_assert!(run.status == 0, "{}{}", run.out, run.err);
+    }
+}
+
+fn job(image: &str, line: &str) -> String {
+    format!("task {{\n  config {{ image = \"shop/{image}\" }}\n  env {{\n    {line}\n  }}\n}}\n")
+}
+
+/// Returns the producer's `acks-all`, `idempotent` and `transactional`.
+fn cells(project: &Project) -> String {
+    let report = project.json("guarantees --client 3.9.1");
+    let row = report["clients"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|row| row["guarantees"].get("acks-all").is_some())
+        .unwrap();
+    assert_eq!(row["guarantees"], row["as_written"]);
+    ["acks-all", "idempotent", "transactional"].map(|name| row["guarantees"][name].to_string()).join(" ")
+}
+
+#[test]
+fn an_override_makes_only_the_cells_unknown_that_it_can_change() {
+    for (image, line, expected, rows) in [
+        ("freight", "ACKS = \"1\"", "null null false", 0),
+        ("freight", "ACKS = \"${var.acks}\"", "null null false", 0),
+        ("freight", "ACKS = \"-1\"", "true true false", 0),
+        ("freight", "RETRIES = 7", "true true false", 0),
+        ("freight", "RETRIES = 0", "true null false", 0),
+        ("freight", "PROPERTIES_ENABLE_IDEMPOTENCE = true", "true true false", 0),
+        ("freight", "PROPERTIES_ENABLE_IDEMPOTENCE = false", "true null false", 0),
+        ("freight", "TRANSACTION_ID_PREFIX = \"tx\"", "true true null", 0),
+        ("billing", "ACKS = \"1\"", "true true false", 1),
+    ] {
+        let project =
+            service(&[("freight/deploy/job.nomad", &job(image, &format!("SPRING_KAFKA_PRODUCER_{line}")))]);
+        assert_eq!((&*cells(&project), unread(&project).len()), (expected, rows), "{image} {line}");
+    }
+    let project = reading("LEVEL", 0, &[("job.nomad".into(), job("billing", "LEVEL = 1"))]);
+    assert_eq!((&*cells(&project), unread(&project).len()), ("true true false", 1));
+}
+
+#[test]
+fn an_older_preset_gains_weak_values_but_no_doubt() {
+    for (value, preset, status) in [("1", "2026.5", 1), ("${x}", "2026.5", 0), ("${x}", "2026.6", 1)] {
+        let project =
+            reading("LEVEL", 0, &[("job.nomad".into(), job("freight", &format!("LEVEL = \"{value}\"")))]);
+        project.write("ackward.toml", format!("preset = '{preset}'\n"));
+        assert_eq!(project.run_line(GATE).status, status, "{value} {preset}");
+    }
+}
+
+#[test]
+fn an_exception_for_the_former_unread_client_covers_its_overrides_and_no_others() {
+    let lines = "SPRING_KAFKA_PRODUCER_ACKS = 1\n    SPRING_KAFKA_CONSUMER_ISOLATION_LEVEL = var.level";
+    let comment = "# ackward: ignore[requirement-not-proved] reviewed";
+    let stored = r#"{"version": 1, "findings": [{"path": "job.nomad", "rule": "requirement-not-proved", "role": "producer", "keys": {}, "count": 1}]}"#;
+    for (text, flag) in [(format!("{comment}\n    {lines}"), ""), (lines.into(), " --baseline known.json")] {
+        let project = service(&[("job.nomad", &job("freight", &text)), ("known.json", stored)]);
+        let run = project.run_line(&format!("{GATE}{flag}"));
+        assert_eq!(run.status, 0, "{}{}", run.out, run.err);
+        project.write("second.nomad", job("freight", lines));
+        assert_eq!(project.run_line(&format!("{GATE}{flag}")).status, 1);
+    }
+}
+
+#[test]
+fn a_written_yes_does_not_hide_a_line_that_the_loaded_file_may_have() {
+    let code = relay("p.put(\"acks\", \"all\");\np.load(new java.io.FileInputStream(args[0]));");
+    for (path, text, status) in [
+        ("freight/start.sh", "cat > /srv/a.properties <<EOF\nacks=1\nEOF\n", 1),
+        ("roles/a.properties.j2", "acks={{ level }}\n", 1),
+        ("freight/start.sh", "echo acks=all > /srv/a.properties\nretries=0\n", 0),
+        ("tolls/src/main/resources/start.sh", "echo acks=1 > /srv/a.properties\n", 0),
+    ] {
+        let run = service(&[(RELAY, &code), (path, text)])
+            .run_line("check --client 3.9.1 --require acks-all --as-written --format concise");
+        assert_eq!((run.status, run.out.contains(path)), (status, status == 1), "{text}{}", run.out);
+    }
+}
+
+#[test]
+fn a_frameworks_weak_key_overrides_a_channel() {
+    let own = "kafka.bootstrap.servers=k:9092\nmp.messaging.incoming.quotes.connector=smallrye-kafka\n";
+    let imported = "quarkus.kubernetes-config.enabled=true\nquarkus.kubernetes-config.config-maps=prices";
+    for (more, strategy, status) in [
+        (imported, "latest", 1),
+        (imported, "throttled", 0),
+        ("quarkus.kubernetes.env.vars.mp-messaging-incoming-quotes-enable-auto-commit=true", "throttled", 1),
+    ] {
+        let map = format!(
+            "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: prices\ndata:\n  application.properties: |\n    mp.messaging.incoming.quotes.commit-strategy={strategy}\n"
+        );
+        let project = Project::repository(&[
+            ("prices/src/main/resources/application.properties", &format!("{own}{more}\n")),
+            ("k8s/map.yaml", &map),
+        ]);
+        let run = project.run_line("check --client 3.9.1 --require manual-commit --as-written");
+        assert_eq!(run.status, status, "{more} {strategy}{}", run.out);
+    }
+}
+
+#[test]
+fn a_mention_has_no_row_and_fails_no_requirement() {
+    for file in [
+        ("settings/site.ini", "kafka_brokers = k:9092\n"),
+        ("freight/config/client.properties", "bootstrap.servers=k:9092\nrequest.timeout.ms=20000\n"),
+    ] {
+        let project = service(&[file]);
+        assert_eq!((project.run_line(GATE).status, unread(&project).len()), (0, 0), "{file:?}");
+        assert_eq!(unread(&Project::repository(&[file])).len(), 1, "{file:?}");
+    }
+}
+
+#[test]
+fn a_service_that_names_a_client_but_has_no_row_is_unread() {
+    let binder = POM.replace("spring-kafka", "spring-cloud-stream-binder-kafka");
+    for files in [
+        &[
+            ("Pipfile", "[packages]\nconfluent-kafka = \"*\"\n"),
+            ("worker.py", "from confluent_kafka import Consumer\nimport bus\nbus.open().poll()\n"),
+        ][..],
+        &[
+            ("pom.xml", &binder),
+            ("src/main/java/App.java", "@SpringBootApplication class App { @Bean Store store() {} }"),
+            ("src/main/resources/application.properties", "spring.cloud.stream.function.definition=store\n"),
+        ],
+    ] {
+        assert_eq!(Project::repository(files).run_line(GATE).status, 1, "{files:?}");
+    }
+}
