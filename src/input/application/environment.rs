@@ -49,7 +49,10 @@ impl ModuleEnvironment {
                 location.editable = Editable::NONE;
             }
         }
-        container.replicas.take_if(|_| !link.is_certain);
+        let kustomization = files.path(&container.file).with_file_name("kustomization.yaml");
+        container.replicas.take_if(|_| {
+            !link.is_certain || files.scan(&kustomization).is_ok_and(|own| own.contains_any(&["replicas"]))
+        });
         let declared = files.project().declared_service(&resources);
         let mut supplied = declared.as_deref().map(DeclaredService::variables).unwrap_or_default();
         supplied.retain(|variable| {

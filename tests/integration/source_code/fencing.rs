@@ -11,6 +11,7 @@ fn replicas_share_a_prefix_even_if_their_workload_sets_nothing() {
         ("3.7.1", 3, listener, "2026.5", 0),
         ("3.1.2", 3, listener, "2026.6", 0),
         ("3.1.2", 3, "", "2026.6", 1),
+        ("3.7.1", 3, "void start() { kafka.setTransactionIdPrefix(host()); }", "2026.6", 0),
     ] {
         let workload = format!(
             "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: orders}}\nspec:\n  replicas: {replicas}\n  template:\n    spec:\n      containers:\n        - {{name: orders, image: 'orders:1'}}\n"

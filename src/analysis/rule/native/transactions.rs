@@ -76,7 +76,10 @@ pub(super) fn check_shared_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let document = cx.own.file.document;
     let replicas = document.client()?.replicas.filter(|replicas| *replicas > 1)?;
     let (_, entry) = cx.entry(KeyRef::Own(key::TRANSACTIONAL_ID))?;
-    let may_vary = entry.literal().is_none() || document.text(entry.value_span).contains(['$', '{']);
+    let mut unread = document.client()?.overriding_layers(entry.key).flat_map(|layer| &layer.open);
+    let may_vary = unread.any(|source| !source.is_outside)
+        || entry.literal().is_none()
+        || document.text(entry.value_span).contains(['$', '{']);
     // Before 3.0, spring-kafka's listener containers append the input partition and need a common prefix.
     let is_per_partition = Host::of(document) == Some(Host::Spring)
         && cx.own.effective.version < release!("3.3.0")

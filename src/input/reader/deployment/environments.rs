@@ -67,6 +67,15 @@ pub(super) fn assemble_module(module: &Path, files: &Files) -> Assembly {
                 let mut created = code::framework_clients(application, module, files);
                 #[cfg(not(feature = "tree-sitter"))]
                 let mut created = application.clients();
+                // Code may give each instance a prefix of its own.
+                #[cfg(feature = "tree-sitter")]
+                if environment.container.replicas.is_some()
+                    && code::main_code_contains(module, &["ransactionIdPrefix"], files)
+                {
+                    for client in &mut created {
+                        client.replicas = None;
+                    }
+                }
                 environment.finish_framework_clients(&mut created);
                 for client in &mut created {
                     deployment.link_brokers(client);
