@@ -181,7 +181,8 @@ impl<'a> KafkaProperty<'a> {
                 | [.., "consumer" | "producer" | "kafka" | "binder", _]
         );
         // A database has an isolation level too.
-        let is_database = matches!(path, ["datasource" | "jdbc" | "jpa" | "r2dbc" | "transaction", ..]);
+        let is_database =
+            matches!(path, ["datasource" | "jdbc" | "jpa" | "jta" | "r2dbc" | "transaction", ..]);
         if self.key == "isolation.level" && is_database && !is_in_client {
             return false;
         }

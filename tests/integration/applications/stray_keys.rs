@@ -7,7 +7,11 @@ const FILE: &str = "app/src/main/resources/application.properties";
 fn application(line: &str) -> Project {
     let base = "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.consumer.max-poll-records=50\n";
     let line = line.replace('~', "cloud.stream.");
-    Project::with(&[("settings.gradle", "include 'app', 'lib'\n"), (FILE, &format!("{base}spring.{line}\n"))])
+    Project::with(&[
+        ("settings.gradle", "include 'app', 'lib'\n"),
+        ("build.gradle", ""),
+        (FILE, &format!("{base}spring.{line}\n")),
+    ])
 }
 
 fn helps(project: &Project) -> Vec<String> {
@@ -97,4 +101,17 @@ fn a_block_is_one_finding() {
     let text = "spring:\n  kafka:\n    bootstrap-servers: k:9092\n  jpa:\n    consumer:\n      max-poll-records: 9\n      auto-offset-reset: earliest\n";
     let run = Project::with(&[("application.yml", text)]).run_line("check --format json");
     assert_eq!(run.findings(), ["key-unknown-to-spring:6"]);
+}
+
+#[test]
+fn a_key_that_xml_or_another_module_reads_is_not_reported() {
+    for key in ["batch.max-poll-records", "kafka.consumer.session-timeout-ms"] {
+        for path in ["app/src/main/resources/beans.xml", "lib/src/main/groovy/Reader.groovy"] {
+            let project = application(&format!("{key}=30000"));
+            project.write("app/src/main/java/App.java", "class App {}");
+            assert_eq!(helps(&project).len(), 1);
+            project.write(path, format!("value=\"${{spring.{key}}}\""));
+            assert_eq!(helps(&project), [""; 0], "{key} {path}");
+        }
+    }
 }

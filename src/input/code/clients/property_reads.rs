@@ -1,6 +1,9 @@
 //! The framework properties that a module's code reads itself, by name or through a configuration class.
 
-use std::path::Path;
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use foldhash::HashSet;
 use memchr::memmem;
@@ -9,13 +12,12 @@ use crate::{
     input::assembly::Files,
     input::client::{LayeredClient, OtherReader},
     input::code::{
-        build::BuildIndex,
         ir::{ClassDef, ExprKind, LiteralValue},
         module::Module,
     },
     input::config_source::relaxed_name,
-    input::layout::search_root,
-    input::spring::UNKNOWN_TO_SPRING,
+    input::layout::{MAIN_SOURCES, directories, is_source_code, search_root},
+    input::spring::{UNKNOWN_TO_SPRING, documented_name},
     kafka::KeyId,
 };
 
@@ -72,32 +74,54 @@ impl PropertyReads {
     }
 }
 
-/// Removes the problems about stray Spring keys that code reads, by name or by prefix. A library elsewhere in the
+/// Removes the stray and unknown Spring keys that code or XML reads, by name or by prefix. A library elsewhere in the
 /// build may read them for the module at `root`.
 pub(super) fn drop_read_stray_keys(clients: &mut [LayeredClient], root: &Path, files: &Files) {
-    struct SpringNames(HashSet<String>);
-    let is_read = |key: &String| {
-        let build = search_root(root, files);
-        let names = files.cached(build, || {
-            let (index, mut names) = (BuildIndex::for_root(build, files), HashSet::default());
-            let code = ["java", "kt", "scala"]
-                .iter()
-                .flat_map(|extension| index.files_with_extension(extension.as_ref()));
-            for file in code.filter_map(|id| index.file(id, files)).filter(|file| !file.is_test) {
-                let text = file.source.bytes();
-                names.extend(memmem::find_iter(text, "spring.").filter_map(|at| quoted_name(text, at)));
-            }
-            SpringNames(names)
-        });
-        let key = relaxed_name(key) + ".";
-        key.match_indices('.')
-            .skip(1)
-            .any(|(dot, _)| names.0.contains(&key[..dot]) || names.0.contains(&key[..=dot]))
+    let is_read = |key: &str, binds_prefixes: bool| {
+        let (names, key) = (SpringNames::of(search_root(root, files), files), relaxed_name(key));
+        let is_named =
+            |dot: usize| names.0.contains(&key[..=dot]) || binds_prefixes && names.0.contains(&key[..dot]);
+        names.0.contains(&key) || key.match_indices('.').skip(1).any(|(dot, _)| is_named(dot))
     };
     for client in clients {
-        client
-            .problems
-            .retain(|problem| problem.rule != UNKNOWN_TO_SPRING || !problem.keys.iter().any(is_read));
+        client.problems.retain(|problem| {
+            problem.rule != UNKNOWN_TO_SPRING || !problem.keys.iter().any(|key| is_read(key, true))
+        });
+        for layer in &mut client.layers {
+            layer.settings.retain(|setting| {
+                setting
+                    .key
+                    .strip_prefix("spring.kafka.")
+                    .is_none_or(|name| documented_name(name).is_some() || !is_read(&setting.key, false))
+            });
+        }
+    }
+}
+
+/// The names under `spring` that the production code of a build quotes.
+struct SpringNames(HashSet<String>);
+
+impl SpringNames {
+    fn of(build: &Path, files: &Files) -> Arc<Self> {
+        files.cached(build, || {
+            let mut names = HashSet::default();
+            let is_main =
+                |directory: &PathBuf| directory.ancestors().any(|above| above.ends_with(MAIN_SOURCES));
+            for entries in
+                directories(build, files, |_| true).filter(is_main).map(|directory| files.list(&directory))
+            {
+                let readers = entries.iter().filter(|entry| {
+                    is_source_code(entry.name()) || entry.path.extension().is_some_and(|end| end == "xml")
+                });
+                for source in readers.filter_map(|entry| files.scan(&entry.path).ok()) {
+                    names.extend(
+                        memmem::find_iter(source.bytes(), "spring.")
+                            .filter_map(|at| quoted_name(source.bytes(), at)),
+                    );
+                }
+            }
+            Self(names)
+        })
     }
 }
 
