@@ -142,3 +142,13 @@ fn go_consumers_are_found_in_a_struct() {
         assert_eq!(severities(&[("go.mod", "module inbox\n"), ("inbox.go", &code)]), expected, "{code}");
     }
 }
+
+#[test]
+fn a_consumer_that_assigns_its_partitions_cannot_leave_a_group() {
+    for (call, status) in [("assign", 0), ("subscribe", 1)] {
+        let code = format!(
+            r#"{IMPORTS}class A {{ void run() {{ new KafkaConsumer<>(Map.of("bootstrap.servers", "k:9092", "group.id", "g", "max.poll.interval.ms", 10000), k, v).{call}(all); }} }}"#
+        );
+        assert_eq!(Project::with(&[("A.java", &code)]).run_line("check").status, status);
+    }
+}

@@ -144,10 +144,13 @@ pub(super) fn framework_runs_the_poll_loop(input: &RuleInput<'_>, finding: &Find
     Host::of(input.document) == Some(Host::Spring) && PolicyFlag::OwnPollLoop.applies_to(finding)
 }
 
-/// Whether the rule is about group membership, but the consumer belongs to a Flink source, which assigns
-/// partitions itself.
+/// Whether the rule is about group membership, but the consumer assigns partitions itself, as a Flink source does.
 pub(super) fn consumer_joins_no_group(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    Host::of(input.document) == Some(Host::Flink) && PolicyFlag::GroupMember.applies_to(finding)
+    let code = input.document.client().filter(|client| client.call.is_some()).map(|client| &client.file);
+    let only_assigns =
+        || code.is_some_and(|file| file.contains_any(&[".assign("]) && !file.contains_any(&["subscribe"]));
+    PolicyFlag::GroupMember.applies_to(finding)
+        && (Host::of(input.document) == Some(Host::Flink) || only_assigns())
 }
 
 pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Finding) -> bool {
