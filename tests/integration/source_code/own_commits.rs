@@ -152,3 +152,11 @@ fn a_consumer_that_assigns_its_partitions_cannot_leave_a_group() {
         assert_eq!(Project::with(&[("A.java", &code)]).run_line("check").status, status);
     }
 }
+
+#[test]
+fn a_helper_commits_regularly_but_a_listener_for_the_shutdown_does_not() {
+    let code = "from confluent_kafka import Consumer\nc = Consumer({'group.id': 'g'})\ndef confirm(consumer):\n  consumer.commit()\nwhile True:\n  store(c.poll(1))\n  confirm(c)\n";
+    assert_eq!(severities(&[("worker.py", code)]), "warning");
+    let listener = "@EventListener(ContextClosedEvent.class) void save() { consumer.commitSync(); }";
+    assert_eq!(java(&[""], &(LOOP.replace("STEP", "") + listener), "2026.6"), "");
+}

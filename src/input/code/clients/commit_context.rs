@@ -129,7 +129,9 @@ fn names_occasion(text: &str) -> bool {
 fn is_for_occasion(place: CodePlace<'_>, path: &[&Expr]) -> bool {
     if let Some(function) = place.scope.function {
         let annotations = function.modifiers.annotations.iter().map(|annotation| &annotation.name);
+        let is_listener = function.modifiers.annotation(&["EventListener"]).is_some();
         if matches!(&*function.name, "__del__" | "__aexit__")
+            || is_listener && place.file.source.contains_any(&["ContextClosedEvent", "ContextStoppedEvent"])
             || annotations.chain([&function.name]).any(|name| names_occasion(name))
         {
             return true;

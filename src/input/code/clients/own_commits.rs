@@ -199,7 +199,13 @@ impl<'a> Consumers<'a> {
             return None;
         }
         let polling = if is_held { &[place.file] } else { self.sources };
-        if !polling.iter().any(|file| self.is_polled_in(file, name)) {
+        // A helper may get the module's only consumer under another name.
+        let alias = owners
+            .first()
+            .filter(|_| owners.len() == 1)
+            .and_then(|only| only.variable.as_deref())
+            .map(Name::from);
+        if !polling.iter().any(|file| alias.iter().chain([name]).any(|name| self.is_polled_in(file, name))) {
             return None;
         }
         let has_switch = owners.iter().any(|owner| self.has_switch(owner));
