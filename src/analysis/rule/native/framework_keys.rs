@@ -193,8 +193,8 @@ pub(super) fn has_plugin_prefix(name: &str) -> bool {
         && !KeyOwner::Connect.keys().any(|key| key == name)
 }
 
-/// Reports `name`, the end of an entry's key, as a misspelling of `intended`. If that is `None`, it may
-/// still be a slip in one of the `known` keys.
+/// Reports `name`, the end of an entry's key, as a slip in one of the `known` keys, or else as a
+/// misspelling of `intended`.
 fn report_typo(
     cx: &mut FileContext<'_>,
     entry: Entry<'_>,
@@ -202,8 +202,8 @@ fn report_typo(
     intended: Option<&'static str>,
     known: impl Iterator<Item = &'static str>,
 ) {
-    let slip = || slips::find_slip(cx.file, name, known);
-    let Some((rule, intended)) = intended.map(|key| (FileRule::MisspeltKey, key)).or_else(slip) else {
+    let slip = slips::find_slip(cx.file, name, known);
+    let Some((rule, intended)) = slip.or(intended.map(|key| (FileRule::MisspeltKey, key))) else {
         return;
     };
     let prefix = entry.key.strip_suffix(name).unwrap_or_default();
