@@ -214,16 +214,13 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
         "default true, not applied by 3.0.0 and 3.1.0 (KAFKA-13598); the",
         "3.0.0 and 3.1.0 ignore their own default of true (KAFKA-13598), although the",
     ];
-    /// A file with only an address, whose row was a phantom client.
-    const MENTION: &str = "3.9.1/required/plain/kafka.properties";
-    let command = "guarantees 3.9.1/required 3.1.0";
+    // A file with only an address has a row only if it is named.
+    let command = "guarantees 3.9.1/required 3.9.1/required/plain/kafka.properties 3.1.0";
     for (commit, released_preset) in [("c000bdc", "2026.3"), ("a7bde36", "2026.4"), ("3645176", "2026.5")] {
         let project = unpack_fixture_project(commit, "project.json");
         let released = |name| fixture(commit, name).replace(REWORDED[0], REWORDED[1]);
         let (config, csv) = (project.read("ackward.toml"), released("guarantees.csv"));
-        let mut json: Value = serde_json::from_str(&released("guarantees.json")).unwrap();
-        json["clients"].as_array_mut().unwrap().retain(|row| row["path"] != MENTION);
-        let csv = csv.lines().filter(|row| !row.starts_with(MENTION)).collect::<Vec<_>>().join("\n");
+        let json = serde_json::from_str(&released("guarantees.json")).unwrap();
         for preset in [released_preset, Preset::DEFAULT.name] {
             project.write("ackward.toml", config.replace(released_preset, preset));
             if commit == "c000bdc" && preset != released_preset {

@@ -5,7 +5,7 @@ use std::{hash::BuildHasher, sync::Arc};
 use foldhash::quality::FixedState;
 
 use super::{
-    declared_facts::DeclaredFacts, evaluation::ClientKey, input::RuleInput,
+    deciding_lines::DecidingLines, declared_facts::DeclaredFacts, evaluation::ClientKey, input::RuleInput,
     listed_guarantee::ListedGuarantee, options::Options, policy, target::CheckTarget,
 };
 use crate::{
@@ -86,6 +86,7 @@ pub(crate) struct ListedClient {
     pub(crate) outside_sources: Vec<String>,
     pub(crate) placeholder_defaults: Vec<PlaceholderDefault>,
     pub(crate) declared: DeclaredFacts,
+    pub(crate) lines: DecidingLines,
     /// Whether a producer's retry can write a record twice. `None` if that is unknown.
     pub(crate) duplicates_on_retry: Option<bool>,
     /// Whether the client has a transactional id, but no saved window.
@@ -159,6 +160,7 @@ impl ListedClient {
             outside_sources: Vec::new(),
             placeholder_defaults: Vec::new(),
             declared: DeclaredFacts::default(),
+            lines: DecidingLines::default(),
             duplicates_on_retry: None,
             needs_window: false,
             transaction_timeout: None,
@@ -231,13 +233,18 @@ impl ListedClient {
 
     /// Merges in the same client as resolved on another release. A guarantee that differs between releases
     /// becomes unknown.
-    fn add_release(&mut self, client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) {
+    fn add_release(
+        &mut self,
+        config: &ClientConfig<'_>,
+        client: &ResolvedClient<'_>,
+        written: Option<&ResolvedClient<'_>>,
+    ) {
         let version = client.effective.version;
         self.releases = self.releases.union(VersionSet::one(version));
         self.failing_on = self.failing_on.union(release_if_failing(client));
         self.duplicates_on_retry
             .take_if(|known| Some(*known) != client.effective.guarantees.duplicates_on_retry);
-        self.guarantees.iter_mut().for_each(|listed| listed.add_release(client, written));
+        self.guarantees.iter_mut().for_each(|listed| listed.add_release(config, client, written));
     }
 }
 
@@ -349,7 +356,7 @@ impl<'a> ResolvablePart<'a> {
             if let Some(known) =
                 listed.iter_mut().find(|known| (known.role, &known.name) == (Some(role), &new.name))
             {
-                return known.add_release(client, written.as_ref());
+                return known.add_release(config, client, written.as_ref());
             }
             new.guarantees = DeliveryGuarantee::for_role(role)
                 .map(|guarantee| ListedGuarantee::new(guarantee, config, client, written.as_ref()))
@@ -369,6 +376,7 @@ impl<'a> ResolvablePart<'a> {
             new.keys.push(self.key(Some(client)));
             new.placeholder_defaults = placeholder_defaults(document);
             new.declared = DeclaredFacts::of(document);
+            new.lines = DecidingLines::of(client);
             new.settings_hash = Some(sum);
             new.failing_on = release_if_failing(client);
             new.group = group.map(Setting::display_value);

@@ -68,6 +68,8 @@ fn absorb(client: &mut ListedClient, mut other: ListedClient, scope: &str) {
     client.failing_on = client.failing_on.intersection(other.failing_on);
     client.placeholder_defaults.append(&mut other.placeholder_defaults);
     client.declared.merge(std::mem::take(&mut other.declared));
+    client.lines.settings.append(&mut other.lines.settings);
+    client.lines.weak.append(&mut other.lines.weak);
     client.group.take_if(|group| other.group.as_ref() != Some(group));
     client.duplicates_on_retry.take_if(|known| other.duplicates_on_retry != Some(*known));
     if matches!(other.evidence, EvidenceLevel::Inferred(_)) {

@@ -17,6 +17,8 @@ pub(crate) struct ListedGuarantee {
     pub(crate) location: Option<(String, Span, usize)>,
     /// The answer if the outside sources set nothing. `None` if the client has none.
     written: Option<Box<Self>>,
+    /// The written answer without the client's overrides. `None` if it has none.
+    own: Option<Box<Self>>,
     /// The `no` that a written value gives by itself, if even the written answer is unknown.
     visible: Option<Box<Self>>,
 }
@@ -32,11 +34,23 @@ impl ListedGuarantee {
         let mut cell = Self::of(guarantee, client);
         cell.written = written.map(|written| Self::of(guarantee, written).into());
         if cell.as_written().answer.holds.is_none() {
+            cell.own = Self::own(guarantee, config, client).map(Box::new);
             let known = config.resolve_known_settings(client.inner, client.effective.version).pop();
             cell.visible =
                 known.map(|known| Self::of(guarantee, &known)).filter(Self::is_written_no).map(Box::new);
         }
         cell
+    }
+
+    fn own(
+        guarantee: DeliveryGuarantee,
+        config: &ClientConfig<'_>,
+        client: &ResolvedClient<'_>,
+    ) -> Option<Self> {
+        Some(Self::of(
+            guarantee,
+            &config.without_overrides()?.resolve_client(client.inner, client.effective.version)?,
+        ))
     }
 
     fn of(guarantee: DeliveryGuarantee, client: &ResolvedClient<'_>) -> Self {
@@ -51,12 +65,17 @@ impl ListedGuarantee {
             place.map(|(source, span)| (source.name().to_owned(), span, source.line_at(span.start)));
         let lacking_on =
             (answer.holds == Some(false)).then_some(client.effective.version).into_iter().collect();
-        Self { guarantee, answer, lacking_on, location, written: None, visible: None }
+        Self { guarantee, answer, lacking_on, location, written: None, own: None, visible: None }
     }
 
     /// Returns the cell with the written answer. It differs from this one only if the proved answer is unknown.
     pub(crate) fn as_written(&self) -> &Self {
         self.written.as_deref().filter(|_| self.answer.holds.is_none()).unwrap_or(self)
+    }
+
+    /// Returns the written answer as it would be without overrides, so that those cannot hide a change.
+    pub(crate) fn without_overrides(&self) -> &Self {
+        self.own.as_deref().unwrap_or(self.as_written())
     }
 
     /// Returns the cell whose line takes the guarantee away unless unread settings override it.
@@ -71,19 +90,21 @@ impl ListedGuarantee {
     /// Calls `change` with this cell and with those of its other answers.
     pub(crate) fn for_each_answer(&mut self, change: &mut impl FnMut(&mut Self)) {
         change(self);
-        self.written.iter_mut().chain(&mut self.visible).for_each(|other| change(other));
+        self.written.iter_mut().chain(&mut self.own).chain(&mut self.visible).for_each(|other| change(other));
     }
 
     /// Keeps only what is also true of `other`. If an answer differs, `scope` is appended to its reason.
     pub(super) fn merge(&mut self, other: Self, scope: &str) {
         let weak = self.weak_value().or(other.weak_value()).map(Self::without_other_answers);
-        let written = (self.written.is_some() || other.written.is_some()).then(|| {
-            let mut written = self.as_written().without_other_answers();
-            written.merge_answer(other.as_written().without_other_answers(), scope);
-            Box::new(written)
-        });
+        let merged = |answer: fn(&Self) -> &Self| {
+            let mut cell = answer(self).without_other_answers();
+            cell.merge_answer(answer(&other).without_other_answers(), scope);
+            Box::new(cell)
+        };
+        let written = (self.written.is_some() || other.written.is_some()).then(|| merged(Self::as_written));
+        let own = (self.own.is_some() || other.own.is_some()).then(|| merged(Self::without_overrides));
         self.merge_answer(other, scope);
-        (self.written, self.visible) = (written, weak.map(Box::new));
+        (self.written, self.own, self.visible) = (written, own, weak.map(Box::new));
     }
 
     fn merge_answer(&mut self, mut other: Self, scope: &str) {
@@ -102,11 +123,16 @@ impl ListedGuarantee {
     }
 
     fn without_other_answers(&self) -> Self {
-        Self { written: None, visible: None, ..self.clone() }
+        Self { written: None, own: None, visible: None, ..self.clone() }
     }
 
     /// Merges in the same client on another release. An answer that differs between releases becomes unknown.
-    pub(super) fn add_release(&mut self, client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) {
+    pub(super) fn add_release(
+        &mut self,
+        config: &ClientConfig<'_>,
+        client: &ResolvedClient<'_>,
+        written: Option<&ResolvedClient<'_>>,
+    ) {
         let (holds, release) =
             (client.guarantee_status(self.guarantee).holds, VersionSet::one(client.effective.version));
         if holds == Some(false) {
@@ -117,7 +143,10 @@ impl ListedGuarantee {
             self.answer.because = format!("it differs on {}", release.format_with_library());
         }
         if let Some((cell, written)) = self.written.as_mut().zip(written) {
-            cell.add_release(written, None);
+            cell.add_release(config, written, None);
+        }
+        if let Some((cell, other)) = self.own.as_mut().zip(Self::own(self.guarantee, config, client)) {
+            cell.merge_answer(other, "on some releases");
         }
     }
 }

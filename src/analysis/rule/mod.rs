@@ -16,6 +16,7 @@ mod collector;
 mod comment_check;
 mod completeness;
 mod constructions;
+pub(crate) mod deciding_lines;
 mod declared_facts;
 pub(crate) mod definition;
 mod display;

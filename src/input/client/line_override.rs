@@ -9,6 +9,9 @@ pub(crate) struct Override {
     pub(crate) at: FileSpan,
     /// The Java client's name of the setting, or a framework's key.
     pub(crate) key: &'static str,
+    pub(crate) number: Option<i64>,
+    /// The key with its value, if that is a number or is known to be weak.
+    pub(crate) setting: Option<String>,
     /// A sentence that names the cause. It is printed, so it must not quote values.
     pub(crate) reason: String,
     /// The guarantees that the line may take away.

@@ -9,6 +9,8 @@ pub(crate) struct UnreadSource {
     /// The reason is printed, so it must not quote values.
     pub(crate) reason: String,
     pub(crate) is_outside: bool,
+    /// Whether the source is a line of the project that no reader applies.
+    pub(crate) is_override: bool,
     /// Whether `--render` would read the source.
     pub(crate) needs_rendering: bool,
 }
@@ -19,7 +21,7 @@ impl UnreadSource {
     }
 
     pub(crate) fn outside_if(is_outside: bool, reason: impl Into<String>) -> Self {
-        Self { reason: reason.into(), is_outside, needs_rendering: false }
+        Self { reason: reason.into(), is_outside, is_override: false, needs_rendering: false }
     }
 
     pub(crate) fn unrendered(reason: String) -> Self {

@@ -24,11 +24,17 @@ pub(super) enum AnswerScope {
     Proved,
     /// Sources outside the repository are taken to set nothing.
     AsWritten,
+    /// Overrides are left out too.
+    WithoutOverrides,
 }
 
 impl AnswerScope {
     pub(super) fn includes(self, source: &UnreadSource) -> bool {
-        self == Self::Proved || !source.is_outside
+        match self {
+            Self::Proved => true,
+            Self::AsWritten => !source.is_outside,
+            Self::WithoutOverrides => !source.is_outside && !source.is_override,
+        }
     }
 }
 

@@ -111,6 +111,12 @@ impl<'a> ClientConfig<'a> {
         Some(Self { scope: AnswerScope::AsWritten, ..self.with_changes(&[], &[], "") })
     }
 
+    /// Returns the written configuration without its overrides, or `None` if it has none.
+    pub(crate) fn without_overrides(&self) -> Option<Self> {
+        self.document.client()?.overrides.first()?;
+        Some(Self { scope: AnswerScope::WithoutOverrides, ..self.with_changes(&[], &[], "") })
+    }
+
     /// Returns the reasons of the outside sources, such as a Vault import.
     pub(crate) fn outside_sources(&self) -> impl Iterator<Item = &'a str> {
         let sources = layered_clients(self.document).flat_map(LayeredClient::unread_sources);
@@ -220,7 +226,11 @@ impl<'a> ClientConfig<'a> {
         }
         let own = document.client().into_iter().flat_map(|client| &client.caveats);
         let of_fragment = self.fragment.map(|fragment| fragment.caveats(&resolved.effective));
-        let overrides = document.client().into_iter().flat_map(|client| &client.overrides);
+        let overrides = document
+            .client()
+            .filter(|_| self.scope != AnswerScope::WithoutOverrides)
+            .into_iter()
+            .flat_map(|client| &client.overrides);
         let of_overrides: Vec<_> = overrides.flat_map(Override::caveats).collect();
         caveats::apply(&mut resolved.effective, own.chain(of_fragment.iter().flatten()).chain(&of_overrides));
     }

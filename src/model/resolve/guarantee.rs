@@ -121,7 +121,8 @@ impl ResolvedClient<'_> {
                 || keys.iter().any(|key| key.name() == line.key)
         };
         let client = self.document.client().filter(|_| status.holds.is_none());
-        client.into_iter().flat_map(|client| &client.overrides).filter(decides).collect()
+        let is_in_scope = |line: &&Override| self.effective.open_reasons.contains(&line.reason.as_str());
+        client.into_iter().flat_map(|client| &client.overrides).filter(is_in_scope).filter(decides).collect()
     }
 
     /// Whether this client handles the application's records, rather than a framework's internal state.

@@ -237,7 +237,15 @@ impl Mistake<'_> {
         let plain = self.losses().chain(self.rules.iter().copied()).map(|finding| finding.rule.to_owned());
         let items = sorted_unique(required.chain(plain));
         let items: Vec<_> = items.iter().map(String::as_str).collect();
-        let comment = describe_comment(&report.file(merged.file).document, merged.span, &items);
+        let document = &report.file(merged.file).document;
+        let line = |finding: &Finding| finding.span.map(|span| document.source().line_at(span.start));
+        // A comment above one line does not cover the findings of another.
+        let mut all = self.shortfalls.iter().map(|(finding, _)| finding).chain(&self.rules);
+        let comment = describe_comment(
+            document,
+            merged.span.filter(|_| all.all(|one| line(one) == line(merged))),
+            &items,
+        );
         let help = merged.help.as_deref().and_then(|help| help.split(IF_INTENDED).next());
         match help {
             // No comment makes a client start.

@@ -68,7 +68,7 @@ fn new_profiles_and_renamed_methods_are_compared_with_the_base_client() {
     for (after, is_lost) in [
         (code("p.put(\"linger.ms\", 5);").replace("create", "renamed"), false),
         (code("p.put(\"enable.idempotence\", false);").replace("create", "renamed"), true),
-        (code("p.putAll(codec.settings());"), true),
+        (code("p.putAll(codec.settings());"), false),
         (code("p.putAll(extra);"), false),
     ] {
         let project = project_with_changes(&[("A.java", &code(""))], &[("A.java", &after)]);

@@ -50,7 +50,10 @@ fn a_workload_is_linked_by_the_application_the_artifact_or_the_directory() {
     }
     let with = |name, image| rows(&[POM, PLACEHOLDER, (MANIFEST, &workload(name, image, WEAK))]);
     assert_eq!(with("other", "other"), [DEFAULT_ROW, "other/producer in default: null"]);
-    assert_eq!(with("ledger", "postgres:17"), [UNKNOWN_ROW]);
+    assert_eq!(
+        with("ledger", "postgres:17"),
+        ["ledger (app)/producer in default: true", "ledger (ops/eu/prod)/producer in default: null"]
+    );
 }
 
 #[test]

@@ -315,7 +315,7 @@ fn a_variable_that_a_factory_ignores_is_not_a_client() {
 #[test]
 fn replacing_a_python_package_is_a_loss_only_if_it_is_a_downgrade() {
     let code = "from kafka import KafkaProducer\np = KafkaProducer(bootstrap_servers='k:1')\n";
-    for (before, is_lost) in [("kafka\n", false), ("kafka-python\n", true), ("kafka-python==3.0.13\n", true)]
+    for (before, is_lost) in [("kafka\n", false), ("kafka-python\n", false), ("kafka-python==3.0.13\n", true)]
     {
         let project = Project::repository(&[("a.py", code), ("requirements.txt", before)]);
         project.commit();

@@ -97,7 +97,7 @@ fn ignored_losses_and_requirements_stay_visible() {
     let project = committed(&format!("ignore = ['guarantee-lost', 'requirement-not-met']\n{REQUIRE}"));
     project.write(FILE, format!("{PRODUCER}enable.idempotence=false\n"));
     assert_shows(&project, "markdown", "### ackward: 1 info, guarantee lost, requirement ignored\n");
-    assert_shows(&project, "text", "`idempotent` yes → no");
+    assert_shows(&project, "text", "guarantee lost: the producer lost `idempotent`");
 }
 
 #[test]

@@ -7,8 +7,10 @@ use super::{
     added_values::{compared_lines, report_added_values},
     base_pass::{BasePass, History},
     base_renders::UncomparedRenders,
+    blame::report_changes,
+    changed_lines::ChangedLines,
     client_pairs::pair_revisions,
-    guarantee_changes::{ChangedClient, compare, report_lost_guarantees},
+    guarantee_changes::{ChangedClient, compare, first_rows},
     loss_report::LossReport,
     old_files::OldFiles,
     old_findings::find_old,
@@ -79,16 +81,17 @@ pub(crate) fn apply(
         client.now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))
     });
     let (compared, weak_values) = (compared_lines(&pairs), std::mem::take(&mut pass.weak_values));
-    uncompared.report(request, pass, notices);
     let files: Vec<_> =
         [&old].into_iter().chain(&bases).map(|base| OldFiles::new(base, history.git.top().into())).collect();
+    let lines = ChangedLines { bases: &files, lookup: &request.lookup };
+    let first = first_rows(&pairs, [&old.pass.clients, &pass.clients], &lines);
+    uncompared.report(request, pass, notices);
     let mut report = LossReport::new(pass);
-    report_lost_guarantees(&mut changed, &mut report);
-    report_lost_guarantees(&mut removed, &mut report);
+    report_changes(changed.iter().chain(&removed).chain(&first), &lines, &mut report);
     report_added_values(&weak_values, &old.pass.clients, &compared, &files, &mut report);
-    report.finish(&files[0]);
+    let notices = report.finish(&files[0]);
     bases.push(old);
-    Ok(Comparison { changed, bases })
+    Ok(Comparison { changed, notices, bases })
 }
 
 /// Warns about each application whose files were removed from a config repository.

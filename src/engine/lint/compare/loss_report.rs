@@ -8,20 +8,25 @@ use std::{
 use super::old_files::OldFiles;
 use crate::{
     analysis::{
-        finding::{FileId, Finding},
+        finding::{FileId, Finding, Outcome},
+        report::GateNotice,
         rule::{
+            ListedClient,
             definition::{Argument, SuppressionRule, Variant},
             engine_finding,
             message::Details,
             shortfall::Shortfall,
         },
-        suppress::{self, GUARANTEE_LOST, IF_INTENDED},
+        suppress::{self, GUARANTEE_LOST, IF_INTENDED, SuppressedBy},
     },
     base::{
-        sort::group_by_key,
+        sort::{group_by_key, sorted_unique},
         source::{Source, Span},
     },
     engine::lint::{pass::run::Pass, request::task::Task},
+    input::evidence::squash,
+    input::layout::is_source_code,
+    kafka::KeyId,
     workspace::project::preset::Edition,
 };
 
@@ -30,6 +35,7 @@ pub(super) struct LossReport<'a> {
     pass: &'a mut Pass,
     ids: HashMap<String, FileId>,
     findings: Vec<Finding>,
+    notices: Vec<GateNotice>,
     /// The file and line of each finding.
     lines: HashSet<(FileId, usize)>,
 }
@@ -38,7 +44,7 @@ impl<'a> LossReport<'a> {
     pub(super) fn new(pass: &'a mut Pass) -> Self {
         let names = pass.run.report.files.iter().map(|file| file.source().name().to_owned());
         let ids = names.zip((0..).map(FileId)).collect();
-        Self { pass, ids, findings: Vec::new(), lines: HashSet::new() }
+        Self { pass, ids, findings: Vec::new(), notices: Vec::new(), lines: HashSet::new() }
     }
 
     /// Returns the id of a file. One that only has unread settings is added to the report first.
@@ -73,6 +79,55 @@ impl<'a> LossReport<'a> {
         self.lines.contains(&(file, self.pass.run.report.file(file).source().line_at(span.start)))
     }
 
+    fn is_about(&self, finding: &Finding, row: &ListedClient) -> bool {
+        let subject = self.pass.subjects.get(&finding.file).and_then(|all| all.get(finding));
+        subject.is_some_and(|subject| subject.clients.contains(&row.identity))
+    }
+
+    /// Whether a new error says that a client does not start, and fails the run.
+    pub(super) fn has_startup_error(&self, row: &ListedClient) -> bool {
+        let run = &self.pass.run;
+        run.report.findings.iter().any(|finding| {
+            let prevents_start = finding.rule == "broken-syntax"
+                || finding.outcome == Outcome::RefusesToStart && finding.clients.overlaps(row.failing_on);
+            prevents_start && self.is_about(finding, row) && run.is_failed_by(finding)
+        })
+    }
+
+    /// Returns the place at which a rule or a requirement reports a client's setting, even if a comment excuses it.
+    pub(super) fn place_of_mistake(&self, row: &ListedClient, key: KeyId) -> Option<(FileId, Option<Span>)> {
+        let report = &self.pass.run.report;
+        let excused =
+            report.suppressed.iter().filter(|one| one.by == SuppressedBy::Comment).map(|one| &one.finding);
+        let own = report.findings.iter().chain(excused).filter(|finding| {
+            finding.outcome == Outcome::WeakerGuarantee
+                && self.is_about(finding, row)
+                && finding.keys.iter().any(|name| squash(name).ends_with(&squash(key.name())))
+        });
+        own.min_by_key(|finding| (report.shortfall(finding).is_none(), finding.rule))
+            .map(|finding| (finding.file, finding.span))
+    }
+
+    /// Returns the first setting or statement from a line on, or else the last one before. A comment can go above it.
+    pub(super) fn place_near(&mut self, name: &str, line: usize) -> Option<(FileId, Option<Span>)> {
+        let file = self.file(name)?;
+        let document = &self.pass.run.report.file(file).document;
+        let source = document.source();
+        let span = (line..=source.line_count()).chain((1..line).rev()).find_map(|line| {
+            if !is_source_code(source.file_name()) {
+                return document.entry_on(line).map(|entry| entry.span());
+            }
+            let span = source.line_span(line)?;
+            let code = source.bytes()[span.start..span.end].trim_ascii_start();
+            (!b"#/*".contains(code.first()?)).then(|| Span::new(span.end - code.len(), span.end))
+        });
+        Some((file, span))
+    }
+
+    pub(super) fn notice(&mut self, kind: &'static str, path: &str, message: String) {
+        self.notices.push(GateNotice { kind, path: path.into(), message });
+    }
+
     /// Adds a finding. Unless it has a help, it gets one that shows how to accept the loss.
     pub(super) fn add(&mut self, mut finding: Finding, shortfall: Shortfall) {
         let run = &mut self.pass.run;
@@ -91,7 +146,8 @@ impl<'a> LossReport<'a> {
     }
 
     /// Moves the findings to the report. From preset 2026.5, a comment excuses them only if the change adds or edits it.
-    pub(super) fn finish(self, old: &OldFiles<'_>) {
+    /// Returns the notices, with one for each loss whose rule is disabled.
+    pub(super) fn finish(mut self, old: &OldFiles<'_>) -> Vec<GateNotice> {
         let run = &mut self.pass.run;
         let mut by_file: HashMap<_, _> =
             group_by_key(self.findings.into_iter().map(|one| (one.file, one))).into_iter().collect();
@@ -108,7 +164,10 @@ impl<'a> LossReport<'a> {
             findings.extend(
                 expired.comments.iter().filter(|_| expired.is_file_changed).map(|span| unneeded(id, *span)),
             );
-            findings.retain(|finding| selection.is_selected(finding));
+            let disabled = findings.extract_if(.., |finding| !selection.is_selected(finding));
+            self.notices.extend(disabled.filter(|finding| finding.rule == GUARANTEE_LOST).map(|finding| {
+                GateNotice { kind: GUARANTEE_LOST, path: task.input.shown.clone(), message: finding.message }
+            }));
             if findings.is_empty() {
                 continue;
             }
@@ -123,6 +182,7 @@ impl<'a> LossReport<'a> {
             run.report.suppressed.extend(suppressed);
         }
         run.report.sort();
+        sorted_unique(self.notices)
     }
 }
 

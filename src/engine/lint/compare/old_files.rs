@@ -34,6 +34,12 @@ impl<'a> OldFiles<'a> {
         Some(Source::new(name, self.base.request.lookup.file_system.read(&path).ok()?))
     }
 
+    /// Returns the current path of a file that the base revision's report calls `name`.
+    pub(super) fn current_path(&self, name: &str) -> PathBuf {
+        let renamed = self.base.renames.get(&self.base.root.relative_path(name));
+        renamed.map_or_else(|| self.path(name), |new| self.top.join(new))
+    }
+
     /// Returns the files that the base revision's check reported.
     pub(super) fn reported(&self) -> impl Iterator<Item = &'a Source> + use<'a> {
         self.base.pass.run.report.files.iter().map(ReportedFile::source)

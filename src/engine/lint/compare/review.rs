@@ -1,7 +1,7 @@
 //! Collects the review of a run: its exceptions, and what is new since the base revisions.
 
 use std::{
-    collections::{BTreeSet, HashMap, HashSet},
+    collections::{BTreeSet, HashMap},
     hash::Hash,
 };
 
@@ -12,15 +12,15 @@ use super::{
         RenamedFiles, ignored_requirements, kafka_files, services_by_file, summarize, weakenings,
     },
     guarantee_changes::ChangedClient,
+    verdict::is_worse,
 };
 use crate::{
     analysis::report::{GateNotice, NotChecked, Report, Review},
     analysis::suppress::{Suppressed, SuppressedBy},
-    base::sort::{group_by_key, sorted_unique},
+    base::sort::sorted_unique,
     base::source::normalize_path,
-    base::text::{join_and, yes_no_unknown},
+    base::text::yes_no_unknown,
     engine::lint::{pass::run::Pass, request::file_request::FileRequest},
-    input::document::Gap,
     kafka::Role,
     workspace::git::{display_path_in, repository_root_in},
 };
@@ -29,6 +29,7 @@ use crate::{
 #[derive(Default)]
 pub(crate) struct Comparison {
     pub(crate) changed: Vec<ChangedClient>,
+    pub(crate) notices: Vec<GateNotice>,
     /// The checks of the base and, in a merge, of the other parent. Empty if no input differs.
     pub(crate) bases: Vec<BasePass>,
 }
@@ -40,7 +41,7 @@ pub(crate) fn review(
     request: &FileRequest,
     pass: &mut Pass,
 ) -> (Review, Vec<NotChecked>) {
-    let Comparison { changed, mut bases } = comparison;
+    let Comparison { changed, notices: of_clients, mut bases } = comparison;
     let exceptions = baselines.exceptions(&request.lookup, &mut pass.run);
     let (report, same_names) = (&pass.run.report, RenamedFiles::new());
     let mut is_new_exception = vec![!bases.is_empty(); exceptions.len()];
@@ -67,12 +68,9 @@ pub(crate) fn review(
     let services = services_by_file(pass.clients.iter().filter(|client| client.identity.is_service_named));
     let services = services.into_iter().filter(|(_, names)| names.len() == 1);
     let improvements =
-        changed.iter().filter_map(|client| Some((client.now.path.clone(), describe_changes(client, false)?)));
+        changed.iter().filter_map(|client| Some((client.now.path.clone(), describe_improvements(client)?)));
     let review = Review {
-        notices: notices
-            .chain(unreported_losses(&changed, report))
-            .chain(new_outside_sources(&changed))
-            .collect(),
+        notices: notices.chain(of_clients).collect(),
         new_exceptions: selected(&exceptions, &is_new_exception),
         exceptions,
         lists_exceptions: false,
@@ -142,46 +140,12 @@ fn gap_key<'a>(gap: &'a NotChecked, renamed: &'a RenamedFiles) -> (&'a str, &'a 
     (renamed.get(&gap.path).unwrap_or(&gap.path), gap.kind, reason)
 }
 
-/// Returns a notice for each loss without a finding, for example because its rule is disabled.
-fn unreported_losses(changed: &[ChangedClient], report: &Report) -> Vec<GateNotice> {
-    let findings = report.findings.iter().chain(report.suppressed.iter().map(|one| &one.finding));
-    let losses = findings.filter(|finding| finding.rule == "guarantee-lost");
-    let reported: HashSet<&str> = losses.map(|finding| report.file(finding.file).source().name()).collect();
-    let unreported = changed
-        .iter()
-        .filter(|client| services_by_file([&client.now]).keys().all(|path| !reported.contains(path)));
-    sorted_unique(unreported.filter_map(|client| {
-        let message = describe_changes(client, true)?;
-        Some(GateNotice { kind: "guarantee-lost", path: client.now.path.clone(), message })
-    }))
-}
-
-/// Returns a notice for each file whose clients are no longer proved, because the change adds an outside source.
-fn new_outside_sources(changed: &[ChangedClient]) -> impl Iterator<Item = GateNotice> {
-    let by_source = changed.iter().filter(|client| !client.no_longer_proved.is_empty()).map(|client| {
-        let added =
-            client.now.outside_sources.iter().filter(|one| !client.before.outside_sources.contains(one));
-        let sources: Vec<_> = added.map(|reason| Gap::without_consequence(reason)).collect();
-        ((&client.now.path, sources.join("; ")), &client.no_longer_proved)
-    });
-    group_by_key(by_source).into_iter().map(|((path, sources), guarantees)| {
-        let names = sorted_unique(guarantees.into_iter().flatten().map(|one| format!("`{}`", one.name())));
-        let verb = if names.len() == 1 { "holds" } else { "hold" };
-        let cause =
-            if sources.is_empty() { "an outside source can now override the value" } else { &sources };
-        let message = format!("{} now {verb} only as written: {cause}", join_and(&names));
-        GateNotice { kind: "outside-source", path: path.clone(), message }
-    })
-}
-
-/// Describes either the losses of a client or its other changes.
-fn describe_changes(client: &ChangedClient, are_losses: bool) -> Option<String> {
+fn describe_improvements(client: &ChangedClient) -> Option<String> {
     let changes: Vec<String> = client
         .changes()
-        .filter(|(listed, ..)| !client.no_longer_proved.contains(&listed.guarantee))
-        .filter(|(_, before, now)| are_losses == (*before == Some(true) || *now == Some(false)))
-        .map(|(listed, before, now)| {
-            format!("`{}` {} → {}", listed.guarantee.name(), yes_no_unknown(before), yes_no_unknown(now))
+        .filter(|(_, before, now)| !is_worse([*before, *now]))
+        .map(|(guarantee, before, now)| {
+            format!("`{}` {} → {}", guarantee.name(), yes_no_unknown(before), yes_no_unknown(now))
         })
         .collect();
     let role = client.before.role.map_or("client", Role::name);

@@ -68,24 +68,22 @@ impl Run {
     /// Whether any finding meets its file's `fail_on` threshold. From preset 2026.4, the finding of a requirement
     /// meets every threshold, unless its rule has a configured severity.
     pub fn fails(&self) -> bool {
-        self.report.findings.iter().any(|finding| {
-            let Task { input, applied } = &*self.tasks[finding.file.0];
-            let is_required = finding.rule.starts_with("requirement-")
-                && applied.project.has_strict_requirements()
-                && applied
-                    .selection
-                    .rules_with_severity_override()
-                    .iter()
-                    .all(|rule| rule.id != finding.rule);
-            // A nested project cannot switch off the requirements of an enclosing one.
-            let is_enforced = finding.rule.starts_with("requirement-")
-                && matches!(applied.settings.fail_on.by, SettingSource::Line(..))
-                && applied.project.is_enforced_from_above(input.shown.as_ref());
-            applied
-                .fail_on
-                .or(is_enforced.then_some(Severity::Error))
-                .is_some_and(|threshold| is_required || finding.severity >= threshold)
-        })
+        self.report.findings.iter().any(|finding| self.is_failed_by(finding))
+    }
+
+    pub(crate) fn is_failed_by(&self, finding: &Finding) -> bool {
+        let Task { input, applied } = &*self.tasks[finding.file.0];
+        let is_required = finding.rule.starts_with("requirement-")
+            && applied.project.has_strict_requirements()
+            && applied.selection.rules_with_severity_override().iter().all(|rule| rule.id != finding.rule);
+        // A nested project cannot switch off the requirements of an enclosing one.
+        let is_enforced = finding.rule.starts_with("requirement-")
+            && matches!(applied.settings.fail_on.by, SettingSource::Line(..))
+            && applied.project.is_enforced_from_above(input.shown.as_ref());
+        applied
+            .fail_on
+            .or(is_enforced.then_some(Severity::Error))
+            .is_some_and(|threshold| is_required || finding.severity >= threshold)
     }
 }
 
@@ -319,6 +317,8 @@ impl Pass {
 
     fn keep_files_with_weak_values(&mut self, inventory: &Inventory, ids: &[Option<FileId>]) {
         let mut names: HashSet<_> = self.weak_values.iter().map(|value| value.file.clone()).collect();
+        let lines = self.clients.iter().flat_map(|row| &row.lines.weak);
+        names.extend(lines.map(|line| line.at.source.name().to_owned()));
         self.unread.iter().for_each(|(task, _)| _ = names.remove(&task.input.shown));
         for (file, _) in inventory.files.iter().zip(ids).filter(|(_, id)| id.is_none()) {
             if names.remove(&file.task.input.shown) {

@@ -16,7 +16,7 @@ use crate::{
         module::Module,
     },
     input::config_source::relaxed_name,
-    input::layout::{MAIN_SOURCES, directories, is_source_code, search_root},
+    input::layout::{MAIN_SOURCES, Walk, is_source_code, search_root},
     input::spring::{UNKNOWN_TO_SPRING, documented_name},
     kafka::KeyId,
 };
@@ -108,7 +108,7 @@ impl SpringNames {
             let is_main =
                 |directory: &PathBuf| directory.ancestors().any(|above| above.ends_with(MAIN_SOURCES));
             for entries in
-                directories(build, files, |_| true).filter(is_main).map(|directory| files.list(&directory))
+                Walk::new(build, files, |_| true).filter(is_main).map(|directory| files.list(&directory))
             {
                 let readers = entries.iter().filter(|entry| {
                     is_source_code(entry.name()) || entry.path.extension().is_some_and(|end| end == "xml")

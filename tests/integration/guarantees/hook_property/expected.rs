@@ -221,14 +221,3 @@ fn has_own_guarantee(service: &Service, id: ClientId, key: Key) -> bool {
     let plain = Environment { profile: None, manifest: None };
     Stack::configured_and_running(service, id, plain)[1].is_strong(key)
 }
-
-/// Whether a commit gives a client a factory bean that lacks a guarantee. The bean ignores all properties, so an
-/// outside source can no longer provide it.
-pub(super) fn adds_weak_factory([before, after]: &[Repository; 2]) -> bool {
-    before.services.iter().zip(&after.services).any(|(old, new)| {
-        new.clients.iter().any(|(id, client)| {
-            let is_added = client.has_factory && old.clients.get(id).is_some_and(|was| !was.has_factory);
-            is_added && id.0.keys().iter().any(|key| !has_own_guarantee(new, *id, *key))
-        })
-    })
-}

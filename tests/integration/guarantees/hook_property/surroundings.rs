@@ -6,7 +6,7 @@ use rayon::prelude::*;
 
 use super::{
     CASES, HOOK,
-    expected::{Effect, adds_weak_factory, effect, has_guarantee},
+    expected::{Effect, effect, has_guarantee},
     generate::{Case, Edit},
     model::{Key, Kind, Repository},
     render::files,
@@ -50,10 +50,8 @@ fn an_outside_source_neither_hides_a_loss_nor_is_one() {
         |_, case| {
             let [before, after] = &case.revisions;
             let after = below_vault(after);
-            // Below Vault, the proved answer of a client with a new factory goes from unknown to no.
-            let is_loss_below_vault = is_loss(case) || adds_weak_factory(&case.revisions);
             reports_loss(&files(before), &after) == is_loss(case)
-                && reports_loss(&below_vault(before), &after) == is_loss_below_vault
+                && reports_loss(&below_vault(before), &after) == is_loss(case)
         },
     );
 }
@@ -129,4 +127,59 @@ fn a_weak_override_in_an_unread_format_is_a_loss_and_a_strong_one_is_not() {
                 && !reports_loss(&weak, &strong)
         },
     );
+}
+
+#[test]
+fn making_answers_unknown_or_known_is_no_loss() {
+    assert_for_cases(
+        |case| case.revisions[0].services[0].kind == Kind::Spring,
+        |seed, case| {
+            let (known, service) = (files(&case.revisions[0]), &case.revisions[0].services[0]);
+            let (name, text) = [
+                ("run.sh", "export SPRING_KAFKA_PRODUCER_ACKS=$A SPRING_KAFKA_CONSUMER_ISOLATION_LEVEL=$B\n"),
+                (
+                    "src/main/resources/config/application.properties",
+                    "spring.config.import=classpath:absent.properties\n",
+                ),
+            ][seed % 2];
+            let mut unknown = known.clone();
+            unknown.insert(format!("{}/{name}", service.directory), text.into());
+            !reports_loss(&known, &unknown) && !reports_loss(&unknown, &known)
+        },
+    );
+}
+
+#[test]
+fn the_comments_that_the_help_dictates_end_their_findings() {
+    assert_for_cases(is_loss, |_, case| {
+        let project = super::stage(&case.revisions);
+        let annotations = || project.run_line(&format!("{HOOK} --format github")).out;
+        let failures = |text: &str| {
+            text.lines().filter(|line| line.starts_with("::warning") || line.starts_with("::error")).count()
+        };
+        let before = annotations();
+        let losses: Vec<_> =
+            before.lines().filter(|line| line.contains("if this is intended, add `")).collect();
+        for loss in losses.iter().rev() {
+            let field = |name| {
+                loss.split_once(name).map(|(_, rest): (_, &str)| rest.split([',', ':']).next().unwrap())
+            };
+            let (comment, place) =
+                loss.split_once("if this is intended, add `").unwrap().1.split_once('`').unwrap();
+            let (path, is_above) = (field("file=").unwrap(), place.starts_with(" above"));
+            let text = project.read(path);
+            let mut lines: Vec<_> = text.lines().collect();
+            lines.insert(
+                if is_above { field("line=").unwrap().parse::<usize>().unwrap() - 1 } else { lines.len() },
+                comment,
+            );
+            project.write(path, lines.join("\n") + "\n");
+        }
+        let after = annotations();
+        assert!(
+            !losses.is_empty() && failures(&after) + losses.len() <= failures(&before),
+            "{before}\n{after}"
+        );
+        !after.contains("if this is intended")
+    });
 }

@@ -14,8 +14,9 @@ use crate::{
     engine::lint::load::loaded::{ClientId, LoadedFile},
     input::{
         assembly::Files,
-        client::{ClientLayer, FileSpan, Override, attach},
+        client::{ClientLayer, FileSpan, Override, UnreadSource, attach},
         document::Document,
+        evidence::{Weakening, literal},
     },
 };
 
@@ -59,7 +60,11 @@ impl Overrides {
             return;
         }
         let reason = format!("{} may override {}", at.source.file_name().escape_debug(), change.key);
-        let line = Override { at: at.clone(), key: change.key, reason, removes, gap: None };
+        let number = literal(change.value).and_then(|text| text.parse().ok());
+        let setting = Weakening::of(change.key, change.value)
+            .map(|weak| weak.setting)
+            .or(number.map(|number| format!("{}={number}", change.key)));
+        let line = Override { at: at.clone(), key: change.key, number, setting, reason, removes, gap: None };
         known.push((line, settings.into_iter().map(|(key, _)| key).collect()));
     }
 
@@ -91,7 +96,10 @@ impl Overrides {
                 client.assumes_no_other_settings |= !client.is_open();
                 for (mut line, keys) in lines {
                     line.gap = gaps.get(&(line.at.source.name().into(), line.at.span.start)).copied();
-                    let mut layer = ClientLayer::open_for(keys.clone(), &*line.reason);
+                    let mut layer = ClientLayer::open_for(
+                        keys.clone(),
+                        UnreadSource { is_override: true, ..line.reason.clone().into() },
+                    );
                     // Idempotence changes neither a written `acks` nor written `retries`.
                     layer.open_keys =
                         layer.open_keys.filter(|_| line.key != "enable.idempotence").or(Some(keys));

@@ -1,0 +1,92 @@
+//! The lines that decide a client's guarantees. A comparison of two revisions blames one of them.
+
+use crate::{
+    input::{client::FileSpan, document::Entry},
+    kafka::{DeliveryGuarantee, Value, key},
+    model::resolve::ResolvedClient,
+};
+
+/// The key with which Streams sets several of its clients' keys.
+pub(crate) const STREAMS_SWITCH: &str = super::required_value::PROCESSING_GUARANTEE;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct DecidingLines {
+    /// The written delivery settings, and the address.
+    pub(crate) settings: Vec<SettingLine>,
+    /// The overrides, annotations and framework keys that may take a guarantee away.
+    pub(crate) weak: Vec<WeakLine>,
+    /// Whether the project shows which clients the service creates, so that a new row is a new client.
+    pub(crate) has_code: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct SettingLine {
+    /// The Java client's name of the setting.
+    pub(crate) key: &'static str,
+    pub(crate) at: FileSpan,
+    /// The constant, property or variable that supplies the value.
+    pub(crate) via: Option<FileSpan>,
+    pub(crate) is_known: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct WeakLine {
+    pub(crate) guarantee: DeliveryGuarantee,
+    pub(crate) reason: String,
+    pub(crate) at: FileSpan,
+    pub(crate) is_override: bool,
+}
+
+impl DecidingLines {
+    pub(super) fn of(client: &ResolvedClient<'_>) -> Self {
+        let (effective, layered) = (&client.effective, client.document.client());
+        let keys = DeliveryGuarantee::for_role(effective.role).flat_map(|guarantee| guarantee.keys());
+        let own = keys.chain(&[key::BOOTSTRAP_SERVERS]).filter_map(|key| {
+            SettingLine::new(key.name(), client.entry(*key)?, effective.value(*key) != Some(&Value::Unknown))
+        });
+        let switch = client.inner.and_then(|_| client.document.last(STREAMS_SWITCH));
+        let switch = switch.and_then(|entry| {
+            SettingLine::new(STREAMS_SWITCH, entry, entry.value.starts_with("exactly_once"))
+        });
+        let caveats = layered
+            .into_iter()
+            .flat_map(|own| &own.caveats)
+            .filter(|caveat| caveat.releases.contains(effective.version))
+            .filter_map(|caveat| {
+                Some(WeakLine {
+                    guarantee: caveat.guarantee,
+                    reason: caveat.reason.clone(),
+                    at: caveat.at.clone()?,
+                    is_override: false,
+                })
+            });
+        let overrides = layered.into_iter().flat_map(|own| &own.overrides).flat_map(|line| {
+            line.removes.iter().filter_map(|&guarantee| {
+                let reason = format!("this line sets {}", line.setting.as_ref()?);
+                Some(WeakLine { guarantee, reason, at: line.at.clone(), is_override: true })
+            })
+        });
+        Self {
+            settings: own.chain(switch).collect(),
+            weak: caveats.chain(overrides).collect(),
+            has_code: layered.is_some_and(|own| {
+                own.call.is_some() || own.application.is_some() && !own.lacks_application_files
+            }),
+        }
+    }
+
+    pub(crate) fn setting(&self, key: &str) -> Option<&SettingLine> {
+        self.settings.iter().filter(|line| line.key == key).min_by_key(|line| line.is_known)
+    }
+}
+
+impl SettingLine {
+    fn new(key: &'static str, entry: Entry<'_>, is_known: bool) -> Option<Self> {
+        let via = entry.setting().and_then(|setting| setting.location()?.via.clone());
+        (!entry.span().is_empty()).then(|| Self { key, at: entry.into(), via, is_known })
+    }
+
+    pub(crate) fn places(&self) -> impl Iterator<Item = &FileSpan> {
+        [&self.at].into_iter().chain(&self.via)
+    }
+}

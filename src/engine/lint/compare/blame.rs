@@ -1,0 +1,304 @@
+//! Turns verdicts into one finding or notice for each cause, at the line that changed.
+
+use std::ptr;
+
+use super::{
+    changed_lines::ChangedLines,
+    guarantee_changes::ChangedClient,
+    loss_report::LossReport,
+    verdict::{CellChange, Verdict, is_worse},
+};
+use crate::{
+    analysis::{
+        finding::{FileId, Finding},
+        rule::{
+            ListedGuarantee,
+            definition::{Argument, FileRule, Variant},
+            engine_finding,
+            message::Details,
+            shortfall::Shortfall,
+        },
+    },
+    base::{
+        sort::{group_by_key, sorted_unique},
+        source::Span,
+        text::{join_and, pluralize},
+    },
+    input::{
+        client::FileSpan,
+        document::{Gap, describe_environments},
+    },
+    kafka::Role,
+    workspace::project::preset::Edition,
+};
+
+/// The maximum number of further services that a message names.
+const MAX_SERVICES: usize = 5;
+
+/// How a verdict is reported.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Consequence {
+    Blocks,
+    Notice(&'static str),
+}
+
+struct Loss<'a> {
+    change: CellChange<'a>,
+    verdict: Verdict<'a>,
+}
+
+/// What the losses of one finding or notice have in common.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Cause<'a> {
+    Line(&'a str, Span),
+    DeletedLine(&'a str, Span),
+    /// A reason without a line, in the file of its clients.
+    Reason(&'a str, String),
+}
+
+pub(super) fn report_changes<'a>(
+    changed: impl Iterator<Item = &'a ChangedClient>,
+    lines: &'a ChangedLines<'a>,
+    report: &mut LossReport<'_>,
+) {
+    let mut all = Vec::new();
+    for client in changed {
+        let has_startup_error = report.has_startup_error(&client.now);
+        let losses = client.guarantees.iter().map(|&guarantee| {
+            let [old, now] = [&client.before, &client.now].map(|row| row.cell(guarantee));
+            let change = CellChange { client, guarantee, old, now, lines };
+            Loss { verdict: change.verdict(has_startup_error), change }
+        });
+        let mut losses: Vec<_> = losses.collect();
+        // A weak value also rules out what was unknown, such as transactions.
+        if losses.iter().any(|loss| matches!(loss.verdict, Verdict::Lost(_) | Verdict::WeakValue(_))) {
+            losses.retain(|loss| {
+                !matches!(loss.verdict, Verdict::Doubt) || loss.change.own_answers()[0] == Some(true)
+            });
+        }
+        all.extend(losses.into_iter().filter_map(|loss| {
+            let consequence = loss.consequence(report)?;
+            Some(((consequence, loss.cause(consequence)), loss))
+        }));
+    }
+    for ((consequence, _), mut losses) in group_by_key(all) {
+        losses.sort_by_key(|loss| !loss.is_certain());
+        match consequence {
+            Consequence::Blocks => add_finding(&losses, report),
+            Consequence::Notice(kind) => {
+                report.notice(kind, &losses[0].change.client.now.path, describe_doubt(&losses))
+            }
+        }
+    }
+}
+
+impl<'a> Loss<'a> {
+    /// Applies the preset. Older presets compare fewer answers, and block on doubt.
+    fn consequence(&self, report: &LossReport<'_>) -> Option<Consequence> {
+        let (change, doubt) = (&self.change, Consequence::Notice("guarantee-in-doubt"));
+        let includes = |edition| report.includes(&change.client.now.path, edition);
+        let proved = change.answers(|cell| cell);
+        Some(match self.verdict {
+            Verdict::FailsToStart | Verdict::DidNotRun | Verdict::NoLoss => return None,
+            _ if !includes(Edition::V2026_4) && proved[0] != Some(true) => doubt,
+            Verdict::OutsideSource if includes(Edition::V2026_5) => Consequence::Notice("outside-source"),
+            Verdict::Doubt if includes(Edition::V2026_6) => doubt,
+            // No preset blocks on doubt that an override adds or hides.
+            Verdict::Doubt
+                if is_worse(change.own_answers())
+                    != is_worse(change.answers(ListedGuarantee::as_written)) =>
+            {
+                doubt
+            }
+            _ => Consequence::Blocks,
+        })
+    }
+
+    const fn is_certain(&self) -> bool {
+        matches!(self.verdict, Verdict::Lost(_))
+    }
+
+    /// Returns the cell that explains the loss, unless the client is no longer read.
+    fn cell(&self) -> Option<&'a ListedGuarantee> {
+        match self.verdict {
+            Verdict::Lost(cell) | Verdict::WeakValue(cell) => Some(cell),
+            Verdict::LineRemoved => self.change.now.map(ListedGuarantee::without_overrides),
+            Verdict::OutsideSource => self.change.now,
+            _ => self.change.now.map(ListedGuarantee::as_written),
+        }
+    }
+
+    fn reason(&self) -> String {
+        if let Verdict::WeakLine(line) = self.verdict {
+            return line.reason.clone();
+        }
+        let client = self.change.client;
+        let reason = self.cell().map(|cell| &cell.answer.because).or(client.now.unread.as_ref());
+        reason.cloned().unwrap_or_default() + &describe_release_change(client)
+    }
+
+    /// Returns the current line that is responsible.
+    fn line(&self) -> Option<(&'a str, Span)> {
+        let place = |at: &'a FileSpan| (at.source.name(), at.span);
+        if let Verdict::WeakLine(line) = self.verdict {
+            return Some(place(&line.at));
+        }
+        let CellChange { client, guarantee, .. } = self.change;
+        let setting = self.cell()?.location.as_ref().map(|(path, span, _)| (&**path, *span));
+        setting.or_else(|| Some(place(&client.further_weak_lines(guarantee).first()?.at)))
+    }
+
+    fn cause(&self, consequence: Consequence) -> Cause<'a> {
+        let path = &self.change.client.now.path;
+        if consequence != Consequence::Blocks {
+            return Cause::Reason(path, String::new());
+        }
+        if let Some((path, span)) = self.line().filter(|(_, span)| !span.is_empty()) {
+            return Cause::Line(path, span);
+        }
+        match self.change.removed_line() {
+            Some(old) => Cause::DeletedLine(old.at.source.name(), old.at.span),
+            None => Cause::Reason(path, self.reason()),
+        }
+    }
+
+    /// Returns the place of the finding. It is that of a plain run's finding, if there is one, so that one comment covers both.
+    fn place(&self, report: &mut LossReport<'_>) -> Option<(FileId, Option<Span>)> {
+        let CellChange { client: ChangedClient { now, .. }, lines, .. } = self.change;
+        let plain = self.cell().and_then(|cell| report.place_of_mistake(now, cell.answer.key));
+        let setting = self.cell().and_then(|cell| self.change.current_line(cell));
+        let unchanged = setting.filter(|line| plain.is_none() && !lines.is_new(&line.at));
+        let supplier = unchanged.and_then(|line| line.via.as_ref()).filter(|via| lines.is_new(via));
+        for (path, span) in supplier.map(|via| (via.source.name(), via.span)).into_iter().chain(self.line()) {
+            if let Some(file) = report.file(path) {
+                return Some((
+                    file,
+                    Some(span).filter(|span| span.end > 0 || now.identity.rendered.is_none()),
+                ));
+            }
+        }
+        let deleted = || {
+            let (source, line) = lines.successor(&self.change.removed_line()?.at)?;
+            report.place_near(source.name(), line)
+        };
+        plain.or_else(deleted).or_else(|| Some((report.file(&now.path)?, now.span)))
+    }
+}
+
+fn add_finding(losses: &[Loss<'_>], report: &mut LossReport<'_>) {
+    let first = &losses[0];
+    let (client @ ChangedClient { before, now, .. }, cell) = (first.change.client, first.cell());
+    let Some((file, span)) = first.place(report) else { return };
+    let is_written = first.is_certain() && now.answers(first.change.guarantee) == [None, Some(false)];
+    let details = Details {
+        variant: Some(if first.is_certain() { Variant::Lost } else { Variant::Unknown }),
+        ..Details::new([
+            (Argument::Client, describe_client(client)),
+            (Argument::Accepted, describe_guarantees(losses) + if is_written { " as written" } else { "" }),
+            (Argument::Fault, first.reason() + &describe_others(losses)),
+        ])
+    };
+    let mut finding = Finding {
+        keys: Vec::from_iter(cell.map(|cell| cell.answer.key.name().to_owned())),
+        roles: Vec::from_iter(before.role),
+        clients: if now.releases.is_empty() { before.releases } else { now.releases },
+        help: None,
+        ..engine_finding(FileRule::GuaranteeLost, file, span, &details)
+    };
+    if client.is_removed {
+        let service = before.identity.service.escape_debug();
+        finding.message = format!("if {service} still runs, {}", finding.message);
+        finding.help = Some(format!("restore the file of {service}, or add `# ackward: ignore[guarantee-lost] {service} is retired` above this line").into());
+    }
+    let mut shortfall = cell.map(|cell| Shortfall::of_loss(&cell.answer)).unwrap_or_default();
+    if now.identity.rendered.is_some() {
+        shortfall.environments = sorted_unique(now.environments.clone());
+    }
+    report.add(finding, shortfall);
+}
+
+fn describe_doubt(losses: &[Loss<'_>]) -> String {
+    let client @ ChangedClient { before, now, .. } = losses[0].change.client;
+    if !matches!(losses[0].verdict, Verdict::OutsideSource) {
+        let (reason, others) = (losses[0].reason(), describe_others(losses));
+        return format!(
+            "{} may have lost {}: {reason}{others}",
+            describe_client(client),
+            describe_guarantees(losses)
+        );
+    }
+    let added = now.outside_sources.iter().filter(|one| !before.outside_sources.contains(one));
+    let sources = added.map(|reason| Gap::without_consequence(reason)).collect::<Vec<_>>().join("; ");
+    let cause = if sources.is_empty() { "an outside source can now override the value" } else { &sources };
+    let names = sorted_unique(losses.iter().map(|loss| format!("`{}`", loss.change.guarantee.name())));
+    format!(
+        "{} now {} only as written: {cause}",
+        join_and(&names),
+        if names.len() == 1 { "holds" } else { "hold" }
+    )
+}
+
+/// Names the guarantees that the first client has lost.
+fn describe_guarantees(losses: &[Loss<'_>]) -> String {
+    let own = losses.iter().filter(|loss| {
+        ptr::eq(loss.change.client, losses[0].change.client) && loss.is_certain() == losses[0].is_certain()
+    });
+    join_and(&own.map(|loss| format!("`{}`", loss.change.guarantee.name())).collect::<Vec<_>>())
+}
+
+/// Names the further services that a cause affects. Within one service, it counts the further clients or environments.
+fn describe_others(losses: &[Loss<'_>]) -> String {
+    let (first, rows) = (&losses[0].change.client.now, || losses.iter().map(|loss| &loss.change.client.now));
+    let mut others = sorted_unique(
+        rows().map(|row| row.identity.service.clone()).filter(|name| *name != first.identity.service),
+    );
+    if others.len() > MAX_SERVICES {
+        let rest = others.split_off(MAX_SERVICES).len();
+        others.push(pluralize(rest, "more service"));
+    }
+    let clients = sorted_unique(rows().map(|row| (row.id(), row.role))).len() - 1;
+    let environments = sorted_unique(
+        rows().flat_map(|row| &row.environments).filter(|name| !first.environments.contains(name)),
+    )
+    .len();
+    match (others.len(), clients, environments) {
+        (0, 0, 0) => String::new(),
+        (0, 0, _) => format!("; this also affects {}", pluralize(environments, "more environment")),
+        (0, ..) => format!("; this also affects {}", pluralize(clients, "more client")),
+        _ => format!("; this also affects {}", join_and(&others)),
+    }
+}
+
+/// Describes a client and its environment for a message, such as `the producer (service orders, profile prod)`.
+fn describe_client(ChangedClient { before, now, .. }: &ChangedClient) -> String {
+    let container = now.identity.container.as_ref().or(before.identity.container.as_ref());
+    // The settings without a profile take over from a removed profile.
+    let profile =
+        (now.profile.is_empty() && !before.profile.is_empty()).then(|| format!("profile {}", before.profile));
+    let has_failed = now.identity.rendered.as_ref().is_some_and(|own| own.has_failed);
+    let title = if has_failed { before.title() } else { now.title() };
+    let rendered = now
+        .identity
+        .rendered
+        .as_ref()
+        .map(|_| describe_environments(&sorted_unique(now.environments.clone())));
+    let environment = rendered.or_else(|| container.map(|id| id.environment.clone())).or(profile);
+    let environment =
+        environment.filter(|name| title.iter().flat_map(|title| title.split(", ")).all(|part| part != name));
+    let names =
+        title.into_iter().chain(environment).reduce(|title, environment| format!("{title}, {environment}"));
+    let names = names.map(|names| format!(" ({names})")).unwrap_or_default();
+    format!("the {}{names}", before.role.map_or("client", Role::name))
+}
+
+fn describe_release_change(ChangedClient { before, now, .. }: &ChangedClient) -> String {
+    if before.releases == now.releases || now.releases.is_empty() {
+        return String::new();
+    }
+    format!(
+        "; {} replaces {} ({})",
+        now.releases.format_with_library(),
+        before.releases.format_with_library(),
+        now.release_reason
+    )
+}

@@ -1,0 +1,149 @@
+//! Decides whether a change made a guarantee worse. It blocks only if the cause can be shown.
+
+use super::{changed_lines::ChangedLines, guarantee_changes::ChangedClient};
+use crate::{
+    analysis::rule::{
+        ListedGuarantee,
+        deciding_lines::{STREAMS_SWITCH, SettingLine, WeakLine},
+    },
+    kafka::{DeliveryGuarantee, KeyId, key},
+};
+
+/// What a change did to one guarantee of one client.
+#[derive(Clone, Copy)]
+pub(super) enum Verdict<'a> {
+    /// A start-up error already fails the run.
+    FailsToStart,
+    /// This answer was yes and is now no.
+    Lost(&'a ListedGuarantee),
+    /// The change gives the client this weak value, or moves it out of development.
+    WeakValue(&'a ListedGuarantee),
+    /// The change adds a weak override, annotation or key of a framework.
+    WeakLine(&'a WeakLine),
+    /// The line that gave the guarantee is gone, or its value is now unknown.
+    LineRemoved,
+    /// The client's chart or overlay no longer renders.
+    RenderFails,
+    /// The client is new or did not start, so it had nothing to lose.
+    DidNotRun,
+    /// The guarantee still holds as written.
+    OutsideSource,
+    /// An answer got worse, but no line is to blame.
+    Doubt,
+    NoLoss,
+}
+
+/// One guarantee of a changed client. A client that is new or not read has no cell.
+pub(super) struct CellChange<'a> {
+    pub(super) client: &'a ChangedClient,
+    pub(super) guarantee: DeliveryGuarantee,
+    pub(super) old: Option<&'a ListedGuarantee>,
+    pub(super) now: Option<&'a ListedGuarantee>,
+    pub(super) lines: &'a ChangedLines<'a>,
+}
+
+impl<'a> CellChange<'a> {
+    /// Returns the first verdict that applies.
+    pub(super) fn verdict(&self, has_startup_error: bool) -> Verdict<'a> {
+        let ChangedClient { before, now, .. } = self.client;
+        if has_startup_error {
+            return Verdict::FailsToStart;
+        }
+        if let Some(cell) = self.lost_answer() {
+            return Verdict::Lost(cell);
+        }
+        if let Some(cell) = self.added_weak_value() {
+            return Verdict::WeakValue(cell);
+        }
+        if let Some(line) = self.added_weak_line() {
+            return Verdict::WeakLine(line);
+        }
+        if self.own_answers() == [Some(true), None]
+            && now.identity.rendered.as_ref().is_some_and(|own| own.has_failed)
+        {
+            return Verdict::RenderFails;
+        }
+        if self.own_answers() == [Some(true), None] && self.removed_line().is_some() {
+            return Verdict::LineRemoved;
+        }
+        if self.old.is_none() || before.failing_on == before.releases {
+            return Verdict::DidNotRun;
+        }
+        let [proved, written] = [self.answers(|cell| cell), self.answers(ListedGuarantee::as_written)];
+        if is_worse(proved) && written[1] == Some(true) {
+            return Verdict::OutsideSource;
+        }
+        if [proved, written, self.own_answers()].into_iter().any(is_worse) {
+            return Verdict::Doubt;
+        }
+        Verdict::NoLoss
+    }
+
+    /// Returns the old and the current answer of one kind.
+    pub(super) fn answers(&self, kind: fn(&ListedGuarantee) -> &ListedGuarantee) -> [Option<bool>; 2] {
+        [self.old, self.now].map(|cell| kind(cell?).answer.holds)
+    }
+
+    pub(super) fn own_answers(&self) -> [Option<bool>; 2] {
+        self.answers(ListedGuarantee::without_overrides)
+    }
+
+    fn lost_answer(&self) -> Option<&'a ListedGuarantee> {
+        let ChangedClient { before, now, .. } = self.client;
+        let [old, cell] = [self.old?, self.now?].map(ListedGuarantee::without_overrides);
+        // The default of a guessed release proves nothing, so learning the real release loses nothing.
+        let was_guess = before.is_release_assumed
+            && before.releases != now.releases
+            && old.location.is_none()
+            && cell.location.is_none();
+        (self.own_answers() == [Some(true), Some(false)] && !was_guess).then_some(cell)
+    }
+
+    fn added_weak_value(&self) -> Option<&'a ListedGuarantee> {
+        let weak = self.client.other_weak_value(self.guarantee)?;
+        let mut places = self.current_line(weak)?.places();
+        // A client that had the guarantee cannot have had the value, however old its line is.
+        let is_added = self.own_answers()[0] == Some(true)
+            || places.any(|at| self.lines.is_new(at) || self.lines.has_left_development(at));
+        is_added.then_some(weak)
+    }
+
+    fn added_weak_line(&self) -> Option<&'a WeakLine> {
+        let added = self.client.further_weak_lines(self.guarantee);
+        // An old override starts to count once the client reads its name.
+        let reached = || added.iter().find(|line| line.is_override && self.own_answers()[0] == Some(true));
+        added.iter().find(|line| self.lines.is_new(&line.at)).or_else(reached).copied()
+    }
+
+    /// Returns the old line that gave the guarantee, if the change deleted it or made its value unknown.
+    pub(super) fn removed_line(&self) -> Option<&'a SettingLine> {
+        let deciding = self.old?.without_overrides().answer.key.java_or_self();
+        let implying = [key::ACKS, key::ENABLE_IDEMPOTENCE, key::TRANSACTIONAL_ID]
+            .into_iter()
+            .filter(|_| self.guarantee != DeliveryGuarantee::Transactional);
+        let keys = [deciding].into_iter().chain(implying).map(KeyId::name).chain([STREAMS_SWITCH]);
+        keys.filter_map(|key| self.client.before.lines.setting(key)).find(|old| {
+            let is_gone = || old.places().any(|at| self.lines.is_gone(at));
+            self.client.now.lines.setting(old.key).map_or_else(is_gone, |line| {
+                (old.is_known || self.guarantee == DeliveryGuarantee::Transactional)
+                    && !line.is_known
+                    && (is_gone() || line.places().any(|at| self.lines.is_new(at)))
+            })
+        })
+    }
+
+    pub(super) fn current_line(&self, cell: &ListedGuarantee) -> Option<&'a SettingLine> {
+        let all = self
+            .client
+            .now
+            .lines
+            .settings
+            .iter()
+            .filter(|line| line.key == cell.answer.key.java_or_self().name());
+        all.min_by_key(|line| cell.location.as_ref().is_none_or(|(_, span, _)| *span != line.at.span))
+    }
+}
+
+pub(super) fn is_worse(answers: [Option<bool>; 2]) -> bool {
+    matches!(answers, [Some(true), None | Some(false)] | [None, Some(false)])
+}
