@@ -187,6 +187,9 @@ fn add_unread_sources(container: &mut LayeredClient, link: &ModuleLink, base: &A
         ..0,
         below.into_iter().filter(|(applies, _)| *applies).map(|(_, source)| ClientLayer::open(source)),
     );
+    container.layers.extend(link.has_outside_options.then(|| {
+        ClientLayer::open(UnreadSource::outside("JVM options from outside the repository may set properties"))
+    }));
     container.layers.extend(link.has_setting_arguments.then(|| ClientLayer::open(SETTING_ARGUMENTS)));
 }
 

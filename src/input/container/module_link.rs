@@ -62,6 +62,8 @@ pub(crate) struct ModuleLink {
     pub(crate) image_profiles: Option<String>,
     /// Whether an argument may override the variables.
     pub(crate) has_setting_arguments: bool,
+    /// Whether JVM options come from outside the repository, as from a Secret.
+    pub(crate) has_outside_options: bool,
     /// Whether the Dockerfile sets variables that may configure a client.
     pub(crate) has_image_variables: bool,
     /// Whether a volume or the Dockerfile may supply configuration files from the repository.

@@ -109,7 +109,12 @@ impl ContainerSpec {
         link.is_plain_build = link == ModuleLink::default()
             && !self.environment.is_open()
             && JVM_MARKERS.iter().any(|marker| dockerfile.contains(marker));
-        link.has_setting_arguments |= self.has_unknown_options();
+        for options in
+            self.environment.effective_variables().into_iter().filter(|one| has_unknown_options(one))
+        {
+            link.has_outside_options |= options.value.is_none();
+            link.has_setting_arguments |= options.value.is_some();
+        }
         link.modules = modules;
         // A container without an image is a patch for another one.
         link.is_certain = link.modules.len() == 1 && !(self.image.is_empty() && self.build.is_empty());
