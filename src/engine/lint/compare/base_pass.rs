@@ -223,7 +223,7 @@ impl<'a> History<'a> {
         } else {
             FileRequest::new(Arc::new(files), &self.scope.with_roots(paths), &mut NoNotices)?
         };
-        request.lookup.gate = self.request.lookup.gate.clone();
+        request.lookup = request.lookup.as_base_of(&self.request.lookup);
         add_ignored_files(&mut request, changed);
         let context = Context::new(request.inputs.iter(), &request.lookup, self.brokers)?;
         let pass = Pass::new(&request, &context, &mut NoNotices)?;

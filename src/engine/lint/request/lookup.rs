@@ -48,6 +48,8 @@ pub struct Lookup {
     pub(crate) gate: GateOptions,
     /// The rendered files in `file_system`.
     pub(crate) renders: Arc<super::rendering::renders::Renders>,
+    /// For a base revision, the lookup of the current one.
+    successor: Option<Arc<Self>>,
     projects: Arc<Projects>,
     pub(super) detector: Arc<Mutex<Detector>>,
     /// The cached settings of the most recent directory, if they are the same for all its files.
@@ -120,6 +122,7 @@ impl Lookup {
             overrides,
             gate: GateOptions::default(),
             renders: Arc::default(),
+            successor: None,
             roots: Arc::default(),
             exclusions: Arc::new(Gitignore::empty()),
             projects: Arc::new(Projects::new_in(Arc::clone(&file_system), working_dir, config, isolated)?),
@@ -142,6 +145,26 @@ impl Lookup {
     /// Sets the requested paths, which are relative to the working directory.
     pub(crate) fn with_roots(self, paths: &[PathBuf]) -> Self {
         Self { roots: paths.iter().map(|path| normalize_path(self.here.join(path))).collect(), ..self }
+    }
+
+    /// Returns a copy that checks a base revision with the options of the `current` one.
+    pub(crate) fn as_base_of(&self, current: &Self) -> Self {
+        let successor = Some(Arc::new(current.with_separate_notices()));
+        Self { gate: current.gate.clone(), successor, ..self.with_separate_notices() }
+    }
+
+    /// Returns the release that the current revision names, if this one only guesses it from the same dependencies.
+    fn release_named_later(&self, path: &Path, project: &Project) -> Option<Sourced<String>> {
+        let (current, file) = (self.successor.as_ref()?, self.here.join(path));
+        let now = current.projects.of(path).ok()?;
+        let is_guessed = |build: Option<Arc<Detected>>| {
+            build.is_none_or(|build| matches!(build.says, DeclaredRelease::Unclear))
+        };
+        Some(now.settings(path).client).filter(|named| {
+            named.value.trim() != "auto"
+                && is_guessed(self.detect_build(&file, project))
+                && is_guessed(current.detect_build(&file, &now))
+        })
     }
 
     /// Returns a copy for loading single clients again, which renders nothing and keeps its notices to itself.
@@ -228,7 +251,13 @@ impl Lookup {
         for notice in &project.notices {
             self.notify_once(notice, |notice| notices.warning(notice));
         }
-        let settings = self.overrides.apply_to(project.settings(path));
+        let mut settings = project.settings(path);
+        if settings.client.value.trim() == "auto"
+            && let Some(named) = self.release_named_later(path, &project)
+        {
+            settings.client = named;
+        }
+        let settings = self.overrides.apply_to(settings);
         let (clients, client_from) = self.resolve_releases(&settings.client, &project, path, notices)?;
         let role = settings.role.value.map(|role| {
             let because = match &settings.role.by {
