@@ -15,6 +15,7 @@ use super::{
     old_files::OldFiles,
     old_findings::find_old,
     review::Comparison,
+    window_changes::UncheckedWindow,
 };
 use crate::{
     analysis::report::Baseline,
@@ -85,10 +86,17 @@ pub(crate) fn apply(
         [&old].into_iter().chain(&bases).map(|base| OldFiles::new(base, history.git.top().into())).collect();
     let lines = ChangedLines { bases: &files, lookup: &request.lookup };
     let first = first_rows(&pairs, [&old.pass.clients, &pass.clients], &lines);
+    let windows: Vec<_> = pairs
+        .iter()
+        .filter_map(|pair| UncheckedWindow::between(*pair, [&old.pass.fits, &pass.fits]))
+        .collect();
     uncompared.report(request, pass, notices);
     let mut report = LossReport::new(pass);
     report_changes(changed.iter().chain(&removed).chain(&first), &lines, &mut report);
     report_added_values(&weak_values, &old.pass.clients, &compared, &files, &mut report);
+    for window in windows {
+        window.report(&mut report);
+    }
     let notices = report.finish(&files[0]);
     bases.push(old);
     Ok(Comparison { changed, notices, bases })

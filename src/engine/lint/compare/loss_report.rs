@@ -128,6 +128,14 @@ impl<'a> LossReport<'a> {
         self.notices.push(GateNotice { kind, path: path.into(), message });
     }
 
+    /// Adds a `not-checked` finding, unless another client or `--fail-on-unchecked` gave the same one.
+    pub(super) fn add_gap(&mut self, finding: Finding) {
+        let report = &self.pass.run.report;
+        if self.findings.iter().chain(&report.findings).all(|known| known.message != finding.message) {
+            self.findings.push(Finding { clients: report.file(finding.file).clients, ..finding });
+        }
+    }
+
     /// Adds a finding. Unless it has a help, it gets one that shows how to accept the loss.
     pub(super) fn add(&mut self, mut finding: Finding, shortfall: Shortfall) {
         let run = &mut self.pass.run;

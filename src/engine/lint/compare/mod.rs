@@ -16,3 +16,4 @@ mod old_files;
 mod old_findings;
 pub(super) mod review;
 mod verdict;
+mod window_changes;

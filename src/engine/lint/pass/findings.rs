@@ -169,8 +169,7 @@ fn add_window_results(
         ClientViolation { problems, ..ClientViolation::new(violation, client, true) }
     }));
     all.extend(windows.gaps.iter().filter_map(|(client, gap)| {
-        let lacks_timeout = windows.without_timeout.contains(client);
-        let violation = window_gap_violation(*client, gap, lacks_timeout, inventory, lookup)?;
+        let violation = window_gap_violation(*client, gap, inventory, lookup)?;
         Some(ClientViolation::new(violation, *client, true))
     }));
 }

@@ -38,7 +38,7 @@ use crate::{
             empty_selections, gate,
             siblings::{load_siblings, unpaired_producer_notes},
         },
-        window::{SavedWindows, WindowResults},
+        window::{SavedWindows, WindowFits, WindowResults},
     },
     input::document::{ClientMetadata, Document},
     model::classify::{Dialect, Kind},
@@ -107,6 +107,7 @@ pub(crate) struct Pass {
     pub(crate) unread: Vec<(Arc<Task>, ReportedFile)>,
     /// The weak values that no row shows. Empty unless the run has a base revision.
     pub(crate) weak_values: Vec<WeakValue>,
+    pub(crate) fits: WindowFits,
     pub(crate) renders: Arc<Renders>,
     /// Warnings about the globs and profiles of requirements.
     pub(crate) requirement_warnings: Vec<String>,
@@ -137,7 +138,7 @@ impl Pass {
         let mut windows = saved.check(&inventory, request, context);
         let (mut findings, evaluations) =
             findings::collect(&inventory, context, &request.lookup, &mut windows);
-        let WindowResults { gaps, mut errors, sized, .. } = windows;
+        let WindowResults { gaps, mut errors, sized, fits, .. } = windows;
         harmful_fixes::remove_harmful_fixes(&mut findings, &inventory, &context.here);
         let is_piped = |file: &&LoadedFile| matches!(file.task.input.place, InputSource::Given(_));
         let run = Run {
@@ -168,6 +169,7 @@ impl Pass {
             },
             requirement_warnings: Vec::new(),
             evaluations,
+            fits,
             pairing_notes: unpaired_producer_notes(&inventory.files, context),
             skipped,
             errors,

@@ -70,10 +70,7 @@ pub(crate) fn check_requirements_and_gaps(
         evaluation.assumed = assumed_guarantees(&target, &context.options(&file.task), &is_guessed);
     }
     let fails_on_gaps = lookup.gate.fails_on_unchecked || project.fails_on_unchecked();
-    // A comparison with a base revision reports a new timeout that escapes its saved window.
-    let is_failing = |gap: &Gap| fails_on_gaps || lookup.gate.has_base && gap.kind == Gap::UNREAD_TIMEOUT;
-    let has_unread_timeout = || lookup.gate.has_base && file.document.gaps().iter().any(is_failing);
-    if !has_requirements && !fails_on_gaps && !has_unread_timeout() || is_test(file, context) {
+    if !has_requirements && !fails_on_gaps || is_test(file, context) {
         return Vec::new();
     }
     let requirements_of = |part: &Document, identity: &ClientIdentity| {
@@ -117,7 +114,7 @@ pub(crate) fn check_requirements_and_gaps(
                 .map(|(finding, facts)| (finding, Some(Box::new(facts)))),
         );
     }
-    for gap in gaps_outside_tests(file).into_iter().filter(is_failing) {
+    for gap in gaps_outside_tests(file).into_iter().filter(|_| fails_on_gaps) {
         let details = Details::new([(Argument::Fault, gap.reason)]);
         findings.push((engine_finding(FileRule::NotChecked, id, gap.span, &details), None));
     }
@@ -178,12 +175,9 @@ fn select_requirements(
 }
 
 /// Reports a saved window that could not be checked, if `--fail-on-unchecked` applies to its client.
-///
-/// A comparison with a base revision also reports a client that `lacks_timeout`, so that no change can hide the timeout.
 pub(crate) fn window_gap_violation(
     client: ClientId,
     gap: &Gap,
-    lacks_timeout: bool,
     inventory: &Inventory,
     lookup: &Lookup,
 ) -> Option<Violation> {
@@ -194,7 +188,7 @@ pub(crate) fn window_gap_violation(
         ..engine_finding(FileRule::NotChecked, FileId(client.file), None, &details)
     };
     let fails_on_gaps = lookup.gate.fails_on_unchecked || task.applied.project.fails_on_unchecked();
-    (fails_on_gaps || lacks_timeout && lookup.gate.has_base).then_some(Violation {
+    fails_on_gaps.then_some(Violation {
         finding,
         evidence: EvidenceLevel::Observed,
         client: client.part,

@@ -3,12 +3,13 @@
 use std::{
     collections::{BTreeSet, HashSet},
     path::Path,
+    sync::Arc,
 };
 
 use super::{
     broker_maximum,
     error::SizingError,
-    query::Query,
+    fit::{Fit, WindowFits},
     rejection::{Rejected, WindowViolation},
     saved::SavedWindows,
     sizer::Sizer,
@@ -26,13 +27,9 @@ use crate::{
         },
         rules::deployed::DeployedClients,
     },
-    input::document::Gap,
-    kafka::key,
-    txn_window::{advice::Solution, answer::SolveError, inputs::InputName, sources::Origin},
-    workspace::{
-        git::display_path_in,
-        project::{Pipeline, preset::Edition},
-    },
+    input::document::{Document, Gap},
+    txn_window::{answer::SolveError, inputs::InputName, sources::Origin},
+    workspace::{git::display_path_in, project::Pipeline},
 };
 
 /// The results of the saved windows in one pass. File ids are indices into the inventory.
@@ -41,8 +38,7 @@ pub(crate) struct WindowResults {
     pub(crate) violations: Vec<WindowViolation>,
     /// The clients whose window could not be checked.
     pub(crate) gaps: Vec<(ClientId, Gap)>,
-    /// The clients in `gaps` whose timeout the files do not decide.
-    pub(crate) without_timeout: HashSet<ClientId>,
+    pub(crate) fits: WindowFits,
     /// The clients whose broker maximum is saved or defined in the project, so that the default one does not matter.
     pub(crate) with_broker_max: HashSet<ClientId>,
     /// The ids of the clients that have a saved window.
@@ -104,6 +100,7 @@ impl SavedWindows {
         for (located, clients) in self.size(sizer, &producers, &[], |_| true) {
             let Some((_, writer)) = located.writer() else { continue };
             let input = input_at(&writer, request);
+            results.fits.pipelines.insert(located.name.clone());
             match clients {
                 Ok(clients) => {
                     all.extend(clients.into_iter().map(|client| (located.clone(), input.clone(), client)));
@@ -121,38 +118,21 @@ impl SavedWindows {
             };
             let maximum = client.newest().request.sources.get(InputName::BrokerMax);
             results.with_broker_max.extend(maximum.filter(|own| own.origin.is_explicit()).map(|_| id));
-            let gap = |reason: &str| {
-                let reason = format!("pipeline {}: {reason}", located.name);
-                (in_writer, Gap::new("saved-window", "saved windows", reason))
-            };
-            match client
-                .queries
-                .iter()
-                .map(|query| Ok((query, query.solve()?)))
-                .collect::<Result<Vec<_>, _>>()
-            {
-                Ok(solved)
-                    if solved.iter().all(|(query, one)| one.passes() && is_timeout_unknown(query, one)) =>
-                {
-                    results.without_timeout.insert(in_writer);
-                    results.gaps.push(gap(
-                        "the timeout is not known; write it in the client's files, or save it as `timeout`",
-                    ));
-                }
+            let solved = client.queries.iter().map(|query| Ok((query, query.solve()?)));
+            let fit = match solved.collect::<Result<Vec<_>, _>>() {
                 Ok(solved) if solved.iter().all(|(_, solution)| solution.passes()) => {
-                    let unread = solved.iter().find_map(|(_, solution)| solution.answer().unread.first());
-                    let input = unread
-                        .map(|(input, _)| *input)
-                        .or(lacks_poll_interval(client.newest()).then_some(InputName::MaxPollInterval));
-                    results.gaps.extend(
-                        input.map(|input| gap(&format!("the {} is not certain", input.description()))),
-                    );
+                    let part = client.id.map(|id| &inventory.files[id.file].parts()[id.part]);
+                    Fit::of_passing(&solved, part.and_then(Document::client))
                 }
-                Ok(solved) => rejected.push(Rejected::new(located, client, id, solved)),
+                Ok(solved) => {
+                    rejected.push(Rejected::new(located, client, id, solved));
+                    Fit::Rejected
+                }
                 Err(error @ SolveError::Input(_, None | Some(Origin::Project { .. }))) => {
                     results.errors.push((input.clone(), located.error(&error.to_string()).into()));
+                    Fit::Rejected
                 }
-                Err(error @ SolveError::Input(..)) => results.gaps.push(gap(&error.to_string())),
+                Err(error @ SolveError::Input(..)) => Fit::UnknownInput(error.to_string()),
                 Err(SolveError::Missing(..) | SolveError::Unread(_)) => {
                     let missing = client.newest().missing_inputs();
                     let keys: Vec<_> = missing.iter().map(|input| format!("`{input}`")).collect();
@@ -160,9 +140,14 @@ impl SavedWindows {
                     results
                         .violations
                         .extend(WindowViolation::if_proved(located, client, id, &keys, inventory));
-                    results.gaps.push(gap(&format!("[pipeline.transaction] lacks {keys}")));
+                    Fit::UnknownInput(format!("[pipeline.transaction] lacks {keys}"))
                 }
-            }
+            };
+            results.gaps.extend(
+                fit.describe_gap(&located.name)
+                    .map(|reason| (in_writer, Gap::new("saved-window", "saved windows", reason))),
+            );
+            results.fits.clients.insert(Arc::clone(&client.listed.identity), (located.name.clone(), fit));
         }
         // The profiles of one client share their gaps.
         results.gaps.dedup_by(|(one, gap), (other, known)| (one.file, gap) == (other.file, known));
@@ -171,23 +156,6 @@ impl SavedWindows {
         results.violations.extend(rejected.iter().map(|one| one.violation(sizer, &timeouts, inventory)));
         results
     }
-}
-
-/// Whether the files give no timeout, or a file that was not applied may replace it. An outside source does not count.
-fn is_timeout_unknown(query: &Query, solution: &Solution) -> bool {
-    let (answer, timeout) = (solution.answer(), key::TRANSACTION_TIMEOUT_MS.name());
-    let mut layers =
-        query.owner().and_then(|owner| owner.document.client()).into_iter().flat_map(|one| &one.layers);
-    answer.judgement.is_none()
-        || !answer.origin(InputName::Timeout).is_some_and(Origin::is_override)
-            && layers.any(|layer| layer.open_keys.is_some() && layer.is_open_for(timeout))
-}
-
-/// Whether a consumer's poll interval may bound the window but is unknown. Older presets do not report this.
-fn lacks_poll_interval(query: &Query) -> bool {
-    query.owner().is_some_and(|owner| owner.applied.settings.preset.value.includes(Edition::V2026_6))
-        && query.request.sources.get(InputName::MaxPollInterval).is_none()
-        && query.request.notes.iter().any(|note| note.about == Some(InputName::MaxPollInterval))
 }
 
 fn input_at(path: &Path, request: &FileRequest) -> Input {

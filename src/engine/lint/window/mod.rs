@@ -8,6 +8,7 @@ mod edit;
 mod error;
 mod files;
 mod findings;
+mod fit;
 mod flink;
 mod inputs;
 mod job_limits;
@@ -30,6 +31,7 @@ pub use error::SizingError;
 pub use query::answer;
 pub(crate) use {
     check::WindowResults,
+    fit::{Fit, WindowFits},
     pipeline::LocatedPipeline,
     query::Query,
     rejection::WindowViolation,

@@ -7,7 +7,7 @@ use std::{
 };
 
 use super::{
-    gaps::is_reported,
+    gaps::{is_reported, is_timeout},
     listed::{Listed, Roles},
     packages::is_in_project,
     standing::{
@@ -167,6 +167,20 @@ impl<'a> Accounting<'a> {
     ) -> Standing {
         let Searched { file, path, .. } = searched;
         let line = file.document.source().whole_line(evidence.span.start);
+        // A saved window must see each timeout, even if a gap for the whole file or patch already reports it.
+        if let Subject::Setting { key, spelling, value, .. } = &evidence.subject
+            && is_timeout(key)
+            && !self.is_unused_by_framework(evidence, *spelling, searched)
+            && self.listed.uses(file.document.source(), line).is_none()
+        {
+            self.unread_setting(
+                evidence,
+                *spelling,
+                Change { key, value, role: evidence.role },
+                searched,
+                overrides,
+            );
+        }
         match &evidence.subject {
             Subject::Tool(_) | Subject::Override { .. } => UnreadClient,
             Subject::Import => Unused,
@@ -237,7 +251,8 @@ impl<'a> Accounting<'a> {
             _ if at.source.text(at.span).starts_with("CONNECT_") => false,
             Owner::Modules(_) => true,
             Owner::Nobody => is_framework_key,
-            Owner::OtherService | Owner::UnknownName => false,
+            Owner::UnknownName => is_timeout(change.key),
+            Owner::OtherService => false,
         };
         if has_readers
             && is_reported(evidence, file)

@@ -276,7 +276,7 @@ fn library_name(LibraryUse { package, library, .. }: &LibraryUse) -> String {
     }
 }
 
-fn is_timeout(key: &str) -> bool {
+pub(super) fn is_timeout(key: &str) -> bool {
     key == crate::kafka::key::TRANSACTION_TIMEOUT_MS.name()
 }
 

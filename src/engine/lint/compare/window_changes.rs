@@ -1,0 +1,71 @@
+//! Reports the saved windows that a change leaves unchecked. Saving a window asks for proof, so doubt blocks.
+
+use super::loss_report::LossReport;
+use crate::{
+    analysis::rule::{
+        ListedClient,
+        definition::{Argument, FileRule},
+        engine_finding,
+        message::Details,
+    },
+    base::source::Span,
+    engine::lint::window::{Fit, WindowFits},
+    input::client::EvidenceLevel,
+    kafka::{DeliveryGuarantee, Role},
+    workspace::project::preset::Edition,
+};
+
+pub(super) struct UncheckedWindow {
+    /// The override, if there is one, and then the client.
+    places: Vec<(String, Option<Span>)>,
+    reason: String,
+    /// The first preset that reports it.
+    edition: Edition,
+}
+
+impl UncheckedWindow {
+    pub(super) fn between(
+        [before, now]: [&ListedClient; 2],
+        [old, current]: [&WindowFits; 2],
+    ) -> Option<Self> {
+        let (pipeline, was) = old.clients.get(&before.identity)?;
+        if before.role != Some(Role::Producer) || now.evidence == EvidenceLevel::Test {
+            return None;
+        }
+        let (pipeline, fit) = match current.clients.get(&now.identity) {
+            Some((pipeline, fit)) => (pipeline, fit),
+            // Removing the pipeline weakens the gate, and removing the transactions is a loss. Both are reported as such.
+            None if !current.pipelines.contains(pipeline) => return None,
+            None if now.has_guarantee_as_written(DeliveryGuarantee::Transactional) == Some(false) => {
+                return None;
+            }
+            None => (pipeline, &Fit::NotSelected),
+        };
+        let edition = match (was, fit) {
+            (Fit::Overridden(_, old), Fit::Overridden(_, new)) if old == new => return None,
+            (_, Fit::Overridden(..))
+            | (Fit::Fits | Fit::FitsAsWritten(_) | Fit::Rejected, Fit::UnknownTimeout) => Edition::V2026_5,
+            (Fit::Fits | Fit::FitsAsWritten(_), Fit::UnknownInput(_) | Fit::NotSelected) => Edition::V2026_6,
+            _ => return None,
+        };
+        let mut places = vec![(now.path.clone(), now.span)];
+        if let Fit::Overridden(at, _) = fit {
+            places.insert(0, (at.source.name().into(), Some(at.span)));
+        }
+        Some(Self { places, reason: fit.describe_gap(pipeline)?, edition })
+    }
+
+    pub(super) fn report(self, report: &mut LossReport<'_>) {
+        let Some((path, span)) = self.places.iter().find(|(path, _)| report.includes(path, self.edition))
+        else {
+            return;
+        };
+        let Some(file) = report.file(path) else { return };
+        report.add_gap(engine_finding(
+            FileRule::NotChecked,
+            file,
+            *span,
+            &Details::new([(Argument::Fault, self.reason)]),
+        ));
+    }
+}

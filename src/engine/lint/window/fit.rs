@@ -1,0 +1,118 @@
+//! Whether each client is known to fit its saved window.
+
+use std::{
+    collections::{HashMap, HashSet},
+    sync::Arc,
+};
+
+use super::query::Query;
+use crate::{
+    input::{
+        client::{FileSpan, LayeredClient, Override},
+        document::ClientIdentity,
+    },
+    kafka::key,
+    txn_window::{advice::Solution, inputs::InputName, millis::Millis, sources::Origin},
+    workspace::project::preset::Edition,
+};
+
+#[derive(Default)]
+pub(crate) struct WindowFits {
+    /// The names of the pipelines that were checked.
+    pub(crate) pipelines: HashSet<String>,
+    /// The pipeline and the result of each producer.
+    pub(crate) clients: HashMap<Arc<ClientIdentity>, (String, Fit)>,
+}
+
+pub(crate) enum Fit {
+    Fits,
+    /// Only an outside source, or an override that fits, may change this input.
+    FitsAsWritten(InputName),
+    /// A finding or an error gives the reason.
+    Rejected,
+    /// An override may set a timeout that does not fit, or an unknown one.
+    Overridden(FileSpan, Option<Millis>),
+    UnknownTimeout,
+    /// Another input is missing or uncertain, for this reason.
+    UnknownInput(String),
+    /// The pipeline does not select the client.
+    NotSelected,
+}
+
+impl Fit {
+    /// Judges a client whose known inputs pass on every release.
+    pub(super) fn of_passing(solved: &[(&Query, Solution)], client: Option<&LayeredClient>) -> Self {
+        let fits = |line: &Override| {
+            solved.iter().all(|(_, solution)| {
+                line.number
+                    .zip(solution.fitting_range())
+                    .is_some_and(|(own, [from, to])| (from..=to).contains(&Millis::new(own)))
+            })
+        };
+        let overrides = client.into_iter().flat_map(|client| &client.overrides);
+        let unfit = overrides.filter(|line| line.key == key::TRANSACTION_TIMEOUT_MS.name() && !fits(line));
+        if let Some(line) = unfit.min_by_key(|line| line.number.unwrap_or(i64::MAX)) {
+            return Self::Overridden(line.at.clone(), line.number.map(Millis::new));
+        }
+        if solved.iter().all(|(query, solution)| is_timeout_unknown(query, solution)) {
+            return Self::UnknownTimeout;
+        }
+        let unread = solved.iter().find_map(|(_, solution)| Some(solution.answer().unread.first()?.0));
+        let poll =
+            solved.last().filter(|(query, _)| lacks_poll_interval(query)).map(|_| InputName::MaxPollInterval);
+        let sources: Vec<_> = client.into_iter().flat_map(LayeredClient::unread_sources).collect();
+        match unread.or(poll) {
+            None => Self::Fits,
+            Some(input)
+                if !sources.is_empty() && sources.iter().all(|one| one.is_outside || one.is_override) =>
+            {
+                Self::FitsAsWritten(input)
+            }
+            Some(input) => Self::UnknownInput(format!("the {} is not certain", input.description())),
+        }
+    }
+
+    /// Returns the reason why the window was not checked, or `None` if it was.
+    pub(crate) fn describe_gap(&self, pipeline: &str) -> Option<String> {
+        let reason = match self {
+            Self::Fits | Self::Rejected => return None,
+            Self::Overridden(at, Some(timeout)) => format!(
+                "{} may set the timeout to {timeout}, which does not fit",
+                at.source.file_name().escape_debug()
+            ),
+            Self::Overridden(at, None) => {
+                format!("{} may override the timeout", at.source.file_name().escape_debug())
+            }
+            Self::UnknownTimeout => {
+                "the timeout is not known; write it in the client's files, or save it as `timeout`".into()
+            }
+            Self::FitsAsWritten(input) => format!("the {} is not certain", input.description()),
+            Self::UnknownInput(reason) => reason.clone(),
+            Self::NotSelected => {
+                "its file no longer configures this producer; name the producer's file in the pipeline".into()
+            }
+        };
+        Some(format!("pipeline {pipeline}: {reason}"))
+    }
+}
+
+/// Whether the files give no timeout, or a file that was not applied may replace it. An outside source does not count.
+fn is_timeout_unknown(query: &Query, solution: &Solution) -> bool {
+    let (answer, timeout) = (solution.answer(), key::TRANSACTION_TIMEOUT_MS.name());
+    let mut layers =
+        query.owner().and_then(|owner| owner.document.client()).into_iter().flat_map(|one| &one.layers);
+    answer.judgement.is_none()
+        || !answer.origin(InputName::Timeout).is_some_and(Origin::is_override)
+            && layers.any(|layer| {
+                layer.open_keys.is_some()
+                    && layer.is_open_for(timeout)
+                    && layer.open.iter().all(|source| !source.is_override)
+            })
+}
+
+/// Whether a consumer's poll interval may bound the window but is unknown. Older presets do not report this.
+fn lacks_poll_interval(query: &Query) -> bool {
+    query.owner().is_some_and(|owner| owner.applied.settings.preset.value.includes(Edition::V2026_6))
+        && query.request.sources.get(InputName::MaxPollInterval).is_none()
+        && query.request.notes.iter().any(|note| note.about == Some(InputName::MaxPollInterval))
+}
