@@ -89,6 +89,8 @@ pub(crate) struct ListedClient {
     pub(crate) lines: DecidingLines,
     /// Whether a producer's retry can write a record twice. `None` if that is unknown.
     pub(crate) duplicates_on_retry: Option<bool>,
+    /// The value of `auto.offset.reset` as written.
+    pub(crate) offset_reset: Option<String>,
     /// Whether the client has a transactional id, but no saved window.
     pub(crate) needs_window: bool,
     /// The transaction timeout as written, in milliseconds, on the newest release.
@@ -162,6 +164,7 @@ impl ListedClient {
             declared: DeclaredFacts::default(),
             lines: DecidingLines::default(),
             duplicates_on_retry: None,
+            offset_reset: None,
             needs_window: false,
             transaction_timeout: None,
             unread: None,
@@ -379,6 +382,10 @@ impl<'a> ResolvablePart<'a> {
             new.lines = DecidingLines::of(client);
             new.settings_hash = Some(sum);
             new.failing_on = release_if_failing(client);
+            let reset = |client: &ResolvedClient<'_>| {
+                client.effective.setting(key::AUTO_OFFSET_RESET).map(Setting::display_value)
+            };
+            new.offset_reset = written.as_ref().map_or_else(|| reset(client), reset);
             new.group = group.map(Setting::display_value);
             new.duplicates_on_retry = client.effective.guarantees.duplicates_on_retry;
             (new.needs_window, new.transaction_timeout) =

@@ -10,7 +10,7 @@ use super::{
     blame::report_changes,
     changed_lines::ChangedLines,
     client_pairs::pair_revisions,
-    guarantee_changes::{ChangedClient, compare, first_rows},
+    guarantee_changes::{ChangedClient, compare, first_rows, moves_to_latest},
     loss_report::LossReport,
     old_files::OldFiles,
     old_findings::find_old,
@@ -26,6 +26,7 @@ use crate::{
         pass::run::{Pass, Run},
         request::{brokers::Brokers, file_request::FileRequest, scope::Scope},
     },
+    workspace::project::preset::Edition,
 };
 
 /// Suppresses the findings that the base revision has too, and reports lost guarantees.
@@ -90,12 +91,21 @@ pub(crate) fn apply(
         .iter()
         .filter_map(|pair| UncheckedWindow::between(*pair, [&old.pass.fits, &pass.fits]))
         .collect();
+    let resets: BTreeSet<_> =
+        pairs.iter().filter(|pair| moves_to_latest(**pair)).map(|[_, now]| now.path.clone()).collect();
     uncompared.report(request, pass, notices);
     let mut report = LossReport::new(pass);
     report_changes(changed.iter().chain(&removed).chain(&first), &lines, &mut report);
     report_added_values(&weak_values, &old.pass.clients, &compared, &files, &mut report);
     for window in windows {
         window.report(&mut report);
+    }
+    for path in resets {
+        if report.includes(&path, Edition::V2026_6) {
+            let message =
+                "auto.offset.reset is now latest, so a group without offsets skips the waiting records";
+            report.notice("offset-reset", &path, message.into());
+        }
     }
     let notices = report.finish(&files[0]);
     bases.push(old);

@@ -65,7 +65,12 @@ impl ChangedClient {
     }
 
     fn may_have_held(&self, guarantee: DeliveryGuarantee) -> bool {
-        self.before.cell(guarantee).is_none_or(|old| old.without_overrides().answer.holds != Some(false))
+        self.before.cell(guarantee).is_none_or(|old| {
+            // The files in a jar outside the project may have replaced a default.
+            let is_default_only =
+                old.answer.holds.is_none() && old.weak_value().is_none() && !self.before.lines.has_code;
+            old.without_overrides().answer.holds != Some(false) || is_default_only
+        })
     }
 
     /// Returns the client's weak value, unless it had the same one or already lacked the guarantee.
@@ -192,4 +197,14 @@ pub(super) fn first_rows(
             ..ChangedClient::new(row, row)
         })
         .collect()
+}
+
+/// Whether a consumer without a committed offset now skips the waiting records. Libraries have several names for each policy.
+pub(super) fn moves_to_latest([before, now]: [&ListedClient; 2]) -> bool {
+    let is_any = |row: &ListedClient, names: &[&str]| {
+        row.offset_reset.as_deref().is_some_and(|own| names.contains(&own))
+    };
+    now.evidence != EvidenceLevel::Test
+        && is_any(before, &["earliest", "smallest", "beginning", "none", "error"])
+        && is_any(now, &["latest", "largest", "end"])
 }
