@@ -32,6 +32,7 @@
       |tox\.ini|go\.mod|Directory\.Packages\.props|[^/]*\.csproj
       |[^/]*\.fsproj
     )$
+  stages: [pre-commit, pre-merge-commit, manual]
   require_serial: true
   minimum_pre_commit_version: '3.2.0'
 
@@ -42,6 +43,7 @@
   language: rust
   types: [text]
   files: *files
+  stages: [pre-commit, pre-merge-commit, manual]
   require_serial: true
   minimum_pre_commit_version: '3.2.0'
 
@@ -52,5 +54,6 @@
   language: system
   types: [text]
   files: *files
+  stages: [pre-commit, pre-merge-commit, manual]
   require_serial: true
   minimum_pre_commit_version: '3.2.0'

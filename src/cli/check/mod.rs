@@ -25,6 +25,7 @@ use crate::{
     engine::lint::{Check, Detail, GateOptions, Notices, Overrides, Purpose},
     input::document::Host,
     render::check::Format,
+    workspace::git::Git,
     workspace::rendering::Renderer,
 };
 
@@ -58,6 +59,7 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
         diff_base: args.known.diff_base.clone().map(base_of_pre_commit),
         baselines: (&args.known).into(),
     };
+    verify_pushed_commit(&check, terminal)?;
     let (mut run, mut result) = check.run_with_gate_options(gate_options(args, &targets), terminal)?;
     if run.piped.as_ref().is_some_and(|piped| Host::of(piped) == Some(Host::Log)) {
         run.piped = None;
@@ -90,6 +92,22 @@ fn base_of_pre_commit(revision: String) -> String {
     let from =
         std::env::var("PRE_COMMIT_FROM_REF").ok().filter(|from| revision == "HEAD" && !from.is_empty());
     from.unwrap_or(revision)
+}
+
+/// Refuses to pass a push on files other than those of the pushed commit.
+fn verify_pushed_commit(check: &Check, terminal: &mut Terminal) -> Result<(), CliError> {
+    if std::env::var_os("PRE_COMMIT_REMOTE_NAME").is_none() {
+        return Ok(());
+    }
+    let Ok(pushed) = std::env::var("PRE_COMMIT_TO_REF") else {
+        terminal
+            .notice("this push has no base, so its commits were not compared; run plain `ackward` on them");
+        return Ok(());
+    };
+    if Git::at(&check.scope.here).is_ok_and(|git| git.has_staged(&pushed)) {
+        return Ok(());
+    }
+    Err(CliError::Unread("the pre-push stage supports only the commit that is checked out; check out the pushed branch, with no staged changes".into()))
 }
 
 fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {

@@ -91,6 +91,11 @@ impl Git {
             .map(|commit| trimmed_output(&commit))
     }
 
+    /// Whether the index has exactly the files of `commit`.
+    pub(crate) fn has_staged(&self, commit: &str) -> bool {
+        run_git(&self.root, ["diff-index", "--cached", "--quiet", "--end-of-options", commit, "--"]).is_ok()
+    }
+
     /// Returns the path and pinned commit of each submodule in `commit`.
     pub(crate) fn submodules(&self, commit: &str) -> Result<Vec<(String, String)>, GitError> {
         let listing = run_git(&self.root, ["ls-tree", "-r", "-d", "-z", "--full-tree", commit])?;
