@@ -1,6 +1,7 @@
 //! Tests of the `guarantees` command, of requirements, and of guarantees lost since the diff base.
 
 mod base_revision;
+mod blame;
 mod build_releases;
 mod caveats;
 mod changes;

@@ -1,0 +1,172 @@
+//! The hook blocks only what it can show, with one finding at the line that changed.
+
+use crate::project::{Project, Run};
+
+const HOOK: &str = "check --tracked --diff-base HEAD";
+const CLIENT: (&str, &str) = ("ackward.toml", "client = '3.9.1'\n");
+const SPRING: &str = "src/main/resources/application.properties";
+const PRODUCER: &str = "bootstrap.servers=k:9092\nlinger.ms=5\n";
+const CONSUMER: &str = "spring.kafka.consumer.group-id=a\n";
+const COMMITTED: &str = "spring.kafka.consumer.isolation-level=read_committed\n";
+
+fn staged(before: &[(&str, &str)], after: &[(&str, &str)]) -> Project {
+    let project = Project::with(before);
+    project.commit();
+    for (path, text) in after {
+        project.write(path, text);
+    }
+    project.git(&["add", "."]);
+    project
+}
+
+/// Returns the hook's warnings and errors as `rule file:line`, and then the kinds of its notices.
+fn outcome(before: &[(&str, &str)], after: &[(&str, &str)]) -> String {
+    let report = staged(before, after).json(HOOK);
+    let findings =
+        report["findings"].as_array().unwrap().iter().filter(|one| one["severity"] != "info").map(|one| {
+            format!(
+                "{} {}:{}",
+                one["rule"],
+                one["path"].as_str().unwrap().rsplit('/').next().unwrap(),
+                one["line"]
+            )
+        });
+    let notices = report["notices"].as_array().into_iter().flatten().map(|one| one["kind"].to_string());
+    findings.chain(notices).collect::<Vec<_>>().join(", ").replace('"', "")
+}
+
+fn edit(path: &str, before: &str, after: &str) -> String {
+    outcome(&[CLIENT, (path, before)], &[(path, after)])
+}
+
+fn java(statements: &str) -> String {
+    format!(
+        "import org.apache.kafka.clients.producer.*;\nclass A {{ Object open() {{ var p = new java.util.Properties();\np.put(\"bootstrap.servers\", \"k:1\");\n{statements}\nreturn new KafkaProducer<>(p, a, b); }} }}\n"
+    )
+}
+
+#[test]
+fn a_startup_error_is_the_only_finding_unless_it_is_ignored() {
+    let (path, broken) =
+        ("producer.properties", "bootstrap.servers=k:9092\nlinger.ms=soon\nenable.idempotence=false\n");
+    assert_eq!(edit(path, PRODUCER, broken), "value-not-a-number producer.properties:2");
+    let config = ("ackward.toml", "client = '3.9.1'\nignore = ['value-not-a-number']\n");
+    assert!(
+        outcome(&[config, (path, PRODUCER)], &[(path, broken)])
+            .starts_with("guarantee-lost producer.properties:3")
+    );
+}
+
+#[test]
+fn an_override_does_not_hide_a_loss() {
+    let job = ("job.nomad", "env {\n  SPRING_KAFKA_CONSUMER_ISOLATION_LEVEL = \"${var.level}\"\n}\n");
+    let strong = format!("{COMMITTED}{CONSUMER}");
+    assert_eq!(
+        outcome(&[CLIENT, job, (SPRING, &strong)], &[(SPRING, CONSUMER)]),
+        "guarantee-lost application.properties:1"
+    );
+    assert_eq!(outcome(&[CLIENT, (SPRING, &strong)], &[job]), "guarantee-in-doubt");
+}
+
+#[test]
+fn a_weak_value_that_gives_old_settings_their_first_row_blocks() {
+    let before = [CLIENT, ("application.properties", "server.port=1\n"), ("orders.properties", CONSUMER)];
+    let weak = "spring.kafka.producer.properties.enable.idempotence=false\n";
+    assert_eq!(
+        outcome(&before, &[("application.properties", weak)]),
+        "guarantee-lost application.properties:1"
+    );
+    assert_eq!(outcome(&before, &[("billing.properties", weak)]), "");
+    let address = "bootstrap.servers=k:9092\n";
+    assert_eq!(
+        edit("kafka.properties", address, &format!("{address}enable.idempotence=false\n")),
+        "guarantee-lost kafka.properties:2"
+    );
+}
+
+#[test]
+fn making_the_deciding_value_unknown_blocks() {
+    let strong = format!("{CONSUMER}{COMMITTED}");
+    assert_eq!(
+        edit(SPRING, &strong, &strong.replace("read_committed", "${LEVEL}")),
+        "guarantee-lost application.properties:2"
+    );
+}
+
+#[test]
+fn a_client_that_did_not_start_loses_nothing() {
+    let [broken, repaired] = ["1", "\"1\""]
+        .map(|acks| java(&format!("p.put(\"enable.idempotence\", false);\np.put(\"acks\", {acks});")));
+    assert_eq!(edit("A.java", &broken, &repaired), "");
+}
+
+#[test]
+fn doubt_is_a_notice_that_older_presets_turn_into_a_finding() {
+    let [known, unknown] =
+        ["", "Library.adjust(p);"].map(|call| java(&format!("p.put(\"acks\", \"all\");\n{call}")));
+    assert_eq!(edit("A.java", &known, &unknown), "guarantee-in-doubt");
+    assert_eq!(edit("A.java", &unknown, &known), "guarantee-in-doubt");
+    let old = ("ackward.toml", "preset = '2026.5'\nclient = '3.9.1'\n");
+    assert!(
+        outcome(&[old, ("A.java", &known)], &[("A.java", &unknown)]).starts_with("guarantee-lost A.java")
+    );
+}
+
+#[test]
+fn a_line_that_a_shared_file_loses_is_one_finding() {
+    let shared = format!("{COMMITTED}server.port=1\n");
+    let before = [
+        CLIENT,
+        ("application.properties", &shared),
+        ("orders.properties", CONSUMER),
+        ("stock.properties", CONSUMER),
+    ];
+    let after = [("application.properties", "server.port=1\n")];
+    assert_eq!(outcome(&before, &after), "guarantee-lost application.properties:1");
+    let message = staged(&before, &after).json(HOOK)["findings"][0]["message"].to_string();
+    assert!(message.contains("orders") && message.contains("also affects stock"), "{message}");
+}
+
+#[test]
+fn naming_the_release_passes_but_changing_it_blocks() {
+    for release in ["2.8.2", "3.0.0"] {
+        let (config, file) = (format!("client = '{release}'\n"), ("producer.properties", PRODUCER));
+        assert_eq!(outcome(&[("ackward.toml", ""), file], &[("ackward.toml", &config)]), "");
+        assert!(outcome(&[CLIENT, file], &[("ackward.toml", &config)]).contains("guarantee-lost"));
+    }
+}
+
+#[test]
+fn a_move_to_latest_is_a_notice() {
+    let earliest = format!("{CONSUMER}spring.kafka.consumer.auto-offset-reset=earliest\n");
+    assert_eq!(edit(SPRING, &earliest, CONSUMER), "offset-reset");
+    assert_eq!(edit(SPRING, CONSUMER, &earliest), "");
+}
+
+#[test]
+fn a_saved_window_stays_checked() {
+    let config = format!(
+        "client = '3.9.1'\n[[pipeline]]\nname = 'a'\nproducer = '{SPRING}'\n[pipeline.transaction]\ncommit-interval = '30s'\ncommit-latency = '12s'\nrestart = '180s'\nvisibility = '480s'\n"
+    );
+    let settings = "spring.kafka.producer.transaction-id-prefix=${HOST}-a\nspring.kafka.producer.properties.transaction.timeout.ms=450000\n";
+    let script =
+        |millis: u32| format!("export SPRING_KAFKA_PRODUCER_PROPERTIES_TRANSACTION_TIMEOUT_MS={millis}\n");
+    let before = [("ackward.toml", &*config), (SPRING, settings), ("run.sh", &script(450_000))];
+    assert_eq!(outcome(&before, &[("run.sh", &script(460_000))]), "");
+    assert_eq!(outcome(&before, &[("run.sh", &script(30_000))]), "not-checked run.sh:1");
+    assert!(
+        outcome(&before, &[("ackward.toml", &config.replace("restart = '180s'\n", ""))])
+            .starts_with("not-checked")
+    );
+}
+
+#[test]
+fn a_push_of_another_commit_is_refused() {
+    let project = staged(&[CLIENT], &[("producer.properties", PRODUCER)]);
+    project.commit();
+    for (pushed, status) in [("HEAD", 0), ("HEAD~1", 2)] {
+        let mut command = project.command(&HOOK.split(' ').collect::<Vec<_>>());
+        command.envs([("PRE_COMMIT_REMOTE_NAME", "origin"), ("PRE_COMMIT_TO_REF", pushed)]);
+        assert_eq!(Run::of(&mut command, b"").status, status);
+    }
+}
