@@ -95,8 +95,7 @@ fn making_the_deciding_value_unknown_blocks() {
 
 #[test]
 fn a_client_that_did_not_start_loses_nothing() {
-    let [broken, repaired] = ["1", "\"1\""]
-        .map(|acks| java(&format!("p.put(\"enable.idempotence\", false);\np.put(\"acks\", {acks});")));
+    let [broken, repaired] = ["1", "\"1\""].map(|acks| java(&format!("p.put(\"acks\", {acks});")));
     assert_eq!(edit("A.java", &broken, &repaired), "");
 }
 

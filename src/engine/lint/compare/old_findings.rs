@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use super::base_pass::BasePass;
 use crate::{
     analysis::{
-        finding::{Finding, Severity},
+        finding::{Finding, Outcome, Severity},
         report::match_in_place,
         rule::ListedClient,
     },
@@ -37,9 +37,26 @@ pub(super) fn find_old(
     let findings = now.run.report.findings.iter().zip(matches);
     findings
         .map(|(finding, matched)| {
-            matched.is_some() || subject(now, finding).is_some_and(|subject| moved.take(finding, subject))
+            matched.is_some()
+                || was_hidden_by_type(finding, now, &old.pass)
+                || subject(now, finding).is_some_and(|subject| moved.take(finding, subject))
         })
         .collect()
+}
+
+/// Whether the change only repaired the quotes of a line that kept its client from starting. Its value is then old.
+fn was_hidden_by_type(finding: &Finding, now: &Pass, old: &Pass) -> bool {
+    let line = |finding: &Finding, pass: &Pass| {
+        let source = pass.run.report.file(finding.file).source();
+        Some(format!("{}:{}", source.name(), source.text(source.whole_line(finding.span?.start)).trim()))
+    };
+    let Some(own) = line(finding, now).filter(|_| finding.outcome == Outcome::WeakerGuarantee) else {
+        return false;
+    };
+    let failures = old.run.report.findings.iter().filter(|one| one.outcome == Outcome::RefusesToStart);
+    failures
+        .filter_map(|one| line(one, old))
+        .any(|text| text != own && text.replace('"', "") == own.replace('"', ""))
 }
 
 fn subject<'a>(pass: &'a Pass, finding: &Finding) -> Option<&'a Subject> {
