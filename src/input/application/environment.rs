@@ -22,6 +22,7 @@ use crate::input::{
 };
 use crate::{
     base::source::Source,
+    base::stage::names_early_stage,
     input::layout::{MAIN_RESOURCES, MAIN_SOURCES},
 };
 
@@ -220,24 +221,38 @@ fn in_container(
     let Application { layout, framework, versions, .. } = base;
     let variables: Vec<LayerSetting> = container.settings().cloned().collect();
     let variable = profile_variable(framework.host(), &variables);
-    let chosen = link
-        .argument_profiles
+    let from_image = link
+        .image_argument_profiles
         .as_deref()
-        .or_else(|| link.image_profiles.as_deref().filter(|_| variable.is_none()));
+        .or(link.image_profiles.as_deref().filter(|_| variable.is_none()));
+    // A Dockerfile may add an environment to check, but must not take the container out of a requirement.
+    let choices = match (link.argument_profiles.as_deref(), from_image) {
+        (None, Some(names))
+            if variable.is_some()
+                || link.may_lack_image_profiles
+                || names.split(',').any(names_early_stage) =>
+        {
+            vec![None, Some(names)]
+        }
+        (own, from_image) => vec![own.or(from_image)],
+    };
     let is_unknown =
         |variable: &LayerSetting| variable.key.contains("PROFILE") && known_text(variable).is_none();
-    let is_deployed = chosen.map_or_else(
-        || {
-            !variables.iter().any(is_unknown)
-                && variable.is_none_or(|variable| known_text(variable).is_some())
-        },
-        |names| !names.is_empty(),
-    );
-    let chosen = chosen.filter(|_| is_deployed).map(split_list);
-    let requested = files.project().profiles().filter(|_| !is_deployed || variable.is_none());
-    let profiles = chosen.as_deref().or(requested);
-    let context = LaunchContext { files, layout, versions, profiles, variables: &variables, is_deployed };
-    let scenarios = launch(*framework, &context).into_iter().map(|environment| Scenario {
+    let environments = choices.into_iter().flat_map(|chosen| {
+        let is_deployed = chosen.map_or_else(
+            || {
+                !variables.iter().any(is_unknown)
+                    && variable.is_none_or(|variable| known_text(variable).is_some())
+            },
+            |names| !names.is_empty(),
+        );
+        let chosen = chosen.filter(|_| is_deployed).map(split_list);
+        let requested = files.project().profiles().filter(|_| !is_deployed || variable.is_none());
+        let profiles = chosen.as_deref().or(requested);
+        let context = LaunchContext { files, layout, versions, profiles, variables: &variables, is_deployed };
+        launch(*framework, &context)
+    });
+    let scenarios = environments.map(|environment| Scenario {
         environment,
         versions: Arc::clone(versions),
         unread: container.open_layers().collect(),

@@ -60,6 +60,10 @@ pub(crate) struct ModuleLink {
     pub(crate) argument_profiles: Option<String>,
     /// The profiles that the Dockerfile selects, unless a variable does. Empty if they are unknown.
     pub(crate) image_profiles: Option<String>,
+    /// The profiles that an argument in the Dockerfile selects. They take precedence over variables.
+    pub(crate) image_argument_profiles: Option<String>,
+    /// Whether a later stage or the container may replace the line of the Dockerfile that selects profiles.
+    pub(crate) may_lack_image_profiles: bool,
     /// Whether an argument may override the variables.
     pub(crate) has_setting_arguments: bool,
     /// Whether JVM options come from outside the repository, as from a Secret.
@@ -86,6 +90,10 @@ impl ModuleLink {
         for line in text.replace("\\\r\n", " ").replace("\\\n", " ").lines() {
             let Some((instruction, rest)) = line.trim().split_once(' ') else { continue };
             match &*instruction.to_ascii_uppercase() {
+                "FROM" => {
+                    self.may_lack_image_profiles |=
+                        self.argument_profiles.is_some() || self.image_profiles.is_some()
+                }
                 "CMD" | "ENTRYPOINT" => self.read_arguments(rest),
                 "ADD" | "COPY" if !rest.contains(MAIN_RESOURCES) => {
                     self.has_other_files |= words(rest).any(is_application_file);

@@ -94,6 +94,10 @@ impl ContainerSpec {
         if self.build.is_empty() {
             self.read_dockerfiles_of(&modules, &mut link, neighbours);
         }
+        link.image_argument_profiles = link.argument_profiles.take();
+        let replaces_arguments =
+            !self.command.is_empty() || self.environment.variables().any(|one| one.name.contains("_OPT"));
+        link.may_lack_image_profiles |= replaces_arguments && link.image_argument_profiles.is_some();
         link.read_volumes(&self.volumes, &self.mounted, &self.unread_mounts);
         for text in self.texts() {
             link.read_arguments(text);
