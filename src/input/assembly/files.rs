@@ -195,6 +195,12 @@ pub(crate) struct Files {
     cached_bytes: AtomicUsize,
 }
 
+impl std::fmt::Debug for Files {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.debug_struct("Files").finish_non_exhaustive()
+    }
+}
+
 impl Files {
     pub(crate) fn new(
         file_system: Arc<dyn FileSystem>,

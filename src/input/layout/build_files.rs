@@ -11,7 +11,7 @@ use crate::{base::source::file_name, input::assembly::Files};
 
 /// The build files in one directory. They are empty if the directory has none.
 pub(crate) struct BuildFiles {
-    pub(super) pom: Option<Pom>,
+    pub(super) pom: Option<Arc<Pom>>,
     /// Whether there is a POM that cannot be parsed.
     pub(super) has_invalid_pom: bool,
     pub(super) gradle: GradleScript,
@@ -28,7 +28,7 @@ impl BuildFiles {
             let script = names.find_map(|name| read_text(directory, name, files));
             Self {
                 has_invalid_pom: matches!(pom, Some(None)),
-                pom: pom.flatten(),
+                pom: pom.flatten().map(Arc::new),
                 gradle: script.map(|text| GradleScript::parse(&text)).unwrap_or_default(),
             }
         })
@@ -36,8 +36,11 @@ impl BuildFiles {
 
     /// Whether the module applies one of these plugins. They are Maven artifact ids or Gradle plugin ids.
     pub(crate) fn has_plugin(&self, names: &[&str]) -> bool {
-        let maven =
-            self.pom.iter().flat_map(|pom| pom.profiles.iter().chain([pom])).flat_map(|part| &part.plugins);
+        let maven = self
+            .pom
+            .iter()
+            .flat_map(|pom| pom.profiles.iter().chain([&**pom]))
+            .flat_map(|part| &part.plugins);
         let gradle = self.gradle.plugins.iter().filter(|(projects, _)| *projects == Projects::Own);
         maven.chain(gradle.map(|(_, id)| id)).any(|plugin| names.contains(&plugin.as_str()))
     }

@@ -7,8 +7,12 @@ use std::{
 };
 
 use super::{
-    build_files::BuildFiles, dependency::Dependency, gradle_dependencies, jvm_modules::modules_named,
-    maven_dependencies,
+    build_files::BuildFiles,
+    dependency::Dependency,
+    gradle_dependencies,
+    jvm_modules::modules_named,
+    maven_project::{MavenProject, modules_with},
+    names::POM,
 };
 use crate::{base::source::file_name, input::assembly::Files};
 
@@ -29,7 +33,7 @@ impl Dependencies {
     pub(crate) fn direct(module: &Path, files: &Files) -> Arc<Self> {
         struct Direct(Arc<Dependencies>);
         let collect = || {
-            let (mut libraries, has_outside_parent) = maven_dependencies::declared(module, files);
+            let (mut libraries, has_outside_parent) = declared_in_pom(module, files);
             libraries.extend(gradle_dependencies::declared(module, files));
             Direct(Arc::new(Self { libraries, modules: Vec::new(), has_outside_parent }))
         };
@@ -95,23 +99,32 @@ fn providers(dependency: &Dependency, user: &Path, files: &Files) -> Vec<PathBuf
             .map(|name| modules_named(name, user, files))
             .find(|found| !found.is_empty())
             .unwrap_or_default(),
-        Dependency::Library { group, artifact }
-            if !dependency.is_well_known()
-                && !artifact.contains(['/', '\\'])
-                && !artifact.starts_with('.') =>
-        {
-            let is_in_group = |module: &PathBuf| {
-                let build = BuildFiles::of(module, files);
-                module != user
-                    && build.pom.as_ref().is_some_and(|pom| {
-                        group.contains("${")
-                            || pom.effective_group().is_some_and(|own| own == group || own.contains("${"))
-                    })
-            };
-            // Without a repository or a parent build, only the neighbouring directories can be found.
-            let neighbour = files.ancestors(user).skip(1).map(|above| above.join(artifact)).find(is_in_group);
-            modules_named(artifact, user, files).into_iter().filter(is_in_group).chain(neighbour).collect()
+        Dependency::Library { group, artifact } if !dependency.is_well_known() => {
+            modules_with(group, artifact, user, files)
         }
         _ => Vec::new(),
     }
+}
+
+/// Returns a POM's dependencies in all profiles, and whether it has a parent outside the project other than Spring's.
+fn declared_in_pom(module: &Path, files: &Files) -> (Vec<Dependency>, bool) {
+    let Some(project) = MavenProject::read(&module.join(POM), files) else {
+        let invalid =
+            BuildFiles::of(module, files).has_invalid_pom.then(|| Dependency::Unresolved(POM.into()));
+        return (Vec::from_iter(invalid), false);
+    };
+    let parts = project.chain.iter().flat_map(|pom| iter::once(&**pom).chain(&pom.profiles));
+    let libraries = parts.flat_map(|part| &part.dependencies).filter(|one| !one.is_test).map(|one| {
+        let in_profile = || project.with_each_profile().find_map(|variant| variant.expand(&one.artifact));
+        match project.expand(&one.artifact).or_else(in_profile) {
+            Some(artifact) => Dependency::Library { group: one.group.clone(), artifact },
+            None => Dependency::Unresolved(one.artifact.clone()),
+        }
+    });
+    (
+        libraries.collect(),
+        project
+            .external_parent()
+            .is_some_and(|(_, parent)| !parent.group.starts_with("org.springframework.")),
+    )
 }

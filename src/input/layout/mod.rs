@@ -6,9 +6,9 @@
 //! | Which module, program and build is a file in? | `modules`, `jvm_modules` |
 //! | What kind of file is it? | `file_type` |
 //! | Is a file a test? | `source_set`, `test_paths` |
-//! | What does a module depend on? | `dependencies`, from `maven_dependencies` and `gradle_dependencies` |
+//! | What does a module depend on? | `dependencies`, from `maven_project` and `gradle_dependencies` |
 //!
-//! `pom`, `catalog`, `script` and `statements` parse build files. Release detection uses them too.
+//! `pom`, `catalog`, `script` and `statements` parse build files. Release detection adds only the choice of versions.
 
 mod artifact;
 mod build_files;
@@ -19,7 +19,7 @@ mod file_type;
 mod gradle_dependencies;
 mod gradle_script;
 mod jvm_modules;
-mod maven_dependencies;
+mod maven_project;
 mod modules;
 mod names;
 mod pom;
@@ -39,6 +39,7 @@ pub(crate) use file_type::{
     FileType, STDIN, can_configure_client, has_dedicated_reader, is_candidate, is_properties, is_source_code,
 };
 pub(crate) use jvm_modules::JvmModules;
+pub(crate) use maven_project::{ExpandedPomValue, MavenProject};
 pub(crate) use modules::{
     build_root, deployed_module, has_build_file, is_runnable, is_source_tree, module_of, search_root,
     source_root,

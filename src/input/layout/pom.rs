@@ -138,7 +138,7 @@ impl Pom {
                 .map(|node| (node.tag_name().name().to_owned(), element_text(node)))
                 .collect(),
             dependencies: without_duplicates(dependencies(Some(profile))),
-            managed: dependencies(child(profile, "dependencyManagement")),
+            managed: without_duplicates(dependencies(child(profile, "dependencyManagement"))),
             plugins: child(profile, "build")
                 .and_then(|build| child(build, "plugins"))
                 .into_iter()

@@ -8,8 +8,6 @@ use std::{
 use super::{Detector, bindings::declarations_for};
 use crate::{
     base::vfs::{FileSystem, Memory},
-    input::assembly::{Files, NoProject},
-    input::reader,
     input::spring::stream_binders,
 };
 
@@ -18,37 +16,31 @@ use crate::{
 ///
 /// This needs no knowledge of how one build file refers to another.
 pub(crate) struct BuildFileDependents {
-    actual: Readers,
-    emptied: Readers,
-}
-
-struct Readers {
-    jvm: Detector,
-    manifests: Files,
+    actual: Detector,
+    emptied: Detector,
 }
 
 impl BuildFileDependents {
     /// Prepares the comparison for `build_files`, whose paths must be absolute.
     pub(crate) fn of(build_files: &[PathBuf], file_system: &Arc<dyn FileSystem>) -> Self {
-        let readers = |file_system: Arc<dyn FileSystem>| Readers {
-            jvm: Detector::in_file_system(Arc::clone(&file_system)),
-            manifests: Files::new(file_system, Path::new(""), Arc::new(NoProject), reader::read),
-        };
         let mut emptied = Memory::over(Arc::clone(file_system));
         for path in build_files {
             emptied.insert(path, "");
         }
-        Self { actual: readers(Arc::clone(file_system)), emptied: readers(Arc::new(emptied)) }
+        Self {
+            actual: Detector::in_file_system(Arc::clone(file_system)),
+            emptied: Detector::in_file_system(Arc::new(emptied)),
+        }
     }
 
     /// Whether the build files affect the clients in a directory. `top` is the root of its project.
     pub(crate) fn contains(&mut self, directory: &Path, top: &Path) -> bool {
-        let [actual, emptied] = [&mut self.actual, &mut self.emptied].map(|Readers { jvm, manifests }| {
+        let [actual, emptied] = [&mut self.actual, &mut self.emptied].map(|jvm| {
             (
                 jvm.search_ancestors(directory, top),
                 jvm.frameworks(directory, top),
-                stream_binders(directory, manifests),
-                declarations_for(directory, manifests),
+                stream_binders(directory, &jvm.files.layout),
+                declarations_for(directory, &jvm.files.layout),
             )
         });
         actual != emptied

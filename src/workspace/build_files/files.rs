@@ -11,14 +11,19 @@ use foldhash::{HashMap, HashSet};
 use crate::{
     base::source::normalize_path,
     base::vfs::{DirEntry, Disk, FileSystem},
-    input::layout::{Pom, is_hidden, skip_reason},
+    input::layout::{is_hidden, skip_reason},
+    input::{
+        assembly::{Files, NoProject},
+        reader,
+    },
 };
 
-/// A cache of file contents, parsed POMs and directory listings on top of a file system.
+/// A cache of file contents and directory listings on top of a file system.
 #[derive(Debug)]
 pub(super) struct BuildFileCache {
     texts: HashMap<PathBuf, Option<Arc<str>>>,
-    poms: HashMap<PathBuf, Option<Arc<Pom>>>,
+    /// The cache of the layout, which interprets the builds.
+    pub(super) layout: Files,
     listings: Mutex<HashMap<OsString, Arc<Listing>>>,
     file_system: Arc<dyn FileSystem>,
 }
@@ -42,7 +47,8 @@ impl Default for BuildFileCache {
 
 impl BuildFileCache {
     pub(super) fn new(file_system: Arc<dyn FileSystem>) -> Self {
-        Self { texts: HashMap::default(), poms: HashMap::default(), listings: Mutex::default(), file_system }
+        let layout = Files::new(Arc::clone(&file_system), Path::new(""), Arc::new(NoProject), reader::read);
+        Self { texts: HashMap::default(), layout, listings: Mutex::default(), file_system }
     }
 
     /// Creates a cache over an in-memory file system that contains only these files.
@@ -69,12 +75,6 @@ impl BuildFileCache {
         text
     }
 
-    /// Returns a parsed POM. POMs are cached because the modules of a project share their parents.
-    pub(super) fn pom(&mut self, path: &Path) -> Option<Arc<Pom>> {
-        let text = self.text(path)?;
-        self.poms.entry(path.into()).or_insert_with(|| Pom::parse(path, &text).map(Arc::new)).clone()
-    }
-
     /// Returns the files in a directory whose names end with one of `suffixes`, in sorted order.
     pub(super) fn find_by_suffix(&self, directory: &Path, suffixes: &[&str]) -> Vec<PathBuf> {
         let has_suffix = |path: &PathBuf| {
@@ -99,11 +99,6 @@ impl BuildFileCache {
                 && skip_reason(path, &*self.file_system).is_none()
         });
         found
-    }
-
-    /// Whether a directory has an entry called `name`, in any case.
-    pub(super) fn contains(&self, directory: &Path, name: &str) -> bool {
-        self.list(&normalize_path(directory)).names.contains(&lowercase_name(name.as_ref()))
     }
 
     /// Returns the paths in a directory, in sorted order.

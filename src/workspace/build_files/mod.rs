@@ -62,7 +62,6 @@ type BuildToolReader = fn(&mut Detector, &Path, &Path) -> Vec<Evidence>;
 #[derive(Debug, Default)]
 pub struct Detector {
     files: BuildFileCache,
-    reactors: maven::Reactors,
     gradle: gradle::GradleProjects,
     cache: HashMap<(PathBuf, PathBuf), Option<Arc<Detected>>>,
     /// The cached results of `search_siblings`, keyed by repository root.
@@ -89,7 +88,7 @@ impl Detector {
         for directory in directory.ancestors().take_while(|directory| directory.starts_with(top)) {
             // A POM names its own parents, whereas Gradle inherits from the directories above.
             if self.files.text(&directory.join(POM)).is_some() {
-                found.extend(maven::frameworks(directory, &mut self.files));
+                found.extend(maven::frameworks(directory, &self.files.layout));
                 break;
             }
             if GRADLE_SCRIPTS
@@ -186,7 +185,11 @@ impl Detector {
     /// Detects the release from the build files in `directory` itself.
     fn detect_in_directory(&mut self, directory: &Path, top: &Path) -> Option<Detected> {
         let tools: [BuildToolReader; 4] = [
-            |this, directory, top| maven::read(directory, top, &mut this.files, &mut this.reactors),
+            |this, directory, _| {
+                this.files
+                    .text(&directory.join(POM))
+                    .map_or_else(Vec::new, |_| maven::read(directory, &this.files.layout))
+            },
             |this, directory, top| this.gradle.read(directory, top, &mut this.files),
             |this, directory, _| other_tools::read(directory, &mut this.files),
             |this, directory, _| images::read(directory, &mut this.files),

@@ -1,43 +1,39 @@
 //! Finds the kafka-clients release of a Maven module.
 
-mod project;
 mod resolve;
 
 use std::{iter, path::Path};
 
-pub(super) use self::project::Reactors;
-use self::project::{MavenProject, Repository, pom_path};
 use super::{
     evidence::{ArtifactKind, DeclaredRelease, Evidence},
-    files::BuildFileCache,
     libraries::Library,
 };
-use crate::input::layout::{POM, Pom};
+use crate::input::{
+    assembly::Files,
+    layout::{MavenProject, POM, Pom},
+};
 
 /// The maximum number of modules to inspect for one POM.
 const MAX_MODULES: usize = 200;
 
 /// Detects the releases of the POM in a directory, falling back to those of its modules.
-pub(super) fn read(
-    directory: &Path,
-    top: &Path,
-    files: &mut BuildFileCache,
-    reactors: &mut Reactors,
-) -> Vec<Evidence> {
+pub(super) fn read(directory: &Path, files: &Files) -> Vec<Evidence> {
     let path = directory.join(POM);
-    let repository = &mut Repository { top, files, reactors };
-    let Some(project) = repository.project(&path) else {
-        let error = repository.files.text(&path).and_then(|text| Pom::syntax_error(&text));
+    let Some(project) = MavenProject::read(&path, files) else {
+        let error = files
+            .scan(&path)
+            .ok()
+            .and_then(|source| Pom::syntax_error(&String::from_utf8_lossy(source.bytes())));
         let unclear = |(line, cause): (usize, String)| {
             Evidence::unclear(ArtifactKind::Clients, &path, line, "invalid XML".into(), &cause)
         };
         return error.map(unclear).into_iter().collect();
     };
-    let own = releases_per_profile(&project, repository);
+    let own = releases_per_profile(&project, files);
     let module_releases = || {
         let modules = project.chain[0].modules.iter().take(MAX_MODULES);
         let releases = modules.filter_map(|module| {
-            Some(releases_per_profile(&repository.project(&pom_path(&directory.join(module)))?, repository))
+            Some(releases_per_profile(&MavenProject::read(&directory.join(module), files)?, files))
         });
         releases.flatten().collect()
     };
@@ -46,16 +42,16 @@ pub(super) fn read(
 
 /// Resolves the release with the default profiles, and then with each profile in turn. The active profile
 /// depends on Maven's command line, which is unknown.
-fn releases_per_profile(project: &MavenProject, repository: &mut Repository<'_>) -> Vec<Evidence> {
+fn releases_per_profile(project: &MavenProject, files: &Files) -> Vec<Evidence> {
     let variants = iter::once(project.with_default_profiles()).chain(project.with_each_profile());
-    let all: Vec<_> = variants.filter_map(|variant| resolve::resolve_release(&variant, repository)).collect();
+    let all: Vec<_> = variants.filter_map(|variant| resolve::resolve_release(&variant, files)).collect();
     let guess_reason =
         all.iter().any(|item| item.says == DeclaredRelease::Unclear).then_some("it depends on the profile");
     all.into_iter().map(|item| item.mark_as_guess(guess_reason)).collect()
 }
 
 /// Returns the framework versions that the POM in `directory` declares as dependencies, imports or parents.
-pub(super) fn frameworks(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence> {
+pub(super) fn frameworks(directory: &Path, files: &Files) -> Vec<Evidence> {
     let Some(project) = MavenProject::read(&directory.join(POM), files) else { return Vec::new() };
     let mut found = Vec::new();
     for pom in &project.chain {
@@ -80,14 +76,15 @@ mod tests {
     use std::path::PathBuf;
 
     use super::*;
+    use crate::workspace::build_files::files::BuildFileCache;
 
     fn files(texts: &[(&str, &str)]) -> BuildFileCache {
         BuildFileCache::in_memory(texts.iter().map(|(path, text)| (PathBuf::from(path), (*text).to_owned())))
     }
 
     fn detect(texts: &[(&str, &str)]) -> String {
-        let mut files = files(texts);
-        let found: Vec<String> = read(Path::new("app"), Path::new(""), &mut files, &mut Reactors::default())
+        let files = files(texts);
+        let found: Vec<String> = read(Path::new("app"), &files.layout)
             .iter()
             .map(|evidence| format!("{}:{}", evidence.path.display(), evidence.reason()))
             .collect();

@@ -5,9 +5,9 @@ use std::{collections::VecDeque, path::PathBuf};
 
 use foldhash::HashSet;
 
-use super::project::{MavenProject, Repository};
 use crate::{
-    input::layout::{ElementText, Pom, PomDependency},
+    input::assembly::Files,
+    input::layout::{ElementText, ExpandedPomValue, MavenProject, Parent, Pom, PomDependency},
     workspace::build_files::{
         evidence::{ArtifactKind, DeclaredRelease, Evidence},
         libraries::{
@@ -16,7 +16,7 @@ use crate::{
     },
 };
 
-pub(super) fn resolve_release(project: &MavenProject, repository: &mut Repository<'_>) -> Option<Evidence> {
+pub(super) fn resolve_release(project: &MavenProject, files: &Files) -> Option<Evidence> {
     let direct = project.dependencies().find(|(_, item)| item.is_artifact(KAFKA_GROUP, CLIENTS));
     if let Some(declared) =
         direct.and_then(|(pom, item)| declared_version(project, pom, item, ArtifactKind::Clients))
@@ -25,7 +25,7 @@ pub(super) fn resolve_release(project: &MavenProject, repository: &mut Repositor
     }
     // A version that is managed for Apache's artifact does not apply to a fork.
     let mut forks =
-        project.dependencies().filter(|(_, item)| direct.is_none() && is_fork(project, item, repository));
+        project.dependencies().filter(|(_, item)| direct.is_none() && is_fork(project, item, files));
     if let Some(fork) = forks.find_map(|(pom, item)| {
         declared_version(project, pom, item, ArtifactKind::Fork)
             .filter(|declared| declared.says != DeclaredRelease::Unclear)
@@ -33,17 +33,17 @@ pub(super) fn resolve_release(project: &MavenProject, repository: &mut Repositor
         return Some(fork);
     }
     let ManagedVersion { version, unread, spring_boot_1, .. } =
-        ManagedVersion::of(project, KAFKA_GROUP, CLIENTS, repository);
-    let found = version.or_else(|| nearest_transitive_release(project, repository));
+        ManagedVersion::of(project, KAFKA_GROUP, CLIENTS, files);
+    let found = version.or_else(|| nearest_transitive_release(project, files));
     let is_unclear = found.as_ref().is_none_or(|item| item.says == DeclaredRelease::Unclear);
     let found = spring_boot_1.filter(|_| is_unclear).or(found)?;
     Some(found.mark_as_guess(unread.map(|name| format!("{name} may manage another version"))))
 }
 
 /// Whether a dependency is named like a fork of Kafka and is not a module of the repository.
-fn is_fork(project: &MavenProject, dependency: &PomDependency, repository: &mut Repository<'_>) -> bool {
+fn is_fork(project: &MavenProject, dependency: &PomDependency, files: &Files) -> bool {
     matches!(ArtifactKind::of(&dependency.group, &dependency.artifact), Some(ArtifactKind::Fork))
-        && repository.find_module(project, dependency).is_none()
+        && project.find_module(dependency, files).is_none()
 }
 
 /// Returns the version declared in a `<dependency>`, unless it only refers to the version that an external
@@ -81,22 +81,17 @@ struct ManagedVersion {
 }
 
 impl ManagedVersion {
-    fn of(project: &MavenProject, group: &str, artifact: &str, repository: &mut Repository<'_>) -> Self {
+    fn of(project: &MavenProject, group: &str, artifact: &str, files: &Files) -> Self {
         let mut management = Self::default();
         if let Some(kind) = ArtifactKind::of(group, artifact) {
-            management.search(project, (group, artifact, kind), repository);
+            management.search(project, (group, artifact, kind), files);
         }
         management
     }
 
     /// Searches for an artifact's managed version: first in the project and its parents, then in the imported
     /// BOMs in order.
-    fn search(
-        &mut self,
-        project: &MavenProject,
-        target: (&str, &str, ArtifactKind),
-        repository: &mut Repository<'_>,
-    ) {
+    fn search(&mut self, project: &MavenProject, target: (&str, &str, ArtifactKind), files: &Files) {
         const MAX_BOMS: usize = 100;
         let (group, artifact, kind) = target;
         if let Some((pom, entry)) =
@@ -116,11 +111,11 @@ impl ManagedVersion {
             if self.version.is_some() {
                 return;
             }
-            match (repository.find_module(project, import), &import.version) {
+            match (project.find_module(import, files), &import.version) {
                 (Some(bom), _)
                     if self.visited.len() < MAX_BOMS && self.visited.insert(bom.chain[0].path.clone()) =>
                 {
-                    self.search(&bom, target, repository);
+                    self.search(&bom, target, files);
                 }
                 (None, Some(version)) if is_clients => {
                     self.add_external_bom(project, pom, &import.group, &import.artifact, version);
@@ -192,8 +187,8 @@ struct DependencyPath {
 }
 
 /// Returns the release from the nearest dependency in the tree. At equal depth, the first one declared wins.
-fn nearest_transitive_release(project: &MavenProject, repository: &mut Repository<'_>) -> Option<Evidence> {
-    let candidates = find_candidates(project, repository);
+fn nearest_transitive_release(project: &MavenProject, files: &Files) -> Option<Evidence> {
+    let candidates = find_candidates(project, files);
     let known = || candidates.iter().filter_map(|item| Some((item, item.evidence.as_ref()?)));
     let recognised = || known().filter(|(_, evidence)| evidence.says != DeclaredRelease::Unclear);
     let (winner, evidence) =
@@ -214,7 +209,7 @@ fn nearest_transitive_release(project: &MavenProject, repository: &mut Repositor
 
 /// Finds the dependencies that may pull in kafka-clients, searching breadth first through the build's
 /// modules.
-fn find_candidates(root: &MavenProject, repository: &mut Repository<'_>) -> Vec<DependencyPath> {
+fn find_candidates(root: &MavenProject, files: &Files) -> Vec<DependencyPath> {
     let (mut found, mut seen) = (Vec::new(), HashSet::default());
     let mut pending = VecDeque::from([(root.clone(), Vec::new())]);
     while let Some((project, path)) = pending.pop_front() {
@@ -231,11 +226,11 @@ fn find_candidates(root: &MavenProject, repository: &mut Repository<'_>) -> Vec<
             }
             let is_excluded = artifact != CLIENTS && dependency.excludes(KAFKA_GROUP, CLIENTS);
             let is_library = |kind: &ArtifactKind| match kind {
-                ArtifactKind::Fork => is_fork(&project, dependency, repository),
+                ArtifactKind::Fork => is_fork(&project, dependency, files),
                 _ => !kind.is_bom(),
             };
             let Some(kind) = ArtifactKind::of(group, artifact).filter(is_library) else {
-                match repository.find_module(&project, dependency) {
+                match project.find_module(dependency, files) {
                     _ if is_excluded => {}
                     Some(module) => pending.push_back((module, position)),
                     None if may_depend_on_clients(group, artifact) => {
@@ -251,11 +246,11 @@ fn find_candidates(root: &MavenProject, repository: &mut Repository<'_>) -> Vec<
                 }
                 continue;
             };
-            let management = ManagedVersion::of(&project, group, artifact, repository);
+            let management = ManagedVersion::of(&project, group, artifact, files);
             let overriding = if is_root {
                 ManagedVersion::default()
             } else {
-                ManagedVersion::of(root, group, artifact, repository)
+                ManagedVersion::of(root, group, artifact, files)
             };
             // A dependency's own exclusions replace the managed ones.
             let inherits_exclusion = management.excludes_clients && dependency.exclusions.is_empty();
@@ -279,4 +274,33 @@ fn find_candidates(root: &MavenProject, repository: &mut Repository<'_>) -> Vec<
     }
     found.sort_by(|a, b| (a.depth, &a.position).cmp(&(b.depth, &b.position)));
     found
+}
+
+impl MavenProject {
+    /// Expands a version from one of the project's POMs and derives its kafka-clients release.
+    pub(super) fn evidence(
+        &self,
+        pom: &Pom,
+        version: &ElementText,
+        artifact: &str,
+        kind: ArtifactKind,
+    ) -> Evidence {
+        match self.interpolate(&version.text, &pom.path, version.line) {
+            Some(ExpandedPomValue { text, path, line, property }) => {
+                Evidence::new(kind, artifact, &text, path, line, property.as_deref())
+            }
+            None => self.undefined_version(pom, version.line, format!("{artifact} is {}", version.text)),
+        }
+    }
+
+    /// Creates evidence that the release is unknown because the version is defined outside the repository.
+    pub(super) fn undefined_version(&self, pom: &Pom, line: usize, description: String) -> Evidence {
+        let reason = match self.external_parent() {
+            Some((_, Parent { group, artifact, .. })) => {
+                format!("the parent {group}:{artifact} is not in this repository")
+            }
+            None => "the version is not specified in this repository".into(),
+        };
+        Evidence::unclear(ArtifactKind::Clients, &pom.path, line, description, &reason)
+    }
 }
