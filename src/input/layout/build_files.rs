@@ -1,6 +1,9 @@
 //! Parses and caches the Maven and Gradle build files of one directory.
 
-use std::{path::Path, sync::Arc};
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use super::{
     gradle_script::{GradleScript, Projects},
@@ -14,7 +17,8 @@ pub(crate) struct BuildFiles {
     pub(super) pom: Option<Arc<Pom>>,
     /// Whether there is a POM that cannot be parsed.
     pub(super) has_invalid_pom: bool,
-    pub(super) gradle: GradleScript,
+    pub(super) gradle: Arc<GradleScript>,
+    pub(super) gradle_path: Option<PathBuf>,
 }
 
 impl BuildFiles {
@@ -25,11 +29,14 @@ impl BuildFiles {
             let own_names =
                 ["gradle", "gradle.kts"].map(|extension| format!("{}.{extension}", file_name(directory)));
             let mut names = GRADLE_SCRIPTS.into_iter().chain(own_names.iter().map(String::as_str));
-            let script = names.find_map(|name| read_text(directory, name, files));
+            let (gradle_path, script) = names
+                .find_map(|name| Some((directory.join(name), read_text(directory, name, files)?)))
+                .unzip();
             Self {
                 has_invalid_pom: matches!(pom, Some(None)),
                 pom: pom.flatten().map(Arc::new),
-                gradle: script.map(|text| GradleScript::parse(&text)).unwrap_or_default(),
+                gradle: script.map(|text| GradleScript::parse(&text).into()).unwrap_or_default(),
+                gradle_path,
             }
         })
     }

@@ -11,7 +11,7 @@ use super::{
     build_files::{BuildFiles, read_text},
     catalog::Catalog,
     dependency::Dependency,
-    gradle_script::{GradleScript, Projects},
+    gradle_script::GradleScript,
 };
 use crate::{
     base::source::{Source, normalize_path},
@@ -29,59 +29,89 @@ const PLUGIN_DIRECTORIES: [&str; 4] = [
 /// Returns the dependencies of a project's production code. They come from its own script, from blocks such as
 /// `subprojects` in the scripts above it, and from the scripts and convention plugins that those apply.
 pub(super) fn declared(module: &Path, files: &Files) -> Vec<Dependency> {
-    let mut collector =
-        Collector { module, files, found: Vec::new(), variables: Vec::new(), applied: HashSet::default() };
-    for directory in files.ancestors(module) {
-        collector.add(&BuildFiles::of(directory, files).gradle, directory == module);
-    }
-    collector.found.iter().flat_map(|dependency| collector.resolve(dependency)).collect()
+    let project = GradleProject::of(module, files.ancestors(module), files);
+    let declared = project.scripts.iter().rev().flat_map(|applied| {
+        applied.script.dependencies.iter().filter(|(projects, _)| projects.include(module, applied.is_own))
+    });
+    declared.flat_map(|(_, dependency)| project.resolve(dependency)).chain(project.missing.clone()).collect()
 }
 
-struct Collector<'a> {
+/// The scripts that configure one project.
+pub(crate) struct GradleProject<'a> {
     module: &'a Path,
     files: &'a Files,
-    found: Vec<Dependency>,
-    variables: Vec<(String, Dependency)>,
-    /// The scripts that were applied, each with its `is_own`. Scripts may apply each other.
-    applied: HashSet<(PathBuf, bool)>,
+    /// The outermost script comes first, after those that it applies.
+    pub(crate) scripts: Vec<AppliedScript>,
+    missing: Vec<Dependency>,
+    /// Scripts may apply each other.
+    visited: HashSet<(PathBuf, bool)>,
 }
 
-impl Collector<'_> {
-    /// Adds a script's declarations. `is_own` is true if its top level configures the module, and not a parent.
-    fn add(&mut self, script: &GradleScript, is_own: bool) {
-        let (module, files) = (self.module, self.files);
-        let applies = |projects: &Projects| projects.include(module, is_own);
-        let declared = script.dependencies.iter().filter(|(projects, _)| applies(projects));
-        self.found.extend(declared.map(|(_, dependency)| dependency.clone()));
-        self.variables.extend_from_slice(&script.variables);
-        for (projects, id) in &script.plugins {
-            let in_build = |above| ConventionPlugins::of(above, files).0.get(id).cloned();
-            if let Some(path) = files.ancestors(module).find_map(in_build) {
-                self.apply(&path, applies(projects));
+pub(crate) struct AppliedScript {
+    pub(crate) path: PathBuf,
+    script: Arc<GradleScript>,
+    /// Whether its top level configures the project, and not a parent.
+    pub(crate) is_own: bool,
+    pub(crate) is_conditional: bool,
+}
+
+impl<'a> GradleProject<'a> {
+    /// Finds the scripts in `directories`, which are the module's and those above it, and all that they apply.
+    pub(crate) fn of(
+        module: &'a Path,
+        directories: impl Iterator<Item = &'a Path>,
+        files: &'a Files,
+    ) -> Self {
+        let mut project =
+            Self { module, files, scripts: Vec::new(), missing: Vec::new(), visited: HashSet::default() };
+        for directory in directories.collect::<Vec<_>>().into_iter().rev() {
+            let build = BuildFiles::of(directory, files);
+            if let Some(path) = build.gradle_path.clone() {
+                project.add(AppliedScript {
+                    path,
+                    script: Arc::clone(&build.gradle),
+                    is_own: directory == module,
+                    is_conditional: false,
+                });
             }
         }
-        for (projects, path) in &script.applied_scripts {
+        project
+    }
+
+    fn add(&mut self, applied: AppliedScript) {
+        let (module, files, script) = (self.module, self.files, &applied.script);
+        if !self.visited.insert((applied.path.clone(), applied.is_own)) {
+            return;
+        }
+        let plugins = script.plugins.iter().filter_map(|(projects, id)| {
+            let path = files
+                .ancestors(module)
+                .find_map(|above| ConventionPlugins::of(above, files).0.get(id).cloned())?;
+            Some((projects, id, Some(path)))
+        });
+        let scripts = script.applied_scripts.iter().map(|(projects, path)| {
             // A path often starts with a variable, as in `$rootDir/gradle/kafka.gradle`.
             let below = path
                 .rsplit_once('$')
                 .map_or(&**path, |(_, rest)| rest.split_once('/').map_or("", |(_, below)| below));
             let mut candidates = files
                 .ancestors(module)
+                .chain(applied.path.parent())
                 .map(|above| normalize_path(above.join(below.trim_start_matches('/'))));
-            match candidates.find(|candidate| files.file_system().is_file(candidate)) {
-                Some(found) => self.apply(&found, applies(projects)),
-                None => self.found.extend(applies(projects).then(|| Dependency::Unresolved(path.clone()))),
-            }
-        }
-    }
-
-    /// Adds the script at `path`, unless it was added before.
-    fn apply(&mut self, path: &Path, is_own: bool) {
-        if self.applied.insert((path.into(), is_own)) {
+            (projects, path, candidates.find(|candidate| files.file_system().is_file(candidate)))
+        });
+        for (projects, name, path) in plugins.chain(scripts) {
+            let is_own = projects.include(module, applied.is_own);
+            let Some(path) = path else {
+                self.missing.extend(is_own.then(|| Dependency::Unresolved(name.clone())));
+                continue;
+            };
             let parse = |source: Source| GradleScript::parse(&String::from_utf8_lossy(source.bytes()));
-            let script = self.files.cached(path, || self.files.scan(path).map(parse).unwrap_or_default());
-            self.add(&script, is_own);
+            let is_conditional = applied.is_conditional || script.conditional.contains(name);
+            let script = files.cached(&path, || files.scan(&path).map(parse).unwrap_or_default());
+            self.add(AppliedScript { path, script, is_own, is_conditional });
         }
+        self.scripts.push(applied);
     }
 
     /// Replaces an alias from the version catalogue with its libraries. Any other expression stays, and gets the
@@ -97,7 +127,11 @@ impl Collector<'_> {
                 .find_map(|above| Aliases::of(above, self.files).0.get(alias).cloned())
         });
         in_catalog.unwrap_or_else(|| {
-            let named = self.variables.iter().filter(|(name, _)| expression.rsplit('.').next() == Some(name));
+            let named = self
+                .scripts
+                .iter()
+                .flat_map(|applied| &applied.script.variables)
+                .filter(|(name, _)| expression.rsplit('.').next() == Some(name));
             named.map(|(_, library)| library).chain([dependency]).cloned().collect()
         })
     }

@@ -7,7 +7,6 @@ use super::{
     script::{Comments, Script, ScriptLiteral},
     statements::{GradleStatement, Statements},
 };
-use crate::base::source::file_name;
 
 /// The words that mark a statement which names a source set of tests, as in
 /// `testClassesDirs = sourceSets.e2e.output.classesDirs`.
@@ -24,6 +23,8 @@ pub(crate) struct GradleScript {
     pub(super) plugins: Vec<(Projects, String)>,
     /// The paths of the scripts that it applies with `apply from`. A path that is not a literal is empty.
     pub(super) applied_scripts: Vec<(Projects, String)>,
+    /// The plugins and scripts that it applies only under a condition.
+    pub(super) conditional: Vec<String>,
     /// Whether the script calls `expand`, which runs files through a template engine.
     pub(super) expands_files: bool,
     /// The names in the statements that give tests to a `Test` task or declare a test suite.
@@ -41,12 +42,12 @@ pub(crate) enum Projects {
 
 impl Projects {
     /// Whether these include the project in `module`. `is_own` is true if the script is in that directory.
-    pub(super) fn include(&self, module: &Path, is_own: bool) -> bool {
+    pub(crate) fn include(&self, module: &Path, is_own: bool) -> bool {
         match self {
             Self::Own => is_own,
             Self::Subprojects => !is_own,
             Self::All => true,
-            Self::Named(name) => name == file_name(module),
+            Self::Named(path) => module.ends_with(path),
         }
     }
 }
@@ -65,10 +66,15 @@ impl GradleScript {
         let mut found = Self::default();
         for statement in statements.iter() {
             let call = Call::new(statement, &literals);
-            let Some(projects) = configured_projects(statement, &literals) else { continue };
+            let target = configured_projects(statement, script.text())
+                .filter(|_| !statement.is_inside(&["dependencyManagement", "constraints"]));
+            let Some((projects, is_conditional)) = target else { continue };
+            if is_conditional && statement.has_word(&["apply"]) {
+                found.conditional.extend(call.literals.iter().map(|literal| literal.text.to_owned()));
+            }
             found.expands_files |= statement.has_word(&["expand"]);
             if !statement.has_word(&["false"]) {
-                let plugin = call.argument("id").or_else(|| call.argument("plugin"));
+                let plugin = ["id", "plugin", "apply"].into_iter().find_map(|word| call.argument(word));
                 found.plugins.extend(plugin.map(|id| (projects.clone(), id.to_owned())));
             }
             if statement.has_word(&["apply"]) && statement.has_word(&["from"]) {
@@ -100,27 +106,40 @@ fn is_control_flow(statement: GradleStatement<'_>) -> bool {
 }
 
 /// Whether the name of a configuration or a block is that of tests, such as `testImplementation`.
-fn is_for_tests(name: &str) -> bool {
+pub(crate) fn is_for_tests(name: &str) -> bool {
     name.starts_with("test") || name.contains("Test")
 }
 
-/// Returns the projects that a statement configures. Returns `None` if it configures the build itself, or if it only
-/// manages versions.
-fn configured_projects(statement: GradleStatement<'_>, literals: &[ScriptLiteral<'_>]) -> Option<Projects> {
-    let mut innermost = None;
+/// Returns the projects that a statement configures, and whether that depends on a condition. Returns `None` if it
+/// configures the build itself. `text` is the script with its strings.
+pub(crate) fn configured_projects(statement: GradleStatement<'_>, text: &str) -> Option<(Projects, bool)> {
+    let (mut innermost, mut is_conditional) = (None, false);
     for block in statement.ancestors() {
-        let projects = match (first_word(block), Call::new(block, literals).literals) {
-            ("buildscript" | "pluginManagement" | "dependencyManagement" | "constraints", _) => return None,
+        // In a resolution rule, the condition only selects the dependency.
+        is_conditional |= matches!(first_word(block), "else" | "when" | "switch")
+            || first_word(block) == "if" && !block.is_inside(&["eachDependency"]);
+        let projects = match (first_word(block), text[block.head_span()].split(['"', '\'']).nth(1)) {
+            ("buildscript" | "pluginManagement", _) => return None,
             ("subprojects", _) => Projects::Subprojects,
             ("allprojects", _) => Projects::All,
             // `configure(javaProjects)` may select any project, whereas `configure<Extension>` selects none.
-            ("configure", _) if !block.head().contains('<') => Projects::All,
-            ("project", [path, ..]) => Projects::Named(last_name(path.text)),
+            ("configure", _) if !block.head().contains('<') => {
+                is_conditional = true;
+                Projects::All
+            }
+            ("project", Some(path)) if !block.head().starts_with("project.") => {
+                Projects::Named(project_path(path))
+            }
             _ => continue,
         };
         innermost.get_or_insert(projects);
     }
-    Some(innermost.unwrap_or(Projects::Own))
+    Some((innermost.unwrap_or(Projects::Own), is_conditional))
+}
+
+/// Converts a project path such as `:a:b` to its default directory.
+pub(crate) fn project_path(path: &str) -> String {
+    path.trim_start_matches(':').replace(':', "/")
 }
 
 /// Returns the last name of a project path such as `:libraries:events`.

@@ -38,6 +38,8 @@ pub(crate) use dependency::Dependency;
 pub(crate) use file_type::{
     FileType, STDIN, can_configure_client, has_dedicated_reader, is_candidate, is_properties, is_source_code,
 };
+pub(crate) use gradle_dependencies::GradleProject;
+pub(crate) use gradle_script::{configured_projects, is_for_tests, project_path};
 pub(crate) use jvm_modules::JvmModules;
 pub(crate) use maven_project::{ExpandedPomValue, MavenProject};
 pub(crate) use modules::{

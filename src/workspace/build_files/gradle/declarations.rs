@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use super::sources::{GradleScript, GradleSources};
 use crate::{
-    base::source::file_name,
-    input::layout::GradleStatement,
+    input::assembly::Files,
+    input::layout::{GradleProject, GradleStatement, configured_projects, is_for_tests, project_path},
     workspace::build_files::{
         coordinates::Coordinates,
         evidence::{ArtifactKind, Evidence},
@@ -83,21 +83,23 @@ pub(super) struct Declarations {
 }
 
 impl Declarations {
-    pub(super) fn of(sources: &GradleSources) -> Self {
-        let mut collector = GradleCollector { sources, found: Self::default(), visited: Vec::new() };
-        for script in sources.scripts.iter().rev().filter(|script| script.owner.starts_with(&sources.root)) {
-            let path = &sources.variables.scripts[script.index].0;
-            let name = sources.file_name(script).trim_end_matches(".kts");
-            match name.strip_suffix(".gradle") {
-                Some(stem)
-                    if path.parent() == Some(&script.owner)
-                        && ["build", file_name(&script.owner)].contains(&stem) =>
-                {
-                    collector.visit(script, script.owner == sources.directory, true);
-                }
-                Some(_) => {}
-                // Any project may apply the classes in `buildSrc`.
-                None => collector.visit(script, true, false),
+    pub(super) fn of(sources: &GradleSources, files: &Files) -> Self {
+        let mut collector = GradleCollector { sources, found: Self::default() };
+        // Any project may apply the classes in `buildSrc`.
+        let is_class = |script: &&GradleScript| {
+            script.owner.starts_with(&sources.root) && !sources.file_name(script).contains(".gradle")
+        };
+        for class in sources.scripts.iter().rev().filter(is_class) {
+            collector.visit(class, true, false);
+        }
+        let directories = sources.directory.ancestors().take_while(|above| above.starts_with(&sources.root));
+        for applied in GradleProject::of(&sources.directory, directories, files).scripts {
+            if let Some(script) = sources
+                .scripts
+                .iter()
+                .find(|script| sources.variables.scripts[script.index].0 == applied.path)
+            {
+                collector.visit(script, applied.is_own, !applied.is_conditional);
             }
         }
         collector.found
@@ -107,77 +109,23 @@ impl Declarations {
 struct GradleCollector<'a> {
     sources: &'a GradleSources,
     found: Declarations,
-    visited: Vec<(usize, bool)>,
 }
 
 impl GradleCollector<'_> {
-    /// Collects the declarations of a script and of the scripts that it applies. `is_local` is true if the
-    /// script's top level configures this project, rather than one of its parents.
-    fn visit(&mut self, script: &GradleScript, is_local: bool, is_certain: bool) {
-        if self.visited.contains(&(script.index, is_local)) {
-            return;
-        }
-        self.visited.push((script.index, is_local));
-        let sources = self.sources;
+    /// Collects the declarations of a script. `is_own` is true if its top level configures this project.
+    fn visit(&mut self, script: &GradleScript, is_own: bool, is_certain: bool) {
         for statement in script.statements.iter() {
-            let scope = self
-                .scope(script, statement, is_local)
-                .map(|scope| GradleScope { is_certain: scope.is_certain && is_certain, ..scope });
-            if statement.has_word(&["apply", "id"]) && !statement.has_word(&["false"]) {
-                for name in sources.literals(script, statement.head_span()) {
-                    let name = name.rsplit('/').next().unwrap_or(name);
-                    let applied = sources.scripts.iter().find(|other| {
-                        let file = sources.file_name(other);
-                        file == name || file.trim_end_matches(".kts").strip_suffix(".gradle") == Some(name)
-                    });
-                    if let Some(applied) = applied {
-                        self.visit(
-                            applied,
-                            scope.is_some(),
-                            scope.map_or(is_certain, |scope| scope.is_certain),
-                        );
-                    }
-                }
-            }
-            if let Some(scope) = scope {
-                self.add_statement(script, statement, scope);
-            }
+            let target = configured_projects(statement, self.sources.script(script).text());
+            let Some((_, is_conditional)) =
+                target.filter(|(all, _)| all.include(&self.sources.directory, is_own))
+            else {
+                continue;
+            };
+            let is_runtime = !statement.ancestors().flat_map(GradleStatement::identifiers).any(is_for_tests)
+                && !statement.identifiers().take_while(|word| *word != "libs").take(2).any(is_for_tests);
+            let is_certain = is_certain && !is_conditional;
+            self.add_statement(script, statement, GradleScope { is_runtime, is_certain, is_local: true });
         }
-    }
-
-    /// Returns a statement's scope, or `None` if its enclosing blocks configure another project or the build
-    /// itself.
-    fn scope(
-        &self,
-        script: &GradleScript,
-        statement: GradleStatement<'_>,
-        is_local: bool,
-    ) -> Option<GradleScope> {
-        let (mut applies, mut is_certain) = (None, true);
-        for block in statement.ancestors() {
-            match block.identifiers().next().unwrap_or_default() {
-                "buildscript" | "pluginManagement" => return None,
-                "allprojects" => applies = applies.or(Some(true)),
-                "subprojects" => applies = applies.or(Some(!is_local)),
-                "configure" if !block.head().contains('<') => {
-                    (applies, is_certain) = (applies.or(Some(true)), false);
-                }
-                "project" if block.head().contains('"') && !block.head().contains('.') => {
-                    let paths = self.sources.literals(script, block.head_span());
-                    applies = applies.or(Some(
-                        paths.iter().any(|path| self.sources.directory.ends_with(project_path(path))),
-                    ));
-                }
-                // In a resolution rule, the condition only selects the dependency.
-                "if" if block.is_inside(&["eachDependency"]) => {}
-                "if" | "else" | "when" | "switch" => is_certain = false,
-                _ => {}
-            }
-        }
-        let is_test = |word: &str| word.starts_with("test") || word.contains("Test");
-        let is_runtime = !statement.ancestors().flat_map(GradleStatement::identifiers).any(is_test)
-            && !statement.identifiers().take_while(|word| *word != "libs").take(2).any(is_test);
-        applies.unwrap_or(is_local).then_some(GradleScope { is_runtime, is_certain, is_local: true })
     }
 
     fn add_statement(
@@ -419,11 +367,6 @@ impl GradleCollector<'_> {
                     && names().iter().all(|name| [KAFKA_GROUP, CLIENTS, "*"].contains(name))
         })
     }
-}
-
-/// Converts a project path such as `:a:b` to its default directory.
-pub(super) fn project_path(path: &str) -> String {
-    path.trim_start_matches(':').replace(':', "/")
 }
 
 /// Converts a project accessor, as in `projects.common.kafkaClient`, to its default directory.

@@ -14,12 +14,13 @@ use std::{
 use foldhash::{HashMap, HashSet};
 
 use self::{
-    declarations::{Declaration, Declarations, GradleScope, GradleVersion, Usage, project_path},
+    declarations::{Declaration, Declarations, GradleScope, GradleVersion, Usage},
     sources::{Directories, GradleSources, catalogs_in, scripts_in},
 };
 use super::{evidence::Evidence, files::BuildFileCache, locks};
 use crate::{
     base::source::{file_name, normalize_path},
+    input::layout::project_path,
     input::layout::{Comments, GRADLE_SETTINGS, Script},
 };
 
@@ -102,7 +103,7 @@ impl GradleProjects {
     ) -> Arc<Declarations> {
         let read = || {
             let sources = GradleSources::read(directory, top, files, &mut self.directories);
-            let mut found = Declarations::of(&sources);
+            let mut found = Declarations::of(&sources, &files.layout);
             let included = self
                 .included
                 .entry(sources.root.clone())
