@@ -7,7 +7,7 @@ use std::{
 
 use super::{
     cluster::{cluster_options, job_directories},
-    connector::{RestartDefaults, requires_transactional_id_prefix},
+    connector::{RestartDefaults, requires_transactional_id_prefix, shaded_release},
     document::build_document,
     prefixes::{SinksByPrefix, report_shared_prefixes},
     script::SqlScript,
@@ -101,6 +101,7 @@ fn assemble_script(path: &Path, files: &Files) -> Option<Assembly> {
         entries: &document.entries().collect::<Vec<_>>(),
         options: &cluster_options(path, path.parent()?, files),
         requires_prefix: requires_transactional_id_prefix(path, files),
+        release: shaded_release(path, files),
         restart_defaults: RestartDefaults::from_build(path, files),
         may_skip_checkpoints: false,
         is_embedded: false,

@@ -3,9 +3,14 @@
 use std::path::Path;
 
 use crate::{
+    base::version::VersionSet,
     input::assembly::Files,
     input::client::{ClientLayer, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient},
     input::document::Host,
+    input::{
+        document::DeclaredReleases,
+        layout::{Dependencies, module_of},
+    },
     kafka::Role,
 };
 
@@ -24,6 +29,18 @@ pub(crate) fn is_connector_key(key: &str) -> bool {
 /// Whether the build uses connector 4.0.0 or later, which has no default transactional id prefix.
 pub(crate) fn requires_transactional_id_prefix(file: &Path, files: &Files) -> bool {
     connector_version(file, files).is_some_and(|[major, ..]| major >= 4)
+}
+
+/// Returns the release of the relocated kafka-clients inside the SQL connector, which no other dependency can replace.
+pub(crate) fn shaded_release(file: &Path, files: &Files) -> Option<DeclaredReleases> {
+    let connector =
+        files.project().frameworks(file).into_iter().find(|one| one.library == "flink-connector-kafka")?;
+    let is_shaded =
+        Dependencies::direct(module_of(file.parent()?, files)?, files).has_library(&["sql-connector-kafka"]);
+    is_shaded.then(|| DeclaredReleases {
+        releases: VersionSet::one(connector.client),
+        because: "flink-sql-connector-kafka contains it".into(),
+    })
 }
 
 fn connector_version(file: &Path, files: &Files) -> Option<[u32; 3]> {

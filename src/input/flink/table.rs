@@ -13,6 +13,7 @@ use crate::{
     input::client::{
         ClientLayer, ExactlyOnceSink, LayerSetting, LayerValue, LayeredClient, Problem, TransactionalIdPrefix,
     },
+    input::document::DeclaredReleases,
     input::document::{Entry, Gap, UNKNOWN},
     kafka::{self, KeyId, Role},
 };
@@ -31,6 +32,7 @@ pub(crate) struct SqlJob<'a> {
     /// The job options that apply unless the script overrides them.
     pub(crate) options: &'a JobOptions,
     pub(crate) requires_prefix: bool,
+    pub(crate) release: Option<DeclaredReleases>,
     pub(crate) may_skip_checkpoints: bool,
     pub(crate) restart_defaults: Option<RestartDefaults>,
     /// Whether the script is embedded in string literals in source code. If so, its spans are not file
@@ -120,6 +122,7 @@ impl<'a> TableReader<'a> {
             client.problems.extend(self.options.iter().copied().filter_map(validate_option));
         }
         add_defaults(&mut client);
+        client.metadata.release.clone_from(&self.job.release);
         if role == Role::Producer {
             self.configure_sink(&mut client);
         } else {

@@ -10,9 +10,10 @@ use super::{
     build_files::BuildFiles,
     dependency::Dependency,
     gradle_dependencies,
-    jvm_modules::modules_named,
+    jvm_modules::{JvmModules, modules_named},
     maven_project::{MavenProject, modules_with},
-    names::POM,
+    modules::build_root,
+    names::{MAIN_SOURCES, POM},
 };
 use crate::{base::source::file_name, input::assembly::Files};
 
@@ -127,4 +128,30 @@ fn declared_in_pom(module: &Path, files: &Files) -> (Vec<Dependency>, bool) {
             .external_parent()
             .is_some_and(|(_, parent)| !parent.group.starts_with("org.springframework.")),
     )
+}
+
+/// Returns the modules of the same build that run the code of `library`: those that are packaged as an application,
+/// or that no other module includes.
+pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
+    const PACKAGERS: [&str; 6] = [
+        "application",
+        "io.quarkus",
+        "maven-shade-plugin",
+        "org.springframework.boot",
+        "quarkus-maven-plugin",
+        "spring-boot-maven-plugin",
+    ];
+    let Some(root) = build_root(library, files).filter(|root| *root != library) else { return Vec::new() };
+    let includes = |user: &Path, other: &Path| {
+        Dependencies::transitive(user, files).modules.iter().any(|own| own == other)
+    };
+    let mut users = JvmModules::below(root, files).0.clone();
+    users.retain(|user| {
+        user == library
+            || includes(user, library) && files.file_system().is_directory(&user.join(MAIN_SOURCES))
+    });
+    let is_application = |user: &&PathBuf| {
+        BuildFiles::of(user, files).has_plugin(&PACKAGERS) || users.iter().all(|other| !includes(other, user))
+    };
+    users.iter().filter(|_| users.len() > 1).filter(is_application).cloned().collect()
 }

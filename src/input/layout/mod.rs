@@ -33,7 +33,7 @@ mod walk;
 pub(crate) use artifact::{artifact_name, go_module_path};
 pub(crate) use build_files::BuildFiles;
 pub(crate) use catalog::Catalog;
-pub(crate) use dependencies::Dependencies;
+pub(crate) use dependencies::{Dependencies, applications_of};
 pub(crate) use dependency::Dependency;
 pub(crate) use file_type::{
     FileType, STDIN, can_configure_client, has_dedicated_reader, is_candidate, is_properties, is_source_code,

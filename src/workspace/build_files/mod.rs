@@ -38,6 +38,7 @@ use crate::{
     base::version::Version,
     base::vfs::{Disk, FileSystem},
     input::assembly::FrameworkVersion,
+    input::layout::applications_of,
     input::layout::{GRADLE_SCRIPTS, POM},
     workspace::git::display_path_in,
 };
@@ -115,7 +116,9 @@ impl Detector {
         if let Some(cached) = self.cache.get(&cache_key) {
             return cached.clone();
         }
-        let local = self.detect_in_directory(directory, top).map(Arc::new);
+        let local = self
+            .detect_in_directory(directory, top)
+            .map(|own| Arc::new(self.in_applications(own, directory, top)));
         let detected = match local {
             Some(local) if local.has_release() || local.upper_bound().is_some() => Some(local),
             local => {
@@ -141,6 +144,15 @@ impl Detector {
         };
         self.cache.insert(cache_key, detected.clone());
         detected
+    }
+
+    /// Replaces a library's own release with those of the applications that include it, if any of them differs.
+    fn in_applications(&mut self, own: Detected, module: &Path, top: &Path) -> Detected {
+        let applications = applications_of(module, &self.files.layout);
+        let found = applications.iter().filter_map(|application| self.detect_in_directory(application, top));
+        let all: Vec<_> = found.filter(Detected::has_release).flat_map(|one| one.evidence).collect();
+        let differs = all.iter().any(|item| own.evidence.iter().all(|known| known.says != item.says));
+        Detected::of(Evidence::strongest(all)).filter(|_| differs).unwrap_or(own)
     }
 
     /// Searches the build files up to two levels below the repository root `top`. They may not apply to the

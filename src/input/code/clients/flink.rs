@@ -20,7 +20,7 @@ use crate::{
     input::document::Gap,
     input::flink::{
         cluster_options,
-        connector::{RestartDefaults, add_defaults, requires_transactional_id_prefix},
+        connector::{RestartDefaults, add_defaults, requires_transactional_id_prefix, shaded_release},
         options::{JobOption, JobOptions, OptionValue},
         script::SqlScript,
         sink::{DEFAULT_PREFIX, SET_GUARANTEE, SET_PREFIX},
@@ -286,6 +286,7 @@ impl<'a> EmbeddedSql<'a> {
             entries: &entries,
             options: &job_options(self.scanned, module),
             requires_prefix: requires_transactional_id_prefix(&file.path, module.files),
+            release: shaded_release(&file.path, module.files),
             restart_defaults: RestartDefaults::from_build(&file.path, module.files),
             may_skip_checkpoints: may_skip_checkpoints(self.scanned, module),
             is_embedded: true,
