@@ -314,6 +314,7 @@ pub(crate) fn versions_for(path: &Path, files: &Files) -> Versions {
         libraries: project.frameworks(path),
         stream_binders: directory.map(|directory| stream_binders(directory, files)).unwrap_or_default(),
         bootstrap_sources: directory.map(|directory| bootstrap_sources(directory, files)).unwrap_or_default(),
+        has_cloud_bus: directory.is_some_and(|directory| spring::has_cloud_bus(directory, files)),
         inputs: project.inputs(path),
     }
 }

@@ -40,6 +40,8 @@ pub(crate) enum InputKind {
     BareReplicas,
     /// Lines in any file that may set any name on the way to a value, even if they are not known to be weak.
     EveryOverride,
+    /// The clients, keys and annotations of a framework that no reader models.
+    UnmodelledFeatures,
 }
 
 /// A set of enabled input kinds. All are enabled by default.

@@ -149,6 +149,8 @@ pub(crate) struct Versions {
     pub(crate) stream_binders: BTreeSet<String>,
     /// The property prefixes of the outside sources that the dependencies enable.
     pub(crate) bootstrap_sources: Vec<&'static str>,
+    /// Whether Spring Cloud Bus adds its bindings.
+    pub(crate) has_cloud_bus: bool,
     /// The input kinds enabled by the project's preset.
     pub(crate) inputs: InputKinds,
 }

@@ -10,6 +10,7 @@ use super::{
     scope::{addresses_count_in, only_quotes_settings},
     settings::SettingSearch,
     signatures::find_tools,
+    tools::FRAMEWORK_CLIENTS,
     types::{Evidence, Spelling, Subject},
     uses::find_uses,
 };
@@ -41,6 +42,13 @@ pub(crate) fn search(
     let extension = name.rsplit('.').next().unwrap_or_default();
     let is_code = FileType::of(name) == FileType::SourceCode;
     let mut found = if is_code && !is_build { find_uses(&text, extension) } else { Vec::new() };
+    found.extend(FRAMEWORK_CLIENTS.iter().filter(|client| text.contains(client.marker)).filter_map(
+        |client| {
+            let (start, word) = client.pattern.split('|').find_map(|word| text.match_indices(word).next())?;
+            let (span, role) = (Span::new(start, start + word.len()), client.role);
+            Some(Evidence { span, subject: Subject::Tool(client), role, section: Arc::default() })
+        },
+    ));
     let endpoint = find_endpoint_uri(text.as_bytes());
     found.extend(endpoint.map(|span| Evidence {
         span,

@@ -19,6 +19,10 @@ impl Tool {
         SHIPPERS.iter().chain(OTHER_TOOLS)
     }
 
+    pub(crate) fn is_of_framework(&self) -> bool {
+        FRAMEWORK_CLIENTS.contains(self)
+    }
+
     /// Whether the tool only ships logs or metrics, so that no requirement applies to it.
     pub(crate) fn is_shipper(&self) -> bool {
         SHIPPERS.contains(self)
@@ -88,6 +92,26 @@ const OTHER_TOOLS: &[Tool] = &[
     tool("Open Liberty", "liberty-kafka", Some(Consumer), "incoming > connector liberty-kafka"),
     tool("Terraform connector", "_connector\"", None, "resource confluent_connector|kafka-connect_connector"),
     tool("Trino", "kafka.nodes", None, "connector name kafka"),
+];
+
+/// The clients that a framework creates by itself, and that no reader models. Marker and pattern are exact text.
+pub(super) const FRAMEWORK_CLIENTS: &[Tool] = &[
+    tool("Cloud Stream's dead-letter", "cloud.stream", Some(Producer), "DltAwareProcessor"),
+    tool(
+        "Micronaut's dead-letter",
+        "micronaut.configuration.kafka",
+        Some(Producer),
+        "dlq =|dlq=|RETRY_TOPIC_ON_ERROR",
+    ),
+    tool(
+        "Micronaut's redelivery",
+        "micronaut.configuration.kafka",
+        Some(Producer),
+        "redelivery = true|redelivery=true",
+    ),
+    tool("SmallRye's reply", "smallrye", Some(Consumer), "KafkaRequestReply<"),
+    tool("SmallRye's retry", "failure-strategy", Some(Consumer), "delayed-retry-topic"),
+    tool("Spring Kafka's polling", "KafkaTemplate", Some(Consumer), "emplate.receive("),
 ];
 
 /// Parts of the names of admin tools, monitors and a broker's own connections, without separators.

@@ -19,6 +19,12 @@ pub(crate) fn stream_binders(directory: &Path, files: &Files) -> BTreeSet<String
     if own.is_empty() { binders_in(&Dependencies::transitive(module, files)) } else { own }
 }
 
+pub(crate) fn has_cloud_bus(directory: &Path, files: &Files) -> bool {
+    module_of(directory, files).is_some_and(|module| {
+        Dependencies::transitive(module, files).has_library(&["starter-bus-kafka", "spring-cloud-bus"])
+    })
+}
+
 fn binders_in(dependencies: &Dependencies) -> BTreeSet<String> {
     // Dots become hyphens, so that an expression such as `deps.stream.binder.kafka` looks like an artifact.
     let names = dependencies.libraries.iter().map(|library| library.name().replace('.', "-"));
@@ -28,6 +34,9 @@ fn binders_in(dependencies: &Dependencies) -> BTreeSet<String> {
 fn binder_name(artifact: &str) -> Option<&str> {
     if artifact.ends_with("kafka-streams") && !artifact.contains("binder") {
         return Some(STREAMS_LIBRARY);
+    }
+    if artifact.ends_with("starter-bus-kafka") {
+        return Some("kafka");
     }
     let name = ["stream-binder-", "starter-stream-"].iter().find_map(|infix| artifact.split_once(infix));
     let name = name.map(|(_, name)| name).or_else(|| artifact.strip_suffix("-stream-binder"))?;

@@ -52,9 +52,19 @@ impl Spring {
         versions: &Versions,
         code: &DeclaredClients,
     ) -> BoundClients {
-        let (binder, code) = (Binder::new(environment, versions), &*code.under(environment));
+        let mut code = code.under(environment);
+        if versions.has_cloud_bus && environment.text("spring.cloud.bus.enabled").as_deref() != Some("false")
+        {
+            let bindings = [
+                (ClientKind::Producer, "springCloudBusOutput"),
+                (ClientKind::Consumer, "springCloudBusInput"),
+            ];
+            code.to_mut().bindings.extend(bindings.map(|(role, name)| (role, name.into())));
+        }
+        let (binder, code) = (Binder::new(environment, versions), &*code);
         let mut clients = binder_clients(&binder, code);
         add_boot_clients(&binder, code, &mut clients);
+        clients.extend(stream::streams_dead_letter_client(environment));
         for (role, definition) in unbound_properties(environment) {
             if clients.is_empty() {
                 clients.push(boot::client(&binder, role, definition));
@@ -120,10 +130,6 @@ fn uses_boot_client(environment: &Environment, code: &DeclaredClients, role: Cli
             if has(&format!("{KAFKA}.streams")) || has_streams_function(environment, code) =>
         {
             Some(true)
-        }
-        // The Streams binder sends dead letters with Spring Boot's producer settings.
-        ClientKind::Producer if !stream::streams_dead_letter_caveats(environment).is_empty() => {
-            code.uses(role).filter(|is_used| *is_used)
         }
         _ => code.uses(role),
     }
@@ -220,9 +226,6 @@ fn add_boot_clients(binder: &Binder<'_>, code: &DeclaredClients, clients: &mut V
             role == ClientKind::Producer && !environment.get(TRANSACTION_PREFIX).is_empty();
         if !is_covered || has_own_transactions || uses(role) == Some(true) {
             let mut client = boot::client(binder, role, declared);
-            if role == ClientKind::Producer {
-                client.caveats.extend(stream::streams_dead_letter_caveats(environment));
-            }
             if role == ClientKind::Streams
                 && (streams_binder.is_some() || has_streams_function(environment, code))
             {

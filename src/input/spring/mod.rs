@@ -25,7 +25,7 @@ mod streams_binder;
 mod values;
 mod variables;
 
-pub(crate) use self::binder_libraries::stream_binders;
+pub(crate) use self::binder_libraries::{has_cloud_bus, stream_binders};
 pub(crate) use self::boot::ACK_MODE;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::boot::{TRANSACTION_PREFIX, releases_without_auto_commit, template_caveats};

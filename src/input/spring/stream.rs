@@ -345,8 +345,8 @@ fn kept_auto_commit(binder: &Binder<'_>, setting: &LayerSetting) -> Option<Cavea
     })
 }
 
-/// Returns the caveats of the producer with which the Streams binder sends dead letters. Empty if it sends none.
-pub(super) fn streams_dead_letter_caveats(environment: &Environment) -> Vec<Caveat> {
+/// Returns the producer with which the Streams binder sends dead letters, outside any transaction.
+pub(super) fn streams_dead_letter_client(environment: &Environment) -> Option<ClientDraft> {
     let (streams, bindings) = (format!("{KAFKA}.streams"), format!("{KAFKA}.streams.bindings"));
     let definitions = environment.definitions_under(&bindings);
     let names = definitions.iter().filter_map(|found| found.property.name_after(&bindings).split('.').next());
@@ -354,5 +354,19 @@ pub(super) fn streams_dead_letter_caveats(environment: &Environment) -> Vec<Cave
     let scopes = [("streams-binder", format!("{streams}.binder"))].into_iter().chain(
         inputs.chain([format!("{streams}.default.consumer")]).map(|prefix| ("streams-consumer", prefix)),
     );
-    scopes.flat_map(|(scope, prefix)| CLOUD_STREAM.for_properties(scope, &[prefix], environment)).collect()
+    let caveats: Vec<_> = scopes
+        .flat_map(|(scope, prefix)| CLOUD_STREAM.for_properties(scope, &[prefix], environment))
+        .collect();
+    let declared = *environment.definitions_under(&streams).first().filter(|_| !caveats.is_empty())?;
+    Some(ClientDraft {
+        name: Some(format!("{DEAD_LETTERS} the Streams binder")),
+        open: Some("the Streams binder builds this producer".into()),
+        caveats,
+        ..ClientDraft::new(
+            Host::Spring,
+            ClientKind::Producer,
+            &format!("{streams}.binder.producer-properties"),
+            declared,
+        )
+    })
 }

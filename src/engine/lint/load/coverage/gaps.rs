@@ -249,6 +249,7 @@ fn first_preset(evidence: &Evidence, file: &LoadedFile) -> Option<InputKind> {
         .any(|part| name.contains(part));
     match &evidence.subject {
         Subject::Use(used) => (!is_client_library(used)).then_some(InputKind::WrapperLibraries),
+        Subject::Tool(tool) if tool.is_of_framework() => Some(InputKind::UnmodelledFeatures),
         Subject::Tool(_) | Subject::Dependency(_) => Some(InputKind::UnreadTools),
         _ if unsupported_format(file).is_some() && has_kafka_spelling => None,
         Subject::Endpoint => Some(InputKind::UnclaimedSettings),
@@ -288,6 +289,11 @@ fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
     let is_resource = || file.document.source().contains_any(&["apiVersion:"]);
     let is_container = evidence.section.is_container;
     match (&evidence.subject, unsupported_format(file)) {
+        (Subject::Tool(tool), _) if tool.is_of_framework() => Gap::new(
+            "framework-client",
+            "clients of frameworks",
+            format!("this creates {} {client}, whose settings are not read", tool.name),
+        ),
         (Subject::Tool(tool), _) => {
             let reason = format!("{} {client} settings are not read; {REVIEW}", tool.name);
             match tool.name {
