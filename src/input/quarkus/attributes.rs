@@ -8,6 +8,15 @@ pub(super) fn is_for_connector(name: &str) -> bool {
         || CONNECTOR_PREFIXES.iter().any(|start| name.starts_with(start))
 }
 
+/// Whether a name looks like one of the connector's own, unlike the keys of clients and serializers.
+pub(super) fn may_be_attribute(name: &str) -> bool {
+    let first = name.split('.').next().unwrap_or(name);
+    KeyId::named(name).is_none()
+        && (first == name || first.contains('-'))
+        && !["connector", "enabled", "concurrency", "dead-letter-queue", "delayed-retry-topic"]
+            .contains(&first)
+}
+
 fn is_audited(attribute: &str) -> bool {
     ["both", "incoming", "outgoing"].iter().any(|scope| SMALLRYE.has(scope, attribute))
 }

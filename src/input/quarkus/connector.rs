@@ -3,10 +3,16 @@
 
 use std::collections::HashMap;
 
-use super::{attributes::is_for_connector, caveats, channels::Channel, declared::DeclaredChannels};
+use super::{
+    attributes::{is_for_connector, may_be_attribute},
+    caveats,
+    channels::Channel,
+    declared::DeclaredChannels,
+};
 use crate::{
     base::version::{VersionSet, release, releases},
     input::client::{CaveatEffect, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem},
+    input::config_source::audit::SMALLRYE,
     input::config_source::{
         ClientDraft, Environment, PropertyDefinition, Versions, framework_defaults, is_for_other_role,
         known_text,
@@ -72,6 +78,11 @@ pub(super) fn client(
     draft.settings.extend(drop_empty_values(own));
     finish(&mut draft, environment, channel);
     draft.caveats = caveats::find(&draft, &levels(channel), environment, versions);
+    let names = channel
+        .definitions
+        .iter()
+        .map(|found| (found.property.name_after(&channel.prefix).to_owned(), found.property.file_span()));
+    draft.caveats.extend(SMALLRYE.for_unlisted(names.filter(|(name, _)| may_be_attribute(name)), versions));
     let strategy = levels(channel)
         .into_iter()
         .rev()

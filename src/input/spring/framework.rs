@@ -20,6 +20,7 @@ use super::{
 use crate::input::config_source::{ConfigFile, Level};
 use crate::{
     input::assembly::InputKind,
+    input::client::Caveat,
     input::client::{LayerSetting, OffsetLink, OffsetRoute},
     input::config_source::{
         AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, PropertyDefinition, Versions,
@@ -82,6 +83,10 @@ impl Spring {
         }
         for client in clients.iter_mut().filter(|client| client.name.is_none()) {
             client.is_unused |= uses_boot_client(environment, code, client.role) == Some(false);
+        }
+        let unlisted = unlisted_properties(environment, versions);
+        for client in &mut clients {
+            client.caveats.extend(unlisted.iter().cloned());
         }
         clients.sort_by_key(|client| client.role);
         let problems = [binder.failures.into_inner(), check_default_block(environment)].concat();
@@ -266,4 +271,24 @@ fn unbound_properties(environment: &Environment) -> Vec<(ClientKind, PropertyDef
         .chain(stream_properties)
         .filter(|(_, definition)| !definition.property.text.trim().is_empty())
         .collect()
+}
+
+/// Returns the caveats of the Kafka properties that the audits lack. The entries of maps are keys of clients.
+fn unlisted_properties(environment: &Environment, versions: &Versions) -> Vec<Caveat> {
+    let names = |prefix: String, skipped: usize| {
+        environment.definitions_under(&prefix).into_iter().filter_map(move |found| {
+            let name = found.property.name_after(&prefix).splitn(skipped + 1, '.').last()?;
+            let is_entry =
+                ["roperties.", "configuration.", "jaas.", "topic."].iter().any(|map| name.contains(map));
+            (!is_entry).then(|| (name.to_owned(), found.property.file_span()))
+        })
+    };
+    let of_binder = names(format!("{KAFKA}.binder"), 0)
+        .chain(names(format!("{KAFKA}.bindings"), 2))
+        .chain(names(format!("{KAFKA}.default"), 1));
+    [
+        audit::SPRING.for_unlisted(names(PREFIX.into(), 0), versions),
+        audit::CLOUD_STREAM.for_unlisted(of_binder, versions),
+    ]
+    .concat()
 }

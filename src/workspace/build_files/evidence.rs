@@ -125,16 +125,15 @@ impl Evidence {
             ),
             ReleaseMatch::Unclear(reason) => (DeclaredRelease::Unclear, Some(reason)),
         };
-        let framework = match (kind, declared) {
-            (ArtifactKind::Library(library), DeclaredRelease::Releases(clients)) => {
-                clients.newest().map(|client| {
-                    let mut parts = version.split(['.', '-']).map(|part| part.parse().unwrap_or(u32::MAX));
-                    FrameworkVersion {
-                        library: library.name,
-                        numbers: std::array::from_fn(|_| parts.next().unwrap_or_default()),
-                        client,
-                    }
-                })
+        let framework = match kind {
+            ArtifactKind::Library(library) => {
+                let client = match declared {
+                    DeclaredRelease::Releases(clients) => clients.newest(),
+                    _ => library.is_newer(version).then_some(Version::NEWEST),
+                };
+                let mut parts = version.split(['.', '-']).map(|part| part.parse().unwrap_or(u32::MAX));
+                let numbers = std::array::from_fn(|_| parts.next().unwrap_or_default());
+                client.map(|client| FrameworkVersion { library: library.name, numbers, client })
             }
             _ => None,
         };

@@ -164,6 +164,13 @@ impl Library {
         Version::parse(release)
     }
 
+    /// Whether a version that the table lacks comes after all of its rows.
+    pub(super) fn is_newer(&self, version: &str) -> bool {
+        version_numbers(version).is_some()
+            && self.upper_bound(version).is_none()
+            && self.clients_release(version).is_err()
+    }
+
     fn rows(&self) -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
         TABLE.lines().filter_map(|line| {
             let mut columns = line.split('\t');

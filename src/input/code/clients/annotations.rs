@@ -1,5 +1,7 @@
 //! Reads client settings from the constant members of annotations.
 
+use std::sync::Arc;
+
 use std::iter;
 
 use memchr::memmem;
@@ -8,8 +10,14 @@ pub(super) use super::comments::code_occurrences;
 use super::{documents::CodeDocuments, layers::value_of};
 use crate::{
     base::source::{Source, Span},
+    input::application::versions_for,
     input::assembly::InputKind,
+    input::client::Caveat,
+    input::client::FileSpan,
     input::client::{Editable, LayerOrigin, LayerSetting, SettingLocation},
+    input::code::ir::Annotation,
+    input::code::ir::Function,
+    input::code::ir::Passing,
     input::code::{
         constants::{LibraryConstant, constant},
         ir::{Expr, ExprKind, LiteralValue, Operator},
@@ -17,6 +25,8 @@ use crate::{
         site::{Constant, HOLE, KeyForm, Location, Write, WritePlace},
         source_file::SourceFile,
     },
+    input::config_source::Versions,
+    input::config_source::audit::Audit,
 };
 
 /// The maximum depth of references between constants, which stops cycles.
@@ -151,4 +161,41 @@ pub(super) fn annotation_write(source: &Source, key: &str, text: String, span: S
         definition: None,
         is_certain: true,
     }
+}
+
+/// Returns the caveats of the Kafka annotations of a method, and of their members, that an audit lacks.
+pub(super) fn unlisted_annotations(
+    audit: &Audit,
+    module: &Module<'_>,
+    file: &SourceFile,
+    method: &Function,
+) -> Vec<Caveat> {
+    const PACKAGES: [&str; 4] = [
+        "io.micronaut.configuration.kafka",
+        "io.quarkus.smallrye.reactivemessaging",
+        "io.smallrye.reactive.messaging",
+        "org.springframework.kafka",
+    ];
+    let is_of_framework = |annotation: &&Annotation| {
+        file.unit().into_iter().flat_map(|unit| &unit.imports).any(|import| {
+            import.path.rsplit('.').next() == Some(&annotation.name)
+                && PACKAGES.iter().any(|start| import.path.starts_with(start))
+        })
+    };
+    let names = method.modifiers.annotations.iter().filter(is_of_framework).flat_map(|annotation| {
+        let members = annotation.arguments.iter().filter_map(|argument| match &argument.passing {
+            Passing::Keyword(name, ..) => Some(format!("@{}.{name}", annotation.name)),
+            _ => None,
+        });
+        members.chain([format!("@{}", annotation.name)])
+    });
+    let at = FileSpan {
+        source: file.source.clone(),
+        span: Span::at(method.body.as_ref().map_or(0, |body| body.span.start)),
+    };
+    audit.for_unlisted(names.map(|name| (name, at.clone())), &versions_of(module, file))
+}
+
+pub(super) fn versions_of(module: &Module<'_>, file: &SourceFile) -> Arc<Versions> {
+    module.files.cached(module.root, || versions_for(&file.path, module.files))
 }

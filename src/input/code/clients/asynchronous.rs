@@ -1,6 +1,6 @@
 //! Finds the listener methods that may return before they have processed their record.
 
-use super::annotations::{count_annotations, is_annotation_with, jvm_files_mentioning};
+use super::annotations::{count_annotations, is_annotation_with, jvm_files_mentioning, unlisted_annotations};
 use crate::{
     base::source::Span,
     input::client::{Caveat, FileSpan},
@@ -66,16 +66,17 @@ pub(super) fn listener_caveats(
     let is_suspending = file.source.contains_any(&[&format!("suspend fun {}(", method.name)]);
     let has_result =
         method.return_type.as_ref().is_some_and(|name| RESULTS.iter().any(|end| name.ends_with(end)));
+    let unlisted = unlisted_annotations(audit, module, file, method);
     // With an acknowledgement, the listener decides itself when its record is done.
     let cause = if has_parameter("Acknowledg") {
-        return Vec::new();
+        return unlisted;
     } else if has_async(module) && is_annotated_async(class, &method.name, module, MAX_DEPTH) {
         "@Async"
     } else if has_result || is_suspending {
         "an asynchronous result"
     } else {
-        return Vec::new();
+        return unlisted;
     };
     let span = Span::at(method.body.as_ref().map_or(0, |body| body.span.start));
-    audit.for_code(cause, None, &FileSpan { source: file.source.clone(), span })
+    [audit.for_code(cause, None, &FileSpan { source: file.source.clone(), span }), unlisted].concat()
 }

@@ -12,17 +12,28 @@ use std::sync::LazyLock;
 use super::{environment::Environment, names::relaxed_name};
 use crate::{
     input::client::{Caveat, CaveatEffect, FileSpan},
+    input::{assembly::InputKind, config_source::framework::Versions},
     kafka::DeliveryGuarantee,
 };
 
-pub(crate) static SPRING: Audit = Audit(LazyLock::new(|| parse(include_str!("spring.tsv"))));
-pub(crate) static CLOUD_STREAM: Audit = Audit(LazyLock::new(|| parse(include_str!("cloud_stream.tsv"))));
-pub(crate) static SMALLRYE: Audit = Audit(LazyLock::new(|| parse(include_str!("smallrye.tsv"))));
+pub(crate) static SPRING: Audit = Audit(
+    LazyLock::new(|| parse(include_str!("spring.tsv"))),
+    &[("spring-boot", [4, 2]), ("spring-kafka", [4, 2])],
+);
+pub(crate) static CLOUD_STREAM: Audit = Audit(
+    LazyLock::new(|| parse(include_str!("cloud_stream.tsv"))),
+    &[("spring-boot", [4, 1]), ("spring-cloud-stream", [5, 0])],
+);
+pub(crate) static SMALLRYE: Audit =
+    Audit(LazyLock::new(|| parse(include_str!("smallrye.tsv"))), &[("quarkus", [3, 33])]);
 #[cfg_attr(not(feature = "tree-sitter"), allow(dead_code, reason = "its rows are about source code"))]
-pub(crate) static MICRONAUT: Audit = Audit(LazyLock::new(|| parse(include_str!("micronaut.tsv"))));
+pub(crate) static MICRONAUT: Audit = Audit(
+    LazyLock::new(|| parse(include_str!("micronaut.tsv"))),
+    &[("micronaut", [4, 10]), ("micronaut-kafka", [5, 9])],
+);
 
-/// The table of one framework, sorted by scope and name.
-pub(crate) struct Audit(LazyLock<Vec<Row>>);
+/// The table of one framework, sorted by scope and name, and the newest minor version of each library that it covers.
+pub(crate) struct Audit(LazyLock<Vec<Row>>, &'static [(&'static str, [u32; 2])]);
 
 struct Row {
     scope: &'static str,
@@ -63,6 +74,36 @@ impl Audit {
     pub(crate) fn for_code(&self, name: &str, value: Option<&str>, at: &FileSpan) -> Vec<Caveat> {
         let row = self.row("code", name).filter(|row| !value.is_some_and(|value| row.is_harmless(value)));
         row.map(|row| row.caveats(at)).unwrap_or_default()
+    }
+
+    pub(crate) fn is_outdated(&self, versions: &Versions) -> bool {
+        let is_newer = |(library, audited): &(&str, [u32; 2])| {
+            versions.get(library).is_some_and(|own| own.numbers[..2] > audited[..])
+        };
+        self.1.iter().any(is_newer) && versions.inputs.contains(InputKind::UnmodelledFeatures)
+    }
+
+    /// Makes every answer unknown for each of `names` that the table lacks, if the framework is newer than the table.
+    pub(crate) fn for_unlisted(
+        &self,
+        names: impl Iterator<Item = (String, FileSpan)>,
+        versions: &Versions,
+    ) -> Vec<Caveat> {
+        if !self.is_outdated(versions) {
+            return Vec::new();
+        }
+        let is_listed =
+            |name: &str| self.0.iter().any(|row| (relaxed_name(row.name) + ".").starts_with(name));
+        let unlisted = names.filter(|(name, _)| !is_listed(&(relaxed_name(name) + ".")));
+        let caveats = unlisted.flat_map(|(name, at)| {
+            let reason =
+                format!("{} may be a feature that is newer than ackward's tables", name.escape_debug());
+            DeliveryGuarantee::ALL.map(|guarantee| Caveat {
+                effect: CaveatEffect::Decides,
+                ..Caveat::new(guarantee, &reason, Some(at.clone()))
+            })
+        });
+        caveats.collect()
     }
 
     fn row(&self, scope: &str, name: &str) -> Option<&Row> {

@@ -4,7 +4,9 @@ mod dependencies;
 mod map_keys;
 
 use self::map_keys::written_keys;
-use super::annotations::{array_elements, code_occurrences, constant_text, jvm_files_mentioning};
+use super::annotations::{
+    array_elements, code_occurrences, constant_text, jvm_files_mentioning, unlisted_annotations,
+};
 use crate::{
     base::sort::sorted_unique,
     base::source::Span,
@@ -70,8 +72,10 @@ struct ChannelEnd {
     name: AnnotatedName,
     role: ClientKind,
     acknowledges_on_receipt: bool,
-    /// Whether its method passes each message on to several subscribers.
-    broadcasts: bool,
+    /// The effects of its method's other annotations.
+    caveats: Vec<Caveat>,
+    /// The channels to which its method passes each message, with its acknowledgement.
+    outputs: Vec<String>,
     /// Whether it is a `KafkaTransactions`, or `None` if its type may wrap one.
     is_transactional: Option<bool>,
 }
@@ -163,15 +167,29 @@ impl ChannelUsage {
         self.has_unread_ends || ends.peek().is_none() || ends.any(|end| end.is_transactional != Some(false))
     }
 
+    /// Finds a method after `stages` that acknowledges on receipt. In-memory channels pass that back to Kafka.
+    fn later_acknowledgement<'e>(&'e self, mut stages: Vec<&'e ChannelEnd>) -> Option<Caveat> {
+        let mut unvisited: Vec<_> = self.ends.iter().filter(|end| end.role == ClientKind::Consumer).collect();
+        while let Some(stage) = stages.pop() {
+            for next in unvisited.extract_if(.., |end| stage.outputs.iter().any(|name| end.name.may_be(name)))
+            {
+                if next.acknowledges_on_receipt {
+                    return Some(Caveat::early_acknowledgement("a later stage", next.name.at.clone(), false));
+                }
+                stages.push(next);
+            }
+        }
+        None
+    }
+
     /// Applies the acknowledgement strategy, the map beans and the customizers of a channel to its client.
     pub(super) fn adjust(&self, client: &mut LayeredClient) {
         let Some(name) = client.channel.clone() else { return };
         let role = client.metadata.reader;
         let ends = self.ends.iter().filter(|end| Some(end.role) == role && end.name.may_be(&name));
         client.depends_on.extend(ends.clone().map(|end| end.name.at.source.clone()));
-        for end in ends.clone().filter(|end| end.broadcasts) {
-            client.caveats.extend(SMALLRYE.for_code("@Broadcast", None, &end.name.at));
-        }
+        client.caveats.extend(ends.clone().flat_map(|end| end.caveats.clone()));
+        client.caveats.extend(self.later_acknowledgement(ends.clone().collect()));
         let has_id = client.settings().any(|setting| setting.key == "transactional.id");
         if let Some(end) = ends.clone().next().filter(|_| has_id && !self.may_have_transactions(client)) {
             client.caveats.extend(SMALLRYE.for_code(
@@ -346,7 +364,8 @@ impl AnnotationReader<'_> {
         let is_stream = is_one_of(field.declared_type.as_ref(), STREAMS);
         Some(ChannelEnd {
             role: if is_stream { ClientKind::Consumer } else { ClientKind::Producer },
-            broadcasts: false,
+            caveats: Vec::new(),
+            outputs: Vec::new(),
             acknowledges_on_receipt: is_stream && self.has_payload_stream(name.at.span.end, 1),
             is_transactional: match field.declared_type.as_deref().map(simple_name) {
                 Some("KafkaTransactions") => Some(true),
@@ -358,18 +377,32 @@ impl AnnotationReader<'_> {
     }
 
     fn method_ends(&self, method: &Function) -> Vec<ChannelEnd> {
+        let caveats = |at: &FileSpan| {
+            let listed = method
+                .modifiers
+                .annotations
+                .iter()
+                .flat_map(|one| SMALLRYE.for_code(&format!("@{}", one.name), None, at));
+            listed.chain(unlisted_annotations(&SMALLRYE, self.module, self.file, method)).collect()
+        };
         let incoming = self.names(&method.modifiers, "Incoming").into_iter().map(|name| ChannelEnd {
             role: ClientKind::Consumer,
-            broadcasts: method.modifiers.annotation(&["Broadcast"]).is_some(),
+            caveats: caveats(&name.at),
+            outputs: self
+                .names(&method.modifiers, "Outgoing")
+                .into_iter()
+                .filter_map(|own| own.text)
+                .collect(),
             acknowledges_on_receipt: self.uses_pre_processing(method, name.at.span.end),
             is_transactional: Some(false),
             name,
         });
         let outgoing = self.names(&method.modifiers, "Outgoing").into_iter().map(|name| ChannelEnd {
+            caveats: caveats(&name.at),
             name,
             role: ClientKind::Producer,
             acknowledges_on_receipt: false,
-            broadcasts: false,
+            outputs: Vec::new(),
             is_transactional: Some(false),
         });
         incoming.chain(outgoing).collect()
