@@ -1,7 +1,10 @@
 //! The lines that decide a client's guarantees. A comparison of two revisions blames one of them.
 
 use crate::{
-    input::{client::FileSpan, document::Entry},
+    input::{
+        client::{CaveatEffect, FileSpan},
+        document::Entry,
+    },
     kafka::{DeliveryGuarantee, Value, key},
     model::resolve::ResolvedClient,
 };
@@ -51,7 +54,11 @@ impl DecidingLines {
         let caveats = layered
             .into_iter()
             .flat_map(|own| &own.caveats)
-            .filter(|caveat| caveat.releases.contains(effective.version))
+            .filter(|caveat| {
+                caveat.releases.contains(effective.version)
+                    && (caveat.effect != CaveatEffect::MayProvide
+                        || caveat.guarantee == DeliveryGuarantee::Transactional)
+            })
             .filter_map(|caveat| {
                 Some(WeakLine {
                     guarantee: caveat.guarantee,

@@ -24,6 +24,8 @@ pub(crate) struct Caveat {
 /// How a caveat changes the answer that the client's settings give. Stronger effects come later.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub(crate) enum CaveatEffect {
+    /// A no becomes unknown.
+    MayProvide,
     /// A yes becomes unknown.
     MayRemove,
     /// Any answer becomes unknown, because the settings do not decide it.
@@ -55,6 +57,7 @@ impl Caveat {
     pub(crate) fn apply_to(&self, holds: Option<bool>) -> Option<bool> {
         match self.effect {
             CaveatEffect::MayRemove => holds.filter(|holds| !holds),
+            CaveatEffect::MayProvide => holds.filter(|holds| *holds),
             CaveatEffect::Decides => None,
             CaveatEffect::Removes => Some(false),
         }

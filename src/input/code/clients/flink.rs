@@ -7,6 +7,9 @@ use memchr::memmem;
 use super::{checkpoints::find_job_without_checkpoints, documents::CodeDocuments, scan::ScannedFile};
 use crate::{
     base::source::Span,
+    input::client::Caveat,
+    input::client::CaveatEffect,
+    input::client::ClientLayer,
     input::client::{
         Editable, ExactlyOnceSink, FileSpan, LayerOrigin, LayeredClient, Problem, TransactionalIdPrefix,
     },
@@ -27,6 +30,7 @@ use crate::{
         table::SqlJob,
     },
     input::layout::source_root,
+    kafka::DeliveryGuarantee,
     kafka::Role,
 };
 
@@ -43,10 +47,15 @@ pub(super) fn apply_connector_settings(
     client.problems.extend(find_repeated_prefix(code, scanned, module));
     let Some(guarantee) = guarantee_call(code) else { return };
     if !selects_exactly_once(guarantee) {
-        let is_unknown = guarantee.arguments.iter().any(|argument| argument.known_text().is_none());
-        client.gaps.extend(
-            is_unknown.then(|| Gap::unknown_value("the delivery guarantee").at(code.site.callee_span())),
-        );
+        if guarantee.arguments.iter().any(|argument| argument.known_text().is_none()) {
+            let reason = "the delivery guarantee is chosen at run time";
+            client.gaps.push(Gap::unknown_value("the delivery guarantee").at(code.site.callee_span()));
+            client.layers.push(ClientLayer::open_for(vec!["transactional.id".into()], reason));
+            // Transactions imply these, and old releases do not have them by default.
+            let implied = DeliveryGuarantee::for_role(Role::Producer)
+                .map(|one| Caveat::new(one, reason, Some(file_span(guarantee))));
+            client.caveats.extend(implied.map(|one| Caveat { effect: CaveatEffect::MayProvide, ..one }));
+        }
         return;
     }
     let sink = ExactlyOnceSink {
@@ -137,10 +146,20 @@ fn guarantee_call(code: &CodeClient) -> Option<&MethodCall> {
     code.steps.iter().rev().find_map(|step| match step {
         ConfigStep::Option(call) if code.target.role == Role::Producer => {
             let is_setter = SET_GUARANTEE.contains(&&*call.name);
-            (is_setter || selects_exactly_once(call)).then_some(call)
+            (is_setter || selects_exactly_once(call) || has_unknown_semantic(call)).then_some(call)
         }
         _ => None,
     })
+}
+
+/// Whether a legacy sink's constructor gets its semantic at run time. A fourth argument may be a partitioner instead.
+fn has_unknown_semantic(call: &MethodCall) -> bool {
+    let text = call.location.source.text(call.location.span);
+    let has_semantic = call.arguments.len() > 4
+        || call.arguments.len() == 4
+            && !["artition", "Optional", "null"].iter().any(|word| text.contains(word));
+    has_semantic
+        && call.arguments.iter().all(|one| !matches!(one.known_text(), Some("AT_LEAST_ONCE" | "NONE")))
 }
 
 fn selects_exactly_once(call: &MethodCall) -> bool {

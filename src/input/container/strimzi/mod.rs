@@ -41,7 +41,11 @@ pub(super) fn read_strimzi_resource<'a>(
             let label_map = root.metadata("labels");
             let worker =
                 label_map.and_then(|label_map| labels.into_iter().find_map(|label| label_map.get(label)));
-            vec![read_connector(spec, is_v1).with_worker(root, worker)]
+            let part = read_connector(spec, is_v1).with_worker(root, worker);
+            let is_literal =
+                |name: &str| name.chars().all(|next| next.is_ascii_alphanumeric() || "-.".contains(next));
+            let is_known = worker.is_none_or(|name| name.text().is_some_and(is_literal));
+            vec![if is_known { part } else { part.with_unseen_settings("a template names its worker") }]
         }
         "KafkaMirrorMaker" => read_legacy_mirror_maker(spec),
         "KafkaMirrorMaker2" => {
