@@ -46,7 +46,11 @@ impl ResourceRef {
 
 /// The contents of ConfigMaps and Secrets, as variables.
 #[derive(Default)]
-pub(crate) struct VariableSources(HashMap<String, Vec<(ResourceRef, Vec<EnvVar>)>>);
+pub(crate) struct VariableSources {
+    defined: HashMap<String, Vec<(ResourceRef, Vec<EnvVar>)>>,
+    /// The Secrets to which some resource adds further keys.
+    extended: Vec<ResourceRef>,
+}
 
 impl VariableSources {
     /// Adds the resources of a file. `source` is `None` for the file that is being read.
@@ -57,14 +61,21 @@ impl VariableSources {
                 Some("ConfigMap") => (resource.get("data"), None),
                 Some("Secret") => (resource.get("stringData"), resource.get("data")),
                 _ => {
-                    let Some(GeneratedSecret { reference, keys, is_complete: true }) =
+                    let Some(GeneratedSecret { reference, keys, is_complete }) =
                         GeneratedSecret::of(resource)
                     else {
                         continue;
                     };
+                    if !is_complete {
+                        self.extended.push(reference);
+                        continue;
+                    }
                     let variables =
                         keys.into_iter().map(|key| EnvVar { value: None, file: file.clone(), ..key });
-                    self.0.entry(reference.id.clone()).or_default().push((reference, variables.collect()));
+                    self.defined
+                        .entry(reference.id.clone())
+                        .or_default()
+                        .push((reference, variables.collect()));
                     continue;
                 }
             };
@@ -75,14 +86,18 @@ impl VariableSources {
                 .map(|variable| EnvVar { value: None, ..variable })
                 .chain(plain.into_iter().flat_map(Node::members).map(EnvVar::from_member))
                 .map(|variable| EnvVar { file: file.clone(), ..variable });
-            self.0.entry(reference.id.clone()).or_default().push((reference, variables.collect()));
+            self.defined.entry(reference.id.clone()).or_default().push((reference, variables.collect()));
         }
+    }
+
+    pub(super) fn extends(&self, secret: &ResourceRef) -> bool {
+        self.extended.iter().any(|one| one.id == secret.id && one.may_share_namespace(secret))
     }
 
     /// Returns the variables of the referenced resource, if exactly one resource matches.
     pub(crate) fn get(&self, reference: &ResourceRef) -> Option<&[EnvVar]> {
         let mut matching =
-            self.0.get(&reference.id)?.iter().filter(|(found, _)| found.may_share_namespace(reference));
+            self.defined.get(&reference.id)?.iter().filter(|(found, _)| found.may_share_namespace(reference));
         let (_, variables) = matching.next()?;
         matching.next().is_none().then_some(variables)
     }
@@ -137,7 +152,7 @@ impl GeneratedSecret {
 pub(crate) fn defined_resources(documents: &[Node<'_>]) -> Vec<(String, Option<Vec<EnvVar>>)> {
     let mut sources = VariableSources::default();
     sources.add(documents, None);
-    let plain = sources.0.into_values().flatten().map(|(reference, keys)| (reference.id, Some(keys)));
+    let plain = sources.defined.into_values().flatten().map(|(reference, keys)| (reference.id, Some(keys)));
     let partial =
         documents.iter().flat_map(resources).filter_map(GeneratedSecret::of).filter(|one| !one.is_complete);
     let mut found: Vec<_> =

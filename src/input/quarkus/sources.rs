@@ -59,6 +59,13 @@ fn quoted_name(entry: Entry<'_>, leaf: &Leaf) -> String {
 pub(super) fn from_variables(variables: &[LayerSetting]) -> PropertySource {
     let rename = |variable: Property| Property { name: property_name(&variable.name), ..variable };
     PropertySource::from_variables(variables.iter().filter_map(Property::from_variable).map(rename).collect())
+        // MicroProfile tries the exact name first, and the upper-case one last.
+        .order_spellings(|all| {
+            all.sort_by_key(|one| {
+                let name = &one.location.raw_key;
+                (name.contains('.'), name.contains(char::is_lowercase))
+            })
+        })
 }
 
 /// Converts an environment variable name to a property name. An underscore may represent a dot or a hyphen,

@@ -26,8 +26,10 @@ const SOURCES: [(&str, &str); 8] = [
 pub(crate) fn bootstrap_sources(directory: &Path, files: &Files) -> Vec<&'static str> {
     let Some(module) = module_of(directory, files) else { return Vec::new() };
     let dependencies = Dependencies::transitive(module, files);
-    let has = |library| dependencies.has_library(&[library]);
-    let found = SOURCES.iter().filter(|(library, _)| has("cloud-starter-bootstrap") && has(library));
+    let has = |library: &str| dependencies.has_library(&[library]);
+    // An `-all` starter contains the `-config` one.
+    let has_source = |library: &str| has(library) || has(&library.replace("-config", "-all"));
+    let found = SOURCES.iter().filter(|(library, _)| has("cloud-starter-bootstrap") && has_source(library));
     found.map(|(_, prefix)| *prefix).collect()
 }
 

@@ -70,7 +70,10 @@ pub(super) fn from_variables(settings: &[LayerSetting]) -> Vec<Arc<PropertySourc
         let name = variables::property_name(&variable.name).unwrap_or_else(|| variable.name.clone());
         with_normalised_name(variable, &name)
     });
-    let variables = PropertySource::from_variables(properties.collect());
+    // Spring Boot tries the upper-case name without hyphens first, then the one with underscores, then any other.
+    let rank = |name: &str| (!name.contains(char::is_lowercase), Reverse(name.matches('_').count()));
+    let variables = PropertySource::from_variables(properties.collect())
+        .order_spellings(|all| all.sort_by_key(|one| (!one.is_list()).then(|| rank(&one.location.raw_key))));
     let mut inline = Vec::new();
     if let Some(variable) = variables.get(APPLICATION_JSON).last()
         && let Ok(json) = serde_json::from_str(&variable.text)
