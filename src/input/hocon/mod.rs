@@ -155,7 +155,23 @@ fn client_prefixes<'c>(config: &'c HoconConfig<'_>) -> impl Iterator<Item = &'c 
             keys.push(path.split_at(start));
         }
     }
-    group_by_key(keys).into_iter().filter(|(prefix, keys)| is_client(prefix, keys)).map(|(prefix, _)| prefix)
+    let mut sections = group_by_key(keys);
+    sections.retain(|(prefix, keys)| is_client(prefix, keys));
+    // The nested sections of a job's source or sink configure one client. The innermost has Kafka's own keys.
+    let is_outer = |prefix: &str| {
+        job_role(prefix).is_some()
+            && sections.iter().any(|(other, _)| *other != prefix && other.starts_with(prefix))
+    };
+    let prefixes: Vec<_> =
+        sections.iter().map(|(prefix, _)| *prefix).filter(|prefix| !is_outer(prefix)).collect();
+    prefixes.into_iter()
+}
+
+/// Returns the role of a section in the job of a tool such as SeaTunnel.
+fn job_role(prefix: &str) -> Option<ClientKind> {
+    [("sink.", ClientKind::Producer), ("source.", ClientKind::Consumer)]
+        .into_iter()
+        .find_map(|(start, role)| prefix.starts_with(start).then_some(role))
 }
 
 /// Resolves a name in the object at `prefix` to a client key. An application-defined Kafka block may use
@@ -185,7 +201,7 @@ fn read_client<'a>(config: &HoconConfig<'_>, prefix: &str, expanded: &ExpandedHo
     let client_key = |name| resolve_key(prefix, name).map_or(name, |key| key.name());
     let ancestors = config.ancestors(prefix);
     let mut names = [prefix].into_iter().chain(ancestors.iter().copied());
-    let reader = names.find_map(role_in_path).filter(|_| is_passed_whole);
+    let reader = names.find_map(role_in_path).filter(|_| is_passed_whole).or(job_role(prefix));
     let reader = reader.unwrap_or_else(|| {
         let keys: Vec<&str> = config.children(prefix).map(|(key, _)| client_key(key)).collect();
         infer_role(prefix, &keys)
@@ -223,6 +239,8 @@ fn read_client<'a>(config: &HoconConfig<'_>, prefix: &str, expanded: &ExpandedHo
     };
     if !expanded.gaps.is_empty() || ancestors.iter().any(is_external) {
         part.with_unseen_settings(INHERITS)
+    } else if job_role(prefix).is_some() {
+        part.with_unseen_settings("the tool that runs the job adds settings")
     } else {
         part
     }

@@ -505,7 +505,7 @@ fn a_streams_config_bean_configures_the_default_application() {
 }
 
 #[test]
-fn a_factory_in_a_nested_transitive_module_may_replace_boots() {
+fn a_factory_in_a_nested_transitive_module_replaces_boots() {
     let group = "<project><parent><groupId>test.example</groupId><artifactId>all</artifactId></parent>";
     let pom = |name: &str, dependency| {
         let start = format!("{group}<artifactId>{name}</artifactId>");
@@ -526,7 +526,7 @@ fn a_factory_in_a_nested_transitive_module_may_replace_boots() {
         );
         assert_eq!(rows(&project), ["producer false", "producer true"], "{file}");
         project.write(&format!("shop/{file}"), shop);
-        assert_eq!(rows(&project), ["producer false", "producer null"], "{file}");
+        assert_eq!(rows(&project), ["producer false"], "{file}");
     }
 }
 
@@ -544,11 +544,7 @@ fn an_application_that_uses_a_librarys_factories_does_not_pass_unproved() {
             }} }}"
         );
         project.write("io/src/main/java/Io.java", code);
-        assert_eq!(
-            rows(&project),
-            ["consumer null", "consumer true", "producer false", "producer null"],
-            "{name}"
-        );
+        assert_eq!(rows(&project), ["consumer null", "consumer true", "producer false"], "{name}");
         for guarantee in ["idempotent", "read-committed"] {
             assert_eq!(
                 project.run_line(&format!("check shop --client 3.9.1 --require {guarantee}")).status,
@@ -598,21 +594,21 @@ fn a_container_gets_the_release_that_is_guessed_for_its_module() {
 }
 
 #[test]
-fn a_factory_in_an_inherited_dependency_may_replace_boots() {
+fn a_factory_in_an_inherited_dependency_replaces_boots() {
     let pom = pom_with("test.example", "io", "compile");
     let managed = pom
         .replace("<dependencies>", "<dependencyManagement><dependencies>")
         .replace("</dependencies>", "</dependencies></dependencyManagement>");
     for (file, build, expected) in [
-        ("pom.xml", &*pom, "producer null"),
-        ("pom.xml", &*managed, "producer true"),
-        ("build.gradle", "subprojects {\n dependencies { api project(':io') }\n}\n", "producer null"),
+        ("pom.xml", &*pom, "producer false"),
+        ("pom.xml", &*managed, "producer false, producer true"),
+        ("build.gradle", "subprojects {\n dependencies { api project(':io') }\n}\n", "producer false"),
     ] {
         let project = application("spring.kafka.producer.acks=all\n", &[TEMPLATE]);
         project.write(file, build);
         project.write("shop/pom.xml", "<project><parent><groupId>test.example</groupId></parent></project>");
         project.write("io/pom.xml", "<project><groupId>test.example</groupId></project>");
         project.write("io/src/main/java/Io.java", format!("@Configuration class Io {{ {WEAK_FACTORY} }}"));
-        assert_eq!(rows(&project), ["producer false", expected], "{build}");
+        assert_eq!(rows(&project).join(", "), expected, "{build}");
     }
 }

@@ -191,6 +191,7 @@ impl Inventory {
             .filter(|one| !matches!(one, Ok(Some(file)) if hidden.contains(&*file.input.shown)));
         inventory.account_for_evidence(searched, &elsewhere, request, notices)?;
         inventory.mark_affected(&bases);
+        super::real_clients::link_real_clients(&mut inventory.files, &inventory.cache);
         inventory.links = links::resolve(&links, &mut inventory.files, &inventory.by_name);
         Ok(inventory)
     }

@@ -1,6 +1,7 @@
 //! A file with its assembled clients.
 
 use std::{
+    collections::HashMap,
     path::{Path, PathBuf},
     sync::{Arc, OnceLock},
 };
@@ -31,6 +32,8 @@ pub(crate) struct LoadedFile {
     pub(crate) named_modules: Vec<PathBuf>,
     /// Whether the file as a whole only overrides or mentions the clients of other rows.
     pub(crate) is_mention: bool,
+    /// The client in code that a part only stands in for, by the index of that part.
+    pub(crate) real_clients: HashMap<usize, ClientId>,
     /// Whether an import in this file leaves the settings of a listed client open.
     pub(crate) opens_listed_client: bool,
     /// The parts of the file that may hide a client. Set when the clients are assigned to services.
@@ -72,6 +75,7 @@ impl LoadedFile {
             affected,
             named_modules: Vec::new(),
             is_mention: false,
+            real_clients: HashMap::new(),
             opens_listed_client: false,
             unread_clients: OnceLock::new(),
         }

@@ -12,6 +12,7 @@ pub(super) mod overridden;
 mod overrides;
 mod oversized;
 pub(super) mod reading;
+mod real_clients;
 pub(super) mod redundant_rows;
 pub(super) mod release_notices;
 pub(super) mod rendering;

@@ -1,7 +1,7 @@
 //! Marks the rows of settings that are not a client of their own.
 //!
-//! A row is marked only if other rows of the same list describe the real clients. Rules and requirements still
-//! check its settings, so a wrong guess here cannot make a check pass.
+//! A row is marked only if other rows of the same list describe the real clients. A requirement still checks its
+//! settings unless it checks the real client, so that leaving a row out cannot make a check pass.
 
 use std::collections::HashMap;
 
@@ -25,6 +25,9 @@ pub(crate) fn mark(rows: Vec<ListedClient>, inventory: &Inventory) -> Vec<Listed
     let in_code = super::settings_files::ClientsInCode::new(&real, inventory);
     let is_redundant = |row: &ListedClient| {
         let Some(id) = id(row) else { return false };
+        if inventory.files[id.file].real_clients.contains_key(&id.part) {
+            return true;
+        }
         let is_named = inventory.files[id.file].task.input.named;
         #[cfg(feature = "tree-sitter")]
         if (!is_named || in_code.load(row)) && in_code.account_for(id, row) {

@@ -76,8 +76,15 @@ pub(crate) fn check_requirements_and_gaps(
     let requirements_of = |part: &Document, identity: &ClientIdentity| {
         select_requirements(file, part, identity, inventory, lookup)
     };
-    let for_part = |part: &Document| {
-        let requirements = requirements_of(part, part.identity());
+    let for_part = |(index, part): (usize, &Document)| {
+        let mut requirements = requirements_of(part, part.identity());
+        if let Some(real) = file.real_clients.get(&index) {
+            let (file, part) = (&inventory.files[real.file], &inventory.files[real.file].parts()[real.part]);
+            let checked = select_requirements(file, part, part.identity(), inventory, lookup);
+            requirements.retain(|own| {
+                checked.iter().all(|one| (&one.origin, one.offset) != (&own.origin, own.offset))
+            });
+        }
         let accepts_guess = !project.has_strict_requirements();
         let is_release_guessed = (needs_standings || !accepts_guess)
             && !requirements.is_empty()
@@ -94,6 +101,7 @@ pub(crate) fn check_requirements_and_gaps(
     let by_part: Vec<_> = file
         .parts()
         .iter()
+        .enumerate()
         .filter(|_| has_requirements && (is_excluded || file.is_checked()))
         .map(for_part)
         .collect();

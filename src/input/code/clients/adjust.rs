@@ -156,6 +156,11 @@ fn adjust_spring_client(
         client
             .layers
             .extend(usage.updated.contains(&role).then(|| ClientLayer::open("other code changes a factory")));
+        client.replaced_by = usage
+            .wiring
+            .library_factory
+            .clone()
+            .filter(|_| role == Role::Producer && !usage.updated.contains(&role));
         let is_contested = usage.wiring.contested.contains(&role);
         client
             .layers

@@ -23,6 +23,7 @@ use super::{
     variation::Variations,
 };
 use crate::{
+    base::sort::sorted_unique,
     base::source::{Source, file_name},
     input::application::{Application, Scenario, unconfigured_clients},
     input::assembly::{Assembler, Assembly, Files, InputKind},
@@ -209,6 +210,18 @@ fn assemble_module(
                 .map(|reason| unresolved_client_gap(&code.site, reason)),
         );
         usage.apply_wiring(&mut client, code);
+        let (profiles, label) = (&mut client.profiles, &mut client.metadata.profile);
+        let sharing = sorted_unique(
+            profiles.evaluated.iter().filter(|(_, gives)| *gives).map(|(name, _)| name.clone()),
+        );
+        // The first profile stands for all that give the client the same settings.
+        if profiles.with_client.is_empty()
+            && label.as_ref().is_some_and(|first| first.split(',').count() < sharing.len())
+            && !client.uses_application
+        {
+            label.take_if(|_| profiles.evaluated.iter().all(|(_, gives)| *gives));
+            profiles.with_client = sharing;
+        }
         assembly.clients.extend(match code.target.typed {
             Some(library) => typed::clients_by_role(client, code, library, module),
             None => usage.listeners.expand_factory(client, code),

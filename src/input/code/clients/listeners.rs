@@ -3,7 +3,7 @@
 use super::{
     annotations::{
         annotation_setting, array_elements, constant_text, count_annotations, is_annotation_with,
-        jvm_files_mentioning, uses_micronaut,
+        jvm_files_mentioning, uses_micronaut, versions_of,
     },
     asynchronous::{listener_caveats, may_be_asynchronous},
     scan::ScannedFile,
@@ -135,7 +135,9 @@ impl Listeners {
 
     /// Records the asynchronous methods of a file that `annotation` makes listeners.
     fn add_caveats(&mut self, file: &SourceFile, annotation: &str, module: &Module<'_>, wiring: &Wiring) {
-        let unit = may_be_asynchronous(file, module).then(|| file.unit()).flatten();
+        let is_needed =
+            may_be_asynchronous(file, module) || audit::SPRING.is_outdated(&versions_of(module, file));
+        let unit = is_needed.then(|| file.unit()).flatten();
         for class in unit.into_iter().flat_map(|unit| &unit.classes) {
             for method in &class.functions {
                 let own = method.modifiers.annotation(&[annotation, "KafkaListeners"]);
@@ -264,13 +266,28 @@ fn max_create_consumer_arguments(module: &Module<'_>, scanned: &[ScannedFile<'_>
             .any(|call| call.location.source.name() == file.source.name())
     };
     let mut files = jvm_files_mentioning(module, CREATE_CONSUMER);
+    let declaring = files.clone();
     files.retain(|file| file.mentions("ConsumerFactory", |_| true) && !is_evaluated(file));
-    let classes = files.iter().filter_map(|file| file.unit()).flat_map(|unit| unit.all_classes());
-    let functions = classes.flat_map(|class| class.functions.iter().chain(&class.constructors));
-    let calls = functions.flat_map(|function| function.expressions()).flat_map(Expr::descendants);
-    let arguments = calls.filter_map(|part| match &part.kind {
-        ExprKind::Call(callee, arguments) if matches!(&callee.kind, ExprKind::Member(_, name) if &**name == CREATE_CONSUMER) => Some(arguments.len()),
-        _ => None,
+    let classes = || files.iter().filter_map(|file| file.unit()).flat_map(|unit| unit.all_classes());
+    let functions = || classes().flat_map(|class| class.functions.iter().chain(&class.constructors));
+    // The application's own class may have a method of the same name.
+    let is_own = |receiver: &Expr| {
+        let variables =
+            classes().flat_map(|class| &class.fields).chain(functions().flat_map(|one| &one.parameters));
+        let types: Vec<_> = variables
+            .filter(|one| receiver.last_name() == Some(&one.name))
+            .filter_map(|one| one.declared_type.as_deref())
+            .collect();
+        !types.is_empty()
+            && types.iter().all(|class| {
+                declaring.iter().any(|file| file.stem() == *class) && !class.ends_with("Factory")
+            })
+    };
+    let calls = functions().flat_map(|function| function.expressions()).flat_map(Expr::descendants);
+    let arguments = calls.filter_map(|part| {
+        let ExprKind::Call(callee, arguments) = &part.kind else { return None };
+        let ExprKind::Member(receiver, name) = &callee.kind else { return None };
+        (&**name == CREATE_CONSUMER && !is_own(receiver)).then_some(arguments.len())
     });
     arguments.max()
 }

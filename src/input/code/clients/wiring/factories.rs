@@ -10,10 +10,11 @@ use super::{
     selection::{DEFAULT_CONTAINER_FACTORY, selected_container_factories},
     spare_maps::{called_references, has_no_settings, spare_maps},
     unread_libraries::roles_of_unread_libraries,
-    visibility::{APPLICATION, Surroundings},
+    visibility::{APPLICATION, Surroundings, scanned_factory},
 };
 use crate::{
     base::sort::sorted_unique,
+    base::source::Source,
     input::client::{FileSpan, LayeredClient, Problem},
     input::code::{
         clients::libraries::client_kind_of,
@@ -50,6 +51,8 @@ pub(in super::super) struct Wiring {
     pub replaced: Vec<Role>,
     /// The roles for which it is unknown whose factory is used.
     pub contested: Vec<Role>,
+    /// The file of a library whose bean replaces Spring Boot's producer factory.
+    pub library_factory: Option<Source>,
     /// The roles for which no bean can take the place of Spring Boot's factory.
     pub unrivalled: Vec<ClientKind>,
     /// The annotation of the main class, if the module is an application.
@@ -220,6 +223,7 @@ impl Wiring {
                 || index.has_any(&["ConcurrentKafkaListenerContainerFactoryConfigurer", "Transactional"]));
         if surroundings.dependency_has(PRODUCER_FACTORIES[1]) {
             self.contested.push(Role::Producer);
+            self.library_factory = scanned_factory(index, &PRODUCER_FACTORIES);
             let sends = index.has_any(&TEMPLATES) || surroundings.dependency_has(TEMPLATES[0]);
             return (sends && !cx.constructs(Role::Producer)).then_some(true);
         }

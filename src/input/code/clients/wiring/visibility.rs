@@ -8,6 +8,7 @@ use std::{
 use super::bean_index::BeanIndex;
 use crate::{
     base::sort::sorted_unique,
+    base::source::Source,
     input::application::Application,
     input::code::{
         build::ModuleListing, ir::simple_name, keys::is_delivery_key, module::Module, source_file::SourceFile,
@@ -164,7 +165,10 @@ fn words_in(file: &SourceFile) -> impl Iterator<Item = &'static str> {
 fn has_method_returning(file: &SourceFile, class: &str) -> bool {
     let unit = file.source.contains_any(&[class]).then(|| file.unit()).flatten();
     let mut methods = unit.into_iter().flat_map(|unit| unit.all_classes()).flat_map(|own| &own.functions);
-    methods.any(|method| method.return_type.as_deref().map(simple_name) == Some(class))
+    methods.any(|method| {
+        method.return_type.as_deref().map(simple_name) == Some(class)
+            && method.modifiers.annotation(&["Bean"]).is_some()
+    })
 }
 
 fn may_configure(application: &Application, role: Role) -> bool {
@@ -198,4 +202,31 @@ fn may_use_messaging_beans(library: &Dependency) -> bool {
             && !PASSIVE.iter().any(|part| artifact.contains(part))
     };
     library.group().into_iter().chain([library.name()]).flat_map(|name| name.split('.')).any(is_unknown)
+}
+
+/// Finds an unconditional bean of one of `classes` in a library, in a package that the application scans.
+pub(super) fn scanned_factory(index: &BeanIndex<'_>, classes: &[&str]) -> Option<Source> {
+    let (module, main) = (index.module, index.mentions(&APPLICATION[..1]).pop()?);
+    let own = &module
+        .file(&main.source)?
+        .unit()
+        .filter(|_| !main.source.contains_any(&["excludeFilters"]))?
+        .package;
+    let is_custom = main.source.contains_any(&["scanBasePackage", "ComponentScan"]);
+    let is_scanned = |package: &str| {
+        package.match_indices('.').map(|(dot, _)| &package[..dot]).chain([package]).any(|above| {
+            if is_custom { main.source.contains_any(&[&format!("\"{above}\"")]) } else { *above == **own }
+        })
+    };
+    let defines_factory = |file: &SourceFile| {
+        !file.is_test
+            && file.source.contains_any(&["@Configuration"])
+            && !file.source.contains_any(&["@Conditional", "@Profile", "Candidate"])
+            && classes.iter().any(|class| has_method_returning(file, class))
+            && file.unit().is_some_and(|unit| is_scanned(&unit.package))
+    };
+    module.dependencies().modules.iter().find_map(|library| {
+        let sources = ModuleListing::for_root(&library.join("src"), module.files).sources(module.files);
+        sources.iter().find(|file| defines_factory(file)).map(|file| file.source.clone())
+    })
 }
