@@ -85,6 +85,8 @@ pub(crate) struct LayeredClient {
     pub(crate) is_complete: bool,
     /// Whether only the application's variables or served files are known. The lowest layer is then open.
     pub(crate) lacks_application_files: bool,
+    /// Whether code sets `sasl.jaas.config` if the deployment supplies it.
+    pub(crate) has_guarded_login: bool,
     /// The file of another module whose factory bean replaces this default client of Spring Boot.
     pub(crate) replaced_by: Option<Source>,
     /// Whether served or mounted files are known, and nothing is unread except the application's own files.
@@ -164,6 +166,7 @@ impl LayeredClient {
             metadata: ClientMetadata::default(),
             is_complete: false,
             lacks_application_files: false,
+            has_guarded_login: false,
             replaced_by: None,
             lacks_only_module: false,
             if_imported: Vec::new(),

@@ -332,6 +332,11 @@ pub(super) fn value_is_a_sample_placeholder(input: &RuleInput<'_>, finding: &Fin
 /// checked as a separate client.
 pub(super) fn setting_may_be_absent(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let document = input.document;
+    if finding.rule == "jaas-config-missing"
+        && document.client().is_some_and(|client| client.has_guarded_login)
+    {
+        return true;
+    }
     let tested = tested_keys(finding).filter_map(|key| document.last(key.name()));
     document.client().is_some()
         && entries(finding, document)

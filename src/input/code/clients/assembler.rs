@@ -297,6 +297,7 @@ fn build_client(
         late_commit: poll_loops::late_commit(code, scanned.file)
             .or_else(|| own_commit(code, scanned.file, module)),
         offset_links: super::offset_calls::offset_links(code, module),
+        has_guarded_login: variations.has_guarded_login,
         uses_application: code.uses_spring_properties(),
         ..LayeredClient::new(&site.source, LayerBuilder { code, documents, scenario, variations }.layers())
     };

@@ -13,6 +13,8 @@ type KeyOffset<'a> = (&'a str, usize);
 /// The values that each write has in the branches of one construction.
 pub(super) struct Variations<'a> {
     branches: usize,
+    /// Whether some branch sets a login that is only known at run time.
+    pub(super) has_guarded_login: bool,
     values: HashMap<KeyOffset<'a>, Vec<&'a Constant>>,
 }
 
@@ -22,7 +24,10 @@ impl<'a> Variations<'a> {
         for write in branches.iter().filter(|client| client.is_branch).flat_map(CodeClient::writes) {
             values.entry(key_offset(write)).or_default().push(&write.value);
         }
-        Self { branches: branches.len(), values }
+        let mut writes = branches.iter().flat_map(CodeClient::writes);
+        let has_guarded_login =
+            writes.any(|write| &*write.key == "sasl.jaas.config" && write.value.known_text().is_none());
+        Self { branches: branches.len(), has_guarded_login, values }
     }
 
     pub(super) fn variation_of(&self, write: &Write) -> Option<BranchVariation> {

@@ -245,6 +245,9 @@ fn eval_string_method(text: &str, name: &str, arguments: &[SymbolicValue]) -> Op
         {
             text.replace(&*known(old)?, &new.to_java_string())
         }
+        ("isEmpty" | "isBlank", []) if text.contains(|next: char| next.is_ascii_graphic()) => {
+            return Some(SymbolicValue::Boolean(false));
+        }
         ("isEmpty", []) if is_known(text) => return Some(SymbolicValue::Boolean(text.is_empty())),
         ("isBlank", []) if is_known(text) => return Some(SymbolicValue::Boolean(text.trim().is_empty())),
         ("startsWith", [prefix]) => return Some(SymbolicValue::Boolean(text.starts_with(&*known(prefix)?))),
