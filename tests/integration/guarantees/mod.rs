@@ -25,6 +25,7 @@ mod outside_sources;
 mod overrides;
 mod policy_column;
 mod proof;
+mod real_answers;
 mod report_page;
 mod required_scope;
 mod required_values;

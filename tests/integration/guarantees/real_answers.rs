@@ -1,0 +1,281 @@
+//! No proved yes contradicts Docker, Maven or a framework, and each client is listed once.
+
+use super::{guarantee_cells, spring_service};
+use crate::project::Project;
+
+const SETTINGS: &str = "src/main/resources/application.properties";
+const STRONG: &str = "spring.kafka.producer.acks=all\n";
+const PRODUCER: &str = "import org.apache.kafka.clients.producer.*;\nclass A { Object open() { var p = new java.util.Properties();\n\
+    p.put(\"bootstrap.servers\", \"k:1\"); MORE return new KafkaProducer<>(p, a, b); } }\n";
+
+fn coordinates(text: &str) -> String {
+    let fields = ["groupId", "artifactId", "version"].iter().zip(text.split(':'));
+    fields.map(|(name, value)| format!("<{name}>{value}</{name}>")).collect::<Vec<_>>().concat()
+}
+
+fn dependencies(all: &[&str]) -> String {
+    let items: Vec<_> =
+        all.iter().map(|one| format!("<dependency>{}</dependency>", coordinates(one))).collect();
+    format!("<dependencies>{}</dependencies>", items.concat())
+}
+
+fn pom(own: &str, parent: &str, rest: &str) -> String {
+    let parent =
+        if parent.is_empty() { String::new() } else { format!("<parent>{}</parent>", coordinates(parent)) };
+    format!("<project>{parent}{}{rest}</project>", coordinates(own))
+}
+
+fn boot(version: &str, libraries: &[&str]) -> String {
+    pom(
+        "shop:orders:1",
+        &format!("org.springframework.boot:spring-boot-starter-parent:{version}"),
+        &dependencies(libraries),
+    )
+}
+
+fn cells(files: &[(&str, &str)], guarantee: &str) -> String {
+    guarantee_cells(&Project::repository(files), "", &[guarantee])
+}
+
+fn deployed(fields: &str, resources: &str) -> Project {
+    let project = spring_service("3.5.6", STRONG, "");
+    let container = format!("{{name: orders, image: acme/orders, {fields}}}");
+    project.write("k8s/orders.yaml", format!("apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: orders}}\nspec:\n  template:\n    spec:\n      containers:\n      - {container}\n{resources}"));
+    project
+}
+
+#[test]
+fn a_dockerfile_exempts_no_container() {
+    for dockerfile in [
+        "FROM a AS dev\nCMD java -Dspring.profiles.active=dev\nFROM b\n",
+        "FROM b\nENV JAVA_OPTS=\"-Dspring.profiles.active=dev\"\n",
+        "FROM b\nENV SPRING_PROFILES_ACTIVE=dev\n",
+    ] {
+        for profile in ["", ", {name: SPRING_PROFILES_ACTIVE, value: prod}"] {
+            let project =
+                deployed(&format!("env: [{{name: SPRING_KAFKA_PRODUCER_ACKS, value: '1'}}{profile}]"), "");
+            project.write("Dockerfile", dockerfile);
+            project.write("ackward.toml", "[[require]]\nprofiles = ['prod']\nguarantees = ['acks-all']\n");
+            assert!(project.run_line("check").out.contains("requirement-not-met"), "{dockerfile}{profile}");
+        }
+    }
+}
+
+#[test]
+fn a_library_runs_on_the_release_of_its_application() {
+    let (library, code) = (
+        pom("shop:events:1", "", &dependencies(&["org.apache.kafka:kafka-clients:3.9.1"])),
+        PRODUCER.replace("MORE", ""),
+    );
+    for (version, expected) in [("2.5.15", "no"), ("3.5.6", "yes")] {
+        let application = boot(version, &["shop:events:1"]);
+        let files = [
+            ("pom.xml", "<project/>"),
+            ("events/pom.xml", &library),
+            ("events/src/main/java/A.java", &code),
+            ("orders/pom.xml", &application),
+            ("orders/src/main/java/B.java", "class B {}"),
+        ];
+        assert_eq!(cells(&files, "idempotent"), expected);
+    }
+}
+
+#[test]
+fn only_the_requested_parent_manages_versions_and_its_last_entry_wins() {
+    let managed =
+        dependencies(&["org.apache.kafka:kafka-clients:2.8.2", "org.apache.kafka:kafka-clients:3.9.1"]);
+    let parent = pom("shop:parent:2", "", &format!("<dependencyManagement>{managed}</dependencyManagement>"));
+    for (version, status) in [(2, 0), (1, 1)] {
+        let module = pom(
+            "shop:a",
+            &format!("shop:parent:{version}"),
+            &dependencies(&["org.apache.kafka:kafka-clients"]),
+        );
+        let project = Project::repository(&[
+            ("pom.xml", &parent),
+            ("a/pom.xml", &module),
+            ("a/producer.properties", "bootstrap.servers=k:1\nlinger.ms=5\n"),
+        ]);
+        assert_eq!(project.run_line("check --require idempotent").status, status);
+    }
+}
+
+#[test]
+fn the_sql_connector_has_its_own_client() {
+    let build = pom(
+        "shop:a:1",
+        "",
+        &dependencies(&[
+            "org.apache.flink:flink-sql-connector-kafka:3.0.1-1.18",
+            "org.apache.kafka:kafka-clients:2.8.2",
+        ]),
+    );
+    let job = "CREATE TABLE a (id STRING) WITH ('connector' = 'kafka', 'topic' = 'a', 'properties.bootstrap.servers' = 'k:1');\nINSERT INTO a VALUES ('a');\n";
+    assert_eq!(cells(&[("pom.xml", &build), ("src/main/resources/job.sql", job)], "idempotent"), "yes");
+}
+
+#[test]
+fn spring_cloud_creates_producers_and_sources_by_itself() {
+    let with = |libraries: &[&str], settings: &str| {
+        cells(&[("pom.xml", &boot("3.5.6", libraries)), (SETTINGS, settings)], "acks-all")
+    };
+    let (bus, address) = (
+        ["org.springframework.cloud:spring-cloud-starter-bus-kafka"],
+        "spring.kafka.bootstrap-servers=k:1\n",
+    );
+    assert_eq!(with(&bus, address), "no");
+    assert!(
+        !with(&bus, &format!("{address}spring.cloud.bus.enabled=false\n"))
+            .split(", ")
+            .any(|cell| cell == "no")
+    );
+    assert_eq!(
+        with(&[], "spring.cloud.stream.kafka.streams.binder.deserialization-exception-handler=sendToDlq\n")
+            .matches("unknown")
+            .count(),
+        1
+    );
+    assert_eq!(
+        with(
+            &[
+                "org.springframework.cloud:spring-cloud-starter-consul-all",
+                "org.springframework.cloud:spring-cloud-starter-bootstrap"
+            ],
+            STRONG
+        ),
+        "unknown"
+    );
+}
+
+#[test]
+fn what_an_audit_lacks_is_unknown_only_on_a_newer_framework() {
+    let listener = "@KafkaListener(topics = \"a\", commitsEarly = true) void on(String a) {}";
+    for (version, expected) in [("3.5.6", "yes"), ("9.0.0", "unknown")] {
+        let settings = "spring.kafka.consumer.group-id=a\nspring.kafka.listener.commit-early=true\n";
+        assert_eq!(guarantee_cells(&spring_service(version, settings, ""), "", &["manual-commit"]), expected);
+        let project = spring_service(version, "spring.kafka.consumer.group-id=a\n", "");
+        project.write(
+            "src/main/java/A.java",
+            format!("import org.springframework.kafka.annotation.KafkaListener;\nclass A {{ {listener} }}"),
+        );
+        assert_eq!(guarantee_cells(&project, "", &["manual-commit"]), expected);
+    }
+}
+
+#[test]
+fn smallrye_may_acknowledge_in_another_stage_or_consumer() {
+    let (first, settings) = (
+        "@Incoming(\"a\") @Outgoing(\"b\") String a(String a) { return a; }",
+        "mp.messaging.incoming.a.connector=smallrye-kafka\n",
+    );
+    for (other, expected) in [
+        ("@Incoming(\"b\") void b(String a) {}", "yes"),
+        ("@Incoming(\"b\") @Outgoing(\"c\") Multi<String> b(Multi<String> a) { return a; }", "unknown"),
+        ("@Channel(\"c\") KafkaRequestReply<String, String> c;", "unknown, yes"),
+        ("@ExactlyOnce", "unknown"),
+    ] {
+        let code = format!(
+            "import org.eclipse.microprofile.reactive.messaging.*;\nimport io.smallrye.mutiny.*;\nclass A {{ {other} {first} }}"
+        );
+        assert_eq!(
+            cells(&[(SETTINGS, settings), ("src/main/java/A.java", &code)], "manual-commit"),
+            expected,
+            "{other}"
+        );
+    }
+}
+
+#[test]
+fn a_choice_at_run_time_is_no_no() {
+    let sink = "import org.apache.flink.streaming.connectors.kafka.FlinkKafkaProducer;\nclass A { Object a() { var p = new java.util.Properties();\n\
+        p.put(\"bootstrap.servers\", \"k:1\"); return new FlinkKafkaProducer<>(\"a\", schema, p, Options.semantic()); } }";
+    assert_eq!(cells(&[("A.java", sink)], "transactional"), "unknown");
+    let connector = "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaConnector\nmetadata:\n  name: a\n  labels:\n    strimzi.io/cluster: ${WORKER}\n\
+        spec:\n  class: io.debezium.connector.postgresql.PostgresConnector\n  config:\n    topic.prefix: a\n";
+    assert_eq!(cells(&[("a.yaml", connector)], "idempotent"), "unknown");
+}
+
+#[test]
+fn a_secret_that_a_second_resource_extends_stays_an_outside_source() {
+    let secret = |name, spec| {
+        format!(
+            "---\napiVersion: external-secrets.io/v1\nkind: ExternalSecret\nmetadata: {{name: {name}}}\nspec: {spec}\n"
+        )
+    };
+    let project =
+        deployed("envFrom: [{secretRef: {name: own}}]", &secret("own", "{data: [{secretKey: PASSWORD}]}"));
+    assert_eq!(guarantee_cells(&project, "", &["acks-all"]), "yes");
+    project.write(
+        "k8s/more.yaml",
+        secret("more", "{target: {name: own, creationPolicy: Merge}, dataFrom: [a]}"),
+    );
+    assert_eq!(guarantee_cells(&project, "", &["acks-all"]), "unknown, yes");
+}
+
+#[test]
+fn spring_prefers_the_upper_case_variable() {
+    let project = deployed(
+        "env: [{name: SPRING_KAFKA_PRODUCER_ACKS, value: '1'}, {name: spring.kafka.producer.acks, value: all}]",
+        "",
+    );
+    assert_eq!(guarantee_cells(&project, "", &["acks-all"]), "no, yes");
+}
+
+#[test]
+fn sections_of_one_client_are_one_row() {
+    let (code, section) =
+        (PRODUCER.replace("MORE", ""), "kafka.producer {\n  linger.ms = 5\n  batch.size = 9\n}\n");
+    assert_eq!(
+        cells(
+            &[
+                ("pom.xml", "<project/>"),
+                ("src/main/java/A.java", &code),
+                ("src/main/resources/application.conf", section)
+            ],
+            "acks-all"
+        ),
+        "yes"
+    );
+    let job = "sink {\n  kafka {\n    bootstrap.servers = \"k:1\"\n    kafka.config = {\n      acks = all\n      linger.ms = 5\n    }\n  }\n}\n";
+    assert_eq!(cells(&[("job.conf", job)], "transactional"), "unknown");
+}
+
+#[test]
+fn an_own_method_called_create_consumer_is_no_client() {
+    let project = spring_service(
+        "3.5.6",
+        "spring.kafka.consumer.group-id=a\n",
+        "ConsumerFactory<String, String> factory; Farms farms; void a() { farms.createConsumer(); }",
+    );
+    project.write("src/main/java/Farms.java", "class Farms { void createConsumer() {} }");
+    assert_eq!(guarantee_cells(&project, "", &["manual-commit"]), "yes");
+}
+
+#[test]
+fn a_client_in_code_lists_every_profile_that_gives_its_settings() {
+    let factory = "@Bean ProducerFactory<String, String> a(@Value(\"${servers}\") String servers) { return new DefaultKafkaProducerFactory<>(Map.of(\"bootstrap.servers\", servers)); }";
+    let project = spring_service("3.5.6", "spring.profiles.active=@stage@\n", factory);
+    for stage in ["dev", "prod"] {
+        project.write(&SETTINGS.replace(".prop", &format!("-{stage}.prop")), "servers=\n");
+    }
+    assert_eq!(project.json("guarantees")["clients"][0]["environments"].to_string(), r#"["dev","prod"]"#);
+}
+
+#[test]
+fn a_guarded_login_is_not_missing() {
+    for (login, is_missing) in [
+        ("", true),
+        ("var login = Vault.login(); if (login != null) p.put(\"sasl.jaas.config\", login);", false),
+    ] {
+        let code = PRODUCER.replace(
+            "MORE",
+            &format!(
+                "p.put(\"security.protocol\", \"SASL_SSL\"); p.put(\"sasl.mechanism\", \"PLAIN\"); {login}"
+            ),
+        );
+        assert_eq!(
+            Project::with(&[("A.java", &code)]).run_line("check -v").out.contains("jaas-config-missing"),
+            is_missing
+        );
+    }
+}
