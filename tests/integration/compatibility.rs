@@ -214,13 +214,25 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
         "default true, not applied by 3.0.0 and 3.1.0 (KAFKA-13598); the",
         "3.0.0 and 3.1.0 ignore their own default of true (KAFKA-13598), although the",
     ];
+    /// The reason of the service `vault`, which is now the line of an override.
+    const OVERRIDDEN: [&str; 2] = [
+        "acks-all: acks may be set elsewhere (an outside source may load a file of the repository); see producer.properties:1 (line 2); \
+         idempotent, ordered: enable.idempotence may be set elsewhere (an outside source may load a file of the repository); see producer.properties:1",
+        "acks-all, idempotent, ordered: producer.properties may override acks; see producer.properties:1 \
+         (3.9.1/key-unknown-to-spring-1/producer.properties:1)",
+    ];
     // A file with only an address has a row only if it is named.
     let command = "guarantees 3.9.1/required 3.9.1/required/plain/kafka.properties 3.1.0";
     for (commit, released_preset) in [("c000bdc", "2026.3"), ("a7bde36", "2026.4"), ("3645176", "2026.5")] {
         let project = unpack_fixture_project(commit, "project.json");
-        let released = |name| fixture(commit, name).replace(REWORDED[0], REWORDED[1]);
+        let released = |name| {
+            fixture(commit, name).replace(REWORDED[0], REWORDED[1]).replace(OVERRIDDEN[0], OVERRIDDEN[1])
+        };
         let (config, csv) = (project.read("ackward.toml"), released("guarantees.csv"));
-        let json = serde_json::from_str(&released("guarantees.json")).unwrap();
+        let mut json: Value = serde_json::from_str(&released("guarantees.json")).unwrap();
+        let rows = json["clients"].as_array_mut().unwrap().iter_mut();
+        rows.filter(|row| row["service"] == "vault")
+            .for_each(|row| _ = row.as_object_mut().unwrap().remove("decided_by"));
         for preset in [released_preset, Preset::DEFAULT.name] {
             project.write("ackward.toml", config.replace(released_preset, preset));
             if commit == "c000bdc" && preset != released_preset {
