@@ -84,7 +84,10 @@ fn compare(name: &Name<'_>, wanted: &str, squashed: &str, outline: &Outline<'_>)
 fn assigned_value<'n>(name: &Name<'n>, is_code: bool, outline: &'n Outline<'n>) -> Option<&'n str> {
     let is_reference =
         ["$", "${", "${?", "$(", "%", "{{", "{{ "].iter().any(|start| name.lead.ends_with(start));
-    if is_reference && !name.after.starts_with(":=") || outline.is_in_prose(name) {
+    if is_reference && !name.after.starts_with(":=")
+        || outline.is_in_prose(name)
+        || ["Usage:", "usage:"].iter().any(|word| name.lead.contains(word))
+    {
         return None;
     }
     let value = outline.value(name);

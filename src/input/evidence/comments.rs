@@ -66,7 +66,11 @@ pub(crate) fn without_comments(file_name: &str, bytes: &[u8]) -> String {
 pub(super) fn settings_text(text: &str) -> String {
     const TOOLS: [&str; 6] =
         ["-console-consumer", "-console-producer", "er-perf-test", "kafka-verifiable-", "kafkacat", "kcat"];
-    let mut bytes = text.replace("\\n", " \n").into_bytes();
+    // `${A:-1}` is 1 in a shell, but -1 in Spring.
+    let is_shell =
+        text.contains(":-1}") && ["export ", "ENV ", "exec "].iter().any(|word| text.contains(word));
+    let unescaped = text.replace("\\n", " \n");
+    let mut bytes = if is_shell { unescaped.replace(":-1}", ":1} ") } else { unescaped }.into_bytes();
     for start in TOOLS.iter().flat_map(|tool| memmem::find_iter(text.as_bytes(), tool)) {
         let name = text[start..].bytes().take(40).position(|byte| byte == b' ' || byte == b'\n');
         let mut at = start + name.unwrap_or(0);

@@ -121,7 +121,7 @@ fn is_in_name_field(before: &str) -> bool {
     let field = before.split_once('/').filter(|_| before.ends_with('/')).map_or(before, |(field, _)| field);
     words(field)
         .last()
-        .is_some_and(|word| ["name", "key"].iter().any(|ending| strip_ending(word, ending).is_some()))
+        .is_some_and(|word| ["name", "key", "path"].iter().any(|ending| strip_ending(word, ending).is_some()))
 }
 
 /// Whether a text starts with a number, a placeholder or a word that a delivery setting accepts.

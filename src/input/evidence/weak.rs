@@ -22,6 +22,8 @@ impl Weakening {
         // `${A:-1}` is 1 in a shell, but -1 in Spring.
         let text = default
             .map_or(text, |(_, value)| value.strip_prefix('-').filter(|rest| *rest != "1").unwrap_or(value));
+        let of_template = text.strip_prefix("{{").and_then(|action| action.split_once("default "));
+        let text = of_template.map_or(text, |(_, value)| value.trim_start_matches(['"', '\'', '\\']));
         let word = text.split(|next| !is_key_char(next)).next()?;
         let (number, word) = (word.parse::<i64>().ok(), squash(word.rsplit('.').next()?));
         let (guarantee, value) = match (key, number) {

@@ -169,3 +169,46 @@ fn a_push_of_another_commit_is_refused() {
         assert_eq!(Run::of(&mut command, b"").status, status);
     }
 }
+
+#[test]
+fn a_weak_value_blocks_however_it_reaches_a_variable() {
+    let workload = |image: &str, value: &str| {
+        format!(
+            "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: orders\nspec:\n  template:\n    spec:\n      containers:\n      - name: orders\n{image}        env:\n        - name: LEVEL\n          value: \"{value}\"\n"
+        )
+    };
+    let (image, chart) = ("        image: acme/orders\n", ("chart/Chart.yaml", "name: orders\n".to_owned()));
+    let base = [
+        CLIENT,
+        ("pom.xml", "<project/>"),
+        (SPRING, "spring.application.name=orders\nspring.kafka.producer.acks=${LEVEL:all}\n"),
+    ];
+    for added in [
+        vec![("run.sh", "export LEVEL=\"${LEVEL:-VALUE}\"\n".to_owned())],
+        vec![("Dockerfile", "FROM jre\nARG CHOICE=VALUE\nENV LEVEL=$CHOICE\n".into())],
+        vec![
+            chart.clone(),
+            ("chart/values.yaml", "app:\n  choice: 'VALUE'\n".into()),
+            ("chart/templates/a.yaml", workload(image, "{{ .Values.app.choice }}")),
+        ],
+        vec![chart, ("chart/templates/a.yaml", workload(image, "{{ .Values.choice | default VALUE }}"))],
+        vec![
+            ("k8s/kustomization.yaml", "resources: [a.yaml]\npatches:\n- path: p.yaml\n".into()),
+            ("k8s/a.yaml", workload(image, "all")),
+            ("k8s/p.yaml", workload("", "VALUE")),
+        ],
+    ] {
+        let texts = ["all", "1"].map(|value| {
+            added.iter().map(|(path, text)| (*path, text.replace("VALUE", value))).collect::<Vec<_>>()
+        });
+        let [strong, weak] = texts
+            .each_ref()
+            .map(|files| files.iter().map(|(path, text)| (*path, &**text)).collect::<Vec<_>>());
+        assert!(!outcome(&base, &strong).contains("guarantee-lost"), "{added:?}");
+        assert_eq!(
+            outcome(&[&base[..], &strong].concat(), &weak).matches("guarantee-lost").count(),
+            1,
+            "{added:?}"
+        );
+    }
+}

@@ -123,12 +123,9 @@ impl<'a> CellChange<'a> {
             .filter(|_| self.guarantee != DeliveryGuarantee::Transactional);
         let keys = [deciding].into_iter().chain(implying).map(KeyId::name).chain([STREAMS_SWITCH]);
         keys.filter_map(|key| self.client.before.lines.setting(key)).find(|old| {
-            let is_gone = || old.places().any(|at| self.lines.is_gone(at));
-            self.client.now.lines.setting(old.key).map_or_else(is_gone, |line| {
-                (old.is_known || self.guarantee == DeliveryGuarantee::Transactional)
-                    && !line.is_known
-                    && (is_gone() || line.places().any(|at| self.lines.is_new(at)))
-            })
+            let was_known = old.is_known || self.guarantee == DeliveryGuarantee::Transactional;
+            self.client.now.lines.setting(old.key).is_none_or(|line| was_known && !line.is_known)
+                && old.places().any(|at| self.lines.is_gone(at))
         })
     }
 

@@ -171,7 +171,8 @@ impl<'a> Accounting<'a> {
         if let Subject::Setting { key, spelling, value, .. } = &evidence.subject
             && is_timeout(key)
             && !self.is_unused_by_framework(evidence, *spelling, searched)
-            && self.listed.uses(file.document.source(), line).is_none()
+            && (*spelling == Spelling::FrameworkVariable
+                || self.listed.uses(file.document.source(), line).is_none())
         {
             self.unread_setting(
                 evidence,

@@ -26,7 +26,7 @@ use crate::{
             words,
         },
         layout::{MAIN_RESOURCES, MAIN_SOURCES, is_properties, is_source_code},
-        overlays::charts_around,
+        overlays::{charts_around, patches_in},
         ownership::{Owner, ProjectSearch, evidence_in, preset_accepts_doubt, service_of},
         reader::linked_variables,
     },
@@ -112,23 +112,19 @@ impl Reader<'_> {
         names
     }
 
-    /// Returns the paths of the values that a template puts into a rendered setting.
+    /// Returns the paths of the values that a template puts into a setting.
     fn chart_values(&self, setting: &LayerSetting) -> Vec<String> {
         let Some(at) = setting.location() else { return Vec::new() };
         let Some(rendered) =
             self.renders.files.get(at.via.as_ref().map_or(at.source(), |via| &via.source).name())
         else {
-            return Vec::new();
+            return values_in(&supplied_text(setting));
         };
         let name =
             setting.provenance.as_ref().and_then(|own| own.defined_names.last()).unwrap_or(&at.raw_key);
         let template = rendered.origin.as_ref().and_then(|path| rendered.render.file_system.read(path).ok());
         let lines = find_assignments(&Source::new("template.yaml", template.unwrap_or_default()), name);
-        lines
-            .iter()
-            .flat_map(|line| words(&line.value))
-            .filter_map(|word| Some(word.strip_prefix(".Values.")?.into()))
-            .collect()
+        lines.iter().flat_map(|line| values_in(&line.value)).collect()
     }
 
     fn add_lines(
@@ -159,6 +155,16 @@ impl Reader<'_> {
                 continue;
             }
             let weakening = Weakening::of(key, &line.value);
+            // The value may be a variable of the same file, as with a Dockerfile's `ARG`.
+            let variable =
+                line.value.strip_prefix('$').and_then(|rest| words(rest).next()).filter(|own| *own != name);
+            for supplier in variable
+                .into_iter()
+                .flat_map(|own| find_assignments(source, own))
+                .filter(|own| !is_foreign && !own.has_prefix)
+            {
+                Weakening::of(key, &supplier.value).inspect(|_| add(&supplier.at, &supplier.value));
+            }
             if weakening.is_none() && !accepts_doubt(route, source, cache) {
                 continue;
             }
@@ -168,7 +174,7 @@ impl Reader<'_> {
                     key,
                     spelling: Spelling::Variable,
                     value: line.value.clone(),
-                    weakening,
+                    weakening: weakening.clone(),
                 };
                 // Without a weak value, the image may as well be this service under another name.
                 if role.is_some() {
@@ -185,9 +191,11 @@ impl Reader<'_> {
                 .inspect(|patch| add(patch, ""));
             // A container that runs the module has its own clients, which get the variable.
             let linked = linked_variables(&path, line.at.line(), &self.module, cache);
-            if !linked
-                .iter()
-                .any(|(variable, module)| *module == self.module && squash(variable) == squash(name))
+            let is_unapplied = line.value.starts_with("{{") || !patches_in(&path, cache).is_empty();
+            if weakening.is_some() && is_unapplied
+                || !linked
+                    .iter()
+                    .any(|(variable, module)| *module == self.module && squash(variable) == squash(name))
             {
                 add(&line.at, &line.value);
             }
@@ -216,7 +224,13 @@ impl Reader<'_> {
         if route == Route::ChartValue {
             let rendered = self.renders.of_client(&self.files[self.id.file].parts()[self.id.part]);
             let chart = rendered.map(|file| file_name(file.render.unit.directory()));
-            return charts_around(path, cache).next().is_none() && source.contains_any(chart.as_slice());
+            return match charts_around(path, cache).next() {
+                Some(own) => {
+                    rendered.is_none()
+                        && self.client.sources().any(|template| cache.path(template).starts_with(own))
+                }
+                None => source.contains_any(chart.as_slice()),
+            };
         }
         // The readers of applications stack the files of a directory and of a config repository.
         let own = || self.client.sources().map(|own| cache.path(own));
@@ -265,6 +279,17 @@ impl Reader<'_> {
             }
         }
     }
+}
+
+/// Returns the line that supplies a setting's value.
+fn supplied_text(setting: &LayerSetting) -> String {
+    let Some(at) = setting.location() else { return String::new() };
+    let (source, span) = at.via.as_ref().map_or((at.source(), at.value_span), |via| (&via.source, via.span));
+    source.text(source.whole_line(span.end.saturating_sub(1))).into_owned()
+}
+
+fn values_in(template: &str) -> Vec<String> {
+    words(template).filter_map(|word| Some(word.strip_prefix(".Values.")?.into())).collect()
 }
 
 /// Returns the variables and properties that give a setting its value.
