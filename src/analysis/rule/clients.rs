@@ -224,6 +224,16 @@ impl ListedClient {
         [self.has_guarantee(guarantee), self.has_guarantee_as_written(guarantee)]
     }
 
+    /// Words a known answer, as in `idempotent` or `not manual-commit as written`.
+    pub(crate) fn describe_guarantee(&self, guarantee: DeliveryGuarantee) -> String {
+        let [proved, written] = self.answers(guarantee);
+        let (not, scope) = (
+            if written == Some(false) { "not " } else { "" },
+            if proved.is_none() { " as written" } else { "" },
+        );
+        format!("{not}{}{scope}", guarantee.name())
+    }
+
     /// Whether `other` has the same two answers for each of this client's guarantees.
     pub(crate) fn has_same_guarantees(&self, other: &Self) -> bool {
         self.guarantees.iter().all(|listed| self.answers(listed.guarantee) == other.answers(listed.guarantee))

@@ -122,6 +122,8 @@ fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
         lists_clients: targets
             .iter()
             .any(|target| target.format == Format::Markdown || output::prints_summary(args, target)),
+        names_assumed_release: !args.verbose
+            && targets.iter().any(|target| target.file.is_none() && output::prints_summary(args, target)),
         detail: if args.verbose { Detail::Full } else { Detail::Brief },
         ..GateOptions::default()
     }

@@ -127,14 +127,14 @@ fn write_format(
             report,
             clients: &result.clients,
             displayed: shown,
-            fails: run.fails(),
             is_incomplete: run.incomplete,
             is_verbose: args.verbose,
         };
         // After --fix or --diff, a separate note already reports the remaining fixes.
         let fixable = verdict.fix_hint().filter(|_| !args.mend.fix && !args.mend.diff);
-        for paragraph in verdict.paragraphs().into_iter().chain(fixable) {
-            writeln!(out, "{}", style.fill(&paragraph, "", "  "))?;
+        for (index, paragraph) in verdict.paragraphs().into_iter().chain(fixable).enumerate() {
+            let is_one_line = index == 0 && verdict.displayed.is_empty();
+            writeln!(out, "{}", if is_one_line { paragraph } else { style.fill(&paragraph, "", "  ") })?;
         }
         let release =
             args.reading.release.client.as_ref().map(|spec| format!(" --client {}", shell_word(spec)));
@@ -144,6 +144,7 @@ fn write_format(
             // The line is not wrapped, so that its command can be copied.
             writeln!(out, "{hint}")?;
         }
+        verdict.assumed_release().map_or(Ok(()), |line| writeln!(out, "{line}"))?;
     }
     Ok(0)
 }

@@ -117,10 +117,14 @@ impl Check {
 
     /// Emits the notes about releases, and returns the result of the last pass.
     pub(super) fn finish(&self, pass: Pass, request: &FileRequest, notices: &mut dyn Notices) -> Run {
-        let Pass { run, owners, .. } = pass;
+        let Pass { run, owners, clients, .. } = pass;
         run.differences.emit_notes(notices);
         let files = owners.iter().map(|id| (&*run.tasks[id.0].applied, &*run.report.file(*id).document));
-        report_releases(files, request.lookup.gate.detail, notices);
+        if !(request.lookup.gate.names_assumed_release
+            && clients.iter().any(|client| client.is_release_assumed))
+        {
+            report_releases(files, request.lookup.gate.detail, notices);
+        }
         Run { piped: run.piped.filter(|_| self.mending.writes()), ..run }
     }
 

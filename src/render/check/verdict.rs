@@ -1,9 +1,6 @@
 //! The closing summary of the text output: the findings, the clients checked, and anything omitted.
 
-use std::{
-    collections::{BTreeSet, HashSet},
-    path::Path,
-};
+use std::{collections::HashSet, path::Path};
 
 use super::{
     exceptions::count_suppressed,
@@ -26,11 +23,9 @@ use crate::{
     model::{classify::Kind, effective::Era},
     render::{effective::role_name, escaped, guarantees::distinct_clients, join_and, pluralize},
     txn_window::millis::Millis,
-    workspace::{build_files::is_build_file, project::FILE_NAME},
 };
 
-/// The maximum number of releases or build files to list by name. Beyond this, releases are counted and build
-/// files are omitted.
+/// The maximum number of releases to list by name. Beyond this, they are counted.
 const MAX_NAMED: usize = 2;
 
 /// The human-readable summary of a run's outcome.
@@ -41,8 +36,6 @@ pub(crate) struct RunVerdict<'a> {
     pub(crate) displayed: Vec<&'a Finding>,
     /// The number of clients that meet a requirement only as written.
     pub(crate) met_as_written: usize,
-    /// Whether a finding fails the run.
-    pub(crate) fails: bool,
     /// Whether an error prevented part of the check.
     pub(crate) is_incomplete: bool,
     /// Whether the output is verbose, in which case earlier notes already list everything that was not
@@ -70,8 +63,6 @@ impl RunVerdict<'_> {
         let excepted = count_suppressed(self.report);
         let sentences = [
             Some(self.format_result(&clients, known > 0)),
-            risk_note(DeliveryGuarantee::Idempotent, &rows, self.report).filter(|_| !self.fails),
-            risk_note(DeliveryGuarantee::ManualCommit, &rows, self.report).filter(|_| !self.fails),
             (self.met_as_written > 0).then(|| {
                 format!(
                     "For {}, a requirement is met as written, but not proved.",
@@ -93,12 +84,9 @@ impl RunVerdict<'_> {
         let checked = if clients.is_empty() {
             pluralize(self.report.files.len(), "file") + &release_clause(self.report)
         } else {
-            format!(
-                "{} ({}): {}",
-                pluralize(clients.len(), "client"),
-                describe_releases(clients),
-                describe_roles(clients)
-            )
+            let known =
+                describe_releases(clients.iter().copied().filter(|client| !client.is_release_assumed));
+            describe_roles(clients) + &known.map(|releases| format!(" on {releases}")).unwrap_or_default()
         };
         let files = self.displayed.iter().map(|finding| finding.file).collect::<HashSet<_>>().len();
         let counts = format_counts(self.displayed.iter().copied());
@@ -110,6 +98,14 @@ impl RunVerdict<'_> {
             (files, all) if files == all => format!("Found {counts} in {checked}."),
             (files, _) => format!("Found {counts} in {files} of {checked}."),
         }
+    }
+
+    /// Returns the last line, if a release had to be assumed.
+    pub(crate) fn assumed_release(&self) -> Option<String> {
+        let assumed = describe_releases(
+            self.clients.iter().filter(|client| client.is_release_assumed && !self.is_verbose),
+        )?;
+        Some(format!("Assumed {assumed}; set it with --client or in ackward.toml."))
     }
 
     /// Returns the line that names the command to size the producers without a saved window. `flags` ends that command.
@@ -154,37 +150,6 @@ impl RunVerdict<'_> {
             }
         }
     }
-}
-
-/// Describes the risk in a passing run whose clients lack `guarantee`, and names the flag that would make the run
-/// fail. `guarantee` is `Idempotent` or `ManualCommit`.
-fn risk_note(guarantee: DeliveryGuarantee, rows: &[ListedClient], report: &Report) -> Option<String> {
-    let is_producer = guarantee.role() == Role::Producer;
-    let running = rows.iter().filter(|row| row.failing_on != row.releases);
-    let lacking: Vec<_> = running.filter(|row| !row.releases_lacking(guarantee).is_empty()).collect();
-    let at_risk = lacking.iter().filter(|row| {
-        if is_producer {
-            row.duplicates_on_retry == Some(true)
-        } else {
-            row.has_guarantee(guarantee).is_some()
-        }
-    });
-    let cells = at_risk.clone().flat_map(|row| &row.guarantees).filter(|cell| cell.guarantee == guarantee);
-    let causes: BTreeSet<&str> = cells.map(|cell| cell.answer.because.as_str()).collect();
-    let cause = match causes.first() {
-        Some(only) if causes.len() == 1 => format!(": {}", escaped(only)),
-        _ => String::new(),
-    };
-    let effect =
-        if is_producer { "Retries can write duplicates" } else { "Offsets are committed automatically" };
-    let count = at_risk.map(|row| row.id()).collect::<HashSet<_>>().len();
-    let risk =
-        (count > 0).then(|| format!("{effect} in {}{cause}.", pluralize(count, guarantee.role().name())));
-    let mut excepted = report.suppressed.iter().filter_map(|one| report.shortfall(&one.finding));
-    let would_fail =
-        !lacking.is_empty() && !excepted.any(|facts| facts.demands().contains(&guarantee.name()));
-    let advice = would_fail.then(|| format!("--require {} would fail.", guarantee.name()));
-    risk.into_iter().chain(advice).reduce(|risk, advice| format!("{risk} {advice}"))
 }
 
 /// Returns a note about plain configuration files whose client role is unknown, since rules about defaults
@@ -236,35 +201,17 @@ pub(crate) fn gap_note(report: &Report) -> Option<String> {
     }
 }
 
-/// Describes the clients' releases and their source, such as `kafka-clients 4.2.1, from pom.xml`.
-fn describe_releases(clients: &[&ListedClient]) -> String {
-    let all = clients.iter().map(|client| client.releases).fold(VersionSet::NONE, VersionSet::union);
-    let named = if all.len() <= MAX_NAMED || clients.iter().all(|client| client.releases == all) {
-        all.format_with_library()
-    } else {
-        let libraries: Vec<String> = all.families().map(|family| family.to_string()).collect();
-        format!("{} of {}", pluralize(all.len(), "release"), join_and(&libraries))
-    };
-    let sources: Option<BTreeSet<&str>> =
-        clients.iter().map(|client| release_source_file(&client.release_reason)).collect();
-    match (clients.iter().filter(|client| client.is_release_assumed).count(), sources) {
-        (0, Some(files)) if files.len() <= MAX_NAMED => {
-            format!("{named}, from {}", escaped(&join_and(&Vec::from_iter(files))))
-        }
-        (0, _) => named,
-        (assumed, _) if assumed == clients.len() => format!("{named}, assumed"),
-        (assumed, _) => format!("{named}, assumed for {assumed}"),
+fn describe_releases<'c>(clients: impl Iterator<Item = &'c ListedClient>) -> Option<String> {
+    let sets: Vec<_> = clients.map(|client| client.releases).collect();
+    let all = sets.iter().copied().reduce(VersionSet::union)?;
+    if all.len() <= MAX_NAMED || sets.iter().all(|own| *own == all) {
+        return Some(all.format_with_library());
     }
+    let libraries: Vec<String> = all.families().map(|family| family.to_string()).collect();
+    Some(format!("{} of {}", pluralize(all.len(), "release"), join_and(&libraries)))
 }
 
-/// Returns the first file name cited in the evidence for a release, if it is a build file or `ackward.toml`.
-fn release_source_file(evidence: &str) -> Option<&str> {
-    let (path, _) = evidence.split_once(':')?;
-    let name = path.rsplit('/').next()?;
-    (name == FILE_NAME || is_build_file(path)).then_some(name)
-}
-
-/// Formats the number of clients by role, such as `1 producer, idempotent; 4 consumers`.
+/// Formats the number of clients by role, such as `1 producer (idempotent) and 4 consumers`.
 fn describe_roles(clients: &[&ListedClient]) -> String {
     let roles = [Role::Producer, Role::Consumer, Role::ShareConsumer].into_iter().filter_map(|role| {
         let matching: Vec<&ListedClient> =
@@ -272,47 +219,42 @@ fn describe_roles(clients: &[&ListedClient]) -> String {
         (!matching.is_empty())
             .then(|| pluralize(matching.len(), &role_name(role)) + &describe_states(&matching))
     });
-    roles.collect::<Vec<_>>().join("; ")
+    join_and(&roles.collect::<Vec<_>>())
 }
 
-/// Summarises the clients of one role, such as `, idempotent` or `, 2 idempotent and 1 fails to start`.
+/// Summarises the clients of one role, such as ` (idempotent)` or ` (1 fails to start, 2 idempotent)`.
 fn describe_states(clients: &[&ListedClient]) -> String {
     let states = group_by_key(clients.iter().filter_map(|client| Some((client_state(client)?, ()))));
-    let counts = states.into_iter().map(|((_, state), all)| {
+    let counts = states.into_iter().rev().map(|((_, state), all)| {
         let state = if all.len() > 1 { state.replace("fails", "fail") } else { state };
         if all.len() == clients.len() { state } else { format!("{} {state}", all.len()) }
     });
     let counts: Vec<String> = counts.collect();
-    if counts.is_empty() { String::new() } else { format!(", {}", join_and(&counts)) }
+    if counts.is_empty() { String::new() } else { format!(" ({})", counts.join(", ")) }
 }
 
-/// Describes a client's failure to start, or else whether a producer is transactional or idempotent. The number orders the states.
+/// Returns the weakest fact about a client. A higher number is worse.
 fn client_state(client: &ListedClient) -> Option<(u8, String)> {
+    use DeliveryGuarantee::{AcksAll, Idempotent, ManualCommit, Transactional};
     if let Some(failure) = client.describe_failure() {
         return Some((5, failure));
     }
-    match client.answers(DeliveryGuarantee::Transactional) {
-        [Some(true), _] => return Some((0, "transactional".into())),
-        [None, Some(true)] => return Some((1, "transactional as written".into())),
-        _ => {}
+    let state = |rank, guarantee| Some((rank, client.describe_guarantee(guarantee)));
+    if client.role != Some(Role::Producer) {
+        return state(3, ManualCommit)
+            .filter(|_| client.has_guarantee_as_written(ManualCommit) == Some(false));
     }
-    let lacking = client.releases_lacking(DeliveryGuarantee::Idempotent);
-    Some(match client.has_guarantee(DeliveryGuarantee::Idempotent) {
-        _ if client.role != Some(Role::Producer) => return None,
-        Some(true) if client.is_release_assumed => (1, "idempotent on the assumed release".into()),
-        Some(true) => (0, "idempotent".into()),
-        Some(false) => (2, "not idempotent".into()),
+    if let Some(weak) = client.cell(AcksAll)?.weak_value() {
+        return Some((4, format!("with {}", escaped(weak.answer.because.split(" (").next()?))));
+    }
+    let lacking = client.releases_lacking(Idempotent);
+    match client.has_guarantee_as_written(Idempotent) {
+        _ if client.has_guarantee_as_written(Transactional) == Some(true) => state(0, Transactional),
         None if lacking.overlaps(VersionSet::ALL) => {
-            (3, format!("not idempotent on {}", text::format_releases(lacking, VersionSet::ALL)))
+            Some((3, format!("not idempotent on {}", text::format_releases(lacking, VersionSet::ALL))))
         }
-        None if !lacking.is_empty() => (3, "not idempotent on some releases".into()),
-        None => match client.has_guarantee_as_written(DeliveryGuarantee::Idempotent) {
-            Some(true) if client.is_release_assumed => {
-                (1, "idempotent as written on the assumed release".into())
-            }
-            Some(true) => (1, "idempotent as written".into()),
-            Some(false) => (2, "not idempotent as written".into()),
-            None => (4, "with unknown idempotence".into()),
-        },
-    })
+        None if !lacking.is_empty() => Some((3, "not idempotent on some releases".into())),
+        None => Some((2, "with unknown idempotence".into())),
+        Some(holds) => state(if holds { 1 } else { 3 }, Idempotent),
+    }
 }

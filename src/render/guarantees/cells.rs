@@ -72,11 +72,16 @@ pub(super) fn library_and_release(releases: VersionSet) -> Option<(String, Strin
 pub(crate) fn distinct_clients(rows: &[ListedClient]) -> Vec<&ListedClient> {
     let rank = |row: &&ListedClient| {
         let idempotence = match row.has_guarantee(DeliveryGuarantee::Idempotent) {
-            Some(false) => u8::from(row.duplicates_on_retry != Some(true)),
+            Some(false) => 1,
             None => 2,
             Some(true) => 3,
         };
-        (row.failing_on.is_empty(), idempotence)
+        let lacks = |guarantee| row.has_guarantee_as_written(guarantee) == Some(false);
+        (
+            row.failing_on.is_empty(),
+            idempotence,
+            !lacks(DeliveryGuarantee::AcksAll) && !lacks(DeliveryGuarantee::ManualCommit),
+        )
     };
     let clients = group_by_key(rows.iter().map(|row| (row.id(), row))).into_iter();
     clients.filter_map(|(_, rows)| rows.into_iter().min_by_key(rank)).collect()

@@ -99,7 +99,7 @@ fn release_notes(files: impl Iterator<Item = ReleaseSelection>) -> Vec<String> {
     let notes = group_by_key(counts).into_iter().map(|((Reverse(from), clients, because), counts)| {
         let because = match from {
             ReleaseOrigin::Nobody => {
-                ", the newest known; choose another with --client or in ackward.toml (`ackward init`)".into()
+                ", the newest known; choose another with --client or in ackward.toml".into()
             }
             ReleaseOrigin::Unclear => format!(", {because}; specify it with --client or in ackward.toml"),
             ReleaseOrigin::TooOld => format!(", the newest known, though {because}"),

@@ -75,6 +75,8 @@ pub(crate) struct GateOptions {
     /// Whether only the findings that a base revision lacks are reported.
     pub(crate) has_base: bool,
     pub(crate) detail: Detail,
+    /// Whether the output itself says which clients have an assumed release, so that no note needs to.
+    pub(crate) names_assumed_release: bool,
     pub(crate) purpose: Purpose,
     /// Runs Helm and Kustomize. Only `--render` sets it.
     pub(crate) renderer: Option<Arc<crate::workspace::rendering::Renderer>>,
