@@ -44,6 +44,11 @@ pub(crate) const fn yes_no_unknown(holds: Option<bool>) -> &'static str {
     }
 }
 
+/// Writes `all` for Kafka's `-1` in a reason that people read. JSON and CSV keep the number.
+pub(crate) fn spell_acks(reason: &str) -> String {
+    reason.replace("acks=-1", "acks=all").replace("acks defaults to -1", "acks defaults to all")
+}
+
 /// Returns a suffix such as ` and 3 more`, or an empty string if `others` is zero.
 pub fn and_more(others: usize) -> String {
     if others == 0 { String::new() } else { format!(" and {others} more") }

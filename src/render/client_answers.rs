@@ -9,6 +9,7 @@ use crate::{
         symptom::{Exposure, Risk, Statement, Subject},
     },
     base::sort::group_by_key,
+    base::text::spell_acks,
     input::client::EvidenceLevel,
     kafka::Role,
 };
@@ -72,7 +73,10 @@ fn format_lines(statements: &[&Statement], subjects: &[Subject]) -> Vec<String> 
         let mut shown: Vec<String> = Vec::new();
         let is_protected = about(*subject).all(|statement| statement.exposure == Exposure::Protected);
         for statement in about(*subject).filter(|one| is_protected || one.exposure != Exposure::Protected) {
-            let reason = format!("{}: {}", statement.location, statement.text);
+            let text = spell_acks(&statement.text);
+            // A default that protects the client has no line.
+            let is_default = statement.exposure == Exposure::Protected && !statement.is_written;
+            let reason = if is_default { text } else { format!("{}: {text}", statement.location) };
             if !shown.contains(&reason) && !lines.contains(&reason) {
                 lines.push(match format_verdict(statement) {
                     Some(verdict) if shown.is_empty() => format!("{verdict}. {reason}"),
@@ -118,7 +122,7 @@ fn format_name(rows: &[&ListedClient]) -> String {
 
 fn format_release(row: &ListedClient) -> String {
     if row.unread.is_some() {
-        return "not read".into();
+        return "not checked".into();
     }
     let inferred = if matches!(row.evidence, EvidenceLevel::Inferred(_)) { "inferred, " } else { "" };
     let assumed = if row.is_release_assumed { "assuming " } else { "" };

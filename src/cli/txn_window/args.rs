@@ -63,7 +63,7 @@ pub struct WindowArgs {
     #[arg(long, requires = "check", help_heading = "Answer")]
     pub fail_on_unchecked: bool,
 
-    /// Write the advised timeout to the client's configuration
+    /// Write the recommended timeout to the client's configuration
     #[arg(long, conflicts_with_all = ["check", "timeout"], help_heading = "Answer")]
     pub fix: bool,
 

@@ -114,7 +114,7 @@ pub(super) fn apply_advice(
                 None => timeouts.push((query, timeout)),
             },
             Advice::None => {
-                terminal.warning(&format!("no timeout can be advised{name}"));
+                terminal.warning(&format!("no timeout can be recommended{name}"));
                 status = Status::Findings;
             }
         }

@@ -94,7 +94,7 @@ fn show_missing_inputs(mut query: Query, terminal: &mut Terminal) -> Result<(), 
     if let Ok(solution) = query.solve_window() {
         text::write_without_interval(solution.answer(), style, terminal.out())?;
     }
-    writeln!(terminal.out(), "No timeout can be advised until these inputs are known:")?;
+    writeln!(terminal.out(), "No timeout can be recommended until these inputs are known:")?;
     for input in missing {
         let hint = format!("--{input}: {}", input_hint(input, query.request.driver));
         writeln!(terminal.out(), "{}", style.fill_prose(&hint, "  ", "    "))?;

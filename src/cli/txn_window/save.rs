@@ -77,7 +77,7 @@ pub(super) fn write(
             || query.solve().is_ok_and(|solution| !solution.answer().unread.is_empty())
     };
     if clients.iter().any(is_uncertain) {
-        terminal.warning("`ackward check` cannot confirm the window, because the files leave a value uncertain; set it there, or save it with its flag, such as --timeout");
+        terminal.warning("`ackward check` cannot confirm the window, because the files leave a value unknown; set it there, or save it with its flag, such as --timeout");
     } else {
         terminal.note("`ackward check` now checks the window");
         let is_advised = |client: &ToSave<'_>| {
@@ -89,7 +89,7 @@ pub(super) fn write(
             })
         };
         if !will_edit && clients.iter().any(is_advised) {
-            terminal.note("`ackward txn-window --fix` writes the advised timeout");
+            terminal.note("`ackward txn-window --fix` writes the recommended timeout");
         }
     }
     for ToSave { query, .. } in clients {
@@ -97,7 +97,7 @@ pub(super) fn write(
             let typed = query.request.sources.get(*input).filter(|typed| typed.origin.is_override());
             if let Some(typed) = typed.filter(|typed| takes_precedence(*input, own.value, typed.value)) {
                 let remedy = if *input == InputName::Timeout {
-                    "; `ackward txn-window --fix` writes the advised one"
+                    "; `ackward txn-window --fix` writes the recommended one"
                 } else {
                     ""
                 };

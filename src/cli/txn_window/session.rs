@@ -75,7 +75,7 @@ impl Session<'_> {
         }
     }
 
-    /// Offers to write the advised timeout, if that is possible and allowed.
+    /// Offers to write the recommended timeout, if that is possible and allowed.
     fn offer_edit(&mut self, query: &Query, solution: &Solution) -> Result<Decision, CliError> {
         if self.args.fix || self.args.diff {
             return Ok(Decision::Yes);

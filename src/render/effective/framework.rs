@@ -7,6 +7,8 @@ use anstyle::Style;
 
 use super::{ClientOfFile, ReleaseRun, messages, profiles::ComparisonBase};
 use crate::{
+    kafka::KeyId,
+    kafka::key,
     model::effective::{SetBy, StartupVerdict},
     model::framework::Ignored,
     render::{TextStyle, escaped, key_filter::KeyFilter, pluralize},
@@ -161,7 +163,9 @@ fn setting_rows<'a>(
 ) -> Vec<ExplicitSettingRow> {
     let settings = run.settings(None).into_iter().filter(|setting| match base {
         Some(base) => base.differs(client, run, setting),
-        None => matches!(setting.by, Some(SetBy::Entry(_))),
+        None => {
+            matches!(setting.by, Some(SetBy::Entry(_))) || is_streams_delivery(client, setting.definition.key)
+        }
     });
     let settings = settings.map(|setting| {
         let value = escaped(&messages::format_value(setting).replace('\n', " ")).into_owned();
@@ -177,4 +181,19 @@ fn setting_rows<'a>(
         [key, "not set".into(), format!("{}: {because}", client.document.entry(*entry).describe())]
     });
     settings.chain(ignored).collect()
+}
+
+/// Whether a key decides how a Streams application delivers its own records.
+fn is_streams_delivery(client: &ClientOfFile<'_>, key: KeyId) -> bool {
+    const KEYS: [KeyId; 5] = [
+        key::ACKS,
+        key::ENABLE_IDEMPOTENCE,
+        key::TRANSACTION_TIMEOUT_MS,
+        key::ISOLATION_LEVEL,
+        key::ENABLE_AUTO_COMMIT,
+    ];
+    KEYS.contains(&key)
+        && client.inner.is_some_and(|inner| {
+            inner.of.starts_with("streams") && ["producer", "main-consumer"].contains(&inner.name)
+        })
 }

@@ -10,8 +10,10 @@ use super::{
     profiles::{ComparisonBase, is_variant_of},
 };
 use crate::{
-    kafka::{DeliveryUse, KeyId, Role, Value, family::property, key},
-    model::effective::{Acknowledged, Effective, Guarantees, Reads, Setting, StartupVerdict, ValueOrigin},
+    base::text::yes_no_unknown,
+    kafka::DeliveryGuarantee,
+    kafka::{DeliveryUse, KeyId, Role, key},
+    model::effective::{Effective, Setting, StartupVerdict, ValueOrigin},
     render::{TextStyle, escaped, table},
 };
 
@@ -114,12 +116,17 @@ type GuaranteeLine = [String; 3];
 
 /// Returns the rows of a client's guarantees table, or none if it fails to start.
 fn guarantee_rows(effective: &Effective<'_>) -> Vec<GuaranteeLine> {
-    match effective.role {
-        _ if effective.construction().verdict == StartupVerdict::Refuses => Vec::new(),
-        Role::Producer => producer_guarantees(effective),
-        Role::Consumer | Role::ShareConsumer => consumer_guarantees(effective),
-        _ => Vec::new(),
-    }
+    let starts = effective.construction().verdict != StartupVerdict::Refuses;
+    let rows = DeliveryGuarantee::for_role(effective.role).filter(|_| starts).map(|guarantee| {
+        // The settings below give every other reason.
+        let reason = effective.deciding_caveat(guarantee).map(|caveat| escaped(&caveat.reason).into_owned());
+        [
+            guarantee.name().into(),
+            yes_no_unknown(guarantee.is_provided_by(effective)).into(),
+            reason.unwrap_or_default(),
+        ]
+    });
+    rows.collect()
 }
 
 fn write_guarantees(lines: Vec<GuaranteeLine>, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
@@ -145,93 +152,6 @@ fn write_guarantees(lines: Vec<GuaranteeLine>, style: TextStyle, out: &mut dyn W
         writeln!(out, "{lead}{}", wrapped.trim_start())?;
     }
     writeln!(out)
-}
-
-fn producer_guarantees(effective: &Effective<'_>) -> Vec<GuaranteeLine> {
-    let Guarantees { idempotent, transactional, ordered, acknowledged_by, duplicates_on_retry, .. } =
-        effective.guarantees;
-    let mut lines = Vec::new();
-    let mut add = |what: &str, answer: Option<&str>, reason: String| {
-        lines.push([what.into(), answer.unwrap_or("?").into(), answer.map(|_| reason).unwrap_or_default()]);
-    };
-    let idempotence = effective.setting(key::ENABLE_IDEMPOTENCE);
-    let cause = idempotence.and_then(|setting| setting.because);
-    let off = || cause.map_or_else(|| "no idempotence".into(), |cause| format!("no idempotence: {cause}"));
-    let reason = match (duplicates_on_retry, idempotent) {
-        (Some(true), _) => off(),
-        (Some(false), Some(true)) => "idempotence discards duplicates".into(),
-        (Some(false), _) if acknowledged_by == Some(Acknowledged::Nobody) => "no acknowledgements".into(),
-        (Some(false), _) if effective.is_set(key::RETRIES) => "no retries".into(),
-        _ => String::new(),
-    };
-    add("duplicates on retry", duplicates_on_retry.map(yes_no), reason);
-    let in_flight = effective
-        .value(key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION)
-        .map(ToString::to_string)
-        .unwrap_or_default();
-    let reason = match (ordered, idempotent) {
-        (Some(true), Some(true)) => "idempotence preserves it".into(),
-        (Some(true), _) => String::new(),
-        _ => format!("{in_flight} requests in flight, no idempotence"),
-    };
-    add("order within a partition", ordered.map(yes_no), reason);
-    let by = acknowledged_by.map(|by| match by {
-        Acknowledged::All => "all in-sync replicas",
-        Acknowledged::Leader => "the leader",
-        Acknowledged::Nobody => "nobody",
-    });
-    add("acknowledged by", by, String::new());
-    let reason = match transactional {
-        Some(true) if effective.version.family().is_go() => {
-            "with transactions, read_committed consumers, and no auto-commit on the input"
-        }
-        _ if effective.version.family().is_go() => "no transactional id",
-        Some(true) => {
-            "with initTransactions(), read_committed consumers, and enable.auto.commit=false on the input"
-        }
-        _ => "no transactional.id",
-    };
-    add("exactly once", transactional.map(yes_no), reason.into());
-    lines
-}
-
-fn consumer_guarantees(effective: &Effective<'_>) -> Vec<GuaranteeLine> {
-    let Guarantees { auto_commit, reads, .. } = effective.guarantees;
-    let mut lines = Vec::new();
-    if let Some(commits) = auto_commit {
-        let interval =
-            effective.value(key::AUTO_COMMIT_INTERVAL_MS).map(ToString::to_string).unwrap_or_default();
-        let why_not = effective
-            .setting(key::ENABLE_AUTO_COMMIT)
-            .and_then(|setting| setting.because)
-            .unwrap_or_default();
-        let is_stored_manually =
-            effective.value(property::ENABLE_AUTO_OFFSET_STORE).and_then(Value::as_bool) == Some(false);
-        let reason = if commits && is_stored_manually {
-            format!("every {interval} ms, only offsets that the application has stored")
-        } else if commits {
-            format!("every {interval} ms, regardless of processing")
-        } else {
-            why_not.to_owned()
-        };
-        lines.push(["auto-commit".into(), yes_no(commits).into(), reason]);
-    } else if effective.role == Role::Consumer {
-        lines.push(["auto-commit".into(), "?".into(), String::new()]);
-    }
-    if let Some(reads) = reads {
-        let what = match reads {
-            Reads::Committed => "read_committed",
-            Reads::Uncommitted => "read_uncommitted",
-        };
-        lines.push(["isolation".into(), what.into(), String::new()]);
-    } else if effective.role == Role::Consumer {
-        lines.push(["isolation".into(), "?".into(), String::new()]);
-    }
-    lines
-}
-
-fn yes_no(yes: bool) -> &'static str {
-    if yes { "yes" } else { "no" }
 }
 
 /// Whether a setting is shown without `--all`.

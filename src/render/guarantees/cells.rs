@@ -54,6 +54,7 @@ pub(super) fn status_label(status: PolicyStatus) -> &'static str {
     match status {
         PolicyStatus::NotInScope => "not in scope",
         PolicyStatus::MeetsAsWritten => "meets as written",
+        PolicyStatus::Unproved => "not proved",
         _ => status.name(),
     }
 }

@@ -24,7 +24,7 @@ use crate::{
 
 /// The kinds of client, each with its noun.
 const KINDS: [(Option<Role>, &str); 3] =
-    [(Some(Role::Producer), "producer"), (Some(Role::Consumer), "consumer"), (None, "unread client")];
+    [(Some(Role::Producer), "producer"), (Some(Role::Consumer), "consumer"), (None, "other client")];
 
 /// The explanation of the marks for a guessed release.
 pub(super) const ASSUMED_LEGEND: &str =
@@ -141,7 +141,7 @@ impl ClientReport {
     pub(super) fn grids(&self) -> Vec<(&'static str, Vec<DeliveryGuarantee>, Vec<&Row>)> {
         let all = self.by_service();
         let grids =
-            KINDS.iter().zip(["Producers", "Consumers", "Unread clients"]).map(|((role, _), title)| {
+            KINDS.iter().zip(["Producers", "Consumers", "Clients not checked"]).map(|((role, _), title)| {
                 let rows: Vec<_> = all.iter().copied().filter(|row| row.client.role == *role).collect();
                 (title, role.iter().copied().flat_map(DeliveryGuarantee::for_role).collect(), rows)
             });
@@ -175,7 +175,7 @@ impl ClientReport {
             (!self.audit.is_complete)
                 .then(|| "Some input could not be read, so clients may be missing.".into()),
             self.shows_only_failing
-                .then(|| "Only the clients that fail the policy or are unproved are listed.".into()),
+                .then(|| "Only the clients that fail the policy or are not proved are listed.".into()),
         ];
         caveats.into_iter().flatten().collect()
     }
@@ -351,7 +351,7 @@ impl Total {
         let labels = [
             (PolicyStatus::MeetsAsWritten, "more as written"),
             (PolicyStatus::Fails, "failing"),
-            (PolicyStatus::Unproved, "unproved"),
+            (PolicyStatus::Unproved, "not proved"),
             (PolicyStatus::Excepted, "excepted"),
             (PolicyStatus::NotInScope, if is_subject { "more not in scope" } else { "not in scope" }),
         ];

@@ -125,7 +125,7 @@ fn grid(
 ) -> Section {
     let mut headings = vec!["Service", "Client", "Environment"];
     headings.extend(guarantees.iter().map(|one| one.name()));
-    headings.extend(guarantees.is_empty().then_some("Not read"));
+    headings.extend(guarantees.is_empty().then_some("Reason"));
     headings.extend(report.has_policy.then_some("Policy"));
     let cells = |row: &&Row| {
         let kind = row.release().or_else(|| row.client.unread_role.map(Role::name).map(str::to_owned));
@@ -283,7 +283,7 @@ fn not_read(report: &ClientReport) -> Section {
         .iter()
         .map(|error| vec![vec![Mark(Tone::Bad, "error".into())], vec![Prose(error.clone())]]);
     let introduction = "These files may hold clients or settings that this report does not show.";
-    Section::new("Not read", introduction, &["File", "Reason"], errors.chain(files).collect())
+    Section::new("Not checked", introduction, &["File", "Reason"], errors.chain(files).collect())
 }
 
 fn limits() -> Section {

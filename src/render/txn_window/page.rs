@@ -68,10 +68,10 @@ struct Headline {
     tone: &'static str,
 }
 
-/// Returns a headline for the advised timeout and for each other summary row that has a verdict.
+/// Returns a headline for the recommended timeout and for each other summary row that has a verdict.
 fn headlines(summary: &[SummaryRow]) -> Vec<Headline> {
     let headline = |(index, row): (usize, &SummaryRow)| {
-        let advised = (index == 0).then(|| ("advised".into(), AnsiColor::Yellow));
+        let advised = (index == 0).then(|| ("recommended".into(), AnsiColor::Yellow));
         let (verdict, colour) = row.verdict.clone().or(advised)?;
         let tone = match colour {
             AnsiColor::Green => "good",
@@ -83,7 +83,7 @@ fn headlines(summary: &[SummaryRow]) -> Vec<Headline> {
     summary.iter().enumerate().filter_map(headline).collect()
 }
 
-/// Returns the page's summary tiles as `[name, value, reason]`: one for the advised timeout, and one for each
+/// Returns the page's summary tiles as `[name, value, reason]`: one for the recommended timeout, and one for each
 /// summary row that has a value.
 fn summary_tiles(summary: &[SummaryRow], advice: Advice) -> impl Iterator<Item = [String; 3]> {
     let value = advice

@@ -68,7 +68,7 @@ impl Fit {
             {
                 Self::FitsAsWritten(input)
             }
-            Some(input) => Self::UnknownInput(format!("the {} is not certain", input.description())),
+            Some(input) => Self::UnknownInput(format!("the {} is unknown", input.description())),
         }
     }
 
@@ -84,9 +84,9 @@ impl Fit {
                 format!("{} may override the timeout", at.source.file_name().escape_debug())
             }
             Self::UnknownTimeout => {
-                "the timeout is not known; write it in the client's files, or save it as `timeout`".into()
+                "the timeout is unknown; write it in the client's files, or save it as `timeout`".into()
             }
-            Self::FitsAsWritten(input) => format!("the {} is not certain", input.description()),
+            Self::FitsAsWritten(input) => format!("the {} is unknown", input.description()),
             Self::UnknownInput(reason) => reason.clone(),
             Self::NotSelected => {
                 "its file no longer configures this producer; name the producer's file in the pipeline".into()
