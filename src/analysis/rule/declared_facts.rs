@@ -6,7 +6,6 @@ use crate::input::document::Document;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DeclaredFacts {
     pub(crate) settings: Vec<DeclaredSetting>,
-    pub(crate) has_release: bool,
     /// Whether `complete` rules out other sources of an application's settings.
     pub(crate) is_complete: bool,
 }
@@ -37,7 +36,6 @@ impl DeclaredFacts {
     /// Adds the facts of another environment or construction that is shown in the same row.
     pub(crate) fn merge(&mut self, other: Self) {
         self.settings.extend(other.settings);
-        self.has_release |= other.has_release;
         self.is_complete |= other.is_complete;
     }
 }

@@ -90,7 +90,7 @@ fn anchor(section: &Section) -> String {
 fn format_lines(lines: &[Line]) -> String {
     let format = |line: &Line| match line {
         Line::Prose(value) => format!("<div>{}</div>", prose(value)),
-        Line::Name(value) => format!("<div class=\"name\">{}</div>", text(value)),
+        Line::Name(value) => format!("<div class=\"name\">{}</div>", with_breaks(value)),
         Line::Note(value) => format!("<div class=\"note\">{}</div>", prose(value)),
         Line::Code(value) => format!("<div>{}</div>", code(value)),
         Line::Place(value) => format!("<div class=\"note\">{}</div>", code(value)),
@@ -116,6 +116,15 @@ fn prose(value: &str) -> String {
     format_prose(value, text, code)
 }
 
+/// Lets a long path or name wrap between its parts.
+fn with_breaks(value: &str) -> String {
+    const LONG: usize = 24;
+    let parts = value
+        .split_inclusive('/')
+        .map(|part| if part.len() > LONG { text(part).replace('.', "<wbr>.") } else { text(part) });
+    parts.collect::<Vec<_>>().join(if value.len() > LONG { "<wbr>" } else { "" })
+}
+
 fn code(value: &str) -> String {
-    format!("<code>{}</code>", text(value))
+    format!("<code>{}</code>", with_breaks(value))
 }

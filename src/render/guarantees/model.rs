@@ -26,9 +26,8 @@ use crate::{
 const KINDS: [(Option<Role>, &str); 3] =
     [(Some(Role::Producer), "producer"), (Some(Role::Consumer), "consumer"), (None, "other client")];
 
-/// The explanation of the marks for a guessed release.
-pub(super) const ASSUMED_LEGEND: &str =
-    "A release marked ? is assumed, and yes* rests on its defaults; set it with --client.";
+/// The explanation of the mark for a guessed release.
+pub(super) const ASSUMED_LEGEND: &str = "yes* depends on a default of the assumed release.";
 
 /// The explanation of the mark for a written answer.
 pub(super) const WRITTEN_LEGEND: &str = "An answer in brackets is not proved. It is what the repository says, and an outside source can override it.";
@@ -201,9 +200,9 @@ impl Row {
         self.client.environments.join(", ")
     }
 
-    /// Formats the library and its release, with a `?` if that is assumed.
+    /// Formats the library and its release, and says if that is assumed.
     pub(super) fn release(&self) -> Option<String> {
-        let mark = if self.client.is_release_assumed { "?" } else { "" };
+        let mark = if self.client.is_release_assumed { " (assumed)" } else { "" };
         library_and_release(self.client.releases)
             .map(|(library, release)| format!("{library} {release}{mark}"))
     }
@@ -258,8 +257,6 @@ impl Row {
             let (path, line, _) = &one.variable;
             format!("the value of {} is declared in {path}:{line}", one.key)
         }));
-        let is_default = cells.iter().any(|cell| cell.location.is_none());
-        basis.extend((declared.has_release && is_default).then(|| "the release is declared".into()));
         basis.extend(declared.is_complete.then(|| "the files are declared complete".into()));
         basis
     }

@@ -63,7 +63,6 @@ impl Section {
         headings: &[&'static str],
         rows: Vec<Vec<Cell>>,
     ) -> Self {
-        let introduction = if rows.is_empty() { "None." } else { introduction };
         Self { title, introduction: introduction.into(), headings: headings.into(), rows }
     }
 }

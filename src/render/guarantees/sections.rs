@@ -49,7 +49,6 @@ pub(super) fn build(report: &ClientReport, inputs: &PageInputs) -> Page {
         .iter()
         .map(|(title, guarantees, rows)| grid(report, &lines, title, guarantees, rows))
         .collect();
-    sections.extend(report.shown().any(|row| row.client.role.is_some()).then(|| legend(report)));
     let mut caveats = report.caveats();
     caveats.extend(report.audit.warnings.iter().map(|warning| format!("Warning: {warning}")));
     if report.has_policy {
@@ -69,7 +68,10 @@ pub(super) fn build(report: &ClientReport, inputs: &PageInputs) -> Page {
         ),
     ]);
     sections.extend(assumed_defaults(report));
-    sections.extend([windows::section(report, &inputs.windows), not_read(report), lines.section, limits()]);
+    sections.extend([windows::section(report, &inputs.windows), not_read(report), lines.section]);
+    sections.extend(report.shown().any(|row| row.client.role.is_some()).then(|| legend(report)));
+    sections.push(limits());
+    sections.retain(|section| !section.rows.is_empty());
     let mut headlines: Vec<_> = report.totals.iter().map(headline).collect();
     if headlines.is_empty() {
         let statement = report.counts.trim_end_matches('.').into();
@@ -147,7 +149,7 @@ fn grid(
         cells
     };
     let legends = [
-        rows.iter().any(|row| row.client.is_release_assumed).then_some(ASSUMED_LEGEND),
+        rows.iter().any(|row| !row.standing.assumed.is_empty()).then_some(ASSUMED_LEGEND),
         rows.iter().any(|row| row.describe_outside_sources().is_some()).then_some(WRITTEN_LEGEND),
     ];
     let legend = legends.into_iter().flatten().collect::<Vec<_>>().join(" ");

@@ -95,7 +95,7 @@ pub(super) fn write(
         (!abbreviations.is_empty()).then(|| abbreviations.join(", ") + "."),
         (!releases.is_empty() && !verbose)
             .then(|| format!("Releases: {}.", sorted_unique(releases).join(", "))),
-        report.shown().any(|row| row.client.is_release_assumed).then(|| ASSUMED_LEGEND.into()),
+        report.shown().any(|row| !row.standing.assumed.is_empty()).then(|| ASSUMED_LEGEND.into()),
         written_legend(report),
         (is_shortened && !verbose)
             .then(|| "Use -v for full names, all environments and deciding lines.".into()),

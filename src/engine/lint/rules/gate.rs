@@ -35,7 +35,7 @@ use crate::{
         },
         parallel,
         request::{
-            applied::{ReleaseOrigin, is_complete_for_requirements},
+            applied::is_complete_for_requirements,
             lookup::{Lookup, Purpose},
         },
     },
@@ -314,7 +314,7 @@ fn list_parts(file: &LoadedFile, context: &Context, is_listed: impl Fn(usize) ->
             let (applied, part) = (&file.task.applied, &file.parts()[client.part]);
             client.is_release_assumed = applied.is_release_guessed(part);
             let releases = applied.releases_for(part);
-            client.declared.has_release = releases.from == ReleaseOrigin::Settings;
+
             client.declared.is_complete = applied.complete && part.client().is_some();
             // Without this rule, saved windows are not looked up.
             client.needs_window &=
