@@ -1,5 +1,7 @@
 //! Answers a query from the user's files, before the general text.
 
+use std::cell::Cell;
+
 use super::args::ExplainArgs;
 use crate::{
     analysis::{
@@ -30,6 +32,8 @@ pub(super) struct Inquiry<'a> {
     pub subjects: Vec<Subject>,
     /// The settings that the query names.
     pub settings: Vec<String>,
+    /// Whether the answer showed a finding as the cause of a risk.
+    pub has_cause: Cell<bool>,
 }
 
 impl Inquiry<'_> {
@@ -44,7 +48,14 @@ impl Inquiry<'_> {
             return Ok(Status::Clean);
         }
         let check = self.build_check(args, terminal)?;
-        let (mut run, _) = check.run_with_gate_options(GateOptions::default(), terminal)?;
+        let (mut run, _) = check.run_with_gate_options(
+            GateOptions {
+                lists_clients: true,
+                names_assumed_release: !self.subjects.is_empty(),
+                ..GateOptions::default()
+            },
+            terminal,
+        )?;
         let report = &mut run.report;
         let mut findings = std::mem::take(&mut report.findings);
         findings.extend(report.suppressed.drain(..).map(|suppressed| suppressed.finding));
@@ -86,6 +97,7 @@ impl Inquiry<'_> {
         }
         client_answers::write(&clients, &shown, style, out)?;
         if !self.subjects.is_empty() && !report.findings.is_empty() {
+            self.has_cause.set(true);
             write_findings(report, true, style, out)?;
         }
         let cited = || clients.iter().flat_map(|(_, statements)| statements).filter(|one| one.is_written);

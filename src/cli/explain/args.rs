@@ -24,6 +24,10 @@ pub struct ExplainArgs {
     #[command(flatten)]
     pub(super) window: InputArgs,
 
+    /// Print the general text even if the files show a cause
+    #[arg(short, long, help_heading = "Output")]
+    pub(super) verbose: bool,
+
     #[command(flatten)]
     pub(super) output: OutputArgs,
 }

@@ -40,6 +40,10 @@ pub(super) fn explain(
     }
     write_title(best.symptom, style, terminal.out())?;
     let status = inquiry.answer(args, terminal)?;
+    if inquiry.has_cause.get() && !args.verbose {
+        writeln!(terminal.out(), "Use -v for the other possible causes.")?;
+        return Ok(Some(status));
+    }
     write(best.symptom, others, style, terminal.out())?;
     if args.reading.paths.is_empty() {
         write_key_pages(best.key.as_slice(), terminal)?;

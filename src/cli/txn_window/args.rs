@@ -26,7 +26,7 @@ use crate::{
 };
 
 #[derive(clap::Args, Debug, Default)]
-#[command(after_help = "Answers:\n  \
+#[command(after_long_help = "Answers:\n  \
      floor                     commit interval + latency + restart\n  \
      ceiling                   min(visibility − sweep, broker max)\n  \
      value                     headroom × floor, rounded up\n  \

@@ -150,7 +150,7 @@ fn classify_spring_yaml(document: &Document) -> InferredKind {
     match document.entries().find(mentions_kafka) {
         Some(entry) => (
             Kind::Dialect(Dialect::Spring),
-            format!("the file name suggests Spring, and line {} mentions Kafka", entry.line),
+            format!("line {} mentions Kafka, but is no Spring property for a client", entry.line),
         ),
         None => (Kind::NotKafka, "the file name suggests Spring, but it has no Kafka settings".into()),
     }

@@ -93,6 +93,16 @@ impl FindingBlock<'_> {
             scope_suffix(finding, file)
         );
         writeln!(out, "{}", style.fill(&heading, "", "  "))?;
+        // A setting that a file lacks has no line to underline.
+        let is_absent = matches!(&finding.keys[..], [key] if finding.label.as_deref() == Some(&format!("{key} is not set")));
+        if is_absent
+            && finding.related.is_empty()
+            && file.document.parts().is_empty()
+            && let Some(at) = report.position(finding)
+        {
+            writeln!(out, "   ──▶ {}:{}", escaped(file.source().name()), at.line)?;
+            return self.write_help(files, out);
+        }
         if finding.span.is_none() && finding.related.iter().all(|related| related.file != finding.file) {
             writeln!(out, "   ──▶ {}", escaped(file.source().name()))?;
         }

@@ -133,8 +133,9 @@ fn detail_rows(overview: &Overview) -> Vec<Statement> {
     let mut rows = vec![
         Statement("timeout", timeout.to_string(), origin(InputName::Timeout)),
         Statement("broker", accepts.into(), limit),
-        longest_pause_statement(overview),
     ];
+    let has_interval = overview.inputs.iter().any(|(name, _)| *name == InputName::CommitInterval);
+    rows.extend(has_interval.then(|| longest_pause_statement(overview)));
     if let Some((restart, origin)) = &overview.shortest_restart {
         rows.push(Statement("restart", restart.to_string(), format!("at least: {origin}")));
     }

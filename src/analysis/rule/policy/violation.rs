@@ -64,6 +64,10 @@ impl Violation {
                 finding.message = format!("{} (on {}, not on {other})", finding.message, affected());
             }
             DowngradeReason::NoErrorOn(other, Some(instead)) => {
+                let subject = finding.message.split(' ').next().filter(|word| word.contains('='));
+                let instead = subject
+                    .and_then(|word| instead.strip_prefix(word))
+                    .map_or(instead.to_owned(), |rest| format!("it{rest}"));
                 finding.message = format!("{} (on {}); on {other}, {instead}", finding.message, affected());
             }
             DowngradeReason::NewerRelease => {
