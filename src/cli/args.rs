@@ -71,6 +71,9 @@ impl Cli {
         {
             return Err(clap::Error::raw(ErrorKind::InvalidValue, message + "\n").with_cmd(&command));
         }
+        if let Some(message) = suggestions::foreign_command_error(&args) {
+            return Err(clap::Error::raw(ErrorKind::InvalidSubcommand, message + "\n").with_cmd(&command));
+        }
         let matches = match command.try_get_matches_from_mut(&args) {
             Err(error) if error.kind() == ErrorKind::DisplayHelp => {
                 Self::top_level_help().try_get_matches_from(&args)?

@@ -8,6 +8,7 @@ mod effective;
 mod error;
 mod explain;
 mod guarantees;
+mod ineffective;
 mod init;
 #[cfg(feature = "lsp")]
 mod lsp;
@@ -30,6 +31,7 @@ use clap::{ColorChoice, CommandFactory};
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::cli::*;
+use crate::engine::lint::Notices;
 pub use args::Cli;
 use args::{Command, suggest_subcommand};
 pub use error::CliError;
@@ -38,6 +40,8 @@ pub use terminal::Terminal;
 
 /// Runs the program with the given arguments and returns its exit code.
 pub fn main(args: impl IntoIterator<Item = OsString>) -> ExitCode {
+    let args = Vec::from_iter(args);
+    let warnings = ineffective::in_arguments(&args);
     let cli = match Cli::read(args) {
         Ok(cli) => cli,
         // `--help` and `--version` also arrive here. They print to standard output and succeed.
@@ -47,6 +51,9 @@ pub fn main(args: impl IntoIterator<Item = OsString>) -> ExitCode {
         }
     };
     let mut terminal = Terminal::new(stream_color_choice(cli.color), suggest_subcommand);
+    for warning in &warnings {
+        terminal.warning(warning);
+    }
     let result = run(cli, &mut terminal).and_then(|status| terminal.flush().map(|()| status));
     match result {
         Ok(status) => status.into(),
@@ -66,7 +73,10 @@ fn run(cli: Cli, terminal: &mut Terminal) -> Result<Status, CliError> {
         Command::Simulate(args) => simulate::run(&args, terminal),
         Command::Rules(args) => rules::run(&args, terminal),
         Command::Schema { of } => schema::run(of, terminal),
-        Command::TxnWindow(args) => txn_window::run(&args, terminal),
+        Command::TxnWindow(args) => {
+            terminal.quiet = args.quiet;
+            txn_window::run(&args, terminal)
+        }
         Command::Diff(args) => diff::run(&args, terminal),
         Command::Upgrade(args) => upgrade::run(&args, terminal),
         Command::Init => init::run(terminal),

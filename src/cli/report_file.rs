@@ -23,6 +23,10 @@ pub(crate) struct OutputArgs {
     /// Write the report to this file
     #[arg(short, long, value_name = "FILE", value_hint = ValueHint::FilePath, help_heading = "Output")]
     output: Option<PathBuf>,
+
+    /// Hide notes
+    #[arg(short, long, help_heading = "Output")]
+    quiet: bool,
 }
 
 impl OutputArgs {
@@ -32,6 +36,7 @@ impl OutputArgs {
         inputs: impl IntoIterator<Item = &'a PathBuf>,
         terminal: &mut Terminal,
     ) -> Result<(), CliError> {
+        terminal.quiet = self.quiet;
         if let Some(path) = self.output.as_ref().filter(|path| !is_stdout(path)) {
             refuse_input(path, inputs)?;
             terminal.redirect_to(path.clone());

@@ -21,18 +21,18 @@ const FLAG_SYNONYMS: &[(&str, &[&str])] = &[
     ("broker-max", &["max", "maximum", "max-timeout", "transaction-max-timeout"]),
     ("sweep", &["cleanup-interval"]),
     ("for", &["driver", "preset", "framework"]),
-    ("format", &["output-format", "out-format", "formatter", "reporter"]),
+    ("format", &["f", "output-format", "out-format", "formatter", "reporter"]),
     ("output", &["output-file", "out-file"]),
     ("fail-on never", &["exit-zero", "no-fail", "soft-fail"]),
-    ("fail-on", &["strict", "max-warnings", "severity", "fail-level", "failure-threshold", "exit-code"]),
-    ("select", &["rule", "rules", "enable", "only"]),
-    ("ignore", &["disable", "skip", "extend-ignore"]),
+    ("fail-on", &["s", "strict", "max-warnings", "severity", "fail-level", "failure-threshold", "exit-code"]),
+    ("select", &["i", "rule", "rules", "enable", "only"]),
+    ("ignore", &["e", "d", "disable", "skip", "extend-ignore"]),
     ("exclude", &["extend-exclude", "ignore-pattern"]),
-    ("config", &["config-file", "rcfile"]),
+    ("config", &["c", "config-file", "rcfile"]),
     ("isolated", &["no-config"]),
     ("color never", &["no-color", "no-colour"]),
     ("quiet", &["silent"]),
-    ("fix", &["write", "autofix", "autocorrect"]),
+    ("fix", &["w", "write", "autofix", "autocorrect"]),
     ("diff", &["dry-run", "fix-dry-run"]),
     ("diff-base", &["new-from-rev", "since"]),
     ("add-suppressions", &["add-noqa"]),
@@ -41,7 +41,8 @@ const FLAG_SYNONYMS: &[(&str, &[&str])] = &[
 ];
 
 /// Maps each command to the alternative names that users commonly try.
-const COMMAND_SYNONYMS: [(&str, &[&str]); 5] = [
+const COMMAND_SYNONYMS: [(&str, &[&str]); 6] = [
+    ("explain", &["rule"]),
     ("check", &["lint", "validate", "verify", "scan", "audit", "analyze", "analyse", "run"]),
     ("check --fix", &["fix"]),
     ("txn-window", &["window", "txn", "timeout", "solve"]),
@@ -73,7 +74,7 @@ pub(super) fn with_flag_tip(mut error: clap::Error, mut root: Command, args: &[O
     error.remove(ContextKind::Usage);
     error.remove(ContextKind::Suggested);
     let similar = error.remove(ContextKind::SuggestedArg).map(|flag| flag.to_string());
-    let suggestion = typed.strip_prefix("--").and_then(|name| {
+    let suggestion = typed.strip_prefix("--").or(typed.strip_prefix('-')).and_then(|name| {
         let subcommand = root.find_subcommand(name).map(Command::get_name);
         let subcommand = subcommand.or_else(|| resolve_synonym(&COMMAND_SYNONYMS, name));
         let subcommand = subcommand.filter(|other| other.split(' ').next() != Some(command.get_name()));
@@ -132,4 +133,13 @@ pub(super) fn split_duration_error(args: &[OsString]) -> Option<String> {
             && !Path::new(second).exists();
         is_split.then(|| format!("a space splits the duration in `{flag} {first} {second}`: write {joined}"))
     })
+}
+
+/// Returns an error if another tool's command precedes further arguments, which would otherwise be checked as paths.
+pub(super) fn foreign_command_error(args: &[OsString]) -> Option<String> {
+    let typed = args.get(1).filter(|typed| args.len() > 2 && !Path::new(typed).exists())?.to_str()?;
+    Some(format!(
+        "{typed}: no such file or directory; did you mean the command `{}`?",
+        resolve_synonym(&COMMAND_SYNONYMS, typed)?
+    ))
 }

@@ -75,6 +75,9 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
         let omitted = pluralize(omitted, "more finding");
         terminal.warning(&format!("{omitted} omitted: the limit is {MAX_FINDINGS} for each rule and file"));
     }
+    for warning in super::ineffective::in_comments(&run.report) {
+        terminal.warning(&warning);
+    }
     result.review.lists_exceptions = args.show_suppressed;
     output::write(args, &targets, &mut run, &result, terminal)?;
     let status = match run {

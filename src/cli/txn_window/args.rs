@@ -90,6 +90,10 @@ pub struct WindowArgs {
     /// Write the report to this file
     #[arg(short, long, value_name = "FILE", value_hint = ValueHint::FilePath, help_heading = "Answer")]
     pub output: Option<PathBuf>,
+
+    /// Hide notes
+    #[arg(short, long, help_heading = "Answer")]
+    pub quiet: bool,
 }
 
 // The numeric inputs of the window, shared with `explain exactly-once`.

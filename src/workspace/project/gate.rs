@@ -290,7 +290,13 @@ pub(crate) fn parse_guarantee(name: &str) -> Result<DeliveryGuarantee, String> {
     DeliveryGuarantee::named(name.trim()).ok_or_else(|| {
         let names = DeliveryGuarantee::ALL.map(DeliveryGuarantee::name);
         let hint = nearest::closest_name(name, names.into_iter()).map_or_else(
-            || format!("the guarantees are {}", join_and(&names)),
+            || {
+                if name.to_lowercase().starts_with("exactly") {
+                    "require transactional,read-committed,manual-commit".into()
+                } else {
+                    format!("the guarantees are {}", join_and(&names))
+                }
+            },
             |suggestion| format!("did you mean `{suggestion}`?"),
         );
         format!("unknown guarantee `{name}`; {hint}")

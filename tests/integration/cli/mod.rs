@@ -20,6 +20,7 @@ mod ignored;
 mod input;
 mod neighbours;
 mod not_checked;
+mod other_linters;
 mod pins;
 mod plain_files;
 mod prefixed;

@@ -53,6 +53,7 @@ impl Topic {
     pub(super) fn from_name(name: &str) -> Option<&'static Self> {
         let name = name.to_ascii_lowercase().replace(['-', '_'], " ");
         let name = match &*name {
+            "monitoring" => "metrics",
             "idempotent" | "idempotency" => "idempotence",
             name if WINDOW_TERMS.contains(&name) => "window",
             name => name,

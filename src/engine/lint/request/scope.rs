@@ -192,5 +192,5 @@ fn unknown_rule_error(name: &str) -> Error {
     let name = name.trim();
     let set_names: Vec<String> = RuleSet::names().collect();
     let names = rules().iter().map(|rule| rule.id).chain(set_names.iter().map(String::as_str));
-    Error::UnknownRule { rule: name.into(), near: nearest::similar_names(name, names) }
+    Error::UnknownRule { rule: name.into(), near: nearest::similar_names(&name.to_lowercase(), names) }
 }

@@ -1,0 +1,49 @@
+//! Warns about valid input that does not do what users of other linters expect.
+
+use std::{ffi::OsString, path::Path};
+
+use crate::{
+    analysis::{report::Report, rule::rule},
+    base::{sort::sorted_unique, source::slash_path},
+};
+
+const REPORT_EXTENSIONS: [&str; 7] = ["csv", "html", "json", "md", "sarif", "svg", "xml"];
+const FOREIGN_DIRECTIVES: [&str; 7] = ["noqa", "disable", "ignore", "nolint", "nosec", "skip", "suppress"];
+
+/// Returns the warnings about a command line, and about the configuration in its directories.
+pub(super) fn in_arguments(args: &[OsString]) -> Vec<String> {
+    let words: Vec<&str> =
+        args.iter().flat_map(|arg| arg.to_str().unwrap_or_default().splitn(2, '=')).collect();
+    let is_report =
+        |file: &str| file.rsplit_once('.').is_some_and(|(_, end)| REPORT_EXTENSIONS.contains(&end));
+    let flags = words.windows(2).filter_map(|pair| match *pair {
+        ["--exclude", name] if name.split(',').any(|id| rule(id).is_some()) => {
+            Some(format!("--exclude takes paths; to disable a rule, use --ignore {name}"))
+        }
+        ["-o" | "--output", file] if is_report(file) && !words.contains(&"--format") => {
+            Some(format!("{file} is written as text; choose its format with --format"))
+        }
+        _ => None,
+    });
+    let hidden = [""]
+        .iter()
+        .chain(&words)
+        .map(|directory| Path::new(directory).join(".ackward.toml"))
+        .find(|path| !words.contains(&"--config") && path.is_file());
+    flags
+        .chain(hidden.map(|path| format!("{} is not read; rename it to ackward.toml", slash_path(&path))))
+        .collect()
+}
+
+/// Returns a warning for each reported rule that its file tries to suppress with another linter's comment.
+pub(super) fn in_comments(report: &Report) -> Vec<String> {
+    let reported = sorted_unique(report.findings.iter().map(|finding| (finding.file, finding.rule)));
+    let found = reported.into_iter().filter_map(|(file, id)| {
+        let source = report.file(file).source();
+        let at = memchr::memmem::find(source.bytes(), id.as_bytes())?;
+        let line = source.text(source.whole_line(at)).to_lowercase().replace(id, "");
+        let is_foreign = !line.contains("ackward:") && FOREIGN_DIRECTIVES.iter().any(|word| line.contains(word));
+        is_foreign.then(|| format!("{}:{}: this suppresses nothing; write `ackward: ignore[{id}] REASON` in a comment above the setting", source.name(), source.line_at(at)))
+    });
+    found.collect()
+}

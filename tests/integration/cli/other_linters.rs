@@ -1,0 +1,28 @@
+//! The habits of other linters get the right spelling.
+
+use crate::project::Project;
+
+#[test]
+fn nothing_is_silently_ignored() {
+    let project = Project::with(&[
+        ("a/.ackward.toml", ""),
+        ("b/producer.properties", "# noqa: idempotence-silently-off\nacks=1\n"),
+        ("c/producer.properties", "# ackward disable=idempotence-silently-off\nacks=1\n"),
+    ]);
+    for (command, tip) in [
+        ("a", "rename it to ackward.toml"),
+        ("b", "`ackward: ignore[idempotence-silently-off] REASON`"),
+        ("c", "c/producer.properties:1: this suppresses nothing"),
+        ("--exclude=idempotence-silently-off", "--ignore idempotence-silently-off"),
+        ("-f json", "'--format'"),
+        ("rule idempotence-silently-off", "`explain`"),
+        ("--select ALL", "`all`"),
+        ("--require exactly-once", "transactional,read-committed,manual-commit"),
+        ("guarantees -o report.html", "written as text"),
+    ] {
+        let run = project.run_line(command);
+        assert!(run.err.contains(tip), "{command}: {}", run.err);
+    }
+    assert_eq!(project.run_line("lint b").out, "");
+    assert_eq!(project.run_line("effective b -q").completed().err, "");
+}
