@@ -43,7 +43,8 @@ impl Preset {
         Self { name: "2026.4", edition: Edition::V2026_4, frozen: Some(include_str!("presets/2026.4.txt")) };
     const V2026_5: Self =
         Self { name: "2026.5", edition: Edition::V2026_5, frozen: Some(include_str!("presets/2026.5.txt")) };
-    const V2026_6: Self = Self { name: "2026.6", edition: Edition::V2026_6, frozen: None };
+    const V2026_6: Self =
+        Self { name: "2026.6", edition: Edition::V2026_6, frozen: Some(include_str!("presets/2026.6.txt")) };
 
     /// Every preset, oldest first.
     pub const ALL: &'static [Self] =
