@@ -32,6 +32,7 @@ mod packaging;
 mod policy;
 mod presets;
 mod properties_reader;
+mod quickstart;
 mod rules;
 mod safety;
 mod silent;

@@ -1,0 +1,84 @@
+//! Follows `docs/quickstart.md`, with the files and commands of its code blocks.
+
+use std::fs;
+
+use crate::project::Project;
+
+const PAGE: &str = include_str!("../../docs/quickstart.md");
+const PRODUCER_FILE: &str = "producer.properties";
+
+/// Splits a command at the spaces outside double quotes, and removes the quotes.
+fn split_words(command: &str) -> Vec<String> {
+    let mut words = vec![String::new()];
+    let mut is_quoted = false;
+    for next in command.trim().chars() {
+        match next {
+            '"' => is_quoted = !is_quoted,
+            ' ' if !is_quoted => words.push(String::new()),
+            _ => words.last_mut().unwrap().push(next),
+        }
+    }
+    words
+}
+
+#[track_caller]
+fn assert_status(project: &Project, command: &str, status: i32) {
+    let words = split_words(command);
+    assert_eq!(words[0], "ackward");
+    let args: Vec<&str> = words[1..].iter().map(String::as_str).collect();
+    let run = project.run(&args);
+    assert_eq!(run.status, status, "{command}\n{}{}", run.out, run.err);
+}
+
+/// Runs each `sh` block, and appends every other block to the file that its first line names.
+fn follow_page() -> Project {
+    let project = Project::new();
+    project.git(&["init", "-q", "-b", "main"]);
+    let page = PAGE.replace("\r\n", "\n");
+    for block in page.split("```").skip(1).step_by(2) {
+        let (language, text) = block.split_once('\n').unwrap();
+        if language == "sh" {
+            for line in text.lines() {
+                let (command, status) = line.split_once("# exits with ").unwrap_or((line, "0"));
+                assert_status(&project, command, status.parse().unwrap());
+            }
+        } else {
+            let name = text.lines().next().unwrap().strip_prefix("# ").unwrap();
+            let existing = fs::read_to_string(project.path().join(name)).unwrap_or_default();
+            project.write(name, existing + text);
+        }
+    }
+    project
+}
+
+#[test]
+fn the_commands_fix_ignore_and_size() {
+    let project = follow_page();
+    for (name, expected) in [
+        (PRODUCER_FILE, "\nacks=all\n"),
+        (PRODUCER_FILE, "\ntransaction.timeout.ms=450000\n"),
+        ("consumer.properties", "# ackward: ignore[read-committed-with-auto-commit] the dashboard"),
+        ("ackward.toml", "[pipeline.transaction]"),
+    ] {
+        let text = project.read(name);
+        assert!(text.contains(expected), "{name} lacks {expected:?}:\n{text}");
+    }
+    assert_status(&project, "ackward", 0);
+}
+
+#[test]
+fn the_hook_passes_the_first_commit_and_blocks_weaker_settings() {
+    let project = follow_page();
+    let config = project.read(".pre-commit-config.yaml");
+    let entry = config.lines().find_map(|line| line.trim().strip_prefix("entry: ")).unwrap();
+    project.git(&["add", "."]);
+    assert_status(&project, entry, 0);
+    project.commit();
+    assert_status(&project, entry, 0);
+    let committed = project.read(PRODUCER_FILE);
+    for (strong, weak) in [("acks=all", "acks=1"), ("=450000", "=60000")] {
+        project.write(PRODUCER_FILE, committed.replace(strong, weak));
+        project.git(&["add", "."]);
+        assert_status(&project, entry, 1);
+    }
+}
