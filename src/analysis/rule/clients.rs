@@ -87,8 +87,6 @@ pub(crate) struct ListedClient {
     pub(crate) placeholder_defaults: Vec<PlaceholderDefault>,
     pub(crate) declared: DeclaredFacts,
     pub(crate) lines: DecidingLines,
-    /// Whether a producer's retry can write a record twice. `None` if that is unknown.
-    pub(crate) duplicates_on_retry: Option<bool>,
     /// The value of `auto.offset.reset` as written.
     pub(crate) offset_reset: Option<String>,
     /// Whether the client has a transactional id, but no saved window.
@@ -163,7 +161,7 @@ impl ListedClient {
             placeholder_defaults: Vec::new(),
             declared: DeclaredFacts::default(),
             lines: DecidingLines::default(),
-            duplicates_on_retry: None,
+
             offset_reset: None,
             needs_window: false,
             transaction_timeout: None,
@@ -255,8 +253,6 @@ impl ListedClient {
         let version = client.effective.version;
         self.releases = self.releases.union(VersionSet::one(version));
         self.failing_on = self.failing_on.union(release_if_failing(client));
-        self.duplicates_on_retry
-            .take_if(|known| Some(*known) != client.effective.guarantees.duplicates_on_retry);
         self.guarantees.iter_mut().for_each(|listed| listed.add_release(config, client, written));
     }
 }
@@ -397,7 +393,6 @@ impl<'a> ResolvablePart<'a> {
             };
             new.offset_reset = written.as_ref().map_or_else(|| reset(client), reset);
             new.group = group.map(Setting::display_value);
-            new.duplicates_on_retry = client.effective.guarantees.duplicates_on_retry;
             (new.needs_window, new.transaction_timeout) =
                 written.as_ref().map_or_else(|| transaction_facts(client), transaction_facts);
             (new.role, new.releases) = (Some(role), VersionSet::one(client.effective.version));

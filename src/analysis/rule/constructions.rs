@@ -71,7 +71,6 @@ fn absorb(client: &mut ListedClient, mut other: ListedClient, scope: &str) {
     client.lines.settings.append(&mut other.lines.settings);
     client.lines.weak.append(&mut other.lines.weak);
     client.group.take_if(|group| other.group.as_ref() != Some(group));
-    client.duplicates_on_retry.take_if(|known| other.duplicates_on_retry != Some(*known));
     if matches!(other.evidence, EvidenceLevel::Inferred(_)) {
         client.evidence = other.evidence;
     }

@@ -43,7 +43,7 @@ pub(crate) struct WeakLine {
 impl DecidingLines {
     pub(super) fn of(client: &ResolvedClient<'_>) -> Self {
         let (effective, layered) = (&client.effective, client.document.client());
-        let keys = DeliveryGuarantee::for_role(effective.role).flat_map(|guarantee| guarantee.keys());
+        let keys = DeliveryGuarantee::for_role(effective.role).flat_map(DeliveryGuarantee::keys);
         let own = keys.chain(&[key::BOOTSTRAP_SERVERS]).filter_map(|key| {
             SettingLine::new(key.name(), client.entry(*key)?, effective.value(*key) != Some(&Value::Unknown))
         });

@@ -92,7 +92,7 @@ impl ModuleLink {
             match &*instruction.to_ascii_uppercase() {
                 "FROM" => {
                     self.may_lack_image_profiles |=
-                        self.argument_profiles.is_some() || self.image_profiles.is_some()
+                        self.argument_profiles.is_some() || self.image_profiles.is_some();
                 }
                 "CMD" | "ENTRYPOINT" => self.read_arguments(rest),
                 "ADD" | "COPY" if !rest.contains(MAIN_RESOURCES) => {

@@ -64,7 +64,7 @@ pub(super) fn from_variables(variables: &[LayerSetting]) -> PropertySource {
             all.sort_by_key(|one| {
                 let name = &one.location.raw_key;
                 (name.contains('.'), name.contains(char::is_lowercase))
-            })
+            });
         })
 }
 

@@ -29,7 +29,7 @@ fn reading(variable: &str, way: usize, files: &[(String, String)]) -> Project {
             RELAY,
             relay(&format!("p.put(\"acks\", System.getenv().getOrDefault(\"{variable}\", \"all\"));")),
         ),
-    };
+    }
     for (path, text) in files {
         project.write(path, text);
     }

@@ -86,7 +86,7 @@ pub(super) fn report_changes<'a>(
         match consequence {
             Consequence::Blocks => add_finding(&losses, report),
             Consequence::Notice(kind) => {
-                report.notice(kind, &losses[0].change.client.now.path, describe_doubt(&losses))
+                report.notice(kind, &losses[0].change.client.now.path, describe_doubt(&losses));
             }
         }
     }

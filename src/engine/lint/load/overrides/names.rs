@@ -138,7 +138,7 @@ impl Reader<'_> {
         let Self { files, cache, .. } = *self;
         let search = ProjectSearch::around(&self.module, cache);
         let mut add = |at: &FileSpan, value: &str| {
-            overrides.add(self.id, at, Change { key, value, role: None }, files, cache)
+            overrides.add(self.id, at, Change { key, value, role: None }, files, cache);
         };
         cache
             .project()
