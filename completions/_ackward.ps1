@@ -154,6 +154,8 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--tests', '--tests', [CompletionResultType]::ParameterName, 'Also list the clients of tests')
             [CompletionResult]::new('-v', '-v', [CompletionResultType]::ParameterName, 'Show the line or default responsible for each "no" and "unknown"')
             [CompletionResult]::new('--verbose', '--verbose', [CompletionResultType]::ParameterName, 'Show the line or default responsible for each "no" and "unknown"')
+            [CompletionResult]::new('-q', '-q', [CompletionResultType]::ParameterName, 'Hide notes')
+            [CompletionResult]::new('--quiet', '--quiet', [CompletionResultType]::ParameterName, 'Hide notes')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             break
@@ -175,6 +177,8 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--complete', '--complete', [CompletionResultType]::ParameterName, 'Treat each file as the complete configuration and report missing required settings')
             [CompletionResult]::new('--isolated', '--isolated', [CompletionResultType]::ParameterName, 'Ignore ackward.toml and build files')
             [CompletionResult]::new('--all', '--all', [CompletionResultType]::ParameterName, 'Also show settings that have their default value')
+            [CompletionResult]::new('-q', '-q', [CompletionResultType]::ParameterName, 'Hide notes')
+            [CompletionResult]::new('--quiet', '--quiet', [CompletionResultType]::ParameterName, 'Hide notes')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             break
@@ -204,6 +208,8 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--adopt', '--adopt', [CompletionResultType]::ParameterName, 'Show the settings that equal the new default')
             [CompletionResult]::new('--fix', '--fix', [CompletionResultType]::ParameterName, 'Add the settings from --pin, or remove those from --adopt')
             [CompletionResult]::new('--diff', '--diff', [CompletionResultType]::ParameterName, 'Print the changes of --fix as a diff without writing them')
+            [CompletionResult]::new('-q', '-q', [CompletionResultType]::ParameterName, 'Hide notes')
+            [CompletionResult]::new('--quiet', '--quiet', [CompletionResultType]::ParameterName, 'Hide notes')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             break
@@ -227,6 +233,8 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'Write the report to this file')
             [CompletionResult]::new('--complete', '--complete', [CompletionResultType]::ParameterName, 'Treat each file as the complete configuration and report missing required settings')
             [CompletionResult]::new('--isolated', '--isolated', [CompletionResultType]::ParameterName, 'Ignore ackward.toml and build files')
+            [CompletionResult]::new('-q', '-q', [CompletionResultType]::ParameterName, 'Hide notes')
+            [CompletionResult]::new('--quiet', '--quiet', [CompletionResultType]::ParameterName, 'Hide notes')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             break
@@ -261,6 +269,10 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'Write the report to this file')
             [CompletionResult]::new('--complete', '--complete', [CompletionResultType]::ParameterName, 'Treat each file as the complete configuration and report missing required settings')
             [CompletionResult]::new('--isolated', '--isolated', [CompletionResultType]::ParameterName, 'Ignore ackward.toml and build files')
+            [CompletionResult]::new('-v', '-v', [CompletionResultType]::ParameterName, 'Print the general text even if the files show a cause')
+            [CompletionResult]::new('--verbose', '--verbose', [CompletionResultType]::ParameterName, 'Print the general text even if the files show a cause')
+            [CompletionResult]::new('-q', '-q', [CompletionResultType]::ParameterName, 'Hide notes')
+            [CompletionResult]::new('--quiet', '--quiet', [CompletionResultType]::ParameterName, 'Hide notes')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             break
@@ -284,6 +296,8 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'Write the report to this file')
             [CompletionResult]::new('--complete', '--complete', [CompletionResultType]::ParameterName, 'Treat each file as the complete configuration and report missing required settings')
             [CompletionResult]::new('--isolated', '--isolated', [CompletionResultType]::ParameterName, 'Ignore ackward.toml and build files')
+            [CompletionResult]::new('-q', '-q', [CompletionResultType]::ParameterName, 'Hide notes')
+            [CompletionResult]::new('--quiet', '--quiet', [CompletionResultType]::ParameterName, 'Hide notes')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             break
@@ -293,6 +307,8 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--format', '--format', [CompletionResultType]::ParameterName, 'Output format; list prints one id per line, and markdown the full entries')
             [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'Write the report to this file')
             [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'Write the report to this file')
+            [CompletionResult]::new('-q', '-q', [CompletionResultType]::ParameterName, 'Hide notes')
+            [CompletionResult]::new('--quiet', '--quiet', [CompletionResultType]::ParameterName, 'Hide notes')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help')
             break
@@ -343,12 +359,14 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--isolated', '--isolated', [CompletionResultType]::ParameterName, 'Ignore ackward.toml and build files')
             [CompletionResult]::new('--check', '--check', [CompletionResultType]::ParameterName, 'Exit with 1 if the timeout does not fit or, without a timeout, if no value fits')
             [CompletionResult]::new('--fail-on-unchecked', '--fail-on-unchecked', [CompletionResultType]::ParameterName, 'With --check, exit with 2 if the window of a client could not be checked')
-            [CompletionResult]::new('--fix', '--fix', [CompletionResultType]::ParameterName, 'Write the advised timeout to the client''s configuration')
+            [CompletionResult]::new('--fix', '--fix', [CompletionResultType]::ParameterName, 'Write the recommended timeout to the client''s configuration')
             [CompletionResult]::new('--save', '--save', [CompletionResultType]::ParameterName, 'Save the inputs in ackward.toml, so that `ackward check` and its hook keep the timeout in its window')
             [CompletionResult]::new('--unsafe-fixes', '--unsafe-fixes', [CompletionResultType]::ParameterName, 'Let --fix and --diff lower a Flink timeout, which can lose records, or raise it to a broker file''s maximum')
             [CompletionResult]::new('--diff', '--diff', [CompletionResultType]::ParameterName, 'Print the changes of --fix as a diff without writing them')
             [CompletionResult]::new('-v', '-v', [CompletionResultType]::ParameterName, 'Also print the derivation and the source of each input')
             [CompletionResult]::new('--verbose', '--verbose', [CompletionResultType]::ParameterName, 'Also print the derivation and the source of each input')
+            [CompletionResult]::new('-q', '-q', [CompletionResultType]::ParameterName, 'Hide notes')
+            [CompletionResult]::new('--quiet', '--quiet', [CompletionResultType]::ParameterName, 'Hide notes')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help (see more with ''--help'')')
             break

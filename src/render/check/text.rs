@@ -100,7 +100,7 @@ impl FindingBlock<'_> {
             && file.document.parts().is_empty()
             && let Some(at) = report.position(finding)
         {
-            writeln!(out, "   ──▶ {}:{}", escaped(file.source().name()), at.line)?;
+            writeln!(out, "   ──▶ {}:{}:{}", escaped(file.source().name()), at.line, at.column)?;
             return self.write_help(files, out);
         }
         if finding.span.is_none() && finding.related.iter().all(|related| related.file != finding.file) {

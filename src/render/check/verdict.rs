@@ -63,6 +63,9 @@ impl RunVerdict<'_> {
         let excepted = count_suppressed(self.report);
         let sentences = [
             Some(self.format_result(&clients, known > 0)),
+            (self.displayed.is_empty()
+                && self.report.findings.iter().any(|hidden| hidden.rule == "retries-without-idempotence"))
+            .then(|| "Retries can write duplicates; --require idempotent forbids that.".into()),
             (self.met_as_written > 0).then(|| {
                 format!(
                     "For {}, a requirement is met as written, but not proved.",
@@ -244,7 +247,11 @@ fn client_state(client: &ListedClient) -> Option<(u8, String)> {
         return state(3, ManualCommit)
             .filter(|_| client.has_guarantee_as_written(ManualCommit) == Some(false));
     }
-    if let Some(weak) = client.cell(AcksAll)?.weak_value() {
+    let acks = client.cell(AcksAll)?;
+    // A framework's own weak value has no line. The default of an old release only shows as missing idempotence.
+    let of_framework = Some(acks)
+        .filter(|cell| cell.answer.holds == Some(false) && cell.answer.because.starts_with("acks="));
+    if let Some(weak) = acks.weak_value().or(of_framework) {
         return Some((4, format!("with {}", escaped(weak.answer.because.split(" (").next()?))));
     }
     let lacking = client.releases_lacking(Idempotent);

@@ -121,8 +121,8 @@ fn with_breaks(value: &str) -> String {
     const LONG: usize = 24;
     let parts = value
         .split_inclusive('/')
-        .map(|part| if part.len() > LONG { text(part).replace('.', "<wbr>.") } else { text(part) });
-    parts.collect::<Vec<_>>().join(if value.len() > LONG { "<wbr>" } else { "" })
+        .map(|part| if part.len() > LONG { text(part).replace('.', "<wbr/>.") } else { text(part) });
+    parts.collect::<Vec<_>>().join(if value.len() > LONG { "<wbr/>" } else { "" })
 }
 
 fn code(value: &str) -> String {

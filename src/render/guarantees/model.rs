@@ -24,7 +24,7 @@ use crate::{
 
 /// The kinds of client, each with its noun.
 const KINDS: [(Option<Role>, &str); 3] =
-    [(Some(Role::Producer), "producer"), (Some(Role::Consumer), "consumer"), (None, "other client")];
+    [(Some(Role::Producer), "producer"), (Some(Role::Consumer), "consumer"), (None, "unchecked client")];
 
 /// The explanation of the mark for a guessed release.
 pub(super) const ASSUMED_LEGEND: &str = "yes* depends on a default of the assumed release.";

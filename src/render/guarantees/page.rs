@@ -56,7 +56,7 @@ pub(super) enum Line {
 }
 
 impl Section {
-    /// Creates a section, which says "None." if it has no rows.
+    /// Creates a section, which is left out if it has no rows.
     pub(super) fn new(
         title: &'static str,
         introduction: &str,

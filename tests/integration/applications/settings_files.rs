@@ -71,7 +71,7 @@ fn loaded_file_and_its_code_are_one_client_with_one_finding() {
             let findings = project.run_line(&format!("{scope} --client 3.9.1 --format json")).findings();
             assert_eq!(findings, Vec::from_iter(expected), "{key} {scope}");
             assert!(
-                project.run_line(&format!("{scope} --client 3.9.1")).out.contains(" 1 client"),
+                project.run_line(&format!("{scope} --client 3.9.1")).out.contains(" 1 producer"),
                 "{key} {scope}"
             );
         }

@@ -26,12 +26,10 @@ fn text_output_lists_producer_guarantees_and_settings() {
 producer.properties: a producer on kafka-clients 3.0.0. It starts (if broker-1
   resolves).
 
-  duplicates on retry       yes  no idempotence: disabled by acks=1 and a bug in
-                                 3.0.0 and 3.1.0 (KAFKA-13598); the start-up log
-                                 says true
-  order within a partition  no   5 requests in flight, no idempotence
-  acknowledged by           the leader
-  exactly once              no   no transactional.id
+  acks-all       no
+  idempotent     no
+  ordered        no
+  transactional  no
 
  key                                    value              from
  acks                                   1                  line 3
@@ -613,10 +611,10 @@ fn profiles_are_printed_as_differences() {
 src/application.properties: a producer on kafka-clients 3.9.1. Whether it starts
   depends on the environment (retries: a value that is resolved at run time).
 
-  duplicates on retry       ?
-  order within a partition  ?
-  acknowledged by           the leader
-  exactly once              no  no transactional.id
+  acks-all       no
+  idempotent     no
+  ordered        unknown
+  transactional  no
 
  key                                    value              from
  acks                                   1                  line 1
@@ -640,7 +638,8 @@ src/application-prod.properties (profile prod): a producer on kafka-clients
   resolved at run time).
   Differences from the producer without a profile:
 
-  acknowledged by  all in-sync replicas
+  acks-all    yes
+  idempotent  unknown
 
  key                 value  from
  acks                all    line 1; overrides 1 (application.properties:1)
@@ -650,8 +649,8 @@ src/application-prod.properties (profile prod): a producer on kafka-clients
 
 src/application.properties: a consumer on kafka-clients 3.9.1. It starts.
 
-  auto-commit  no  the listener container commits offsets
-  isolation    read_uncommitted
+  read-committed  no
+  manual-commit   yes
 
  key                 value                from
  auto.offset.reset   latest               default
@@ -676,11 +675,19 @@ src/application.properties: 5 clients on kafka-clients 3.9.1. Some of them may
   not start.
 
  admin
- global-consumer, restore-consumer, main-consumer. Whether they start depends on
-   the environment (bootstrap.servers: a value that is resolved at run time).
+ global-consumer, restore-consumer. Whether they start depends on the
+   environment (bootstrap.servers: a value that is resolved at run time).
  producer. Whether it starts depends on the environment (bootstrap.servers: a
    value that is resolved at run time).
-    linger.ms  1  line 5
+    acks                    all    default since 3.0.0
+    enable.idempotence      true   default since 3.0.0
+    linger.ms               1      line 5
+    transaction.timeout.ms  60000  default
+ main-consumer. Whether it starts depends on the environment (bootstrap.servers:
+   a value that is resolved at run time).
+    enable.auto.commit  false             Streams commits offsets every
+                                          commit.interval.ms
+    isolation.level     read_uncommitted  default
 
  (use --all to show the other settings)
 
@@ -709,19 +716,19 @@ fn code_branches_are_printed_as_differences() {
     let text = Project::with(&[("app.py", code)]).run(&["effective"]).out;
     let (first, second) =
         text.split_once("Differences from the first producer created at this place:").unwrap();
-    assert!(first.contains("nobody") != second.contains("nobody"), "{text}");
+    assert!(first.contains("line 5") != second.contains("line 5"), "{text}");
     assert!(second.contains("acks") && !second.contains("b:9092"), "{text}");
 }
 
 #[test]
-fn transactional_producer_output_includes_timeout_and_consumer_requirements() {
+fn transactional_producer_output_includes_its_timeout() {
     for client in ["3.9.1", "librdkafka-2.6.1"] {
         for (setting, is_shown) in [("transactional.id=a", true), ("acks=all", false)] {
             let project =
                 Project::with(&[("producer.properties", &format!("bootstrap.servers=b:9092\n{setting}\n"))]);
             let out = project.run(&["effective", "--client", client]).out;
             assert_eq!(out.contains(" transaction.timeout.ms  "), is_shown, "{out}");
-            assert_eq!(out.contains("enable.auto.commit=false"), is_shown, "{out}");
+            assert_eq!(out.contains("transactional  yes"), is_shown, "{out}");
         }
     }
 }

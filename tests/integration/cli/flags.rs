@@ -54,21 +54,11 @@ fn an_assumed_release_is_noted_once() {
     let newest = Version::NEWEST;
     let project = Project::with(&[("a.properties", PRODUCER), ("b.properties", PRODUCER)]);
     let run = project.run(&["."]);
-    assert_eq!(
-        run.line(),
-        format!(
-            "note: 2 files were read as kafka-clients {newest}, the newest known; choose another with --client or in ackward.toml (`ackward init`)"
-        )
-    );
+    let assumed = format!("Assumed kafka-clients {newest}; set it with --client or in ackward.toml.");
+    assert_eq!(run.err + &run.out, format!("No findings in 2 producers (idempotent).\n{assumed}\n"));
+    assert!(project.run(&["--format", "json"]).line().contains("the newest known"));
     assert_eq!(project.run(&["--client", "3.9.1"]).err, "");
     assert_eq!(project.run(&["--quiet"]).err, "");
-    assert_eq!(
-        project.run(&["."]).out.replace("\n  ", " "),
-        format!(
-            "No findings in 2 clients (kafka-clients {newest}, assumed): 2 producers, idempotent on the assumed \
-             release.\n"
-        )
-    );
 }
 
 #[test]
@@ -76,7 +66,7 @@ fn a_partial_version_resolves_to_its_newest_patch_with_a_note() {
     let project = Project::with(&[("a.properties", PRODUCER)]);
     let run = project.run(&["a.properties", "--client", "3.9"]);
     assert_eq!(run.line(), "note: 3.9 read as 3.9.2, the newest of 3.9.0 to 3.9.2");
-    assert!(run.out.contains("(kafka-clients 3.9.2)"), "{}", run.out);
+    assert!(run.out.contains("on kafka-clients 3.9.2."), "{}", run.out);
 }
 
 #[test]
@@ -262,8 +252,8 @@ fn statistics_count_by_rule() {
  rule          severity  findings
  misspelt-key  warning   2
 
-Found 2 warnings in 2 files. Checked 2 clients (kafka-clients 3.9.1): 2
-  producers, idempotent.
+Found 2 warnings in 2 files. Checked 2 producers (idempotent) on kafka-clients
+  3.9.1.
 2 findings can be fixed with --fix --unsafe-fixes.
 
 "#]],

@@ -63,7 +63,7 @@ fn placeholder_infos_are_summarised_in_one_line() {
     assert_snapshot(
         run.out,
         snapbox::str![[r#"
-No findings in 5 clients (kafka-clients 3.9.1): 5 producers, idempotent.
+No findings in 5 producers (idempotent) on kafka-clients 3.9.1.
 5 infos were hidden. Use -v for details.
 
 "#]],

@@ -19,7 +19,7 @@ fn the_summary_counts_unchecked_files() {
     assert_snapshot(
         format!("{} {}{}", run.status, run.err, run.out),
         snapbox::str![[r#"
-0 No findings in 1 client (kafka-clients 3.9.1): 1 producer, idempotent.
+0 No findings in 1 producer (idempotent) on kafka-clients 3.9.1.
 2 files were not checked (Spring and ksqlDB). Use -v for details.
 
 "#]],
@@ -34,7 +34,7 @@ fn json_lists_unchecked_files() {
     assert_snapshot(
         json["not_checked"].to_string(),
         snapbox::str![[
-            r#"[{"because":"the file name suggests Spring, and line 3 mentions Kafka","kind":"spring","path":"application.yml"},{"because":"ksql.service.id on line 1 is a setting of another product","kind":"ksqldb","path":"ksql.properties"}]"#
+            r#"[{"because":"line 3 mentions Kafka, but is no Spring property for a client","kind":"spring","path":"application.yml"},{"because":"ksql.service.id on line 1 is a setting of another product","kind":"ksqldb","path":"ksql.properties"}]"#
         ]],
     );
 }

@@ -16,7 +16,7 @@ fn nothing_is_silently_ignored() {
         ("--exclude=idempotence-silently-off", "--ignore idempotence-silently-off"),
         ("-f json", "'--format'"),
         ("rule idempotence-silently-off", "`explain`"),
-        ("--select ALL", "`all`"),
+        ("--select ALL", "did you mean all?"),
         ("--require exactly-once", "transactional,read-committed,manual-commit"),
         ("guarantees -o report.html", "written as text"),
     ] {

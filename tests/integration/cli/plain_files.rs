@@ -34,7 +34,7 @@ fn findings(project: &Project, args: &str) -> Vec<String> {
 fn a_release_range_warns_like_a_release_list() {
     let project = project_with_clients(&[("producer", "acks=all")]);
     for client in ["3.0.0..3.0.2", "3.0.0,3.9.1"] {
-        assert_prints(&project, &format!("--client {client}"), 1, &["not idempotent on 3.0.0."]);
+        assert_prints(&project, &format!("--client {client}"), 1, &["(not idempotent on 3.0.0)"]);
     }
     assert_prints(&project, "--client all", 1, &["warning[idempotence-default-not-applied]"]);
     project.write("ackward.toml", "preset = '2026.3'");
@@ -46,7 +46,12 @@ fn one_fix_enables_idempotence_across_a_release_range() {
     for text in ["acks=1", "retries=0", "retries=0\nacks=0\nmax.in.flight.requests.per.connection=9"] {
         let project = project_with_clients(&[("orders", text)]);
         assert_prints(&project, "--client 3.0.0..4.4.0 --fix --unsafe-fixes", 0, &[]);
-        assert_prints(&project, "--client 3.0.0..4.4.0 --require idempotent", 0, &["1 producer, idempotent"]);
+        assert_prints(
+            &project,
+            "--client 3.0.0..4.4.0 --require idempotent",
+            0,
+            &["1 producer (idempotent)"],
+        );
     }
 }
 
@@ -157,7 +162,7 @@ fn a_sibling_broker_file_is_used_or_suggested() {
 #[test]
 fn a_consumer_file_that_sets_acks_is_not_a_producer() {
     let project = project_with_clients(&[("consumer", "session.timeout.ms=45000\nacks=all")]);
-    assert_prints(&project, "--client 3.0.0", 0, &["3.0.0): 1 consumer."]);
+    assert_prints(&project, "--client 3.0.0", 0, &["in 1 consumer on"]);
     project.write("producer.properties", format!("bootstrap.servers=b:9092\n{TRANSACTIONAL}"));
     assert_prints(&project, "--client 3.0.0", 1, &["read-uncommitted-behind-transactions"]);
 }
@@ -166,8 +171,13 @@ fn a_consumer_file_that_sets_acks_is_not_a_producer() {
 fn every_command_says_that_a_producer_fails_to_start() {
     let project = project_with_clients(&[("producer", "acks=1\nmax.in.flight.requests.per.connection=6")]);
     assert_eq!(findings(&project, "--client 4.4.0"), ["idempotence-above-five-in-flight:3"]);
-    assert_prints(&project, "--client 4.4.0", 1, &["1 producer, fails to start."]);
-    assert_prints(&project, "--client 3.9.2,4.4.0", 1, &["idempotence, as does", "fails to start on 4.4.0."]);
+    assert_prints(&project, "--client 4.4.0", 1, &["1 producer (fails to start)"]);
+    assert_prints(
+        &project,
+        "--client 3.9.2,4.4.0",
+        1,
+        &["idempotence, as does", "(fails to start on 4.4.0)"],
+    );
     assert!(project.run_line("guarantees --client 4.4.0 --format csv").out.contains(",not-in-scope,,yes,"));
     for format in ["text", "markdown", "html"] {
         assert_prints(
@@ -188,7 +198,7 @@ fn an_unrelated_failure_does_not_hide_a_weaker_guarantee() {
 #[test]
 fn without_a_release_a_finding_says_what_happens_on_each() {
     let project = project_with_clients(&[("producer", "max.in.flight.requests.per.connection=6")]);
-    let both = "fails to start (ConfigException) (on 4.4.0); on 3.9.2, max.in.flight.requests.per.connection=6 \
+    let both = "fails to start (ConfigException) (on 4.4.0); on 3.9.2, it \
                 disables idempotence";
     assert_prints(&project, "--fail-on error", 0, &[both, "fails to start on the assumed release"]);
     let project = project_with_clients(&[("producer", "transactional.id=t\nacks=1")]);
@@ -198,7 +208,7 @@ fn without_a_release_a_finding_says_what_happens_on_each() {
 #[test]
 fn a_passing_run_says_that_a_consumer_commits_automatically() {
     let project = project_with_clients(&[("consumer", "group.id=g")]);
-    let note = ["Offsets are committed automatically in 1 consumer", "--require manual-commit would fail."];
+    let note = ["1 consumer (not manual-commit)"];
     assert_prints(&project, "--client 3.9.1", 0, &note);
     assert_prints(&project, "--client 3.9.1 --require manual-commit", 1, &[]);
     let project = project_with_clients(&[("consumer", "group.id=g\nenable.auto.commit=false")]);

@@ -30,7 +30,7 @@ fn an_injected_processing_guarantee_is_named_and_is_no_failure() {
 #[test]
 fn a_pass_names_the_cause_of_duplicates() {
     let text = output("application.properties", BINDINGS, "--client 3.9.1");
-    assert!(text.starts_with("No findings") && text.contains("in 1 producer: acks=1 ("), "{text}");
+    assert!(text.starts_with("No findings") && text.contains("in 1 producer (with acks=1)"), "{text}");
 }
 
 #[test]

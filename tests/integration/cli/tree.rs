@@ -45,7 +45,7 @@ fn non_kafka_files_are_skipped_silently() {
     ]);
     let run = project.run(&["--client", "3.9.1"]);
     assert_eq!((run.status, run.err.as_str()), (0, ""));
-    assert_eq!(run.out, "No findings in 1 client (kafka-clients 3.9.1): 1 producer, idempotent.\n");
+    assert_eq!(run.out, "No findings in 1 producer (idempotent) on kafka-clients 3.9.1.\n");
     let run = project.run(&["chess.properties", "producer.properties", "--client", "3.9.1"]);
     assert_eq!((run.status, run.err.as_str()), (0, ""));
     let run = project.run(&["chess.properties", "--client", "3.9.1"]);

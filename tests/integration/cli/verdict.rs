@@ -32,15 +32,13 @@ fn a_clean_run_lists_its_clients_and_shows_details_only_if_verbose() {
         transcript.concat(),
         snapbox::str![[r#"
 $
-No findings in 2 clients (kafka-clients 3.9.1, from build.gradle): 1 producer,
-  idempotent; 1 consumer.
+No findings in 1 producer (idempotent) and 1 consumer on kafka-clients 3.9.1.
 2 files were not checked (ksqlDB). Use -v for details.
 $ -v
 note: a/ksql.properties has settings that were not checked (ksqlDB): ksql.service.id on line 1 is a setting of another product
 note: b/ksql.properties has settings that were not checked (ksqlDB): ksql.service.id on line 1 is a setting of another product
 note: 3 files were read as kafka-clients 3.9.1 (build.gradle:1: kafka-clients is 3.9.1)
-No findings in 2 clients (kafka-clients 3.9.1, from build.gradle): 1 producer,
-  idempotent; 1 consumer.
+No findings in 1 producer (idempotent) and 1 consumer on kafka-clients 3.9.1.
 2 files were not checked (ksqlDB).
 $ --format concise
 note: 2 files were not checked (ksqlDB); use -v for details
@@ -64,27 +62,27 @@ fn a_producer_is_reported_as_idempotent_only_if_that_is_certain() {
         ("unpinned/app.py", "from kafka import KafkaProducer\nKafkaProducer(bootstrap_servers='b:9092')\n"),
     ]);
     for (arguments, expected) in [
-        ("new", "from build.gradle): 1 producer, idempotent."),
-        ("old", ": 1 producer, not idempotent."),
-        ("new old", ": 2 producers, 1 idempotent and 1 not idempotent."),
-        ("new --client 3.0.0..3.0.2", ": 1 producer, not idempotent on 3.0.0."),
-        ("open", ": 1 producer, with unknown idempotence."),
-        ("guessed", "assumed): 1 producer, idempotent on the assumed release."),
-        ("unpinned", "assumed): 1 producer, idempotent on the assumed release."),
-        (".", "assumed for 2): 5 producers, 1 idempotent, 2 idempotent on the assumed release, 1 not"),
+        ("new", "1 producer (idempotent) on kafka-clients 3.9.1."),
+        ("old", "1 producer (not idempotent)"),
+        ("new old", "2 producers (1 not idempotent, 1 idempotent)"),
+        ("new --client 3.0.0..3.0.2", "1 producer (not idempotent on 3.0.0)"),
+        ("open", "1 producer (with unknown idempotence)"),
+        ("guessed", "1 producer (idempotent).\nAssumed kafka-clients"),
+        ("unpinned", "1 producer (idempotent).\nAssumed kafka-python"),
+        (".", "5 producers (1 not idempotent, 1 with unknown idempotence, 3 idempotent)"),
     ] {
         let text = unwrapped_output(&project, arguments);
         assert!(text.contains(expected), "{arguments}: {text}");
     }
-    assert!(project.run(&["unpinned"]).line().contains("is not pinned"));
-    assert!(project.run(&[]).line().contains("which is a guess"));
+    assert!(project.run(&["unpinned", "-v"]).line().contains("is not pinned"));
+    assert!(project.run(&["--format", "json"]).err.contains("which is a guess"));
 }
 
 #[test]
 fn the_summary_mentions_available_fixes_and_incomplete_runs() {
     let project = Project::with(&[("a.properties", MISSPELT), ("b.properties", PRODUCER)]);
     let text = unwrapped_output(&project, "--client 3.9.1");
-    assert!(text.contains("Found 1 warning in 1 file. Checked 2 clients"), "{text}");
+    assert!(text.contains("Found 1 warning in 1 file. Checked 2 producers"), "{text}");
     assert!(text.ends_with("1 finding can be fixed with --fix --unsafe-fixes.\n"), "{text}");
     let text = unwrapped_output(&project, "b.properties missing.properties --client 3.9.1");
     assert!(text.ends_with("The check is incomplete because of errors.\n"), "{text}");

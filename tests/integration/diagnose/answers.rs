@@ -19,7 +19,7 @@ fn each_client_gets_a_verdict_and_its_deciding_line_before_the_general_text() {
         ("duplicates", "producer", "2.8.2", "", "yes", "1: enable.idempotence defaults to false"),
         ("duplicates", "producer", "2.8.2,3.9.1", "", "yes", "1: enable.idempotence defaults to false"),
         ("duplicates", "producer", "3.9.1", "retries=0", NO, "2: retries=0"),
-        ("duplicates", "producer", "3.9.1", "", NO, "1: enable.idempotence"),
+        ("duplicates", "producer", "3.9.1", "", NO, "enable.idempotence"),
         ("duplicates", "producer", "3.9.1", "enable.idempotence=${X}", "unknown", "2"),
         ("duplicates", "consumer", "3.9.1", "enable.auto.commit=false", "yes", "2"),
         ("duplicates", "streams", "3.9.1", "application.id=a", "yes", ""),
@@ -45,7 +45,8 @@ fn each_client_gets_a_verdict_and_its_deciding_line_before_the_general_text() {
             &[("c.properties", &file)],
         );
         let first = out.split(" - ").nth(1).unwrap();
-        assert!(first.contains(&format!(": {verdict}. c.properties:{line}")), "{settings}: {out}");
+        let file = if line.starts_with(char::is_alphabetic) { "" } else { "c.properties:" };
+        assert!(first.contains(&format!(": {verdict}. {file}{line}")), "{settings}: {out}");
     }
 }
 

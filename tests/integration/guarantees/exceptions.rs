@@ -152,7 +152,7 @@ fn the_help_names_each_value_and_an_exception_counts_once() {
         &project,
         "check pay --add-suppressions=metrics",
         0,
-        "in 1 producer: acks=1. 1 finding was suppressed",
+        "(with acks=1) on kafka-clients 3.9.1. 1 finding was suppressed",
     );
 }
 

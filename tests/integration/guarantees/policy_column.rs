@@ -50,7 +50,7 @@ fn only_a_proved_client_meets_the_policy() {
     assert_eq!(statuses(&project, ""), "meets fails unproved unproved excepted excepted not-in-scope");
     let run = project.run_line("guarantees --failing");
     assert!(
-        run.out.contains("1 of 6 producers meet the policy (1 failing, 2 unproved, 2 excepted)."),
+        run.out.contains("1 of 6 producers meet the policy (1 failing, 2 not proved, 2 excepted)."),
         "{}",
         run.out
     );
@@ -133,7 +133,7 @@ fn a_failed_render_is_unproved() {
     std::fs::set_permissions(programs.path().join("helm"), executable).unwrap();
     let mut command = project.command(&["guarantees", "--render", "--format=markdown"]);
     let out = crate::project::Run::of(command.env("PATH", programs.path()), b"").out;
-    assert!(out.contains("**unproved**") && out.contains("helm"), "{out}");
+    assert!(out.contains("**not proved**") && out.contains("helm"), "{out}");
 }
 
 #[test]

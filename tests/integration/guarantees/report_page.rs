@@ -55,7 +55,7 @@ fn the_example_has_every_section_in_both_formats() {
         ("Declared values", "`env.KAFKA_ACKS = all`<br>`ackward.toml:9` | The deployment pipeline"),
         ("Declared values", "Measured in the failover test."),
         ("Transaction windows", "window: 37 s to 110 s"),
-        ("Not read", "mailer/index.js"),
+        ("Not checked", "mailer/index.js"),
         ("Deciding lines", "shipping/src/main/resources/application.yml:5"),
         ("Deciding lines", "✓ ordered: yes† — enable.idempotence defaults to true"),
         ("Deciding lines", "† the value of acks is declared in ackward.toml:9"),
@@ -229,7 +229,7 @@ fn every_answer_links_to_a_line_that_names_its_guarantee() {
 }
 
 #[test]
-fn a_yes_is_marked_only_if_it_rests_on_a_declared_value() {
+fn naming_the_release_does_not_mark_a_yes() {
     let pom = "<project><dependencies><dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId>\
                <version>3.9.1</version></dependency></dependencies></project>";
     let project =
@@ -237,12 +237,9 @@ fn a_yes_is_marked_only_if_it_rests_on_a_declared_value() {
     assert!(page(&project, "markdown").contains("| ✓ yes | ✓ yes | ✓ yes | – no |"));
     project.write("ackward.toml", "client = \"3.9.1\"\n");
     let text = page(&project, "markdown");
+    assert!(text.contains("| ✓ yes | ✓ yes | ✓ yes | – no |"), "{text}");
     assert!(
-        text.contains("| ✓ yes | ✓ yes† | ✓ yes† | – no |") && text.contains("† the release is declared"),
-        "{text}"
-    );
-    assert!(
-        section(&text, "Deciding lines").contains("✓ acks-all: yes — acks=-1 `producer.properties:2`"),
+        section(&text, "Deciding lines").contains("✓ acks-all: yes — acks=all `producer.properties:2`"),
         "{text}"
     );
 }

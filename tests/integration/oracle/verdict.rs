@@ -377,10 +377,10 @@ fn the_verdict_and_guarantees_agree_with_the_real_clients_on_failures_and_auto_c
         let verdict = project.run_line(&format!("{flags} --select crc-check-off --fail-on never")).out;
         let verdict = verdict.replace("\n  ", " ");
         assert!(
-            failing > sample_size(150, 1000) && verdict.contains(&format!(" {failing} fail to start")),
+            failing > sample_size(150, 1000) && verdict.contains(&format!("({failing} fail to start")),
             "{verdict}"
         );
-        let note = format!("automatically in {committing} consumers. --require manual-commit would fail.");
+        let note = format!(" {committing} not manual-commit");
         assert_eq!(verdict.contains(&note), role == Role::Consumer, "{verdict}");
     }
 }

@@ -121,7 +121,7 @@ fn a_timeout_is_not_lowered_if_the_restart_delay_may_exceed_it() {
         &[("job.sql", &flink_job(&RESTART_AFTER_3_MIN.replace("3 min", "${delay}"), 900_000))],
     ]
     .into_iter()
-    .zip(["--unsafe-fixes changes it", "no timeout can be advised", "--unsafe-fixes changes it"])
+    .zip(["--unsafe-fixes changes it", "no timeout can be recommended", "--unsafe-fixes changes it"])
     {
         let run = run_in(
             &Project::with(files),

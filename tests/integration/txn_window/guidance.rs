@@ -24,9 +24,9 @@ fn check_names_the_solver_until_a_window_is_saved_but_not_in_a_hook() {
     let project = Project::repository(&[("producer.properties", &super::ledger_producer(450_000))]);
     project.commit();
     let out = project.run_line("check").out;
-    assert!(out.contains("transactional."), "{out}");
+    assert!(out.contains("(transactional)"), "{out}");
     assert!(
-        out.ends_with(
+        out.contains(
             "The transaction timeout is 450 s; size it with `ackward txn-window producer.properties`.\n"
         ),
         "{out}"

@@ -237,7 +237,7 @@ fn the_prompt_discovers_the_flink_job_and_accepts_unknown_as_an_answer() {
         session.exp_string(question).unwrap();
         send_line(&mut session, reply);
     }
-    session.exp_string("No timeout can be advised").unwrap();
+    session.exp_string("No timeout can be recommended").unwrap();
     session.exp_string("--restart: pass a JobManager log").unwrap();
     session.exp_eof().unwrap();
 }

@@ -92,7 +92,8 @@ fn a_warning_about_units_precedes_the_answer() {
 
 #[test]
 fn help_and_explain_give_the_formula() {
-    for args in [["txn-window", "-h"], ["explain", "critical commit interval"], ["explain", "txn-window"]] {
+    for args in [["txn-window", "--help"], ["explain", "critical commit interval"], ["explain", "txn-window"]]
+    {
         let out = Project::new().run(&args).out;
         assert!(out.contains("critical commit interval") && out.contains("÷ headroom −"), "{out}");
     }
