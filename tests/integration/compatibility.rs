@@ -231,8 +231,11 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
         let (config, csv) = (project.read("ackward.toml"), released("guarantees.csv"));
         let mut json: Value = serde_json::from_str(&released("guarantees.json")).unwrap();
         let rows = json["clients"].as_array_mut().unwrap().iter_mut();
-        rows.filter(|row| row["service"] == "vault")
-            .for_each(|row| _ = row.as_object_mut().unwrap().remove("decided_by"));
+        for row in rows.filter(|row| row["service"] == "vault") {
+            row.as_object_mut()
+                .unwrap()
+                .retain(|name, _| !["decided_by", "policy_findings"].contains(&&**name));
+        }
         for preset in [released_preset, Preset::DEFAULT.name] {
             project.write("ackward.toml", config.replace(released_preset, preset));
             if commit == "c000bdc" && preset != released_preset {

@@ -281,7 +281,7 @@ fn a_change_to_a_chart_that_never_renders_is_reported() {
         chart.0.write("producer.properties", "bootstrap.servers=kafka:9092\n");
         chart.0.git(&["add", "."]);
         chart.assert_status(check, 0);
-        chart.0.write("chart/values-dev.yaml", "level: \"0\"\n");
+        chart.0.write("chart/values-dev.yaml", "level: \"-1\"\n");
         assert!(chart.finding(check, "not-checked").contains("renders neither"));
         chart.finding(&format!("{check} chart/values-dev.yaml"), "not-checked");
         chart.0.write("ackward.toml", "preset = \"2026.4\"\n");

@@ -26,7 +26,7 @@ use crate::{
             words,
         },
         layout::{MAIN_RESOURCES, MAIN_SOURCES, is_properties, is_source_code},
-        overlays::{charts_around, patches_in},
+        overlays::charts_around,
         ownership::{Owner, ProjectSearch, evidence_in, preset_accepts_doubt, service_of},
         reader::linked_variables,
     },
@@ -155,15 +155,8 @@ impl Reader<'_> {
                 continue;
             }
             let weakening = Weakening::of(key, &line.value);
-            // The value may be a variable of the same file, as with a Dockerfile's `ARG`.
-            let variable =
-                line.value.strip_prefix('$').and_then(|rest| words(rest).next()).filter(|own| *own != name);
-            for supplier in variable
-                .into_iter()
-                .flat_map(|own| find_assignments(source, own))
-                .filter(|own| !is_foreign && !own.has_prefix)
-            {
-                Weakening::of(key, &supplier.value).inspect(|_| add(&supplier.at, &supplier.value));
+            for (at, value) in self.weak_suppliers(line, key, name).iter().filter(|_| !is_foreign) {
+                add(at, value);
             }
             if weakening.is_none() && !accepts_doubt(route, source, cache) {
                 continue;
@@ -191,7 +184,8 @@ impl Reader<'_> {
                 .inspect(|patch| add(patch, ""));
             // A container that runs the module has its own clients, which get the variable.
             let linked = linked_variables(&path, line.at.line(), &self.module, cache);
-            let is_unapplied = line.value.starts_with("{{") || !patches_in(&path, cache).is_empty();
+            let is_unapplied = line.value.starts_with("{{")
+                || source.contains_any(&["containers:"]) && !source.contains_any(&["image:"]);
             if weakening.is_some() && is_unapplied
                 || !linked
                     .iter()
@@ -200,6 +194,26 @@ impl Reader<'_> {
                 add(&line.at, &line.value);
             }
         }
+    }
+
+    /// Returns the weak values that a line passes on from its chart, or from a variable such as a Dockerfile's `ARG`.
+    fn weak_suppliers(&self, line: &Assignment, key: &str, name: &str) -> Vec<(FileSpan, String)> {
+        let (cache, path) = (self.cache, self.cache.path(&line.at.source));
+        let chart = charts_around(&path, cache).next().filter(|_| !self.renders.is_enabled);
+        let variable =
+            line.value.strip_prefix('$').and_then(|rest| words(rest).next()).filter(|own| *own != name);
+        let mut found = Vec::new();
+        for own in values_in(&line.value).iter().map(String::as_str).chain(variable) {
+            let all = ProjectSearch::around(&self.module, cache).assignments(own, cache);
+            let near = all.iter().filter(|one| {
+                !one.has_prefix && cache.path(&one.at.source).starts_with(chart.unwrap_or(&path))
+            });
+            found.extend(
+                near.filter(|one| Weakening::of(key, &one.value).is_some())
+                    .map(|one| (one.at.clone(), one.value.clone())),
+            );
+        }
+        found
     }
 
     /// Whether a line is in a place from which the client may get it, and no reader has applied it.
