@@ -206,12 +206,16 @@ fn read_client<'a>(config: &HoconConfig<'_>, prefix: &str, expanded: &ExpandedHo
         let keys: Vec<&str> = config.children(prefix).map(|(key, _)| client_key(key)).collect();
         infer_role(prefix, &keys)
     });
+    // A job may have two sinks of one name, which HOCON itself would merge.
+    let is_repeated = job_role(prefix)
+        .and(prefix.split_inclusive('.').next())
+        .is_some_and(|side| config.children(side).any(|(_, all)| all.len() > 1));
     let mut settings = Vec::new();
     for (key, all) in
         config.children(prefix).filter(|(key, _)| reader == ClientKind::Streams || is_setting(key))
     {
         let Some((assignment, value)) = config.value(all) else { continue };
-        let value = value.filter(|value| is_passed_whole || !has_unit(value));
+        let value = value.filter(|value| !is_repeated && (is_passed_whole || !has_unit(value)));
         let raw_key = if assignment.key.ends_with(key) { &assignment.key } else { key };
         settings.push(EnvVar {
             key: client_key(key).to_owned(),

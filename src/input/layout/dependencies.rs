@@ -155,3 +155,12 @@ pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
     };
     users.iter().filter(|_| users.len() > 1).filter(is_application).cloned().collect()
 }
+
+/// Returns the project's modules that are surely on a module's class path. An indirect one may be optional or excluded.
+#[cfg(feature = "tree-sitter")]
+pub(crate) fn runtime_modules(module: &Path, files: &Files) -> Vec<PathBuf> {
+    let is_limited =
+        files.ancestors(module).any(|above| BuildFiles::of(above, files).gradle.has_compile_only_project);
+    let direct = Dependencies::direct(module, files);
+    direct.libraries.iter().filter(|_| !is_limited).flat_map(|one| providers(one, module, files)).collect()
+}

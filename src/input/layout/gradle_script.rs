@@ -25,6 +25,7 @@ pub(crate) struct GradleScript {
     pub(super) applied_scripts: Vec<(Projects, String)>,
     /// The plugins and scripts that it applies only under a condition.
     pub(super) conditional: Vec<String>,
+    pub(super) has_compile_only_project: bool,
     /// Whether the script calls `expand`, which runs files through a template engine.
     pub(super) expands_files: bool,
     /// The names in the statements that give tests to a `Test` task or declare a test suite.
@@ -72,6 +73,8 @@ impl GradleScript {
             if is_conditional && statement.has_word(&["apply"]) {
                 found.conditional.extend(call.literals.iter().map(|literal| literal.text.to_owned()));
             }
+            found.has_compile_only_project |=
+                statement.has_word(&["compileOnly"]) && statement.has_word(&["project", "projects"]);
             found.expands_files |= statement.has_word(&["expand"]);
             if !statement.has_word(&["false"]) {
                 let plugin = ["id", "plugin", "apply"].into_iter().find_map(|word| call.argument(word));

@@ -33,6 +33,8 @@ mod walk;
 pub(crate) use artifact::{artifact_name, go_module_path};
 pub(crate) use build_files::BuildFiles;
 pub(crate) use catalog::Catalog;
+#[cfg(feature = "tree-sitter")]
+pub(crate) use dependencies::runtime_modules;
 pub(crate) use dependencies::{Dependencies, applications_of};
 pub(crate) use dependency::Dependency;
 pub(crate) use file_type::{

@@ -150,8 +150,11 @@ impl Detector {
     fn in_applications(&mut self, own: Detected, module: &Path, top: &Path) -> Detected {
         let applications = applications_of(module, &self.files.layout);
         let found = applications.iter().filter_map(|application| self.detect_in_directory(application, top));
-        let all: Vec<_> = found.filter(Detected::has_release).flat_map(|one| one.evidence).collect();
+        let mut all: Vec<_> = found.filter(Detected::has_release).flat_map(|one| one.evidence).collect();
         let differs = all.iter().any(|item| own.evidence.iter().all(|known| known.says != item.says));
+        // The library may run by itself too, so a newer release elsewhere must not prove its defaults.
+        let newest = all.iter().filter_map(Evidence::newest_release).max();
+        all.extend(own.evidence.iter().filter(|item| item.newest_release() < newest).cloned());
         Detected::of(Evidence::strongest(all)).filter(|_| differs).unwrap_or(own)
     }
 

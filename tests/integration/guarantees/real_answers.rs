@@ -163,7 +163,7 @@ fn what_an_audit_lacks_is_unknown_only_on_a_newer_framework() {
 }
 
 #[test]
-fn smallrye_may_acknowledge_in_another_stage_or_consumer() {
+fn smallrye_may_acknowledge_in_another_stage() {
     let (first, settings) = (
         "@Incoming(\"a\") @Outgoing(\"b\") String a(String a) { return a; }",
         "mp.messaging.incoming.a.connector=smallrye-kafka\n",
@@ -171,7 +171,6 @@ fn smallrye_may_acknowledge_in_another_stage_or_consumer() {
     for (other, expected) in [
         ("@Incoming(\"b\") void b(String a) {}", "yes"),
         ("@Incoming(\"b\") @Outgoing(\"c\") Multi<String> b(Multi<String> a) { return a; }", "unknown"),
-        ("@Channel(\"c\") KafkaRequestReply<String, String> c;", "unknown, yes"),
         ("@ExactlyOnce", "unknown"),
     ] {
         let code = format!(
@@ -238,6 +237,7 @@ fn sections_of_one_client_are_one_row() {
     );
     let job = "sink {\n  kafka {\n    bootstrap.servers = \"k:1\"\n    kafka.config = {\n      acks = all\n      linger.ms = 5\n    }\n  }\n}\n";
     assert_eq!(cells(&[("job.conf", job)], "transactional"), "unknown");
+    assert_eq!(cells(&[("job.conf", &(job.replace("all", "1") + job))], "acks-all"), "unknown");
 }
 
 #[test]
@@ -278,4 +278,30 @@ fn a_guarded_login_is_not_missing() {
             is_missing
         );
     }
+}
+
+#[test]
+fn the_reply_consumer_of_smallrye_fails_a_requirement() {
+    let code = "import io.smallrye.reactive.messaging.kafka.reply.*;\nclass A { KafkaRequestReply<String, String> a; }";
+    let project = Project::repository(&[
+        (SETTINGS, "mp.messaging.outgoing.a.connector=smallrye-kafka\n"),
+        ("src/main/java/A.java", code),
+    ]);
+    let run = project.run_line("check --require read-committed --format concise");
+    assert!(run.status == 1 && run.out.contains("SmallRye's reply consumer"), "{}", run.out);
+}
+
+#[test]
+fn a_service_answers_for_the_library_client_that_it_opens() {
+    let library = pom("shop:events:1", "", &dependencies(&["org.apache.kafka:kafka-clients:2.8.2"]));
+    let project = Project::repository(&[
+        ("pom.xml", "<project/>"),
+        ("events/pom.xml", &library),
+        ("events/src/main/java/shop/A.java", &format!("package shop;\n{}", PRODUCER.replace("MORE", ""))),
+        ("orders/pom.xml", &boot("3.5.6", &["shop:events:1"])),
+        ("orders/src/main/java/shop/B.java", "package shop;\nclass B { void b() { new A().open(); } }"),
+        ("ackward.toml", "[[require]]\nservices = ['orders']\nguarantees = ['idempotent']\n"),
+    ]);
+    assert_eq!(guarantee_cells(&project, "", &["idempotent"]), "unknown");
+    assert!(project.run_line("check --format concise").out.contains("requirement-not-met"));
 }

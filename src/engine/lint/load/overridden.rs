@@ -29,6 +29,21 @@ impl Overridden {
     pub(crate) fn by(file: &LoadedFile, part: &Document, identity: &ClientIdentity, files: &Files) -> Self {
         let (source, applied) = (file.document.source(), &file.task.applied);
         let path = files.path(source);
+        // A library's client runs in each service that calls its factory.
+        #[cfg(feature = "tree-sitter")]
+        if let Some(client) = part.client().filter(|own| {
+            own.call.is_some()
+                && applied.project.has_requirements()
+                && applied.project.has_strict_requirements()
+        }) {
+            let callers = crate::input::code::factory_callers(client, files);
+            let modules = callers.iter().filter_map(|caller| deployed_module(caller.parent()?, files));
+            return Self::of_modules(
+                modules.filter(|module| !path.starts_with(module)).collect(),
+                file,
+                files,
+            );
+        }
         let is_in_chart = || charts_around(&path, files).next().is_some();
         let has_only_variables = part.client().is_some_and(|client| client.lacks_application_files);
         let is_gap = part.client().is_none() && (!file.has_clients() || !file.document.parts().is_empty());
@@ -53,6 +68,11 @@ impl Overridden {
         let text = if has_only_variables { String::from_utf8_lossy(source.bytes()) } else { "".into() };
         let mut modules = modules_named_in(&text, &path, files);
         modules.extend(path.parent().and_then(|directory| deployed_module(directory, files)));
+        Self::of_modules(modules, file, files)
+    }
+
+    fn of_modules(modules: Vec<PathBuf>, file: &LoadedFile, files: &Files) -> Self {
+        let applied = &file.task.applied;
         let named = modules.into_iter().filter_map(|module| {
             let resources = module.join(MAIN_RESOURCES);
             let name = applied.project.service_name(&resources).map(str::to_owned);

@@ -10,9 +10,11 @@ use crate::{
     base::sort::sorted_unique,
     base::source::Source,
     input::application::Application,
+    input::code::ir::Modifiers,
     input::code::{
         build::ModuleListing, ir::simple_name, keys::is_delivery_key, module::Module, source_file::SourceFile,
     },
+    input::layout::runtime_modules,
     input::layout::{Dependencies, Dependency, source_root},
     kafka::Role,
 };
@@ -218,14 +220,29 @@ pub(super) fn scanned_factory(index: &BeanIndex<'_>, classes: &[&str]) -> Option
             if is_custom { main.source.contains_any(&[&format!("\"{above}\"")]) } else { *above == **own }
         })
     };
-    let defines_factory = |file: &SourceFile| {
-        !file.is_test
-            && file.source.contains_any(&["@Configuration"])
-            && !file.source.contains_any(&["@Conditional", "@Profile", "Candidate"])
-            && classes.iter().any(|class| has_method_returning(file, class))
-            && file.unit().is_some_and(|unit| is_scanned(&unit.package))
+    // Any other annotation may be a condition.
+    let is_plain = |own: &Modifiers, wanted: &str| {
+        own.annotation(&[wanted]).is_some()
+            && own.annotations.iter().all(|one| {
+                [wanted, "EnableKafka", "Primary", "Qualifier", "RequiredArgsConstructor", "Slf4j"]
+                    .contains(&&*one.name)
+            })
     };
-    module.dependencies().modules.iter().find_map(|library| {
+    let defines_factory = |file: &SourceFile| {
+        let unit = (!file.is_test && file.source.contains_any(classes)).then(|| file.unit()).flatten();
+        let scanned = unit
+            .filter(|unit| is_scanned(&unit.package) && unit.classes.len() == 1)
+            .into_iter()
+            .flat_map(|unit| &unit.classes);
+        scanned
+            .filter(|class| is_plain(&class.modifiers, "Configuration"))
+            .flat_map(|class| &class.functions)
+            .any(|method| {
+                is_plain(&method.modifiers, "Bean")
+                    && method.return_type.as_deref().is_some_and(|name| classes.contains(&simple_name(name)))
+            })
+    };
+    runtime_modules(module.root.parent()?, module.files).iter().find_map(|library| {
         let sources = ModuleListing::for_root(&library.join("src"), module.files).sources(module.files);
         sources.iter().find(|file| defines_factory(file)).map(|file| file.source.clone())
     })
