@@ -2,6 +2,7 @@
 
 use std::{
     ffi::OsString,
+    panic::AssertUnwindSafe,
     path::{Path, PathBuf},
     sync::{Arc, Mutex, PoisonError},
 };
@@ -22,8 +23,8 @@ use crate::{
 #[derive(Debug)]
 pub(super) struct BuildFileCache {
     texts: HashMap<PathBuf, Option<Arc<str>>>,
-    /// The cache of the layout, which interprets the builds.
-    pub(super) layout: Files,
+    /// The cache of the layout, which interprets the builds. The wrapper keeps the public `Detector` unwind safe.
+    pub(super) layout: AssertUnwindSafe<Files>,
     listings: Mutex<HashMap<OsString, Arc<Listing>>>,
     file_system: Arc<dyn FileSystem>,
 }
@@ -48,7 +49,12 @@ impl Default for BuildFileCache {
 impl BuildFileCache {
     pub(super) fn new(file_system: Arc<dyn FileSystem>) -> Self {
         let layout = Files::new(Arc::clone(&file_system), Path::new(""), Arc::new(NoProject), reader::read);
-        Self { texts: HashMap::default(), layout, listings: Mutex::default(), file_system }
+        Self {
+            texts: HashMap::default(),
+            layout: AssertUnwindSafe(layout),
+            listings: Mutex::default(),
+            file_system,
+        }
     }
 
     /// Creates a cache over an in-memory file system that contains only these files.
