@@ -149,9 +149,19 @@ impl Detector {
     /// Replaces a library's own release with those of the applications that include it, if any of them differs.
     fn in_applications(&mut self, own: Detected, module: &Path, top: &Path) -> Detected {
         let applications = applications_of(module, &self.files.layout);
-        let found = applications.iter().filter_map(|application| self.detect_in_directory(application, top));
-        let mut all: Vec<_> = found.filter(Detected::has_release).flat_map(|one| one.evidence).collect();
-        let differs = all.iter().any(|item| own.evidence.iter().all(|known| known.says != item.says));
+        let mut all = Vec::new();
+        for found in applications.iter().filter_map(|application| self.detect_in_directory(application, top))
+        {
+            if found.has_release() {
+                all.extend(found.evidence);
+            } else {
+                let reason = Some("an application that includes this module may select another version");
+                all.extend(own.evidence.iter().map(|item| item.clone().mark_as_guess(reason)));
+            }
+        }
+        let differs = all.iter().any(|item| {
+            own.evidence.iter().all(|known| known.says != item.says || item.is_guess && !known.is_guess)
+        });
         // The library may run by itself too, so a newer release elsewhere must not prove its defaults.
         let newest = all.iter().filter_map(Evidence::newest_release).max();
         all.extend(own.evidence.iter().filter(|item| item.newest_release() < newest).cloned());

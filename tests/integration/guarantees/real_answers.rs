@@ -81,6 +81,23 @@ fn a_library_runs_on_the_release_of_its_application() {
 }
 
 #[test]
+fn a_library_is_unproved_if_its_application_may_select_another_release() {
+    let library = pom("shop:events:1", "", &dependencies(&["org.apache.kafka:kafka-clients:3.9.1"]));
+    for (parent, status) in
+        [("", 0), ("corp:base:3", 1), ("org.springframework.boot:spring-boot-starter-parent:${boot}", 1)]
+    {
+        let project = Project::repository(&[
+            ("pom.xml", "<project/>"),
+            ("events/pom.xml", &library),
+            ("events/src/main/java/A.java", &PRODUCER.replace("MORE", "")),
+            ("orders/pom.xml", &pom("shop:orders:1", parent, &dependencies(&["shop:events:1"]))),
+            ("orders/src/main/java/B.java", "class B {}"),
+        ]);
+        assert_eq!(project.run_line("check --require idempotent").status, status, "{parent}");
+    }
+}
+
+#[test]
 fn only_the_requested_parent_manages_versions_and_its_last_entry_wins() {
     let managed =
         dependencies(&["org.apache.kafka:kafka-clients:2.8.2", "org.apache.kafka:kafka-clients:3.9.1"]);
