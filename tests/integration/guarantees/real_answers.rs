@@ -212,6 +212,16 @@ fn a_choice_at_run_time_is_no_no() {
 }
 
 #[test]
+fn a_sink_that_is_exactly_once_in_one_branch_is_unproved() {
+    let sink = "import org.apache.flink.connector.kafka.sink.*;\nimport org.apache.flink.connector.base.DeliveryGuarantee;\n\
+        class A { public static void main(String[] a) { var b = KafkaSink.<String>builder().setBootstrapServers(\"k:1\");\n\
+        if (a.length > 0) { b.setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE); } b.build(); } }";
+    let out =
+        Project::with(&[("A.java", sink)]).run_line("check --require transactional --format concise").out;
+    assert!(out.contains("requirement-not-proved") && !out.contains("requirement-not-met"), "{out}");
+}
+
+#[test]
 fn a_secret_that_a_second_resource_extends_stays_an_outside_source() {
     let secret = |name, spec| {
         format!(

@@ -7,11 +7,9 @@ use memchr::memmem;
 use super::{checkpoints::find_job_without_checkpoints, documents::CodeDocuments, scan::ScannedFile};
 use crate::{
     base::source::Span,
-    input::client::Caveat,
-    input::client::CaveatEffect,
-    input::client::ClientLayer,
     input::client::{
-        Editable, ExactlyOnceSink, FileSpan, LayerOrigin, LayeredClient, Problem, TransactionalIdPrefix,
+        Caveat, CaveatEffect, ClientLayer, Editable, ExactlyOnceSink, FileSpan, LayerOrigin, LayeredClient,
+        Problem, TransactionalIdPrefix,
     },
     input::code::{
         module::Module,
@@ -30,8 +28,7 @@ use crate::{
         table::SqlJob,
     },
     input::layout::source_root,
-    kafka::DeliveryGuarantee,
-    kafka::Role,
+    kafka::{DeliveryGuarantee, Role},
 };
 
 /// Adds Flink's defaults to the client of a source or sink and, for an exactly-once sink, its transaction
@@ -45,9 +42,8 @@ pub(super) fn apply_connector_settings(
     add_defaults(client);
     client.implied_release = code.target.implied_release;
     client.problems.extend(find_repeated_prefix(code, scanned, module));
-    let Some(guarantee) = guarantee_call(code) else { return };
-    if !selects_exactly_once(guarantee) {
-        if guarantee.arguments.iter().any(|argument| argument.known_text().is_none()) {
+    let Some(guarantee) = guarantee_call(code).filter(|call| selects_exactly_once(call)) else {
+        if let Some(guarantee) = find_run_time_choice(code, scanned) {
             let reason = "the delivery guarantee is chosen at run time";
             client.gaps.push(Gap::unknown_value("the delivery guarantee").at(code.site.callee_span()));
             client.layers.push(ClientLayer::open_for(vec!["transactional.id".into()], reason));
@@ -57,7 +53,7 @@ pub(super) fn apply_connector_settings(
             client.caveats.extend(implied.map(|one| Caveat { effect: CaveatEffect::MayProvide, ..one }));
         }
         return;
-    }
+    };
     let sink = ExactlyOnceSink {
         guarantee: file_span(guarantee),
         prefix: transactional_id_prefix(code, guarantee, scanned, module),
@@ -83,6 +79,15 @@ pub(super) fn apply_connector_settings(
         client.depends_on.push(deployment);
     }
     sink.apply_to(client);
+}
+
+/// Returns a call that may select exactly-once at run time: by its argument, or in another branch.
+fn find_run_time_choice<'a>(code: &'a CodeClient, scanned: &'a ScannedFile<'_>) -> Option<&'a MethodCall> {
+    let is_unknown = |call: &&MethodCall| call.arguments.iter().any(|one| one.known_text().is_none());
+    let branches =
+        scanned.evaluation.clients.iter().filter(|other| code.is_branch && other.site == code.site);
+    let in_other_branch = branches.filter_map(guarantee_call).find(|call| selects_exactly_once(call));
+    guarantee_call(code).filter(is_unknown).or(in_other_branch)
 }
 
 /// Whether a job of a file may run without the checkpoints that the file enables, or some code disables them.
