@@ -20,6 +20,7 @@ use super::{
 };
 use crate::{
     analysis::report::Report,
+    analysis::rule::ListedClient,
     base::source::Source,
     base::vfs::{Disk, FileSystem, Memory},
 };
@@ -101,7 +102,7 @@ impl Check {
     ) -> Result<Run, Error> {
         let (mut pass, _) = self.check_and_fix(&mut request, notices)?;
         pass.emit_final_notices(&request, notices);
-        Ok(self.finish(pass, &request, notices))
+        Ok(self.finish(pass, &request, notices).0)
     }
 
     /// Runs the first pass, and applies the fixes that were asked for.
@@ -115,8 +116,13 @@ impl Check {
         Ok((self.fix(pass, request, &context, notices)?, context))
     }
 
-    /// Emits the notes about releases, and returns the result of the last pass.
-    pub(super) fn finish(&self, pass: Pass, request: &FileRequest, notices: &mut dyn Notices) -> Run {
+    /// Emits the notes about releases, and returns the result and the clients of the last pass.
+    pub(super) fn finish(
+        &self,
+        pass: Pass,
+        request: &FileRequest,
+        notices: &mut dyn Notices,
+    ) -> (Run, Vec<ListedClient>) {
         let Pass { run, owners, clients, .. } = pass;
         run.differences.emit_notes(notices);
         let files = owners.iter().map(|id| (&*run.tasks[id.0].applied, &*run.report.file(*id).document));
@@ -125,7 +131,7 @@ impl Check {
         {
             report_releases(files, request.lookup.gate.detail, notices);
         }
-        Run { piped: run.piped.filter(|_| self.mending.writes()), ..run }
+        (Run { piped: run.piped.filter(|_| self.mending.writes()), ..run }, clients)
     }
 
     /// Applies fixes. If they are written, the result describes the fixed files.

@@ -83,9 +83,9 @@ impl Check {
         pass.emit_final_notices(&request, notices);
         let comparison = self.suppress_existing_findings(&mut pass, &request, notices)?;
         let (review, new_gaps) = review(comparison, &self.baselines, &request, &mut pass);
-        let clients = std::mem::take(&mut pass.clients);
-        let met_as_written = count_met_as_written(&clients, &pass.evaluations);
-        Ok((self.finish(pass, &request, notices), GateResult { clients, met_as_written, review, new_gaps }))
+        let met_as_written = count_met_as_written(&pass.clients, &pass.evaluations);
+        let (run, clients) = self.finish(pass, &request, notices);
+        Ok((run, GateResult { clients, met_as_written, review, new_gaps }))
     }
 
     /// Adds the guarantees that were lost since the base revision to all other findings, old or new.
