@@ -67,16 +67,20 @@ const REMOVED: &[FormerId] = &[
 ];
 
 /// Rules that took over some findings from existing rules, each paired with the ids that used to report them.
-const MOVED: &[(&str, &[&str])] = &[(
-    "value-empty",
-    &[
-        "bootstrap-without-address",
-        "class-not-found",
-        "value-not-a-boolean",
-        "value-not-a-number",
-        "value-not-accepted",
-    ],
-)];
+const MOVED: &[(&str, &[&str])] = &[
+    // A choice at run time used to count as a no. An accepted no also accepts an unknown.
+    ("requirement-not-proved", &["requirement-not-met"]),
+    (
+        "value-empty",
+        &[
+            "bootstrap-without-address",
+            "class-not-found",
+            "value-not-a-boolean",
+            "value-not-a-number",
+            "value-not-accepted",
+        ],
+    ),
+];
 
 impl FormerId {
     /// Looks up a removed rule by id.

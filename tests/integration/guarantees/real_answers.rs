@@ -332,3 +332,15 @@ fn a_service_answers_for_the_library_client_that_it_opens() {
     assert_eq!(guarantee_cells(&project, "", &["idempotent"]), "unknown");
     assert!(project.run_line("check --format concise").out.contains("requirement-not-met"));
 }
+
+#[test]
+fn an_accepted_no_also_accepts_an_unknown() {
+    let project = Project::with(&[("producer.properties", "bootstrap.servers=k:1\nacks=${ACKS}\n")]);
+    let check = |flag: &str| project.run_line(&format!("check --require acks-all {flag}")).status;
+    assert_eq!(check("--no-baseline"), 1);
+    check("--write-baseline old.json");
+    let baseline = project.read("old.json");
+    assert!(baseline.contains("requirement-not-proved"), "{baseline}");
+    project.write("old.json", baseline.replace("requirement-not-proved", "requirement-not-met"));
+    assert_eq!(check("--baseline old.json"), 0);
+}
