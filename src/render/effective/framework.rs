@@ -110,6 +110,9 @@ pub(super) fn write<'a>(
     }
     for mut block in blocks {
         block.rows.retain(|row| !shared_rows.contains(row));
+        if block.rows.is_empty() && block.start.is_empty() && !shared_rows.is_empty() {
+            continue;
+        }
         let start = match (block.start.as_str(), block.names.len()) {
             ("", _) => String::new(),
             (start, 1) => format!(". {start}"),

@@ -33,7 +33,7 @@ impl Mark {
             Self::Ceiling => "ceiling",
             Self::Floor => "floor",
             Self::Recommended => "recommended",
-            Self::Present => "present",
+            Self::Present => "current",
         }
     }
 

@@ -118,17 +118,17 @@ pub(crate) fn verdict(overview: &Overview) -> &'static str {
 fn detail_rows(overview: &Overview) -> Vec<Statement> {
     let origin = |input| overview.origin(input).map(ToString::to_string).unwrap_or_default();
     let Some((timeout, stall)) = overview.timeout.zip(overview.stall) else {
-        return vec![Statement("timeout", "?".into(), "the files do not determine it".into())];
+        return vec![Statement("timeout", "unknown".into(), "the files do not determine it".into())];
     };
     let (maximum, source) = (overview.broker_max, origin(InputName::BrokerMax));
     let (accepts, limit) = match overview.acceptance {
         Acceptance::Accepted => ("accepts", format!("its maximum is {maximum}: {source}")),
         Acceptance::Rejected => ("rejects", format!("its maximum is {maximum}: {source}")),
-        Acceptance::WithinDefault => ("?", format!("assumed to allow up to {maximum}, the default")),
+        Acceptance::WithinDefault => ("unknown", format!("assumed to allow up to {maximum}, the default")),
         Acceptance::AboveDefault => {
-            ("?", format!("allows only {maximum} by default, so it must have a higher maximum"))
+            ("unknown", format!("allows only {maximum} by default, so it must have a higher maximum"))
         }
-        Acceptance::Unknown => ("?", "its maximum is set at run time".into()),
+        Acceptance::Unknown => ("unknown", "its maximum is set at run time".into()),
     };
     let mut rows = vec![
         Statement("timeout", timeout.to_string(), origin(InputName::Timeout)),

@@ -134,7 +134,7 @@ fn broker_file_row(answer: &Answer) -> Option<SummaryRow> {
 }
 
 fn current_timeout_row(present: &Assessment, reason: String) -> SummaryRow {
-    SummaryRow::new(format!("present timeout: {}", present.timeout), reason)
+    SummaryRow::new(format!("current timeout: {}", present.timeout), reason)
 }
 
 /// Returns the row with the advised timeout and the reason for it.

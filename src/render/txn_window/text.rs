@@ -113,7 +113,7 @@ pub(super) fn detail_rows(answer: &Answer, advice: Advice, verbose: bool) -> Vec
             .map(|text| format!("; {text}"))
             .unwrap_or_default();
         let text = format!("survives {}{fails}", messages::describe_longest_pause(present, answer));
-        rows.push(Statement("present", present.timeout.to_string(), text));
+        rows.push(Statement("current", present.timeout.to_string(), text));
     }
     if let Some(sample) = &answer.sample {
         let at =

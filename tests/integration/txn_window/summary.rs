@@ -59,7 +59,7 @@ fn the_critical_interval_needs_no_commit_interval() {
         );
     }
     for (timeout, text) in [("60s", "too short"), ("300s", "lacks the 2×"), ("450s", "interval of 33 s")] {
-        assert_prints_in_order(&format!("{NO_INTERVAL} --timeout {timeout}"), &["present timeout", text]);
+        assert_prints_in_order(&format!("{NO_INTERVAL} --timeout {timeout}"), &["current timeout", text]);
     }
     for flag in ["--check", "--format json", "--format svg", "--fix", "--diff", "--vary sweep=1s..2s/1s"] {
         assert_eq!(run(&format!("{NO_INTERVAL} {flag}")).status, 2, "{flag}");
@@ -74,7 +74,7 @@ fn a_bad_timeout_is_reported_once_after_the_recommendation() {
             &[
                 "set transaction.timeout.ms=450000 2 × 222 s",
                 "43 s",
-                "present timeout: 60 s too short: 162 s below",
+                "current timeout: 60 s too short: 162 s below",
             ],
         );
     }
