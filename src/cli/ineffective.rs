@@ -8,6 +8,8 @@ use crate::{
 };
 
 const REPORT_EXTENSIONS: [&str; 7] = ["csv", "html", "json", "md", "sarif", "svg", "xml"];
+const HIDDEN_CONFIGURATIONS: [&str; 5] =
+    [".ackward.toml", ".ackward.yaml", ".ackward.yml", ".ackwardignore", ".ackwardrc"];
 const FOREIGN_DIRECTIVES: [&str; 7] = ["noqa", "disable", "ignore", "nolint", "nosec", "skip", "suppress"];
 
 /// Returns the warnings about a command line, and about the configuration in its directories.
@@ -28,10 +30,12 @@ pub(super) fn in_arguments(args: &[OsString]) -> Vec<String> {
     let hidden = [""]
         .iter()
         .chain(&words)
-        .map(|directory| Path::new(directory).join(".ackward.toml"))
+        .flat_map(|directory| HIDDEN_CONFIGURATIONS.map(|name| Path::new(directory).join(name)))
         .find(|path| !words.contains(&"--config") && path.is_file());
     flags
-        .chain(hidden.map(|path| format!("{} is not read; rename it to ackward.toml", slash_path(&path))))
+        .chain(
+            hidden.map(|path| format!("{} is not read; put its settings in ackward.toml", slash_path(&path))),
+        )
         .collect()
 }
 
@@ -40,10 +44,15 @@ pub(super) fn in_comments(report: &Report) -> Vec<String> {
     let reported = sorted_unique(report.findings.iter().map(|finding| (finding.file, finding.rule)));
     let found = reported.into_iter().filter_map(|(file, id)| {
         let source = report.file(file).source();
-        let at = memchr::memmem::find(source.bytes(), id.as_bytes())?;
+        let at = [id, "ackward-disable", "ackward-ignore"]
+            .iter()
+            .find_map(|word| memchr::memmem::find(source.bytes(), word.as_bytes()))?;
         let line = source.text(source.whole_line(at)).to_lowercase().replace(id, "");
-        let is_foreign = !line.contains("ackward:") && FOREIGN_DIRECTIVES.iter().any(|word| line.contains(word));
-        is_foreign.then(|| format!("{}:{}: this suppresses nothing; write `ackward: ignore[{id}] REASON` in a comment above the setting", source.name(), source.line_at(at)))
+        let is_foreign =
+            !line.contains("ackward:") && FOREIGN_DIRECTIVES.iter().any(|word| line.contains(word));
+        let help = format!("write `ackward: ignore[{id}] REASON` in a comment above the setting");
+        is_foreign
+            .then(|| format!("{}:{}: this suppresses nothing; {help}", source.name(), source.line_at(at)))
     });
     found.collect()
 }

@@ -8,9 +8,13 @@ fn nothing_is_silently_ignored() {
         ("a/.ackward.toml", ""),
         ("b/producer.properties", "# noqa: idempotence-silently-off\nacks=1\n"),
         ("c/producer.properties", "# ackward disable=idempotence-silently-off\nacks=1\n"),
+        ("d/.ackwardrc", ""),
+        ("d/producer.properties", "# ackward-disable-next-line\nacks=1\n"),
     ]);
     for (command, tip) in [
-        ("a", "rename it to ackward.toml"),
+        ("a", "put its settings in ackward.toml"),
+        ("d", ".ackwardrc is not read"),
+        ("d", "d/producer.properties:1: this suppresses nothing"),
         ("b", "`ackward: ignore[idempotence-silently-off] REASON`"),
         ("c", "c/producer.properties:1: this suppresses nothing"),
         ("--exclude=idempotence-silently-off", "--ignore idempotence-silently-off"),
