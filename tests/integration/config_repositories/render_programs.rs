@@ -84,6 +84,21 @@ fn only_a_needed_program_must_be_installed() {
 }
 
 #[test]
+fn a_failed_render_only_fails_the_gate_if_the_chart_mentions_kafka() {
+    let programs = Programs::scripted("echo 'Error: invalid' >&2; exit 1");
+    for (prefix, status) in [("SPRING_KAFKA", 1), ("SHOP", 0)] {
+        let project = chart("all", "");
+        let template = deployment("orders", "all").replace("SPRING_KAFKA", prefix);
+        let template = template.replace("kafka:9092", "a").replace("BOOTSTRAP_SERVERS", "HOST");
+        project.write("chart/templates/app.yaml", template.replace("SHOP_PRODUCER_ACKS", "SHOP_REGION"));
+        project.write("billing/producer.properties", "bootstrap.servers=k:1\nacks=all\n");
+        let mut command = project.command(ARGUMENTS);
+        let run = Run::of(command.args(["--require", "acks-all"]).env("PATH", programs.path()), b"");
+        assert_eq!(run.status, status, "{}", run.out);
+    }
+}
+
+#[test]
 fn relative_path_entries_are_ignored() {
     let (project, programs) = (chart("all", ""), Programs::new());
     symlink(programs.directory(), project.path().join("bin")).unwrap();
