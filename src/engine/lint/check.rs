@@ -23,6 +23,7 @@ use crate::{
     analysis::rule::ListedClient,
     base::source::Source,
     base::vfs::{Disk, FileSystem, Memory},
+    engine::lint::request::applied::ReleaseOrigin,
 };
 
 /// Checks one configuration in memory. `name` is its display path. `settings` is either a release in the
@@ -126,11 +127,13 @@ impl Check {
         let Pass { run, owners, clients, .. } = pass;
         run.differences.emit_notes(notices);
         let files = owners.iter().map(|id| (&*run.tasks[id.0].applied, &*run.report.file(*id).document));
-        if !(request.lookup.gate.names_assumed_release
-            && clients.iter().any(|client| client.is_release_assumed))
-        {
-            report_releases(files, request.lookup.gate.detail, notices);
-        }
+        let is_in_output = request.lookup.gate.names_assumed_release
+            && clients.iter().any(|client| client.is_release_assumed);
+        // The output gives no reason, so a note about an unclear build file is still needed.
+        let files = files.filter(|(applied, document)| {
+            !is_in_output || applied.releases_for(document).from != ReleaseOrigin::Nobody
+        });
+        report_releases(files, request.lookup.gate.detail, notices);
         (Run { piped: run.piped.filter(|_| self.mending.writes()), ..run }, clients)
     }
 
