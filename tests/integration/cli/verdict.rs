@@ -101,8 +101,8 @@ fn a_broker_in_a_container_needs_no_client_release() {
 #[test]
 fn notes_wrap_only_if_the_width_is_known() {
     let project = Project::with(&[("a.properties", PRODUCER)]);
-    let plain = project.run(&[]);
-    let wrapped = Run::of(project.command(&[]).env("COLUMNS", "50"), b"").err;
+    let plain = project.run(&["-v"]);
+    let wrapped = Run::of(project.command(&["-v"]).env("COLUMNS", "50"), b"").err;
     assert!(wrapped.lines().all(|line| line.len() <= 50), "{wrapped}");
     assert_eq!(wrapped.replace("\n  ", " ").trim_end(), plain.line());
 }
