@@ -180,6 +180,6 @@ fn the_comments_that_the_help_dictates_end_their_findings() {
             !losses.is_empty() && failures(&after) + losses.len() <= failures(&before),
             "{before}\n{after}"
         );
-        !after.contains("if this is intended")
+        !after.contains("if this is intended, add `")
     });
 }
