@@ -76,7 +76,8 @@ fn meets_upper_bounds(release: Version, requirement: &str) -> bool {
     requirement.split(',').all(|clause| {
         let (operator, number) =
             clause.split_at(clause.find(|char: char| char.is_ascii_digit()).unwrap_or(0));
-        let limit: Vec<u16> = number.trim().split('.').map_while(|part| part.parse().ok()).take(3).collect();
+        let limit: Vec<u16> =
+            number.trim().split('.').map_while(|part| part.parse::<u16>().ok()).take(3).collect();
         // The number of leading version components that must not increase.
         let fixed = match operator.trim() {
             "<" => return release.numbers()[..limit.len()] < limit[..],
