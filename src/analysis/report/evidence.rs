@@ -91,13 +91,8 @@ impl Report {
 
     /// Returns the place of the gap that lists the override at which a finding is reported.
     pub(super) fn overridden_gap(&self, finding: &Finding) -> Option<Span> {
-        self.file(finding.file)
-            .document
-            .backing::<FindingFacts>()?
-            .shortfall(finding)?
-            .overriding
-            .as_ref()?
-            .gap
+        let table = self.file(finding.file).document.backing::<FindingFacts>()?;
+        table.shortfall(finding)?.overriding.as_ref()?.gap
     }
 
     pub(crate) fn record_shortfall(&mut self, finding: &Finding, shortfall: Shortfall) {

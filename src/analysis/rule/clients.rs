@@ -161,7 +161,6 @@ impl ListedClient {
             placeholder_defaults: Vec::new(),
             declared: DeclaredFacts::default(),
             lines: DecidingLines::default(),
-
             offset_reset: None,
             needs_window: false,
             transaction_timeout: None,

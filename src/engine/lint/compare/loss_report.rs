@@ -12,7 +12,7 @@ use crate::{
         report::GateNotice,
         rule::{
             ListedClient,
-            definition::{Argument, SuppressionRule, Variant},
+            definition::{Argument, FileRule, SuppressionRule, Variant},
             engine_finding,
             message::Details,
             shortfall::Shortfall,
@@ -129,7 +129,9 @@ impl<'a> LossReport<'a> {
     }
 
     /// Adds a `not-checked` finding, unless another client or `--fail-on-unchecked` gave the same one.
-    pub(super) fn add_gap(&mut self, finding: Finding) {
+    pub(super) fn add_gap(&mut self, file: FileId, span: Option<Span>, reason: String) {
+        let details = Details::new([(Argument::Fault, reason)]);
+        let finding = engine_finding(FileRule::NotChecked, file, span, &details);
         let report = &self.pass.run.report;
         if self.findings.iter().chain(&report.findings).all(|known| known.message != finding.message) {
             self.findings.push(Finding { clients: report.file(finding.file).clients, ..finding });

@@ -2,12 +2,7 @@
 
 use super::loss_report::LossReport;
 use crate::{
-    analysis::rule::{
-        ListedClient,
-        definition::{Argument, FileRule},
-        engine_finding,
-        message::Details,
-    },
+    analysis::rule::ListedClient,
     base::source::Span,
     engine::lint::window::{Fit, WindowFits},
     input::client::EvidenceLevel,
@@ -61,11 +56,6 @@ impl UncheckedWindow {
             return;
         };
         let Some(file) = report.file(path) else { return };
-        report.add_gap(engine_finding(
-            FileRule::NotChecked,
-            file,
-            *span,
-            &Details::new([(Argument::Fault, self.reason)]),
-        ));
+        report.add_gap(file, *span, self.reason);
     }
 }

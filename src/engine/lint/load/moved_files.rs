@@ -80,15 +80,12 @@ impl MissingFile {
         directory: &Path,
         lookup: &Lookup,
     ) -> Option<String> {
-        Some(Self::all(pipeline, directory, lookup).first()?.describe(name, directory, lookup))
-    }
-
-    fn describe(&self, pipeline: &str, directory: &Path, lookup: &Lookup) -> String {
+        let missing = Self::all(pipeline, directory, lookup).into_iter().next()?;
         let shown = |path: &Path| {
             display_path_in(&*lookup.file_system, &normalize_path(directory.join(path)), &lookup.here)
         };
-        let (key, save) = (role_key(self.role), format!("--pipeline {} --save", shell_word(pipeline)));
-        let advice = match &self.candidates[..] {
+        let (key, save) = (role_key(missing.role), format!("--pipeline {} --save", shell_word(name)));
+        let advice = match &missing.candidates[..] {
             [] => format!(
                 "if it moved, write `{key} = \"NEW_PATH\"`; if it was deleted, run `ackward txn-window {save}`"
             ),
@@ -99,7 +96,7 @@ impl MissingFile {
                 shell_word(&shown(first))
             ),
         };
-        format!("{}: no such file; {advice}", shown(&self.written))
+        Some(format!("{}: no such file; {advice}", shown(&missing.written)))
     }
 }
 

@@ -45,12 +45,8 @@ impl Listing {
 
     /// Lists the producers of one file.
     pub(crate) fn of_file(path: PathBuf, lookup: &Lookup) -> Result<Self, Error> {
-        Self::load(
-            &request_for(&[path], lookup),
-            SavedWindows::default(),
-            &Brokers::default(),
-            &mut NoNotices,
-        )
+        let request = request_for(&[path], lookup);
+        Self::load(&request, SavedWindows::default(), &Brokers::default(), &mut NoNotices)
     }
 
     fn load(

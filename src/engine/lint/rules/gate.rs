@@ -313,13 +313,11 @@ fn list_parts(file: &LoadedFile, context: &Context, is_listed: impl Fn(usize) ->
         for client in &mut clients {
             let (applied, part) = (&file.task.applied, &file.parts()[client.part]);
             client.is_release_assumed = applied.is_release_guessed(part);
-            let releases = applied.releases_for(part);
-
             client.declared.is_complete = applied.complete && part.client().is_some();
             // Without this rule, saved windows are not looked up.
             client.needs_window &=
                 applied.selection.rules.contains(FileRule::TransactionTimeoutDoesNotFit.into());
-            client.release_reason = releases.because;
+            client.release_reason = applied.releases_for(part).because;
         }
         clients.retain(|client| is_listed(client.part) && !(file.is_mention && client.role.is_none()));
     }

@@ -79,19 +79,12 @@ pub(super) fn describe_timeout(answer: &Answer) -> String {
 }
 
 pub(super) fn describe_window(answer: &Answer) -> String {
+    let (floor, ceiling) = (answer.window.floor, answer.window.ceiling);
+    let is_inside = answer.judgement.as_ref().is_some_and(|own| (floor..=ceiling).contains(&own.timeout));
     match answer.window.verdict {
         Verdict::NoLegalValue => "which has no window".into(),
-        _ if answer
-            .judgement
-            .as_ref()
-            .is_some_and(|own| (answer.window.floor..=answer.window.ceiling).contains(&own.timeout)) =>
-        {
-            format!(
-                "although it is inside the window of {} to {}",
-                answer.window.floor, answer.window.ceiling
-            )
-        }
-        _ => format!("whose window is {} to {}", answer.window.floor, answer.window.ceiling),
+        _ if is_inside => format!("although it is inside the window of {floor} to {ceiling}"),
+        _ => format!("whose window is {floor} to {ceiling}"),
     }
 }
 

@@ -141,18 +141,14 @@ impl<'a> Accounting<'a> {
             }
         }
         let listed = Listed::new(files, found.map(|(file, _)| file.document.source().name()), cache);
-        let importers = imports
-            .into_iter()
-            .filter(|(_, names_client)| !names_client)
-            .map(|(service, _)| service)
-            .collect();
+        imports.retain(|_, names_client| !*names_client);
         Self {
             listed,
             files,
             clients,
             request,
             cache,
-            importers,
+            importers: imports.into_keys().collect(),
             unread_libraries: HashSet::new(),
             with_code: OnceCell::new(),
             related: RefCell::default(),
@@ -168,36 +164,22 @@ impl<'a> Accounting<'a> {
         let Searched { file, path, .. } = searched;
         let line = file.document.source().whole_line(evidence.span.start);
         // A saved window must see each timeout, even if a gap for the whole file or patch already reports it.
-        if let Subject::Setting { key, spelling, value, .. } = &evidence.subject
+        if let Subject::Setting { key, spelling, .. } = &evidence.subject
             && is_timeout(key)
             && !self.is_unused_by_framework(evidence, *spelling, searched)
             && (*spelling == Spelling::FrameworkVariable
                 || self.listed.uses(file.document.source(), line).is_none())
         {
-            self.unread_setting(
-                evidence,
-                *spelling,
-                Change { key, value, role: evidence.role },
-                searched,
-                overrides,
-            );
+            self.unread_setting(evidence, searched, overrides);
         }
         match &evidence.subject {
             Subject::Tool(_) | Subject::Override { .. } => UnreadClient,
             Subject::Import => Unused,
             _ if searched.is_reported_whole() => Read,
             _ if searched.patches.iter().any(|patch| patch.contains(evidence.span.start)) => Read,
-            Subject::Setting { key, spelling, value, .. } => {
-                self.read_setting(evidence, *spelling, line, searched).unwrap_or_else(|| {
-                    self.unread_setting(
-                        evidence,
-                        *spelling,
-                        Change { key, value, role: evidence.role },
-                        searched,
-                        overrides,
-                    )
-                })
-            }
+            Subject::Setting { spelling, .. } => self
+                .read_setting(evidence, *spelling, line, searched)
+                .unwrap_or_else(|| self.unread_setting(evidence, searched, overrides)),
             Subject::Address(spelling) => self.address(evidence, *spelling, line, searched),
             Subject::ConnectorClass | Subject::Endpoint if self.is_used(line, searched) => Read,
             Subject::ConnectorClass if file.has_clients() && file.document.has_parse_error() => Read,
@@ -238,11 +220,11 @@ impl<'a> Accounting<'a> {
     fn unread_setting(
         &self,
         evidence: &Evidence,
-        spelling: Spelling,
-        change: Change<'_>,
         Searched { file, path, .. }: &Searched<'_>,
         overrides: &mut Overrides,
     ) -> Standing {
+        let Subject::Setting { key, spelling, value, .. } = &evidence.subject else { return UnreadClient };
+        let change = Change { key, value, role: evidence.role };
         let at = FileSpan { source: file.document.source().clone(), span: evidence.span };
         let owner = Owner::of(&at.source, at.span, &evidence.section, self.cache);
         let is_framework_key = spelling.is_of_framework();
@@ -264,17 +246,12 @@ impl<'a> Accounting<'a> {
                 overrides.add(*id, &at, change, self.files, self.cache);
             }
         }
+        let has_library = |module: &PathBuf| self.unread_libraries.contains(&(module.clone(), evidence.role));
         match overrides.changes(&at, change.key) {
             _ if *owner == Owner::OtherService => UnreadClient,
             Some(true) => Override,
             Some(false) => Harmless,
-            None if owner
-                .modules()
-                .iter()
-                .any(|module| self.unread_libraries.contains(&(module.clone(), evidence.role))) =>
-            {
-                Mention
-            }
+            None if owner.modules().iter().any(has_library) => Mention,
             None => UnreadClient,
         }
     }

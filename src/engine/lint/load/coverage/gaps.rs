@@ -66,14 +66,11 @@ impl FileGaps {
         {
             let (file, own) = (&files[*index], &mut all[at]);
             let path = cache.path(file.document.source());
-            clients.extend(
-                evidence
-                    .iter()
-                    .filter(|(_, standing)| *standing == Standing::UnreadClient)
-                    .map(|(one, _)| (at, one.span)),
-            );
+            let unread = evidence.iter().filter(|(_, standing)| *standing == Standing::UnreadClient);
+            clients.extend(unread.map(|(one, _)| (at, one.span)));
             let evidence: Vec<_> = evidence.iter().map(|(one, _)| one).collect();
             let whole = whole_file_gap(file, cache);
+            let required = || file.task.applied.project.requirements(&path);
             let has_use = evidence.iter().any(|one| matches!(one.subject, Subject::Use(_)));
             for &one in &evidence {
                 let is_reported = is_reported(one, file);
@@ -91,14 +88,7 @@ impl FileGaps {
                         service: service_of(&path, cache),
                         library: library_name(used),
                         role: one.role,
-                        requirements: file
-                            .task
-                            .applied
-                            .project
-                            .requirements(&path)
-                            .iter()
-                            .map(|one| (one.origin.clone(), one.offset))
-                            .collect(),
+                        requirements: required().iter().map(|one| (one.origin.clone(), one.offset)).collect(),
                     },
                     _ if has_use => continue,
                     Subject::Setting { key, .. } if is_timeout(key) => {

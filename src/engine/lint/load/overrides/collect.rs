@@ -84,12 +84,8 @@ impl Overrides {
         {
             let document = &files[index].document;
             // Plain parts come before those that have layers.
-            let plain: Vec<_> = document
-                .parts()
-                .iter()
-                .take_while(|part| part.client().is_none())
-                .map(Document::copy)
-                .collect();
+            let plain = document.parts().iter().take_while(|part| part.client().is_none());
+            let plain: Vec<_> = plain.map(Document::copy).collect();
             let mut clients: Vec<_> = document.parts().iter().filter_map(Document::client).cloned().collect();
             for (part, lines) in parts {
                 let client = &mut clients[part - plain.len()];

@@ -161,22 +161,13 @@ impl Reader<'_> {
             if weakening.is_none() && !accepts_doubt(route, source, cache) {
                 continue;
             }
-            if is_foreign {
-                let role = weakening.as_ref().map(|weak| weak.guarantee.role());
-                let subject = Subject::Setting {
-                    key,
-                    spelling: Spelling::Variable,
-                    value: line.value.clone(),
-                    weakening: weakening.clone(),
-                };
-                // Without a weak value, the image may as well be this service under another name.
-                if role.is_some() {
-                    foreign.push((
-                        source.clone(),
-                        Evidence { span: *span, subject, role, section: Arc::clone(&line.section) },
-                    ));
-                    continue;
-                }
+            // Without a weak value, the image may as well be this service under another name.
+            if is_foreign && let Some(weak) = &weakening {
+                let (role, section) = (Some(weak.guarantee.role()), Arc::clone(&line.section));
+                let value = line.value.clone();
+                let subject = Subject::Setting { key, spelling: Spelling::Variable, value, weakening };
+                foreign.push((source.clone(), Evidence { span: *span, subject, role, section }));
+                continue;
             }
             search
                 .positional_patch(&line.at, cache)
@@ -280,12 +271,8 @@ impl Reader<'_> {
                     continue;
                 };
                 // A value that is above every outside source stays certain.
-                if self.client.may_override(key)
-                    && Owner::of(source, one.span, &one.section, cache).reaches(
-                        &self.module,
-                        &cache.path(source),
-                        cache,
-                    )
+                let owner = || Owner::of(source, one.span, &one.section, cache);
+                if self.client.may_override(key) && owner().reaches(&self.module, &cache.path(source), cache)
                 {
                     let at = FileSpan { source: source.clone(), span: one.span };
                     overrides.add(self.id, &at, Change { key, value, role: one.role }, files, cache);
@@ -316,12 +303,8 @@ fn names_of(setting: &LayerSetting, files: &Files) -> Vec<(String, Route)> {
         return Vec::new();
     };
     let mut names = Vec::new();
-    for (source, span) in at
-        .via
-        .iter()
-        .map(|via| (&via.source, via.source.whole_line(via.span.start)))
-        .chain([(at.source(), at.value_span)])
-    {
+    let supplier = at.via.iter().map(|via| (&via.source, via.source.whole_line(via.span.start)));
+    for (source, span) in supplier.chain([(at.source(), at.value_span)]) {
         let text = source.text(span);
         let is_name = |word: &&str| {
             words(word).next() == Some(word)
@@ -339,11 +322,8 @@ fn names_of(setting: &LayerSetting, files: &Files) -> Vec<(String, Route)> {
         if is_application_file(source.file_name())
             && let Ok(document) = files.document(&files.path(source))
         {
-            names.extend(
-                document
-                    .entry_on(source.line_at(span.start))
-                    .map(|entry| (entry.key.to_owned(), Route::Defined)),
-            );
+            let entry = document.entry_on(source.line_at(span.start));
+            names.extend(entry.map(|entry| (entry.key.to_owned(), Route::Defined)));
         }
     }
     names
