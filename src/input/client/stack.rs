@@ -275,6 +275,12 @@ impl LayeredClient {
         self.overriding_layers(key).next().is_some()
     }
 
+    /// Whether a source that the client is known to load may set `key`. An override is not known to reach the client,
+    /// so it excuses no missing setting.
+    pub(crate) fn may_load(&self, key: &str) -> bool {
+        self.overriding_layers(key).flat_map(|layer| &layer.open).any(|source| !source.is_override)
+    }
+
     /// Returns the open layers that may determine the value of `key`, the highest first.
     pub(crate) fn overriding_layers(&self, key: &str) -> impl Iterator<Item = &ClientLayer> {
         let lacks_key = move |layer: &&ClientLayer| layer.settings.iter().all(|setting| setting.key != key);

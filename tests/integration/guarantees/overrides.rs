@@ -182,3 +182,12 @@ fn a_service_that_names_a_client_but_has_no_row_is_unread() {
         assert_eq!(Project::repository(files).run_line(GATE).status, 1, "{files:?}");
     }
 }
+
+#[test]
+fn an_override_excuses_no_missing_setting() {
+    let consumer = relay("p.put(\"group.id\", \"a\"); p.put(\"isolation.level\", \"read_committed\");")
+        .replace("producer.KafkaProducer", "consumer.KafkaConsumer");
+    let project = service(&[(RELAY, &consumer), ("freight/run.sh", "export KAFKA_ENABLE_AUTO_COMMIT=$1\n")]);
+    let run = project.run_line("check --client 3.9.1 --format concise");
+    assert!(run.out.contains("warning[read-committed-with-auto-commit]"), "{}", run.out);
+}

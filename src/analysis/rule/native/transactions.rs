@@ -49,12 +49,12 @@ pub(super) fn check_late_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
         return None;
     }
     let setting = effective.setting(key::ENABLE_AUTO_COMMIT)?;
-    if !effective.guarantees.auto_commit? || client.may_override(setting.definition.key.name()) {
+    if !effective.guarantees.auto_commit? || client.may_load(setting.definition.key.name()) {
         return None;
     }
     if client.library.family() == Family::Librdkafka {
         let store = property::ENABLE_AUTO_OFFSET_STORE;
-        if !effective.value(store)?.as_bool()? || client.may_override(store.name()) {
+        if !effective.value(store)?.as_bool()? || client.may_load(store.name()) {
             return None;
         }
         // An interval of 0 stops the timer.

@@ -59,8 +59,8 @@ pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &
     let is_client_key = |name: &&str| {
         KeyId::named(name).zip(input.role.client()).is_none_or(|(key, role)| key.is_known_to(role))
     };
-    absent_keys(finding, input.document).filter(is_client_key).any(|key| client.may_override(key))
-        || tested_keys(finding).any(|key| !input.sets_key(key) && client.may_override(key.name()))
+    absent_keys(finding, input.document).filter(is_client_key).any(|key| client.may_load(key))
+        || tested_keys(finding).any(|key| !input.sets_key(key) && client.may_load(key.name()))
 }
 
 /// Qualifies a finding whose client belongs to a module that was not read.

@@ -89,7 +89,7 @@ impl Overrides {
             let mut clients: Vec<_> = document.parts().iter().filter_map(Document::client).cloned().collect();
             for (part, lines) in parts {
                 let client = &mut clients[part - plain.len()];
-                client.assumes_no_other_settings |= !client.is_open();
+
                 for (mut line, keys) in lines {
                     line.gap = gaps.get(&(line.at.source.name().into(), line.at.span.start)).copied();
                     let mut layer = ClientLayer::open_for(
