@@ -18,7 +18,8 @@ use crate::{
 };
 
 /// The code that sets a variable or a property of its own process.
-pub(crate) const SETTERS: [&str; 8] = [
+pub(crate) const SETTERS: [&str; 9] = [
+    "getProperties().put(",
     "System.setProperty(",
     "Setenv(",
     "environ[",
@@ -68,8 +69,8 @@ pub(crate) fn find_assignments(source: &Source, wanted: &str) -> Vec<Assignment>
 /// Returns whether `name` is `wanted` with a prefix, or `None` if it is another name.
 fn compare(name: &Name<'_>, wanted: &str, squashed: &str, outline: &Outline<'_>) -> Option<bool> {
     let Some(prefix) = strip_ending(name.text, squashed) else {
-        let is_last_key =
-            wanted.contains('.') && strip_ending(name.text, wanted.rsplit(['.', '-']).next()?).is_some();
+        let is_last_key = wanted.contains('.')
+            && strip_ending(name.text, &squash(wanted.rsplit(['.', '-']).next()?)).is_some();
         return (is_last_key && outline.key_path(name).ends_with(squashed)).then_some(false);
     };
     let is_variable = |text: &str| !text.contains(|next: char| next.is_ascii_lowercase());
@@ -99,12 +100,14 @@ fn assigned_value<'n>(name: &Name<'n>, is_code: bool, outline: &'n Outline<'n>) 
             .all(|byte| !byte.is_ascii_lowercase() && byte != b'.')
             .then_some(""));
     }
-    if SETTERS.iter().any(|setter| name.lead.contains(setter)) {
+    let above = outline.lines[name.line.saturating_sub(1)].code;
+    let call = if above.ends_with('(') { format!("{above}{}", name.lead) } else { name.lead.into() };
+    if SETTERS.iter().any(|setter| call.contains(setter)) {
         return value.or(name.after.trim_start_matches(['"', '\'']).starts_with(',').then_some(""));
     }
     let is_argument = name.after.trim_start_matches(['"', '\'']).starts_with(',');
-    let is_stored = ["put(", "of(", "Property(", "Map("].iter().any(|call| name.lead.contains(call))
-        && !name.lead.contains("get");
+    let is_stored = ["put(", "of(", "Property(", "Map(", "nvironment("].iter().any(|end| call.contains(end))
+        && !call.rsplit('.').next().is_some_and(|method| method.contains("get"));
     value.filter(|value| {
         if is_argument { is_stored } else { is_usual_value(value) || name.lead.ends_with(['"', '\'']) }
     })

@@ -78,6 +78,9 @@ pub(super) fn settings_text(text: &str) -> String {
             continue;
         }
         while let Some(&byte) = bytes.get(at).filter(|byte| !b"\n;&|".contains(byte)) {
+            if text.as_bytes()[at - 1].is_ascii_whitespace() && is_for_another_program(&text[at..]) {
+                break;
+            }
             bytes[at] = b' ';
             at += 1 + if byte == b'\\' {
                 bytes[at + 1..].iter().take(2).position(|next| *next == b'\n').map_or(0, |end| end + 1)
@@ -87,6 +90,14 @@ pub(super) fn settings_text(text: &str) -> String {
         }
     }
     String::from_utf8(bytes).unwrap_or_default()
+}
+
+/// Whether a text starts with a variable or an application's option. Kafka's tools take neither.
+fn is_for_another_program(rest: &str) -> bool {
+    let after_variable = rest.trim_start_matches(|next| matches!(next, 'A'..='Z' | '0'..='9' | '_' | '"'));
+    after_variable.starts_with('=')
+        || rest.starts_with("--spring.")
+        || rest.starts_with("-D") && !rest.starts_with("-D ")
 }
 
 /// Returns the markers of the block comment or long Python string that starts `rest`.

@@ -191,3 +191,25 @@ fn an_override_excuses_no_missing_setting() {
     let run = project.run_line("check --client 3.9.1 --format concise");
     assert!(run.out.contains("warning[read-committed-with-auto-commit]"), "{}", run.out);
 }
+
+#[test]
+fn a_weak_value_is_found_in_setters_and_after_a_tool() {
+    for (path, text) in [
+        (
+            "infra/Stack.java",
+            "import software.amazon.awscdk.*;\nclass Stack { { box.addEnvironment(\"LEVEL\", \"1\"); } }",
+        ),
+        (
+            "infra/Stack.java",
+            "import software.amazon.awscdk.*;\nclass Stack { { target.put(\"LEVEL\", \"1\"); } }",
+        ),
+        (RELAY, "class Relay { static { System.setProperty(\n\"LEVEL\", \"1\"); } }"),
+        (RELAY, "class Relay { static { System.getProperties().put(\"LEVEL\", \"1\"); } }"),
+        ("run.sh", "docker run --link kcat -e LEVEL=1 shop/freight\n"),
+        ("run.sh", "java -Dtopics=$(kcat -L) -DLEVEL=1 -jar freight.jar\n"),
+    ] {
+        assert_eq!(reading("LEVEL", 0, &[(path.into(), text.into())]).run_line(GATE).status, 1, "{text}");
+    }
+    let nested = ("deploy/site.yml".into(), "orders:\n  ackLevel: 1\n".into());
+    assert_eq!(reading("orders.ackLevel", 0, &[nested]).run_line(GATE).status, 1);
+}
