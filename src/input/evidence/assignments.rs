@@ -49,8 +49,10 @@ pub(crate) fn find_assignments(source: &Source, wanted: &str) -> Vec<Assignment>
     let text = without_comments(source.file_name(), source.bytes());
     let text = if is_code { text } else { settings_text(&text) };
     let (outline, squashed, mut found) = (Outline::new(&text), squash(wanted), Vec::new());
+    let last_word = squash(wanted.rsplit(['.', '-']).next().unwrap_or(wanted));
+    let is_candidate = |name: &str| strip_ending(name, &last_word).is_some();
     for (index, line) in outline.lines.iter().enumerate() {
-        for_each_name(line.code, index, |name, offset| {
+        for_each_name(line.code, index, is_candidate, |name, offset| {
             let Some(has_prefix) = compare(name, wanted, &squashed, &outline) else { return };
             let Some(value) = assigned_value(name, is_code, &outline) else { return };
             let span = Span::new(line.span.start + offset, line.span.start + offset + name.text.len());
@@ -69,9 +71,7 @@ pub(crate) fn find_assignments(source: &Source, wanted: &str) -> Vec<Assignment>
 /// Returns whether `name` is `wanted` with a prefix, or `None` if it is another name.
 fn compare(name: &Name<'_>, wanted: &str, squashed: &str, outline: &Outline<'_>) -> Option<bool> {
     let Some(prefix) = strip_ending(name.text, squashed) else {
-        let is_last_key = wanted.contains('.')
-            && strip_ending(name.text, &squash(wanted.rsplit(['.', '-']).next()?)).is_some();
-        return (is_last_key && outline.key_path(name).ends_with(squashed)).then_some(false);
+        return (wanted.contains('.') && outline.key_path(name).ends_with(squashed)).then_some(false);
     };
     let is_variable = |text: &str| !text.contains(|next: char| next.is_ascii_lowercase());
     if prefix.ends_with("env.vars.") || prefix.ends_with('.') && is_variable(&name.text[prefix.len()..]) {

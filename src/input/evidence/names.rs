@@ -24,7 +24,9 @@ pub(crate) fn mentions(text: &str, parts: &str) -> bool {
 
 /// Converts a text to lower case, and removes the separators within names.
 pub(crate) fn squash(text: &str) -> String {
-    text.chars().filter(|c| !matches!(c, '.' | '-' | '_')).map(|c| c.to_ascii_lowercase()).collect()
+    let mut bytes = text.as_bytes().to_ascii_lowercase();
+    bytes.retain(|byte| !matches!(byte, b'.' | b'-' | b'_'));
+    String::from_utf8(bytes).expect("removing ASCII characters keeps UTF-8 valid")
 }
 
 pub(crate) fn words(text: &str) -> impl Iterator<Item = &str> {

@@ -133,8 +133,13 @@ pub(super) fn is_usual_value(value: &str) -> bool {
         || is_listed(first, VALUES)
 }
 
-/// Calls `visit` with each name in a line, and its offset. Brackets and commas in the line decide what encloses it.
-pub(super) fn for_each_name<'a>(code: &'a str, line: usize, mut visit: impl FnMut(&Name<'a>, usize)) {
+/// Calls `visit` with each candidate name in a line, and its offset. Brackets and commas decide what encloses it.
+pub(super) fn for_each_name<'a>(
+    code: &'a str,
+    line: usize,
+    is_candidate: impl Fn(&str) -> bool,
+    mut visit: impl FnMut(&Name<'a>, usize),
+) {
     const MAX_BRACKETS: usize = 32;
     let near = |start: usize, end: usize| &code[start.max(end.saturating_sub(MAX_CONTEXT_BYTES))..end];
     let mut name = Name { text: "", line, before: Vec::new(), after: "", lead: "" };
@@ -142,7 +147,7 @@ pub(super) fn for_each_name<'a>(code: &'a str, line: usize, mut visit: impl FnMu
     while let Some(&byte) = code.as_bytes().get(at) {
         let length = code[at..].bytes().take_while(|next| is_key_char(char::from(*next))).count();
         match byte {
-            _ if length > 0 => {
+            _ if length > 0 && is_candidate(&code[at..at + length]) => {
                 name.text = code[at..at + length].trim_end_matches(['-', '.']);
                 name.after = &code[at + name.text.len()..code.len().min(at + length + MAX_CONTEXT_BYTES)];
                 name.lead = near(0, at);

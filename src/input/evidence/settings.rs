@@ -15,7 +15,7 @@ use super::{
     weak::Weakening,
 };
 use crate::{
-    base::source::Span,
+    base::{sort::group_by_key, source::Span},
     input::config_source::audit::weakening_keys,
     kafka::{Role, delivery_name_endings},
 };
@@ -52,11 +52,9 @@ impl SettingSearch<'_> {
     pub(super) fn run(&self) -> Vec<Evidence> {
         let (mut found, mut last_section) = (Vec::new(), None::<(_, Arc<Section>)>);
         let mut groups_with_address = HashSet::new();
+        let is_candidate = |name: &str| self.may_be_evidence(name);
         for (index, line) in self.outline.lines.iter().enumerate() {
-            for_each_name(line.code, index, |name, offset| {
-                if !self.may_be_evidence(name.text) {
-                    return;
-                }
+            for_each_name(line.code, index, is_candidate, |name, offset| {
                 let Some((subject, role, needs_address)) = self.classify(name) else { return };
                 if strip_ending(name.text, KAFKA_ADDRESSES[0]).is_some() {
                     groups_with_address.insert(line.group);
@@ -79,21 +77,22 @@ impl SettingSearch<'_> {
         found.into_iter().map(|(evidence, _)| evidence).collect()
     }
 
-    /// Rules out most names by their last letters, before anything around them is examined.
+    /// Rules out most names by their endings, before anything around them is examined.
     fn may_be_evidence(&self, name: &str) -> bool {
-        static KNOWN: LazyLock<foldhash::HashSet<u32>> = LazyLock::new(|| {
-            let others = [&KAFKA_ADDRESSES[..], &BROKER_ADDRESSES, &SUFFIXES, &OTHER_ENDINGS].concat();
-            delivery_name_endings()
-                .map(|(_, ending)| ending)
-                .chain(ADDRESSES.split(' '))
-                .chain(others)
-                .chain(weakening_keys())
-                .map(last_letters)
-                .collect()
+        static ENDINGS: LazyLock<foldhash::HashMap<u16, Vec<&str>>> = LazyLock::new(|| {
+            let others = [&KAFKA_ADDRESSES[..], &BROKER_ADDRESSES, &OTHER_ENDINGS].concat();
+            let settings =
+                delivery_name_endings().map(|(_, ending)| ending).chain(weakening_keys().map(last_word));
+            let all = settings.chain(ADDRESSES.split(' ')).chain(others);
+            group_by_key(all.map(|ending| (last_letters(ending), ending))).into_iter().collect()
         });
-        let own = last_letters(name);
-        KNOWN.contains(&own)
-            || self.other_keys.iter().any(|key| key.ends_with(name) || last_letters(key) == own)
+        let has_ending = |name: &str| {
+            let mut similar = ENDINGS.get(&last_letters(name)).into_iter().flatten();
+            similar.any(|ending| strip_ending(name, ending).is_some())
+        };
+        has_ending(name)
+            || SUFFIXES.iter().find_map(|suffix| strip_ending(name, suffix)).is_some_and(has_ending)
+            || self.other_keys.iter().any(|key| strip_ending(name, last_word(key)).is_some())
     }
 
     /// Returns what a name is evidence of, its role, and whether it only counts beside `bootstrap.servers`.
@@ -165,8 +164,7 @@ impl SettingSearch<'_> {
         name: &Name<'_>,
         path: &LazyCell<String, impl FnOnce() -> String>,
     ) -> bool {
-        let last_word = key.rsplit(['.', '-']).next().unwrap_or(key);
-        if strip_ending(name.text, last_word).is_none() || !path.ends_with(&squash(key)) {
+        if strip_ending(name.text, last_word(key)).is_none() || !path.ends_with(&squash(key)) {
             return false;
         }
         // Quarkus and Micronaut bind `kafka.*`, which a JVM option writes as `-Dkafka.*`.
@@ -242,10 +240,14 @@ impl SettingSearch<'_> {
     }
 }
 
-/// Packs the last three letters of a name, ignoring case and separators.
-fn last_letters(name: &str) -> u32 {
-    let letters = name.bytes().rev().filter(u8::is_ascii_alphanumeric).take(3);
-    letters.fold(0, |packed, letter| packed << 8 | u32::from(letter.to_ascii_lowercase()))
+fn last_word(key: &str) -> &str {
+    key.rsplit(['.', '-']).next().unwrap_or(key)
+}
+
+/// Packs the last two letters of a name, ignoring case and separators.
+fn last_letters(name: &str) -> u16 {
+    let letters = name.bytes().rev().filter(u8::is_ascii_alphanumeric).take(2);
+    letters.fold(0, |packed, letter| packed << 8 | u16::from(letter.to_ascii_lowercase()))
 }
 
 /// Whether a value is not a number, a switch or the rest of a JMX bean's name.

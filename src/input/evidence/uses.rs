@@ -49,6 +49,9 @@ struct KafkaImport<'a> {
 pub(super) fn find_uses(text: &str, extension: &str) -> Vec<Evidence> {
     let imports = find_imports(text, extension == "go");
     let kafka: Vec<KafkaImport<'_>> = imports.iter().filter_map(KafkaImport::new).collect();
+    if kafka.is_empty() && !text.contains("afka") {
+        return Vec::new();
+    }
     let mut by_name = HashMap::<&str, Option<(&str, &KafkaImport<'_>)>>::new();
     by_name.extend(imports.iter().flat_map(|import| &import.names).map(|(local, _)| (*local, None)));
     for own in &kafka {
