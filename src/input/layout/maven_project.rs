@@ -251,7 +251,9 @@ pub(super) fn modules_with(group: &str, artifact: &str, user: &Path, files: &Fil
     };
     let named: Vec<_> = modules_named(artifact, user, files).into_iter().filter(is_in_group).collect();
     // Without a repository or a parent build, only the neighbouring directories can be found.
-    let neighbour = || files.ancestors(user).skip(1).map(|above| above.join(artifact)).find(is_in_group);
+    let mut neighbours = files.ancestors(user).skip(1).map(|above| above.join(artifact));
+    let mut neighbour =
+        || neighbours.find(|path| files.file_system().is_directory(path) && is_in_group(path));
     if named.is_empty() { Vec::from_iter(neighbour()) } else { named }
 }
 

@@ -3,7 +3,7 @@
 use std::{
     collections::BTreeSet,
     path::{Path, PathBuf},
-    sync::Arc,
+    sync::{Arc, OnceLock},
 };
 
 use super::{
@@ -16,6 +16,7 @@ use super::{
     strict_yaml::{Tree, parse},
 };
 use crate::{
+    base::sort::sorted_unique,
     base::source::{Source, file_name},
     base::stage::is_stage,
     input::evidence::{guarantee_key, has_client_settings, mentions, words},
@@ -109,8 +110,9 @@ struct ChartValues {
     own: Arc<Tree>,
     /// The keys that templates refer to, and the names of subcharts.
     used: BTreeSet<String>,
-    /// The keys on the path of each value that may decide a guarantee.
-    deciding: Vec<BTreeSet<String>>,
+    templates: Vec<String>,
+    /// The keys on the path of each value that may decide a guarantee. Only a chart with an override needs them.
+    deciding: OnceLock<Vec<BTreeSet<String>>>,
 }
 
 impl ChartValues {
@@ -139,7 +141,7 @@ impl ChartValues {
                 }
             }
             used.extend(templates.iter().flat_map(|text| value_paths(text)).flatten());
-            Self { source, own, used, deciding: deciding_paths(&templates) }
+            Self { source, own, used, templates, deciding: OnceLock::new() }
         })
     }
 
@@ -148,7 +150,8 @@ impl ChartValues {
             let (mut touched, old) = (Touched::default(), self.own.get(&key.text));
             touched.add_merge(value, old, false).then(|| touched.add_text(&key.text))?;
             let old = Vec::from_iter(old.map(|old| place(&self.source, old.span())));
-            let deciding: Vec<_> = self.deciding.iter().filter(|path| path.is_subset(&touched.0)).collect();
+            let paths = self.deciding.get_or_init(|| deciding_paths(&self.templates));
+            let deciding: Vec<_> = paths.iter().filter(|path| path.is_subset(&touched.0)).collect();
             let is_opaque = deciding.iter().any(|path| path.iter().all(|name| guarantee_key(name).is_none()));
             let adds_connector = touched.0.iter().any(|name| mentions(name, "connectorclass"))
                 || mentions(&key.text, "connector") && touched.0.contains("class");
@@ -180,7 +183,7 @@ fn actions(text: &str) -> impl Iterator<Item = &str> {
 
 /// Returns the keys of each path in a template's actions, such as `kafka` and `mode` for `.Values.kafka.mode`.
 fn value_paths(text: &str) -> impl Iterator<Item = BTreeSet<String>> {
-    let paths = actions(text).flat_map(|action| {
+    let paths = sorted_unique(actions(text)).into_iter().flat_map(|action| {
         let indexed = action.split('"').skip(1).step_by(2).filter(|_| mentions(action, "index dig get"));
         words(action).filter_map(|word| Some(word.split_once('.')?.1)).chain(indexed)
     });
