@@ -18,10 +18,10 @@ use crate::{
         sort::sorted_unique,
         source::{Source, Span, file_name},
     },
-    input::evidence::{guarantee_key, has_client_settings, mentions, squash, tuning_key, words},
+    input::evidence::{Weakening, guarantee_key, has_client_settings, mentions, squash, tuning_key, words},
     input::{
         assembly::{Assembler, Assembly, Files, InputKind},
-        client::{ClientLayer, FileSpan, Inference, LayerSetting, LayeredClient, UnreadSource},
+        client::{Caveat, ClientLayer, FileSpan, Inference, LayerSetting, LayeredClient, UnreadSource},
         config_source::is_yaml,
         container::NoNeighbours,
         document::{ClientKind, Gap},
@@ -284,6 +284,12 @@ fn apply(change: &Change, client: &mut LayeredClient) {
             digest: Some(change.digest),
             ..Gap::new("unknown-value", TITLE, &reason)
         });
+    }
+    // The search cannot find this value, because its line does not name the variable.
+    let value = change.variable_value.as_ref().filter(|_| !selects_files);
+    if let Some(weak) = keys.iter().find_map(|key| Weakening::of(key, value?)) {
+        let reason = format!("a patch sets {}; {}", weak.setting, Gap::RENDER_HINT);
+        client.caveats.push(Caveat::new(weak.guarantee, &reason, Some(change.at.clone())));
     }
     client.depends_on.push(change.at.source.clone());
     client.patch_digests.push(change.digest);

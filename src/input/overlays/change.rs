@@ -18,6 +18,8 @@ pub(super) struct Change {
     /// Its description, such as `patch`.
     pub(super) noun: &'static str,
     pub(super) names: BTreeSet<String>,
+    /// The value that it gives to one variable, which it names only by position.
+    pub(super) variable_value: Option<String>,
     /// Whether it may set keys that it does not name, because it changes where settings come from.
     pub(super) is_opaque: bool,
     /// The resources or values that it applies to, each with its name.

@@ -324,11 +324,13 @@ impl Step {
             reached().flat_map(|one| one.places.iter().map(|at| (at.clone(), one.tree.name().to_owned())));
         let places = places.collect();
         let is_near_client = reached().any(|one| one.has_client) || names_client(&touched);
+        let has_fixed_order = |_: &String| !selected.iter().any(|one| self.is_reordered("env", one, all));
         let digest = digest(self.values(resources), is_opaque || self.node.get("targets").is_some());
         Change {
             at: self.at.clone(),
             noun: self.noun,
             names: touched.0,
+            variable_value: self.edit.variable_value().filter(has_fixed_order),
             is_opaque,
             places,
             is_near_client,
@@ -355,15 +357,17 @@ impl Step {
         lines
     }
 
+    /// Whether another step may move the items of a resource's list.
+    fn is_reordered(&self, list: &str, resource: &Resource, all: &[Arc<Vec<Self>>]) -> bool {
+        let mut others = all.iter().flat_map(|steps| steps.iter()).filter(|step| !std::ptr::eq(*step, self));
+        others.any(|step| step.may_select(resource) && step.edit.reorders(list))
+    }
+
     fn touch(&self, resource: &Resource, all: &[Arc<Vec<Self>>], touched: &mut Touched) {
         match &self.edit {
             Edit::Merge(patch) => touched.add_patch(patch, &resource.tree),
             Edit::Field { path, operation, value } => {
-                let is_reordered = |list: &str| {
-                    let mut others =
-                        all.iter().flat_map(|steps| steps.iter()).filter(|step| !std::ptr::eq(*step, self));
-                    others.any(|step| step.may_select(resource) && step.edit.reorders(list))
-                };
+                let is_reordered = |list: &str| self.is_reordered(list, resource, all);
                 touched.add_field(&resource.tree, path, operation == "add", value.as_deref(), &is_reordered);
             }
             Edit::Generate { entries, .. } => touched.add_text(entries),

@@ -64,6 +64,13 @@ impl Edit {
         Self::Field { path, operation: "replace".into(), value: None }
     }
 
+    /// Returns the value of an operation on a path such as `…/env/0/value`.
+    pub(super) fn variable_value(&self) -> Option<String> {
+        let Self::Field { path, value: Some(value), .. } = self else { return None };
+        matches!(&path[..], [.., list, _, field] if list == "env" && field == "value")
+            .then(|| value.text.clone())
+    }
+
     /// Whether the edit may move the items of the list with this key.
     pub(super) fn reorders(&self, list: &str) -> bool {
         match self {

@@ -165,6 +165,7 @@ impl ChartValues {
                     || key.text == "acks"
                     || has_client_settings(&text_of(&old)),
                 names: touched.0,
+                variable_value: None,
                 is_opaque,
                 places: old.into_iter().map(|at| (at, String::new())).collect(),
                 digest: digest(flatten(value, &key.text), is_opaque),

@@ -212,3 +212,28 @@ fn a_weak_value_blocks_however_it_reaches_a_variable() {
         );
     }
 }
+
+const POM: (&str, &str) = ("pom.xml", "<project><artifactId>orders</artifactId></project>");
+const VARIABLE_ACKS: (&str, &str) = (SPRING, "spring.kafka.producer.acks=${LEVEL:all}\n");
+
+#[test]
+fn a_patch_blocks_if_the_variable_at_its_position_becomes_weak() {
+    for name in ["LEVEL", "SPRING_KAFKA_PRODUCER_ACKS"] {
+        let workload = format!(
+            "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: orders\nspec:\n  template:\n    spec:\n      containers:\n      \
+            - name: orders\n        image: shop/orders\n        env:\n        - {{name: {name}, value: all}}\n        - {{name: THREADS, value: '4'}}\n"
+        );
+        let overlay = ("k8s/kustomization.yaml", "resources: [orders.yaml]\n");
+        let before = [CLIENT, POM, VARIABLE_ACKS, overlay, ("k8s/orders.yaml", &workload)];
+        for (index, value, blocks) in [(0, "1", true), (0, "-1", false), (1, "1", false)] {
+            let patched = format!(
+                "{}patches:\n- target: {{kind: Deployment}}\n  patch: |-\n    - op: replace\n      \
+                path: /spec/template/spec/containers/0/env/{index}/value\n      value: '{value}'\n",
+                overlay.1
+            );
+            let found = outcome(&before, &[(overlay.0, &patched)]);
+            assert_eq!(found.contains("guarantee-lost"), blocks, "{name} {index} {value}: {found}");
+            assert_eq!(found.contains("kustomization.yaml:5"), blocks, "{found}");
+        }
+    }
+}
