@@ -1,6 +1,7 @@
 //! The lines that decide a client's guarantees. A comparison of two revisions blames one of them.
 
 use crate::{
+    base::stage::names_early_stage,
     input::{
         client::{CaveatEffect, FileSpan},
         document::Entry,
@@ -84,6 +85,19 @@ impl DecidingLines {
 
     pub(crate) fn setting(&self, key: &str) -> Option<&SettingLine> {
         self.settings.iter().filter(|line| line.key == key).min_by_key(|line| line.is_known)
+    }
+}
+
+impl WeakLine {
+    /// Whether this is an override in a file that is named after a stage before production.
+    pub(crate) fn is_for_development(&self) -> bool {
+        self.is_override && names_early_stage(self.at.source.name())
+    }
+
+    /// Whether `other` weakens nothing beyond this line.
+    pub(crate) fn covers(&self, other: &Self) -> bool {
+        (self.guarantee, &self.reason) == (other.guarantee, &other.reason)
+            && (other.is_for_development() || !self.is_for_development())
     }
 }
 

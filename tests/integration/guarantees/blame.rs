@@ -237,3 +237,15 @@ fn a_patch_blocks_if_the_variable_at_its_position_becomes_weak() {
         }
     }
 }
+
+#[test]
+fn another_override_does_not_hide_a_weak_one() {
+    let [weak, strong] = ["export LEVEL=1\n", "export LEVEL=all\n"];
+    let before = [CLIENT, POM, VARIABLE_ACKS, ("run-dev.sh", weak), ("run-prod.sh", strong)];
+    assert_eq!(
+        outcome(&before, &[("run-dev.sh", strong), ("run-prod.sh", weak)]),
+        "guarantee-lost run-prod.sh:1"
+    );
+    let branches = "if true; then LEVEL=$X; else LEVEL=1; fi\n";
+    assert_eq!(outcome(&before[..3], &[("run.sh", branches)]), "guarantee-lost run.sh:1");
+}

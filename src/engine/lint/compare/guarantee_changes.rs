@@ -103,8 +103,12 @@ fn state(row: &ListedClient, guarantee: DeliveryGuarantee) -> impl PartialEq + u
         .and_then(ListedGuarantee::weak_value)
         .filter(|_| own.is_none())
         .map(|weak| weak.answer.because.clone());
-    let lines =
-        row.lines.weak.iter().filter(|line| line.guarantee == guarantee).map(|line| line.reason.clone());
+    let lines = row
+        .lines
+        .weak
+        .iter()
+        .filter(|line| line.guarantee == guarantee)
+        .map(|line| (line.reason.clone(), line.is_for_development()));
     (row.answers(guarantee), own, value, lines.collect::<Vec<_>>())
 }
 

@@ -53,17 +53,16 @@ impl Overrides {
         if !changes {
             return harmless.extend(settings.into_iter().filter(|_| changes_value));
         }
-        let known = self.found.entry(id).or_default();
-        if known.iter().any(|(one, _)| {
-            (one.key, one.at.source.name(), one.at.line()) == (change.key, at.source.name(), at.line())
-        }) {
-            return;
-        }
         let reason = format!("{} may override {}", at.source.file_name().escape_debug(), change.key);
         let number = literal(change.value).and_then(|text| text.parse().ok());
         let setting = Weakening::of(change.key, change.value)
             .map(|weak| weak.setting)
             .or(number.map(|number| format!("{}={number}", change.key)));
+        let known = self.found.entry(id).or_default();
+        let own = (change.key, &setting, at.source.name(), at.line());
+        if known.iter().any(|(one, _)| (one.key, &one.setting, one.at.source.name(), one.at.line()) == own) {
+            return;
+        }
         let line = Override { at: at.clone(), key: change.key, number, setting, reason, removes, gap: None };
         known.push((line, settings.into_iter().map(|(key, _)| key).collect()));
     }
@@ -89,7 +88,6 @@ impl Overrides {
             let mut clients: Vec<_> = document.parts().iter().filter_map(Document::client).cloned().collect();
             for (part, lines) in parts {
                 let client = &mut clients[part - plain.len()];
-
                 for (mut line, keys) in lines {
                     line.gap = gaps.get(&(line.at.source.name().into(), line.at.span.start)).copied();
                     let mut layer = ClientLayer::open_for(
