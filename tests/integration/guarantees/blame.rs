@@ -249,3 +249,18 @@ fn another_override_does_not_hide_a_weak_one() {
     let branches = "if true; then LEVEL=$X; else LEVEL=1; fi\n";
     assert_eq!(outcome(&before[..3], &[("run.sh", branches)]), "guarantee-lost run.sh:1");
 }
+
+#[test]
+fn each_override_of_a_saved_timeout_is_compared() {
+    let settings = "spring.kafka.producer.transaction-id-prefix=a\n\
+        spring.kafka.producer.properties.transaction.timeout.ms=${LIMIT:450000}\n";
+    let saved = format!(
+        "{}[[pipeline]]\nname = 'a'\nproducer = '{SPRING}'\n[pipeline.transaction]\n\
+        commit-interval = '30s'\ncommit-latency = '12s'\nrestart = '3m'\n",
+        CLIENT.1
+    );
+    let files =
+        [POM, (CLIENT.0, &saved), (SPRING, settings), ("a.sh", "LIMIT=1000\n"), ("b.sh", "LIMIT=5000\n")];
+    assert_eq!(outcome(&files[..4], &files[4..]), "not-checked b.sh:1");
+    assert_eq!(outcome(&files, &[("a.sh", "")]), "");
+}

@@ -6,6 +6,7 @@ use crate::{
     base::source::Span,
     engine::lint::window::{Fit, WindowFits},
     input::client::EvidenceLevel,
+    input::client::Override,
     kafka::{DeliveryGuarantee, Role},
     workspace::project::preset::Edition,
 };
@@ -36,17 +37,20 @@ impl UncheckedWindow {
             }
             None => (pipeline, &Fit::NotSelected),
         };
+        let mut places = vec![(now.path.clone(), now.span)];
+        if let Fit::Overridden(lines) = fit {
+            let known = if let Fit::Overridden(known) = was { &known[..] } else { &[] };
+            let count = |all: &[Override], number| all.iter().filter(|line| line.number == number).count();
+            let added = lines.iter().rfind(|line| count(lines, line.number) > count(known, line.number))?;
+            places.insert(0, (added.at.source.name().into(), Some(added.at.span)));
+            let reason = Fit::Overridden(vec![added.clone()]).describe_gap(pipeline)?;
+            return Some(Self { places, reason, edition: Edition::V2026_5 });
+        }
         let edition = match (was, fit) {
-            (Fit::Overridden(_, old), Fit::Overridden(_, new)) if old == new => return None,
-            (_, Fit::Overridden(..))
-            | (Fit::Fits | Fit::FitsAsWritten(_) | Fit::Rejected, Fit::UnknownTimeout) => Edition::V2026_5,
+            (Fit::Fits | Fit::FitsAsWritten(_) | Fit::Rejected, Fit::UnknownTimeout) => Edition::V2026_5,
             (Fit::Fits | Fit::FitsAsWritten(_), Fit::UnknownInput(_) | Fit::NotSelected) => Edition::V2026_6,
             _ => return None,
         };
-        let mut places = vec![(now.path.clone(), now.span)];
-        if let Fit::Overridden(at, _) = fit {
-            places.insert(0, (at.source.name().into(), Some(at.span)));
-        }
         Some(Self { places, reason: fit.describe_gap(pipeline)?, edition })
     }
 

@@ -8,7 +8,7 @@ use std::{
 use super::query::Query;
 use crate::{
     input::{
-        client::{FileSpan, LayeredClient, Override},
+        client::{LayeredClient, Override},
         document::ClientIdentity,
     },
     kafka::key,
@@ -30,8 +30,8 @@ pub(crate) enum Fit {
     FitsAsWritten(InputName),
     /// A finding or an error gives the reason.
     Rejected,
-    /// An override may set a timeout that does not fit, or an unknown one.
-    Overridden(FileSpan, Option<Millis>),
+    /// These overrides may set a timeout that does not fit, or an unknown one. The shortest comes first.
+    Overridden(Vec<Override>),
     UnknownTimeout,
     /// Another input is missing or uncertain, for this reason.
     UnknownInput(String),
@@ -51,8 +51,10 @@ impl Fit {
         };
         let overrides = client.into_iter().flat_map(|client| &client.overrides);
         let unfit = overrides.filter(|line| line.key == key::TRANSACTION_TIMEOUT_MS.name() && !fits(line));
-        if let Some(line) = unfit.min_by_key(|line| line.number.unwrap_or(i64::MAX)) {
-            return Self::Overridden(line.at.clone(), line.number.map(Millis::new));
+        let mut unfit: Vec<_> = unfit.cloned().collect();
+        unfit.sort_by_key(|line| line.number.unwrap_or(i64::MAX));
+        if !unfit.is_empty() {
+            return Self::Overridden(unfit);
         }
         if solved.iter().all(|(query, solution)| is_timeout_unknown(query, solution)) {
             return Self::UnknownTimeout;
@@ -76,12 +78,12 @@ impl Fit {
     pub(crate) fn describe_gap(&self, pipeline: &str) -> Option<String> {
         let reason = match self {
             Self::Fits | Self::Rejected => return None,
-            Self::Overridden(at, Some(timeout)) => format!(
-                "{} may set the timeout to {timeout}, which does not fit",
-                at.source.file_name().escape_debug()
-            ),
-            Self::Overridden(at, None) => {
-                format!("{} may override the timeout", at.source.file_name().escape_debug())
+            Self::Overridden(lines) => {
+                let file = lines.first()?.at.source.file_name().escape_debug();
+                match lines[0].number.map(Millis::new) {
+                    Some(timeout) => format!("{file} may set the timeout to {timeout}, which does not fit"),
+                    None => format!("{file} may override the timeout"),
+                }
             }
             Self::UnknownTimeout => {
                 "the timeout is unknown; write it in the client's files, or save it as `timeout`".into()
