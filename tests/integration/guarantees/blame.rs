@@ -264,3 +264,11 @@ fn each_override_of_a_saved_timeout_is_compared() {
     assert_eq!(outcome(&files[..4], &files[4..]), "not-checked b.sh:1");
     assert_eq!(outcome(&files, &[("a.sh", "")]), "");
 }
+
+#[test]
+fn a_mistake_that_another_rule_reported_is_not_new() {
+    let channel = ["connector=smallrye-kafka", "enable.auto.commit=true", "isolation.level=read_committed"];
+    let before = channel.map(|setting| format!("mp.messaging.incoming.a.{setting}\n")).concat();
+    let after = before.replace("read_committed", "read_uncommitted");
+    assert_eq!(edit(SPRING, &before, &after), "guarantee-lost application.properties:3");
+}

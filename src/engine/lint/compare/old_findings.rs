@@ -39,7 +39,9 @@ pub(super) fn find_old(
         .map(|(finding, matched)| {
             matched.is_some()
                 || was_hidden_by_type(finding, now, &old.pass)
-                || subject(now, finding).is_some_and(|subject| moved.take(finding, subject))
+                || subject(now, finding).is_some_and(|subject| {
+                    moved.was_superseded(finding, subject) || moved.take(finding, subject)
+                })
         })
         .collect()
 }
@@ -81,6 +83,8 @@ struct MovedFindings<'a> {
     vacated: HashMap<&'a Mistake, usize>,
     /// The old rows of each current client, and whether their settings are unchanged.
     predecessors: HashMap<&'a ClientIdentity, Vec<(&'a ListedClient, bool)>>,
+    /// The old mistakes of each client.
+    mistakes: HashMap<&'a ClientIdentity, Vec<(&'a Mistake, Severity)>>,
     /// The old name of each current service.
     services: HashMap<&'a str, &'a str>,
 }
@@ -100,6 +104,9 @@ impl<'a> MovedFindings<'a> {
         for (index, finding) in old.run.report.findings.iter().enumerate() {
             let Some(Subject { mistake, clients }) = subject(old, finding) else { continue };
             *moved.vacated.entry(mistake).or_default() += usize::from(!matched.contains(&index));
+            for client in clients {
+                moved.mistakes.entry(client).or_default().push((mistake, finding.severity));
+            }
             let owners = clients
                 .iter()
                 .flat_map(|id| [Owner::Client(id), Owner::Service(&id.service, &id.environments)]);
@@ -109,6 +116,15 @@ impl<'a> MovedFindings<'a> {
             }
         }
         moved
+    }
+
+    /// Whether each client already had a mistake, but a more specific rule reported it.
+    fn was_superseded(&self, finding: &Finding, Subject { mistake, clients }: &Subject) -> bool {
+        clients.iter().all(|client| {
+            let rows = self.predecessors.get(&**client).into_iter().flatten();
+            let mut old = rows.filter_map(|(row, _)| self.mistakes.get(&*row.identity)).flatten();
+            old.any(|(other, severity)| mistake.yields_to(other) && *severity >= finding.severity)
+        })
     }
 
     /// Whether a finding is an old one that moved. Every client of the finding must have had the same mistake before.

@@ -5,7 +5,11 @@ use std::{collections::HashMap, hash::BuildHasher, sync::Arc};
 use foldhash::quality::FixedState;
 
 use crate::{
-    analysis::{finding::Finding, report::Causes, rule::shortfall::Shortfall},
+    analysis::{
+        finding::Finding,
+        report::Causes,
+        rule::{rule, shortfall::Shortfall},
+    },
     base::sort::sorted_unique,
     base::source::Span,
     engine::lint::load::loaded::{ClientId, LoadedFile},
@@ -26,6 +30,12 @@ pub(crate) struct Mistake {
 impl Mistake {
     pub(crate) fn is_about_requirement(&self) -> bool {
         self.demand.is_some()
+    }
+
+    /// Whether `other` was reported instead of this mistake, for the same values.
+    pub(crate) fn yields_to(&self, other: &Self) -> bool {
+        rule(self.rule).is_some_and(|own| own.yields_to.contains(&other.rule))
+            && self.settings.iter().all(|setting| other.settings.contains(setting))
     }
 
     /// Whether the mistake is only about keys that are not set. Such a mistake cannot have been copied from
