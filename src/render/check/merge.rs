@@ -8,7 +8,10 @@ use crate::{
     analysis::{
         finding::{Finding, Outcome},
         report::{Report, ReportedFile},
-        rule::shortfall::{Shortfall, UnmetRequirement},
+        rule::{
+            intended_key,
+            shortfall::{Shortfall, UnmetRequirement},
+        },
     },
     base::{
         sort::{group_by_key, sorted_unique},
@@ -190,7 +193,10 @@ impl Mistake<'_> {
             // A finding about a failure is merged only if it applies to exactly the same releases.
             let has_same_releases = rule.clients == finding.clients
                 || rule.outcome == Outcome::WeakerGuarantee && rule.clients.overlaps(finding.clients);
-            (has_same_fix || reports_effect) && has_same_releases
+            let misspells_key = rule.span == finding.span
+                && !facts.is_set
+                && facts.key.is_some_and(|key| intended_key(rule).as_deref() == Some(key.name()));
+            (has_same_fix || reports_effect || misspells_key) && has_same_releases
         })
     }
 

@@ -272,3 +272,18 @@ fn a_mistake_that_another_rule_reported_is_not_new() {
     let after = before.replace("read_committed", "read_uncommitted");
     assert_eq!(edit(SPRING, &before, &after), "guarantee-lost application.properties:3");
 }
+
+#[test]
+fn a_shared_variable_or_a_misspelt_key_is_one_finding() {
+    let setting = "spring.kafka.consumer.isolation-level=${app.level}\n";
+    let base = format!("app.level=read_committed\n{CONSUMER}{setting}");
+    let before = [CLIENT, (SPRING, &base), ("src/main/resources/application-prod.properties", setting)];
+    let weak = base.replace("read_committed", "read_uncommitted");
+    assert_eq!(outcome(&before, &[(SPRING, &weak)]), "guarantee-lost application.properties:1");
+
+    let (path, text) =
+        ("consumer.properties", "group.id=a\nenable.auto.commit=false\nisolation.level=read_committed\n");
+    let project = staged(&[CLIENT, (path, text)], &[(path, &text.replace("n.level", "n-level"))]);
+    let out = project.run_line(&format!("{HOOK} --format concise")).out;
+    assert!(out.lines().count() == 1 && out.contains("(also key-in-other-style)"), "{out}");
+}

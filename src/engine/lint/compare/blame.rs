@@ -78,7 +78,7 @@ pub(super) fn report_changes<'a>(
         }
         all.extend(losses.into_iter().filter_map(|loss| {
             let consequence = loss.consequence(report)?;
-            Some(((consequence, loss.cause(consequence)), loss))
+            Some(((consequence, loss.cause(consequence, report)), loss))
         }));
     }
     for ((consequence, _), mut losses) in group_by_key(all) {
@@ -148,12 +148,21 @@ impl<'a> Loss<'a> {
         setting.or_else(|| Some(place(&client.further_weak_lines(guarantee).first()?.at)))
     }
 
-    fn cause(&self, consequence: Consequence) -> Cause<'a> {
+    /// Returns the changed variable or constant that an unchanged setting reads, unless a rule reports that setting.
+    fn changed_supplier(&self, report: &LossReport<'_>) -> Option<(&'a str, Span)> {
+        let (CellChange { client, lines, .. }, cell) = (&self.change, self.cell()?);
+        let setting = self.change.current_line(cell)?;
+        let via = setting.via.as_ref().filter(|via| lines.is_new(via) && !lines.is_new(&setting.at))?;
+        report.place_of_mistake(&client.now, cell.answer.key).is_none().then(|| (via.source.name(), via.span))
+    }
+
+    fn cause(&self, consequence: Consequence, report: &LossReport<'_>) -> Cause<'a> {
         let path = &self.change.client.now.path;
         if consequence != Consequence::Blocks {
             return Cause::Reason(path, String::new());
         }
-        if let Some((path, span)) = self.line().filter(|(_, span)| !span.is_empty()) {
+        let line = self.changed_supplier(report).or_else(|| self.line());
+        if let Some((path, span)) = line.filter(|(_, span)| !span.is_empty()) {
             return Cause::Line(path, span);
         }
         match self.change.removed_line() {
@@ -166,10 +175,7 @@ impl<'a> Loss<'a> {
     fn place(&self, report: &mut LossReport<'_>) -> Option<(FileId, Option<Span>)> {
         let CellChange { client: ChangedClient { now, .. }, lines, .. } = self.change;
         let plain = self.cell().and_then(|cell| report.place_of_mistake(now, cell.answer.key));
-        let setting = self.cell().and_then(|cell| self.change.current_line(cell));
-        let unchanged = setting.filter(|line| plain.is_none() && !lines.is_new(&line.at));
-        let supplier = unchanged.and_then(|line| line.via.as_ref()).filter(|via| lines.is_new(via));
-        for (path, span) in supplier.map(|via| (via.source.name(), via.span)).into_iter().chain(self.line()) {
+        for (path, span) in self.changed_supplier(report).into_iter().chain(self.line()) {
             if let Some(file) = report.file(path) {
                 return Some((
                     file,
