@@ -162,8 +162,9 @@ fn client_prefixes<'c>(config: &'c HoconConfig<'_>) -> impl Iterator<Item = &'c 
         job_role(prefix).is_some()
             && sections.iter().any(|(other, _)| *other != prefix && other.starts_with(prefix))
     };
-    let prefixes: Vec<_> =
-        sections.iter().map(|(prefix, _)| *prefix).filter(|prefix| !is_outer(prefix)).collect();
+    let decides = |keys: &[&str]| keys.iter().any(|key| DeliveryUse::Guarantee.includes(key));
+    let clients = sections.iter().filter(|(prefix, keys)| !is_outer(prefix) || decides(keys));
+    let prefixes: Vec<_> = clients.map(|(prefix, _)| *prefix).collect();
     prefixes.into_iter()
 }
 
@@ -201,7 +202,8 @@ fn read_client<'a>(config: &HoconConfig<'_>, prefix: &str, expanded: &ExpandedHo
     let client_key = |name| resolve_key(prefix, name).map_or(name, |key| key.name());
     let ancestors = config.ancestors(prefix);
     let mut names = [prefix].into_iter().chain(ancestors.iter().copied());
-    let reader = names.find_map(role_in_path).filter(|_| is_passed_whole).or(job_role(prefix));
+    let reader = names.find_map(role_in_path).filter(|_| is_passed_whole);
+    let reader = reader.or(job_role(prefix).map(|side| role_in_path(prefix).unwrap_or(side)));
     let reader = reader.unwrap_or_else(|| {
         let keys: Vec<&str> = config.children(prefix).map(|(key, _)| client_key(key)).collect();
         infer_role(prefix, &keys)

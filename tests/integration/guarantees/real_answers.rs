@@ -344,3 +344,13 @@ fn an_accepted_no_also_accepts_an_unknown() {
     project.write("old.json", baseline.replace("requirement-not-proved", "requirement-not-met"));
     assert_eq!(check("--baseline old.json"), 0);
 }
+
+#[test]
+fn a_section_of_a_job_keeps_its_own_weak_value() {
+    let weak = "bootstrap.servers=\"k:1\"\nacks=1\n";
+    let nested = format!("sink.kafka {{\n{weak}dlq {{\n{}}}\n}}\n", weak.replace("=1", "=all"));
+    for job in [nested, format!("source.producer {{\n{weak}}}\n")] {
+        let run = Project::repository(&[("job.conf", &job)]).run_line("--require acks-all --format concise");
+        assert!(run.status == 1 && run.out.contains("job.conf:3"), "{job}{}", run.out);
+    }
+}
