@@ -6,13 +6,15 @@ use std::{
     sync::Arc,
 };
 
+use foldhash::HashMap;
+
 use super::{
     build_files::BuildFiles,
     dependency::Dependency,
     gradle_dependencies,
     jvm_modules::{JvmModules, modules_named},
     maven_project::{MavenProject, modules_with},
-    modules::build_root,
+    modules::search_root,
     names::{MAIN_SOURCES, POM},
 };
 use crate::{base::source::file_name, input::assembly::Files};
@@ -130,7 +132,7 @@ fn declared_in_pom(module: &Path, files: &Files) -> (Vec<Dependency>, bool) {
     )
 }
 
-/// Returns the modules of the same build that run the code of `library`: those that are packaged as an application,
+/// Returns the modules of the project that run the code of `library`: those that are packaged as an application,
 /// or that no other module includes.
 pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
     const PACKAGERS: [&str; 6] = [
@@ -141,19 +143,27 @@ pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
         "quarkus-maven-plugin",
         "spring-boot-maven-plugin",
     ];
-    let Some(root) = build_root(library, files).filter(|root| *root != library) else { return Vec::new() };
-    let includes = |user: &Path, other: &Path| {
-        Dependencies::transitive(user, files).modules.iter().any(|own| own == other)
-    };
-    let mut users = JvmModules::below(root, files).0.clone();
-    users.retain(|user| {
-        user == library
-            || includes(user, library) && files.file_system().is_directory(&user.join(MAIN_SOURCES))
+    struct UsersByLibrary(HashMap<PathBuf, Vec<PathBuf>>);
+    let is_packaged = |module: &Path| BuildFiles::of(module, files).has_plugin(&PACKAGERS);
+    let root = search_root(library, files);
+    if root == library {
+        return Vec::new();
+    }
+    let index = files.cached(root, || {
+        let mut users = HashMap::<_, Vec<_>>::default();
+        for user in &JvmModules::below(root, files).0 {
+            if is_packaged(user) || files.file_system().is_directory(&user.join(MAIN_SOURCES)) {
+                for used in Dependencies::transitive(user, files).modules.iter().filter(|used| *used != user)
+                {
+                    users.entry(used.clone()).or_default().push(user.clone());
+                }
+            }
+        }
+        UsersByLibrary(users)
     });
-    let is_application = |user: &&PathBuf| {
-        BuildFiles::of(user, files).has_plugin(&PACKAGERS) || users.iter().all(|other| !includes(other, user))
-    };
-    users.iter().filter(|_| users.len() > 1).filter(is_application).cloned().collect()
+    let Some(users) = index.0.get(library) else { return Vec::new() };
+    let all = users.iter().cloned().chain([library.to_owned()]);
+    all.filter(|module| is_packaged(module) || !index.0.contains_key(module)).collect()
 }
 
 /// Returns the project's modules that are surely on a module's class path. An indirect one may be optional or excluded.

@@ -77,6 +77,7 @@ fn a_library_runs_on_the_release_of_its_application() {
             ("orders/src/main/java/B.java", "class B {}"),
         ];
         assert_eq!(cells(&files, "idempotent"), expected);
+        assert_eq!(cells(&files[1..], "idempotent"), expected, "without an aggregator");
     }
 }
 
