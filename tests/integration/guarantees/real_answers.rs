@@ -205,7 +205,7 @@ fn smallrye_may_acknowledge_in_another_stage() {
 #[test]
 fn a_choice_at_run_time_is_no_no() {
     let sink = "import org.apache.flink.streaming.connectors.kafka.FlinkKafkaProducer;\nclass A { Object a() { var p = new java.util.Properties();\n\
-        p.put(\"bootstrap.servers\", \"k:1\"); return new FlinkKafkaProducer<>(\"a\", schema, p, Options.semantic()); } }";
+        p.put(\"bootstrap.servers\", \"k:1\"); return new FlinkKafkaProducer<>(\"partitions\", schema, p, Options.semantic()); } }";
     assert_eq!(cells(&[("A.java", sink)], "transactional"), "unknown");
     let connector = "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaConnector\nmetadata:\n  name: a\n  labels:\n    strimzi.io/cluster: ${WORKER}\n\
         spec:\n  class: io.debezium.connector.postgresql.PostgresConnector\n  config:\n    topic.prefix: a\n";

@@ -160,6 +160,7 @@ fn guarantee_call(code: &CodeClient) -> Option<&MethodCall> {
 /// Whether a legacy sink's constructor gets its semantic at run time. A fourth argument may be a partitioner instead.
 fn has_unknown_semantic(call: &MethodCall) -> bool {
     let text = call.location.source.text(call.location.span);
+    let text = text.splitn(4, ',').last().unwrap_or_default();
     let has_semantic = call.arguments.len() > 4
         || call.arguments.len() == 4
             && !["artition", "Optional", "null"].iter().any(|word| text.contains(word));
