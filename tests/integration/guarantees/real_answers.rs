@@ -355,3 +355,38 @@ fn a_section_of_a_job_keeps_its_own_weak_value() {
         assert!(run.status == 1 && run.out.contains("job.conf:3"), "{job}{}", run.out);
     }
 }
+
+#[test]
+fn only_a_scanned_factory_of_a_library_replaces_spring_boots() {
+    let spring = "org.springframework.kafka:spring-kafka:3.3.10";
+    let (library, application) =
+        (pom("shop:bus:1", "", &dependencies(&[spring])), boot("3.5.6", &[spring, "shop:bus:1"]));
+    let factories = ["Producer", "Consumer"].map(|role| {
+        format!("@Bean {role}Factory<String, String> own{role}() {{ return new DefaultKafka{role}Factory<>(java.util.Map.of(\"bootstrap.servers\", \"k:1\")); }}\n")
+    });
+    let beans = format!(
+        "package bus;\nimport org.springframework.kafka.core.*;\n@Configuration class Beans {{\n{}}}",
+        factories.concat()
+    );
+    for (annotation, member, expected) in [
+        ("@ComponentScan(\"bus\")", "", 0),
+        ("@ComponentScan(\"bus\")", "@KafkaListener(topics = \"a\") void on(String a) {}", 1),
+        ("@ComponentScan(\"shop\") @EntityScan(\"bus\")", "", 2),
+        ("// @ComponentScan(\"bus\")", "", 2),
+    ] {
+        let main = format!(
+            "package shop;\nimport org.springframework.kafka.annotation.*;\n{annotation}\n@SpringBootApplication class Main {{ {member} }}"
+        );
+        let project = Project::repository(&[
+            ("pom.xml", "<project/>"),
+            ("bus/pom.xml", &library),
+            ("bus/src/main/java/bus/Beans.java", &beans),
+            ("orders/pom.xml", &application),
+            ("orders/src/main/java/shop/Main.java", &main),
+            (&format!("orders/{SETTINGS}"), &format!("{STRONG}spring.kafka.consumer.group-id=a\n")),
+        ]);
+        let report = project.json("guarantees");
+        let rows = report["clients"].as_array().unwrap().iter();
+        assert_eq!(rows.filter(|row| row["service"] == "orders").count(), expected, "{main}");
+    }
+}

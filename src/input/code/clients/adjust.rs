@@ -156,11 +156,9 @@ fn adjust_spring_client(
         client
             .layers
             .extend(usage.updated.contains(&role).then(|| ClientLayer::open("other code changes a factory")));
-        client.replaced_by = usage
-            .wiring
-            .library_factory
-            .clone()
-            .filter(|_| role == Role::Producer && !usage.updated.contains(&role));
+        let is_adjusted =
+            usage.updated.contains(&role) || role == Role::Consumer && usage.listeners.are_unread;
+        client.replaced_by = usage.wiring.library_factories.get(&role).filter(|_| !is_adjusted).cloned();
         let is_contested = usage.wiring.contested.contains(&role);
         client
             .layers

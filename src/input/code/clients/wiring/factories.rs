@@ -51,8 +51,8 @@ pub(in super::super) struct Wiring {
     pub replaced: Vec<Role>,
     /// The roles for which it is unknown whose factory is used.
     pub contested: Vec<Role>,
-    /// The file of a library whose bean replaces Spring Boot's producer factory.
-    pub library_factory: Option<Source>,
+    /// For each role, the file of a library whose bean replaces Spring Boot's factory.
+    pub library_factories: BTreeMap<Role, Source>,
     /// The roles for which no bean can take the place of Spring Boot's factory.
     pub unrivalled: Vec<ClientKind>,
     /// The annotation of the main class, if the module is an application.
@@ -223,7 +223,8 @@ impl Wiring {
                 || index.has_any(&["ConcurrentKafkaListenerContainerFactoryConfigurer", "Transactional"]));
         if surroundings.dependency_has(PRODUCER_FACTORIES[1]) {
             self.contested.push(Role::Producer);
-            self.library_factory = scanned_factory(index, &PRODUCER_FACTORIES);
+            let scanned = scanned_factory(index, &PRODUCER_FACTORIES);
+            self.library_factories.extend(scanned.map(|file| (Role::Producer, file)));
             let sends = index.has_any(&TEMPLATES) || surroundings.dependency_has(TEMPLATES[0]);
             return (sends && !cx.constructs(Role::Producer)).then_some(true);
         }
@@ -294,6 +295,10 @@ impl Wiring {
             self.contested.push(Role::Consumer);
             // The application keeps a row beside the library's, or a requirement on it alone would pass.
             let listens = !cx.selected.is_empty() || cx.surroundings.dependency_has("@KafkaListener");
+            // For a listener, Spring Boot may build a consumer from its properties despite another factory.
+            if !listens && let Some(file) = scanned_factory(cx.index, &CONSUMER_FACTORIES) {
+                self.library_factories.insert(Role::Consumer, file);
+            }
             let uses_library = listens && !cx.constructs(Role::Consumer);
             return (uses_library || uses_boot_container == Some(true)).then_some(true);
         }

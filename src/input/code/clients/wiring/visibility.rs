@@ -14,6 +14,7 @@ use crate::{
     input::code::{
         build::ModuleListing, ir::simple_name, keys::is_delivery_key, module::Module, source_file::SourceFile,
     },
+    input::evidence::without_comments,
     input::layout::runtime_modules,
     input::layout::{Dependencies, Dependency, source_root},
     kafka::Role,
@@ -214,10 +215,12 @@ pub(super) fn scanned_factory(index: &BeanIndex<'_>, classes: &[&str]) -> Option
         .unit()
         .filter(|_| !main.source.contains_any(&["excludeFilters"]))?
         .package;
-    let is_custom = main.source.contains_any(&["scanBasePackage", "ComponentScan"]);
+    let text = without_comments(main.source.file_name(), main.source.bytes());
+    let scans = ["scanBasePackage", "ComponentScan("].into_iter().flat_map(|start| text.split(start).skip(1));
+    let scans: String = scans.filter_map(|rest| rest.split_inclusive(')').next()).collect();
     let is_scanned = |package: &str| {
         package.match_indices('.').map(|(dot, _)| &package[..dot]).chain([package]).any(|above| {
-            if is_custom { main.source.contains_any(&[&format!("\"{above}\"")]) } else { *above == **own }
+            if scans.is_empty() { *above == **own } else { scans.contains(&format!("\"{above}\"")) }
         })
     };
     // Any other annotation may be a condition.
