@@ -28,14 +28,12 @@ impl BuildFiles {
             // Some builds name each script after its project, with `buildFileName`.
             let own_names =
                 ["gradle", "gradle.kts"].map(|extension| format!("{}.{extension}", file_name(directory)));
-            let mut names = GRADLE_SCRIPTS.into_iter().chain(own_names.iter().map(String::as_str));
-            let (gradle_path, script) = names
-                .find_map(|name| Some((directory.join(name), read_text(directory, name, files)?)))
-                .unzip();
+            let names = GRADLE_SCRIPTS.into_iter().chain(own_names.iter().map(String::as_str));
+            let gradle_path = names.map(|name| directory.join(name)).find(|path| files.scan(path).is_ok());
             Self {
                 has_invalid_pom: matches!(pom, Some(None)),
                 pom: pom.flatten().map(Arc::new),
-                gradle: script.map(|text| GradleScript::parse(&text).into()).unwrap_or_default(),
+                gradle: gradle_path.as_ref().map(|path| GradleScript::of(path, files)).unwrap_or_default(),
                 gradle_path,
             }
         })

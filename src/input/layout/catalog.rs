@@ -1,9 +1,11 @@
 //! Parses a Gradle version catalogue, such as `gradle/libs.versions.toml`.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, path::Path, sync::Arc};
 
 use serde::Deserialize;
 use toml::{Spanned, Value};
+
+use crate::input::assembly::Files;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -25,9 +27,10 @@ pub(crate) struct CatalogLibrary<'a> {
 }
 
 impl Catalog {
-    /// Parses a catalogue. An invalid one is empty.
-    pub(crate) fn parse(text: &str) -> Self {
-        toml::from_str(text).unwrap_or_default()
+    /// Returns the catalogue in a file. A missing or invalid one is empty.
+    pub(crate) fn of(path: &Path, files: &Files) -> Arc<Self> {
+        let parse = || toml::from_str(&String::from_utf8_lossy(files.scan(path).ok()?.bytes())).ok();
+        files.cached(path, || parse().unwrap_or_default())
     }
 
     /// Converts a key such as `kafka-clients` to the spelling of scripts, `kafka.clients`.

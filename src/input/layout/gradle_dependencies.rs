@@ -7,16 +7,8 @@ use std::{
 
 use foldhash::{HashMap, HashSet};
 
-use super::{
-    build_files::{BuildFiles, read_text},
-    catalog::Catalog,
-    dependency::Dependency,
-    gradle_script::GradleScript,
-};
-use crate::{
-    base::source::{Source, normalize_path},
-    input::assembly::Files,
-};
+use super::{build_files::BuildFiles, catalog::Catalog, dependency::Dependency, gradle_script::GradleScript};
+use crate::{base::source::normalize_path, input::assembly::Files};
 
 /// The directories of a build that hold its convention plugins.
 const PLUGIN_DIRECTORIES: [&str; 4] = [
@@ -106,9 +98,8 @@ impl<'a> GradleProject<'a> {
                 self.missing.extend(is_own.then(|| Dependency::Unresolved(name.clone())));
                 continue;
             };
-            let parse = |source: Source| GradleScript::parse(&String::from_utf8_lossy(source.bytes()));
             let is_conditional = applied.is_conditional || script.conditional.contains(name);
-            let script = files.cached(&path, || files.scan(&path).map(parse).unwrap_or_default());
+            let script = GradleScript::of(&path, files);
             self.add(AppliedScript { path, script, is_own, is_conditional });
         }
         self.scripts.push(applied);
@@ -160,8 +151,7 @@ struct Aliases(HashMap<String, Vec<Dependency>>);
 impl Aliases {
     fn of(directory: &Path, files: &Files) -> Arc<Self> {
         files.cached(directory, || {
-            let catalog =
-                Catalog::parse(&read_text(directory, "gradle/libs.versions.toml", files).unwrap_or_default());
+            let catalog = Catalog::of(&directory.join("gradle/libs.versions.toml"), files);
             let mut aliases = HashMap::<_, Vec<_>>::default();
             for library in catalog.libraries() {
                 let dependency = Dependency::Library { group: library.group, artifact: library.artifact };

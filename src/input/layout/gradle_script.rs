@@ -1,12 +1,13 @@
 //! Reads the dependencies and plugins that a Gradle build script declares, and the projects that get them.
 
-use std::path::Path;
+use std::{path::Path, sync::Arc};
 
 use super::{
     dependency::Dependency,
     script::{Comments, Script, ScriptLiteral},
     statements::{GradleStatement, Statements},
 };
+use crate::input::assembly::Files;
 
 /// The words that mark a statement which names a source set of tests, as in
 /// `testClassesDirs = sourceSets.e2e.output.classesDirs`.
@@ -14,8 +15,12 @@ pub(super) const TEST_TASK_WORDS: [&str; 4] =
     ["testClassesDir", "testClassesDirs", "setTestClassesDirs", "JvmTestSuite"];
 
 /// The declarations of one `build.gradle` or `build.gradle.kts`.
-#[derive(Default)]
+#[derive(Debug, Default)]
 pub(crate) struct GradleScript {
+    pub(crate) text: Arc<Script>,
+    pub(crate) statements: Statements,
+    /// The scope of each statement, or `None` if it configures the build itself.
+    scopes: Vec<Option<StatementScope>>,
     pub(crate) dependencies: Vec<(Projects, Dependency)>,
     /// The coordinates that are assigned to a variable or a map key, with its name.
     pub(crate) variables: Vec<(String, Dependency)>,
@@ -30,6 +35,16 @@ pub(crate) struct GradleScript {
     pub(super) expands_files: bool,
     /// The names in the statements that give tests to a `Test` task or declare a test suite.
     pub(super) test_source_sets: Vec<(Projects, String)>,
+}
+
+/// The projects and the code that a statement applies to.
+#[derive(Clone, Debug)]
+pub(crate) struct StatementScope {
+    projects: Projects,
+    pub(crate) is_conditional: bool,
+    pub(crate) is_for_tests: bool,
+    /// The default directories of the projects that it adds as dependencies.
+    pub(crate) project_paths: Vec<String>,
 }
 
 /// The projects that a statement configures.
@@ -61,15 +76,37 @@ struct Call<'a> {
 }
 
 impl GradleScript {
+    /// Returns the script in a file. One that cannot be read is empty.
+    pub(crate) fn of(path: &Path, files: &Files) -> Arc<Self> {
+        files.cached(path, || {
+            files
+                .scan(path)
+                .map(|file| Self::parse(&String::from_utf8_lossy(file.bytes())))
+                .unwrap_or_default()
+        })
+    }
+
+    /// Returns the statements that configure `module`. `is_own` is true if the top level does.
+    pub(crate) fn statements_for(
+        &self,
+        module: &Path,
+        is_own: bool,
+    ) -> impl Iterator<Item = (GradleStatement<'_>, &StatementScope)> {
+        self.statements.iter().zip(&self.scopes).filter_map(move |(statement, scope)| {
+            Some((statement, scope.as_ref().filter(|scope| scope.projects.include(module, is_own))?))
+        })
+    }
+
     pub(crate) fn parse(text: &str) -> Self {
         let script = Script::new(text, Comments::Slashes);
         let (statements, literals) = (Statements::new(script.masked_text()), script.literals());
         let mut found = Self::default();
         for statement in statements.iter() {
             let call = Call::new(statement, &literals);
-            let target = configured_projects(statement, script.text())
-                .filter(|_| !statement.is_inside(&["dependencyManagement", "constraints"]));
-            let Some((projects, is_conditional)) = target else { continue };
+            let scope = call.scope(script.text());
+            found.scopes.push(scope.clone());
+            let scope = scope.filter(|_| !statement.is_inside(&["dependencyManagement", "constraints"]));
+            let Some(StatementScope { projects, is_conditional, is_for_tests, .. }) = scope else { continue };
             if is_conditional && statement.has_word(&["apply"]) {
                 found.conditional.extend(call.literals.iter().map(|literal| literal.text.to_owned()));
             }
@@ -89,14 +126,15 @@ impl GradleScript {
                 found.test_source_sets.extend(names.map(|name| (projects.clone(), name.to_owned())));
             }
             if call.declares_dependencies() {
-                found.dependencies.extend(call.dependencies().into_iter().map(|one| (projects.clone(), one)));
+                let declared = call.dependencies().into_iter().filter(|_| !is_for_tests);
+                found.dependencies.extend(declared.map(|one| (projects.clone(), one)));
             } else {
                 found.variables.extend(call.literals.iter().filter_map(|literal| {
                     Some((call.word_before(literal)?.to_owned(), Dependency::from_coordinates(literal.text)?))
                 }));
             }
         }
-        found
+        Self { text: script.into(), statements, ..found }
     }
 }
 
@@ -108,14 +146,9 @@ fn is_control_flow(statement: GradleStatement<'_>) -> bool {
     matches!(first_word(statement), "if" | "else" | "for" | "when" | "switch" | "try")
 }
 
-/// Whether the name of a configuration or a block is that of tests, such as `testImplementation`.
-pub(crate) fn is_for_tests(name: &str) -> bool {
-    name.starts_with("test") || name.contains("Test")
-}
-
 /// Returns the projects that a statement configures, and whether that depends on a condition. Returns `None` if it
 /// configures the build itself. `text` is the script with its strings.
-pub(crate) fn configured_projects(statement: GradleStatement<'_>, text: &str) -> Option<(Projects, bool)> {
+fn configured_projects(statement: GradleStatement<'_>, text: &str) -> Option<(Projects, bool)> {
     let (mut innermost, mut is_conditional) = (None, false);
     for block in statement.ancestors() {
         // In a resolution rule, the condition only selects the dependency.
@@ -145,9 +178,14 @@ pub(crate) fn project_path(path: &str) -> String {
     path.trim_start_matches(':').replace(':', "/")
 }
 
-/// Returns the last name of a project path such as `:libraries:events`.
-fn last_name(path: &str) -> String {
-    path.rsplit(':').next().unwrap_or(path).to_owned()
+/// Converts a project accessor, as in `projects.common.kafkaClient`, to its default directory.
+fn accessor_path(accessor: &str) -> String {
+    let mut path = String::new();
+    for char in accessor.chars() {
+        path.extend(char.is_uppercase().then_some('-'));
+        path.push(if char == '.' { '/' } else { char.to_ascii_lowercase() });
+    }
+    path
 }
 
 impl<'a> Call<'a> {
@@ -170,6 +208,34 @@ impl<'a> Call<'a> {
             .map(|literal| literal.text)
     }
 
+    fn scope(self, text: &str) -> Option<StatementScope> {
+        let (projects, is_conditional) = configured_projects(self.statement, text)?;
+        let project_paths = if self.declares_dependencies() { self.project_paths() } else { Vec::new() };
+        Some(StatementScope { projects, is_conditional, is_for_tests: self.is_for_tests(), project_paths })
+    }
+
+    /// Whether its configuration or a block around it is that of tests, such as `testImplementation`.
+    fn is_for_tests(self) -> bool {
+        let Self { statement, literals } = self;
+        // A configuration may be named by a string, as in `"testImplementation"(…)` and `add("testImplementation", …)`.
+        let is_quoted = statement.head().starts_with('"') || statement.has_word(&["add"]);
+        let own =
+            literals.first().filter(|_| is_quoted).map(|name| name.text).or(statement.dotted_names().next());
+        let blocks = statement
+            .ancestors()
+            .filter(|block| !is_control_flow(*block) && first_word(*block) != "configure");
+        let mut names =
+            own.unwrap_or_default().split('.').take(2).chain(blocks.flat_map(GradleStatement::identifiers));
+        names.any(|name| name.starts_with("test") || name.contains("Test"))
+    }
+
+    fn project_paths(self) -> Vec<String> {
+        let inline =
+            self.literals.iter().filter(|one| matches!(self.word_before(one), Some("project" | "path")));
+        let accessors = self.statement.dotted_names().filter_map(|name| name.strip_prefix("projects."));
+        inline.map(|one| project_path(one.text)).chain(accessors.map(accessor_path)).collect()
+    }
+
     /// Whether the statement is directly in a `dependencies` block, is a call such as `dependencies.add(…)`, or
     /// substitutes a project for a library.
     fn declares_dependencies(self) -> bool {
@@ -180,31 +246,25 @@ impl<'a> Call<'a> {
                 && !matches!(first_word(self.statement), "def" | "val" | "var" | "String")
     }
 
-    /// Returns the dependencies that the statement adds to production code. A platform only manages versions, unless
+    /// Returns the dependencies that the statement adds. A platform only manages versions, unless
     /// it is one of the project's own.
     fn dependencies(self) -> Vec<Dependency> {
         let Self { statement, literals } = self;
-        // A configuration may be named by a string, as in `"testImplementation"(…)` and `add("testImplementation", …)`.
-        let is_quoted = statement.head().starts_with('"') || statement.has_word(&["add"]);
-        let configuration =
-            literals.first().filter(|_| is_quoted).map_or(first_word(statement), |name| name.text);
-        if is_for_tests(configuration)
-            || statement.ancestors().map(first_word).any(is_for_tests)
-            || statement.has_word(&["platform", "enforcedPlatform"])
-                && !statement.has_word(&["project", "projects"])
+        if statement.has_word(&["platform", "enforcedPlatform"])
+            && !statement.has_word(&["project", "projects"])
         {
             return Vec::new();
         }
         let mut found: Vec<_> = literals.iter().filter_map(|literal| self.dependency_in(literal)).collect();
         let names: Vec<_> =
             statement.dotted_names().skip(usize::from(!statement.head().starts_with('"'))).collect();
-        for name in &names {
-            if let Some(path) = name.strip_prefix("projects.") {
-                found.push(Dependency::Project(path.rsplit('.').next().unwrap_or(path).into()));
-            } else if name.starts_with("libs.") && !name.starts_with("libs.versions.") {
-                found.push(Dependency::Unresolved((*name).into()));
-            }
-        }
+        let projects = self.project_paths();
+        found.extend(
+            projects.iter().filter_map(|path| Some(Dependency::Project(path.rsplit('/').next()?.into()))),
+        );
+        let aliases =
+            names.iter().filter(|name| name.starts_with("libs.") && !name.starts_with("libs.versions."));
+        found.extend(aliases.map(|name| Dependency::Unresolved((*name).into())));
         if found.is_empty() && !is_control_flow(statement) {
             let words = names.into_iter().chain(literals.iter().map(|literal| literal.text));
             found.extend(words.map(|word| Dependency::Unresolved(word.into())));
@@ -218,7 +278,7 @@ impl<'a> Call<'a> {
             artifact: artifact.into(),
         };
         match self.word_before(literal).unwrap_or_default() {
-            "project" | "path" => Some(Dependency::Project(last_name(literal.text))),
+            "project" | "path" => None,
             "name" => Some(library(self.argument("group").unwrap_or_default(), literal.text)),
             "kotlin" => Some(library("org.jetbrains.kotlin", literal.text)),
             _ => Dependency::from_coordinates(literal.text),
@@ -247,7 +307,7 @@ mod tests {
             ("api group: 'a', name: 'b', version: v", "a:b"),
             ("api(project(\":libraries:events\"))", ":events"),
             ("api project(path: ':events', configuration: 'shadow')", ":events"),
-            ("api(projects.libraries.orderEvents)", ":orderEvents"),
+            ("api(projects.libraries.orderEvents)", ":order-events"),
             ("implementation(libs.spring.kafka)", "?libs.spring.kafka"),
             ("implementation deps.kafka", "?deps.kafka"),
             ("implementation(kotlin(\"reflect\"))", "org.jetbrains.kotlin:reflect"),

@@ -41,7 +41,7 @@ pub(crate) use file_type::{
     FileType, STDIN, can_configure_client, has_dedicated_reader, is_candidate, is_properties, is_source_code,
 };
 pub(crate) use gradle_dependencies::GradleProject;
-pub(crate) use gradle_script::{configured_projects, is_for_tests, project_path};
+pub(crate) use gradle_script::{GradleScript, project_path};
 pub(crate) use jvm_modules::JvmModules;
 pub(crate) use maven_project::{ExpandedPomValue, MavenProject};
 pub(crate) use modules::{
@@ -56,6 +56,6 @@ pub(crate) use pom::{ElementText, Parent, Pom, PomDependency};
 pub(crate) use script::{Comments, Script, ScriptLiteral};
 pub(crate) use skipped::{SkipReason, is_copy, is_hidden, skip_reason};
 pub(crate) use source_set::{SourceSet, split_words};
-pub(crate) use statements::{GradleStatement, Statements};
+pub(crate) use statements::GradleStatement;
 pub(crate) use test_paths::{is_test_code, is_test_path};
 pub(crate) use walk::{Walk, directories, subdirectories};

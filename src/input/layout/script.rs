@@ -10,7 +10,7 @@ use foldhash::HashMap;
 
 /// A build script whose comments are replaced with spaces, so that byte offsets and line numbers are
 /// preserved.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct Script {
     text: String,
     /// The span of each literal, and the length of its opening quotes.

@@ -6,7 +6,7 @@ use std::ops::Range;
 const MAX_DEPTH: usize = 32;
 
 /// The statements of a script, ordered by start offset.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct Statements {
     /// The script without comments, and with its literals masked.
     code: String,

@@ -13,14 +13,14 @@ use crate::{
 /// Returns a catalogue's libraries, bundles and plugins with their accessors, such as `libs.kafka.clients`.
 /// `is_overridden` tests whether a script also sets a named version.
 pub(super) fn read(
+    catalog: &Catalog,
     path: &Path,
     text: &str,
     is_overridden: impl Fn(&str) -> bool,
 ) -> Vec<(String, Coordinates)> {
-    let catalog = Catalog::parse(text);
     let prefix = file_name(path).split('.').next().unwrap_or_default();
     let entry = |(group, artifact): (String, String), value: &Spanned<Value>| {
-        let version = version_of(&catalog, value);
+        let version = version_of(catalog, value);
         let evidence =
             Coordinates::kind(&group, &artifact).zip(version.as_ref()).map(|(kind, (version, at, name))| {
                 let label = if artifact.is_empty() { &group } else { &artifact };
@@ -50,8 +50,7 @@ pub(super) fn read(
 
 /// Returns the line, accessor and value of each version in a catalogue. For example, the accessor of
 /// `spring-boot` is `libs.versions.spring.boot`.
-pub(super) fn versions(text: &str) -> Vec<(usize, String, String)> {
-    let catalog = Catalog::parse(text);
+pub(super) fn versions(catalog: &Catalog, text: &str) -> Vec<(usize, String, String)> {
     let versions = catalog.versions.iter().filter_map(|(name, version)| {
         let name = format!("libs.versions.{}", Catalog::accessor(name));
         Some((line_of(text, version.span().start), name, short_notation(version.get_ref())?))

@@ -2,10 +2,10 @@
 
 use std::path::PathBuf;
 
-use super::sources::{GradleScript, GradleSources};
+use super::sources::{GradleSources, VisibleScript};
 use crate::{
     input::assembly::Files,
-    input::layout::{GradleProject, GradleStatement, configured_projects, is_for_tests, project_path},
+    input::layout::{GradleProject, GradleStatement},
     workspace::build_files::{
         coordinates::Coordinates,
         evidence::{ArtifactKind, Evidence},
@@ -86,7 +86,7 @@ impl Declarations {
     pub(super) fn of(sources: &GradleSources, files: &Files) -> Self {
         let mut collector = GradleCollector { sources, found: Self::default() };
         // Any project may apply the classes in `buildSrc`.
-        let is_class = |script: &&GradleScript| {
+        let is_class = |script: &&VisibleScript| {
             script.owner.starts_with(&sources.root) && !sources.file_name(script).contains(".gradle")
         };
         for class in sources.scripts.iter().rev().filter(is_class) {
@@ -113,25 +113,19 @@ struct GradleCollector<'a> {
 
 impl GradleCollector<'_> {
     /// Collects the declarations of a script. `is_own` is true if its top level configures this project.
-    fn visit(&mut self, script: &GradleScript, is_own: bool, is_certain: bool) {
-        for statement in script.statements.iter() {
-            let target = configured_projects(statement, self.sources.script(script).text());
-            let Some((_, is_conditional)) =
-                target.filter(|(all, _)| all.include(&self.sources.directory, is_own))
-            else {
-                continue;
-            };
-            let is_runtime = !statement.ancestors().flat_map(GradleStatement::identifiers).any(is_for_tests)
-                && !statement.identifiers().take_while(|word| *word != "libs").take(2).any(is_for_tests);
-            let is_certain = is_certain && !is_conditional;
-            self.add_statement(script, statement, GradleScope { is_runtime, is_certain, is_local: true });
+    fn visit(&mut self, script: &VisibleScript, is_own: bool, is_certain: bool) {
+        for (statement, own) in script.model.statements_for(&self.sources.directory, is_own) {
+            let is_certain = is_certain && !own.is_conditional;
+            let scope = GradleScope { is_runtime: !own.is_for_tests, is_certain, is_local: true };
+            self.add_statement(script, statement, &own.project_paths, scope);
         }
     }
 
     fn add_statement(
         &mut self,
-        script: &GradleScript,
+        script: &VisibleScript,
         statement: GradleStatement<'_>,
+        project_paths: &[String],
         mut scope: GradleScope,
     ) {
         let first = statement.identifiers().next().unwrap_or_default();
@@ -178,21 +172,16 @@ impl GradleCollector<'_> {
         for coordinates in self.sources.coordinates_in(script, statement) {
             self.add_coordinates(script, statement, coordinates, declaration.clone());
         }
-        if statement.is_inside(&["dependencies"])
-            && statement.has_word(&["project", "projects"])
-            && !self.excludes_clients(script, statement)
-        {
-            let inline =
-                self.sources.literals(script, statement.head_span()).first().map(|path| project_path(path));
-            let accessor =
-                statement.dotted_names().find_map(|name| name.strip_prefix("projects.")).map(accessor_path);
-            self.found.projects.extend(accessor.or(inline).map(|path| (self.sources.root.join(path), scope)));
+        if !project_paths.is_empty() && !self.excludes_clients(script, statement) {
+            self.found
+                .projects
+                .extend(project_paths.iter().map(|path| (self.sources.root.join(path), scope)));
         }
     }
 
     fn add_coordinates(
         &mut self,
-        script: &GradleScript,
+        script: &VisibleScript,
         statement: GradleStatement<'_>,
         coordinates: &Coordinates,
         mut declaration: Declaration,
@@ -303,8 +292,9 @@ impl GradleCollector<'_> {
         let assigned = scripts.iter().find_map(|script| {
             memchr::memmem::find(self.sources.script(script).text().as_bytes(), name.as_bytes())?;
             let literals = self.sources.script(script).literals();
-            let statement =
-                |at| script.statements.innermost_at(at).filter(|one| one.has_word(&["ext", "extra", "set"]));
+            let statement = |at| {
+                script.model.statements.innermost_at(at).filter(|one| one.has_word(&["ext", "extra", "set"]))
+            };
             let key =
                 literals.iter().find(|literal| literal.text == name && statement(literal.start).is_some())?;
             Some(variables.version_after(script.index, key.end, ArtifactKind::Clients, CLIENTS))
@@ -321,7 +311,7 @@ impl GradleCollector<'_> {
     /// (requested.group == "org.apache.kafka") useVersion("3.9.1")`.
     fn add_group_rule(
         &mut self,
-        script: &GradleScript,
+        script: &VisibleScript,
         statement: GradleStatement<'_>,
         mut scope: GradleScope,
     ) {
@@ -358,7 +348,7 @@ impl GradleCollector<'_> {
         });
     }
 
-    fn excludes_clients(&self, script: &GradleScript, dependency: GradleStatement<'_>) -> bool {
+    fn excludes_clients(&self, script: &VisibleScript, dependency: GradleStatement<'_>) -> bool {
         dependency.descendants().any(|inner| {
             let names = || self.sources.literals(script, inner.head_span());
             inner.has_word(&["transitive", "isTransitive"]) && inner.has_word(&["false"])
@@ -367,14 +357,4 @@ impl GradleCollector<'_> {
                     && names().iter().all(|name| [KAFKA_GROUP, CLIENTS, "*"].contains(name))
         })
     }
-}
-
-/// Converts a project accessor, as in `projects.common.kafkaClient`, to its default directory.
-fn accessor_path(accessor: &str) -> String {
-    let mut path = String::new();
-    for char in accessor.chars() {
-        path.extend(char.is_uppercase().then_some('-'));
-        path.push(if char == '.' { '/' } else { char.to_ascii_lowercase() });
-    }
-    path
 }

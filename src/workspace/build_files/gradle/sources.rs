@@ -12,7 +12,7 @@ use java_properties::{LineContent, PropertiesIter};
 use super::catalog;
 use crate::{
     base::source::file_name,
-    input::layout::{Comments, GRADLE_SETTINGS, GradleStatement, PLUGIN_SOURCES, Script, Statements},
+    input::layout::{Catalog, GRADLE_SETTINGS, GradleScript, GradleStatement, PLUGIN_SOURCES, Script},
     workspace::build_files::{
         coordinates::{Coordinates, Scripts},
         files::BuildFileCache,
@@ -27,17 +27,17 @@ pub(super) struct GradleSources {
     pub(super) root: PathBuf,
     pub(super) variables: Scripts,
     /// The scripts in the project's directory, followed by those in its ancestors.
-    pub(super) scripts: Vec<GradleScript>,
+    pub(super) scripts: Vec<VisibleScript>,
     /// The named dependency coordinates defined in version catalogues and variables.
     pub(super) aliases: Vec<Alias>,
 }
 
-pub(super) struct GradleScript {
+pub(super) struct VisibleScript {
     /// The script's index in [`GradleSources::variables`].
     pub(super) index: usize,
     /// The directory of the project that the script belongs to.
     pub(super) owner: PathBuf,
-    pub(super) statements: Arc<Statements>,
+    pub(super) model: Arc<GradleScript>,
     /// The coordinates that are not assigned to a variable, by offset.
     pub(super) coordinates: Vec<(usize, Coordinates)>,
 }
@@ -65,7 +65,7 @@ struct GradleDirectory {
 /// The parts of a script that are the same for every project.
 #[derive(Clone, Debug)]
 struct ParsedScript {
-    statements: Arc<Statements>,
+    model: Arc<GradleScript>,
     /// The offsets of the literals that may be coordinates. A settings file has many others, one for each project.
     candidates: Arc<[usize]>,
 }
@@ -73,16 +73,12 @@ struct ParsedScript {
 impl GradleDirectory {
     fn read(owner: &Path, files: &mut BuildFileCache) -> Self {
         let Self { mut variables, mut aliases, .. } = Self::default();
-        for path in scripts_in(owner, files) {
-            if let Some(text) = files.text(&path) {
-                variables.add(&path, &text, Comments::Slashes);
-            }
-        }
-        let parse = |index: usize| ParsedScript {
-            statements: Statements::new(variables.scripts[index].1.masked_text()).into(),
-            candidates: variables.candidate_offsets(index).into(),
-        };
-        let scripts = (0..variables.scripts.len()).map(parse).collect();
+        let paths = scripts_in(owner, files);
+        let models: Vec<_> = paths.iter().map(|path| GradleScript::of(path, &files.layout)).collect();
+        variables.scripts.extend(paths.into_iter().zip(models.iter().map(|model| Arc::clone(&model.text))));
+        let parse =
+            |(index, model)| ParsedScript { model, candidates: variables.candidate_offsets(index).into() };
+        let scripts = models.into_iter().enumerate().map(parse).collect();
         let mut settings = variables.scripts.clone();
         settings.retain(|(_, script)| script.text().contains("versionCatalogs"));
         let is_overridden =
@@ -96,8 +92,9 @@ impl GradleDirectory {
         }
         for path in catalogs_in(owner, files) {
             let Some(text) = files.text(&path) else { continue };
-            assign(&path, catalog::versions(&text));
-            let entries = catalog::read(&path, &text, is_overridden).into_iter();
+            let parsed = Catalog::of(&path, &files.layout);
+            assign(&path, catalog::versions(&parsed, &text));
+            let entries = catalog::read(&parsed, &path, &text, is_overridden).into_iter();
             aliases.extend(entries.map(|(name, coordinates)| Alias {
                 name,
                 owner: owner.into(),
@@ -132,10 +129,11 @@ impl GradleSources {
             variables.scripts.extend_from_slice(&parsed_directory.variables.scripts);
             aliases.extend_from_slice(&parsed_directory.aliases);
         }
-        let parse = |(index, owner, ParsedScript { statements, candidates }): (usize, PathBuf, _)| {
+        let parse = |(index, owner, ParsedScript { model, candidates }): (usize, PathBuf, _)| {
             let mut coordinates: Vec<_> = variables.coordinates_at(index, &candidates).collect();
             coordinates.retain(|(at, found)| {
-                let name = statements.innermost_at(*at).and_then(|statement| assigned_name(statement, *at));
+                let name =
+                    model.statements.innermost_at(*at).and_then(|statement| assigned_name(statement, *at));
                 let alias = |name: &str| Alias {
                     name: name.into(),
                     owner: owner.clone(),
@@ -144,29 +142,29 @@ impl GradleSources {
                 aliases.extend(name.map(alias));
                 name.is_none()
             });
-            GradleScript { index, owner, statements, coordinates }
+            VisibleScript { index, owner, model, coordinates }
         };
         let scripts = owners.into_iter().map(parse).collect();
         Self { directory: directory.into(), root: root.unwrap_or(top).into(), variables, scripts, aliases }
     }
 
-    pub(super) fn file_name(&self, script: &GradleScript) -> &str {
+    pub(super) fn file_name(&self, script: &VisibleScript) -> &str {
         file_name(&self.variables.scripts[script.index].0)
     }
 
-    pub(super) fn script(&self, script: &GradleScript) -> &Script {
+    pub(super) fn script(&self, script: &VisibleScript) -> &Script {
         &self.variables.scripts[script.index].1
     }
 
     /// Returns the quoted strings in a span of a script.
-    pub(super) fn literals(&self, script: &GradleScript, span: Range<usize>) -> Vec<&str> {
+    pub(super) fn literals(&self, script: &VisibleScript, span: Range<usize>) -> Vec<&str> {
         self.script(script).text()[span].split(['"', '\'']).skip(1).step_by(2).collect()
     }
 
     /// Returns the coordinates in the head of a statement, whether inline or referenced by an alias.
     pub(super) fn coordinates_in<'a>(
         &'a self,
-        script: &'a GradleScript,
+        script: &'a VisibleScript,
         statement: GradleStatement<'_>,
     ) -> Vec<&'a Coordinates> {
         let span = statement.head_span();
