@@ -152,7 +152,7 @@ fn longest_pause_statement(overview: &Overview) -> Statement {
     };
     let part = |input: InputName| match overview.inputs.iter().find(|(name, _)| *name == input) {
         Some((_, known)) => format!("the {} ({})", input.description(), known.value),
-        None => format!("the {} (unknown)", input.description()),
+        None => format!("the {}", input.description()),
     };
     let work = join_and(&[InputName::CommitInterval, InputName::CommitLatency].map(part));
     match overview.survives_at_most.filter(|pause| *pause > Millis::ZERO) {

@@ -68,7 +68,7 @@ impl Violation {
                 let instead = subject
                     .and_then(|word| instead.strip_prefix(word))
                     .map_or(instead.to_owned(), |rest| format!("it{rest}"));
-                finding.message = format!("{} (on {}); on {other}, {instead}", finding.message, affected());
+                finding.message = format!("on {}, {}; on {other}, {instead}", affected(), finding.message);
             }
             DowngradeReason::NewerRelease => {
                 finding.message = format!("{} (unless the build's newer release has it)", finding.message);
