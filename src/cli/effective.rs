@@ -58,7 +58,6 @@ pub(super) fn run(args: &EffectiveArgs, terminal: &mut Terminal) -> Result<Statu
     args.output.redirect(args.reading.named_files(), terminal)?;
     let mut reading = Reading::prepare(&build_scope(&args.reading, (&args.reading).into())?, terminal)?;
     let read = reading.read(terminal);
-    note_releases(read.iter().map(|(task, document)| task.applied.releases_for(document)), terminal);
     let mut configs = Vec::new();
     for (task, document) in &read {
         let Task { input, applied } = &**task;
@@ -104,6 +103,8 @@ pub(super) fn run(args: &EffectiveArgs, terminal: &mut Terminal) -> Result<Statu
     });
     let style = terminal.look;
     format.write(EffectiveReport { clients: resolved, keys }, style, terminal.out())?;
+    terminal.flush()?;
+    note_releases(read.iter().map(|(task, document)| task.applied.releases_for(document)), terminal);
     Ok(if reading.failed { Status::Failed } else { Status::Clean })
 }
 
