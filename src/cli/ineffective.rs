@@ -1,10 +1,11 @@
 //! Warns about valid input that does not do what users of other linters expect.
 
-use std::{ffi::OsString, path::Path};
+use std::{ffi::OsString, fs, path::Path};
 
 use crate::{
     analysis::{report::Report, rule::rule},
     base::{sort::sorted_unique, source::slash_path},
+    input::layout::{PYPROJECT, is_properties},
 };
 
 const REPORT_EXTENSIONS: [&str; 7] = ["csv", "html", "json", "md", "sarif", "svg", "xml"];
@@ -32,11 +33,9 @@ pub(super) fn in_arguments(args: &[OsString]) -> Vec<String> {
         .chain(&words)
         .flat_map(|directory| HIDDEN_CONFIGURATIONS.map(|name| Path::new(directory).join(name)))
         .find(|path| !words.contains(&"--config") && path.is_file());
-    flags
-        .chain(
-            hidden.map(|path| format!("{} is not read; put its settings in ackward.toml", slash_path(&path))),
-        )
-        .collect()
+    let has_table = fs::read_to_string(PYPROJECT).is_ok_and(|text| text.contains("[tool.ackward"));
+    let unread = hidden.map(|path| slash_path(&path)).or(has_table.then(|| "[tool.ackward]".into()));
+    flags.chain(unread.map(|name| format!("{name} is not read; put its settings in ackward.toml"))).collect()
 }
 
 /// Returns a warning for each reported rule that its file tries to suppress with another linter's comment.
@@ -45,7 +44,9 @@ pub(super) fn in_comments(report: &Report) -> Vec<String> {
     let found = reported.into_iter().filter_map(|(file, id)| {
         let source = report.file(file).source();
         let at = [id, "ackward-disable", "ackward-ignore"]
-            .iter()
+            .into_iter()
+            // In source code, a bare noqa is meant for another linter.
+            .chain(is_properties(source.file_name()).then_some("# noqa"))
             .find_map(|word| memchr::memmem::find(source.bytes(), word.as_bytes()))?;
         let line = source.text(source.whole_line(at)).to_lowercase().replace(id, "");
         let is_foreign =

@@ -90,7 +90,7 @@ pub enum Error {
         because: String,
     },
     /// A rule that does not exist.
-    #[error("unknown rule `{}`{}", escaped(.rule), did_you_mean(.near))]
+    #[error("unknown rule `{}`{}", escaped(.rule), suggest_rules(.near))]
     UnknownRule {
         /// The rule id as the user specified it.
         rule: String,
@@ -139,6 +139,10 @@ pub fn describe_io_error(error: &io::Error) -> String {
 /// Formats suggestions as a message suffix such as `; did you mean linger.ms?`. Empty if there are none.
 pub fn did_you_mean(suggestions: &[String]) -> String {
     if suggestions.is_empty() { String::new() } else { format!("; did you mean {}?", suggestions.join(", ")) }
+}
+
+fn suggest_rules(near: &[String]) -> String {
+    if near.is_empty() { "; `ackward rules` lists them".into() } else { did_you_mean(near) }
 }
 
 #[cfg(feature = "system")]

@@ -49,8 +49,8 @@ pub(crate) use modules::{
     source_root,
 };
 pub(crate) use names::{
-    GO_MODULE, GRADLE_SCRIPTS, GRADLE_SETTINGS, MAIN_RESOURCES, MAIN_SOURCES, PLUGIN_SOURCES, POM, SBT_BUILD,
-    is_module_file,
+    GO_MODULE, GRADLE_SCRIPTS, GRADLE_SETTINGS, MAIN_RESOURCES, MAIN_SOURCES, PLUGIN_SOURCES, POM, PYPROJECT,
+    SBT_BUILD, is_module_file,
 };
 pub(crate) use pom::{ElementText, Parent, Pom, PomDependency};
 pub(crate) use script::{Comments, Script, ScriptLiteral};

@@ -9,6 +9,7 @@ fn nothing_is_silently_ignored() {
         ("b/producer.properties", "# noqa: idempotence-silently-off\nacks=1\n"),
         ("c/producer.properties", "# ackward disable=idempotence-silently-off\nacks=1\n"),
         ("d/.ackwardrc", ""),
+        ("e/producer.properties", "# noqa\nacks=1\n"),
         ("d/producer.properties", "# ackward-disable-next-line\nacks=1\n"),
     ]);
     for (command, tip) in [
@@ -18,6 +19,8 @@ fn nothing_is_silently_ignored() {
         ("b", "`ackward: ignore[idempotence-silently-off] REASON`"),
         ("c", "c/producer.properties:1: this suppresses nothing"),
         ("--exclude=idempotence-silently-off", "--ignore idempotence-silently-off"),
+        ("e", "e/producer.properties:1: this suppresses nothing"),
+        ("--ignore acks", "`ackward rules`"),
         ("-f json", "'--format'"),
         ("rule idempotence-silently-off", "`explain`"),
         ("--select ALL", "did you mean all?"),
@@ -29,4 +32,6 @@ fn nothing_is_silently_ignored() {
     }
     assert_eq!(project.run_line("lint b").out, "");
     assert_eq!(project.run_line("effective b -q").completed().err, "");
+    project.write("pyproject.toml", "[tool.ackward]\n");
+    assert!(project.run_line("b").err.contains("[tool.ackward] is not read"));
 }
