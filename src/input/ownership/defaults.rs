@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::{
     owner::Owner,
-    search::{ProjectSearch, preset_accepts_doubt},
+    search::{ProjectSearch, preset_reports_doubt},
 };
 use crate::{
     base::placeholder,
@@ -73,7 +73,7 @@ fn replaces(
     {
         return false;
     }
-    preset_accepts_doubt(source, files)
+    preset_reports_doubt(source, files)
         || source.contains_any(&SETTERS)
         || DeliveryUse::Guarantee.keys().any(|key| Weakening::of(key, &line.value).is_some())
 }

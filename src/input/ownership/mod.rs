@@ -8,4 +8,4 @@ mod search;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use defaults::may_override;
 pub(crate) use owner::{Owner, includes, service_of};
-pub(crate) use search::{ProjectSearch, evidence_in, preset_accepts_doubt};
+pub(crate) use search::{ProjectSearch, evidence_in, preset_reports_doubt};

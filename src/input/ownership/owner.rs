@@ -18,7 +18,7 @@ use crate::{
             Dependencies, MAIN_SOURCES, SBT_BUILD, build_root, deployed_module, has_build_file,
             is_module_file,
         },
-        reader::{linked_variables, modules_named_by, modules_named_in},
+        reader::{linked_variables, modules_named_in_text, modules_named_in_text_or_path},
     },
 };
 
@@ -35,8 +35,8 @@ pub(crate) enum Owner {
     OtherService,
     /// A job or resource whose name matches no module. It may still run one.
     UnknownName,
-    /// Nothing says whose line it is.
-    Nobody,
+    /// The line names no service, and is in no module.
+    Unspecified,
 }
 
 impl Owner {
@@ -55,7 +55,7 @@ impl Owner {
             return Self::Modules(sorted_unique(linked.into_iter().map(|(_, module)| module)));
         }
         if let Some(name) = config_repository_of(path, files).as_ref().and_then(|served| served.owner(path)) {
-            return or(modules_named_by(name, path, files), Self::OtherService);
+            return or(modules_named_in_text(name, path, files), Self::OtherService);
         }
         // The variable's own name says who reads it, but not who gets this value.
         let own_name = source.text(span);
@@ -66,11 +66,11 @@ impl Owner {
         });
         let title = title.collect::<Vec<_>>().join("\n");
         if section.has_literal_image {
-            return or(modules_named_by(&title, path, files), Self::OtherService);
+            return or(modules_named_in_text(&title, path, files), Self::OtherService);
         }
         // A command names its program beside the setting, as in `java -Dacks=1 -jar orders.jar`.
         let command = title.is_empty().then(|| rest_of_line(span, source));
-        let mut named = modules_named_in(command.as_ref().unwrap_or(&title), path, files);
+        let mut named = modules_named_in_text_or_path(command.as_ref().unwrap_or(&title), path, files);
         if let Some(service) = enclosing_service(directory, files) {
             named.retain(|module| module.starts_with(&service) && !path.starts_with(module));
             return or(named, Self::Modules(vec![service]));
@@ -78,7 +78,7 @@ impl Owner {
         named.retain(|module| !path.starts_with(module));
         or(
             named,
-            if title.contains('"') || title.contains("name") { Self::UnknownName } else { Self::Nobody },
+            if title.contains('"') || title.contains("name") { Self::UnknownName } else { Self::Unspecified },
         )
     }
 

@@ -156,7 +156,7 @@ impl ProjectSearch {
 
 /// Whether the preset lets a line in `source` replace a default although its value is not known to be weak. Presets
 /// before 2026.6 do that only for some kinds of file.
-pub(crate) fn preset_accepts_doubt(source: &Source, files: &Files) -> bool {
+pub(crate) fn preset_reports_doubt(source: &Source, files: &Files) -> bool {
     const KINDS: &str = "Dockerfile bash bat cfg conf env gradle hcl ini j2 json jsonnet kts properties ps1 sh tf tfvars toml tpl xml yaml yml";
     let (name, path) = (source.file_name(), files.path(source));
     files.project().inputs(&path).contains(InputKind::EveryOverride)

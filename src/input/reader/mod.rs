@@ -12,7 +12,7 @@ pub(crate) use self::assemblers::{ASSEMBLERS, assemble_in_memory};
 pub(crate) use self::deployment::containers_running;
 pub(crate) use self::deployment::linked_variables;
 pub(crate) use self::deployment::{
-    configured_module, is_compose, may_name_module, modules_named_by, modules_named_in,
+    configured_module, is_compose, may_name_module, modules_named_in_text, modules_named_in_text_or_path,
 };
 use self::encoding::read_properties;
 pub(crate) use self::unsupported::is_read_as_code;

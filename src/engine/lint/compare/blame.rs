@@ -35,7 +35,7 @@ use crate::{
 /// The maximum number of further services that a message names.
 const MAX_SERVICES: usize = 5;
 
-/// How a verdict is reported.
+/// The result of a verdict: a finding, or a notice of this kind.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Consequence {
     Blocks,
@@ -47,7 +47,7 @@ struct Loss<'a> {
     verdict: Verdict<'a>,
 }
 
-/// What the losses of one finding or notice have in common.
+/// The cause that the losses of one finding or notice share.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Cause<'a> {
     Line(&'a str, Span),

@@ -10,7 +10,7 @@ use super::{
     blame::report_changes,
     changed_lines::ChangedLines,
     client_pairs::pair_revisions,
-    guarantee_changes::{ChangedClient, compare, first_rows, moves_to_latest},
+    guarantee_changes::{ChangedClient, compare, moves_to_latest, newly_listed_clients},
     loss_report::LossReport,
     old_files::OldFiles,
     old_findings::find_old,
@@ -86,7 +86,7 @@ pub(crate) fn apply(
     let files: Vec<_> =
         [&old].into_iter().chain(&bases).map(|base| OldFiles::new(base, history.git.top().into())).collect();
     let lines = ChangedLines { bases: &files, lookup: &request.lookup };
-    let first = first_rows(&pairs, [&old.pass.clients, &pass.clients], &lines);
+    let first = newly_listed_clients(&pairs, [&old.pass.clients, &pass.clients], &lines);
     let windows: Vec<_> = pairs
         .iter()
         .filter_map(|pair| UncheckedWindow::between(*pair, [&old.pass.fits, &pass.fits]))

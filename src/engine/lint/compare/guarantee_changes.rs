@@ -172,7 +172,7 @@ pub(crate) fn compare(
 }
 
 /// Returns the rows that are new although the base already had their settings. A weak value can make such a row appear.
-pub(super) fn first_rows(
+pub(super) fn newly_listed_clients(
     pairs: &[[&ListedClient; 2]],
     [before, now]: [&[ListedClient]; 2],
     lines: &ChangedLines<'_>,

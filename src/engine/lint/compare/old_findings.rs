@@ -38,7 +38,7 @@ pub(super) fn find_old(
     findings
         .map(|(finding, matched)| {
             matched.is_some()
-                || was_hidden_by_type(finding, now, &old.pass)
+                || was_hidden_by_quotes(finding, now, &old.pass)
                 || subject(now, finding).is_some_and(|subject| {
                     moved.was_superseded(finding, subject) || moved.take(finding, subject)
                 })
@@ -47,7 +47,7 @@ pub(super) fn find_old(
 }
 
 /// Whether the change only repaired the quotes of a line that kept its client from starting. Its value is then old.
-fn was_hidden_by_type(finding: &Finding, now: &Pass, old: &Pass) -> bool {
+fn was_hidden_by_quotes(finding: &Finding, now: &Pass, old: &Pass) -> bool {
     let line = |finding: &Finding, pass: &Pass| {
         let source = pass.run.report.file(finding.file).source();
         Some(format!("{}:{}", source.name(), source.text(source.whole_line(finding.span?.start)).trim()))

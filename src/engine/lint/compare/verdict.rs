@@ -9,7 +9,7 @@ use crate::{
     kafka::{DeliveryGuarantee, KeyId, key},
 };
 
-/// What a change did to one guarantee of one client.
+/// The effect of a change on one guarantee of one client.
 #[derive(Clone, Copy)]
 pub(super) enum Verdict<'a> {
     /// A start-up error already fails the run.

@@ -7,7 +7,7 @@ use crate::input::{
     client::LayeredClient,
     config_source::APPLICATION_FILES,
     layout::MAIN_RESOURCES,
-    reader::{modules_named_in, project_modules},
+    reader::{modules_named_in_text_or_path, project_modules},
 };
 
 /// Marks the application's files as lost if the project may have them. The written answer then does not ignore them.
@@ -22,7 +22,7 @@ pub(super) fn verify(client: &mut LayeredClient, files: &Files) {
 /// Whether the project may have the code of an application that is only known by its variables or served files.
 fn may_have_module(client: &LayeredClient, path: &Path, files: &Files) -> bool {
     let modules = match &client.served_name {
-        Some(name) => modules_named_in(name, &path.with_file_name(name), files),
+        Some(name) => modules_named_in_text_or_path(name, &path.with_file_name(name), files),
         None => project_modules(path.parent().unwrap_or(path), files),
     };
     let has_resources = |module: &Path| files.file_system().is_directory(&module.join(MAIN_RESOURCES));

@@ -11,7 +11,7 @@ use crate::{
         layout::{MAIN_RESOURCES, deployed_module},
         overlays::charts_around,
         ownership::{Owner, evidence_in},
-        reader::modules_named_in,
+        reader::modules_named_in_text_or_path,
     },
     workspace::project::preset::Edition,
 };
@@ -56,7 +56,7 @@ impl Overridden {
         }
         let weakens_any = |one: &Evidence| {
             matches!(one.subject, Subject::Setting { spelling, weakening: Some(_), .. } if spelling.is_of_framework())
-                && *Owner::of(source, one.span, &one.section, files) == Owner::Nobody
+                && *Owner::of(source, one.span, &one.section, files) == Owner::Unspecified
         };
         if evidence_in(source, files).iter().any(weakens_any) {
             return Self::Any;
@@ -66,7 +66,7 @@ impl Overridden {
         }
         // One values file may configure several services, and share its variables among them.
         let text = if has_only_variables { String::from_utf8_lossy(source.bytes()) } else { "".into() };
-        let mut modules = modules_named_in(&text, &path, files);
+        let mut modules = modules_named_in_text_or_path(&text, &path, files);
         modules.extend(path.parent().and_then(|directory| deployed_module(directory, files)));
         Self::of_modules(modules, file, files)
     }

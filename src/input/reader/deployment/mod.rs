@@ -17,5 +17,5 @@ pub(crate) use project_tree::project_modules;
 pub(super) use workers::Workers;
 pub(crate) use {
     environments::configured_module,
-    modules::{may_name_module, modules_named_by, modules_named_in},
+    modules::{may_name_module, modules_named_in_text, modules_named_in_text_or_path},
 };

@@ -88,13 +88,13 @@ pub(crate) fn may_name_module(text: &str, module: &Path, files: &Files) -> bool 
 
 /// Returns the modules that a text, or the path of its `file`, names by whole words. A `[[service]]` block that
 /// matches the file names its modules too.
-pub(crate) fn modules_named_in(text: &str, file: &Path, files: &Files) -> Vec<PathBuf> {
+pub(crate) fn modules_named_in_text_or_path(text: &str, file: &Path, files: &Files) -> Vec<PathBuf> {
     let path = file.strip_prefix(&ProjectTree::around(parent(file), files).root).unwrap_or(file);
-    modules_named_by(&format!("{text} {}", path.display()), file, files)
+    modules_named_in_text(&format!("{text} {}", path.display()), file, files)
 }
 
-/// Like [`modules_named_in`], but the words of the path do not count.
-pub(crate) fn modules_named_by(text: &str, file: &Path, files: &Files) -> Vec<PathBuf> {
+/// Like [`modules_named_in_text_or_path`], but the words of the path do not count.
+pub(crate) fn modules_named_in_text(text: &str, file: &Path, files: &Files) -> Vec<PathBuf> {
     /// The most words that a module's name is expected to have.
     const MAX_WORDS: usize = 8;
     let tree = ProjectTree::around(parent(file), files);

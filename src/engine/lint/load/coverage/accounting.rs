@@ -35,7 +35,7 @@ use crate::{
         layout::{Dependencies, GRADLE_SCRIPTS, POM, build_root, deployed_module, is_source_code},
         overlays::{charts_around, patches_in},
         ownership::{Owner, includes, service_of},
-        reader::{is_read_as_code, linked_variables, modules_named_in},
+        reader::{is_read_as_code, linked_variables, modules_named_in_text_or_path},
     },
     kafka::Role,
     model::classify::Kind,
@@ -137,7 +137,7 @@ impl<'a> Accounting<'a> {
         for (file, own) in found.clone() {
             for (import, _) in own.iter().filter(|(one, _)| matches!(one.subject, Subject::Import)) {
                 let service = service_of(&cache.path(file.document.source()), cache);
-                *imports.entry(service).or_default() |= import.role.is_some() && accepts_new_doubt(file);
+                *imports.entry(service).or_default() |= import.role.is_some() && reports_new_doubt(file);
             }
         }
         let listed = Listed::new(files, found.map(|(file, _)| file.document.source().name()), cache);
@@ -170,7 +170,7 @@ impl<'a> Accounting<'a> {
             && (*spelling == Spelling::FrameworkVariable
                 || self.listed.uses(file.document.source(), line).is_none())
         {
-            self.unread_setting(evidence, searched, overrides);
+            self.record_override(evidence, searched, overrides);
         }
         match &evidence.subject {
             Subject::Tool(_) | Subject::Override { .. } => UnreadClient,
@@ -179,7 +179,7 @@ impl<'a> Accounting<'a> {
             _ if searched.patches.iter().any(|patch| patch.contains(evidence.span.start)) => Read,
             Subject::Setting { spelling, .. } => self
                 .read_setting(evidence, *spelling, line, searched)
-                .unwrap_or_else(|| self.unread_setting(evidence, searched, overrides)),
+                .unwrap_or_else(|| self.record_override(evidence, searched, overrides)),
             Subject::Address(spelling) => self.address(evidence, *spelling, line, searched),
             Subject::ConnectorClass | Subject::Endpoint if self.is_used(line, searched) => Read,
             Subject::ConnectorClass if file.has_clients() && file.document.has_parse_error() => Read,
@@ -217,7 +217,7 @@ impl<'a> Accounting<'a> {
     }
 
     /// Offers a setting to the clients of its owner, unless some clients are known to read its name.
-    fn unread_setting(
+    fn record_override(
         &self,
         evidence: &Evidence,
         Searched { file, path, .. }: &Searched<'_>,
@@ -233,7 +233,7 @@ impl<'a> Accounting<'a> {
             _ if is_source_code(at.source.file_name()) && !is_framework_key => false,
             _ if at.source.text(at.span).starts_with("CONNECT_") => false,
             Owner::Modules(_) => true,
-            Owner::Nobody => is_framework_key,
+            Owner::Unspecified => is_framework_key,
             Owner::UnknownName => is_timeout(change.key),
             Owner::OtherService => false,
         };
@@ -285,8 +285,8 @@ impl<'a> Accounting<'a> {
         let directory = path.parent().unwrap_or(path);
         let enclosing = deployed_module(directory, cache).filter(|_| !section.has_literal_image);
         if enclosing.iter().any(has_client)
-            || !accepts_new_doubt(searched.file)
-                && modules_named_in(&section.title, path, cache).iter().any(has_client)
+            || !reports_new_doubt(searched.file)
+                && modules_named_in_text_or_path(&section.title, path, cache).iter().any(has_client)
         {
             return Harmless;
         }
@@ -307,7 +307,11 @@ impl<'a> Accounting<'a> {
             return Harmless;
         }
         // A chart deploys a workload, and a pipeline names its input or output.
-        if *owner != Owner::Nobody || chart.is_some() || evidence.role.is_some() || self.clients.is_empty() {
+        if *owner != Owner::Unspecified
+            || chart.is_some()
+            || evidence.role.is_some()
+            || self.clients.is_empty()
+        {
             return UnreadClient;
         }
         Mention
@@ -322,7 +326,7 @@ impl<'a> Accounting<'a> {
         let is_partial = build_root(path, self.cache).is_some_and(|root| !self.request.covers(root));
         if matches!(evidence.subject, Subject::Functions) {
             let is_missing =
-                accepts_new_doubt(file) && !is_partial && !self.listed.has_client(&service, None);
+                reports_new_doubt(file) && !is_partial && !self.listed.has_client(&service, None);
             return if is_missing { UnreadClient } else { Read };
         }
         if evidence.role.is_some() && (is_partial || self.listed.feeds_client(source)) {
@@ -522,6 +526,6 @@ fn is_bound_by_module(path: &Path, line: usize, files: &Files) -> bool {
         .any(|(name, _)| name.starts_with("SPRING_KAFKA_"))
 }
 
-fn accepts_new_doubt(file: &LoadedFile) -> bool {
+fn reports_new_doubt(file: &LoadedFile) -> bool {
     file.task.applied.settings.preset.value.includes(Edition::V2026_6)
 }

@@ -64,7 +64,7 @@ pub(in super::super) fn files_naming_requested_services<'a>(
     let names_module = |source: &Source, evidence: &Evidence| match &evidence.subject {
         Subject::Setting { spelling, weakening, .. } => {
             match &*Owner::of(source, evidence.span, &evidence.section, files) {
-                Owner::Nobody => weakening.is_some() && spelling.is_of_framework(),
+                Owner::Unspecified => weakening.is_some() && spelling.is_of_framework(),
                 owner => owner.modules().iter().any(|own| modules.contains(own)),
             }
         }

@@ -24,7 +24,7 @@ use crate::{
 
 const UNKNOWN_CLIENTS: &str = "settings of unknown clients";
 
-/// What the search adds to one file.
+/// The gaps that the search adds to one file.
 #[derive(Default)]
 pub(super) struct FileGaps {
     pub(super) added: Vec<Gap>,

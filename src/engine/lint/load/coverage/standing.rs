@@ -1,4 +1,4 @@
-//! What a piece of evidence turns out to be.
+//! Classifies evidence by whether it gets a gap and a row.
 
 use crate::input::evidence::Evidence;
 

@@ -27,13 +27,13 @@ use crate::{
         },
         layout::{MAIN_RESOURCES, MAIN_SOURCES, is_properties, is_source_code},
         overlays::charts_around,
-        ownership::{Owner, ProjectSearch, evidence_in, preset_accepts_doubt, service_of},
+        ownership::{Owner, ProjectSearch, evidence_in, preset_reports_doubt, service_of},
         reader::linked_variables,
     },
     kafka::{DeliveryUse, KeyId},
 };
 
-/// How a client gets the value of a name.
+/// The route by which a client gets the value of a name.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Route {
     /// A placeholder or code has a default for it.
@@ -47,7 +47,7 @@ enum Route {
 }
 
 /// A client whose names are searched for.
-struct Reader<'a> {
+struct NameSearch<'a> {
     id: ClientId,
     client: &'a LayeredClient,
     module: PathBuf,
@@ -70,7 +70,7 @@ pub(in super::super) fn find_named_overrides(
             continue;
         }
         let module = client.deployed_module.clone().unwrap_or_else(|| service_of(&path, cache));
-        let reader = Reader { id, client, module, files, renders, cache };
+        let reader = NameSearch { id, client, module, files, renders, cache };
         for (key, name, route) in reader.names(&path) {
             reader.add_lines(key, &name, route, &mut overrides, &mut foreign);
         }
@@ -81,7 +81,7 @@ pub(in super::super) fn find_named_overrides(
     (overrides, foreign)
 }
 
-impl Reader<'_> {
+impl NameSearch<'_> {
     /// Returns each name with the Java client's key that it decides.
     fn names(&self, path: &Path) -> BTreeSet<(&'static str, String, Route)> {
         let (checked, mut names, mut seen) =
@@ -158,7 +158,7 @@ impl Reader<'_> {
             for (at, value) in self.weak_suppliers(line, key, name).iter().filter(|_| !is_foreign) {
                 add(at, value);
             }
-            if weakening.is_none() && !accepts_doubt(route, source, cache) {
+            if weakening.is_none() && !reports_doubt(route, source, cache) {
                 continue;
             }
             // Without a weak value, the image may as well be this service under another name.
@@ -330,9 +330,9 @@ fn names_of(setting: &LayerSetting, files: &Files) -> Vec<(String, Route)> {
 }
 
 /// Whether the preset counts a line whose value is not known to be weak.
-fn accepts_doubt(route: Route, source: &Source, files: &Files) -> bool {
+fn reports_doubt(route: Route, source: &Source, files: &Files) -> bool {
     match route {
-        Route::Default => preset_accepts_doubt(source, files),
+        Route::Default => preset_reports_doubt(source, files),
         Route::LoadedFile if is_properties(source.file_name()) => true,
         _ => files.project().inputs(&files.path(source)).contains(InputKind::EveryOverride),
     }
