@@ -85,8 +85,7 @@ impl ChangedClient {
     pub(super) fn further_weak_lines(&self, guarantee: DeliveryGuarantee) -> Vec<&WeakLine> {
         let is_further = |line: &&WeakLine| {
             let [before, now] = [&self.before, &self.now].map(|row| {
-                let own = row.lines.weak.iter().filter(|other| other.guarantee == guarantee);
-                let same = own.filter(|other| other.reason == line.reason);
+                let same = row.lines.weak.iter().filter(|other| other.covers(line));
                 same.map(|other| (other.at.source.name(), other.at.span)).collect::<HashSet<_>>().len()
             });
             line.guarantee == guarantee && now > before && self.may_have_held(guarantee)
