@@ -12,6 +12,7 @@ use crate::{
     engine::lint::{Check, GateOptions, Notices, Overrides, inspect_clients},
     kafka::KeyId,
     render::{
+        check::Format,
         client_answers,
         symptom::{
             write_findings, write_gaps, write_library_names, write_other_findings, write_section,
@@ -98,7 +99,12 @@ impl Inquiry<'_> {
         client_answers::write(&clients, &shown, style, out)?;
         if !self.subjects.is_empty() && !report.findings.is_empty() {
             self.has_cause.set(true);
-            write_findings(report, true, style, out)?;
+            if args.verbose || self.diagnosis.is_none() {
+                write_findings(report, true, style, out)?;
+            } else {
+                writeln!(out)?;
+                Format::Concise.write(report, style, out)?;
+            }
         }
         let cited = || clients.iter().flat_map(|(_, statements)| statements).filter(|one| one.is_written);
         let mut lines = written_settings(&settings, report);

@@ -41,7 +41,7 @@ pub(super) fn explain(
     write_title(best.symptom, style, terminal.out())?;
     let status = inquiry.answer(args, terminal)?;
     if inquiry.has_cause.get() && !args.verbose {
-        writeln!(terminal.out(), "Use -v for the other possible causes.")?;
+        writeln!(terminal.out(), "Use -v for the fix and the other possible causes.")?;
         return Ok(Some(status));
     }
     write(best.symptom, others, style, terminal.out())?;
