@@ -263,6 +263,9 @@ fn each_override_of_a_saved_timeout_is_compared() {
         [POM, (CLIENT.0, &saved), (SPRING, settings), ("a.sh", "LIMIT=1000\n"), ("b.sh", "LIMIT=5000\n")];
     assert_eq!(outcome(&files[..4], &files[4..]), "not-checked b.sh:1");
     assert_eq!(outcome(&files, &[("a.sh", "")]), "");
+    let broken = format!("{settings}spring.kafka.producer.acks=1\n");
+    let found = outcome(&files[..3], &[(SPRING, &broken)]);
+    assert!(found.contains("idempotence") && !found.contains(','), "{found}");
 }
 
 #[test]

@@ -64,6 +64,9 @@ pub(super) fn report_changes<'a>(
     let mut all = Vec::new();
     for client in changed {
         let has_startup_error = report.has_startup_error(&client.now);
+        if has_startup_error {
+            report.remove_misfit(&client.now);
+        }
         let losses = client.guarantees.iter().map(|&guarantee| {
             let [old, now] = [&client.before, &client.now].map(|row| row.cell(guarantee));
             let change = CellChange { client, guarantee, old, now, lines };

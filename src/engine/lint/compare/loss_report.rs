@@ -94,6 +94,13 @@ impl<'a> LossReport<'a> {
         })
     }
 
+    /// Removes the finding that a client does not fit its saved window.
+    pub(super) fn remove_misfit(&mut self, row: &ListedClient) {
+        let mut findings = std::mem::take(&mut self.pass.run.report.findings);
+        findings.retain(|one| one.rule != "transaction-timeout-does-not-fit" || !self.is_about(one, row));
+        self.pass.run.report.findings = findings;
+    }
+
     /// Returns the place at which a rule or a requirement reports a client's setting, even if a comment excuses it.
     pub(super) fn place_of_mistake(&self, row: &ListedClient, key: KeyId) -> Option<(FileId, Option<Span>)> {
         let report = &self.pass.run.report;
