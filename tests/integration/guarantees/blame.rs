@@ -290,3 +290,10 @@ fn a_shared_variable_or_a_misspelt_key_is_one_finding() {
     let out = project.run_line(&format!("{HOOK} --format concise")).out;
     assert!(out.lines().count() == 1 && out.contains("(also key-in-other-style)"), "{out}");
 }
+
+#[test]
+fn a_weak_value_for_a_placeholder_without_a_default_blocks() {
+    let before = [CLIENT, POM, (SPRING, "spring.kafka.producer.acks=${LEVEL}\n"), ("run.sh", "LEVEL=all\n")];
+    assert_eq!(outcome(&before, &[("run.sh", "LEVEL=0\n")]), "guarantee-lost run.sh:1");
+    assert_eq!(outcome(&before, &[("run.sh", "LEVEL=-1\n")]), "");
+}

@@ -19,7 +19,7 @@ use crate::{
     input::{
         application::config_repository_of,
         assembly::{Files, InputKind},
-        client::{FileSpan, LayerSetting, LayeredClient},
+        client::{FileSpan, LayerSetting, LayerValue, LayeredClient},
         config_source::is_application_file,
         evidence::{
             Assignment, Evidence, Spelling, Subject, Weakening, find_assignments, guarantee_key, squash,
@@ -38,7 +38,7 @@ use crate::{
 enum Route {
     /// A placeholder or code has a default for it.
     Default,
-    /// The application defines it, but a deployment takes precedence.
+    /// The application defines or expects it, and a deployment takes precedence.
     Defined,
     /// It is Kafka's own key, in a file that code loads at run time.
     LoadedFile,
@@ -70,12 +70,12 @@ pub(in super::super) fn find_named_overrides(
             continue;
         }
         let module = client.deployed_module.clone().unwrap_or_else(|| service_of(&path, cache));
-        let reader = NameSearch { id, client, module, files, renders, cache };
-        for (key, name, route) in reader.names(&path) {
-            reader.add_lines(key, &name, route, &mut overrides, &mut foreign);
+        let search = NameSearch { id, client, module, files, renders, cache };
+        for (key, name, route) in search.names(&path) {
+            search.add_lines(key, &name, route, &mut overrides, &mut foreign);
         }
         if !client.lacks_application_files && client.unread_sources().any(|source| source.is_outside) {
-            reader.add_imported_properties(&mut overrides);
+            search.add_imported_properties(&mut overrides);
         }
     }
     (overrides, foreign)
@@ -297,7 +297,11 @@ fn values_in(template: &str) -> Vec<String> {
 fn names_of(setting: &LayerSetting, files: &Files) -> Vec<(String, Route)> {
     if let Some(own) = &setting.provenance {
         let unset = own.unset_names.iter().map(|name| (name.clone(), Route::Default));
-        return unset.chain(own.defined_names.iter().map(|name| (name.clone(), Route::Defined))).collect();
+        // A placeholder without a default leaves the value unknown, but a line may still show a weak one.
+        let text =
+            if matches!(setting.value, LayerValue::Unknown) { supplied_text(setting) } else { String::new() };
+        let others = own.defined_names.iter().map(String::as_str).chain(placeholder::names(&text));
+        return unset.chain(others.map(|name| (name.to_owned(), Route::Defined))).collect();
     }
     let Some(at) = setting.location().filter(|at| is_source_code(at.source().file_name())) else {
         return Vec::new();
