@@ -359,8 +359,13 @@ impl Step {
 
     /// Whether another step may move the items of a resource's list.
     fn is_reordered(&self, list: &str, resource: &Resource, all: &[Arc<Vec<Self>>]) -> bool {
-        let mut others = all.iter().flat_map(|steps| steps.iter()).filter(|step| !std::ptr::eq(*step, self));
-        others.any(|step| step.may_select(resource) && step.edit.reorders(list))
+        let mut steps = all.iter().flat_map(|steps| steps.iter());
+        let reorders = |step: &Self| step.may_select(resource) && step.edit.reorders(list);
+        if steps.by_ref().take_while(|step| !std::ptr::eq(*step, self)).any(reorders) {
+            return true;
+        }
+        // The later operations of the same patch run too late to matter.
+        steps.skip_while(|step| Arc::ptr_eq(&step.target, &self.target)).any(reorders)
     }
 
     fn touch(&self, resource: &Resource, all: &[Arc<Vec<Self>>], touched: &mut Touched) {

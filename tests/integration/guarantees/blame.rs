@@ -228,7 +228,8 @@ fn a_patch_blocks_if_the_variable_at_its_position_becomes_weak() {
         for (index, value, blocks) in [(0, "1", true), (0, "-1", false), (1, "1", false)] {
             let patched = format!(
                 "{}patches:\n- target: {{kind: Deployment}}\n  patch: |-\n    - op: replace\n      \
-                path: /spec/template/spec/containers/0/env/{index}/value\n      value: '{value}'\n",
+                path: /spec/template/spec/containers/0/env/{index}/value\n      value: '{value}'\n    \
+                - {{op: remove, path: /spec/template/spec/containers/0/env/1}}\n",
                 overlay.1
             );
             let found = outcome(&before, &[(overlay.0, &patched)]);
