@@ -298,3 +298,12 @@ fn a_weak_value_for_a_placeholder_without_a_default_blocks() {
     assert_eq!(outcome(&before, &[("run.sh", "LEVEL=0\n")]), "guarantee-lost run.sh:1");
     assert_eq!(outcome(&before, &[("run.sh", "LEVEL=-1\n")]), "");
 }
+
+#[test]
+fn a_downgrade_is_one_finding() {
+    let [new, old] = ["3.9.1", "2.8.2"]
+        .map(|version| format!("dependencies {{ api 'org.apache.kafka:kafka-clients:{version}' }}"));
+    let found =
+        outcome(&[("build.gradle", &new), ("src/main/java/A.java", &java(""))], &[("build.gradle", &old)]);
+    assert_eq!(found.matches("guarantee-lost").count(), 1, "{found}");
+}

@@ -79,6 +79,13 @@ pub(super) fn report_changes<'a>(
                 !matches!(loss.verdict, Verdict::Doubt) || loss.change.own_answers()[0] == Some(true)
             });
         }
+        // The finding of a weak line stands for the doubt that it casts on other guarantees.
+        if losses.iter().any(|loss| {
+            matches!(loss.verdict, Verdict::WeakLine(_))
+                && loss.consequence(report) == Some(Consequence::Blocks)
+        }) {
+            losses.retain(|loss| !matches!(loss.verdict, Verdict::Doubt));
+        }
         all.extend(losses.into_iter().filter_map(|loss| {
             let consequence = loss.consequence(report)?;
             Some(((consequence, loss.cause(consequence, report)), loss))
@@ -168,9 +175,11 @@ impl<'a> Loss<'a> {
         if let Some((path, span)) = line.filter(|(_, span)| !span.is_empty()) {
             return Cause::Line(path, span);
         }
+        let release = describe_release_change(self.change.client);
         match self.change.removed_line() {
             Some(old) => Cause::DeletedLine(old.at.source.name(), old.at.span),
-            None => Cause::Reason(path, self.reason()),
+            None if release.is_empty() => Cause::Reason(path, self.reason()),
+            None => Cause::Reason(path, release),
         }
     }
 
