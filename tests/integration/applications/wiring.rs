@@ -544,7 +544,9 @@ fn an_application_that_uses_a_librarys_factories_does_not_pass_unproved() {
             }} }}"
         );
         project.write("io/src/main/java/Io.java", code);
-        assert_eq!(rows(&project), ["consumer null", "consumer true", "producer false"], "{name}");
+        let boots = (name == "batches").then_some("consumer null");
+        let expected: Vec<_> = boots.into_iter().chain(["consumer true", "producer false"]).collect();
+        assert_eq!(rows(&project), expected, "{name}");
         for guarantee in ["idempotent", "read-committed"] {
             assert_eq!(
                 project.run_line(&format!("check shop --client 3.9.1 --require {guarantee}")).status,

@@ -365,13 +365,15 @@ fn only_a_scanned_factory_of_a_library_replaces_spring_boots() {
         format!("@Bean {role}Factory<String, String> own{role}() {{ return new DefaultKafka{role}Factory<>(java.util.Map.of(\"bootstrap.servers\", \"k:1\")); }}\n")
     });
     let beans = format!(
-        "package bus;\nimport org.springframework.kafka.core.*;\n@Configuration class Beans {{\n{}}}",
+        "package bus;\nimport org.springframework.kafka.core.*;\n@Configuration class Beans {{\n{}\
+        @Bean ConcurrentKafkaListenerContainerFactory<String, String> bus() {{ return wrap(ownConsumer()); }} }}",
         factories.concat()
     );
     for (annotation, member, expected) in [
         ("@ComponentScan(\"bus\")", "", 0),
         ("@ComponentScan(\"bus\")", "@KafkaListener(topics = \"a\") void on(String a) {}", 1),
         ("@ComponentScan(\"shop\") @EntityScan(\"bus\")", "", 2),
+        ("@ComponentScan(\"bus\")", "@KafkaListener(containerFactory = \"bus\") void on(String a) {}", 0),
         ("// @ComponentScan(\"bus\")", "", 2),
     ] {
         let main = format!(

@@ -29,9 +29,7 @@ pub(super) fn link_real_clients(files: &mut [LoadedFile], cache: &Files) {
         peers
             .find(|(_, code, service)| match &own.replaced_by {
                 Some(file) => {
-                    let adds_nothing =
-                        own.name.is_none() && own.caveats.is_empty() && own.overrides.is_empty();
-                    file.name() == code.file.name() && adds_nothing
+                    file.name() == code.file.name() && own.caveats.is_empty() && own.overrides.is_empty()
                 }
                 None => cache.path(&own.file).starts_with(service.join(MAIN_RESOURCES)),
             })

@@ -188,6 +188,7 @@ impl Listeners {
     /// auto-commit, so that default is removed.
     fn direct_consumer(&self, mut client: LayeredClient, arguments: usize) -> LayeredClient {
         client.offset_links.retain(|link| link.route != OffsetRoute::ListenerContainer);
+        client.replaced_by = None;
         client.name = client.nested_name(Some(CREATE_CONSUMER.into()));
         for layer in &mut client.layers {
             layer.settings.retain(|setting| {
@@ -235,6 +236,7 @@ impl Listeners {
             let mut client = LayeredClient {
                 name: factory.nested_name(Some(format!("listener {name}"))),
                 listeners: vec![Listener::Named(name.clone())],
+                replaced_by: None,
                 ..factory.clone()
             };
             client.layers.push(ClientLayer::new(settings.iter().cloned()));

@@ -223,7 +223,7 @@ impl Wiring {
                 || index.has_any(&["ConcurrentKafkaListenerContainerFactoryConfigurer", "Transactional"]));
         if surroundings.dependency_has(PRODUCER_FACTORIES[1]) {
             self.contested.push(Role::Producer);
-            let scanned = scanned_factory(index, &PRODUCER_FACTORIES);
+            let scanned = scanned_factory(index, &PRODUCER_FACTORIES, &[]);
             self.library_factories.extend(scanned.map(|file| (Role::Producer, file)));
             let sends = index.has_any(&TEMPLATES) || surroundings.dependency_has(TEMPLATES[0]);
             return (sends && !cx.constructs(Role::Producer)).then_some(true);
@@ -293,12 +293,15 @@ impl Wiring {
     ) -> Option<bool> {
         if cx.surroundings.dependency_has(CONSUMER_FACTORIES[1]) {
             self.contested.push(Role::Consumer);
+            // Spring Boot's own container factory may build a consumer from the properties despite another factory.
+            let mut containers: Vec<_> = cx.selected.iter().map(String::as_str).collect();
+            containers.extend(
+                cx.surroundings.dependency_has("@KafkaListener").then_some(DEFAULT_CONTAINER_FACTORY),
+            );
+            let scanned = scanned_factory(cx.index, &CONSUMER_FACTORIES, &containers);
+            self.library_factories.extend(scanned.map(|file| (Role::Consumer, file)));
             // The application keeps a row beside the library's, or a requirement on it alone would pass.
             let listens = !cx.selected.is_empty() || cx.surroundings.dependency_has("@KafkaListener");
-            // For a listener, Spring Boot may build a consumer from its properties despite another factory.
-            if !listens && let Some(file) = scanned_factory(cx.index, &CONSUMER_FACTORIES) {
-                self.library_factories.insert(Role::Consumer, file);
-            }
             let uses_library = listens && !cx.constructs(Role::Consumer);
             return (uses_library || uses_boot_container == Some(true)).then_some(true);
         }

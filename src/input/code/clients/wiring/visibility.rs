@@ -207,8 +207,9 @@ fn may_use_messaging_beans(library: &Dependency) -> bool {
     library.group().into_iter().chain([library.name()]).flat_map(|name| name.split('.')).any(is_unknown)
 }
 
-/// Finds an unconditional bean of one of `classes` in a library, in a package that the application scans.
-pub(super) fn scanned_factory(index: &BeanIndex<'_>, classes: &[&str]) -> Option<Source> {
+/// Finds an unconditional bean of one of `classes` in a library, in a package that the application scans. Its class
+/// must also define the beans called `names`.
+pub(super) fn scanned_factory(index: &BeanIndex<'_>, classes: &[&str], names: &[&str]) -> Option<Source> {
     let (module, main) = (index.module, index.mentions(&APPLICATION[..1]).pop()?);
     let own = &module
         .file(&main.source)?
@@ -237,13 +238,17 @@ pub(super) fn scanned_factory(index: &BeanIndex<'_>, classes: &[&str]) -> Option
             .filter(|unit| is_scanned(&unit.package) && unit.classes.len() == 1)
             .into_iter()
             .flat_map(|unit| &unit.classes);
-        scanned
+        let methods = scanned
             .filter(|class| is_plain(&class.modifiers, "Configuration"))
-            .flat_map(|class| &class.functions)
-            .any(|method| {
-                is_plain(&method.modifiers, "Bean")
-                    && method.return_type.as_deref().is_some_and(|name| classes.contains(&simple_name(name)))
-            })
+            .flat_map(|class| &class.functions);
+        let beans: Vec<_> = methods.filter(|method| is_plain(&method.modifiers, "Bean")).collect();
+        let unnamed =
+            beans.iter().filter(|bean| bean.modifiers.annotations.iter().all(|one| one.arguments.is_empty()));
+        names.iter().all(|name| unnamed.clone().any(|bean| *bean.name == **name))
+            && beans
+                .iter()
+                .filter_map(|bean| bean.return_type.as_deref())
+                .any(|name| classes.contains(&simple_name(name)))
     };
     runtime_modules(module.root.parent()?, module.files).iter().find_map(|library| {
         let sources = ModuleListing::for_root(&library.join("src"), module.files).sources(module.files);
