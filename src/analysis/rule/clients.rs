@@ -39,6 +39,8 @@ pub(crate) struct ListedClient {
     pub(crate) is_deployment: bool,
     /// Whether other rows describe the real client, so that this one is neither shown nor counted.
     pub(crate) is_redundant: bool,
+    /// The row of the factory in a library that replaces this default of Spring Boot.
+    pub(crate) replacement: Option<Box<Self>>,
     /// The path of the file that the client is listed under.
     pub(crate) path: String,
     /// The index of the client's part in its file.
@@ -133,6 +135,7 @@ impl ListedClient {
             is_deployment: document.client().is_some_and(|client| client.deployed_module.is_some()),
             path: document.source().name().into(),
             is_redundant: false,
+            replacement: None,
             is_default_launch: document.client().is_some_and(|client| client.profiles.is_default_launch),
             part: 0,
             application: document.client().and_then(|client| client.application.clone()),

@@ -362,7 +362,7 @@ fn only_a_scanned_factory_of_a_library_replaces_spring_boots() {
     let (library, application) =
         (pom("shop:bus:1", "", &dependencies(&[spring])), boot("3.5.6", &[spring, "shop:bus:1"]));
     let factories = ["Producer", "Consumer"].map(|role| {
-        format!("@Bean {role}Factory<String, String> own{role}() {{ return new DefaultKafka{role}Factory<>(java.util.Map.of(\"bootstrap.servers\", \"k:1\")); }}\n")
+        format!("@Bean {role}Factory<String, String> own{role}() {{ return new DefaultKafka{role}Factory<>(java.util.Map.of(\"isolation.level\", \"read_committed\")); }}\n")
     });
     let beans = format!(
         "package bus;\nimport org.springframework.kafka.core.*;\n@Configuration class Beans {{\n{}\
@@ -390,5 +390,11 @@ fn only_a_scanned_factory_of_a_library_replaces_spring_boots() {
         let report = project.json("guarantees");
         let rows = report["clients"].as_array().unwrap().iter();
         assert_eq!(rows.filter(|row| row["service"] == "orders").count(), expected, "{main}");
+        if expected == 0 && member.is_empty() {
+            project.commit();
+            project.write("bus/src/main/java/bus/Beans.java", "");
+            let out = project.run_line("--diff-base HEAD --format concise").out;
+            assert!(out.contains(") lost `read-committed`"), "{out}");
+        }
     }
 }

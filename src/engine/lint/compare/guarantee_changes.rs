@@ -135,7 +135,11 @@ pub(crate) fn compare(
             && before.guarantees.iter().any(|old| differs(before, now, old.guarantee))
     });
     let changed = differing.map(|&[before, now]| {
-        let mut client = ChangedClient::new(before, now);
+        // Once a library's factory is gone, Spring Boot's default takes over from that factory.
+        let is_known =
+            |_: &&ListedClient| now.guarantees.iter().any(|cell| cell.as_written().answer.holds.is_some());
+        let mut client =
+            ChangedClient::new(before.replacement.as_deref().filter(is_known).unwrap_or(before), now);
         // If a module is gone but its container remains, only the container's environment variables can cause a loss.
         if !remaining.contains(&before.identity.service) {
             let is_decided =

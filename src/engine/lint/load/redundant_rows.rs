@@ -35,8 +35,16 @@ pub(crate) fn mark(rows: Vec<ListedClient>, inventory: &Inventory) -> Vec<Listed
         }
         !is_named && connectors.get(&id).into_iter().flatten().any(|connector| repeats(row, connector))
     };
-    let redundant: Vec<bool> = rows.iter().map(is_redundant).collect();
-    rows.into_iter().zip(redundant).map(|(row, is_redundant)| ListedClient { is_redundant, ..row }).collect()
+    let replacement = |row: &ListedClient| {
+        let own = id(row).filter(|_| row.application.is_some())?;
+        let factory = inventory.files[own.file].real_clients.get(&own.part)?;
+        real.iter().find(|(id, _)| id == factory).map(|(_, row)| Box::new((*row).clone()))
+    };
+    let marks: Vec<_> = rows.iter().map(|row| (is_redundant(row), replacement(row))).collect();
+    let marked = rows.into_iter().zip(marks);
+    marked
+        .map(|(row, (is_redundant, replacement))| ListedClient { is_redundant, replacement, ..row })
+        .collect()
 }
 
 /// Whether a worker's row describes the same task client as a connector's row, with the same guarantees.
