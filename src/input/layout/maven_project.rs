@@ -243,11 +243,13 @@ pub(super) fn modules_with(group: &str, artifact: &str, user: &Path, files: &Fil
         return Vec::new();
     }
     let is_in_group = |module: &PathBuf| {
-        module != user
-            && BuildFiles::of(module, files).pom.as_ref().is_some_and(|pom| {
-                group.contains("${")
-                    || pom.effective_group().is_some_and(|own| own == group || own.contains("${"))
-            })
+        if module == user {
+            return false;
+        }
+        let Some(pom) = &BuildFiles::of(module, files).pom else {
+            return has_gradle_group(module, group, files);
+        };
+        group.contains("${") || pom.effective_group().is_some_and(|own| own == group || own.contains("${"))
     };
     let named: Vec<_> = modules_named(artifact, user, files).into_iter().filter(is_in_group).collect();
     // Without a repository or a parent build, only the neighbouring directories can be found.
@@ -255,6 +257,17 @@ pub(super) fn modules_with(group: &str, artifact: &str, user: &Path, files: &Fil
     let mut neighbour =
         || neighbours.find(|path| files.file_system().is_directory(path) && is_in_group(path));
     if named.is_empty() { Vec::from_iter(neighbour()) } else { named }
+}
+
+/// Whether the Gradle files of a module, or those above it, set this group.
+fn has_gradle_group(module: &Path, group: &str, files: &Files) -> bool {
+    let sets_group = |line: &str| {
+        line.split([' ', '\t', '=', '"', '\'']).filter(|word| !word.is_empty()).eq(["group", group])
+    };
+    files.ancestors(module).any(|above| {
+        let properties = read_text(above, "gradle.properties", files).unwrap_or_default();
+        BuildFiles::of(above, files).gradle.text.text().lines().chain(properties.lines()).any(sets_group)
+    })
 }
 
 fn read_pom(path: &Path, files: &Files) -> Option<Arc<Pom>> {

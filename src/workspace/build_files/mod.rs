@@ -150,8 +150,12 @@ impl Detector {
     fn in_applications(&mut self, own: Detected, module: &Path, top: &Path) -> Detected {
         let applications = applications_of(module, &self.files.layout);
         let mut all = Vec::new();
-        for found in applications.iter().filter_map(|application| self.detect_in_directory(application, top))
-        {
+        for application in &applications {
+            // The root's script may configure a project that has none of its own.
+            let found = self.detect_in_directory(application, top).or_else(|| {
+                Detected::of(vec![self.gradle.resolve_release(application, top, &mut self.files)?])
+            });
+            let Some(found) = found else { continue };
             if found.has_release() {
                 all.extend(found.evidence);
             } else {

@@ -398,3 +398,35 @@ fn only_a_scanned_factory_of_a_library_replaces_spring_boots() {
         }
     }
 }
+
+#[test]
+fn a_gradle_library_runs_on_the_release_of_its_application() {
+    let old = "configurations.all { resolutionStrategy.force 'org.apache.kafka:kafka-clients:2.7.2' }";
+    for (path, script) in [
+        ("orders/build.gradle", format!("{old}\ndependencies {{ api 'shop:events:1' }}")),
+        (
+            "build.gradle",
+            format!("project(':orders') {{\n{old}\ndependencies {{ api project(':events') }}\n}}"),
+        ),
+        (
+            "orders/build.gradle",
+            "dependencies { api project(':events'); api enforcedPlatform(project(':bom')) }".into(),
+        ),
+    ] {
+        let files = [
+            ("settings.gradle", "include 'events', 'orders', 'bom'"),
+            (
+                "bom/build.gradle",
+                "dependencies { constraints { api 'org.apache.kafka:kafka-clients:2.7.2' } }",
+            ),
+            (
+                "events/build.gradle",
+                "group = 'shop'\ndependencies { api 'org.apache.kafka:kafka-clients:3.9.1' }",
+            ),
+            ("events/src/main/java/A.java", &PRODUCER.replace("MORE", "")),
+            ("orders/src/main/java/B.java", "class B {}"),
+            (path, &script),
+        ];
+        assert_eq!(cells(&files, "idempotent"), "no", "{script}");
+    }
+}

@@ -76,6 +76,8 @@ pub(super) struct Declarations {
     pub(super) all: Vec<Declaration>,
     /// The directories of the projects that this project depends on.
     pub(super) projects: Vec<(PathBuf, GradleScope)>,
+    /// Those of `projects` that it uses as an enforced platform.
+    pub(super) enforced_projects: Vec<PathBuf>,
     /// The project's dependencies on unrecognised artifacts, which an included build may provide.
     pub(super) artifacts: Vec<(String, GradleScope)>,
     /// Whether the project uses Spring's dependency management.
@@ -173,9 +175,9 @@ impl GradleCollector<'_> {
             self.add_coordinates(script, statement, coordinates, declaration.clone());
         }
         if !project_paths.is_empty() && !self.excludes_clients(script, statement) {
-            self.found
-                .projects
-                .extend(project_paths.iter().map(|path| (self.sources.root.join(path), scope)));
+            let directories = project_paths.iter().map(|path| self.sources.root.join(path));
+            self.found.enforced_projects.extend(directories.clone().filter(|_| declaration.is_strict));
+            self.found.projects.extend(directories.map(|directory| (directory, scope)));
         }
     }
 

@@ -59,7 +59,7 @@ impl GradleProjects {
         }
     }
 
-    fn resolve_release(
+    pub(super) fn resolve_release(
         &mut self,
         directory: &Path,
         top: &Path,
@@ -84,10 +84,10 @@ impl GradleProjects {
             // Resolution rules and Spring's management only apply to the project that has them.
             let exported =
                 other.all.iter().filter(|item| matches!(item.usage, Usage::Dependency | Usage::Constraint));
-            all.extend(
-                exported
-                    .filter_map(|item| Some(Declaration { scope: inherited(item.scope)?, ..item.clone() })),
-            );
+            all.extend(exported.filter_map(|item| {
+                let is_strict = item.is_strict || own.enforced_projects.contains(&project);
+                Some(Declaration { scope: inherited(item.scope)?, is_strict, ..item.clone() })
+            }));
             pending.extend(
                 other.projects.iter().filter_map(|(next, scope)| Some((next.clone(), inherited(*scope)?))),
             );
