@@ -11,6 +11,7 @@ use crate::{
     input::client::LayerSetting,
     input::config_source::{AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, Versions},
     input::document::{ClientKind, Host},
+    kafka::KeyId,
 };
 
 /// Quarkus, and other applications that use SmallRye Reactive Messaging.
@@ -70,9 +71,12 @@ impl Quarkus {
         if let Some(declared) =
             first_shared.or(ignored.first().map(|(first, _)| *first)).filter(|_| !are_checked)
         {
+            // Beside Camel's clients, keys such as `kafka.topic.orders` are the application's own.
+            let is_own = shared.iter().all(|setting| KeyId::named(&setting.key).is_none())
+                && !environment.definitions_under("camel.component.kafka").is_empty();
             clients.push(ClientDraft {
                 settings: shared,
-                is_unused: code.used.is_some(),
+                is_unused: is_own || code.used.is_some(),
                 ..ClientDraft::new(Host::Quarkus, ClientKind::Clients, "kafka", declared)
             });
         }

@@ -430,3 +430,10 @@ fn a_gradle_library_runs_on_the_release_of_its_application() {
         assert_eq!(cells(&files, "idempotent"), "no", "{script}");
     }
 }
+
+#[test]
+fn topic_names_beside_camel_are_no_second_client() {
+    let camel = "quarkus.log.level=INFO\ncamel.component.kafka.brokers=k:1\n";
+    let with_topic = format!("{camel}kafka.topic.orders=a\n");
+    assert_eq!(cells(&[(SETTINGS, &with_topic)], "idempotent"), cells(&[(SETTINGS, camel)], "idempotent"));
+}
