@@ -1,6 +1,7 @@
 //! Assembles the clients of a Flink SQL file.
 
 use std::{
+    collections::BTreeSet,
     path::{Path, PathBuf},
     sync::Arc,
 };
@@ -85,15 +86,35 @@ fn exactly_once_clients(path: &Path, files: &Files) -> Vec<LayeredClient> {
         .collect()
 }
 
+/// The tables that the scripts of a directory write to without defining them.
+struct ForeignSinks(BTreeSet<String>);
+
+impl ForeignSinks {
+    fn of(directory: &Path, files: &Files) -> Arc<Self> {
+        files.cached(directory, || {
+            let sources = scripts_in(directory, files).into_iter().filter_map(|path| files.scan(&path).ok());
+            Self(
+                sources
+                    .flat_map(|source| SqlScript::parse(&source.as_utf8(MAX_OFFSET).0).foreign_sinks)
+                    .collect(),
+            )
+        })
+    }
+}
+
 fn assemble_script(path: &Path, files: &Files) -> Option<Assembly> {
     let source = files.scan(path).ok()?;
     memchr::memmem::find(source.bytes(), b"kafka'")?;
-    let script = SqlScript::parse(&source.as_utf8(MAX_OFFSET).0);
+    let mut script = SqlScript::parse(&source.as_utf8(MAX_OFFSET).0);
     script.assignments.iter().find(|option| option.value.ends_with("kafka"))?;
     if let Some(gap) = reason_to_skip(&script, files.project().inputs(path).contains(InputKind::Sql)) {
         files.cache_source(&source);
         let document = unparsed_document(&source, Syntax::Properties).with_gaps([gap]);
         return Some(Assembly { claimed: vec![Arc::new(document)], ..Assembly::default() });
+    }
+    let sinks = ForeignSinks::of(path.parent()?, files);
+    for table in &mut script.tables {
+        table.is_written_nearby = sinks.0.contains(&table.name);
     }
     let document = build_document(&script, &source);
     let job = SqlJob {

@@ -22,6 +22,8 @@ pub(crate) struct SqlScript {
     pub(crate) tables: Vec<Table>,
     pub(super) comments: Vec<Span>,
     pub(super) session: SessionOptions,
+    /// The names of the tables that the script writes to, but does not define.
+    pub(super) foreign_sinks: Vec<String>,
     by_name: HashMap<String, usize>,
 }
 
@@ -43,6 +45,8 @@ pub(crate) struct Table {
     pub(super) is_open: bool,
     pub(super) syntax_error: Option<SyntaxError>,
     pub(super) is_read: bool,
+    /// Whether a script in the same directory writes to a table of this name.
+    pub(super) is_written_nearby: bool,
     /// The session options in effect when the script first writes to the table, if it does.
     pub(super) write_session: Option<SessionOptions>,
 }
@@ -137,7 +141,15 @@ impl SqlScript {
         self.by_name.insert(name.clone(), self.tables.len());
         let (options, write_session) = (start..self.assignments.len(), is_query.then_some(self.session));
         let syntax_error = find_syntax_error(&tokens[with + 1..]);
-        self.tables.push(Table { name, options, is_open, syntax_error, is_read: false, write_session });
+        self.tables.push(Table {
+            name,
+            options,
+            is_open,
+            syntax_error,
+            is_read: false,
+            is_written_nearby: false,
+            write_session,
+        });
     }
 
     fn record_table_references(&mut self, tokens: &[SqlToken<'_>]) {
@@ -149,6 +161,9 @@ impl SqlScript {
             {
                 table.is_read |= !writes;
                 table.write_session = table.write_session.or(writes.then_some(session));
+            } else if writes {
+                self.foreign_sinks
+                    .extend(parse_table_name(&tokens[index + 1..]).map(|(name, _)| name.into()));
             }
         }
     }

@@ -83,6 +83,7 @@ impl<'a> TableReader<'a> {
             }
             usage => usage,
         };
+        let is_written = is_written || self.table.is_written_nearby;
         is_written.then_some(Role::Producer).into_iter().chain(is_read.then_some(Role::Consumer)).collect()
     }
 

@@ -437,3 +437,11 @@ fn topic_names_beside_camel_are_no_second_client() {
     let with_topic = format!("{camel}kafka.topic.orders=a\n");
     assert_eq!(cells(&[(SETTINGS, &with_topic)], "idempotent"), cells(&[(SETTINGS, camel)], "idempotent"));
 }
+
+#[test]
+fn a_table_that_another_script_writes_is_a_producer() {
+    let table =
+        "CREATE TABLE a (id INT) WITH ('connector' = 'kafka', 'properties.bootstrap.servers' = 'k:1');";
+    let files = [("tables.sql", table), ("job.sql", "INSERT INTO a SELECT 1;")];
+    assert_eq!([cells(&files[..1], "transactional"), cells(&files, "transactional")], ["", "no"]);
+}
