@@ -85,7 +85,9 @@ fn compare(name: &Name<'_>, wanted: &str, squashed: &str, outline: &Outline<'_>)
 fn assigned_value<'n>(name: &Name<'n>, is_code: bool, outline: &'n Outline<'n>) -> Option<&'n str> {
     let is_reference =
         ["$", "${", "${?", "$(", "%", "{{", "{{ "].iter().any(|start| name.lead.ends_with(start));
-    if is_reference && !name.after.starts_with(":=")
+    let assigns_default =
+        name.after.starts_with(":=") || name.lead.ends_with("${") && name.after.starts_with('=');
+    if is_reference && !assigns_default
         || outline.is_in_prose(name)
         || ["Usage:", "usage:"].iter().any(|word| name.lead.contains(word))
     {

@@ -59,7 +59,7 @@ pub(crate) fn literal(text: &str) -> Option<String> {
     let (word, rest) = text.split_at(text.find(|next| !is_key_char(next)).unwrap_or(text.len()));
     let next = rest.trim_start_matches([' ', '"', '\'']);
     let is_expression = rest.starts_with(['$', '{', '(', '[', '%'])
-        || ["?", "+", "*", "|", "if ", "or "].iter().any(|operator| next.starts_with(operator));
+        || ["?", "==", "!=", "+", "*", "|", "if ", "or "].iter().any(|operator| next.starts_with(operator));
     let word =
         if is_usual_value(word) { word.to_ascii_lowercase().replace("read-", "read_") } else { word.into() };
     (!word.is_empty() && !is_expression).then_some(word)

@@ -205,6 +205,8 @@ fn a_weak_value_is_found_in_setters_and_after_a_tool() {
         ),
         (RELAY, "class Relay { static { System.setProperty(\n\"LEVEL\", \"1\"); } }"),
         (RELAY, "class Relay { static { System.getProperties().put(\"LEVEL\", \"1\"); } }"),
+        ("run.sh", ": ${LEVEL=1}\n"),
+        ("main.tf", "LEVEL = all == var.mode ? \"1\" : \"all\"\n"),
         ("run.sh", "docker run --link kcat -e LEVEL=1 shop/freight\n"),
         ("run.sh", "java -Dtopics=$(kcat -L) -DLEVEL=1 -jar freight.jar\n"),
     ] {
