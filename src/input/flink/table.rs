@@ -13,8 +13,7 @@ use crate::{
     input::client::{
         ClientLayer, ExactlyOnceSink, LayerSetting, LayerValue, LayeredClient, Problem, TransactionalIdPrefix,
     },
-    input::document::DeclaredReleases,
-    input::document::{Entry, Gap, UNKNOWN},
+    input::document::{DeclaredReleases, Entry, Gap, UNKNOWN},
     kafka::{self, KeyId, Role},
 };
 

@@ -20,8 +20,7 @@ use super::{
 use crate::input::config_source::{ConfigFile, Level};
 use crate::{
     input::assembly::InputKind,
-    input::client::Caveat,
-    input::client::{LayerSetting, OffsetLink, OffsetRoute},
+    input::client::{Caveat, LayerSetting, OffsetLink, OffsetRoute},
     input::config_source::{
         AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, PropertyDefinition, Versions,
         audit, is_for_other_role, relaxed_name,

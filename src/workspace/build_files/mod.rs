@@ -38,8 +38,7 @@ use crate::{
     base::version::Version,
     base::vfs::{Disk, FileSystem},
     input::assembly::FrameworkVersion,
-    input::layout::applications_of,
-    input::layout::{GRADLE_SCRIPTS, POM},
+    input::layout::{GRADLE_SCRIPTS, POM, applications_of},
     workspace::git::display_path_in,
 };
 

@@ -5,8 +5,7 @@ use crate::{
     analysis::rule::ListedClient,
     base::source::Span,
     engine::lint::window::{Fit, WindowFits},
-    input::client::EvidenceLevel,
-    input::client::Override,
+    input::client::{EvidenceLevel, Override},
     kafka::{DeliveryGuarantee, Role},
     workspace::project::preset::Edition,
 };

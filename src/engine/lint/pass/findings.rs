@@ -10,8 +10,7 @@ use crate::engine::lint::load::rendering::locations;
 use crate::engine::lint::load::settings_files;
 use crate::{
     analysis::finding::{Edit, FileId, Finding, Related},
-    analysis::report::FindingFacts,
-    analysis::report::{Causes, Reach},
+    analysis::report::{Causes, FindingFacts, Reach},
     analysis::rule::{Evaluation, Rule, Violation, rule, with_profile_suffix},
     analysis::suppress::{self, Suppressed},
     base::sort::sorted_unique,

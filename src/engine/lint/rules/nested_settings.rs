@@ -18,8 +18,7 @@ use crate::{
             release_spec::ReleaseSpec,
         },
     },
-    input::document::Document,
-    input::document::Gap,
+    input::document::{Document, Gap},
     model::classify::{classify, classify_as},
     workspace::{build_files::bindings::release_of, project::SettingSource},
 };

@@ -1,8 +1,6 @@
 //! Reads client settings from the constant members of annotations.
 
-use std::sync::Arc;
-
-use std::iter;
+use std::{iter, sync::Arc};
 
 use memchr::memmem;
 
@@ -12,12 +10,8 @@ use crate::{
     base::source::{Source, Span},
     input::application::versions_for,
     input::assembly::InputKind,
-    input::client::Caveat,
-    input::client::FileSpan,
-    input::client::{Editable, LayerOrigin, LayerSetting, SettingLocation},
-    input::code::ir::Annotation,
-    input::code::ir::Function,
-    input::code::ir::Passing,
+    input::client::{Caveat, Editable, FileSpan, LayerOrigin, LayerSetting, SettingLocation},
+    input::code::ir::{Annotation, Function, Passing},
     input::code::{
         constants::{LibraryConstant, constant},
         ir::{Expr, ExprKind, LiteralValue, Operator},

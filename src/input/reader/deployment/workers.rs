@@ -18,8 +18,7 @@ use crate::{
     input::assembly::{Assembler, Assembly, Files, WorkerLink},
     input::client::FileSpan,
     input::document::{ClientKind, Document, Syntax},
-    input::layout::{FileType, is_candidate},
-    input::layout::{Walk, is_hidden},
+    input::layout::{FileType, Walk, is_candidate, is_hidden},
 };
 
 const CONNECTOR_MARKERS: &[&str] =

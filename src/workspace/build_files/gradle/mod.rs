@@ -20,8 +20,7 @@ use self::{
 use super::{evidence::Evidence, files::BuildFileCache, locks};
 use crate::{
     base::source::{file_name, normalize_path},
-    input::layout::project_path,
-    input::layout::{Comments, GRADLE_SETTINGS, Script},
+    input::layout::{Comments, GRADLE_SETTINGS, Script, project_path},
 };
 
 /// The maximum number of subprojects, and of project dependencies, to inspect.

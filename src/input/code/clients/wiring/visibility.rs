@@ -15,8 +15,7 @@ use crate::{
         build::ModuleListing, ir::simple_name, keys::is_delivery_key, module::Module, source_file::SourceFile,
     },
     input::evidence::without_comments,
-    input::layout::runtime_modules,
-    input::layout::{Dependencies, Dependency, source_root},
+    input::layout::{Dependencies, Dependency, runtime_modules, source_root},
     kafka::Role,
 };
 
