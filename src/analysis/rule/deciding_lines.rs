@@ -96,7 +96,9 @@ impl WeakLine {
 
     /// Whether `other` weakens nothing beyond this line.
     pub(crate) fn covers(&self, other: &Self) -> bool {
-        (self.guarantee, &self.reason) == (other.guarantee, &other.reason)
+        let is_same_file = self.is_override && self.at.source.name() == other.at.source.name();
+        self.guarantee == other.guarantee
+            && (is_same_file || self.reason == other.reason)
             && (other.is_for_development() || !self.is_for_development())
     }
 }

@@ -297,6 +297,11 @@ fn a_weak_value_for_a_placeholder_without_a_default_blocks() {
     let before = [CLIENT, POM, (SPRING, "spring.kafka.producer.acks=${LEVEL}\n"), ("run.sh", "LEVEL=all\n")];
     assert_eq!(outcome(&before, &[("run.sh", "LEVEL=0\n")]), "guarantee-lost run.sh:1");
     assert_eq!(outcome(&before, &[("run.sh", "LEVEL=-1\n")]), "");
+    for (from, to, expected) in [("all", "1", "guarantee-lost main.tf:2"), ("0", "1", "")] {
+        let [old, new] =
+            [from, to].map(|value| format!("env {{\n  name = \"LEVEL\"\n  value = \"{value}\"\n}}\n"));
+        assert_eq!(outcome(&[CLIENT, POM, before[2], ("main.tf", &old)], &[("main.tf", &new)]), expected);
+    }
 }
 
 #[test]

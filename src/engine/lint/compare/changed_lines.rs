@@ -24,6 +24,11 @@ impl ChangedLines<'_> {
             .all(|base| base.source(at.source.name()).is_none_or(|old| missing_from(&old, at).is_some()))
     }
 
+    /// Whether a current file differs from each base.
+    pub(super) fn is_edited(&self, file: &Source) -> bool {
+        self.bases.iter().all(|base| base.source(file.name()).is_none_or(|old| old.bytes() != file.bytes()))
+    }
+
     /// Whether the file of a current line was named after a stage before production, and no longer is.
     pub(super) fn has_left_development(&self, at: &FileSpan) -> bool {
         let name = at.source.name();
