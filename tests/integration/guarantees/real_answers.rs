@@ -392,9 +392,19 @@ fn only_a_scanned_factory_of_a_library_replaces_spring_boots() {
         assert_eq!(rows.filter(|row| row["service"] == "orders").count(), expected, "{main}");
         if expected == 0 && member.is_empty() {
             project.commit();
-            project.write("bus/src/main/java/bus/Beans.java", "");
-            let out = project.run_line("--diff-base HEAD --format concise").out;
-            assert!(out.contains(") lost `read-committed`"), "{out}");
+            let hook = || project.run_line("--diff-base HEAD --format concise");
+            let (own, library) = ("orders/src/main/java/shop/Own.java", "bus/src/main/java/bus/Beans.java");
+            project.write(
+                own,
+                "import org.springframework.kafka.core.*;\nclass Own { Own(ConsumerFactory<?, ?> factory) {\n\
+                factory.updateConfigs(java.util.Map.of(\"isolation.level\", \"read_uncommitted\")); } }",
+            );
+            assert!(hook().out.contains("warning[guarantee-lost]"));
+            project.write(own, "");
+            project.write(library, beans.replace("@Bean Cons", "@ConditionalOnBean(A.class) @Bean Cons"));
+            assert!(hook().err.contains("guarantee in doubt"));
+            project.write(library, "");
+            assert!(hook().out.contains(") lost `read-committed`"));
         }
     }
 }

@@ -23,7 +23,7 @@ use crate::{
         source::{Source, Span},
         stage::leaves_development,
     },
-    engine::lint::load::coverage::{WeakValue, weak_evidence},
+    engine::lint::load::coverage::{WeakValue, changes_spring_client, weak_evidence},
     input::{
         client::EvidenceLevel,
         evidence::{Evidence, guarantee_key, words},
@@ -68,10 +68,11 @@ pub(super) fn report_added_values(
             .map(|base| base.source(name).filter(|old| !leaves_development(old.name(), name)))
             .collect();
         let added: Vec<_> = old.iter().map(|old| added_spans(&source, old.as_ref())).collect();
+        let is_new_file = old[0].is_none() && !changes_spring_client(&source);
         for value in values {
             let is_added = added.iter().all(|spans| spans.contains(&value.span))
                 && !compared.contains(&(name.to_owned(), source.line_at(value.span.start)));
-            if is_added && rows.may_lose(value, old[0].is_none()) {
+            if is_added && rows.may_lose(value, is_new_file) {
                 add_finding(value, report);
             }
         }

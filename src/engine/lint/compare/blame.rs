@@ -112,7 +112,7 @@ impl<'a> Loss<'a> {
             Verdict::FailsToStart | Verdict::DidNotRun | Verdict::NoLoss => return None,
             _ if !includes(Edition::V2026_4) && proved[0] != Some(true) => doubt,
             Verdict::OutsideSource if includes(Edition::V2026_5) => Consequence::Notice("outside-source"),
-            Verdict::Doubt if includes(Edition::V2026_6) => doubt,
+            Verdict::Doubt if includes(Edition::V2026_6) || change.client.was_replaced => doubt,
             // No preset blocks on doubt that an override adds or hides.
             Verdict::Doubt
                 if is_worse(change.own_answers())
@@ -161,7 +161,8 @@ impl<'a> Loss<'a> {
     /// Returns the changed variable or constant that an unchanged setting reads, unless a rule reports that setting.
     fn changed_supplier(&self, report: &LossReport<'_>) -> Option<(&'a str, Span)> {
         let (CellChange { client, lines, .. }, cell) = (&self.change, self.cell()?);
-        let setting = self.change.current_line(cell)?;
+        let setting =
+            self.change.current_line(cell).filter(|_| !matches!(self.verdict, Verdict::WeakLine(_)))?;
         let via = setting.via.as_ref().filter(|via| lines.is_new(via) && !lines.is_new(&setting.at))?;
         report.place_of_mistake(&client.now, cell.answer.key).is_none().then(|| (via.source.name(), via.span))
     }

@@ -24,12 +24,14 @@ pub(crate) struct ChangedClient {
     pub(super) guarantees: Vec<DeliveryGuarantee>,
     /// Whether the application's files left a config repository, so that `now` has only the shared files.
     pub(super) is_removed: bool,
+    /// Whether a library's factory replaced the client at the base revision.
+    pub(super) was_replaced: bool,
 }
 
 impl ChangedClient {
     fn new(before: &ListedClient, now: &ListedClient) -> Self {
         let guarantees = before.guarantees.iter().map(|cell| cell.guarantee).collect();
-        Self { before: before.clone(), now: now.clone(), guarantees, is_removed: false }
+        Self { before: before.clone(), now: now.clone(), guarantees, is_removed: false, was_replaced: false }
     }
 
     /// Marks the application as removed. A guarantee is compared only if it held before and an explicit setting now
@@ -111,6 +113,11 @@ fn state(row: &ListedClient, guarantee: DeliveryGuarantee) -> impl PartialEq + u
     (row.answers(guarantee), own, value, lines.collect::<Vec<_>>())
 }
 
+/// Returns the row of a library's factory if Spring Boot's default now takes over from it, and otherwise `before`.
+fn running_before<'a>(before: &'a ListedClient, now: &ListedClient) -> &'a ListedClient {
+    before.replacement.as_deref().filter(|_| now.replacement.is_none()).unwrap_or(before)
+}
+
 fn differs(one: &ListedClient, other: &ListedClient, guarantee: DeliveryGuarantee) -> bool {
     state(one, guarantee) != state(other, guarantee)
 }
@@ -132,14 +139,14 @@ pub(crate) fn compare(
     let remaining: HashSet<_> = remaining.map(|[before, _]| &before.identity.service).collect();
     let differing = pairs.iter().filter(|[before, now]| {
         now.evidence != EvidenceLevel::Test
-            && before.guarantees.iter().any(|old| differs(before, now, old.guarantee))
+            && before.guarantees.iter().any(|old| differs(running_before(before, now), now, old.guarantee))
     });
     let changed = differing.map(|&[before, now]| {
-        // Once a library's factory is gone, Spring Boot's default takes over from that factory.
-        let is_known =
-            |_: &&ListedClient| now.guarantees.iter().any(|cell| cell.as_written().answer.holds.is_some());
-        let mut client =
-            ChangedClient::new(before.replacement.as_deref().filter(is_known).unwrap_or(before), now);
+        let mut client = ChangedClient::new(running_before(before, now), now);
+        client.was_replaced = before.replacement.is_some();
+        if let Some(factory) = &now.replacement {
+            client.guarantees.retain(|&guarantee| factory.has_guarantee_as_written(guarantee) != Some(true));
+        }
         // If a module is gone but its container remains, only the container's environment variables can cause a loss.
         if !remaining.contains(&before.identity.service) {
             let is_decided =

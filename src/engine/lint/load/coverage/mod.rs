@@ -15,7 +15,7 @@ use std::{
 };
 
 pub(super) use self::elsewhere::files_naming_requested_services;
-pub(crate) use self::weak_values::{WeakValue, weak_evidence, weak_values};
+pub(crate) use self::weak_values::{WeakValue, changes_spring_client, weak_evidence, weak_values};
 use self::{accounting::Accounting, gaps::FileGaps, standing::Standing};
 use super::{
     loaded::{Interest, LoadedFile},

@@ -87,12 +87,18 @@ fn is_unread(file: &LoadedFile) -> bool {
     !super::super::skipped::file_gaps(file).is_empty()
 }
 
-/// Whether a row's value is meant for another client: it is a framework's variable, or it overrides a chart's values.
+/// Whether code changes the settings of an existing factory or listener container.
+pub(crate) fn changes_spring_client(source: &Source) -> bool {
+    source.contains_any(&["updateConfigs(", "getKafkaConsumerProperties(", "setKafkaConsumerProperties("])
+}
+
+/// Whether a row's value is meant for another client, as a framework's variable or an override of a chart's values is.
 fn may_override(evidence: &Evidence, source: &Source, cache: &Files) -> bool {
     let path = cache.path(source);
     let overrides_chart =
         |chart: &Path| file_name(&path) != "values.yaml" && !path.starts_with(chart.join("templates"));
     matches!(evidence.subject, Subject::Setting { spelling: Spelling::FrameworkVariable, .. })
+        || changes_spring_client(source)
         || charts_around(&path, cache).next().is_some_and(overrides_chart)
 }
 
