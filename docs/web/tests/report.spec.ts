@@ -30,7 +30,7 @@ test("the report is accessible, needs no colour, and prints", async ({ openRepor
     "✓ meets",
     "✕ fails",
     "✓ meets",
-    "? unproved",
+    "? not proved",
   ]);
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   await page.setViewportSize({ width: 375, height: 700 });
