@@ -2,7 +2,10 @@
 
 use proptest::{prelude::*, sample::select, test_runner::RngSeed};
 
-use super::coverage::{FORMS, GATE, POM, SETTINGS, commented, file_name, service, unread};
+use super::{
+    coverage::{FORMS, GATE, POM, SETTINGS, commented, file_name, service, unread},
+    guarantee_cells,
+};
 use crate::{project::Project, sample::sample_size};
 
 const OWN: &str = "freight/src/main/resources/application.properties";
@@ -214,4 +217,19 @@ fn a_weak_value_is_found_in_setters_and_after_a_tool() {
     }
     let nested = ("deploy/site.yml".into(), "orders:\n  ackLevel: 1\n".into());
     assert_eq!(reading("orders.ackLevel", 0, &[nested]).run_line(GATE).status, 1);
+}
+
+#[test]
+fn a_literal_client_keeps_its_answer_if_another_client_may_load_the_line() {
+    let literal = "from confluent_kafka import Consumer\n\
+        Consumer({'bootstrap.servers': 'k:1', 'group.id': 'a', 'enable.auto.commit': False})\n";
+    let project = Project::repository(&[
+        ("requirements.txt", "confluent-kafka==2.10.1\n"),
+        ("probe.py", literal),
+        ("defaults/consumer.yaml", "enable.auto.commit: true\n"),
+    ]);
+    assert_eq!(project.run_line("check --require manual-commit").status, 1);
+    project
+        .write("worker.py", "from confluent_kafka import Consumer\nimport files\nConsumer(files.load())\n");
+    assert_eq!(guarantee_cells(&project, "", &["manual-commit"]), "unknown, yes");
 }

@@ -26,7 +26,7 @@ use crate::{
     },
     input::{
         assembly::Files,
-        client::FileSpan,
+        client::{FileSpan, LayerValue},
         config_source::is_application_file,
         document::{Document, Gap},
         evidence::{
@@ -242,8 +242,16 @@ impl<'a> Accounting<'a> {
             && (is_framework_key || overrides.changes(&at, change.key).is_none())
         {
             let reached = self.clients.iter().filter(|(service, _)| owner.reaches(service, path, self.cache));
-            for id in reached.flat_map(|(_, ids)| ids) {
-                overrides.add(*id, &at, change, self.files, self.cache);
+            // A client that has all of its settings in code only stands in if no other client can get the line.
+            let (fixed, others): (Vec<ClientId>, Vec<_>) =
+                reached.flat_map(|(_, ids)| ids).partition(|id| !is_framework_key && self.is_fixed(**id));
+            for id in others {
+                overrides.add(id, &at, change, self.files, self.cache);
+            }
+            if overrides.changes(&at, change.key).is_none() {
+                for id in fixed {
+                    overrides.add(id, &at, change, self.files, self.cache);
+                }
             }
         }
         let has_library = |module: &PathBuf| self.unread_libraries.contains(&(module.clone(), evidence.role));
@@ -254,6 +262,18 @@ impl<'a> Accounting<'a> {
             None if owner.modules().iter().any(has_library) => Mention,
             None => UnreadClient,
         }
+    }
+
+    /// Whether all settings of a client are known, and are written in code.
+    fn is_fixed(&self, id: ClientId) -> bool {
+        self.files[id.file].client(id).document.client().is_some_and(|client| {
+            client.application.is_none()
+                && !client.is_open()
+                && client.settings().all(|setting| {
+                    !matches!(setting.value, LayerValue::Unknown) || guarantee_key(&setting.key).is_none()
+                })
+                && client.sources().all(|source| is_source_code(source.file_name()))
+        })
     }
 
     fn address(
