@@ -16,6 +16,7 @@ mod comments;
 mod dependencies;
 mod imports;
 mod libraries;
+mod local_values;
 mod names;
 mod occurrence;
 mod outline;

@@ -79,11 +79,13 @@ pub(super) fn only_quotes_settings(bytes: &[u8]) -> bool {
 /// Whether a broker's address in a file suggests a client. In scripts and CI pipelines, it is for Kafka's own tools
 /// or for tests.
 pub(super) fn addresses_count_in(path: &str, bytes: &[u8]) -> bool {
-    let name = path.rsplit('/').next().unwrap_or(path);
-    !(FileType::of(name) == FileType::Script
-        || bytes.starts_with(b"#!")
+    !(is_script(path.rsplit('/').next().unwrap_or(path), bytes)
         || mentions(path, PIPELINES)
         || memmem::find(bytes, b" runs-on:").is_some())
+}
+
+pub(super) fn is_script(name: &str, bytes: &[u8]) -> bool {
+    FileType::of(name) == FileType::Script || bytes.starts_with(b"#!")
 }
 
 fn header(bytes: &[u8]) -> &[u8] {

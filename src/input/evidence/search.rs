@@ -7,7 +7,7 @@ use super::{
     dependencies::find_dependency,
     names::mentions,
     outline::Outline,
-    scope::{addresses_count_in, only_quotes_settings},
+    scope::{addresses_count_in, is_script, only_quotes_settings},
     settings::SettingSearch,
     signatures::find_tools,
     tools::FRAMEWORK_CLIENTS,
@@ -80,6 +80,7 @@ pub(crate) fn search(
         names_kafka,
         mentions_kafka: names_kafka || text.contains("ootstrap") || text.contains("OOTSTRAP"),
         finds_addresses: !is_build && addresses_count_in(path, bytes),
+        is_script: is_script(name, bytes),
     };
     let is_in_tool = |one: &Evidence| {
         let next = blocks.get(blocks.partition_point(|block| block.end <= one.span.start));

@@ -312,3 +312,27 @@ fn a_downgrade_is_one_finding() {
         outcome(&[("build.gradle", &new), ("src/main/java/A.java", &java(""))], &[("build.gradle", &old)]);
     assert_eq!(found.matches("guarantee-lost").count(), 1, "{found}");
 }
+
+#[test]
+fn a_scripts_own_variable_is_only_doubt() {
+    for name in ["RETRIES", "KAFKA_RETRIES"] {
+        let settings =
+            format!("spring.kafka.producer.acks=all\nspring.kafka.producer.retries=${{{name}:5}}\n");
+        for (rest, blocks) in [
+            ("until ready; do NAME=$((NAME + 1)); done", false),
+            ("set -euo pipefail\ncurl --retry \"$NAME\" db", false),
+            ("echo $NAME\nexport NAME", true),
+            ("set -ea\necho $NAME", true),
+            ("docker run -e NAME=\"$NAME\" shop/orders", true),
+            ("", true),
+        ] {
+            let script = format!("NAME=0\n{rest}\n").replace("NAME", name);
+            let found = outcome(&[CLIENT, POM, (SPRING, &settings)], &[("wait.sh", &script)]);
+            assert_eq!(
+                found,
+                if blocks { "guarantee-lost wait.sh:1" } else { "guarantee-in-doubt" },
+                "{script}"
+            );
+        }
+    }
+}

@@ -154,7 +154,10 @@ impl NameSearch<'_> {
             {
                 continue;
             }
-            let weakening = Weakening::of(key, &line.value);
+            // The client may never get a script's own value, so a weak one only casts doubt.
+            let is_doubtful = line.is_local && Weakening::of(key, &line.value).is_some();
+            let value = if is_doubtful { "" } else { &line.value };
+            let weakening = Weakening::of(key, value);
             for (at, value) in self.weak_suppliers(line, key, name).iter().filter(|_| !is_foreign) {
                 add(at, value);
             }
@@ -182,7 +185,7 @@ impl NameSearch<'_> {
                     .iter()
                     .any(|(variable, module)| *module == self.module && squash(variable) == squash(name))
             {
-                add(&line.at, &line.value);
+                add(&line.at, value);
             }
         }
     }
