@@ -1,9 +1,13 @@
 //! Recognises the values that stay in a script or in a test run, and so are not known to reach a service.
 
-use super::{occurrence::Name, outline::Outline};
+use super::{names::is_listed, occurrence::Name, outline::Outline};
 
 /// The greatest number of lines that are examined for one value. In a longer text, no value counts as local.
 const MAX_LINES: usize = 1000;
+/// The keys under which CI pipelines have their commands.
+const COMMANDS: &str = "after_script bash before_script pwsh run script";
+/// The keys with which a CI pipeline runs something that it does not show.
+const OTHER_WORK: &str = "extends include task template trigger uses";
 
 impl Outline<'_> {
     /// Whether a shell script sets a variable for its own use: it reads the variable, but neither exports it nor
@@ -33,10 +37,57 @@ impl Outline<'_> {
         }
         is_read
     }
+
+    /// Whether a line is a test command, or a variable of a CI step or job that runs nothing but tests.
+    pub(super) fn is_for_tests(&self, index: usize) -> bool {
+        let own = &self.lines[index];
+        let Some(block) = self.path(index).skip(1).find(|line| is_listed(line.key(), "env variables")) else {
+            // A build may write its options into the artifact.
+            return runs_tests(own.code.strip_prefix("run:").unwrap_or(own.code), "check clean test");
+        };
+        let (end, mut has_tests) = (self.group_span(block).end, false);
+        for (count, line) in
+            self.lines[block.group..].iter().take_while(|line| line.span.start < end).enumerate()
+        {
+            let is_action = line
+                .value_of("uses")
+                .is_some_and(|action| action.starts_with("actions/") || action.starts_with("gradle/"));
+            if count > MAX_LINES || is_listed(line.key(), OTHER_WORK) && !is_action {
+                return false;
+            }
+            let is_in_script =
+                line.parent.is_some_and(|parent| is_listed(self.lines[parent].key(), COMMANDS));
+            let inline = line.value_of(line.key()).filter(|_| is_listed(line.key(), COMMANDS));
+            match inline.or(is_in_script.then_some(line.code)) {
+                None | Some("" | "|" | ">") => {}
+                Some(command) if runs_tests(command, "build check clean test verify") => has_tests = true,
+                Some(_) => return false,
+            }
+        }
+        has_tests
+    }
 }
 
 /// Whether a line makes the shell export every variable, as `set -a` does.
 fn exports_all(code: &str) -> bool {
     code.starts_with("set -")
         && code.split(' ').any(|word| word == "allexport" || word.starts_with('-') && word.contains('a'))
+}
+
+/// Whether a command starts a test runner, or a build tool for nothing but tests and the listed `goals`.
+fn runs_tests(command: &str, goals: &str) -> bool {
+    let mut words = command.split_whitespace().filter(|word| !word.starts_with('-') && !word.contains('='));
+    let runs_only_tests = match words.next().map(|program| program.trim_start_matches("./")) {
+        Some("pytest" | "tox") => true,
+        Some("go" | "make") => words.next() == Some("test") && words.all(|word| word.starts_with("./")),
+        Some("gradle" | "gradlew" | "mvn" | "mvnw" | "sbt") => {
+            let named: Vec<_> = words.filter_map(|word| word.rsplit(':').next()).collect();
+            !named.is_empty()
+                && named
+                    .iter()
+                    .all(|goal| is_listed(goal, goals) || goal.ends_with("Test") && !goal.contains("eploy"))
+        }
+        _ => false,
+    };
+    runs_only_tests && !command.contains(['&', ';', '|', '\\'])
 }

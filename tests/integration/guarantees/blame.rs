@@ -336,3 +336,34 @@ fn a_scripts_own_variable_is_only_doubt() {
         }
     }
 }
+
+#[test]
+fn a_variable_that_only_tests_get_changes_nothing() {
+    let step = |command: &str| format!("    - run: {command}\n      env:\n        NAME: '0'\n");
+    let job = |more: &str| {
+        format!(
+            "    - uses: actions/checkout@v4\n    - run: |\n        ./gradlew clean build\n{more}    env:\n      NAME: '0'\n"
+        )
+    };
+    for (steps, blocks) in [
+        (step("mvn -B verify") + "    - run: ./deploy.sh\n", false),
+        (step("pytest tests"), false),
+        (job(""), false),
+        ("    - run: NAME=0 ./mvnw test\n".into(), false),
+        (step("mvn test && ./deploy.sh"), true),
+        (step("mvn test spring-boot:run"), true),
+        (job("    - uses: shop/deploy@v1\n"), true),
+        (job("        ./deploy.sh\n"), true),
+    ] {
+        for name in ["LEVEL", "SPRING_KAFKA_PRODUCER_ACKS"] {
+            let workflow =
+                format!("jobs:\n  all:\n    runs-on: linux\n    steps:\n{steps}").replace("NAME", name);
+            let found = outcome(&[CLIENT, POM, VARIABLE_ACKS], &[(".github/workflows/ci.yml", &workflow)]);
+            assert_eq!(
+                (found.starts_with("guarantee-lost"), found.is_empty()),
+                (blocks, !blocks),
+                "{workflow}{found}"
+            );
+        }
+    }
+}
