@@ -10,9 +10,9 @@ use super::{
     scope::{addresses_count_in, is_script, only_quotes_settings},
     settings::SettingSearch,
     signatures::find_tools,
-    tools::FRAMEWORK_CLIENTS,
+    tools::{FRAMEWORK_CLIENTS, Tool},
     types::{Evidence, Spelling, Subject},
-    uses::find_uses,
+    uses::{find_uses, has_type},
 };
 use crate::{
     base::source::{Source, Span},
@@ -42,13 +42,7 @@ pub(crate) fn search(
     let extension = name.rsplit('.').next().unwrap_or_default();
     let is_code = FileType::of(name) == FileType::SourceCode;
     let mut found = if is_code && !is_build { find_uses(&text, extension) } else { Vec::new() };
-    found.extend(FRAMEWORK_CLIENTS.iter().filter(|client| text.contains(client.marker)).filter_map(
-        |client| {
-            let (start, word) = client.pattern.split('|').find_map(|word| text.match_indices(word).next())?;
-            let (span, role) = (Span::new(start, start + word.len()), client.role);
-            Some(Evidence { span, subject: Subject::Tool(client), role, section: Arc::default() })
-        },
-    ));
+    found.extend(FRAMEWORK_CLIENTS.iter().filter_map(|client| find_framework_client(client, &text)));
     let endpoint = find_endpoint_uri(text.as_bytes());
     found.extend(endpoint.map(|span| Evidence {
         span,
@@ -96,4 +90,13 @@ pub(crate) fn search(
     found.extend(is_build.then(|| find_dependency(&outline, bytes)).flatten());
     found.sort_by_key(|one| one.span);
     found
+}
+
+fn find_framework_client(client: &'static Tool, text: &str) -> Option<Evidence> {
+    text.contains(client.marker).then_some(())?;
+    let mut matches = client.pattern.split('|').flat_map(|word| text.match_indices(word));
+    let (start, word) =
+        matches.find(|(at, word)| !word.starts_with('.') || has_type(text, *at, client.marker))?;
+    let span = Span::new(start, start + word.len());
+    Some(Evidence { span, subject: Subject::Tool(client), role: client.role, section: Arc::default() })
 }

@@ -94,7 +94,8 @@ const OTHER_TOOLS: &[Tool] = &[
     tool("Trino", "kafka.nodes", None, "connector name kafka"),
 ];
 
-/// The clients that a framework creates by itself, and that no reader models. Marker and pattern are exact text.
+/// The clients that a framework creates by itself, and that no reader models. Marker and pattern are exact text. A
+/// pattern that starts with a dot is a method of the class that the marker names.
 pub(super) const FRAMEWORK_CLIENTS: &[Tool] = &[
     tool("Cloud Stream's dead-letter", "cloud.stream", Some(Producer), "DltAwareProcessor"),
     tool(
@@ -111,7 +112,7 @@ pub(super) const FRAMEWORK_CLIENTS: &[Tool] = &[
     ),
     tool("SmallRye's reply", "smallrye", Some(Consumer), "KafkaRequestReply<"),
     tool("SmallRye's retry", "failure-strategy", Some(Consumer), "delayed-retry-topic"),
-    tool("Spring Kafka's polling", "KafkaTemplate", Some(Consumer), "emplate.receive("),
+    tool("Spring Kafka's polling", "KafkaTemplate", Some(Consumer), ".receive("),
 ];
 
 /// Parts of the names of admin tools, monitors and a broker's own connections, without separators.

@@ -298,6 +298,20 @@ fn identifiers<'a>(text: &'a str, imports: &'a [Import<'a>]) -> impl Iterator<It
     })
 }
 
+/// Whether the variable whose name ends at the offset `end` is declared with a type whose name ends in `class`.
+pub(super) fn has_type(text: &str, end: usize, class: &str) -> bool {
+    let last_word = |before| str::trim_end(before).rsplit(|next| !is_identifier_char(next)).next();
+    let Some(name) = last_word(&text[..end]).filter(|name| !name.is_empty()) else { return false };
+    text.match_indices(class).take(MAX_LOOKAHEAD).any(|(at, _)| {
+        let after = skip_type_arguments(&text[at + class.len()..]).trim_start();
+        // Kotlin and Scala have the name before the type, and so has a variable whose type is inferred.
+        let before =
+            text[..at].trim_end_matches(is_identifier_char).trim_end().trim_end_matches("new").trim_end();
+        after.split(|next| !is_identifier_char(next)).next() == Some(name)
+            || before.strip_suffix([':', '=']).and_then(last_word) == Some(name)
+    })
+}
+
 /// Returns the text after the type arguments that start it, if there are any.
 fn skip_type_arguments(text: &str) -> &str {
     let mut depth = 0_usize;

@@ -455,3 +455,29 @@ fn a_table_that_another_script_writes_is_a_producer() {
     let files = [("tables.sql", table), ("job.sql", "INSERT INTO a SELECT 1;")];
     assert_eq!([cells(&files[..1], "transactional"), cells(&files, "transactional")], ["", "no"]);
 }
+
+#[test]
+fn only_kafkas_template_creates_a_consumer_to_receive() {
+    for (path, members, expected) in [
+        (
+            "A.java",
+            "A(KafkaTemplate<String, String> bus, JmsTemplate jmsTemplate) { jmsTemplate.receive(\"a\"); }",
+            false,
+        ),
+        (
+            "A.java",
+            "A(KafkaTemplate<String, String> bus, JmsTemplate jmsTemplate) { bus.receive(\"a\", 0, 1); }",
+            true,
+        ),
+        ("A.java", "void a() { var bus = new KafkaTemplate<>(factory); bus\n.receive(offsets); }", true),
+        ("A.kt", "fun a(bus: KafkaTemplate<String, String>) = bus.receive(offsets)", true),
+    ] {
+        let project = spring_service("3.5.6", STRONG, "");
+        project.write(
+            &format!("src/main/java/{path}"),
+            format!("import org.springframework.kafka.core.KafkaTemplate;\nclass A {{ {members} }}"),
+        );
+        let out = project.run_line("check --require read-committed --format concise").out;
+        assert_eq!(out.contains("Spring Kafka's polling"), expected, "{members}{out}");
+    }
+}
