@@ -133,7 +133,7 @@ fn declared_in_pom(module: &Path, files: &Files) -> (Vec<Dependency>, bool) {
 }
 
 /// Returns the modules of the project that run the code of `library`: those that are packaged as an application,
-/// or that no other module includes.
+/// or that no other module's code includes.
 pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
     const PACKAGERS: [&str; 6] = [
         "application",
@@ -143,16 +143,28 @@ pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
         "quarkus-maven-plugin",
         "spring-boot-maven-plugin",
     ];
+    const NOT_DEPLOYED: [&str; 3] = ["jacoco-maven-plugin", "jacoco-report-aggregation", "java-platform"];
     struct UsersByLibrary(HashMap<PathBuf, Vec<PathBuf>>);
     let is_packaged = |module: &Path| BuildFiles::of(module, files).has_plugin(&PACKAGERS);
+    let has_code =
+        |module: &Path| is_packaged(module) || files.file_system().is_directory(&module.join(MAIN_SOURCES));
     let root = search_root(library, files);
     if root == library {
         return Vec::new();
     }
     let index = files.cached(root, || {
         let mut users = HashMap::<_, Vec<_>>::default();
-        for user in &JvmModules::below(root, files).0 {
-            if is_packaged(user) || files.file_system().is_directory(&user.join(MAIN_SOURCES)) {
+        let modules = &JvmModules::below(root, files).0;
+        for (index, user) in modules.iter().enumerate() {
+            // A module without code assembles a distribution, unless it is a parent or only tests or reports.
+            let is_distribution = || {
+                modules.get(index + 1).is_none_or(|next| !next.starts_with(user))
+                    && !["src/test", "src/it"]
+                        .iter()
+                        .any(|tests| files.file_system().is_directory(&user.join(tests)))
+                    && !BuildFiles::of(user, files).has_plugin(&NOT_DEPLOYED)
+            };
+            if has_code(user) || is_distribution() {
                 for used in Dependencies::transitive(user, files).modules.iter().filter(|used| *used != user)
                 {
                     users.entry(used.clone()).or_default().push(user.clone());
@@ -163,7 +175,8 @@ pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
     });
     let Some(users) = index.0.get(library) else { return Vec::new() };
     let all = users.iter().cloned().chain([library.to_owned()]);
-    all.filter(|module| is_packaged(module) || !index.0.contains_key(module)).collect()
+    let is_included = |module: &PathBuf| index.0.get(module).into_iter().flatten().any(|user| has_code(user));
+    all.filter(|module| is_packaged(module) || !is_included(module)).collect()
 }
 
 /// Returns the project's modules that are surely on a module's class path. An indirect one may be optional or excluded.

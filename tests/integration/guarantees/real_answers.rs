@@ -481,3 +481,21 @@ fn only_kafkas_template_creates_a_consumer_to_receive() {
         assert_eq!(out.contains("Spring Kafka's polling"), expected, "{members}{out}");
     }
 }
+
+#[test]
+fn a_library_runs_on_the_release_of_a_distribution_but_not_of_its_tests() {
+    let library = pom("shop:events:1", "", &dependencies(&["org.apache.kafka:kafka-clients:3.9.1"]));
+    let user =
+        pom("shop:all:1", "", &dependencies(&["shop:events:1", "org.apache.kafka:kafka-clients:2.7.2"]));
+    for (other, status) in
+        [("all/src/assembly/bin.xml", 1), ("all/src/test/java/B.java", 0), ("all/child/pom.xml", 0)]
+    {
+        let project = Project::repository(&[
+            ("events/pom.xml", &library),
+            ("events/src/main/java/A.java", &PRODUCER.replace("MORE", "")),
+            ("all/pom.xml", &user),
+            (other, ""),
+        ]);
+        assert_eq!(project.run_line("check --require idempotent").status, status, "{other}");
+    }
+}
