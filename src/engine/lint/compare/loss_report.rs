@@ -11,7 +11,7 @@ use crate::{
         finding::{FileId, Finding, Outcome},
         report::GateNotice,
         rule::{
-            ListedClient,
+            ListedClient, Rule,
             definition::{Argument, FileRule, SuppressionRule, Variant},
             engine_finding,
             message::Details,
@@ -97,7 +97,8 @@ impl<'a> LossReport<'a> {
     /// Removes the finding that a client does not fit its saved window.
     pub(super) fn remove_misfit(&mut self, row: &ListedClient) {
         let mut findings = std::mem::take(&mut self.pass.run.report.findings);
-        findings.retain(|one| one.rule != "transaction-timeout-does-not-fit" || !self.is_about(one, row));
+        let misfit = Rule::of(FileRule::TransactionTimeoutDoesNotFit).id;
+        findings.retain(|one| one.rule != misfit || !self.is_about(one, row));
         self.pass.run.report.findings = findings;
     }
 
