@@ -2,8 +2,8 @@
 
 use super::{names::is_listed, occurrence::Name, outline::Outline};
 
-/// The greatest number of lines that are examined for one value. In a longer text, no value counts as local.
-const MAX_LINES: usize = 1000;
+/// The greatest number of bytes that are examined for one value. In a longer script or job, no value counts as local.
+const MAX_BYTES: usize = 1 << 15;
 /// The keys under which CI pipelines have their commands.
 const COMMANDS: &str = "after_script bash before_script pwsh run script";
 /// The keys with which a CI pipeline runs something that it does not show.
@@ -16,7 +16,7 @@ impl Outline<'_> {
         let is_statement =
             matches!(name.lead, "" | "local ") && name.after.starts_with('=') && !name.after.contains(' ');
         if !is_statement
-            || self.lines.len() > MAX_LINES
+            || self.lines.last().is_some_and(|last| last.span.end > MAX_BYTES)
             || self.lines.iter().any(|line| exports_all(line.code))
         {
             return false;
@@ -43,16 +43,18 @@ impl Outline<'_> {
         let own = &self.lines[index];
         let Some(block) = self.path(index).skip(1).find(|line| is_listed(line.key(), "env variables")) else {
             // A build may write its options into the artifact.
-            return runs_tests(own.code.strip_prefix("run:").unwrap_or(own.code), "check clean test");
+            return own.code.len() <= MAX_BYTES
+                && runs_tests(own.code.strip_prefix("run:").unwrap_or(own.code), "check clean test");
         };
-        let (end, mut has_tests) = (self.group_span(block).end, false);
-        for (count, line) in
-            self.lines[block.group..].iter().take_while(|line| line.span.start < end).enumerate()
-        {
+        let (job, mut has_tests) = (self.group_span(block), false);
+        if job.end - job.start > MAX_BYTES {
+            return false;
+        }
+        for line in self.lines[block.group..].iter().take_while(|line| line.span.start < job.end) {
             let is_action = line
                 .value_of("uses")
                 .is_some_and(|action| action.starts_with("actions/") || action.starts_with("gradle/"));
-            if count > MAX_LINES || is_listed(line.key(), OTHER_WORK) && !is_action {
+            if is_listed(line.key(), OTHER_WORK) && !is_action {
                 return false;
             }
             let is_in_script =
