@@ -1,5 +1,7 @@
 //! Parses decimal numbers and scales them to integers without floating-point error.
 
+use crate::base::text::is_digits;
+
 /// An unsigned decimal number, such as `12` or `12.5`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Decimal<'a> {
@@ -30,8 +32,7 @@ impl<'a> Decimal<'a> {
     /// Parses a sequence of digits with an optional fractional part.
     pub fn parse(text: &'a str) -> Result<Self, DecimalError> {
         let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
-        let digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
-        if !digits(whole) || !digits(fraction) {
+        if !is_digits(whole) || !is_digits(fraction) {
             return Err(DecimalError::Malformed);
         }
         let whole = whole.parse().map_err(|_| DecimalError::TooLarge)?;

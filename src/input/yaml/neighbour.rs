@@ -3,7 +3,7 @@
 
 use super::scalar::{enclosing_quote, escape_string, format_scalar};
 use crate::{
-    base::source::Span,
+    base::{source::Span, text::is_digits},
     input::document::{Change, Entry, NewEntry},
 };
 
@@ -90,10 +90,7 @@ impl Neighbour {
 /// Whether the last numeric value at or before `entry` is unquoted.
 fn has_plain_numbers(entry: Entry<'_>) -> bool {
     let source = entry.document().source();
-    let is_number = |other: &Entry<'_>| {
-        let value = source.text(other.value_span);
-        !value.is_empty() && value.bytes().all(|byte| byte.is_ascii_digit())
-    };
+    let is_number = |other: &Entry<'_>| is_digits(&source.text(other.value_span));
     let last = entry.document().entries().rfind(|other| other.line <= entry.line && is_number(other));
     last.is_some_and(|number| enclosing_quote(source, number.value_span).is_none())
 }

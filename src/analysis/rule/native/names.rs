@@ -19,6 +19,7 @@ use crate::{
     },
     base::{
         source::Span,
+        text::is_digits,
         version::{Version, VersionSet, releases},
     },
     input::document::{Change, Entry, Separator},
@@ -256,10 +257,9 @@ pub(super) fn check_client_separator(
     let Some((key, end)) = key_with_trailing_text(entry.key).filter(|(key, _)| is_read(*key)) else {
         return false;
     };
-    let is_port = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let is_address = key == key::BOOTSTRAP_SERVERS
         && entry.separator == Separator::Colon
-        && split_list(entry.value).next().is_some_and(is_port);
+        && split_list(entry.value).next().is_some_and(is_digits);
     let is_login = key == key::SASL_JAAS_CONFIG && entry.separator == Separator::Blank;
     let (name, value) = entry.key.split_at(end);
     let is_secret = secret_in_key(entry.key).is_some();

@@ -1,7 +1,7 @@
 //! Derives the Kafka release in a container image from its name and tag.
 
 use crate::{
-    base::version::VersionSet,
+    base::{text::is_digits, version::VersionSet},
     input::document::{DeclaredReleases, UNKNOWN},
     kafka::{apache_release_for_platform, releases_beginning_with},
 };
@@ -108,8 +108,7 @@ pub fn release(image: &str) -> Option<DeclaredReleases> {
 
 /// Returns the leading version of a tag segment if it has at least two numbers: `7.5.0` for `7.5.0.amd64`.
 fn leading_version(part: &str) -> Option<String> {
-    let is_number = |number: &&str| !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit());
-    let numbers: Vec<&str> = part.split('.').take_while(is_number).collect();
+    let numbers: Vec<&str> = part.split('.').take_while(|number| is_digits(number)).collect();
     (numbers.len() > 1).then(|| numbers.join("."))
 }
 
