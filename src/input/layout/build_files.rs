@@ -5,6 +5,8 @@ use std::{
     sync::Arc,
 };
 
+use java_properties::{LineContent, PropertiesIter};
+
 use super::{
     gradle_script::{GradleScript, Projects},
     names::{GRADLE_SCRIPTS, POM},
@@ -59,4 +61,14 @@ impl BuildFiles {
 
 pub(super) fn read_text(directory: &Path, name: &str, files: &Files) -> Option<String> {
     Some(String::from_utf8_lossy(files.scan(&directory.join(name)).ok()?.bytes()).into_owned())
+}
+
+/// Parses a `gradle.properties` into `(line, key, value)` tuples, skipping invalid lines.
+pub(crate) fn parse_gradle_properties(text: &str) -> Vec<(usize, String, String)> {
+    let lines = PropertiesIter::new(text.as_bytes()).filter_map(Result::ok);
+    let pairs = lines.filter_map(|line| match (line.line_number(), line.consume_content()) {
+        (number, LineContent::KVPair(key, value)) => Some((number, key, value)),
+        (_, LineContent::Comment(_)) => None,
+    });
+    pairs.collect()
 }

@@ -6,7 +6,7 @@ use std::{
 };
 
 use super::{
-    build_files::{BuildFiles, read_text},
+    build_files::{BuildFiles, parse_gradle_properties, read_text},
     dependency::Dependency,
     jvm_modules::modules_named,
     names::POM,
@@ -266,7 +266,10 @@ fn has_gradle_group(module: &Path, group: &str, files: &Files) -> bool {
     };
     files.ancestors(module).any(|above| {
         let properties = read_text(above, "gradle.properties", files).unwrap_or_default();
-        BuildFiles::of(above, files).gradle.text.text().lines().chain(properties.lines()).any(sets_group)
+        BuildFiles::of(above, files).gradle.text.text().lines().any(sets_group)
+            || parse_gradle_properties(&properties)
+                .iter()
+                .any(|(_, key, value)| key == "group" && value.trim_end() == group)
     })
 }
 

@@ -31,7 +31,7 @@ mod test_paths;
 mod walk;
 
 pub(crate) use artifact::{artifact_name, go_module_path};
-pub(crate) use build_files::BuildFiles;
+pub(crate) use build_files::{BuildFiles, parse_gradle_properties};
 pub(crate) use catalog::Catalog;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use dependencies::runtime_modules;

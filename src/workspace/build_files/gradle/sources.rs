@@ -7,12 +7,14 @@ use std::{
 };
 
 use foldhash::HashMap;
-use java_properties::{LineContent, PropertiesIter};
 
 use super::catalog;
 use crate::{
     base::source::file_name,
-    input::layout::{Catalog, GRADLE_SETTINGS, GradleScript, GradleStatement, PLUGIN_SOURCES, Script},
+    input::layout::{
+        Catalog, GRADLE_SETTINGS, GradleScript, GradleStatement, PLUGIN_SOURCES, Script,
+        parse_gradle_properties,
+    },
     workspace::build_files::{
         coordinates::{Coordinates, Scripts},
         files::BuildFileCache,
@@ -88,7 +90,7 @@ impl GradleDirectory {
         };
         let path = owner.join("gradle.properties");
         if let Some(text) = files.text(&path) {
-            assign(&path, parse_properties(&text));
+            assign(&path, parse_gradle_properties(&text));
         }
         for path in catalogs_in(owner, files) {
             let Some(text) = files.text(&path) else { continue };
@@ -198,16 +200,6 @@ fn assigned_name(statement: GradleStatement<'_>, at: usize) -> Option<&str> {
     let is_variable =
         |name: &&str| !["", "String", "group", "name", "version", "plugin", "module"].contains(name);
     names.into_iter().find(is_variable).filter(|_| !statement.has_word(&["forcedModules"]))
-}
-
-/// Parses a properties file into `(line, key, value)` tuples, skipping invalid lines.
-fn parse_properties(text: &str) -> Vec<(usize, String, String)> {
-    let lines = PropertiesIter::new(text.as_bytes()).filter_map(Result::ok);
-    let pairs = lines.filter_map(|line| match (line.line_number(), line.consume_content()) {
-        (number, LineContent::KVPair(key, value)) => Some((number, key, value)),
-        (_, LineContent::Comment(_)) => None,
-    });
-    pairs.collect()
 }
 
 pub(super) fn catalogs_in(directory: &Path, files: &BuildFileCache) -> Vec<PathBuf> {
