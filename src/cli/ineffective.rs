@@ -45,7 +45,7 @@ pub(super) fn in_comments(report: &Report) -> Vec<String> {
         let source = report.file(file).source();
         let at = [id, "ackward-disable", "ackward-ignore"]
             .into_iter()
-            // In source code, a bare noqa is meant for another linter.
+            // In source code, a bare noqa belongs to another linter.
             .chain(is_properties(source.file_name()).then_some("# noqa"))
             .find_map(|word| memchr::memmem::find(source.bytes(), word.as_bytes()))?;
         let line = source.text(source.whole_line(at)).to_lowercase().replace(id, "");

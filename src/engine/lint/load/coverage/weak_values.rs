@@ -89,10 +89,15 @@ fn is_unread(file: &LoadedFile) -> bool {
 
 /// Whether code changes the settings of an existing factory or listener container.
 pub(crate) fn changes_spring_client(source: &Source) -> bool {
-    source.contains_any(&["updateConfigs(", "getKafkaConsumerProperties(", "setKafkaConsumerProperties("])
+    source.contains_any(&[
+        "updateConfigs(",
+        "getKafkaConsumerProperties(",
+        "setKafkaConsumerProperties(",
+        ".kafkaConsumerProperties",
+    ])
 }
 
-/// Whether a row's value is meant for another client, as a framework's variable or an override of a chart's values is.
+/// Whether a row's value overrides another client, as a framework's variable or an override of a chart's values is.
 fn may_override(evidence: &Evidence, source: &Source, cache: &Files) -> bool {
     let path = cache.path(source);
     let overrides_chart =
