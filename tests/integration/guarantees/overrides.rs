@@ -4,7 +4,7 @@ use proptest::{prelude::*, sample::select, test_runner::RngSeed};
 
 use super::{
     coverage::{FORMS, GATE, POM, SETTINGS, commented, file_name, service, unread},
-    guarantee_cells,
+    guarantee_cells, spring_service,
 };
 use crate::{project::Project, sample::sample_size};
 
@@ -232,4 +232,24 @@ fn a_literal_client_keeps_its_answer_if_another_client_may_load_the_line() {
     project
         .write("worker.py", "from confluent_kafka import Consumer\nimport files\nConsumer(files.load())\n");
     assert_eq!(guarantee_cells(&project, "", &["manual-commit"]), "unknown, yes");
+}
+
+#[test]
+fn a_property_that_code_reads_from_yaml_is_searched_for() {
+    let factory = "@Value(\"${app.level}\") String level;\n\
+        @Bean ProducerFactory<String, String> a() { return new DefaultKafkaProducerFactory<>(Map.of(\"acks\", level)); }";
+    for settings in ["app:\n  level: all\n", "app:\n  level: ${site.level}\nsite:\n  level: all\n"] {
+        for (value, status) in [("all", 0), ("1", 1)] {
+            let project = spring_service("3.5.6", "", factory);
+            project.write("src/main/resources/application.yml", settings);
+            project.write("Dockerfile", format!("FROM jre\nENV APP_LEVEL={value}\n"));
+            let run = project.run_line("check --require acks-all --format concise");
+            assert_eq!(
+                (run.status, run.out.starts_with("Dockerfile:2")),
+                (status, status == 1),
+                "{settings}{}",
+                run.out
+            );
+        }
+    }
 }

@@ -20,7 +20,7 @@ use crate::{
         application::config_repository_of,
         assembly::{Files, InputKind},
         client::{FileSpan, LayerSetting, LayerValue, LayeredClient},
-        config_source::is_application_file,
+        config_source::{ConfigFiles, is_application_file, is_yaml},
         evidence::{
             Assignment, Evidence, Spelling, Subject, Weakening, find_assignments, guarantee_key, squash,
             words,
@@ -327,10 +327,14 @@ fn names_of(setting: &LayerSetting, files: &Files) -> Vec<(String, Route)> {
             .filter(|_| text.contains("nv") || text.contains("getProperty"));
         names.extend(quoted.chain(placeholder::names(&text)).map(|name| (name.to_owned(), Route::Defined)));
         if is_application_file(source.file_name())
-            && let Ok(document) = files.document(&files.path(source))
+            && let Ok(file) = files.load(&files.path(source), is_yaml(source.name().as_ref()))
+            && let Some(own) = file.document.entry_on(source.line_at(span.start))
         {
-            let entry = document.entry_on(source.line_at(span.start));
-            names.extend(entry.map(|entry| (entry.key.to_owned(), Route::Defined)));
+            // Code may read the property through another one.
+            let keys = file.document.entries().filter(|entry| {
+                entry.key == own.key || placeholder::names(entry.value).any(|name| name == own.key)
+            });
+            names.extend(keys.map(|entry| (entry.key.to_owned(), Route::Defined)));
         }
     }
     names
