@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::{
     comments::{settings_text, without_comments},
     names::{squash, strip_ending},
-    occurrence::{Name, for_each_name, is_usual_value},
+    occurrence::{Name, for_each_name, is_in_name_field, is_usual_value},
     outline::{Outline, Section},
     scope::{is_script, only_quotes_settings},
 };
@@ -114,7 +114,8 @@ fn assigned_value<'n>(name: &Name<'n>, is_code: bool, outline: &'n Outline<'n>) 
     if SETTERS.iter().any(|setter| call.contains(setter)) {
         return value.or(name.after.trim_start_matches(['"', '\'']).starts_with(',').then_some(""));
     }
-    let is_argument = name.after.trim_start_matches(['"', '\'']).starts_with(',');
+    let is_argument =
+        name.after.trim_start_matches(['"', '\'']).starts_with(',') && !is_in_name_field(name.lead);
     let is_stored = ["put(", "of(", "Property(", "Map(", "nvironment("].iter().any(|end| call.contains(end))
         && !call.rsplit('.').next().is_some_and(|method| method.contains("get"));
     value.filter(|value| {

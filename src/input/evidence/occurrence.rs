@@ -117,11 +117,11 @@ impl Outline<'_> {
 }
 
 /// Whether the text before a name ends in a field such as `name = "`, or in a path that starts there.
-fn is_in_name_field(before: &str) -> bool {
+pub(super) fn is_in_name_field(before: &str) -> bool {
     let field = before.split_once('/').filter(|_| before.ends_with('/')).map_or(before, |(field, _)| field);
-    words(field)
-        .last()
-        .is_some_and(|word| ["name", "key", "path"].iter().any(|ending| strip_ending(word, ending).is_some()))
+    words(field).last().is_some_and(|word| {
+        ["name", "key", "option", "path"].iter().any(|ending| strip_ending(word, ending).is_some())
+    })
 }
 
 /// Whether a text starts with a number, a placeholder or a word that a delivery setting accepts.

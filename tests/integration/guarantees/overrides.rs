@@ -208,6 +208,8 @@ fn a_weak_value_is_found_in_setters_and_after_a_tool() {
         ),
         (RELAY, "class Relay { static { System.setProperty(\n\"LEVEL\", \"1\"); } }"),
         (RELAY, "class Relay { static { System.getProperties().put(\"LEVEL\", \"1\"); } }"),
+        ("infra/__main__.py", "import pulumi\nService(environment=[{'name': 'LEVEL', 'value': '1'}])\n"),
+        ("site.yml", "- ini_file:\n    option: LEVEL\n    value: '1'\n"),
         ("run.sh", ": ${LEVEL=1}\n"),
         ("main.tf", "LEVEL = all == var.mode ? \"1\" : \"all\"\n"),
         ("run.sh", "docker run --link kcat -e LEVEL=1 shop/freight\n"),
