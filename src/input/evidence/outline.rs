@@ -81,6 +81,8 @@ struct Group {
     /// The line with its `image`, `build` or `kind`.
     label: Option<usize>,
     name: Option<usize>,
+    /// Whether it has the commands of a CI job.
+    has_script: bool,
 }
 
 pub(crate) struct Outline<'a> {
@@ -145,6 +147,7 @@ impl<'a> Outline<'a> {
         match &*line.key().to_ascii_lowercase() {
             "image" => self.groups[line.group].label = Some(index),
             "build" | "kind" => _ = self.groups[line.group].label.get_or_insert(index),
+            "commands" | "script" => self.groups[line.group].has_script = true,
             "name" | "chart" | "family" => {
                 let metadata =
                     line.parent.map(|parent| &self.lines[parent]).filter(|above| above.key() == "metadata");
@@ -176,8 +179,17 @@ impl<'a> Outline<'a> {
     pub(super) fn section(&self, index: usize) -> Section {
         let (own, groups) = (&self.lines[index], self.path(index).map(|line| self.groups[line.group]));
         let label = groups.clone().find_map(|group| group.label).map(|line| &self.lines[line]);
-        let described =
-            groups.flat_map(|group| [group.label, group.name]).flatten().map(|line| &self.lines[line]);
+        let described = groups
+            .clone()
+            .flat_map(|group| [group.label, group.name])
+            .flatten()
+            .map(|line| &self.lines[line]);
+        // The image of a CI job only runs the commands that deploy a service.
+        let is_job = groups
+            .clone()
+            .find(|group| group.has_script || group.label.is_some())
+            .is_some_and(|group| group.has_script)
+            && described.clone().all(|line| line.key() != "kind");
         let blocks = described.map(|line| &self.text[line.span.start..line.block_end]);
         let inline = own.inline_image().map(|_| own.code);
         let nearby = label.is_none().then(|| self.image_near(index)).flatten();
@@ -187,10 +199,6 @@ impl<'a> Outline<'a> {
             .chain(nearby)
             .chain(self.path(index).skip(1).map(|line| line.code));
         let image = own.inline_image().or_else(|| label?.value_of("image")).filter(|image| !image.is_empty());
-        let is_literal = |image: &str| {
-            let last = image.rsplit('/').next().unwrap_or(image);
-            !last.split(':').next().unwrap_or(last).contains(['{', '$', '<', '%'])
-        };
         let whole = || self.lines[own.document].span.cover(own.span);
         Section {
             span: inline.map_or_else(|| label.map_or_else(whole, |line| self.group_span(line)), |_| own.span),
@@ -200,14 +208,17 @@ impl<'a> Outline<'a> {
                 .collect::<Vec<_>>()
                 .join("\n"),
             is_container: image.is_some() || label.is_some_and(|line| line.key() == "build"),
-            has_literal_image: image.or(nearby).is_some_and(is_literal),
+            has_literal_image: !is_job && image.or(nearby).is_some_and(is_literal_image),
         }
     }
 
     /// Returns the last quoted image in or just above a line. Its field need not enclose the line, as in Nomad's
     /// `config { image = "…" }`.
     fn image_near(&self, index: usize) -> Option<&'a str> {
-        let above = self.lines[self.lines[index].document..=index].iter().rev().take(MAX_DEPTH);
+        // The image of another top-level block says nothing about this one.
+        let outermost = self.path(index).filter_map(|line| line.parent).last();
+        let above =
+            self.lines[outermost.unwrap_or(self.lines[index].document)..=index].iter().rev().take(MAX_DEPTH);
         above.map(|line| line.code).find_map(|code| {
             let field = code.get(..code.len().min(MAX_LINE_BYTES))?.rsplit_once("image")?.1;
             let value =
@@ -215,4 +226,11 @@ impl<'a> Outline<'a> {
             value.trim_start().strip_prefix('"')?.split('"').next()
         })
     }
+}
+
+/// Whether an image's name is written out, and is no placeholder, call or reference to a variable.
+fn is_literal_image(image: &str) -> bool {
+    let last = image.rsplit('/').next().unwrap_or(image);
+    !last.split(':').next().unwrap_or(last).contains(['{', '$', '<', '%', '!', ')'])
+        && !["each.", "local.", "var."].iter().any(|start| last.starts_with(start))
 }

@@ -255,3 +255,30 @@ fn a_property_that_code_reads_from_yaml_is_searched_for() {
         }
     }
 }
+
+#[test]
+fn only_the_image_of_a_workload_makes_a_line_another_services() {
+    for (path, text) in [
+        (
+            ".gitlab-ci.yml",
+            "deploy:\n  image: shop/kubectl:1\n  script:\n    - kubectl set env deployment/freight LEVEL=1\n",
+        ),
+        (
+            ".gitlab-ci.yml",
+            "image: shop/kubectl:1\ndeploy:\n  variables:\n    LEVEL: 1\n  script: [./deploy.sh]\n",
+        ),
+        (
+            "main.tf",
+            "module \"tolls\" {\n  image = \"shop/tolls\"\n}\nlocals {\n  shared = { LEVEL = 1 }\n}\n",
+        ),
+        ("main.tf", "container {\n  image = var.image\n  env = { LEVEL = 1 }\n}\n"),
+        ("task.yaml", "- Image: !Ref Url\n  Environment:\n    - Name: LEVEL\n      Value: '1'\n"),
+    ] {
+        let project = reading("LEVEL", 0, &[(path.into(), text.into())]);
+        project.write(
+            "ackward.toml",
+            "client = '3.9.1'\n[[require]]\nservices = ['freight']\nguarantees = ['acks-all']\n",
+        );
+        assert_eq!((project.run_line("check").status, unread(&project).len()), (1, 0), "{text}");
+    }
+}
