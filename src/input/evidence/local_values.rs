@@ -4,6 +4,8 @@ use super::{names::is_listed, occurrence::Name, outline::Outline};
 
 /// The greatest number of bytes that are examined for one value. In a longer script or job, no value counts as local.
 const MAX_BYTES: usize = 1 << 15;
+/// The greatest number of lines between a Dockerfile's argument and the variable that copies it.
+const MAX_DISTANCE: usize = 32;
 /// The keys under which CI pipelines have their commands.
 const COMMANDS: &str = "after_script bash before_script pwsh run script";
 /// The keys with which a CI pipeline runs something that it does not show.
@@ -36,6 +38,27 @@ impl Outline<'_> {
             is_read |= reader.is_some() || before.contains("((");
         }
         is_read
+    }
+
+    /// Whether a line only prints a variable, or copies a Dockerfile's argument, as in `ENV ACKS=$ACKS`.
+    pub(super) fn only_repeats_variable(&self, name: &Name<'_>) -> bool {
+        let reference = name
+            .after
+            .strip_prefix("=$")
+            .and_then(|rest| rest.trim_start_matches('{').strip_prefix(name.text));
+        if reference
+            .is_none_or(|rest| !matches!(rest.trim_end_matches(['}', '"']).bytes().next(), None | Some(b' ')))
+        {
+            return false;
+        }
+        let argument = format!("ARG {}=", name.text);
+        name.lead.starts_with("echo ") && !name.after.contains(['>', '|'])
+            || name.lead == "ENV "
+                && self.lines[..name.line]
+                    .iter()
+                    .rev()
+                    .take(MAX_DISTANCE)
+                    .any(|line| line.code.starts_with(&argument))
     }
 
     /// Whether a line is a test command, or a variable of a CI step or job that runs nothing but tests.

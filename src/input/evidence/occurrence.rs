@@ -81,7 +81,7 @@ impl Outline<'_> {
                     .or_else(|| inner.value_of("default"))
                     .or(is_scalar.then_some(inner.code))
             }
-            Some(value) => Some(value),
+            Some(value) => Some(own_default(value, name.text).unwrap_or(value)),
             // The name is itself a value, as in `name: KAFKA_ACKS`, and its own value is in a field beside it.
             None if name.before.last().is_some_and(|before| is_in_name_field(before)) => {
                 let beside =
@@ -114,6 +114,14 @@ impl Outline<'_> {
             }
         }
     }
+}
+
+/// Returns the default in `ACKS=${ACKS:-all}`. Any other value of the variable has a line of its own.
+fn own_default<'v>(value: &'v str, name: &str) -> Option<&'v str> {
+    let (default, rest) =
+        value.strip_prefix("${")?.strip_prefix(name)?.strip_prefix(":-")?.split_once('}')?;
+    // `${A:-1}` is 1 in a shell, but -1 in Spring.
+    (default != "1" && !rest.starts_with(|next| next == '$' || is_key_char(next))).then_some(default)
 }
 
 /// Whether the text before a name ends in a field such as `name = "`, or in a path that starts there.

@@ -282,3 +282,22 @@ fn only_the_image_of_a_workload_makes_a_line_another_services() {
         assert_eq!((project.run_line("check").status, unread(&project).len()), (1, 0), "{text}");
     }
 }
+
+#[test]
+fn a_line_that_passes_on_the_same_value_changes_nothing() {
+    for name in ["LEVEL", "SPRING_KAFKA_PRODUCER_ACKS"] {
+        for (path, text, status) in [
+            ("run.sh", "echo \"starting with NAME=$NAME\"\n", 0),
+            ("run.sh", "echo \"NAME=$NAME\" > app.env\n", 1),
+            ("run.sh", "export NAME=\"${NAME:-all}\"\n", 0),
+            ("run.sh", "export NAME=\"${NAME:-0}\"\n", 1),
+            ("run.sh", "export NAME=\"${OTHER:-all}\"\n", 1),
+            ("Dockerfile", "FROM jre\nARG NAME=all\nENV NAME=${NAME}\n", 0),
+            ("Dockerfile", "FROM jre\nARG NAME=1\nENV NAME=${NAME}\n", 1),
+            ("Dockerfile", "FROM jre\nARG NAME\nENV NAME=${NAME}\n", 1),
+        ] {
+            let project = reading("LEVEL", 0, &[(format!("freight/{path}"), text.replace("NAME", name))]);
+            assert_eq!(project.run_line(GATE).status, status, "{name} {text}");
+        }
+    }
+}
