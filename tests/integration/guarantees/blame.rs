@@ -153,6 +153,16 @@ fn a_saved_window_stays_checked() {
     let before = [("ackward.toml", &*config), (SPRING, settings), ("run.sh", &script(450_000))];
     assert_eq!(outcome(&before, &[("run.sh", &script(460_000))]), "");
     assert_eq!(outcome(&before, &[("run.sh", &script(30_000))]), "not-checked run.sh:1");
+    let template = "env:\n- name: SPRING_KAFKA_PRODUCER_PROPERTIES_TRANSACTION_TIMEOUT_MS\n  value: {{ .Values.limit }}\n";
+    let chart = [
+        ("chart/Chart.yaml", "name: a\n"),
+        ("chart/templates/a.yaml", template),
+        ("chart/values.yaml", "limit: 450000\n"),
+    ];
+    for (values, blocks) in [("limit: 460000\n", false), ("limit: 60000\n", true)] {
+        let found = outcome(&[&before[..2], &chart].concat(), &[("chart/values.yaml", values)]);
+        assert_eq!(found.starts_with("not-checked"), blocks, "{found}");
+    }
     assert!(
         outcome(&before, &[("ackward.toml", &config.replace("restart = '180s'\n", ""))])
             .starts_with("not-checked")

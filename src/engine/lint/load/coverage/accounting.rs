@@ -20,7 +20,7 @@ use crate::{
     engine::lint::{
         load::{
             loaded::{ClientId, LoadedFile, layered_clients},
-            overrides::{Change, Overrides},
+            overrides::{Change, Overrides, suppliers},
         },
         request::file_request::FileRequest,
     },
@@ -245,8 +245,12 @@ impl<'a> Accounting<'a> {
             // A client that has all of its settings in code only stands in if no other client can get the line.
             let (fixed, others): (Vec<ClientId>, Vec<_>) =
                 reached.flat_map(|(_, ids)| ids).partition(|id| !is_framework_key && self.is_fixed(**id));
+            let timeouts = if is_timeout(key) { suppliers(&at, change, self.cache) } else { Vec::new() };
             for id in others {
                 overrides.add(id, &at, change, self.files, self.cache);
+                for (line, value) in &timeouts {
+                    overrides.add(id, line, Change { value, ..change }, self.files, self.cache);
+                }
             }
             if overrides.changes(&at, change.key).is_none() {
                 for id in fixed {

@@ -3,7 +3,9 @@
 mod collect;
 mod effect;
 mod names;
+mod suppliers;
 
 pub(super) use collect::Overrides;
 pub(super) use effect::Change;
 pub(super) use names::find_named_overrides;
+pub(super) use suppliers::suppliers;

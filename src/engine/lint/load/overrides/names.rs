@@ -6,7 +6,11 @@ use std::{
     sync::Arc,
 };
 
-use super::{collect::Overrides, effect::Change};
+use super::{
+    collect::Overrides,
+    effect::Change,
+    suppliers::{suppliers, values_in},
+};
 use crate::{
     base::{
         placeholder,
@@ -158,7 +162,10 @@ impl NameSearch<'_> {
             let is_doubtful = line.is_local && Weakening::of(key, &line.value).is_some();
             let value = if is_doubtful { "" } else { &line.value };
             let weakening = Weakening::of(key, value);
-            for (at, value) in self.weak_suppliers(line, key, name).iter().filter(|_| !is_foreign) {
+            for (at, value) in suppliers(&line.at, Change { key, value: &line.value, role: None }, cache)
+                .iter()
+                .filter(|_| !is_foreign)
+            {
                 add(at, value);
             }
             if weakening.is_none() && !reports_doubt(route, source, cache) {
@@ -188,26 +195,6 @@ impl NameSearch<'_> {
                 add(&line.at, value);
             }
         }
-    }
-
-    /// Returns the weak values that a line passes on from its chart, or from a variable such as a Dockerfile's `ARG`.
-    fn weak_suppliers(&self, line: &Assignment, key: &str, name: &str) -> Vec<(FileSpan, String)> {
-        let (cache, path) = (self.cache, self.cache.path(&line.at.source));
-        let chart = charts_around(&path, cache).next().filter(|_| !self.renders.is_enabled);
-        let variable =
-            line.value.strip_prefix('$').and_then(|rest| words(rest).next()).filter(|own| *own != name);
-        let mut found = Vec::new();
-        for own in values_in(&line.value).iter().map(String::as_str).chain(variable) {
-            let all = ProjectSearch::around(&self.module, cache).assignments(own, cache);
-            let near = all.iter().filter(|one| {
-                !one.has_prefix && cache.path(&one.at.source).starts_with(chart.unwrap_or(&path))
-            });
-            found.extend(
-                near.filter(|one| Weakening::of(key, &one.value).is_some())
-                    .map(|one| (one.at.clone(), one.value.clone())),
-            );
-        }
-        found
     }
 
     /// Whether a line is in a place from which the client may get it, and no reader has applied it.
@@ -290,10 +277,6 @@ fn supplied_text(setting: &LayerSetting) -> String {
     let Some(at) = setting.location() else { return String::new() };
     let (source, span) = at.via.as_ref().map_or((at.source(), at.value_span), |via| (&via.source, via.span));
     source.text(source.whole_line(span.end.saturating_sub(1))).into_owned()
-}
-
-fn values_in(template: &str) -> Vec<String> {
-    words(template).filter_map(|word| Some(word.strip_prefix(".Values.")?.into())).collect()
 }
 
 /// Returns the variables and properties that give a setting its value.

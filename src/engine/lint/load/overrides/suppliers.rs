@@ -1,0 +1,42 @@
+//! Follows an override to the lines that supply its value.
+
+use super::effect::Change;
+use crate::{
+    input::{
+        assembly::Files,
+        client::FileSpan,
+        evidence::{Weakening, literal, words},
+        overlays::charts_around,
+        ownership::ProjectSearch,
+    },
+    kafka::key,
+};
+
+/// Returns the weak values and timeouts that a line passes on from its chart, or from a variable such as a
+/// Dockerfile's `ARG`.
+pub(in super::super) fn suppliers(
+    at: &FileSpan,
+    change: Change<'_>,
+    files: &Files,
+) -> Vec<(FileSpan, String)> {
+    let (path, name) = (files.path(&at.source), at.source.text(at.span));
+    let variable =
+        change.value.strip_prefix('$').and_then(|rest| words(rest).next()).filter(|own| *own != name);
+    let counts = |value: &str| {
+        Weakening::of(change.key, value).is_some()
+            || change.key == key::TRANSACTION_TIMEOUT_MS.name() && literal(value).is_some()
+    };
+    let mut found = Vec::new();
+    for own in values_in(change.value).iter().map(String::as_str).chain(variable) {
+        let scope = charts_around(&path, files).next().unwrap_or(&path);
+        let all = ProjectSearch::around(path.parent().unwrap_or(&path), files).assignments(own, files);
+        let near = all.iter().filter(|one| !one.has_prefix && files.path(&one.at.source).starts_with(scope));
+        found.extend(near.filter(|one| counts(&one.value)).map(|one| (one.at.clone(), one.value.clone())));
+    }
+    found
+}
+
+/// Returns the paths of the chart's values that a template reads.
+pub(super) fn values_in(template: &str) -> Vec<String> {
+    words(template).filter_map(|word| Some(word.strip_prefix(".Values.")?.into())).collect()
+}
