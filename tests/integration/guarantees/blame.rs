@@ -377,3 +377,14 @@ fn a_variable_that_only_tests_get_changes_nothing() {
         }
     }
 }
+
+#[test]
+fn a_weak_override_may_move_within_its_service() {
+    let [script, image] = [
+        "exec java -jar a.jar --spring.kafka.producer.acks=1\n",
+        "FROM jre\nENV SPRING_KAFKA_PRODUCER_ACKS=1\n",
+    ];
+    let before = [CLIENT, POM, VARIABLE_ACKS, ("run.sh", script)];
+    assert_eq!(outcome(&before, &[("run.sh", ""), ("Dockerfile", image)]), "");
+    assert_eq!(outcome(&before, &[("Dockerfile", image)]), "guarantee-lost Dockerfile:2");
+}

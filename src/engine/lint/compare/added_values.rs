@@ -43,7 +43,12 @@ struct OldRows<'a> {
 /// Returns the file and line of each weak value whose row is compared with an old one.
 pub(super) fn compared_lines(pairs: &[[&ListedClient; 2]]) -> HashSet<(String, usize)> {
     let cells = pairs.iter().flat_map(|[_, now]| &now.guarantees).filter_map(ListedGuarantee::weak_value);
-    cells.filter_map(|cell| cell.location.as_ref()).map(|(path, _, line)| (path.clone(), *line)).collect()
+    let settings =
+        cells.filter_map(|cell| cell.location.as_ref()).map(|(path, _, line)| (path.clone(), *line));
+    let lines = pairs.iter().filter(|[old, _]| old.role.is_some()).flat_map(|[_, now]| &now.lines.weak);
+    let overrides =
+        lines.filter(|line| line.is_override).map(|line| (line.at.source.name().into(), line.at.line()));
+    settings.chain(overrides).collect()
 }
 
 /// Adds a finding for each of `values` that none of `bases` has. The first of those is the revision of `before`.
