@@ -388,3 +388,35 @@ fn a_weak_override_may_move_within_its_service() {
     assert_eq!(outcome(&before, &[("run.sh", ""), ("Dockerfile", image)]), "");
     assert_eq!(outcome(&before, &[("Dockerfile", image)]), "guarantee-lost Dockerfile:2");
 }
+
+#[test]
+fn a_weak_patch_is_one_finding_that_its_comment_accepts() {
+    let workload = |rest: &str| {
+        format!(
+            "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: orders\nspec:\n  template:\n    spec:\n      containers:\n      - name: orders\n{rest}"
+        )
+    };
+    let patch = workload("        env:\n        - name: SPRING_KAFKA_PRODUCER_ACKS\n          value: '1'\n");
+    let base = workload("        image: shop/orders\n");
+    let before = [
+        CLIENT,
+        POM,
+        VARIABLE_ACKS,
+        ("k8s/kustomization.yaml", "resources: [a.yaml]\n"),
+        ("k8s/a.yaml", &base),
+    ];
+    let project = staged(
+        &before,
+        &[
+            ("k8s/kustomization.yaml", "resources: [a.yaml]\npatches:\n- path: p.yaml\n"),
+            ("k8s/p.yaml", &patch),
+        ],
+    );
+    let out = project.run_line(&format!("{HOOK} --format concise")).out;
+    assert!(out.lines().count() == 1 && out.contains("(also idempotence-silently-off)"), "{out}");
+    let help = project.run_line(HOOK).out.split_whitespace().collect::<Vec<_>>().join(" ");
+    let comment = help.split('`').find(|part| part.starts_with("# ackward:")).unwrap();
+    let text = patch.replace("        - name: SPRING", &format!("        {comment}\n        - name: SPRING"));
+    project.write("k8s/p.yaml", text);
+    assert_eq!(project.run_line(HOOK).status, 0, "{help}");
+}

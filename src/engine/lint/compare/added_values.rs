@@ -172,11 +172,17 @@ fn add_finding(WeakValue { file, span, weakening, .. }: &WeakValue, report: &mut
     let finding = Finding {
         keys: Vec::from_iter(weakening.setting.split('=').next().map(str::to_owned)),
         roles: vec![role],
+        clients: report.releases_of(file),
         help: None,
         ..engine_finding(FileRule::GuaranteeLost, file, Some(*span), &details)
     };
     report.add(
         finding,
-        Shortfall { is_set: true, value: Some(weakening.setting.clone()), ..Shortfall::default() },
+        Shortfall {
+            is_set: true,
+            is_certain: true,
+            value: Some(weakening.setting.clone()),
+            ..Shortfall::default()
+        },
     );
 }

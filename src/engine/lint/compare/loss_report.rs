@@ -22,6 +22,7 @@ use crate::{
     base::{
         sort::{group_by_key, sorted_unique},
         source::{Source, Span},
+        version::VersionSet,
     },
     engine::lint::{pass::run::Pass, request::task::Task},
     input::evidence::squash,
@@ -73,6 +74,10 @@ impl<'a> LossReport<'a> {
     /// Whether the preset of a file is `edition` or later.
     pub(super) fn includes(&self, name: &str, edition: Edition) -> bool {
         self.peek(name).is_some_and(|(task, _)| task.applied.settings.preset.value.includes(edition))
+    }
+
+    pub(super) fn releases_of(&self, file: FileId) -> VersionSet {
+        self.pass.run.report.file(file).clients
     }
 
     pub(super) fn has_finding_at(&self, file: FileId, span: Span) -> bool {
@@ -142,7 +147,7 @@ impl<'a> LossReport<'a> {
         let finding = engine_finding(FileRule::NotChecked, file, span, &details);
         let report = &self.pass.run.report;
         if self.findings.iter().chain(&report.findings).all(|known| known.message != finding.message) {
-            self.findings.push(Finding { clients: report.file(finding.file).clients, ..finding });
+            self.findings.push(Finding { clients: self.releases_of(file), ..finding });
         }
     }
 
