@@ -97,6 +97,9 @@ fn making_the_deciding_value_unknown_blocks() {
 fn a_client_that_did_not_start_loses_nothing() {
     let [broken, repaired] = ["1", "\"1\""].map(|acks| java(&format!("p.put(\"acks\", {acks});")));
     assert_eq!(edit("A.java", &broken, &repaired), "");
+    let [broken, repaired] =
+        ["true", "false"].map(|value| format!("{PRODUCER}acks=1\nenable.idempotence={value}\n"));
+    assert_eq!(edit("producer.properties", &broken, &repaired), "");
 }
 
 #[test]

@@ -45,7 +45,7 @@ pub(super) struct CellChange<'a> {
 impl<'a> CellChange<'a> {
     /// Returns the first verdict that applies.
     pub(super) fn verdict(&self, has_startup_error: bool) -> Verdict<'a> {
-        let ChangedClient { before, now, .. } = self.client;
+        let now = &self.client.now;
         if has_startup_error {
             return Verdict::FailsToStart;
         }
@@ -66,7 +66,7 @@ impl<'a> CellChange<'a> {
         if self.own_answers() == [Some(true), None] && self.removed_line().is_some() {
             return Verdict::LineRemoved;
         }
-        if self.old.is_none() || before.failing_on == before.releases {
+        if self.old.is_none() || self.failed_before() {
             return Verdict::DidNotRun;
         }
         let [proved, written] = [self.answers(|cell| cell), self.answers(ListedGuarantee::as_written)];
@@ -88,6 +88,10 @@ impl<'a> CellChange<'a> {
         self.answers(ListedGuarantee::without_overrides)
     }
 
+    fn failed_before(&self) -> bool {
+        self.old.is_some() && self.client.before.failing_on == self.client.before.releases
+    }
+
     fn lost_answer(&self) -> Option<&'a ListedGuarantee> {
         let ChangedClient { before, now, .. } = self.client;
         let [old, cell] = [self.old?, self.now?].map(ListedGuarantee::without_overrides);
@@ -101,6 +105,10 @@ impl<'a> CellChange<'a> {
 
     fn added_weak_value(&self) -> Option<&'a ListedGuarantee> {
         let weak = self.client.other_weak_value(self.guarantee)?;
+        // Disabling idempotence repairs a client that failed to start because its other settings rule it out.
+        if self.failed_before() && weak.answer.key.java_or_self() == key::ENABLE_IDEMPOTENCE {
+            return None;
+        }
         let mut places = self.current_line(weak)?.places();
         // A client that had the guarantee cannot have had the value, however old its line is.
         let is_added = self.own_answers()[0] == Some(true)
