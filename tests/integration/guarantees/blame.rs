@@ -156,6 +156,18 @@ fn a_saved_window_stays_checked() {
     let before = [("ackward.toml", &*config), (SPRING, settings), ("run.sh", &script(450_000))];
     assert_eq!(outcome(&before, &[("run.sh", &script(460_000))]), "");
     assert_eq!(outcome(&before, &[("run.sh", &script(30_000))]), "not-checked run.sh:1");
+    assert_eq!(
+        outcome(&before[..2], &[(SPRING, &settings.replace("450000", "${LIMIT}"))]),
+        "not-checked application.properties:2"
+    );
+    let below_vault =
+        staged(&before[..2], &[(SPRING, &format!("{settings}spring.config.import=vault://\n"))])
+            .run_line(HOOK);
+    assert!(
+        below_vault.status == 0 && below_vault.err.contains("fits only as written"),
+        "{}",
+        below_vault.err
+    );
     let template = "env:\n- name: SPRING_KAFKA_PRODUCER_PROPERTIES_TRANSACTION_TIMEOUT_MS\n  value: {{ .Values.limit }}\n";
     let chart = [
         ("chart/Chart.yaml", "name: a\n"),

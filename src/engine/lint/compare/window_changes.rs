@@ -6,16 +6,18 @@ use crate::{
     base::source::Span,
     engine::lint::window::{Fit, WindowFits},
     input::client::{EvidenceLevel, Override},
-    kafka::{DeliveryGuarantee, Role},
+    kafka::{DeliveryGuarantee, Role, key},
     workspace::project::preset::Edition,
 };
 
 pub(super) struct UncheckedWindow {
-    /// The override, if there is one, and then the client.
+    /// The override or the unknown timeout, if there is one, and then the client.
     places: Vec<(String, Option<Span>)>,
     reason: String,
     /// The first preset that reports it.
     edition: Edition,
+    /// Whether the window still fits as written, so that a notice is enough.
+    is_notice: bool,
 }
 
 impl UncheckedWindow {
@@ -43,14 +45,23 @@ impl UncheckedWindow {
             let added = lines.iter().rfind(|line| count(lines, line.number) > count(known, line.number))?;
             places.insert(0, (added.at.source.name().into(), Some(added.at.span)));
             let reason = Fit::Overridden(vec![added.clone()]).describe_gap(pipeline)?;
-            return Some(Self { places, reason, edition: Edition::V2026_5 });
+            return Some(Self { places, reason, edition: Edition::V2026_5, is_notice: false });
+        }
+        if matches!((was, fit), (Fit::Fits, Fit::FitsAsWritten(_))) {
+            let reason = format!("the saved window of pipeline {pipeline} now fits only as written");
+            return Some(Self { places, reason, edition: Edition::V2026_6, is_notice: true });
+        }
+        if let Some(line) =
+            now.lines.setting(key::TRANSACTION_TIMEOUT_MS.name()).filter(|line| !line.is_known)
+        {
+            places.insert(0, (line.at.source.name().into(), Some(line.at.span)));
         }
         let edition = match (was, fit) {
             (Fit::Fits | Fit::FitsAsWritten(_) | Fit::Rejected, Fit::UnknownTimeout) => Edition::V2026_5,
             (Fit::Fits | Fit::FitsAsWritten(_), Fit::UnknownInput(_) | Fit::NotSelected) => Edition::V2026_6,
             _ => return None,
         };
-        Some(Self { places, reason: fit.describe_gap(pipeline)?, edition })
+        Some(Self { places, reason: fit.describe_gap(pipeline)?, edition, is_notice: false })
     }
 
     pub(super) fn report(self, report: &mut LossReport<'_>) {
@@ -58,6 +69,9 @@ impl UncheckedWindow {
         else {
             return;
         };
+        if self.is_notice {
+            return report.notice("outside-source", path, self.reason);
+        }
         let Some(file) = report.file(path) else { return };
         report.add_gap(file, *span, self.reason);
     }
