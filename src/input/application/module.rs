@@ -310,10 +310,13 @@ impl Application {
 pub(crate) fn versions_for(path: &Path, files: &Files) -> Versions {
     let project = files.project();
     let directory = path.parent().filter(|_| project.reads_build_files());
+    let (bootstrap_sources, has_bootstrap_starter) =
+        directory.map(|directory| bootstrap_sources(directory, files)).unwrap_or_default();
     Versions {
         libraries: project.frameworks(path),
         stream_binders: directory.map(|directory| stream_binders(directory, files)).unwrap_or_default(),
-        bootstrap_sources: directory.map(|directory| bootstrap_sources(directory, files)).unwrap_or_default(),
+        bootstrap_sources,
+        has_bootstrap_starter,
         has_cloud_bus: directory.is_some_and(|directory| spring::has_cloud_bus(directory, files)),
         inputs: project.inputs(path),
     }

@@ -147,8 +147,9 @@ pub(crate) struct Versions {
     pub(crate) libraries: Vec<FrameworkVersion>,
     /// The binders of Spring Cloud Stream, such as `kafka`.
     pub(crate) stream_binders: BTreeSet<String>,
-    /// The property prefixes of the outside sources that the dependencies enable.
+    /// The property prefixes of the outside sources that a bootstrap context would load.
     pub(crate) bootstrap_sources: Vec<&'static str>,
+    pub(crate) has_bootstrap_starter: bool,
     /// Whether Spring Cloud Bus adds its bindings.
     pub(crate) has_cloud_bus: bool,
     /// The input kinds enabled by the project's preset.

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use super::profiles::CONFIG_DATA;
 use crate::input::{
     assembly::Files,
     config_source::{Environment, Versions},
@@ -10,9 +11,10 @@ use crate::input::{
 };
 
 /// The ends of the libraries' names, each with the prefix of the properties that can disable its source.
-const SOURCES: [(&str, &str); 8] = [
+const SOURCES: [(&str, &str); 9] = [
     ("cloud-config-client", "spring.cloud.config"),
     ("cloud-starter-config", "spring.cloud.config"),
+    ("cloud-starter-kubernetes-config", "spring.cloud.kubernetes.config"),
     ("consul-config", "spring.cloud.consul.config"),
     ("kubernetes-client-config", "spring.cloud.kubernetes.config"),
     ("kubernetes-fabric8-config", "spring.cloud.kubernetes.config"),
@@ -21,32 +23,44 @@ const SOURCES: [(&str, &str); 8] = [
     ("zookeeper-config", "spring.cloud.zookeeper.config"),
 ];
 
-/// Returns the property prefixes of the sources that the module around `directory` loads without any property. Their
-/// addresses have defaults, so `spring-cloud-starter-bootstrap` is enough to enable them.
-pub(crate) fn bootstrap_sources(directory: &Path, files: &Files) -> Vec<&'static str> {
-    let Some(module) = module_of(directory, files) else { return Vec::new() };
+const STARTER: &str = "spring-cloud-starter-bootstrap";
+/// The properties that enable the bootstrap context without its starter.
+const SWITCHES: [&str; 2] = ["spring.cloud.bootstrap.enabled", "spring.config.use-legacy-processing"];
+
+/// Returns the property prefixes of the sources that a bootstrap context loads for the module around `directory`, and
+/// whether the module has that context's starter. The sources need no property, because their addresses have defaults.
+pub(crate) fn bootstrap_sources(directory: &Path, files: &Files) -> (Vec<&'static str>, bool) {
+    let Some(module) = module_of(directory, files) else { return (Vec::new(), false) };
     let dependencies = Dependencies::transitive(module, files);
     let has = |library: &str| dependencies.has_library(&[library]);
     // An `-all` starter contains the `-config` one.
     let has_source = |library: &str| has(library) || has(&library.replace("-config", "-all"));
-    let found = SOURCES.iter().filter(|(library, _)| has("cloud-starter-bootstrap") && has_source(library));
-    found.map(|(_, prefix)| *prefix).collect()
+    let found = SOURCES.iter().filter(|(library, _)| has_source(library));
+    (found.map(|(_, prefix)| *prefix).collect(), has("cloud-starter-bootstrap"))
 }
 
 /// Returns a gap for the first of those sources that no property disables.
 pub(super) fn source_gap(environment: &Environment, versions: &Versions) -> Option<Gap> {
-    let is_disabled = |prefix: &str| {
-        let switches = environment.get(&format!("{prefix}.enabled"));
+    let has_value = |name: &str, value: &str| {
+        let switches = environment.get(name);
         let switch = switches.iter().rfind(|found| environment.is_read_early(found));
-        switch.is_some_and(|found| found.property.text.trim().eq_ignore_ascii_case("false"))
+        switch.is_some_and(|found| found.property.text.trim().eq_ignore_ascii_case(value))
     };
+    let is_disabled = |prefix: &str| has_value(&format!("{prefix}.enabled"), "false");
     let is_served = environment.levels.iter().any(|level| level.served.is_some());
     let prefix = versions.bootstrap_sources.iter().find(|prefix| {
         !(is_disabled(prefix)
             || is_disabled(prefix.trim_end_matches(".config"))
             || is_served && **prefix == "spring.cloud.config")
     })?;
-    let gap = Gap::unresolved_import("spring-cloud-starter-bootstrap", &format!("enables {prefix}"));
+    let cause = if versions.has_bootstrap_starter {
+        STARTER
+    } else if versions.affected_releases("spring-boot", CONFIG_DATA).is_empty() {
+        "Spring Boot before 2.4"
+    } else {
+        SWITCHES.into_iter().find(|name| has_value(name, "true"))?
+    };
+    let gap = Gap::unresolved_import(cause, &format!("enables {prefix}"));
     (environment.unresolved.is_empty() && !is_disabled("spring.cloud.bootstrap"))
         .then_some(Gap { is_outside: true, ..gap })
 }

@@ -22,7 +22,7 @@ const INCLUDE: &str = "spring.profiles.include";
 const GROUP: &str = "spring.profiles.group";
 
 /// The releases that come with Spring Boot 2.4 and later.
-const CONFIG_DATA: VersionSet = releases!("2.6.0"..);
+pub(super) const CONFIG_DATA: VersionSet = releases!("2.6.0"..);
 /// The releases bundled with Spring Boot 2.4 to 3.4, which reject profile selection in inactive documents.
 /// Later versions check only `spring.profiles.include`.
 const CHECKS_INACTIVE_DOCUMENTS: VersionSet = releases!("2.6.0".."3.9.1");

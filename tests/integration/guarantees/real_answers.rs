@@ -499,3 +499,20 @@ fn a_library_runs_on_the_release_of_a_distribution_but_not_of_its_tests() {
         assert_eq!(project.run_line("check --require idempotent").status, status, "{other}");
     }
 }
+
+#[test]
+fn a_bootstrap_context_loads_a_source_without_its_starter() {
+    let source = ["org.springframework.cloud:spring-cloud-starter-consul-config"];
+    for (version, variable, status) in
+        [("2.3.12.RELEASE", "A", 1), ("3.5.6", "SPRING_CLOUD_BOOTSTRAP_ENABLED", 1), ("3.5.6", "A", 0)]
+    {
+        let project = deployed(&format!("env: [{{name: {variable}, value: 'true'}}]"), "");
+        project.write("pom.xml", boot(version, &source));
+        assert_eq!(project.run_line("check --require acks-all").status, status, "{version} {variable}");
+        assert_eq!(
+            project.run_line("check --require acks-all --as-written").status,
+            0,
+            "{version} {variable}"
+        );
+    }
+}
