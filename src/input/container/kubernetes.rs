@@ -46,13 +46,11 @@ impl<'a> ManifestContext<'a> {
     }
 
     fn variables(&self, resource: &ResourceRef) -> Option<Vec<EnvVar>> {
-        if resource.id.starts_with("Secret")
-            && (self.sources.extends(resource) || self.neighbours.variable_sources().extends(resource))
-        {
-            return None;
-        }
         let local = self.sources.get(resource).map(<[_]>::to_vec);
-        local.or_else(|| self.neighbours.variable_sources().get(resource).map(<[_]>::to_vec))
+        let found = local.or_else(|| self.neighbours.variable_sources().get(resource).map(<[_]>::to_vec))?;
+        let is_extended = resource.id.starts_with("Secret")
+            && (self.sources.extends(resource) || self.neighbours.extends(resource));
+        (!is_extended).then_some(found)
     }
 }
 

@@ -85,6 +85,11 @@ pub(crate) trait Neighbours {
         Arc::default()
     }
 
+    /// Whether a resource in the directory adds unlisted keys to a Secret, or any resource of the project merges into it.
+    fn extends(&self, _secret: &ResourceRef) -> bool {
+        false
+    }
+
     /// Whether any file of the project gives a ConfigMap or Secret a key that may configure a client.
     fn may_define(&self, _resource: &ResourceRef) -> bool {
         false

@@ -90,7 +90,7 @@ impl VariableSources {
         }
     }
 
-    pub(super) fn extends(&self, secret: &ResourceRef) -> bool {
+    pub(crate) fn extends(&self, secret: &ResourceRef) -> bool {
         self.extended.iter().any(|one| one.id == secret.id && one.may_share_namespace(secret))
     }
 

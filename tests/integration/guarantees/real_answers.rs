@@ -233,7 +233,7 @@ fn a_secret_that_a_second_resource_extends_stays_an_outside_source() {
         deployed("envFrom: [{secretRef: {name: own}}]", &secret("own", "{data: [{secretKey: PASSWORD}]}"));
     assert_eq!(guarantee_cells(&project, "", &["acks-all"]), "yes");
     project.write(
-        "k8s/more.yaml",
+        "k8s/secrets/more.yaml",
         secret("more", "{target: {name: own, creationPolicy: Merge}, dataFrom: [a]}"),
     );
     assert_eq!(guarantee_cells(&project, "", &["acks-all"]), "unknown, yes");

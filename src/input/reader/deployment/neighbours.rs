@@ -159,6 +159,22 @@ impl Neighbours for DeploymentNeighbours<'_> {
         Arc::clone(&Directory::of(self.directory(), self.files).variable_sources)
     }
 
+    fn extends(&self, secret: &ResourceRef) -> bool {
+        struct Merging(VariableSources);
+        let tree = ProjectTree::around(self.directory(), self.files);
+        let merging = self.files.cached(&tree.root, || {
+            let mut sources = VariableSources::default();
+            let all = tree.yaml_files.iter().filter_map(|path| self.files.scan(path).ok());
+            for source in all
+                .filter(|source| source.contains_any(&["creationPolicy"]) && source.contains_any(&["Merge"]))
+            {
+                yaml::inspect(&source, |documents, _| sources.add(documents, None));
+            }
+            Merging(sources)
+        });
+        self.variable_sources().extends(secret) || merging.0.extends(secret)
+    }
+
     fn may_define(&self, resource: &ResourceRef) -> bool {
         struct Defined(HashSet<String>);
         let tree = ProjectTree::around(self.directory(), self.files);
