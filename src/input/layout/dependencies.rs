@@ -11,11 +11,13 @@ use foldhash::HashMap;
 use super::{
     build_files::BuildFiles,
     dependency::Dependency,
+    file_type::is_source_code,
     gradle_dependencies,
     jvm_modules::{JvmModules, modules_named},
     maven_project::{MavenProject, modules_with},
     modules::search_root,
     names::{MAIN_SOURCES, POM},
+    walk::Walk,
 };
 use crate::{base::source::file_name, input::assembly::Files};
 
@@ -177,6 +179,18 @@ pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
     let all = users.iter().cloned().chain([library.to_owned()]);
     let is_included = |module: &PathBuf| index.0.get(module).into_iter().flatten().any(|user| has_code(user));
     all.filter(|module| is_packaged(module) || !is_included(module)).collect()
+}
+
+/// Whether the production code of a JVM module may be started as a program.
+pub(crate) fn has_main_function(module: &Path, files: &Files) -> bool {
+    let has_main = |path: &Path| {
+        is_source_code(file_name(path))
+            && files
+                .scan(path)
+                .is_ok_and(|source| source.contains_any(&[" main(", " main (", "@main", "extends App"]))
+    };
+    Walk::new(&module.join(MAIN_SOURCES), files, |_| true)
+        .any(|directory| files.list(&directory).iter().any(|entry| has_main(&entry.path)))
 }
 
 /// Returns the project's modules that are surely on a module's class path. An indirect one may be optional or excluded.

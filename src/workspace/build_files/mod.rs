@@ -38,7 +38,7 @@ use crate::{
     base::version::Version,
     base::vfs::{Disk, FileSystem},
     input::assembly::FrameworkVersion,
-    input::layout::{GRADLE_SCRIPTS, POM, applications_of},
+    input::layout::{GRADLE_SCRIPTS, POM, applications_of, has_main_function},
     workspace::git::display_path_in,
 };
 
@@ -165,9 +165,10 @@ impl Detector {
         let differs = all.iter().any(|item| {
             own.evidence.iter().all(|known| known.says != item.says || item.is_guess && !known.is_guess)
         });
-        // The library may run by itself too, so a newer release elsewhere must not prove its defaults.
+        // A newer release elsewhere must not prove the defaults of a library that runs by itself too.
         let newest = all.iter().filter_map(Evidence::newest_release).max();
-        all.extend(own.evidence.iter().filter(|item| item.newest_release() < newest).cloned());
+        let older = own.evidence.iter().filter(|item| item.newest_release() < newest);
+        all.extend(older.filter(|_| has_main_function(module, &self.files.layout)).cloned());
         Detected::of(Evidence::strongest(all)).filter(|_| differs).unwrap_or(own)
     }
 

@@ -326,11 +326,11 @@ fn a_service_answers_for_the_library_client_that_it_opens() {
         ("pom.xml", "<project/>"),
         ("events/pom.xml", &library),
         ("events/src/main/java/shop/A.java", &format!("package shop;\n{}", PRODUCER.replace("MORE", ""))),
-        ("orders/pom.xml", &boot("3.5.6", &["shop:events:1"])),
+        ("orders/pom.xml", &boot("2.5.15", &["shop:events:1"])),
         ("orders/src/main/java/shop/B.java", "package shop;\nclass B { void b() { new A().open(); } }"),
         ("ackward.toml", "[[require]]\nservices = ['orders']\nguarantees = ['idempotent']\n"),
     ]);
-    assert_eq!(guarantee_cells(&project, "", &["idempotent"]), "unknown");
+    assert_eq!(guarantee_cells(&project, "", &["idempotent"]), "no");
     assert!(project.run_line("check --format concise").out.contains("requirement-not-met"));
 }
 
@@ -514,5 +514,20 @@ fn a_bootstrap_context_loads_a_source_without_its_starter() {
             0,
             "{version} {variable}"
         );
+    }
+}
+
+#[test]
+fn an_older_library_keeps_its_release_only_if_it_runs_by_itself() {
+    let library = pom("shop:events:1", "", &dependencies(&["org.apache.kafka:kafka-clients:2.8.2"]));
+    for (member, status) in [("", 0), ("public static void main(String[] args) {}", 1)] {
+        let project = Project::repository(&[
+            ("events/pom.xml", &library),
+            ("events/src/main/java/A.java", &PRODUCER.replace("MORE", "")),
+            ("events/src/main/java/C.java", &format!("class C {{ {member} }}")),
+            ("orders/pom.xml", &boot("3.5.6", &["shop:events:1"])),
+            ("orders/src/main/java/B.java", "class B {}"),
+        ]);
+        assert_eq!(project.run_line("check --require idempotent").status, status, "{member}");
     }
 }
