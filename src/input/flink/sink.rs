@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use crate::{
     input::client::{
-        Caveat, ClientLayer, ExactlyOnceSink, LayerSetting, LayerValue, LayeredClient, Problem,
-        TransactionalIdPrefix,
+        Caveat, CaveatEffect, ClientLayer, ExactlyOnceSink, FileSpan, LayerSetting, LayerValue,
+        LayeredClient, Problem, TransactionalIdPrefix,
     },
     input::document::Document,
-    kafka::DeliveryGuarantee,
+    kafka::{DeliveryGuarantee, Role},
 };
 
 /// The default transactional id prefix in connector versions before 4.0.0.
@@ -19,6 +19,16 @@ pub(crate) const DEFAULT_PREFIX: &str = "kafka-sink";
 pub(crate) const SET_GUARANTEE: [&str; 2] = ["setDeliveryGuarantee", "setDeliverGuarantee"];
 #[cfg(feature = "tree-sitter")]
 pub(crate) const SET_PREFIX: &str = "setTransactionalIdPrefix";
+
+/// Makes the guarantees of a sink unknown, because the line `at` may select exactly-once at run time.
+pub(crate) fn mark_run_time_choice(client: &mut LayeredClient, at: &FileSpan) {
+    let reason = "the delivery guarantee is chosen at run time";
+    client.layers.push(ClientLayer::open_for(vec!["transactional.id".into()], reason));
+    // Transactions imply these, and old releases do not have them by default.
+    let implied =
+        DeliveryGuarantee::for_role(Role::Producer).map(|one| Caveat::new(one, reason, Some(at.clone())));
+    client.caveats.extend(implied.map(|one| Caveat { effect: CaveatEffect::MayProvide, ..one }));
+}
 
 impl ExactlyOnceSink {
     /// Returns the exactly-once sink whose producer is `client`, if any.

@@ -7,7 +7,7 @@ use super::{
     document::OptionInsertion,
     options::{JobOptions, OptionValue},
     script::{SqlScript, Table},
-    sink::DEFAULT_PREFIX,
+    sink::{DEFAULT_PREFIX, mark_run_time_choice},
 };
 use crate::{
     input::client::{
@@ -135,6 +135,7 @@ impl<'a> TableReader<'a> {
         let Some(guarantee) = self.option(SEMANTIC).or_else(|| self.option(GUARANTEE)) else { return };
         if known_value(guarantee).is_none() {
             client.gaps.push(Gap::unknown_value(guarantee.key).at(guarantee.span()));
+            mark_run_time_choice(client, &guarantee.into());
         }
         if !guarantee.value.eq_ignore_ascii_case("exactly-once") {
             return;

@@ -207,6 +207,8 @@ fn a_choice_at_run_time_is_no_no() {
     let sink = "import org.apache.flink.streaming.connectors.kafka.FlinkKafkaProducer;\nclass A { Object a() { var p = new java.util.Properties();\n\
         p.put(\"bootstrap.servers\", \"k:1\"); return new FlinkKafkaProducer<>(\"partitions\", schema, p, Options.semantic()); } }";
     assert_eq!(cells(&[("A.java", sink)], "transactional"), "unknown");
+    let table = "CREATE TABLE a (id INT) WITH ('connector' = 'kafka', 'properties.bootstrap.servers' = 'k:1', 'sink.delivery-guarantee' = '${MODE}');";
+    assert_eq!(cells(&[("job.sql", table)], "transactional"), "unknown");
     let connector = "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaConnector\nmetadata:\n  name: a\n  labels:\n    strimzi.io/cluster: ${WORKER}\n\
         spec:\n  class: io.debezium.connector.postgresql.PostgresConnector\n  config:\n    topic.prefix: a\n";
     assert_eq!(cells(&[("a.yaml", connector)], "idempotent"), "unknown");

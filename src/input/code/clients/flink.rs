@@ -8,8 +8,7 @@ use super::{checkpoints::find_job_without_checkpoints, documents::CodeDocuments,
 use crate::{
     base::source::Span,
     input::client::{
-        Caveat, CaveatEffect, ClientLayer, Editable, ExactlyOnceSink, FileSpan, LayerOrigin, LayeredClient,
-        Problem, TransactionalIdPrefix,
+        Editable, ExactlyOnceSink, FileSpan, LayerOrigin, LayeredClient, Problem, TransactionalIdPrefix,
     },
     input::code::{
         module::Module,
@@ -24,11 +23,11 @@ use crate::{
         connector::{RestartDefaults, add_defaults, requires_transactional_id_prefix, shaded_release},
         options::{JobOption, JobOptions, OptionValue},
         script::SqlScript,
-        sink::{DEFAULT_PREFIX, SET_GUARANTEE, SET_PREFIX},
+        sink::{DEFAULT_PREFIX, SET_GUARANTEE, SET_PREFIX, mark_run_time_choice},
         table::SqlJob,
     },
     input::layout::source_root,
-    kafka::{DeliveryGuarantee, Role},
+    kafka::Role,
 };
 
 /// Adds Flink's defaults to the client of a source or sink and, for an exactly-once sink, its transaction
@@ -44,13 +43,8 @@ pub(super) fn apply_connector_settings(
     client.problems.extend(find_repeated_prefix(code, scanned, module));
     let Some(guarantee) = guarantee_call(code).filter(|call| selects_exactly_once(call)) else {
         if let Some(guarantee) = find_run_time_choice(code, scanned) {
-            let reason = "the delivery guarantee is chosen at run time";
             client.gaps.push(Gap::unknown_value("the delivery guarantee").at(code.site.callee_span()));
-            client.layers.push(ClientLayer::open_for(vec!["transactional.id".into()], reason));
-            // Transactions imply these, and old releases do not have them by default.
-            let implied = DeliveryGuarantee::for_role(Role::Producer)
-                .map(|one| Caveat::new(one, reason, Some(file_span(guarantee))));
-            client.caveats.extend(implied.map(|one| Caveat { effect: CaveatEffect::MayProvide, ..one }));
+            mark_run_time_choice(client, &file_span(guarantee));
         }
         return;
     };
