@@ -212,6 +212,9 @@ fn a_choice_at_run_time_is_no_no() {
     let connector = "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaConnector\nmetadata:\n  name: a\n  labels:\n    strimzi.io/cluster: ${WORKER}\n\
         spec:\n  class: io.debezium.connector.postgresql.PostgresConnector\n  config:\n    topic.prefix: a\n";
     assert_eq!(cells(&[("a.yaml", connector)], "idempotent"), "unknown");
+    let with_helper =
+        connector.replace("strimzi.io/cluster: ${WORKER}", "{{- include \"labels\" . | nindent 4 }}");
+    assert_eq!(cells(&[("a.yaml", &with_helper)], "idempotent"), "unknown");
 }
 
 #[test]

@@ -44,7 +44,11 @@ pub(super) fn read_strimzi_resource<'a>(
             let part = read_connector(spec, is_v1).with_worker(root, worker);
             let is_literal =
                 |name: &str| name.chars().all(|next| next.is_ascii_alphanumeric() || "-.".contains(next));
-            let is_known = worker.is_none_or(|name| name.text().is_some_and(is_literal));
+            // The labels are empty if a template's helper supplies them.
+            let is_known = worker.map_or_else(
+                || label_map.is_none_or(|all| !all.members().is_empty()),
+                |name| name.text().is_some_and(is_literal),
+            );
             vec![if is_known { part } else { part.with_unseen_settings("a template names its worker") }]
         }
         "KafkaMirrorMaker" => read_legacy_mirror_maker(spec),
