@@ -536,3 +536,15 @@ fn an_older_library_keeps_its_release_only_if_it_runs_by_itself() {
         assert_eq!(project.run_line("check --require idempotent").status, status, "{member}");
     }
 }
+
+#[test]
+fn a_bus_on_another_broker_adds_no_consumer() {
+    let code = "import org.springframework.kafka.core.KafkaTemplate;\n@SpringBootApplication class A { A(KafkaTemplate<String, String> out) {} }";
+    let build = boot("3.5.6", &["org.springframework.cloud:spring-cloud-starter-bus-amqp"]);
+    let files = [
+        ("pom.xml", &*build),
+        (SETTINGS, "spring.kafka.bootstrap-servers=k:1\n"),
+        ("src/main/java/A.java", code),
+    ];
+    assert_eq!(cells(&files, "read-committed"), "");
+}

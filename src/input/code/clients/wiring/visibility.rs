@@ -185,7 +185,9 @@ fn may_configure(application: &Application, role: Role) -> bool {
 /// Whether a library may send or listen through the application's beans, as a company's Kafka starter does.
 fn may_use_messaging_beans(library: &Dependency) -> bool {
     const MESSAGING: [&str; 5] = ["-kafka", "kafka-", "messaging", "outbox", "-bus"];
-    const PASSIVE: [&str; 12] = [
+    const PASSIVE: [&str; 14] = [
+        "cloud-bus",
+        "starter-bus-",
         "spring-integration-kafka",
         "spring-kafka",
         "spring-boot-",
