@@ -380,6 +380,8 @@ fn only_a_scanned_factory_of_a_library_replaces_spring_boots() {
         ("@ComponentScan(\"shop\") @EntityScan(\"bus\")", "", 2),
         ("@ComponentScan(\"bus\")", "@KafkaListener(containerFactory = \"bus\") void on(String a) {}", 0),
         ("// @ComponentScan(\"bus\")", "", 2),
+        ("import bus.Beans;\n@Import(Beans.class)", "", 0),
+        ("import other.Beans;\n@Import(Beans.class)", "", 2),
     ] {
         let main = format!(
             "package shop;\nimport org.springframework.kafka.annotation.*;\n{annotation}\n@SpringBootApplication class Main {{ {member} }}"

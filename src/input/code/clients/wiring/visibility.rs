@@ -14,7 +14,7 @@ use crate::{
     input::code::{
         build::ModuleListing, ir::simple_name, keys::is_delivery_key, module::Module, source_file::SourceFile,
     },
-    input::evidence::without_comments,
+    input::evidence::{without_comments, words},
     input::layout::{Dependencies, Dependency, runtime_modules, source_root},
     kafka::Role,
 };
@@ -208,8 +208,8 @@ fn may_use_messaging_beans(library: &Dependency) -> bool {
     library.group().into_iter().chain([library.name()]).flat_map(|name| name.split('.')).any(is_unknown)
 }
 
-/// Finds an unconditional bean of one of `classes` in a library, in a package that the application scans. Its class
-/// must also define the beans called `names`.
+/// Finds an unconditional bean of one of `classes` in a library, in a class that the application scans or imports. That
+/// class must also define the beans called `names`.
 pub(super) fn scanned_factory(index: &BeanIndex<'_>, classes: &[&str], names: &[&str]) -> Option<Source> {
     let (module, main) = (index.module, index.mentions(&APPLICATION[..1]).pop()?);
     let own = &module
@@ -225,6 +225,11 @@ pub(super) fn scanned_factory(index: &BeanIndex<'_>, classes: &[&str], names: &[
             if scans.is_empty() { *above == **own } else { scans.contains(&format!("\"{above}\"")) }
         })
     };
+    let imports: String = text.split("@Import(").skip(1).filter_map(|rest| rest.split(')').next()).collect();
+    let is_imported = |package: &str, class: &str| {
+        words(&imports).any(|word| word.trim_end_matches(".class") == class)
+            && text.contains(&format!("import {package}.{class}"))
+    };
     // Any other annotation may be a condition.
     let is_plain = |own: &Modifiers, wanted: &str| {
         own.annotation(&[wanted]).is_some()
@@ -236,7 +241,7 @@ pub(super) fn scanned_factory(index: &BeanIndex<'_>, classes: &[&str], names: &[
     let defines_factory = |file: &SourceFile| {
         let unit = (!file.is_test && file.source.contains_any(classes)).then(|| file.unit()).flatten();
         let scanned = unit
-            .filter(|unit| is_scanned(&unit.package) && unit.classes.len() == 1)
+            .filter(|unit| matches!(&unit.classes[..], [class] if is_scanned(&unit.package) || is_imported(&unit.package, &class.name)))
             .into_iter()
             .flat_map(|unit| &unit.classes);
         let methods = scanned
