@@ -87,8 +87,9 @@ impl RunVerdict<'_> {
         let checked = if clients.is_empty() {
             pluralize(self.report.files.len(), "file") + &release_clause(self.report)
         } else {
-            let known =
-                describe_releases(clients.iter().copied().filter(|client| !client.is_release_assumed));
+            let known = describe_releases(
+                clients.iter().filter(|client| !client.is_release_assumed).map(|client| client.releases),
+            );
             describe_roles(clients) + &known.map(|releases| format!(" on {releases}")).unwrap_or_default()
         };
         let files = self.displayed.iter().map(|finding| finding.file).collect::<HashSet<_>>().len();
@@ -105,9 +106,16 @@ impl RunVerdict<'_> {
 
     /// Returns the last line, if a release had to be assumed.
     pub(crate) fn assumed_release(&self) -> Option<String> {
-        let assumed = describe_releases(
-            self.clients.iter().filter(|client| client.is_release_assumed && !self.is_verbose),
-        )?;
+        let rows = self.clients.iter().filter(|client| client.is_release_assumed && !self.is_verbose);
+        let paths: HashSet<_> = rows.clone().map(|client| &*client.path).collect();
+        // A row whose role is unknown has no release, but its file was checked against one.
+        let files = self
+            .report
+            .files
+            .iter()
+            .filter(|file| file.role == Kind::Client.name() && paths.contains(file.source().name()));
+        let assumed =
+            describe_releases(rows.map(|client| client.releases).chain(files.map(|file| file.clients)))?;
         Some(format!("Assumed {assumed}; set it with --client or in ackward.toml."))
     }
 
@@ -204,8 +212,8 @@ pub(crate) fn gap_note(report: &Report) -> Option<String> {
     }
 }
 
-fn describe_releases<'c>(clients: impl Iterator<Item = &'c ListedClient>) -> Option<String> {
-    let sets: Vec<_> = clients.map(|client| client.releases).collect();
+fn describe_releases(sets: impl Iterator<Item = VersionSet>) -> Option<String> {
+    let sets: Vec<_> = sets.filter(|set| !set.is_empty()).collect();
     let all = sets.iter().copied().reduce(VersionSet::union)?;
     if all.len() <= MAX_NAMED || sets.iter().all(|own| *own == all) {
         return Some(all.format_with_library());

@@ -106,3 +106,10 @@ fn notes_wrap_only_if_the_width_is_known() {
     assert!(wrapped.lines().all(|line| line.len() <= 50), "{wrapped}");
     assert_eq!(wrapped.replace("\n  ", " ").trim_end(), plain.line());
 }
+
+#[test]
+fn the_assumed_release_is_named_even_if_the_role_is_unknown() {
+    let out =
+        Project::with(&[("kafka.properties", "bootstrap.servers=k:1\nclient.id=a\n")]).run_line("check").out;
+    assert!(out.lines().last().unwrap().starts_with("Assumed kafka-clients "), "{out}");
+}
