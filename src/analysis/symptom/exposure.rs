@@ -307,7 +307,7 @@ impl Assessment<'_, '_> {
         let is_default = effective.setting(key).is_none_or(|setting| setting.by.is_none());
         let is_guess = is_default && self.row.is_release_assumed && exposure == Exposure::Protected;
         let (exposure, effect) = if is_guess {
-            (Exposure::Unknown, "the release is a guess, so specify it with --client")
+            (Exposure::Unknown, "the release is assumed, so set it with --client")
         } else {
             (exposure, effect)
         };

@@ -189,7 +189,8 @@ impl Row {
     pub(super) fn name(&self) -> String {
         let id = self.client.id();
         let own = id.get(self.service().len() + 1..).unwrap_or_default();
-        let name = own.split_once('/').map_or(own, |(_, name)| name);
+        // The id of a client without a role has a word in its place, which is no name.
+        let name = own.split_once('/').map_or(self.client.role.map_or("client", |_| own), |(_, name)| name);
         match self.client.evidence {
             EvidenceLevel::Observed => name.into(),
             evidence => format!("{name} ({})", evidence.name()),
@@ -390,7 +391,12 @@ fn format_counts(rows: &[ListedClient]) -> String {
             all().filter(|client| client.has_guarantee(DeliveryGuarantee::Idempotent) == Some(true)).count();
         let detail =
             if *role == Some(Role::Producer) { format!(", {idempotent} idempotent") } else { String::new() };
-        (all().count() > 0).then(|| pluralize(all().count(), noun) + &detail)
+        let counted = if role.is_some() {
+            pluralize(all().count(), noun)
+        } else {
+            pluralize(all().count(), "client") + " not checked"
+        };
+        (all().count() > 0).then(|| counted + &detail)
     });
     counts.collect::<Vec<_>>().join("; ") + "."
 }

@@ -75,7 +75,7 @@ fn a_producer_is_reported_as_idempotent_only_if_that_is_certain() {
         assert!(text.contains(expected), "{arguments}: {text}");
     }
     assert!(project.run(&["unpinned", "-v"]).line().contains("is not pinned"));
-    assert!(project.run(&["--format", "json"]).err.contains("which is a guess"));
+    assert!(project.run(&["--format", "json"]).err.contains("which is assumed"));
 }
 
 #[test]

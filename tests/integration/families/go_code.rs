@@ -190,7 +190,7 @@ fn clients_in_unsupported_languages_never_meet_a_requirement() {
     ] {
         let project = Project::repository(&[(name, code)]);
         let text = combined_output(&project, "guarantees");
-        assert!(text.contains(name) && text.contains("1 unchecked client"), "{text}");
+        assert!(text.contains(name) && text.contains("1 client not checked"), "{text}");
         assert_eq!(project.run_line("check --require idempotent").status, 1, "{name}");
     }
 }

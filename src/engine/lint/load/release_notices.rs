@@ -65,7 +65,7 @@ pub(crate) fn report_releases<'a>(
                 [] => {}
                 [only] => notices.note(only),
                 _ => notices.note(&format!(
-                    "{count} files were read as {}, which is a guess (-v shows why); set the release with \
+                    "{count} files were read as {}, which is assumed (-v shows why); set the release with \
                      --client or in ackward.toml",
                     releases.format_with_library()
                 )),
