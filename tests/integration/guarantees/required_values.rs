@@ -33,7 +33,7 @@ fn sarama_fields_stand_for_settings() {
             "",
             "not-met: set Producer.Transaction.Timeout to 900 * time.Millisecond",
         ),
-        ("'linger.ms' = 5", "", "not-proved: check it by other means"),
+        ("'linger.ms' = 5", "", "not-proved: review the client yourself"),
     ] {
         let code = format!(
             "package a\nimport \"github.com/IBM/sarama\"\nfunc Run(flag bool) {{\nc := sarama.NewConfig()\n{fields}\n\

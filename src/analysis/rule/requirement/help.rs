@@ -11,7 +11,7 @@ use crate::{
 };
 
 /// Returns the variant of the message whose help removes the finding. If no edit can, that is the one that advises a
-/// log and an exception.
+/// review and an exception.
 pub(super) fn for_unknown_setting(client: &ResolvedClient<'_>, key: KeyId) -> Variant {
     if client.effective.construction().verdict == StartupVerdict::Refuses || client.document.has_parse_error()
     {

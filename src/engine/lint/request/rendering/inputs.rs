@@ -71,10 +71,10 @@ pub(crate) fn with_rendered_files(
         all.retain(|other| !Arc::ptr_eq(other, &render));
     }
     for render in all.extract_if(.., |render| render.output.is_err() && !may_hide_client(render, files)) {
-        let note = format!(
-            "{} cannot be rendered, but has no Kafka client",
-            escaped(&files.name(&render.unit.manifest))
-        );
+        let (name, cause) =
+            (files.name(&render.unit.manifest), render.output.as_ref().err().cloned().unwrap_or_default());
+        let note =
+            escaped(&format!("{name} does not mention Kafka, and cannot be rendered: {cause}")).into_owned();
         request.lookup.notify_once(&note, |note| notices.note(note));
     }
     if request.lookup.gate.detail == Detail::Brief {
