@@ -76,7 +76,11 @@ fn format_lines(statements: &[&Statement], subjects: &[Subject]) -> Vec<String> 
             let text = spell_acks(&statement.text);
             // A default that protects the client has no line.
             let is_default = statement.exposure == Exposure::Protected && !statement.is_written;
-            let reason = if is_default { text } else { format!("{}: {text}", statement.location) };
+            let reason = if is_default || statement.location.is_empty() {
+                text
+            } else {
+                format!("{}: {text}", statement.location)
+            };
             if !shown.contains(&reason) && !lines.contains(&reason) {
                 lines.push(match format_verdict(statement) {
                     Some(verdict) if shown.is_empty() => format!("{verdict}. {reason}"),

@@ -67,7 +67,8 @@ pub(crate) enum Exposure {
 pub(crate) struct Statement {
     pub subject: Subject,
     pub exposure: Exposure,
-    /// The deciding line as `path:line`, or the client's own if a default decides.
+    /// The deciding line as `path:line`, or the client's own if a default decides. Empty for a default of an
+    /// assumed release.
     pub location: String,
     pub is_written: bool,
     pub text: String,
@@ -322,7 +323,7 @@ impl Assessment<'_, '_> {
             subject: self.subject,
             exposure,
             is_written: line.is_some(),
-            location: line.unwrap_or_else(|| self.row.location()),
+            location: line.unwrap_or_else(|| if is_guess { String::new() } else { self.row.location() }),
             text: if effect.is_empty() { because.into() } else { format!("{because}; {effect}") },
         });
     }

@@ -6,7 +6,7 @@ use super::args::ExplainArgs;
 use crate::{
     analysis::{
         finding::{Finding, Severity},
-        symptom::{Diagnosis, Hazard, Risk, Subject, is_spelling_of},
+        symptom::{Diagnosis, Exposure, Hazard, Risk, Subject, is_spelling_of},
     },
     cli::{CliError, Status, Terminal, reading::build_scope},
     engine::lint::{Check, GateOptions, Notices, Overrides, inspect_clients},
@@ -33,7 +33,7 @@ pub(super) struct Inquiry<'a> {
     pub subjects: Vec<Subject>,
     /// The settings that the query names.
     pub settings: Vec<String>,
-    /// Whether the answer showed a finding as the cause of a risk.
+    /// Whether the answer showed a finding or a setting as the cause of a risk.
     pub has_cause: Cell<bool>,
 }
 
@@ -107,6 +107,9 @@ impl Inquiry<'_> {
             }
         }
         let cited = || clients.iter().flat_map(|(_, statements)| statements).filter(|one| one.is_written);
+        if cited().any(|one| one.exposure == Exposure::Exposed && self.subjects.contains(&one.subject)) {
+            self.has_cause.set(true);
+        }
         let mut lines = written_settings(&settings, report);
         lines.retain(|(at, _)| cited().all(|statement| statement.location != *at));
         write_section("related lines", lines.iter().map(|(at, text)| format!("{at}: {text}")), style, out)?;
