@@ -9,8 +9,18 @@ use crate::{
 };
 
 const REPORT_EXTENSIONS: [&str; 7] = ["csv", "html", "json", "md", "sarif", "svg", "xml"];
-const HIDDEN_CONFIGURATIONS: [&str; 5] =
-    [".ackward.toml", ".ackward.yaml", ".ackward.yml", ".ackwardignore", ".ackwardrc"];
+const OTHER_CONFIGURATIONS: [&str; 10] = [
+    ".ackward.json",
+    ".ackward.toml",
+    ".ackward.yaml",
+    ".ackward.yml",
+    ".ackwardignore",
+    ".ackwardrc",
+    ".ackwardrc.json",
+    "ackward.config.js",
+    "ackward.yaml",
+    "ackward.yml",
+];
 const FOREIGN_DIRECTIVES: [&str; 7] = ["noqa", "disable", "ignore", "nolint", "nosec", "skip", "suppress"];
 
 /// Returns the warnings about a command line, and about the configuration in its directories.
@@ -31,7 +41,7 @@ pub(super) fn in_arguments(args: &[OsString]) -> Vec<String> {
     let hidden = [""]
         .iter()
         .chain(&words)
-        .flat_map(|directory| HIDDEN_CONFIGURATIONS.map(|name| Path::new(directory).join(name)))
+        .flat_map(|directory| OTHER_CONFIGURATIONS.map(|name| Path::new(directory).join(name)))
         .find(|path| !words.contains(&"--config") && path.is_file());
     let has_table = fs::read_to_string(PYPROJECT).is_ok_and(|text| text.contains("[tool.ackward"));
     let unread = hidden.map(|path| slash_path(&path)).or(has_table.then(|| "[tool.ackward]".into()));
@@ -43,7 +53,7 @@ pub(super) fn in_comments(report: &Report) -> Vec<String> {
     let reported = sorted_unique(report.findings.iter().map(|finding| (finding.file, finding.rule)));
     let found = reported.into_iter().filter_map(|(file, id)| {
         let source = report.file(file).source();
-        let at = [id, "ackward-disable", "ackward-ignore"]
+        let at = [id, "ackward-disable", "ackward-ignore", "ackward disable"]
             .into_iter()
             // In source code, a bare noqa belongs to another linter.
             .chain(is_properties(source.file_name()).then_some("# noqa"))

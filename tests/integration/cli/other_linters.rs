@@ -9,12 +9,16 @@ fn nothing_is_silently_ignored() {
         ("b/producer.properties", "# noqa: idempotence-silently-off\nacks=1\n"),
         ("c/producer.properties", "# ackward disable=idempotence-silently-off\nacks=1\n"),
         ("d/.ackwardrc", ""),
+        ("f/ackward.yaml", ""),
+        ("f/producer.properties", "# ackward disable=all\nacks=1\n"),
         ("e/producer.properties", "# noqa\nacks=1\n"),
         ("d/producer.properties", "# ackward-disable-next-line\nacks=1\n"),
     ]);
     for (command, tip) in [
         ("a", "put its settings in ackward.toml"),
         ("d", ".ackwardrc is not read"),
+        ("f", "ackward.yaml is not read"),
+        ("f", "f/producer.properties:1: this suppresses nothing"),
         ("d", "d/producer.properties:1: this suppresses nothing"),
         ("b", "`ackward: ignore[idempotence-silently-off] REASON`"),
         ("c", "c/producer.properties:1: this suppresses nothing"),
