@@ -74,7 +74,7 @@ pub(super) fn report_fixes(args: &FixArgs, run: &Run, terminal: &mut Terminal) -
     let has_unsafe = |finding: &&Finding| finding.fix.as_ref().is_some_and(|fix| !fix.safe);
     let more = run.report.findings.iter().filter(has_unsafe).count();
     if more > 0 && (args.fix || args.diff) && !args.unsafe_fixes {
-        terminal.note(&format!("--unsafe-fixes would fix {more} more"));
+        terminal.note(&format!("--unsafe-fixes would fix {}", pluralize(more, "remaining finding")));
     }
     Ok(())
 }

@@ -67,7 +67,7 @@ pub struct WindowArgs {
     #[arg(long, conflicts_with_all = ["check", "timeout"], help_heading = "Answer")]
     pub fix: bool,
 
-    /// Save the inputs in ackward.toml, so that `ackward check` and its hook keep the timeout in its window
+    /// Save the inputs in ackward.toml, so that `ackward check` and its hook check that the timeout fits
     #[arg(long, conflicts_with_all = ["check", "diff", "vary", "isolated"], help_heading = "Answer")]
     pub save: bool,
 

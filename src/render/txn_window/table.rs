@@ -18,7 +18,7 @@ pub(super) fn cells(variation: &Variation, answer: &Answer) -> (Vec<String>, Vec
         "timeout".clone_into(&mut heading[1]);
     }
     if with_tolerance {
-        heading.push("against V".to_owned());
+        heading.push("vs visibility".to_owned());
     }
     if over_broker || !with_tolerance {
         heading.push("vs broker max".to_owned());
