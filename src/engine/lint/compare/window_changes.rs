@@ -47,7 +47,9 @@ impl UncheckedWindow {
             let reason = Fit::Overridden(vec![added.clone()]).describe_gap(pipeline)?;
             return Some(Self { places, reason, edition: Edition::V2026_5, is_notice: false });
         }
-        if matches!((was, fit), (Fit::Fits, Fit::FitsAsWritten(_))) {
+        if matches!((was, fit), (Fit::Fits, Fit::FitsAsWritten(_)))
+            && now.outside_sources != before.outside_sources
+        {
             let reason = format!("the saved window of pipeline {pipeline} now fits only as written");
             return Some(Self { places, reason, edition: Edition::V2026_6, is_notice: true });
         }
