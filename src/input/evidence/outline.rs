@@ -215,10 +215,9 @@ impl<'a> Outline<'a> {
     /// Returns the last quoted image in or just above a line. Its field need not enclose the line, as in Nomad's
     /// `config { image = "…" }`.
     fn image_near(&self, index: usize) -> Option<&'a str> {
-        // The image of another top-level block says nothing about this one.
-        let outermost = self.path(index).filter_map(|line| line.parent).last();
-        let above =
-            self.lines[outermost.unwrap_or(self.lines[index].document)..=index].iter().rev().take(MAX_DEPTH);
+        let above = self.lines[self.lines[index].document..=index].iter().rev().take(MAX_DEPTH);
+        // The image of an earlier top-level block says nothing about this one.
+        let above = above.take_while(|line| line.parent.is_some() || line.code != "}");
         above.map(|line| line.code).find_map(|code| {
             let field = code.get(..code.len().min(MAX_LINE_BYTES))?.rsplit_once("image")?.1;
             let value =
