@@ -2,7 +2,6 @@
 
 use std::path::Path;
 
-use super::profiles::CONFIG_DATA;
 use crate::input::{
     assembly::Files,
     config_source::{Environment, Versions},
@@ -40,7 +39,11 @@ pub(crate) fn bootstrap_sources(directory: &Path, files: &Files) -> (Vec<&'stati
 }
 
 /// Returns a gap for the first of those sources that no property disables.
-pub(super) fn source_gap(environment: &Environment, versions: &Versions) -> Option<Gap> {
+pub(super) fn source_gap(
+    environment: &Environment,
+    versions: &Versions,
+    is_before_config_data: bool,
+) -> Option<Gap> {
     let has_value = |name: &str, value: &str| {
         let switches = environment.get(name);
         let switch = switches.iter().rfind(|found| environment.is_read_early(found));
@@ -55,7 +58,7 @@ pub(super) fn source_gap(environment: &Environment, versions: &Versions) -> Opti
     })?;
     let cause = if versions.has_bootstrap_starter {
         STARTER
-    } else if versions.affected_releases("spring-boot", CONFIG_DATA).is_empty() {
+    } else if is_before_config_data {
         "Spring Boot before 2.4"
     } else {
         SWITCHES.into_iter().find(|name| has_value(name, "true"))?

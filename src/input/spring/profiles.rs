@@ -22,7 +22,7 @@ const INCLUDE: &str = "spring.profiles.include";
 const GROUP: &str = "spring.profiles.group";
 
 /// The releases that come with Spring Boot 2.4 and later.
-pub(super) const CONFIG_DATA: VersionSet = releases!("2.6.0"..);
+const CONFIG_DATA: VersionSet = releases!("2.6.0"..);
 /// The releases bundled with Spring Boot 2.4 to 3.4, which reject profile selection in inactive documents.
 /// Later versions check only `spring.profiles.include`.
 const CHECKS_INACTIVE_DOCUMENTS: VersionSet = releases!("2.6.0".."3.9.1");
@@ -81,7 +81,8 @@ impl ProfileActivator<'_> {
         }
         let gaps = self.cross_module_profile_gaps(&environment, active);
         let environment = environment.with_unreadable_files(gaps).with_outside_sources();
-        let enabled = super::bootstrap_libraries::source_gap(&environment, self.context.versions);
+        let is_old = self.context.versions.affected_releases("spring-boot", CONFIG_DATA).is_empty();
+        let enabled = super::bootstrap_libraries::source_gap(&environment, self.context.versions, is_old);
         environment.with_unreadable_files(Vec::from_iter(enabled))
     }
 
