@@ -26,7 +26,7 @@ use crate::{
     },
     input::{
         assembly::Files,
-        client::{FileSpan, LayerValue},
+        client::{FileSpan, LayerSetting, LayerValue, LayeredClient},
         config_source::is_application_file,
         document::{Document, Gap},
         evidence::{
@@ -243,8 +243,10 @@ impl<'a> Accounting<'a> {
         {
             let reached = self.clients.iter().filter(|(service, _)| owner.reaches(service, path, self.cache));
             // A client that has all of its settings in code only stands in if no other client can get the line.
-            let (fixed, others): (Vec<ClientId>, Vec<_>) =
-                reached.flat_map(|(_, ids)| ids).partition(|id| !is_framework_key && self.is_fixed(**id));
+            let (fixed, others): (Vec<ClientId>, Vec<_>) = reached.flat_map(|(_, ids)| ids).partition(|id| {
+                !is_framework_key
+                    && self.files[id.file].client(**id).document.client().is_some_and(is_fixed_in_code)
+            });
             let timeouts = if is_timeout(key) { suppliers(&at, change, self.cache) } else { Vec::new() };
             for id in others {
                 overrides.add(id, &at, change, self.files, self.cache);
@@ -266,18 +268,6 @@ impl<'a> Accounting<'a> {
             None if owner.modules().iter().any(has_library) => Mention,
             None => UnreadClient,
         }
-    }
-
-    /// Whether all settings of a client are known, and are written in code.
-    fn is_fixed(&self, id: ClientId) -> bool {
-        self.files[id.file].client(id).document.client().is_some_and(|client| {
-            client.application.is_none()
-                && !client.is_open()
-                && client.settings().all(|setting| {
-                    !matches!(setting.value, LayerValue::Unknown) || guarantee_key(&setting.key).is_none()
-                })
-                && client.sources().all(|source| is_source_code(source.file_name()))
-        })
     }
 
     fn address(
@@ -536,6 +526,17 @@ impl Searched<'_> {
         let mut whole = self.gaps.iter().take_while(|gap| gap.span.is_none());
         whole.any(|gap| gap.kind != "unknown-value" && (self.file.has_clients() || !gap.is_whole_template()))
     }
+}
+
+/// Whether code constructs a client from nothing but its own literals.
+fn is_fixed_in_code(client: &LayeredClient) -> bool {
+    let is_unknown = |setting: &LayerSetting| {
+        setting.value == LayerValue::Unknown && guarantee_key(&setting.key).is_some()
+    };
+    client.call.is_some()
+        && !client.is_open()
+        && !client.settings().any(is_unknown)
+        && client.sources().all(|source| is_source_code(source.file_name()))
 }
 
 fn is_inferred(part: &Document) -> bool {
