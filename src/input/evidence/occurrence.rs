@@ -81,6 +81,10 @@ impl Outline<'_> {
                     .or_else(|| inner.value_of("default"))
                     .or(is_scalar.then_some(inner.code))
             }
+            // The name is the one in `${ACKS:-all}`.
+            Some(value) if name.lead.ends_with("${") && !value.starts_with("-1}") => {
+                Some(value.trim_start_matches('-'))
+            }
             Some(value) => Some(own_default(value, name.text).unwrap_or(value)),
             // The name is itself a value, as in `name: KAFKA_ACKS`, and its own value is in a field beside it.
             None if name.before.last().is_some_and(|before| is_in_name_field(before)) => {
