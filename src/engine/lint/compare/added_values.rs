@@ -12,6 +12,7 @@ use crate::{
         finding::Finding,
         rule::{
             ListedClient, ListedGuarantee,
+            deciding_lines::WeakLine,
             definition::{Argument, FileRule, Variant},
             engine_finding,
             message::Details,
@@ -45,9 +46,14 @@ pub(super) fn compared_lines(pairs: &[[&ListedClient; 2]]) -> HashSet<(String, u
     let cells = pairs.iter().flat_map(|[_, now]| &now.guarantees).filter_map(ListedGuarantee::weak_value);
     let settings =
         cells.filter_map(|cell| cell.location.as_ref()).map(|(path, _, line)| (path.clone(), *line));
-    let lines = pairs.iter().filter(|[old, _]| old.role.is_some()).flat_map(|[_, now]| &now.lines.weak);
-    let overrides =
-        lines.filter(|line| line.is_override).map(|line| (line.at.source.name().into(), line.at.line()));
+    // Within one file, a value can move to another container or release, which the rows do not show.
+    let overrides = pairs.iter().filter(|[old, _]| old.role.is_some()).flat_map(|[old, now]| {
+        let is_in_new_place = |line: &&WeakLine| {
+            old.lines.weak.iter().all(|known| known.at.source.name() != line.at.source.name())
+        };
+        now.lines.weak.iter().filter(|line| line.is_override).filter(is_in_new_place)
+    });
+    let overrides = overrides.map(|line| (line.at.source.name().into(), line.at.line()));
     settings.chain(overrides).collect()
 }
 
