@@ -1,6 +1,7 @@
 //! Recognises the values that stay in a script or in a test run, and so are not known to reach a service.
 
-use super::{names::is_listed, occurrence::Name, outline::Outline};
+use super::{comments::without_comments, names::is_listed, occurrence::Name, outline::Outline};
+use crate::base::source::Source;
 
 /// The greatest number of bytes that are examined for one value. In a longer script or job, no value counts as local.
 const MAX_BYTES: usize = 1 << 15;
@@ -10,6 +11,20 @@ const MAX_DISTANCE: usize = 32;
 const COMMANDS: &str = "after_script bash before_script pwsh run script";
 /// The keys with which a CI pipeline runs something that it does not show.
 const OTHER_WORK: &str = "extends include task template trigger uses";
+
+/// Whether the setting at an offset is a variable of a CI step or job that runs nothing but tests.
+pub(crate) fn only_configures_tests(source: &Source, offset: usize) -> bool {
+    if source.bytes().len() > MAX_BYTES || !source.contains_any(&["run:", "script:"]) {
+        return false;
+    }
+    let text = without_comments(source.file_name(), source.bytes());
+    let outline = Outline::new(&text);
+    outline
+        .lines
+        .iter()
+        .position(|line| offset < line.span.end)
+        .is_some_and(|index| outline.is_for_tests(index))
+}
 
 impl Outline<'_> {
     /// Whether a shell script sets a variable for its own use: it reads the variable, but neither exports it nor

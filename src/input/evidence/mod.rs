@@ -33,6 +33,7 @@ pub(crate) use self::{
     assignments::{Assignment, SETTERS, find_assignments},
     comments::without_comments,
     libraries::Support,
+    local_values::only_configures_tests,
     names::{guarantee_key, has_client_settings, mentions, squash, tuning_key, words},
     outline::{Line, Outline, Section},
     scope::{is_documentation, is_searched, is_worth_searching},

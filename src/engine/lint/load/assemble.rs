@@ -12,6 +12,8 @@ use crate::{
     base::sort::sorted_unique,
     engine::lint::parallel,
     input::assembly::{AssembledFile, Assembly, Files, WorkerLink, merge},
+    input::client::{LayerSetting, LayeredClient},
+    input::evidence::only_configures_tests,
     input::reader::ASSEMBLERS,
 };
 
@@ -74,7 +76,13 @@ fn add_units(mut units: Vec<AssemblyUnit>, files: &Files, assemblies: &mut BTree
         crate::input::overlays::mark_overlaid_clients(&mut assembly, files);
         for client in &mut assembly.clients {
             super::outside_sources::verify(client, files);
+            client.is_test |= client.lacks_application_files && is_in_test_step(client);
         }
         ((index, root), assembly)
     }));
+}
+
+fn is_in_test_step(client: &LayeredClient) -> bool {
+    let first = client.settings().find_map(LayerSetting::location);
+    first.is_some_and(|at| only_configures_tests(at.source(), at.value_span.start))
 }
