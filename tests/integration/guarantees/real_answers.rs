@@ -515,6 +515,7 @@ fn a_bootstrap_context_loads_a_source_without_its_starter() {
     {
         let project = deployed(&format!("env: [{{name: {variable}, value: 'true'}}]"), "");
         project.write("pom.xml", boot(version, &source));
+        project.write("src/main/resources/bootstrap.properties", "spring.application.name=orders\n");
         assert_eq!(project.run_line("check --require acks-all").status, status, "{version} {variable}");
         assert_eq!(
             project.run_line("check --require acks-all --as-written").status,

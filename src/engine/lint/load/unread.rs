@@ -4,6 +4,7 @@ use std::{collections::HashSet, sync::Arc};
 
 use super::{loaded::LoadedFile, skipped::file_gaps};
 use crate::{
+    base::source::Source,
     input::document::{ClientIdentity, Document, Gap},
     workspace::project::preset::Edition,
 };
@@ -34,10 +35,16 @@ pub(crate) fn gaps_outside_tests(file: &LoadedFile) -> Vec<Gap> {
 /// it is if `bootstrap.yml` imports Vault.
 pub(super) fn mark_imports_of_listed_clients(files: &mut [LoadedFile]) {
     let clients = files.iter().filter(|file| file.is_checked()).flat_map(|file| file.document.parts());
-    let layers =
-        clients.filter_map(Document::client).filter(|one| !one.is_unused).flat_map(|one| &one.layers);
-    let opening: HashSet<&str> =
-        layers.filter_map(|layer| Some(layer.opened_at.as_ref()?.source.name())).collect();
+    let mut opening = HashSet::new();
+    for client in clients.filter_map(Document::client).filter(|one| !one.is_unused) {
+        for layer in &client.layers {
+            opening.extend(layer.opened_at.as_ref().map(|at| at.source.name()));
+            // A source that a dependency enables has no line, so its gap may be in any file of the application.
+            if layer.opened_at.is_none() && layer.open.as_ref().is_some_and(|source| source.is_outside) {
+                opening.extend(client.depends_on.iter().map(Source::name));
+            }
+        }
+    }
     let is_opening = |file: &LoadedFile| {
         opening.contains(file.document.source().name())
             && file.task.applied.settings.preset.value.includes(Edition::V2026_5)
