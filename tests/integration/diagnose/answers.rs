@@ -228,7 +228,8 @@ fn a_reader_of_kafka_go_can_lose_records_only_if_its_group_starts_at_the_end() {
 
 #[test]
 fn a_setting_that_causes_the_symptom_is_the_whole_answer() {
-    let project = Project::with(&[("producer.properties", "bootstrap.servers=k:1\nacks=1\n")]);
+    let project =
+        crate::project::Project::with(&[("producer.properties", "bootstrap.servers=k:1\nacks=1\n")]);
     let out = project.run(&["explain", "why are messages lost?", ".", "--client", "3.9.1"]).out;
     assert!(
         out.contains("producer.properties:2: acks=1") && !out.contains("causes in the configuration"),
