@@ -3503,7 +3503,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l isolated 
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l check -d 'Exit with 1 if the timeout does not fit or, without a timeout, if no value fits'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l fail-on-unchecked -d 'With --check, exit with 2 if the window of a client could not be checked'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l fix -d 'Write the recommended timeout to the client\'s configuration'
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l save -d 'Save the inputs in ackward.toml, so that `ackward check` and its hook keep the timeout in its window'
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l save -d 'Save the inputs in ackward.toml, so that `ackward check` and its hook check that the timeout fits'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l unsafe-fixes -d 'Let --fix and --diff lower a Flink timeout, which can lose records, or raise it to a broker file\'s maximum'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l diff -d 'Print the changes of --fix as a diff without writing them'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -s v -l verbose -d 'Also print the derivation and the source of each input'

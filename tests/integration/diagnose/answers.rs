@@ -56,8 +56,10 @@ fn unread_clients_and_defaults_of_a_guessed_release_are_unknown() {
         "import { Kafka } from 'kafkajs';\nconst p = new Kafka({ brokers: ['b:9092'] }).producer();\n";
     for file in [("send.ts", script), ("producer.properties", "bootstrap.servers=b:9092\nlinger.ms=5\n")] {
         let out = explain(&["."], &[file]);
+        // A default has no line.
+        assert_eq!(out.contains(&format!("unknown. {}", file.0)), file.0 == "send.ts", "{out}");
         for risk in ["lose", "duplicate", "reorder"] {
-            assert!(out.contains(&format!("can {risk}: unknown. {}", file.0)), "{out}");
+            assert!(out.contains(&format!("can {risk}: unknown. ")), "{out}");
         }
     }
 }

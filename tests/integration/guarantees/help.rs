@@ -97,7 +97,7 @@ fn what_no_edit_can_prove_is_accepted_in_a_baseline() {
         Project::with(&[("app.yaml", TEMPLATE)]),
     ] {
         let help = unproved(&project).1;
-        assert!(help.contains("start-up log") && help.contains("--write-baseline"), "{help}");
+        assert!(help.contains("review the client") && help.contains("--write-baseline"), "{help}");
         project.run_line(&format!("{GATE} --write-baseline"));
         project.write("ackward.toml", "baseline = \"ackward-baseline.json\"\n");
         assert_passes(&project);
