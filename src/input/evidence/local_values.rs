@@ -3,14 +3,14 @@
 use super::{comments::without_comments, names::is_listed, occurrence::Name, outline::Outline};
 use crate::base::source::Source;
 
-/// The greatest number of bytes that are examined for one value. In a longer script or job, no value counts as local.
+/// The greatest number of bytes that are examined for one value. In a longer file, no value counts as local.
 const MAX_BYTES: usize = 1 << 15;
 /// The greatest number of lines between a Dockerfile's argument and the variable that copies it.
 const MAX_DISTANCE: usize = 32;
 /// The keys under which CI pipelines have their commands.
 const COMMANDS: &str = "after_script bash before_script pwsh run script";
 /// The keys with which a CI pipeline runs something that it does not show.
-const OTHER_WORK: &str = "extends include task template trigger uses";
+const OTHER_WORK: &str = "include task template trigger uses";
 
 /// Whether the setting at an offset is a variable of a CI step or job that runs nothing but tests.
 pub(crate) fn only_configures_tests(source: &Source, offset: usize) -> bool {
@@ -32,10 +32,7 @@ impl Outline<'_> {
     pub(super) fn is_local_variable(&self, name: &Name<'_>) -> bool {
         let is_statement =
             matches!(name.lead, "" | "local ") && name.after.starts_with('=') && !name.after.contains(' ');
-        if !is_statement
-            || self.lines.last().is_some_and(|last| last.span.end > MAX_BYTES)
-            || self.lines.iter().any(|line| exports_all(line.code))
-        {
+        if !is_statement || self.is_too_long() || self.lines.iter().any(|line| exports_all(line.code)) {
             return false;
         }
         let mut is_read = false;
@@ -78,16 +75,25 @@ impl Outline<'_> {
 
     /// Whether a line is a test command, or a variable of a CI step or job that runs nothing but tests.
     pub(super) fn is_for_tests(&self, index: usize) -> bool {
-        let own = &self.lines[index];
-        let Some(block) = self.path(index).skip(1).find(|line| is_listed(line.key(), "env variables")) else {
-            // A build may write its options into the artifact.
-            return own.code.len() <= MAX_BYTES
-                && runs_tests(own.code.strip_prefix("run:").unwrap_or(own.code), "check clean test");
-        };
-        let (job, mut has_tests) = (self.group_span(block), false);
-        if job.end - job.start > MAX_BYTES {
+        if self.is_too_long() {
             return false;
         }
+        let own = self.lines[index].code;
+        let block = self.path(index).skip(1).find(|line| is_listed(line.key(), "env variables"));
+        // A build may write its options into the artifact.
+        let goals = if block.is_none() || own.contains("-D") {
+            "check clean test"
+        } else {
+            "build check clean test verify"
+        };
+        let Some(block) = block else { return runs_tests(own.strip_prefix("run:").unwrap_or(own), goals) };
+        // Another job may inherit the variables.
+        if self.lines.iter().any(|line| {
+            line.key() == "extends" || line.code.contains(": *") || line.code.contains("!reference")
+        }) {
+            return false;
+        }
+        let (job, mut has_tests) = (self.group_span(block), false);
         for line in self.lines[block.group..].iter().take_while(|line| line.span.start < job.end) {
             let is_action = line
                 .value_of("uses")
@@ -100,11 +106,15 @@ impl Outline<'_> {
             let inline = line.value_of(line.key()).filter(|_| is_listed(line.key(), COMMANDS));
             match inline.or(is_in_script.then_some(line.code)) {
                 None | Some("" | "|" | ">") => {}
-                Some(command) if runs_tests(command, "build check clean test verify") => has_tests = true,
+                Some(command) if runs_tests(command, goals) => has_tests = true,
                 Some(_) => return false,
             }
         }
         has_tests
+    }
+
+    fn is_too_long(&self) -> bool {
+        self.lines.last().is_some_and(|last| last.span.end > MAX_BYTES)
     }
 }
 
@@ -117,11 +127,15 @@ fn exports_all(code: &str) -> bool {
 /// Whether a command starts a test runner, or a build tool for nothing but tests and the listed `goals`.
 fn runs_tests(command: &str, goals: &str) -> bool {
     let mut words = command.split_whitespace().filter(|word| !word.starts_with('-') && !word.contains('='));
-    let runs_only_tests = match words.next().map(|program| program.trim_start_matches("./")) {
+    let program = words.next().map(|program| program.trim_start_matches("./"));
+    let runs_only_tests = match program {
         Some("pytest" | "tox") => true,
         Some("go" | "make") => words.next() == Some("test") && words.all(|word| word.starts_with("./")),
         Some("gradle" | "gradlew" | "mvn" | "mvnw" | "sbt") => {
-            let named: Vec<_> = words.filter_map(|word| word.rsplit(':').next()).collect();
+            // Gradle names a task by its project's path, but `jib:build` is the goal of a Maven plugin.
+            let is_gradle = program.is_some_and(|name| name.starts_with("gradle"));
+            let named: Vec<_> =
+                words.map(|word| word.rsplit(':').next().filter(|_| is_gradle).unwrap_or(word)).collect();
             !named.is_empty()
                 && named
                     .iter()

@@ -377,6 +377,8 @@ fn a_variable_that_only_tests_get_changes_nothing() {
         ("    - run: NAME=0 ./mvnw test\n".into(), false),
         (step("mvn test && ./deploy.sh"), true),
         (step("mvn test spring-boot:run"), true),
+        (step("mvn clean jib:build"), true),
+        (step("mvn test").replace("env:", "env: &all") + "    - run: ./deploy.sh\n      env: *all\n", true),
         (job("    - uses: shop/deploy@v1\n"), true),
         (job("        ./deploy.sh\n"), true),
     ] {
