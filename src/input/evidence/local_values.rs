@@ -5,7 +5,7 @@ use crate::base::source::Source;
 
 /// The greatest number of bytes that are examined for one value. In a longer file, no value counts as local.
 const MAX_BYTES: usize = 1 << 15;
-/// The greatest number of lines between a Dockerfile's argument and the variable that copies it.
+/// The greatest number of lines between a variable and the argument that it copies, or the end of its block.
 const MAX_DISTANCE: usize = 32;
 /// The keys under which CI pipelines have their commands.
 const COMMANDS: &str = "after_script bash before_script pwsh run script";
@@ -27,7 +27,7 @@ pub(crate) fn only_configures_tests(source: &Source, offset: usize) -> bool {
 }
 
 impl Outline<'_> {
-    /// Whether a shell script sets a variable for its own use: it reads the variable, but neither exports it nor
+    /// Whether a shell script sets a variable for its own use: it does more than print it, but neither exports it nor
     /// assigns it to another name. A program then gets the value only if the script's caller exported the variable.
     pub(super) fn is_local_variable(&self, name: &Name<'_>) -> bool {
         let is_statement =
@@ -36,18 +36,20 @@ impl Outline<'_> {
             return false;
         }
         let mut is_read = false;
-        for before in self
+        for (code, before) in self
             .lines
             .iter()
-            .flat_map(|line| line.code.match_indices(name.text).map(|(at, _)| &line.code[..at]))
+            .flat_map(|line| line.code.match_indices(name.text).map(|(at, _)| (line.code, &line.code[..at])))
         {
             let reader = before.trim_end_matches('{').strip_suffix('$');
-            if before.contains("export ")
+            let is_listed_for_export = before.is_empty() && !code.contains(['=', '+']);
+            if is_listed_for_export
+                || before.contains("export ")
                 || reader.is_some_and(|lead| lead.trim_end_matches('"').ends_with('='))
             {
                 return false;
             }
-            is_read |= reader.is_some() || before.contains("((");
+            is_read |= reader.is_some() && !before.starts_with("echo ") || before.contains("((");
         }
         is_read
     }
@@ -64,7 +66,11 @@ impl Outline<'_> {
             return false;
         }
         let argument = format!("ARG {}=", name.text);
-        name.lead.starts_with("echo ") && !name.after.contains(['>', '|'])
+        let is_redirected = self.lines[name.line..]
+            .iter()
+            .take(MAX_DISTANCE)
+            .any(|line| line.code.starts_with(['}', ')']) && line.code.contains(['>', '|']));
+        name.lead.starts_with("echo ") && !name.after.contains(['>', '|']) && !is_redirected
             || name.lead == "ENV "
                 && self.lines[..name.line]
                     .iter()

@@ -346,8 +346,10 @@ fn a_scripts_own_variable_is_only_doubt() {
         for (rest, blocks) in [
             ("until ready; do NAME=$((NAME + 1)); done", false),
             ("set -euo pipefail\ncurl --retry \"$NAME\" db", false),
-            ("echo $NAME\nexport NAME", true),
-            ("set -ea\necho $NAME", true),
+            ("echo $NAME", true),
+            ("sleep $NAME\nexport NAME", true),
+            ("sleep $NAME\nexport \\\n  NAME", true),
+            ("set -ea\nsleep $NAME", true),
             ("docker run -e NAME=\"$NAME\" shop/orders", true),
             ("", true),
         ] {

@@ -289,6 +289,7 @@ fn a_line_that_passes_on_the_same_value_changes_nothing() {
         for (path, text, status) in [
             ("run.sh", "echo \"starting with NAME=$NAME\"\n", 0),
             ("run.sh", "echo \"NAME=$NAME\" > app.env\n", 1),
+            ("run.sh", "{\n  echo \"NAME=$NAME\"\n} > app.env\n", 1),
             ("run.sh", "export NAME=\"${NAME:-all}\"\n", 0),
             ("run.sh", "export NAME=\"${NAME:-0}\"\n", 1),
             ("run.sh", "export NAME=\"${OTHER:-all}\"\n", 1),
