@@ -131,9 +131,11 @@ fn own_default<'v>(value: &'v str, name: &str) -> Option<&'v str> {
 /// Whether the text before a name ends in a field such as `name = "`, or in a path that starts there.
 pub(super) fn is_in_name_field(before: &str) -> bool {
     let field = before.split_once('/').filter(|_| before.ends_with('/')).map_or(before, |(field, _)| field);
-    words(field).last().is_some_and(|word| {
-        ["name", "key", "option", "path"].iter().any(|ending| strip_ending(word, ending).is_some())
-    })
+    // Ansible's `ini_file` has a field `option`. Spark's method of that name takes the value as its next argument.
+    field.trim_end() == "option:"
+        || words(field).last().is_some_and(|word| {
+            ["name", "key", "path"].iter().any(|ending| strip_ending(word, ending).is_some())
+        })
 }
 
 /// Whether a text starts with a number, a placeholder or a word that a delivery setting accepts.

@@ -439,3 +439,10 @@ fn a_weak_patch_is_one_finding_that_its_comment_accepts() {
     project.write("k8s/p.yaml", text);
     assert_eq!(project.run_line(HOOK).status, 0, "{help}");
 }
+
+#[test]
+fn a_weak_option_of_spark_blocks() {
+    let job = "from pyspark.sql import SparkSession\nrows.writeStream.format(\"kafka\") \\\n    .option(\"kafka.bootstrap.servers\", \"k:1\") \\\n    .start()\n";
+    let weak = job.replace("    .start", "    .option(\"kafka.acks\", \"1\") \\\n    .start");
+    assert_eq!(edit("job.py", job, &weak), "guarantee-lost job.py:4");
+}
