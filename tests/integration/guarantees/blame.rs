@@ -100,6 +100,9 @@ fn a_client_that_did_not_start_loses_nothing() {
     let [broken, repaired] =
         ["true", "false"].map(|value| format!("{PRODUCER}acks=1\nenable.idempotence={value}\n"));
     assert_eq!(edit("producer.properties", &broken, &repaired), "");
+    let [broken, weak] =
+        ["compression.type=zstandard", "enable.idempotence=false"].map(|line| format!("{PRODUCER}{line}\n"));
+    assert_eq!(edit("producer.properties", &broken, &weak), "guarantee-lost producer.properties:3");
 }
 
 #[test]

@@ -105,8 +105,11 @@ impl<'a> CellChange<'a> {
 
     fn added_weak_value(&self) -> Option<&'a ListedGuarantee> {
         let weak = self.client.other_weak_value(self.guarantee)?;
-        // Disabling idempotence repairs a client that failed to start because its other settings rule it out.
-        if self.failed_before() && weak.answer.key.java_or_self() == key::ENABLE_IDEMPOTENCE {
+        // Disabling idempotence repairs a client that failed to start because its `acks` rules it out.
+        let has_weak_acks =
+            self.client.now.has_guarantee_as_written(DeliveryGuarantee::AcksAll) == Some(false);
+        if self.failed_before() && has_weak_acks && weak.answer.key.java_or_self() == key::ENABLE_IDEMPOTENCE
+        {
             return None;
         }
         let mut places = self.current_line(weak)?.places();
