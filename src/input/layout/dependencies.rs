@@ -161,9 +161,7 @@ pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
             // A module without code assembles a distribution, unless it is a parent or only tests or reports.
             let is_distribution = || {
                 modules.get(index + 1).is_none_or(|next| !next.starts_with(user))
-                    && !["src/test", "src/it"]
-                        .iter()
-                        .any(|tests| files.file_system().is_directory(&user.join(tests)))
+                    && files.list(&user.join("src")).iter().all(|entry| entry.name().starts_with("assembl"))
                     && !BuildFiles::of(user, files).has_plugin(&NOT_DEPLOYED)
             };
             if has_code(user) || is_distribution() {
@@ -181,8 +179,24 @@ pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
     all.filter(|module| is_packaged(module) || !is_included(module)).collect()
 }
 
-/// Whether the production code of a JVM module may be started as a program.
-pub(crate) fn has_main_function(module: &Path, files: &Files) -> bool {
+/// Whether a JVM module may run without the modules that include it: it is packaged, published or has a main function.
+pub(crate) fn may_run_by_itself(module: &Path, files: &Files) -> bool {
+    const PLUGINS: [&str; 7] = [
+        "com.google.cloud.tools.jib",
+        "com.gradleup.shadow",
+        "com.github.johnrengelman.shadow",
+        "jib-maven-plugin",
+        "maven-assembly-plugin",
+        "maven-publish",
+        "war",
+    ];
+    let is_war = files.scan(&module.join(POM)).is_ok_and(|pom| pom.contains_any(&["<packaging>war"]));
+    if is_war
+        || BuildFiles::of(module, files).has_plugin(&PLUGINS)
+        || files.file_system().is_file(&module.join("Dockerfile"))
+    {
+        return true;
+    }
     let has_main = |path: &Path| {
         is_source_code(file_name(path))
             && files

@@ -35,7 +35,7 @@ pub(crate) use build_files::{BuildFiles, parse_gradle_properties};
 pub(crate) use catalog::Catalog;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use dependencies::runtime_modules;
-pub(crate) use dependencies::{Dependencies, applications_of, has_main_function};
+pub(crate) use dependencies::{Dependencies, applications_of, may_run_by_itself};
 pub(crate) use dependency::Dependency;
 pub(crate) use file_type::{
     FileType, STDIN, can_configure_client, has_dedicated_reader, is_candidate, is_properties, is_source_code,

@@ -38,7 +38,7 @@ use crate::{
     base::version::Version,
     base::vfs::{Disk, FileSystem},
     input::assembly::FrameworkVersion,
-    input::layout::{GRADLE_SCRIPTS, POM, applications_of, has_main_function},
+    input::layout::{GRADLE_SCRIPTS, POM, applications_of, may_run_by_itself},
     workspace::git::display_path_in,
 };
 
@@ -168,7 +168,7 @@ impl Detector {
         // A newer release elsewhere must not prove the defaults of a library that runs by itself too.
         let newest = all.iter().filter_map(Evidence::newest_release).max();
         let older = own.evidence.iter().filter(|item| item.newest_release() < newest);
-        all.extend(older.filter(|_| has_main_function(module, &self.files.layout)).cloned());
+        all.extend(older.filter(|_| may_run_by_itself(module, &self.files.layout)).cloned());
         Detected::of(Evidence::strongest(all)).filter(|_| differs).unwrap_or(own)
     }
 

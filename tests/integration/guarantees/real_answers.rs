@@ -494,9 +494,11 @@ fn a_library_runs_on_the_release_of_a_distribution_but_not_of_its_tests() {
     let library = pom("shop:events:1", "", &dependencies(&["org.apache.kafka:kafka-clients:3.9.1"]));
     let user =
         pom("shop:all:1", "", &dependencies(&["shop:events:1", "org.apache.kafka:kafka-clients:2.7.2"]));
-    for (other, status) in
-        [("all/src/assembly/bin.xml", 1), ("all/src/test/java/B.java", 0), ("all/child/pom.xml", 0)]
-    {
+    for (other, status) in [
+        ("all/src/assembly/bin.xml", 1),
+        ("all/src/integrationTest/java/B.java", 0),
+        ("all/child/pom.xml", 0),
+    ] {
         let project = Project::repository(&[
             ("events/pom.xml", &library),
             ("events/src/main/java/A.java", &PRODUCER.replace("MORE", "")),
@@ -528,7 +530,11 @@ fn a_bootstrap_context_loads_a_source_without_its_starter() {
 #[test]
 fn an_older_library_keeps_its_release_only_if_it_runs_by_itself() {
     let library = pom("shop:events:1", "", &dependencies(&["org.apache.kafka:kafka-clients:2.8.2"]));
-    for (member, status) in [("", 0), ("public static void main(String[] args) {}", 1)] {
+    for (member, packaging, status) in
+        [("", "jar", 0), ("", "war", 1), ("public static void main(String[] args) {}", "jar", 1)]
+    {
+        let library =
+            library.replace("<dependencies>", &format!("<packaging>{packaging}</packaging><dependencies>"));
         let project = Project::repository(&[
             ("events/pom.xml", &library),
             ("events/src/main/java/A.java", &PRODUCER.replace("MORE", "")),
