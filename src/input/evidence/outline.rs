@@ -230,6 +230,7 @@ impl<'a> Outline<'a> {
 /// Whether an image's name is written out, and is no placeholder, call or reference to a variable.
 fn is_literal_image(image: &str) -> bool {
     let last = image.rsplit('/').next().unwrap_or(image);
-    !last.split(':').next().unwrap_or(last).contains(['{', '$', '<', '%', '!', ')'])
+    !last.split(':').next().unwrap_or(last).contains(['{', '$', '<', '%', '!'])
+        && (!last.contains(')') || image.contains("fromRegistry("))
         && !["each.", "local.", "var."].iter().any(|start| last.starts_with(start))
 }

@@ -92,8 +92,11 @@ fn an_override_makes_only_the_cells_unknown_that_it_can_change() {
             service(&[("freight/deploy/job.nomad", &job(image, &format!("SPRING_KAFKA_PRODUCER_{line}")))]);
         assert_eq!((&*cells(&project), unread(&project).len()), (expected, rows), "{image} {line}");
     }
-    let project = reading("LEVEL", 0, &[("job.nomad".into(), job("billing", "LEVEL = 1"))]);
-    assert_eq!((&*cells(&project), unread(&project).len()), ("true true false", 1));
+    let stack = "add({\n  image: Image.fromRegistry('shop/billing'),\n  environment: { LEVEL: '1' },\n});\n";
+    for file in [("job.nomad".into(), job("billing", "LEVEL = 1")), ("cdk/stack.ts".into(), stack.into())] {
+        let project = reading("LEVEL", 0, &[file]);
+        assert_eq!((&*cells(&project), unread(&project).len()), ("true true false", 1));
+    }
 }
 
 #[test]
