@@ -93,10 +93,13 @@ pub(crate) fn search(
 }
 
 fn find_framework_client(client: &'static Tool, text: &str) -> Option<Evidence> {
+    /// The type of each call's receiver costs a pass over the text, so any further call counts.
+    const MAX_CALLS: usize = 64;
     text.contains(client.marker).then_some(())?;
-    let mut matches = client.pattern.split('|').flat_map(|word| text.match_indices(word));
-    let (start, word) =
-        matches.find(|(at, word)| !word.starts_with('.') || has_type(text, *at, client.marker))?;
+    let mut matches = client.pattern.split('|').flat_map(|word| text.match_indices(word)).enumerate();
+    let (_, (start, word)) = matches.find(|(count, (at, word))| {
+        !word.starts_with('.') || *count >= MAX_CALLS || has_type(text, *at, client.marker)
+    })?;
     let span = Span::new(start, start + word.len());
     Some(Evidence { span, subject: Subject::Tool(client), role: client.role, section: Arc::default() })
 }
