@@ -6,13 +6,22 @@ use aho_corasick::{AhoCorasick, MatchKind};
 use memchr::memmem;
 
 use super::names::{is_listed, mentions};
-use crate::input::layout::FileType;
+use crate::{
+    base::source::Span,
+    input::layout::{FileType, is_source_code},
+};
 
 /// A file without any of these strings has no evidence. Most lack their first letter, which may be a capital.
 const TRIGGERS: &str = "afka AFKA ootstrap.server ootstrap_server ootstrap-server ootstrapServer ootstrapserver \
     OOTSTRAP_SERVER OOTSTRAPSERVER broker.list dempotence DEMPOTENCE roducer RODUCER able.auto.commit \
     ABLE_AUTO_COMMIT isolation.level onnector.class CONNECT_ essaging ESSAGING cloud.stream cloud_stream cloud-stream loudStream \
     CLOUD_STREAM cloud.function stream: argoproj.io/ fluxcd.io/ confluent mskconnect faust quixstreams goka sarama franz-go go-queue";
+
+static AUTOMATON: LazyLock<AhoCorasick> = LazyLock::new(|| {
+    // Only leftmost matching can use vector instructions.
+    let built = AhoCorasick::builder().match_kind(MatchKind::LeftmostFirst).build(TRIGGERS.split(' '));
+    built.expect("a few short patterns fit any automaton")
+});
 
 /// The extensions of media, archives, compiled code, data, schemas, and backup, lock and ignore files.
 const SKIPPED_EXTENSIONS: &str = "avdl avsc bak bin class css dll dockerignore drawio eot exe gif gitignore gz helmignore ico ignore jar jpeg jpg jsonl lock lockfile \
@@ -52,12 +61,32 @@ pub(crate) fn is_documentation(path: &Path) -> bool {
 
 /// Whether a file may have evidence. This costs a small fraction of the search.
 pub(crate) fn is_worth_searching(name: &str, bytes: &[u8]) -> bool {
-    static AUTOMATON: LazyLock<AhoCorasick> = LazyLock::new(|| {
-        // Only leftmost matching can use vector instructions.
-        let built = AhoCorasick::builder().match_kind(MatchKind::LeftmostFirst).build(TRIGGERS.split(' '));
-        built.expect("a few short patterns fit any automaton")
-    });
     (AUTOMATON.is_match(bytes) || name.contains("afka")) && is_searched(name) && !header(bytes).contains(&0)
+}
+
+/// Returns the parts of a file that may have evidence, in order. In a large file that never mentions Kafka, a setting
+/// only counts below a trigger such as `producer`, so only the text around each trigger is searched.
+pub(super) fn parts_to_search(name: &str, bytes: &[u8]) -> Vec<Span> {
+    const LARGE: usize = 1 << 20;
+    const BEFORE: usize = 1 << 12;
+    const AFTER: usize = 1 << 14;
+    let names_kafka = || ["afka", "AFKA"].iter().any(|word| memmem::find(bytes, word.as_bytes()).is_some());
+    if bytes.len() < LARGE
+        || is_source_code(name)
+        || mentions(name, "kafka producer consumer")
+        || names_kafka()
+    {
+        return vec![Span::new(0, bytes.len())];
+    }
+    let around = AUTOMATON.find_iter(bytes).map(|trigger| {
+        let start = trigger.start().saturating_sub(BEFORE);
+        // The rest of a line would seem to enclose the following ones.
+        let line = memchr::memchr(b'\n', &bytes[start..trigger.start()]).filter(|_| start > 0);
+        Span::new(start + line.unwrap_or(0), bytes.len().min(trigger.end() + AFTER))
+    });
+    let mut parts = around.collect();
+    Span::merge_overlapping(&mut parts);
+    parts
 }
 
 /// Whether a file is a schema or a report.

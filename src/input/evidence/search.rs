@@ -7,7 +7,7 @@ use super::{
     dependencies::find_dependency,
     names::mentions,
     outline::Outline,
-    scope::{addresses_count_in, is_script, only_quotes_settings},
+    scope::{addresses_count_in, is_script, only_quotes_settings, parts_to_search},
     settings::SettingSearch,
     signatures::find_tools,
     tools::{FRAMEWORK_CLIENTS, Tool},
@@ -38,6 +38,21 @@ pub(crate) fn search(
     if only_quotes_settings(bytes) {
         return Vec::new();
     }
+    let mut found = Vec::new();
+    for part in parts_to_search(name, bytes) {
+        let own = search_part(name, &bytes[part.start..part.end], path, is_read_as_code, other_keys);
+        found.extend(own.into_iter().map(|one| if part.start == 0 { one } else { one.shifted(part.start) }));
+    }
+    found
+}
+
+fn search_part(
+    name: &str,
+    bytes: &[u8],
+    path: &str,
+    is_read_as_code: bool,
+    other_keys: &[&'static str],
+) -> Vec<Evidence> {
     let (mut text, is_build) = (without_comments(name, bytes), is_module_file(name));
     let extension = name.rsplit('.').next().unwrap_or_default();
     let is_code = FileType::of(name) == FileType::SourceCode;

@@ -17,6 +17,15 @@ pub(crate) struct Evidence {
 }
 
 impl Evidence {
+    /// Moves evidence from a part of a file that starts at `offset` to its place in the whole file.
+    pub(super) fn shifted(self, offset: usize) -> Self {
+        let shift = |span: Span| Span::new(span.start + offset, span.end + offset);
+        let own = &*self.section;
+        let section =
+            Section { span: shift(own.span), label: own.label.map(shift), title: own.title.clone(), ..*own };
+        Self { span: shift(self.span), section: section.into(), ..self }
+    }
+
     pub(crate) const fn weakening(&self) -> Option<&Weakening> {
         if let Subject::Setting { weakening, .. } = &self.subject { weakening.as_ref() } else { None }
     }

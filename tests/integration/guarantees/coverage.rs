@@ -411,3 +411,11 @@ fn a_json_report_in_the_repository_is_no_client() {
         assert_eq!(unread(&project), Vec::<String>::new(), "{command}");
     }
 }
+
+#[test]
+fn a_setting_in_a_large_file_is_found_at_its_line() {
+    let filler = "other: some words that are no setting at all\n".repeat(15_000);
+    let project = service(&[("site.dat", &format!("{filler}producer:\n  acks: 1\n{filler}"))]);
+    let run = project.run_line(GATE);
+    assert!(run.status == 1 && run.out.starts_with("site.dat:15002:3"), "{}", run.out);
+}
