@@ -83,7 +83,7 @@ impl Outline<'_> {
             }
             // The name is the one in `${ACKS:-all}`.
             Some(value) if name.lead.ends_with("${") && !value.starts_with("-1}") => {
-                Some(value.trim_start_matches('-'))
+                Some(value.strip_prefix('-').unwrap_or(value))
             }
             Some(value) => Some(own_default(value, name.text).unwrap_or(value)),
             // The name is itself a value, as in `name: KAFKA_ACKS`, and its own value is in a field beside it.

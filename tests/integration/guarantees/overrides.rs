@@ -294,6 +294,7 @@ fn a_line_that_passes_on_the_same_value_changes_nothing() {
             ("run.sh", "echo \"NAME=$NAME\" > app.env\n", 1),
             ("run.sh", "{\n  echo \"NAME=$NAME\"\n} > app.env\n", 1),
             ("run.sh", "export NAME=\"${NAME:-all}\"\n", 0),
+            ("run.sh", "export NAME=\"${NAME:--1}\"\n", 0),
             ("run.sh", "export NAME=\"${NAME:-0}\"\n", 1),
             ("run.sh", "export NAME=\"${OTHER:-all}\"\n", 1),
             ("Dockerfile", "FROM jre\nARG NAME=all\nENV NAME=${NAME}\n", 0),
