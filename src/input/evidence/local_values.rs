@@ -27,8 +27,8 @@ pub(crate) fn only_configures_tests(source: &Source, offset: usize) -> bool {
 }
 
 impl Outline<'_> {
-    /// Whether a shell script sets a variable for its own use: it does more than print it, but neither exports it nor
-    /// assigns it to another name. A program then gets the value only if the script's caller exported the variable.
+    /// Whether a shell script sets a variable for its own use. The script reads it in a command other than `echo`, and
+    /// neither exports it nor assigns it to another name. A program then gets the value only if it was already exported.
     pub(super) fn is_local_variable(&self, name: &Name<'_>) -> bool {
         let is_statement =
             matches!(name.lead, "" | "local ") && name.after.starts_with('=') && !name.after.contains(' ');

@@ -97,7 +97,7 @@ pub(crate) fn changes_spring_client(source: &Source) -> bool {
     ])
 }
 
-/// Whether a row's value overrides another client, as a framework's variable or an override of a chart's values is.
+/// Whether a row's value overrides another client, as a framework's variable or an override of a chart's values does.
 fn may_override(evidence: &Evidence, source: &Source, cache: &Files) -> bool {
     let path = cache.path(source);
     let overrides_chart =

@@ -74,7 +74,7 @@ pub(crate) fn with_rendered_files(
         let (name, cause) =
             (files.name(&render.unit.manifest), render.output.as_ref().err().cloned().unwrap_or_default());
         let note =
-            escaped(&format!("{name} does not mention Kafka, and cannot be rendered: {cause}")).into_owned();
+            escaped(&format!("{name} shows no Kafka client, and cannot be rendered: {cause}")).into_owned();
         request.lookup.notify_once(&note, |note| notices.note(note));
     }
     if request.lookup.gate.detail == Detail::Brief {

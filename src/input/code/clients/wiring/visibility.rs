@@ -241,7 +241,8 @@ pub(super) fn scanned_factory(index: &BeanIndex<'_>, classes: &[&str], names: &[
     let defines_factory = |file: &SourceFile| {
         let unit = (!file.is_test && file.source.contains_any(classes)).then(|| file.unit()).flatten();
         let scanned = unit
-            .filter(|unit| matches!(&unit.classes[..], [class] if is_scanned(&unit.package) || is_imported(&unit.package, &class.name)))
+            .filter(|unit| unit.classes.len() == 1)
+            .filter(|unit| is_scanned(&unit.package) || is_imported(&unit.package, &unit.classes[0].name))
             .into_iter()
             .flat_map(|unit| &unit.classes);
         let methods = scanned
