@@ -449,3 +449,12 @@ fn a_weak_option_of_spark_blocks() {
     let weak = job.replace("    .start", "    .option(\"kafka.acks\", \"1\") \\\n    .start");
     assert_eq!(edit("job.py", job, &weak), "guarantee-lost job.py:4");
 }
+
+#[test]
+fn a_weak_property_of_a_listener_container_blocks() {
+    let class = "import org.springframework.kafka.config.*\nclass A {\n  fun tune(factory: ConcurrentKafkaListenerContainerFactory<String, String>) {\n    \
+        factory.containerProperties.kafkaConsumerProperties[\"isolation.level\"] = \"read_uncommitted\"\n  }\n}\n";
+    let before = [CLIENT, POM, (SPRING, &format!("{CONSUMER}{COMMITTED}"))];
+    let found = outcome(&before, &[("src/main/kotlin/A.kt", class)]);
+    assert!(found.starts_with("guarantee-lost A.kt:4"), "{found}");
+}

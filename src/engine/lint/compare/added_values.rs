@@ -79,11 +79,11 @@ pub(super) fn report_added_values(
             .map(|base| base.source(name).filter(|old| !leaves_development(old.name(), name)))
             .collect();
         let added: Vec<_> = old.iter().map(|old| added_spans(&source, old.as_ref())).collect();
-        let is_new_file = old[0].is_none() && !changes_spring_client(&source);
+        let has_own_clients = is_source_code(name) && !changes_spring_client(&source);
         for value in values {
             let is_added = added.iter().all(|spans| spans.contains(&value.span))
                 && !compared.contains(&(name.to_owned(), source.line_at(value.span.start)));
-            if is_added && rows.may_lose(value, is_new_file) {
+            if is_added && rows.may_lose(value, old[0].is_none(), has_own_clients) {
                 add_finding(value, report);
             }
         }
@@ -138,7 +138,7 @@ impl<'a> OldRows<'a> {
     }
 
     /// Whether a value may reach a client that had its guarantee, or may have had it. Otherwise it is for a new client.
-    fn may_lose(&self, value: &WeakValue, is_new_file: bool) -> bool {
+    fn may_lose(&self, value: &WeakValue, is_new_file: bool, has_own_clients: bool) -> bool {
         let guarantee = value.weakening.guarantee;
         let scoped =
             value.scopes.iter().filter_map(|scope| self.by_directory.get(&**scope)).flatten().copied();
@@ -148,7 +148,7 @@ impl<'a> OldRows<'a> {
             related.retain(|row| !row.is_outside_source);
         }
         let may_hold = |row: &ListedClient| row.has_guarantee_as_written(guarantee) != Some(false);
-        if is_source_code(&value.file) {
+        if has_own_clients {
             // Code configures its own client, so the value cannot override one that was read.
             let mut unread = related.into_iter().chain(self.all.iter().filter(|row| row.path == value.file));
             return !is_new_file && unread.any(|row| row.has_guarantee_as_written(guarantee).is_none());

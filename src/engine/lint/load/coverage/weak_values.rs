@@ -89,12 +89,8 @@ fn is_unread(file: &LoadedFile) -> bool {
 
 /// Whether code changes the settings of an existing factory or listener container.
 pub(crate) fn changes_spring_client(source: &Source) -> bool {
-    source.contains_any(&[
-        "updateConfigs(",
-        "getKafkaConsumerProperties(",
-        "setKafkaConsumerProperties(",
-        ".kafkaConsumerProperties",
-    ])
+    let has_all = |words: [&str; 2]| words.iter().all(|word| source.contains_any(&[word]));
+    has_all(["Factory", "updateConfigs("]) || has_all(["ontainerProperties", "afkaConsumerProperties"])
 }
 
 /// Whether a row's value overrides another client, as a framework's variable or an override of a chart's values does.
