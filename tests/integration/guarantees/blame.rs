@@ -458,3 +458,19 @@ fn a_weak_property_of_a_listener_container_blocks() {
     let found = outcome(&before, &[("src/main/kotlin/A.kt", class)]);
     assert!(found.starts_with("guarantee-lost A.kt:4"), "{found}");
 }
+
+#[test]
+fn a_weak_values_file_that_is_renamed_for_production_blocks() {
+    let template = "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: orders\nspec:\n  template:\n    spec:\n      containers:\n      \
+        - name: orders\n        image: shop/orders\n        env:\n        - name: SPRING_KAFKA_PRODUCER_ACKS\n          value: {{ .Values.kafka.acks }}\n";
+    let chart = [
+        ("chart/Chart.yaml", "name: orders\n"),
+        ("chart/templates/a.yaml", template),
+        ("chart/values.yaml", "kafka:\n  acks: all\n"),
+        ("chart/values-dev.yaml", "kafka:\n  acks: '1'\n"),
+    ];
+    let project = staged(&[&[CLIENT, POM, VARIABLE_ACKS], &chart[..]].concat(), &[]);
+    project.git(&["mv", "chart/values-dev.yaml", "chart/values-prod.yaml"]);
+    let out = project.run_line(&format!("{HOOK} --format concise")).out;
+    assert!(out.starts_with("chart/values-prod.yaml:2:3: warning[guarantee-lost]"), "{out}");
+}

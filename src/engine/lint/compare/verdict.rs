@@ -122,8 +122,11 @@ impl<'a> CellChange<'a> {
     fn added_weak_line(&self) -> Option<&'a WeakLine> {
         let added = self.client.further_weak_lines(self.guarantee);
         // An override's value may be on another line. An old override starts to count once the client reads its name.
-        let counts =
-            |line: &WeakLine| self.lines.is_edited(&line.at.source) || self.own_answers()[0] == Some(true);
+        let counts = |line: &WeakLine| {
+            self.lines.is_edited(&line.at.source)
+                || self.lines.has_left_development(&line.at)
+                || self.own_answers()[0] == Some(true)
+        };
         let reached = || added.iter().find(|line| line.is_override && counts(line));
         added.iter().find(|line| self.lines.is_new(&line.at)).or_else(reached).copied()
     }
