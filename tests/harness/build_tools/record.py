@@ -46,7 +46,8 @@ def resolve_with_maven(root: Path, builds: dict[str, Files]) -> None:
     head = maven_builds.coordinates("all:all:1") + f"<packaging>pom</packaging><modules>{modules}</modules>"
     write(root, {"pom.xml": f"<project><modelVersion>4.0.0</modelVersion>{head}</project>"})
     goal = ["org.apache.maven.plugins:maven-dependency-plugin:3.8.1:tree", "-DoutputFile=resolved.txt"]
-    command = ["mvn", "-q", "-B", "-T4", *goal]
+    # With several threads, Maven 3.8 fails if two of them download the same file.
+    command = ["mvn", "-q", "-B", *goal]
     subprocess.run(command, cwd=root, env=os.environ | {"MAVEN_OPTS": JVM}, stdout=sys.stderr, check=True)
 
 
