@@ -111,3 +111,48 @@ fn release_is_a_guess_if_gradle_settings_override_the_catalog() {
         assert!(reason.contains("3.6.0") && reason.starts_with("a guess") == is_guess, "{reason}");
     }
 }
+
+/// Reduced from a random build for which Gradle resolved 3.0.0, because Spring's rule runs after the root's.
+#[test]
+fn a_rule_of_the_root_does_not_decide_against_springs_management() {
+    let rule = "configurations.all { resolutionStrategy.eachDependency {\nif (requested.name == 'kafka-clients') {\nuseVersion('3.4.1')\n}\n} }";
+    let project = Project::repository(&[
+        ("settings.gradle", "include 'app'\n"),
+        ("build.gradle", &format!("project(':app') {{\n{rule}\n}}\n")),
+        (
+            "app/build.gradle",
+            "dependencyManagement {\n}\ndependencies {\nimplementation 'org.apache.kafka:kafka-clients:3.0.0'\n}\n",
+        ),
+        ("app/producer.properties", "bootstrap.servers=a:1\nacks=all\n"),
+    ]);
+    let reason = project.json("check app/producer.properties")["files"][0]["client_because"].to_string();
+    assert!(reason.contains("a guess") && reason.contains("3.0.0"), "{reason}");
+}
+
+/// Reduced from a random build for which Maven resolved 0.10.1.1.
+#[test]
+fn spring_boot_1_manages_the_spring_kafka_of_a_library() {
+    let dependency = |group: &str, artifact: &str, version: &str| {
+        format!(
+            "<dependencies><dependency><groupId>{group}</groupId><artifactId>{artifact}</artifactId><version>{version}</version></dependency></dependencies>"
+        )
+    };
+    let parent = "<parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId><version>1.5.22.RELEASE</version></parent>";
+    let library = dependency("org.springframework.kafka", "spring-kafka", "3.3.10");
+    let reason = release_reason(&[
+        (
+            "pom.xml",
+            &format!(
+                "<project>{parent}<artifactId>app</artifactId>{}</project>",
+                dependency("shop", "lib", "1")
+            ),
+        ),
+        (
+            "lib/pom.xml",
+            &format!(
+                "<project><groupId>shop</groupId><artifactId>lib</artifactId><version>1</version>{library}</project>"
+            ),
+        ),
+    ]);
+    assert!(reason.starts_with("a guess") && reason.contains("0.10.1.1"), "{reason}");
+}

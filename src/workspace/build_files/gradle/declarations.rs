@@ -95,6 +95,7 @@ impl Declarations {
             collector.visit(class, true, false);
         }
         let directories = sources.directory.ancestors().take_while(|above| above.starts_with(&sources.root));
+        let mut before_management = 0;
         for applied in GradleProject::of(&sources.directory, directories, files).scripts {
             if let Some(script) = sources
                 .scripts
@@ -103,6 +104,14 @@ impl Declarations {
             {
                 collector.visit(script, applied.is_own, !applied.is_conditional);
             }
+            if !applied.is_own && !collector.found.is_managed {
+                before_management = collector.found.all.len();
+            }
+        }
+        // Spring's dependency management is a resolution rule too, and may override the earlier rule of a parent script.
+        let Self { all, is_managed, .. } = &mut collector.found;
+        for rule in all[..before_management].iter_mut().filter(|item| item.usage == Usage::Substituted) {
+            rule.scope.is_certain &= !*is_managed;
         }
         collector.found
     }

@@ -257,8 +257,15 @@ fn find_candidates(root: &MavenProject, files: &Files) -> Vec<DependencyPath> {
             if is_excluded || artifact != CLIENTS && (inherits_exclusion || overriding.excludes_clients) {
                 continue;
             }
+            // Spring Boot 1 manages the spring-kafka that another module brings in.
+            let from_boot = || {
+                (!is_root && artifact == "spring-kafka").then_some(())?;
+                let implied = ManagedVersion::of(root, KAFKA_GROUP, CLIENTS, files).spring_boot_1?;
+                Some(implied.mark_as_guess(Some("Spring Boot may manage another version")))
+            };
             let version = overriding
                 .version
+                .or_else(from_boot)
                 .or_else(|| declared_version(&project, pom, dependency, kind))
                 .or(management.version);
             let missing =
