@@ -7,7 +7,7 @@ use super::{
     names::{squash, strip_ending},
     occurrence::{Name, for_each_name, is_in_name_field, is_usual_value},
     outline::{Outline, Section},
-    scope::{is_script, only_quotes_settings},
+    scope::only_quotes_settings,
 };
 use crate::{
     base::source::{Source, Span},
@@ -37,8 +37,6 @@ pub(crate) struct Assignment {
     pub(crate) value: String,
     /// Whether the name has a prefix, which only some libraries remove.
     pub(crate) has_prefix: bool,
-    /// Whether a script sets the variable for its own use, and does not export it.
-    pub(crate) is_local: bool,
     pub(crate) section: Arc<Section>,
 }
 
@@ -51,7 +49,6 @@ pub(crate) fn find_assignments(source: &Source, wanted: &str) -> Vec<Assignment>
     let text = without_comments(source.file_name(), source.bytes());
     let text = if is_code { text } else { settings_text(&text) };
     let (outline, squashed, mut found) = (Outline::new(&text), squash(wanted), Vec::new());
-    let is_script = is_script(source.file_name(), source.bytes());
     let last_word = squash(wanted.rsplit(['.', '-']).next().unwrap_or(wanted));
     let is_candidate = |name: &str| strip_ending(name, &last_word).is_some();
     for (index, line) in outline.lines.iter().enumerate() {
@@ -67,7 +64,6 @@ pub(crate) fn find_assignments(source: &Source, wanted: &str) -> Vec<Assignment>
                 at,
                 value: value.into(),
                 has_prefix,
-                is_local: is_script && outline.is_local_variable(name),
                 section: outline.section(index).into(),
             });
         });

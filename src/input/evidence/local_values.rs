@@ -1,6 +1,11 @@
 //! Recognises the values that stay in a script or in a test run, and so are not known to reach a service.
 
-use super::{comments::without_comments, names::is_listed, occurrence::Name, outline::Outline};
+use super::{
+    comments::without_comments,
+    names::{is_listed, words},
+    occurrence::Name,
+    outline::Outline,
+};
 use crate::base::source::Source;
 
 /// The greatest number of bytes that are examined for one value. In a longer file, no value counts as local.
@@ -27,31 +32,14 @@ pub(crate) fn only_configures_tests(source: &Source, offset: usize) -> bool {
 }
 
 impl Outline<'_> {
-    /// Whether a shell script sets a variable for its own use. The script reads it in a command other than `echo`, and
-    /// neither exports it nor assigns it to another name. A program then gets the value only if it was already exported.
-    pub(super) fn is_local_variable(&self, name: &Name<'_>) -> bool {
-        let is_statement =
-            matches!(name.lead, "" | "local ") && name.after.starts_with('=') && !name.after.contains(' ');
-        if !is_statement || self.is_too_long() || self.lines.iter().any(|line| exports_all(line.code)) {
+    /// Whether a line starts a counter that its script increments and does not export, as `RETRIES=0` does before a
+    /// loop. Any other variable of a script counts, because the image or the caller may have exported it.
+    pub(super) fn starts_counter(&self, name: &Name<'_>) -> bool {
+        if !matches!(name.lead, "" | "local ") || name.after != "=0" || self.is_too_long() {
             return false;
         }
-        let mut is_read = false;
-        for (code, before) in self
-            .lines
-            .iter()
-            .flat_map(|line| line.code.match_indices(name.text).map(|(at, _)| (line.code, &line.code[..at])))
-        {
-            let reader = before.trim_end_matches('{').strip_suffix('$');
-            let is_listed_for_export = before.is_empty() && !code.contains(['=', '+']);
-            if is_listed_for_export
-                || before.contains("export ")
-                || reader.is_some_and(|lead| lead.trim_end_matches('"').ends_with('='))
-            {
-                return false;
-            }
-            is_read |= reader.is_some() && !before.starts_with("echo ") || before.contains("((");
-        }
-        is_read
+        let mut lines = self.lines.iter().map(|line| line.code);
+        lines.clone().any(|code| increments(code, name.text)) && !lines.any(|code| exports(code, name.text))
     }
 
     /// Whether a line only prints a variable, or copies a Dockerfile's argument, as in `ENV ACKS=$ACKS`.
@@ -124,10 +112,20 @@ impl Outline<'_> {
     }
 }
 
-/// Whether a line makes the shell export every variable, as `set -a` does.
-fn exports_all(code: &str) -> bool {
-    code.starts_with("set -")
-        && code.split(' ').any(|word| word == "allexport" || word.starts_with('-') && word.contains('a'))
+/// Whether a line of a shell script adds to a variable, as `N=$((N + 1))` and `((N++))` do.
+fn increments(code: &str, variable: &str) -> bool {
+    let code = code.replace([' ', '"', '$', '(', '{', '}', '`'], "");
+    ["@=@+", "@=expr@+", "@++", "++@", "@+=1"].iter().any(|form| code.contains(&form.replace('@', variable)))
+}
+
+/// Whether a line of a shell script exports a variable. `set -a` exports every variable.
+fn exports(code: &str, variable: &str) -> bool {
+    if code.starts_with("set -") {
+        return words(code).any(|word| word == "allexport" || word.starts_with('-') && word.contains('a'));
+    }
+    // A name on a line of its own continues the list of an `export`.
+    code.trim_end_matches([' ', '\\']) == variable
+        || words(code).skip_while(|word| *word != "export").any(|word| word == variable)
 }
 
 /// Whether a command starts a test runner, or a build tool for nothing but tests and the listed `goals`.

@@ -13,6 +13,8 @@ const VALUES: &str = "all at_least_once at-least-once exactly_once exactly_once_
 const PROSE_KEYS: &str = "comment description help message note summary title";
 /// The greatest number of lines between the fields `name` and `value` of one setting.
 const MAX_FIELD_DISTANCE: usize = 3;
+/// A placeholder without a name. It stands for a value that a script computes.
+const RUN_TIME_VALUE: &str = "${}";
 
 /// One occurrence of a name.
 pub(super) struct Name<'a> {
@@ -81,6 +83,7 @@ impl Outline<'_> {
                     .or_else(|| inner.value_of("default"))
                     .or(is_scalar.then_some(inner.code))
             }
+            Some(_) if self.starts_counter(name) => Some(RUN_TIME_VALUE),
             // The name is the one in `${ACKS:-all}`.
             Some(value) if name.lead.ends_with("${") && !value.starts_with("-1}") => {
                 Some(value.strip_prefix('-').unwrap_or(value))

@@ -113,7 +113,7 @@ pub(super) fn addresses_count_in(path: &str, bytes: &[u8]) -> bool {
         || memmem::find(bytes, b" runs-on:").is_some())
 }
 
-pub(super) fn is_script(name: &str, bytes: &[u8]) -> bool {
+fn is_script(name: &str, bytes: &[u8]) -> bool {
     FileType::of(name) == FileType::Script || bytes.starts_with(b"#!")
 }
 

@@ -7,7 +7,7 @@ use super::{
     dependencies::find_dependency,
     names::mentions,
     outline::Outline,
-    scope::{addresses_count_in, is_script, only_quotes_settings, parts_to_search},
+    scope::{addresses_count_in, only_quotes_settings, parts_to_search},
     settings::SettingSearch,
     signatures::find_tools,
     tools::{FRAMEWORK_CLIENTS, Tool},
@@ -89,7 +89,6 @@ fn search_part(
         names_kafka,
         mentions_kafka: names_kafka || text.contains("ootstrap") || text.contains("OOTSTRAP"),
         finds_addresses: !is_build && addresses_count_in(path, bytes),
-        is_script: is_script(name, bytes),
     };
     let is_in_tool = |one: &Evidence| {
         let next = blocks.get(blocks.partition_point(|block| block.end <= one.span.start));

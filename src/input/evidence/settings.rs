@@ -37,7 +37,6 @@ const OTHER_LIBRARIES: &str =
     "akkahttp amqp cassandra connectionpool datastax httpclient mongo pekkohttp rabbit redis";
 const FRAMEWORKS: [&str; 6] = ["spring", "mpmessaging", "quarkus", "micronaut", "camel", "connect"];
 
-#[expect(clippy::struct_excessive_bools, reason = "separate facts about a file, not states")]
 pub(super) struct SettingSearch<'a> {
     pub(super) outline: &'a Outline<'a>,
     pub(super) path: &'a str,
@@ -47,7 +46,6 @@ pub(super) struct SettingSearch<'a> {
     /// Whether the file has the word Kafka or bootstrap.
     pub(super) mentions_kafka: bool,
     pub(super) finds_addresses: bool,
-    pub(super) is_script: bool,
 }
 
 impl SettingSearch<'_> {
@@ -113,12 +111,6 @@ impl SettingSearch<'_> {
         if let Some(known) = DeliveryName::of(name.text) {
             let value = self.outline.value(name).filter(|_| !self.outline.is_in_prose(name))?;
             let counts = self.is_kafka_setting(&known, value, &path, name)?;
-            // A script that waits for a broker counts its own retries.
-            let is_counter = self.is_script
-                && (known.key, value) == ("retries", "0")
-                && spelling() == Spelling::Variable
-                && self.outline.is_local_variable(name);
-            let value = if is_counter { "" } else { value };
             return Some((setting(known.key, value), known.role(), !counts));
         }
         if let Some(key) = self.other_keys.iter().find(|key| self.is_framework_setting(key, name, &path)) {

@@ -342,17 +342,20 @@ fn a_downgrade_is_one_finding() {
 }
 
 #[test]
-fn a_scripts_own_variable_is_only_doubt() {
+fn a_scripts_counter_is_only_doubt() {
     for name in ["RETRIES", "KAFKA_RETRIES"] {
         let settings =
             format!("spring.kafka.producer.acks=all\nspring.kafka.producer.retries=${{{name}:5}}\n");
         for (rest, blocks) in [
             ("until ready; do NAME=$((NAME + 1)); done", false),
-            ("set -euo pipefail\ncurl --retry \"$NAME\" db", false),
+            ("set -euo pipefail\nuntil ready; do ((NAME++)); done", false),
+            ("NAME=`expr $NAME + 1`", false),
+            ("let NAME+=1", false),
+            ("ATTEMPTS=$((NAME + 1))", true),
             ("echo $NAME", true),
-            ("sleep $NAME\nexport NAME", true),
-            ("sleep $NAME\nexport \\\n  NAME", true),
-            ("set -ea\nsleep $NAME", true),
+            ("((NAME++))\nexport NAME", true),
+            ("((NAME++))\nexport \\\n  NAME", true),
+            ("set -ea\n((NAME++))", true),
             ("docker run -e NAME=\"$NAME\" shop/orders", true),
             ("", true),
         ] {
@@ -363,6 +366,17 @@ fn a_scripts_own_variable_is_only_doubt() {
                 if blocks { "guarantee-lost wait.sh:1" } else { "guarantee-in-doubt" },
                 "{script}"
             );
+        }
+    }
+}
+
+#[test]
+fn a_script_need_not_export_a_weak_value() {
+    let before = [CLIENT, POM, VARIABLE_ACKS, ("Dockerfile", "FROM jre\nENV LEVEL=all\n")];
+    for command in ["logger \"$LEVEL\"", "sed -i \"s/@level@/$LEVEL/\" app.properties"] {
+        for value in [0, 1] {
+            let script = format!("LEVEL={value}\n{command}\nexec java -jar app.jar\n");
+            assert_eq!(outcome(&before, &[("run.sh", &script)]), "guarantee-lost run.sh:1", "{script}");
         }
     }
 }

@@ -158,15 +158,11 @@ impl NameSearch<'_> {
             {
                 continue;
             }
-            // The client may never get a script's own value, so a weak one only casts doubt.
-            let is_doubtful = line.is_local && Weakening::of(key, &line.value).is_some();
-            let value = if is_doubtful { "" } else { &line.value };
-            let weakening = Weakening::of(key, value);
-            for (at, value) in suppliers(&line.at, Change { key, value: &line.value, role: None }, cache)
-                .iter()
-                .filter(|_| !is_foreign)
-            {
-                add(at, value);
+            let (value, weakening) = (&*line.value, Weakening::of(key, &line.value));
+            if !is_foreign {
+                for (at, value) in suppliers(&line.at, Change { key, value, role: None }, cache) {
+                    add(&at, &value);
+                }
             }
             if weakening.is_none() && !reports_doubt(route, source, cache) {
                 continue;
