@@ -306,3 +306,29 @@ fn a_line_that_passes_on_the_same_value_changes_nothing() {
         }
     }
 }
+
+#[test]
+fn a_variable_beside_a_setting_does_not_decide_it() {
+    let compose = "services:\n  freight:\n    build: freight\n    environment:\n      \
+        {SPRING_KAFKA_PRODUCER_ACKS: all, POOL: '${THREADS:-4}'}\n";
+    assert_eq!(service(&[("compose.yaml", compose), ("prod.env", "THREADS=1\n")]).run_line(GATE).status, 0);
+}
+
+#[test]
+fn a_variable_that_compose_fills_in_is_searched_for() {
+    for name in ["LEVEL", "SPRING_KAFKA_PRODUCER_ACKS"] {
+        for (placeholder, defaults) in
+            [("${CHOICE:-all}", ""), ("${CHOICE}", "CHOICE=all\n"), ("$CHOICE", "CHOICE=all\n")]
+        {
+            let compose = format!(
+                "services:\n  freight:\n    build: freight\n    environment:\n      {name}: {placeholder}\n"
+            );
+            let project =
+                reading("LEVEL", 0, &[("compose.yaml".into(), compose), (".env".into(), defaults.into())]);
+            for (value, status) in [("all", 0), ("1", 1)] {
+                project.write(".env.production", format!("CHOICE={value}\n"));
+                assert_eq!(project.run_line(GATE).status, status, "{name}: {placeholder}, {value}");
+            }
+        }
+    }
+}

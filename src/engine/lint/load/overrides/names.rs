@@ -268,22 +268,28 @@ impl NameSearch<'_> {
     }
 }
 
-/// Returns the line that supplies a setting's value.
+/// Returns the line of a setting's value, and the line that supplies that value.
 fn supplied_text(setting: &LayerSetting) -> String {
     let Some(at) = setting.location() else { return String::new() };
-    let (source, span) = at.via.as_ref().map_or((at.source(), at.value_span), |via| (&via.source, via.span));
-    source.text(source.whole_line(span.end.saturating_sub(1))).into_owned()
+    let places = at.via.iter().map(|via| (&via.source, via.span)).chain([(at.source(), at.value_span)]);
+    places.map(|(source, span)| source.text(source.whole_line(span.end.saturating_sub(1))) + "\n").collect()
 }
 
 /// Returns the variables and properties that give a setting its value.
 fn names_of(setting: &LayerSetting, files: &Files) -> Vec<(String, Route)> {
     if let Some(own) = &setting.provenance {
         let unset = own.unset_names.iter().map(|name| (name.clone(), Route::Default));
+        let (text, mut others) = (supplied_text(setting), own.defined_names.clone());
+        for name in own.defined_names.iter().chain(setting.location().map(|at| &at.raw_key)) {
+            others.extend(
+                interpolated_variables(&text, name).into_iter().filter(|new| !own.unset_names.contains(new)),
+            );
+        }
         // A placeholder without a default leaves the value unknown, but a line may still show a weak one.
-        let text =
-            if matches!(setting.value, LayerValue::Unknown) { supplied_text(setting) } else { String::new() };
-        let others = own.defined_names.iter().map(String::as_str).chain(placeholder::names(&text));
-        return unset.chain(others.map(|name| (name.to_owned(), Route::Defined))).collect();
+        if matches!(setting.value, LayerValue::Unknown) {
+            others.extend(placeholder::names(&text).map(str::to_owned));
+        }
+        return unset.chain(others.into_iter().map(|name| (name, Route::Defined))).collect();
     }
     let Some(at) = setting.location().filter(|at| is_source_code(at.source().file_name())) else {
         return Vec::new();
@@ -317,6 +323,20 @@ fn names_of(setting: &LayerSetting, files: &Files) -> Vec<(String, Route)> {
         }
     }
     names
+}
+
+/// Returns the variables in the value that `text` gives to a name. Compose fills them in before a framework reads it.
+fn interpolated_variables(text: &str, name: &str) -> Vec<String> {
+    if !text.contains('$') {
+        return Vec::new();
+    }
+    let lines = find_assignments(&Source::new("compose.yaml", text.as_bytes().to_vec()), name);
+    let values = lines.iter().filter_map(|line| line.value.split([' ', ',', '"']).next());
+    let references = values.flat_map(|value| value.split('$').skip(1)).filter_map(|rest| words(rest).next());
+    references
+        .filter(|word| !word.contains('.'))
+        .filter_map(|word| Some(word.split('-').next()?.into()))
+        .collect()
 }
 
 /// Whether the preset counts a line whose value is not known to be weak.
