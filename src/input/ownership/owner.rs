@@ -69,7 +69,7 @@ impl Owner {
             return or(modules_named_in_text(&title, path, files), Self::OtherService);
         }
         // A command names its program beside the setting, as in `java -Dacks=1 -jar orders.jar`.
-        let command = title.is_empty().then(|| rest_of_line(span, source));
+        let command = title.is_empty().then(|| without_peers(&rest_of_line(span, source)));
         let mut named = modules_named_in_text_or_path(command.as_ref().unwrap_or(&title), path, files);
         if let Some(service) = enclosing_service(directory, files) {
             named.retain(|module| module.starts_with(&service) && !path.starts_with(module));
@@ -150,6 +150,24 @@ pub(crate) fn service_of(file: &Path, files: &Files) -> PathBuf {
     deployed_module(directory, files)
         .or_else(|| files.project().root(directory))
         .unwrap_or_else(|| directory.into())
+}
+
+/// Removes the words of a command that may name a service which it does not run: a namespace, and variables such as
+/// `BILLING_HOST=billing`.
+fn without_peers(command: &str) -> String {
+    const OWN: [&str; 7] = ["app", "image", "jar", "module", "name", "repository", "service"];
+    let (mut words, mut kept) = (command.split_whitespace(), Vec::new());
+    while let Some(word) = words.next() {
+        if matches!(word, "-n" | "--namespace" | "--network") {
+            words.next();
+        } else if word
+            .split_once('=')
+            .is_none_or(|(name, _)| OWN.iter().any(|own| squash(name).ends_with(own)))
+        {
+            kept.push(word);
+        }
+    }
+    kept.join(" ")
 }
 
 /// Returns the text before and after `span` on its line, up to a limit on each side.

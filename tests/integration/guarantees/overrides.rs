@@ -332,3 +332,16 @@ fn a_variable_that_compose_fills_in_is_searched_for() {
         }
     }
 }
+
+#[test]
+fn a_peer_that_a_command_names_does_not_own_it() {
+    for (command, status) in [
+        ("docker run -e TOLLS_HOST=tolls -e LEVEL=1 \"$IMAGE\"", 1),
+        ("kubectl -n tolls set env deployment/$APP LEVEL=1", 1),
+        ("docker run -e FREIGHT_HOST=freight -e LEVEL=1 shop/tolls", 0),
+        ("kubectl run a --image=shop/tolls --env LEVEL=1", 0),
+    ] {
+        let project = reading("LEVEL", 0, &[("deploy/up.sh".into(), command.into())]);
+        assert_eq!(project.run_line(GATE).status, status, "{command}");
+    }
+}
