@@ -11,7 +11,8 @@ use crate::{
     input::layout::{FileType, is_source_code},
 };
 
-/// A file without any of these strings has no evidence. Most lack their first letter, which may be a capital.
+/// A file with neither one of these strings nor a `sed` command has no evidence.
+/// Most lack their first letter, which may be a capital.
 const TRIGGERS: &str = "afka AFKA ootstrap.server ootstrap_server ootstrap-server ootstrapServer ootstrapserver \
     OOTSTRAP_SERVER OOTSTRAPSERVER broker.list dempotence DEMPOTENCE roducer RODUCER able.auto.commit \
     ABLE_AUTO_COMMIT isolation.level onnector.class CONNECT_ essaging ESSAGING cloud.stream cloud_stream cloud-stream loudStream \
@@ -19,7 +20,9 @@ const TRIGGERS: &str = "afka AFKA ootstrap.server ootstrap_server ootstrap-serve
 
 static AUTOMATON: LazyLock<AhoCorasick> = LazyLock::new(|| {
     // Only leftmost matching can use vector instructions.
-    let built = AhoCorasick::builder().match_kind(MatchKind::LeftmostFirst).build(TRIGGERS.split(' '));
+    let built = AhoCorasick::builder()
+        .match_kind(MatchKind::LeftmostFirst)
+        .build(TRIGGERS.split(' ').chain(["sed -"]));
     built.expect("a few short patterns fit any automaton")
 });
 

@@ -215,10 +215,12 @@ impl SettingSearch<'_> {
             }
             _ => true,
         };
+        let is_shared_word = setting.is_common && !is_listed(setting.key, "acks isolation.level");
         let counts = is_in_kafka
             || self.mentions_kafka && (has_role || !setting.is_common || is_in_kafka_file)
             || setting.key == "acks" && path.contains("producer")
-            || name.text == setting.key && name.text.contains('.');
+            || name.text == setting.key && name.text.contains('.')
+            || edits_application_file(name) && !is_shared_word && Weakening::of(setting.key, value).is_some();
         is_possible.then_some(counts)
     }
 
@@ -241,6 +243,11 @@ impl SettingSearch<'_> {
                 && (BROKER_ADDRESSES.iter().any(ends_with) && path.contains("kafka")
                     || ADDRESSES.split(' ').any(follows_kafka))
     }
+}
+
+/// Whether a name is in a `sed` command for an application's file. Its pattern may leave out the framework's prefix.
+fn edits_application_file(name: &Name<'_>) -> bool {
+    name.lead.contains("sed ") && name.after.contains("application")
 }
 
 fn last_word(key: &str) -> &str {
