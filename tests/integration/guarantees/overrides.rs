@@ -360,3 +360,12 @@ fn an_edit_of_the_applications_file_needs_no_prefix() {
         assert_eq!((project.run_line(GATE).status, unread(&project).len()), (status, 0), "{pattern}");
     }
 }
+
+#[test]
+fn a_run_on_one_service_ignores_the_overrides_of_another() {
+    let jobs = job("freight", "KAFKA_ACKS = \"all\"") + &job("tolls", "KAFKA_ACKS = \"1\"");
+    let project = reading("KAFKA_ACKS", 0, &[("deploy/jobs.hcl".into(), jobs)]);
+    for (path, status) in [("freight", 0), ("tolls", 1), ("deploy", 1)] {
+        assert_eq!(project.run_line(&format!("{GATE} {path}")).status, status, "{path}");
+    }
+}

@@ -266,8 +266,17 @@ impl<'a> Accounting<'a> {
             Some(true) => Override,
             Some(false) => Harmless,
             None if owner.modules().iter().any(has_library) => Mention,
+            None if !self.request.covers(path) && self.is_outside_request(&owner) => Harmless,
             None => UnreadClient,
         }
+    }
+
+    /// Whether a line belongs only to modules that the run does not check.
+    fn is_outside_request(&self, owner: &Owner) -> bool {
+        let is_checked = |module: &PathBuf| {
+            self.request.inputs.iter().any(|input| input.path(&self.request.lookup.here).starts_with(module))
+        };
+        matches!(owner, Owner::Modules(modules) if !modules.iter().any(is_checked))
     }
 
     fn address(
