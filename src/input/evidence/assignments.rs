@@ -55,7 +55,7 @@ pub(crate) fn find_assignments(source: &Source, wanted: &str) -> Vec<Assignment>
         for_each_name(line.code, index, is_candidate, |name, offset| {
             let Some(has_prefix) = compare(name, wanted, &squashed, &outline) else { return };
             let Some(value) = assigned_value(name, is_code, &outline) else { return };
-            if outline.is_for_tests(index) || outline.only_repeats_variable(name) {
+            if outline.has_no_effect(name) {
                 return;
             }
             let span = Span::new(line.span.start + offset, line.span.start + offset + name.text.len());

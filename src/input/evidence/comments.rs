@@ -7,7 +7,7 @@ use memchr::memmem;
 use crate::input::layout::FileType;
 
 /// The markers that make a whole line a comment, if they start it.
-const LINE_MARKERS: [&str; 8] = ["#", "//", ";", "!", "-- ", "% ", "REM ", "rem "];
+const LINE_MARKERS: [&str; 9] = ["#", "//", ";", "!", ":: ", "-- ", "% ", "REM ", "rem "];
 /// The starts of code that look like a comment: directives of C and ytt, and interpolation.
 const NOT_COMMENTS: [&str; 3] = ["#include", "#@", "#{"];
 /// The comments of XML and of template languages.
@@ -122,7 +122,7 @@ fn block_at(
 fn starts_line_comment(rest: &[u8], is_line_start: bool, follows_space: bool, is_code: bool) -> bool {
     let starts_with = |markers: &[&str]| markers.iter().any(|marker| rest.starts_with(marker.as_bytes()));
     let is_marked = if is_line_start {
-        starts_with(&LINE_MARKERS) && !(is_code && rest[0] == b'!')
+        starts_with(&LINE_MARKERS) && !(is_code && matches!(rest[0], b'!' | b':'))
     } else {
         follows_space && starts_with(&LINE_MARKERS[..2])
     };

@@ -2,7 +2,7 @@
 
 use super::{
     comments::without_comments,
-    names::{is_listed, words},
+    names::{is_listed, squash, words},
     occurrence::Name,
     outline::Outline,
 };
@@ -42,8 +42,45 @@ impl Outline<'_> {
         lines.clone().any(|code| increments(code, name.text)) && !lines.any(|code| exports(code, name.text))
     }
 
+    /// Whether a name gives no service a value that another line does not show.
+    pub(super) fn has_no_effect(&self, name: &Name<'_>) -> bool {
+        name.lead.ends_with("</")
+            || self.only_repeats_variable(name)
+            || self.exports_assigned_variable(name)
+            || self.is_for_tests(name.line)
+            || self.is_in_test_task(name)
+    }
+
+    /// Whether a line only exports a variable that a line just above assigns.
+    fn exports_assigned_variable(&self, name: &Name<'_>) -> bool {
+        if !name.lead.starts_with("export ") || name.lead.contains('=') || name.after.contains('=') {
+            return false;
+        }
+        self.lines[..name.line].iter().rev().take(MAX_DISTANCE).any(|line| {
+            let rest = line.code.trim_start_matches([':', ' ', '"', '$', '{']).strip_prefix(name.text);
+            rest.is_some_and(|rest| rest.trim_start_matches(':').starts_with('='))
+        })
+    }
+
+    /// Whether a name is in the configuration of Maven's test plugins, or is a variable of Gradle's test task.
+    fn is_in_test_task(&self, name: &Name<'_>) -> bool {
+        const PLUGINS: [&str; 2] = [">maven-failsafe-plugin<", ">maven-surefire-plugin<"];
+        const TASKS: &str = "test tasksnamedtest taskstest taskswithtypetest taskswithtypetestconfigureeach";
+        if ["environment", "systemProperty"].iter().any(|call| name.lead.starts_with(call)) {
+            let task = self.path(name.line).nth(1).and_then(|line| line.code.strip_suffix('{'));
+            return task.is_some_and(|task| is_listed(&squash(&words(task).collect::<String>()), TASKS));
+        }
+        let above = self.lines[..name.line].iter().rev().take(MAX_DISTANCE).map(|line| line.code);
+        name.lead.starts_with('<')
+            && [name.lead]
+                .into_iter()
+                .chain(above)
+                .take_while(|code| !code.contains("</plugin>"))
+                .any(|code| PLUGINS.iter().any(|plugin| code.contains(plugin)))
+    }
+
     /// Whether a line only prints a variable, or copies a Dockerfile's argument, as in `ENV ACKS=$ACKS`.
-    pub(super) fn only_repeats_variable(&self, name: &Name<'_>) -> bool {
+    fn only_repeats_variable(&self, name: &Name<'_>) -> bool {
         let reference = name
             .after
             .strip_prefix("=$")
@@ -68,7 +105,7 @@ impl Outline<'_> {
     }
 
     /// Whether a line is a test command, or a variable of a CI step or job that runs nothing but tests.
-    pub(super) fn is_for_tests(&self, index: usize) -> bool {
+    fn is_for_tests(&self, index: usize) -> bool {
         if self.is_too_long() {
             return false;
         }

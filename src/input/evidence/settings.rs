@@ -56,7 +56,7 @@ impl SettingSearch<'_> {
         for (index, line) in self.outline.lines.iter().enumerate() {
             for_each_name(line.code, index, is_candidate, |name, offset| {
                 let Some((subject, role, needs_address)) = self.classify(name) else { return };
-                if self.outline.is_for_tests(index) || self.outline.only_repeats_variable(name) {
+                if self.outline.has_no_effect(name) {
                     return;
                 }
                 if strip_ending(name.text, KAFKA_ADDRESSES[0]).is_some() {

@@ -297,6 +297,12 @@ fn a_line_that_passes_on_the_same_value_changes_nothing() {
             ("run.sh", "export NAME=\"${NAME:--1}\"\n", 0),
             ("run.sh", "export NAME=\"${NAME:-0}\"\n", 1),
             ("run.sh", "export NAME=\"${OTHER:-all}\"\n", 1),
+            ("run.sh", "NAME=all\nexport NAME\n", 0),
+            ("run.sh", "NAME=1\nexport NAME\n", 1),
+            ("run.sh", ": \"${NAME:=all}\"\nexport PORT NAME\n", 0),
+            ("run.bat", ":: set NAME=1\n", 0),
+            ("image.xml", "<NAME>all</NAME>\n", 0),
+            ("image.xml", "<NAME>1</NAME>\n", 1),
             ("Dockerfile", "FROM jre\nARG NAME=all\nENV NAME=${NAME}\n", 0),
             ("Dockerfile", "FROM jre\nARG NAME=1\nENV NAME=${NAME}\n", 1),
             ("Dockerfile", "FROM jre\nARG NAME\nENV NAME=${NAME}\n", 1),
@@ -367,5 +373,32 @@ fn a_run_on_one_service_ignores_the_overrides_of_another() {
     let project = reading("KAFKA_ACKS", 0, &[("deploy/jobs.hcl".into(), jobs)]);
     for (path, status) in [("freight", 0), ("tolls", 1), ("deploy", 1)] {
         assert_eq!(project.run_line(&format!("{GATE} {path}")).status, status, "{path}");
+    }
+}
+
+#[test]
+fn a_variable_of_a_builds_test_task_changes_nothing() {
+    for name in ["LEVEL", "SPRING_KAFKA_PRODUCER_ACKS"] {
+        let maven = |plugin: &str| {
+            let plugins = format!(
+                "\n<plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>\n<plugin><artifactId>{plugin}</artifactId>\n<{name}>1</{name}>\n</plugin></project>"
+            );
+            ("freight/pom.xml".into(), POM.replace("</project>", &plugins))
+        };
+        let gradle = |task: &str| {
+            ("freight/build.gradle".into(), format!("{task} {{\n  environment '{name}', '1'\n}}\n"))
+        };
+        for (file, status) in [
+            (maven("maven-surefire-plugin"), 0),
+            (maven("jib-maven-plugin"), 1),
+            (gradle("tasks.named('test')"), 0),
+            (gradle("bootRun"), 1),
+        ] {
+            assert_eq!(
+                reading("LEVEL", 0, std::slice::from_ref(&file)).run_line(GATE).status,
+                status,
+                "{file:?}"
+            );
+        }
     }
 }
