@@ -3,7 +3,7 @@
 use crate::{
     base::stage::names_early_stage,
     input::{
-        client::{CaveatEffect, FileSpan},
+        client::{CaveatEffect, FileSpan, LayeredClient},
         document::Entry,
     },
     kafka::{DeliveryGuarantee, Value, key},
@@ -77,9 +77,7 @@ impl DecidingLines {
         Self {
             settings: own.chain(switch).collect(),
             weak: caveats.chain(overrides).collect(),
-            has_code: layered.is_some_and(|own| {
-                own.call.is_some() || own.application.is_some() && !own.lacks_application_files
-            }),
+            has_code: layered.is_some_and(LayeredClient::has_code),
         }
     }
 

@@ -134,6 +134,11 @@ pub(crate) struct LayeredClient {
 }
 
 impl LayeredClient {
+    /// Whether the project has the code or the application that creates the client.
+    pub(crate) const fn has_code(&self) -> bool {
+        self.call.is_some() || self.application.is_some() && !self.lacks_application_files
+    }
+
     pub(crate) fn endpoint(&self) -> Option<EndpointKind> {
         self.channel
             .as_ref()

@@ -34,7 +34,7 @@ pub(crate) use self::{
     comments::without_comments,
     libraries::Support,
     local_values::only_configures_tests,
-    names::{guarantee_key, has_client_settings, mentions, squash, tuning_key, words},
+    names::{guarantee_key, has_client_prefix, has_client_settings, mentions, squash, tuning_key, words},
     outline::{Line, Outline, Section},
     scope::{is_documentation, is_searched, is_worth_searching},
     search::search,

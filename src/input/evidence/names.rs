@@ -22,6 +22,11 @@ pub(crate) fn mentions(text: &str, parts: &str) -> bool {
     parts.split(' ').any(|part| text.contains(part))
 }
 
+/// Whether a name has a prefix under which a framework, a worker or a connector takes a client's settings.
+pub(crate) fn has_client_prefix(name: &str) -> bool {
+    mentions(name, CLIENT_PREFIXES)
+}
+
 /// Converts a text to lower case, and removes the separators within names.
 pub(crate) fn squash(text: &str) -> String {
     let mut bytes = text.as_bytes().to_ascii_lowercase();

@@ -7,7 +7,7 @@ use std::{
 };
 
 use super::{
-    names::{CLIENT_PREFIXES, DeliveryName, SUFFIXES, is_listed, mentions, squash, strip_ending},
+    names::{DeliveryName, SUFFIXES, has_client_prefix, is_listed, mentions, squash, strip_ending},
     occurrence::{Name, for_each_name, is_usual_value},
     outline::{Outline, Section},
     tools::is_not_a_client,
@@ -172,7 +172,7 @@ impl SettingSearch<'_> {
         }
         // Quarkus and Micronaut bind `kafka.*`, which a JVM option writes as `-Dkafka.*`.
         let is_general = |prefix| is_listed(&squash(prefix), "kafka dkafka");
-        (mentions(path, CLIENT_PREFIXES) || strip_ending(name.text, &squash(key)).is_some_and(is_general))
+        (has_client_prefix(path) || strip_ending(name.text, &squash(key)).is_some_and(is_general))
             && !mentions(path, "admin")
             && !is_not_a_client(&self.outline.section(name.line).title, self.path)
             && self.outline.value(name).is_some()
@@ -190,7 +190,7 @@ impl SettingSearch<'_> {
         let has_usual_value = is_usual_value(value);
         let has_role = mentions(path, "producer consumer");
         let is_in_kafka =
-            path.contains("kafka") || mentions(path, CLIENT_PREFIXES) || path.contains("springcloudstream");
+            path.contains("kafka") || has_client_prefix(path) || path.contains("springcloudstream");
         let file_name = self.path.rsplit('/').next().unwrap_or_default();
         let is_in_kafka_file = mentions(file_name, "kafka producer consumer") && !mentions(file_name, "sql");
         let is_possible = match setting.key {

@@ -380,6 +380,45 @@ fn a_rendered_container_runs_its_module() {
 }
 
 #[test]
+fn a_value_that_a_command_sets_overrides_the_render() {
+    let container = DEPLOYMENT.split("            - name").next().unwrap();
+    for (before, value, after, option) in [
+        ("{{ if .Values.bus.optional }}", "{{ .Values.bus.optional }}", "{{ end }}", "optional=1"),
+        ("{{ with .Values.bus.optional }}", "{{ . }}", "{{ end }}", "optional=1"),
+        ("{{ with .Values.bus }}", "{{ .level }}", "{{ end }}", "level=1"),
+        ("{{ $bus := .Values.bus }}", "{{ $bus.level }}", "", "level=1"),
+        (
+            "",
+            "{{ include \"level\" . }}",
+            "{{ define \"level\" }}{{ .Values.bus.level }}{{ end }}",
+            "level=1",
+        ),
+        ("{{ if .Values.bus.fast }}", "1", "{{ end }}", "fast=true"),
+    ] {
+        for name in ["LEVEL", "SPRING_KAFKA_PRODUCER_ACKS"] {
+            let template = format!(
+                "{container}          - {{name: SPRING_KAFKA_CLIENT_ID, value: a}}\n{before}\n          - name: {name}\n            value: '{value}'\n{after}\n"
+            );
+            let project = Project::repository(&[
+                ("chart/Chart.yaml", "apiVersion: v2\nname: orders\nversion: 1.0.0\n"),
+                ("chart/values.yaml", "bus:\n  level: all\n"),
+                (TEMPLATE, &template),
+                ("orders/pom.xml", "<project><artifactId>orders</artifactId></project>"),
+                (
+                    "orders/src/main/resources/application.properties",
+                    "spring.kafka.producer.acks=${LEVEL:all}\n",
+                ),
+                ("deploy.sh", "helm upgrade orders chart --set bus.level=all --set log.level=1\n"),
+            ]);
+            let chart = Repository(project, Programs::new());
+            chart.assert_status(GATE, 0);
+            chart.0.write("deploy.sh", format!("helm upgrade orders chart --set bus.{option}\n"));
+            assert!(chart.assert_status(GATE, 1).contains("deploy.sh:1"), "{template}");
+        }
+    }
+}
+
+#[test]
 fn each_overlay_has_its_own_config_map() {
     let (id, overlays) = ("orders/producer/container orders", Repository::overlays());
     let start = DEPLOYMENT.split("env:").next().unwrap();

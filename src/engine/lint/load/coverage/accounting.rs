@@ -125,7 +125,7 @@ impl<'a> Accounting<'a> {
     fn new(files: &'a [LoadedFile], found: &Unaccounted, request: &'a FileRequest, cache: &'a Files) -> Self {
         let (mut clients, mut imports) = (BTreeMap::<_, Vec<_>>::new(), HashMap::<_, bool>::new());
         for (id, client) in layered_clients(files) {
-            if client.call.is_some() || client.application.is_some() && !client.lacks_application_files {
+            if client.has_code() {
                 let service = client
                     .deployed_module
                     .clone()

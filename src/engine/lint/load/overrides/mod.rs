@@ -1,5 +1,6 @@
 //! Finds the lines that no reader applies to a client, but that may change it, and makes those answers unknown.
 
+mod chart_values;
 mod collect;
 mod effect;
 mod names;

@@ -7,9 +7,10 @@ use std::{
 };
 
 use super::{
+    chart_values::{TemplateLine, template_lines, values_in},
     collect::Overrides,
     effect::Change,
-    suppliers::{suppliers, values_in},
+    suppliers::suppliers,
 };
 use crate::{
     base::{
@@ -26,8 +27,8 @@ use crate::{
         client::{FileSpan, LayerSetting, LayerValue, LayeredClient},
         config_source::{ConfigFiles, is_application_file, is_yaml},
         evidence::{
-            Assignment, Evidence, Spelling, Subject, Weakening, find_assignments, guarantee_key, squash,
-            words,
+            Assignment, Evidence, Spelling, Subject, Weakening, find_assignments, guarantee_key,
+            has_client_prefix, squash, words,
         },
         layout::{MAIN_RESOURCES, MAIN_SOURCES, is_properties, is_source_code},
         overlays::charts_around,
@@ -38,7 +39,7 @@ use crate::{
 };
 
 /// The route by which a client gets the value of a name.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Route {
     /// A placeholder or code has a default for it.
     Default,
@@ -48,7 +49,12 @@ enum Route {
     LoadedFile,
     /// A template puts this value of its chart into the setting.
     ChartValue,
+    /// It is such a value of the rendered chart in this directory, so only lines outside that chart count.
+    RenderedValue(PathBuf),
 }
+
+/// The Java client's key, a name that decides it, and the route of that name.
+type DecidingName = (&'static str, String, Route);
 
 /// A client whose names are searched for.
 struct NameSearch<'a> {
@@ -76,7 +82,7 @@ pub(in super::super) fn find_named_overrides(
         let module = client.deployed_module.clone().unwrap_or_else(|| service_of(&path, cache));
         let search = NameSearch { id, client, module, files, renders, cache };
         for (key, name, route) in search.names(&path) {
-            search.add_lines(key, &name, route, &mut overrides, &mut foreign);
+            search.add_lines(key, &name, &route, &mut overrides, &mut foreign);
         }
         if !client.lacks_application_files && client.unread_sources().any(|source| source.is_outside) {
             search.add_imported_properties(&mut overrides);
@@ -86,8 +92,7 @@ pub(in super::super) fn find_named_overrides(
 }
 
 impl NameSearch<'_> {
-    /// Returns each name with the Java client's key that it decides.
-    fn names(&self, path: &Path) -> BTreeSet<(&'static str, String, Route)> {
+    fn names(&self, path: &Path) -> BTreeSet<DecidingName> {
         let (checked, mut names, mut seen) =
             (self.cache.project().checked_keys(path), BTreeSet::new(), BTreeSet::new());
         for setting in self.client.settings().rev().filter(|setting| seen.insert(&setting.key)) {
@@ -99,8 +104,14 @@ impl NameSearch<'_> {
                 continue;
             };
             let own = names_of(setting, self.cache);
-            let values = self.chart_values(setting).into_iter().map(|name| (name, Route::ChartValue));
-            names.extend(own.into_iter().chain(values).map(|(name, route)| (key, name, route)));
+            names.extend(
+                own.into_iter()
+                    .chain(self.chart_values(key, setting))
+                    .map(|(name, route)| (key, name, route)),
+            );
+        }
+        if self.renders.is_enabled && self.client.has_code() {
+            names.extend(self.values_for_module(&names));
         }
         for key in DeliveryUse::Code.keys().chain(checked).filter(|_| self.client.call.is_some()) {
             let mut outside = self
@@ -117,25 +128,47 @@ impl NameSearch<'_> {
     }
 
     /// Returns the paths of the values that a template puts into a setting.
-    fn chart_values(&self, setting: &LayerSetting) -> Vec<String> {
+    fn chart_values(&self, key: &str, setting: &LayerSetting) -> Vec<(String, Route)> {
         let Some(at) = setting.location() else { return Vec::new() };
         let Some(rendered) =
             self.renders.files.get(at.via.as_ref().map_or(at.source(), |via| &via.source).name())
         else {
-            return values_in(&supplied_text(setting));
+            return values_in(&supplied_text(setting), "")
+                .into_iter()
+                .map(|name| (name, Route::ChartValue))
+                .collect();
         };
         let name =
             setting.provenance.as_ref().and_then(|own| own.defined_names.last()).unwrap_or(&at.raw_key);
-        let template = rendered.origin.as_ref().and_then(|path| rendered.render.file_system.read(path).ok());
-        let lines = find_assignments(&Source::new("template.yaml", template.unwrap_or_default()), name);
-        lines.iter().flat_map(|line| values_in(&line.value)).collect()
+        let lines = template_lines(key, name, self.renders, self.cache);
+        let own = lines.iter().filter(|one| Some(self.cache.path(&one.line.at.source)) == rendered.origin);
+        own.flat_map(rendered_values).collect()
+    }
+
+    /// Returns the values with which a rendered chart would give the client's module a setting or one of `names`.
+    fn values_for_module(&self, names: &BTreeSet<DecidingName>) -> Vec<DecidingName> {
+        let read = names.iter().filter(|(.., route)| matches!(route, Route::Default | Route::Defined));
+        let settings = DeliveryUse::Guarantee.keys().map(|key| (key, key));
+        let mut found = Vec::new();
+        for (key, name) in read.map(|(key, name, _)| (*key, &**name)).chain(settings) {
+            for one in template_lines(key, name, self.renders, self.cache).iter() {
+                let Assignment { at: FileSpan { source, span }, has_prefix, section, .. } = &one.line;
+                let written = source.text(*span);
+                let is_read = if name == key { has_client_prefix(&written) } else { !has_prefix };
+                let owner = || Owner::of(source, *span, section, self.cache);
+                if is_read && owner().reaches(&self.module, &self.cache.path(source), self.cache) {
+                    found.extend(rendered_values(one).map(|(name, route)| (key, name, route)));
+                }
+            }
+        }
+        found
     }
 
     fn add_lines(
         &self,
         key: &'static str,
         name: &str,
-        route: Route,
+        route: &Route,
         overrides: &mut Overrides,
         foreign: &mut Vec<(Source, Evidence)>,
     ) {
@@ -147,13 +180,14 @@ impl NameSearch<'_> {
         cache
             .project()
             .varying_assignment(name)
-            .filter(|_| route == Route::Default)
+            .filter(|_| *route == Route::Default)
             .inspect(|at| add(at, ""));
+        let is_chart_value = matches!(route, Route::ChartValue | Route::RenderedValue(_));
         for line in search.assignments(name, cache).iter() {
             let (FileSpan { source, span }, path) = (&line.at, cache.path(&line.at.source));
             let owner = Owner::of(source, *span, &line.section, cache);
             let is_foreign = *owner == Owner::OtherService && line.section.has_literal_image;
-            if !(is_foreign || route == Route::ChartValue || owner.reaches(&self.module, &path, cache))
+            if !(is_foreign || is_chart_value || owner.reaches(&self.module, &path, cache))
                 || !self.may_read(line, route, &path)
             {
                 continue;
@@ -177,7 +211,7 @@ impl NameSearch<'_> {
             }
             search
                 .positional_patch(&line.at, cache)
-                .filter(|_| route == Route::Default)
+                .filter(|_| *route == Route::Default)
                 .inspect(|patch| add(patch, ""));
             // A container that runs the module has its own clients, which get the variable.
             let linked = linked_variables(&path, line.at.line(), &self.module, cache);
@@ -194,9 +228,9 @@ impl NameSearch<'_> {
     }
 
     /// Whether a line is in a place from which the client may get it, and no reader has applied it.
-    fn may_read(&self, line: &Assignment, route: Route, path: &Path) -> bool {
+    fn may_read(&self, line: &Assignment, route: &Route, path: &Path) -> bool {
         let (source, cache) = (&line.at.source, self.cache);
-        if route == Route::LoadedFile {
+        if *route == Route::LoadedFile {
             let name = source.text(line.at.span);
             if is_source_code(source.file_name()) || self.reads_file(source) {
                 return false;
@@ -212,16 +246,15 @@ impl NameSearch<'_> {
         if line.has_prefix || self.reads_file(source) && line.section.label.is_none() {
             return false;
         }
-        if route == Route::ChartValue {
-            let rendered = self.renders.of_client(&self.files[self.id.file].parts()[self.id.part]);
-            let chart = rendered.map(|file| file_name(file.render.unit.directory()));
-            return match charts_around(path, cache).next() {
-                Some(own) => {
-                    rendered.is_none()
-                        && self.client.sources().any(|template| cache.path(template).starts_with(own))
-                }
-                None => source.contains_any(chart.as_slice()),
-            };
+        if *route == Route::ChartValue {
+            let chart = charts_around(path, cache).next();
+            return self.renders.of_client(&self.files[self.id.file].parts()[self.id.part]).is_none()
+                && chart.is_some_and(|own| {
+                    self.client.sources().any(|template| cache.path(template).starts_with(own))
+                });
+        }
+        if let Route::RenderedValue(chart) = route {
+            return charts_around(path, cache).next().is_none() && source.contains_any(&[file_name(chart)]);
         }
         // The readers of applications stack the files of a directory and of a config repository.
         let own = || self.client.sources().map(|own| cache.path(own));
@@ -266,6 +299,10 @@ impl NameSearch<'_> {
             }
         }
     }
+}
+
+fn rendered_values(line: &TemplateLine) -> impl Iterator<Item = (String, Route)> {
+    line.values.iter().map(|name| (name.clone(), Route::RenderedValue(line.chart.clone())))
 }
 
 /// Returns the line of a setting's value, and the line that supplies that value.
@@ -340,7 +377,7 @@ fn interpolated_variables(text: &str, name: &str) -> Vec<String> {
 }
 
 /// Whether the preset counts a line whose value is not known to be weak.
-fn reports_doubt(route: Route, source: &Source, files: &Files) -> bool {
+fn reports_doubt(route: &Route, source: &Source, files: &Files) -> bool {
     match route {
         Route::Default => preset_reports_doubt(source, files),
         Route::LoadedFile if is_properties(source.file_name()) => true,

@@ -1,7 +1,8 @@
 //! Follows an override to the lines that supply its value.
 
-use super::effect::Change;
+use super::{chart_values::values_in, effect::Change};
 use crate::{
+    base::source::Span,
     input::{
         assembly::Files,
         client::FileSpan,
@@ -26,17 +27,14 @@ pub(in super::super) fn suppliers(
         Weakening::of(change.key, value).is_some()
             || change.key == key::TRANSACTION_TIMEOUT_MS.name() && literal(value).is_some()
     };
+    let above = change.value.contains("{{").then(|| at.source.text(Span::new(0, at.span.start)));
     let mut found = Vec::new();
-    for own in values_in(change.value).iter().map(String::as_str).chain(variable) {
+    for own in values_in(change.value, &above.unwrap_or_default()).iter().map(String::as_str).chain(variable)
+    {
         let scope = charts_around(&path, files).next().unwrap_or(&path);
         let all = ProjectSearch::around(path.parent().unwrap_or(&path), files).assignments(own, files);
         let near = all.iter().filter(|one| !one.has_prefix && files.path(&one.at.source).starts_with(scope));
         found.extend(near.filter(|one| counts(&one.value)).map(|one| (one.at.clone(), one.value.clone())));
     }
     found
-}
-
-/// Returns the paths of the chart's values that a template reads.
-pub(super) fn values_in(template: &str) -> Vec<String> {
-    words(template).filter_map(|word| Some(word.strip_prefix(".Values.")?.into())).collect()
 }
