@@ -488,3 +488,18 @@ fn a_weak_values_file_that_is_renamed_for_production_blocks() {
     let out = project.run_line(&format!("{HOOK} --format concise")).out;
     assert!(out.starts_with("chart/values-prod.yaml:2:3: warning[guarantee-lost]"), "{out}");
 }
+
+#[test]
+fn the_default_of_a_compared_variable_decides() {
+    let code = |value: &str| {
+        format!(
+            "import os\nfrom confluent_kafka import Consumer\nConsumer({{'bootstrap.servers': 'k:1', 'group.id': 'a',\n'enable.auto.commit': {value}}})\n"
+        )
+    };
+    let [strong, weak] =
+        ["false", "true"].map(|value| code(&format!("os.getenv('TIMER', '{value}').lower() == 'true'")));
+    assert_eq!(edit("app.py", &code("False"), &strong), "");
+    assert!(edit("app.py", &strong, &weak).contains("guarantee-lost app.py:4"));
+    let found = outcome(&[("app.py", &strong)], &[("run.sh", "export TIMER=true\n")]);
+    assert!(found.contains("guarantee-lost run.sh:1"), "{found}");
+}
