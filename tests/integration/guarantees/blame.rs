@@ -503,3 +503,21 @@ fn the_default_of_a_compared_variable_decides() {
     let found = outcome(&[("app.py", &strong)], &[("run.sh", "export TIMER=true\n")]);
     assert!(found.contains("guarantee-lost run.sh:1"), "{found}");
 }
+
+#[test]
+fn giving_up_transactions_is_one_finding_despite_a_saved_window() {
+    let job = "import org.apache.flink.connector.base.DeliveryGuarantee;\nimport org.apache.flink.connector.kafka.sink.KafkaSink;\n\
+        import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;\n\
+        class Job { public static void main(String[] args) {\n\
+        var env = StreamExecutionEnvironment.getExecutionEnvironment();\nenv.enableCheckpointing(30000);\n\
+        KafkaSink.builder().setBootstrapServers(\"k:1\").setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE)\n\
+        .setTransactionalIdPrefix(\"a\").setProperty(\"transaction.timeout.ms\", \"450000\").build(); } }\n";
+    let saved = "client = '3.9.1'\n[[pipeline]]\nname = 'a'\nproducer = 'Job.java'\n\
+        [pipeline.transaction]\ncommit-latency = '12s'\nrestart = '3m'\n";
+    for (old, new, rule) in
+        [("EXACTLY", "AT_LEAST", "guarantee-lost"), ("30000", "Long.parseLong(args[0])", "not-checked")]
+    {
+        let found = outcome(&[(CLIENT.0, saved), ("Job.java", job)], &[("Job.java", &job.replace(old, new))]);
+        assert_eq!(found, format!("{rule} Job.java:7"));
+    }
+}

@@ -29,13 +29,15 @@ impl UncheckedWindow {
         if before.role != Some(Role::Producer) || now.evidence == EvidenceLevel::Test {
             return None;
         }
+        let transactional =
+            [before, now].map(|row| row.has_guarantee_as_written(DeliveryGuarantee::Transactional));
+        // Removing the transactions is reported as a loss, and removing the pipeline as a weakened gate.
+        if transactional == [Some(true), Some(false)] {
+            return None;
+        }
         let (pipeline, fit) = match current.clients.get(&now.identity) {
             Some((pipeline, fit)) => (pipeline, fit),
-            // Removing the pipeline weakens the gate, and removing the transactions is a loss. Both are reported as such.
-            None if !current.pipelines.contains(pipeline) => return None,
-            None if now.has_guarantee_as_written(DeliveryGuarantee::Transactional) == Some(false) => {
-                return None;
-            }
+            None if !current.pipelines.contains(pipeline) || transactional[1] == Some(false) => return None,
             None => (pipeline, &Fit::NotSelected),
         };
         let mut places = vec![(now.path.clone(), now.span)];
