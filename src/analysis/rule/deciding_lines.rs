@@ -15,7 +15,7 @@ pub(crate) const STREAMS_SWITCH: &str = super::required_value::PROCESSING_GUARAN
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DecidingLines {
-    /// The written delivery settings, the address and the transaction timeout.
+    /// The written delivery settings, the address, the offset reset and the transaction timeout.
     pub(crate) settings: Vec<SettingLine>,
     /// The overrides, annotations and framework keys that may take a guarantee away.
     pub(crate) weak: Vec<WeakLine>,
@@ -45,9 +45,15 @@ impl DecidingLines {
     pub(super) fn of(client: &ResolvedClient<'_>) -> Self {
         let (effective, layered) = (&client.effective, client.document.client());
         let keys = DeliveryGuarantee::for_role(effective.role).flat_map(DeliveryGuarantee::keys);
-        let own = keys.chain(&[key::BOOTSTRAP_SERVERS, key::TRANSACTION_TIMEOUT_MS]).filter_map(|key| {
-            SettingLine::new(key.name(), client.entry(*key)?, effective.value(*key) != Some(&Value::Unknown))
-        });
+        let own = keys
+            .chain(&[key::AUTO_OFFSET_RESET, key::BOOTSTRAP_SERVERS, key::TRANSACTION_TIMEOUT_MS])
+            .filter_map(|key| {
+                SettingLine::new(
+                    key.name(),
+                    client.entry(*key)?,
+                    effective.value(*key) != Some(&Value::Unknown),
+                )
+            });
         let switch = client.inner.and_then(|_| client.document.last(STREAMS_SWITCH));
         let switch = switch.and_then(|entry| {
             SettingLine::new(STREAMS_SWITCH, entry, entry.value.starts_with("exactly_once"))

@@ -146,6 +146,13 @@ fn a_move_to_latest_is_a_notice() {
     let earliest = format!("{CONSUMER}spring.kafka.consumer.auto-offset-reset=earliest\n");
     assert_eq!(edit(SPRING, &earliest, CONSUMER), "offset-reset");
     assert_eq!(edit(SPRING, CONSUMER, &earliest), "");
+    let shared = "application.properties";
+    let before =
+        [CLIENT, (shared, &earliest), ("orders.properties", CONSUMER), ("stock.properties", CONSUMER)];
+    for text in [CONSUMER, &earliest.replace("earliest", "latest")] {
+        let notices = &staged(&before, &[(shared, text)]).json(HOOK)["notices"];
+        assert!(notices[0]["path"] == shared && notices[1].is_null(), "{notices}");
+    }
 }
 
 #[test]

@@ -10,8 +10,9 @@ use super::{
     blame::report_changes,
     changed_lines::ChangedLines,
     client_pairs::pair_revisions,
-    guarantee_changes::{ChangedClient, compare, moves_to_latest, newly_listed_clients},
+    guarantee_changes::{ChangedClient, compare, newly_listed_clients},
     loss_report::LossReport,
+    offset_reset::OffsetReset,
     old_files::OldFiles,
     old_findings::find_old,
     review::Comparison,
@@ -26,7 +27,6 @@ use crate::{
         pass::run::{Pass, Run},
         request::{brokers::Brokers, file_request::FileRequest, scope::Scope},
     },
-    workspace::project::preset::Edition,
 };
 
 /// Suppresses the findings that the base revision has too, and reports lost guarantees.
@@ -91,8 +91,7 @@ pub(crate) fn apply(
         .iter()
         .filter_map(|pair| UncheckedWindow::between(*pair, [&old.pass.fits, &pass.fits]))
         .collect();
-    let resets: BTreeSet<_> =
-        pairs.iter().filter(|pair| moves_to_latest(**pair)).map(|[_, now]| now.path.clone()).collect();
+    let resets: BTreeSet<_> = pairs.iter().filter_map(|pair| OffsetReset::between(*pair, &lines)).collect();
     uncompared.report(request, pass, notices);
     let mut report = LossReport::new(pass);
     report_changes(changed.iter().chain(&removed).chain(&first), &lines, &mut report);
@@ -100,12 +99,8 @@ pub(crate) fn apply(
     for window in windows {
         window.report(&mut report);
     }
-    for path in resets {
-        if report.includes(&path, Edition::V2026_6) {
-            let message =
-                "auto.offset.reset is now latest, so a group without offsets skips the waiting records";
-            report.notice("offset-reset", &path, message.into());
-        }
+    for reset in resets {
+        reset.report(&mut report);
     }
     let notices = report.finish(&files[0]);
     bases.push(old);

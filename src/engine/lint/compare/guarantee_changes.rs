@@ -209,13 +209,3 @@ pub(super) fn newly_listed_clients(
         })
         .collect()
 }
-
-/// Whether a consumer without a committed offset now skips the waiting records. Libraries have several names for each policy.
-pub(super) fn moves_to_latest([before, now]: [&ListedClient; 2]) -> bool {
-    let is_any = |row: &ListedClient, names: &[&str]| {
-        row.offset_reset.as_deref().is_some_and(|own| names.contains(&own))
-    };
-    now.evidence != EvidenceLevel::Test
-        && is_any(before, &["earliest", "smallest", "beginning", "none", "error"])
-        && is_any(now, &["latest", "largest", "end"])
-}

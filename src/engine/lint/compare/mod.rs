@@ -12,6 +12,7 @@ pub(super) mod diff_base;
 mod gate_notices;
 mod guarantee_changes;
 mod loss_report;
+mod offset_reset;
 mod old_files;
 mod old_findings;
 pub(super) mod review;
