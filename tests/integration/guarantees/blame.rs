@@ -343,9 +343,22 @@ fn a_weak_value_for_a_placeholder_without_a_default_blocks() {
 fn a_downgrade_is_one_finding() {
     let [new, old] = ["3.9.1", "2.8.2"]
         .map(|version| format!("dependencies {{ api 'org.apache.kafka:kafka-clients:{version}' }}"));
-    let found =
-        outcome(&[("build.gradle", &new), ("src/main/java/A.java", &java(""))], &[("build.gradle", &old)]);
-    assert_eq!(found.matches("guarantee-lost").count(), 1, "{found}");
+    let [first, second] = [java(""), java("").replace("class A", "class B")];
+    for (config, expected) in [
+        ("", "guarantee-lost A.java:5"),
+        (
+            "[[override]]\npaths = ['**/A.java']\nignore = ['guarantee-lost']\n",
+            "guarantee-lost B.java:5, guarantee-lost",
+        ),
+    ] {
+        let before = [
+            (CLIENT.0, config),
+            ("build.gradle", &new),
+            ("src/main/java/A.java", &first),
+            ("src/main/java/B.java", &second),
+        ];
+        assert_eq!(outcome(&before, &[("build.gradle", &old)]), expected);
+    }
 }
 
 #[test]

@@ -54,6 +54,8 @@ enum Cause<'a> {
     DeletedLine(&'a str, Span),
     /// A reason without a line, in the file of its clients.
     Reason(&'a str, String),
+    /// A change of release, for all files in which a loss fails the run.
+    Release(String),
 }
 
 pub(super) fn report_changes<'a>(
@@ -180,6 +182,7 @@ impl<'a> Loss<'a> {
         match self.change.removed_line() {
             Some(old) => Cause::DeletedLine(old.at.source.name(), old.at.span),
             None if release.is_empty() => Cause::Reason(path, self.reason()),
+            None if report.is_failed_by_loss_in(path) => Cause::Release(release),
             None => Cause::Reason(path, release),
         }
     }

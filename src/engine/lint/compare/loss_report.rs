@@ -76,6 +76,20 @@ impl<'a> LossReport<'a> {
         self.peek(name).is_some_and(|(task, _)| task.applied.settings.preset.value.includes(edition))
     }
 
+    /// Whether a loss in a file fails the run unless the change excuses it. Before preset 2026.5, old comments do too.
+    pub(super) fn is_failed_by_loss_in(&self, name: &str) -> bool {
+        let Some(&file) = self.ids.get(name).filter(|_| self.includes(name, Edition::V2026_5)) else {
+            return false;
+        };
+        let arguments =
+            [Argument::Client, Argument::Accepted, Argument::Fault].map(|name| (name, String::new()));
+        let details = Details { variant: Some(Variant::Lost), ..Details::new(arguments) };
+        let mut loss = engine_finding(FileRule::GuaranteeLost, file, None, &details);
+        let selection = &self.pass.run.tasks[file.0].applied.selection;
+        selection.adjust(&mut loss);
+        selection.is_selected(&loss) && self.pass.run.is_failed_by(&loss)
+    }
+
     pub(super) fn releases_of(&self, file: FileId) -> VersionSet {
         self.pass.run.report.file(file).clients
     }
