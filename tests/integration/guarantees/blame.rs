@@ -541,3 +541,12 @@ fn giving_up_transactions_is_one_finding_despite_a_saved_window() {
         assert_eq!(found, format!("{rule} Job.java:7"));
     }
 }
+
+#[test]
+fn raising_a_weak_acks_passes() {
+    for (path, start) in [("producer.properties", PRODUCER), (SPRING, "spring.kafka.producer.")] {
+        let [none, leader] = [0, 1].map(|acks| format!("{start}acks={acks}\n"));
+        assert_eq!(edit(path, &none, &leader), "");
+        assert!(edit(path, &leader, &none).contains("idempotence-silently-off"));
+    }
+}

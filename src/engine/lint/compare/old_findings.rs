@@ -13,7 +13,7 @@ use crate::{
         run::Pass,
         subjects::{Mistake, Subject},
     },
-    input::document::ClientIdentity,
+    input::{document::ClientIdentity, evidence::guarantee_key},
 };
 
 /// Returns, for each finding of `now`, whether `old` has it too.
@@ -39,6 +39,7 @@ pub(super) fn find_old(
         .map(|(finding, matched)| {
             matched.is_some()
                 || was_hidden_by_quotes(finding, now, &old.pass)
+                || raises_acks(finding, now, &old.pass)
                 || subject(now, finding).is_some_and(|subject| {
                     moved.was_superseded(finding, subject) || moved.take(finding, subject)
                 })
@@ -48,17 +49,33 @@ pub(super) fn find_old(
 
 /// Whether the change only repaired the quotes of a line that kept its client from starting. Its value is then old.
 fn was_hidden_by_quotes(finding: &Finding, now: &Pass, old: &Pass) -> bool {
-    let line = |finding: &Finding, pass: &Pass| {
-        let source = pass.run.report.file(finding.file).source();
-        Some(format!("{}:{}", source.name(), source.text(source.whole_line(finding.span?.start)).trim()))
-    };
-    let Some(own) = line(finding, now).filter(|_| finding.outcome == Outcome::WeakerGuarantee) else {
+    let Some(own) = reported_line(finding, now).filter(|_| finding.outcome == Outcome::WeakerGuarantee)
+    else {
         return false;
     };
     let failures = old.run.report.findings.iter().filter(|one| one.outcome == Outcome::RefusesToStart);
     failures
-        .filter_map(|one| line(one, old))
+        .filter_map(|one| reported_line(one, old))
         .any(|text| text != own && text.replace('"', "") == own.replace('"', ""))
+}
+
+/// Whether the change only raised a reported `acks` from 0 to 1. That is still weak, but it is an improvement.
+fn raises_acks(finding: &Finding, now: &Pass, old: &Pass) -> bool {
+    let is_about_acks = finding.keys.iter().any(|key| guarantee_key(key) == Some("acks"));
+    let Some(line) = is_about_acks.then(|| reported_line(finding, now)).flatten() else { return false };
+    let Some((start, end)) = line.rsplit_once('1') else { return false };
+    let clients = subject(now, finding).map(|own| &own.clients);
+    old.run.report.findings.iter().any(|one| {
+        (one.rule, one.severity, &one.keys) == (finding.rule, finding.severity, &finding.keys)
+            && subject(old, one).map(|own| &own.clients) == clients
+            && reported_line(one, old) == Some(format!("{start}0{end}"))
+    })
+}
+
+/// Returns the name of a finding's file and the text of its line.
+fn reported_line(finding: &Finding, pass: &Pass) -> Option<String> {
+    let source = pass.run.report.file(finding.file).source();
+    Some(format!("{}:{}", source.name(), source.text(source.whole_line(finding.span?.start)).trim()))
 }
 
 fn subject<'a>(pass: &'a Pass, finding: &Finding) -> Option<&'a Subject> {
