@@ -520,6 +520,8 @@ fn the_default_of_a_compared_variable_decides() {
         ["false", "true"].map(|value| code(&format!("os.getenv('TIMER', '{value}').lower() == 'true'")));
     assert_eq!(edit("app.py", &code("False"), &strong), "");
     assert!(edit("app.py", &strong, &weak).contains("guarantee-lost app.py:4"));
+    let chosen = code("True if os.getenv('STAGE', 'dev') == 'prod' else False");
+    assert!(edit("app.py", &code("False"), &chosen).contains("guarantee-lost app.py:4"));
     let found = outcome(&[("app.py", &strong)], &[("run.sh", "export TIMER=true\n")]);
     assert!(found.contains("guarantee-lost run.sh:1"), "{found}");
 }

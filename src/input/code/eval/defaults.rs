@@ -372,7 +372,6 @@ impl Machine<'_> {
         let (defaulted, configured) = (self.guards.and(path, unset), self.guards.and(path, !unset));
         let mut has_default =
             configured == Guard::NEVER || self.default_decides_a_write(operations, defaulted);
-        has_default |= self.forget_overridden_switches(operations, defaulted);
         for (guard, operation) in operations.iter_mut() {
             let Operation::Write(key, Some(value), _) = operation else { continue };
             if matches!(value, SymbolicValue::Unknown(_)) || !self.guards.overlap(*guard, defaulted) {
@@ -402,29 +401,9 @@ impl Machine<'_> {
         if branches.is_empty() { vec![path] } else { branches }
     }
 
-    /// Handles a delivery setting such as `getenv("AUTO_COMMIT", "false") == "true"`. Only the deployment can give it
-    /// the other result, so that result becomes unknown. Returns whether there is such a setting.
-    fn forget_overridden_switches(
-        &mut self,
-        operations: &mut [(Guard, Operation)],
-        defaulted: Guard,
-    ) -> bool {
-        let (mut with_default, mut without) = (Vec::new(), Vec::new());
-        for (guard, operation) in operations {
-            let Operation::Write(key, Some(value @ SymbolicValue::Boolean(_)), place) = operation else {
-                continue;
-            };
-            if self.guards.overlap(*guard, defaulted) {
-                with_default.push((&*key, &*place));
-            } else if is_delivery_key(key) {
-                without.push(((&*key, &*place), value));
-            }
-        }
-        without.retain(|(write, _)| with_default.contains(write));
-        for (_, value) in &mut without {
-            **value = self.unknown().non_null();
-        }
-        !without.is_empty()
+    /// Whether the current path is only taken if the deployment overrides the defaults.
+    pub(super) fn overrides_defaults(&mut self) -> bool {
+        self.symbols.defaults_guard.is_some_and(|unset| !self.guards.overlap(self.path, unset))
     }
 
     /// Whether a delivery setting is set on only some paths, but on all or none of the `defaulted` ones.

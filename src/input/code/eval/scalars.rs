@@ -21,6 +21,13 @@ impl Machine<'_> {
     ) -> SymbolicValue {
         let types = [left.runtime_type(), right.runtime_type()];
         let folded = match (operator, left, right) {
+            // `getenv("X", "false") == "true"` parses a boolean. The code does not choose between two values.
+            (Operator::Equal, value @ SymbolicValue::Unknown(_), SymbolicValue::Text(text))
+            | (Operator::Equal, SymbolicValue::Text(text), value @ SymbolicValue::Unknown(_))
+                if text.eq_ignore_ascii_case("true") && self.overrides_defaults() =>
+            {
+                Some(self.parse_as(value, "Boolean"))
+            }
             (Operator::Equal, ..) => {
                 let is_equal = self.equality_guard(left, right);
                 Some(self.boolean_from_guard(is_equal))
