@@ -394,6 +394,8 @@ fn a_value_that_a_command_sets_overrides_the_render() {
             "level=1",
         ),
         ("{{ if .Values.bus.fast }}", "1", "{{ end }}", "fast=true"),
+        ("{{ if ne (toString .Values.bus.mode) \"fast\" }}{{ else }}", "1", "{{ end }}", "mode=fast"),
+        ("{{ with .Values.log }}{{ end }}", "{{ tpl .Values.bus.level . }}", "", "level=1"),
     ] {
         for name in ["LEVEL", "SPRING_KAFKA_PRODUCER_ACKS"] {
             let template = format!(
@@ -408,7 +410,10 @@ fn a_value_that_a_command_sets_overrides_the_render() {
                     "orders/src/main/resources/application.properties",
                     "spring.kafka.producer.acks=${LEVEL:all}\n",
                 ),
-                ("deploy.sh", "helm upgrade orders chart --set bus.level=all --set log.level=1\n"),
+                (
+                    "deploy.sh",
+                    "helm upgrade orders chart --set bus.level=all,bus.fast=false,bus.mode=safe,log=1\n",
+                ),
             ]);
             let chart = Repository(project, Programs::new());
             chart.assert_status(GATE, 0);

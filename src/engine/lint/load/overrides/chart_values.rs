@@ -7,7 +7,7 @@ use crate::{
     engine::lint::request::rendering::renders::{Render, Renders},
     input::{
         assembly::Files,
-        evidence::{Assignment, Weakening, find_assignments},
+        evidence::{Assignment, Weakening, find_assignments, literal, without_comments},
         overlays::Tool,
     },
 };
@@ -16,8 +16,29 @@ use crate::{
 pub(super) struct TemplateLine {
     pub(super) line: Assignment,
     pub(super) chart: PathBuf,
-    /// The paths of the values that decide the line.
-    pub(super) values: Vec<String>,
+    /// The paths of the values that supply the line's value or, with a switch, turn the line on.
+    pub(super) values: Vec<(String, Option<Switch>)>,
+}
+
+/// The `if` around a weak line.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Switch {
+    condition: String,
+    is_negated: bool,
+    weak_value: String,
+}
+
+impl Switch {
+    /// Returns the line's value if the condition's value is `text`, or `None` if the line is then off.
+    pub(super) fn value_for(&self, text: &str) -> Option<&str> {
+        let Some(value) = literal(text) else { return Some("") };
+        let holds = if self.condition.contains('"') {
+            self.condition.contains(&format!("\"{value}\""))
+        } else {
+            !matches!(&*value, "0" | "false" | "null")
+        };
+        (holds != self.is_negated).then_some(&self.weak_value)
+    }
 }
 
 /// Returns the lines that set `name`, which decides `key`. This includes the lines that no values file enables.
@@ -37,16 +58,21 @@ pub(super) fn template_lines(
 }
 
 fn lines_of_chart(key: &str, name: &str, chart: &Render, files: &Files) -> Vec<TemplateLine> {
-    let templates: Vec<_> = chart.texts().filter(|(_, text)| text.contains("{{")).collect();
+    let templates = chart.texts().filter(|(_, text)| text.contains("{{"));
+    let templates: Vec<_> =
+        templates.map(|(path, text)| (path, without_comments("", text.as_bytes()))).collect();
     let mut found = Vec::new();
     for (path, text) in &templates {
         for line in find_assignments(&Source::new(files.name(path), text.clone().into_bytes()), name) {
             let above = &text[..line.at.span.start];
-            let mut parts = vec![&*line.value];
-            parts.extend(templates.iter().find_map(|(_, text)| included_helper(&line.value, text)));
-            // A switch may turn a weak line on.
-            parts.extend(Weakening::of(key, &line.value).and(last_condition(above)));
-            let values = values_in(&parts.join(" "), above);
+            let helper = templates.iter().find_map(|(_, text)| included_helper(&line.value, text));
+            let supplying = values_in(&format!("{} {}", line.value, helper.unwrap_or_default()), above);
+            let mut values: Vec<_> = supplying.into_iter().map(|path| (path, None)).collect();
+            if let Some(switch) = switch_around(key, &line.value, above) {
+                values.extend(
+                    values_in(&switch.condition, above).into_iter().map(|path| (path, Some(switch.clone()))),
+                );
+            }
             found.push(TemplateLine { line, chart: chart.unit.directory().into(), values });
         }
     }
@@ -59,13 +85,33 @@ fn included_helper<'t>(action: &str, template: &'t str) -> Option<&'t str> {
     template.split("define \"").find_map(|definition| definition.strip_prefix(name)?.strip_prefix('"'))
 }
 
-/// Returns the last `if` of a template, unless an `end` follows it.
-fn last_condition(template: &str) -> Option<&str> {
-    let actions =
-        template.rsplit("{{").filter_map(|rest| Some(rest.split_once("}}")?.0.trim_matches([' ', '-'])));
-    actions
-        .take_while(|action| *action != "end")
-        .find_map(|action| action.trim_start_matches("else ").strip_prefix("if "))
+/// Returns the innermost `if` around a weak literal.
+fn switch_around(key: &str, value: &str, above: &str) -> Option<Switch> {
+    Weakening::of(key, &literal(value)?)?;
+    let (action, is_in_else) = open_blocks(above).pop()?;
+    let condition = action.strip_prefix("if ")?;
+    let is_negated = is_in_else != (condition.starts_with("not ") || condition.starts_with("ne "));
+    Some(Switch { condition: condition.into(), is_negated, weak_value: value.into() })
+}
+
+/// Returns the actions whose blocks are open at the end of a text, and whether each has reached its `else`.
+fn open_blocks(template: &str) -> Vec<(&str, bool)> {
+    let mut open = Vec::new();
+    for action in
+        template.split("{{").filter_map(|rest| Some(rest.split_once("}}")?.0.trim_matches([' ', '-'])))
+    {
+        match action.split_once(' ').unwrap_or((action, "")) {
+            ("block" | "define" | "if" | "range" | "with", _) => open.push((action, false)),
+            ("else", next) => {
+                if let Some(last) = open.last_mut() {
+                    *last = if next.is_empty() { (last.0, true) } else { (next, false) };
+                }
+            }
+            ("end", _) => _ = open.pop(),
+            _ => {}
+        }
+    }
+    open
 }
 
 /// Returns the paths of the values that a part of a template reads. The text `above` it may bind `.` or a variable.
@@ -82,7 +128,11 @@ fn value_path(reference: &str, above: &str) -> Option<String> {
         return Some(path.into());
     }
     let (variable, field) = reference.split_once('.').unwrap_or((reference, ""));
-    let binding = if variable.is_empty() { "with ".into() } else { format!("{variable} := ") };
-    let bound = references(above.rsplit_once(&binding)?.1.lines().next()?).next()?;
+    let binding = if variable.is_empty() {
+        open_blocks(above).into_iter().rev().find_map(|(action, _)| action.strip_prefix("with "))?
+    } else {
+        above.rsplit_once(&format!("{variable} := "))?.1.lines().next()?
+    };
+    let bound = references(binding).next()?;
     Some(format!("{}.{field}", bound.split_once(".Values.")?.1).trim_end_matches('.').into())
 }

@@ -7,7 +7,7 @@ use std::{
 };
 
 use super::{
-    chart_values::{TemplateLine, template_lines, values_in},
+    chart_values::{Switch, TemplateLine, template_lines, values_in},
     collect::Overrides,
     effect::Change,
     suppliers::suppliers,
@@ -50,7 +50,7 @@ enum Route {
     /// A template puts this value of its chart into the setting.
     ChartValue,
     /// It is such a value of the rendered chart in this directory, so only lines outside that chart count.
-    RenderedValue(PathBuf),
+    RenderedValue(PathBuf, Option<Switch>),
 }
 
 /// The Java client's key, a name that decides it, and the route of that name.
@@ -182,7 +182,7 @@ impl NameSearch<'_> {
             .varying_assignment(name)
             .filter(|_| *route == Route::Default)
             .inspect(|at| add(at, ""));
-        let is_chart_value = matches!(route, Route::ChartValue | Route::RenderedValue(_));
+        let is_chart_value = matches!(route, Route::ChartValue | Route::RenderedValue(..));
         for line in search.assignments(name, cache).iter() {
             let (FileSpan { source, span }, path) = (&line.at, cache.path(&line.at.source));
             let owner = Owner::of(source, *span, &line.section, cache);
@@ -192,7 +192,12 @@ impl NameSearch<'_> {
             {
                 continue;
             }
-            let (value, weakening) = (&*line.value, Weakening::of(key, &line.value));
+            let value = match route {
+                Route::RenderedValue(_, Some(switch)) => switch.value_for(&line.value),
+                _ => Some(&*line.value),
+            };
+            let Some(value) = value else { continue };
+            let weakening = Weakening::of(key, value);
             if !is_foreign {
                 for (at, value) in suppliers(&line.at, Change { key, value, role: None }, cache) {
                     add(&at, &value);
@@ -204,7 +209,7 @@ impl NameSearch<'_> {
             // Without a weak value, the image may as well be this service under another name.
             if is_foreign && let Some(weak) = &weakening {
                 let (role, section) = (Some(weak.guarantee.role()), Arc::clone(&line.section));
-                let value = line.value.clone();
+                let value = value.into();
                 let subject = Subject::Setting { key, spelling: Spelling::Variable, value, weakening };
                 foreign.push((source.clone(), Evidence { span: *span, subject, role, section }));
                 continue;
@@ -253,7 +258,7 @@ impl NameSearch<'_> {
                     self.client.sources().any(|template| cache.path(template).starts_with(own))
                 });
         }
-        if let Route::RenderedValue(chart) = route {
+        if let Route::RenderedValue(chart, _) = route {
             return charts_around(path, cache).next().is_none() && source.contains_any(&[file_name(chart)]);
         }
         // The readers of applications stack the files of a directory and of a config repository.
@@ -302,7 +307,7 @@ impl NameSearch<'_> {
 }
 
 fn rendered_values(line: &TemplateLine) -> impl Iterator<Item = (String, Route)> {
-    line.values.iter().map(|name| (name.clone(), Route::RenderedValue(line.chart.clone())))
+    line.values.iter().cloned().map(|(name, switch)| (name, Route::RenderedValue(line.chart.clone(), switch)))
 }
 
 /// Returns the line of a setting's value, and the line that supplies that value.
