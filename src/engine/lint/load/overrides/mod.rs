@@ -4,6 +4,7 @@ mod chart_values;
 mod collect;
 mod effect;
 mod names;
+mod routes;
 mod suppliers;
 
 pub(super) use collect::Overrides;

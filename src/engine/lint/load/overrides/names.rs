@@ -7,16 +7,14 @@ use std::{
 };
 
 use super::{
-    chart_values::{Switch, TemplateLine, template_lines, values_in},
+    chart_values::{TemplateLine, template_lines, values_in},
     collect::Overrides,
     effect::Change,
+    routes::{Route, names_of, supplied_text},
     suppliers::suppliers,
 };
 use crate::{
-    base::{
-        placeholder,
-        source::{Source, file_name},
-    },
+    base::source::{Source, file_name},
     engine::lint::{
         load::loaded::{ClientId, LoadedFile, layered_clients},
         request::rendering::renders::Renders,
@@ -24,11 +22,10 @@ use crate::{
     input::{
         application::config_repository_of,
         assembly::{Files, InputKind},
-        client::{FileSpan, LayerSetting, LayerValue, LayeredClient},
-        config_source::{ConfigFiles, is_application_file, is_yaml},
+        client::{FileSpan, LayerSetting, LayeredClient},
+        config_source::is_application_file,
         evidence::{
-            Assignment, Evidence, Spelling, Subject, Weakening, find_assignments, guarantee_key,
-            has_client_prefix, squash, words,
+            Assignment, Evidence, Spelling, Subject, Weakening, guarantee_key, has_client_prefix, squash,
         },
         layout::{MAIN_RESOURCES, MAIN_SOURCES, is_properties, is_source_code},
         overlays::charts_around,
@@ -37,21 +34,6 @@ use crate::{
     },
     kafka::{DeliveryUse, KeyId},
 };
-
-/// The route by which a client gets the value of a name.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Route {
-    /// A placeholder or code has a default for it.
-    Default,
-    /// The application defines or expects it, and a deployment takes precedence.
-    Defined,
-    /// It is Kafka's own key, in a file that code loads at run time.
-    LoadedFile,
-    /// A template puts this value of its chart into the setting.
-    ChartValue,
-    /// It is such a value of the rendered chart in this directory, so only lines outside that chart count.
-    RenderedValue(PathBuf, Option<Switch>),
-}
 
 /// The Java client's key, a name that decides it, and the route of that name.
 type DecidingName = (&'static str, String, Route);
@@ -308,77 +290,6 @@ impl NameSearch<'_> {
 
 fn rendered_values(line: &TemplateLine) -> impl Iterator<Item = (String, Route)> {
     line.values.iter().cloned().map(|(name, switch)| (name, Route::RenderedValue(line.chart.clone(), switch)))
-}
-
-/// Returns the line of a setting's value, and the line that supplies that value.
-fn supplied_text(setting: &LayerSetting) -> String {
-    let Some(at) = setting.location() else { return String::new() };
-    let places = at.via.iter().map(|via| (&via.source, via.span)).chain([(at.source(), at.value_span)]);
-    places.map(|(source, span)| source.text(source.whole_line(span.end.saturating_sub(1))) + "\n").collect()
-}
-
-/// Returns the variables and properties that give a setting its value.
-fn names_of(setting: &LayerSetting, files: &Files) -> Vec<(String, Route)> {
-    if let Some(own) = &setting.provenance {
-        let unset = own.unset_names.iter().map(|name| (name.clone(), Route::Default));
-        let (text, mut others) = (supplied_text(setting), own.defined_names.clone());
-        for name in own.defined_names.iter().chain(setting.location().map(|at| &at.raw_key)) {
-            others.extend(
-                interpolated_variables(&text, name).into_iter().filter(|new| !own.unset_names.contains(new)),
-            );
-        }
-        // A placeholder without a default leaves the value unknown, but a line may still show a weak one.
-        if matches!(setting.value, LayerValue::Unknown) {
-            others.extend(placeholder::names(&text).map(str::to_owned));
-        }
-        return unset.chain(others.into_iter().map(|name| (name, Route::Defined))).collect();
-    }
-    let Some(at) = setting.location().filter(|at| is_source_code(at.source().file_name())) else {
-        return Vec::new();
-    };
-    let mut names = Vec::new();
-    let supplier = at.via.iter().map(|via| (&via.source, via.source.whole_line(via.span.start)));
-    for (source, span) in supplier.chain([(at.source(), at.value_span)]) {
-        let text = source.text(span);
-        let is_name = |word: &&str| {
-            words(word).next() == Some(word)
-                && (word.contains('.') || !word.contains(char::is_lowercase))
-                && word.starts_with(char::is_alphabetic)
-                && KeyId::named(word).is_none()
-        };
-        let quoted = text
-            .split(['"', '\''])
-            .skip(1)
-            .step_by(2)
-            .filter(is_name)
-            .filter(|_| text.contains("nv") || text.contains("getProperty"));
-        names.extend(quoted.chain(placeholder::names(&text)).map(|name| (name.to_owned(), Route::Defined)));
-        if is_application_file(source.file_name())
-            && let Ok(file) = files.load(&files.path(source), is_yaml(source.name().as_ref()))
-            && let Some(own) = file.document.entry_on(source.line_at(span.start))
-        {
-            // Code may read the property through another one.
-            let keys = file.document.entries().filter(|entry| {
-                entry.key == own.key || placeholder::names(entry.value).any(|name| name == own.key)
-            });
-            names.extend(keys.map(|entry| (entry.key.to_owned(), Route::Defined)));
-        }
-    }
-    names
-}
-
-/// Returns the variables in the value that `text` gives to a name. Compose fills them in before a framework reads it.
-fn interpolated_variables(text: &str, name: &str) -> Vec<String> {
-    if !text.contains('$') {
-        return Vec::new();
-    }
-    let lines = find_assignments(&Source::new("compose.yaml", text.as_bytes().to_vec()), name);
-    let values = lines.iter().filter_map(|line| line.value.split([' ', ',', '"']).next());
-    let references = values.flat_map(|value| value.split('$').skip(1)).filter_map(|rest| words(rest).next());
-    references
-        .filter(|word| !word.contains('.'))
-        .filter_map(|word| Some(word.split('-').next()?.into()))
-        .collect()
 }
 
 /// Whether the preset counts a line whose value is not known to be weak.
