@@ -331,6 +331,7 @@ fn a_variable_that_compose_fills_in_is_searched_for() {
             );
             let project =
                 reading("LEVEL", 0, &[("compose.yaml".into(), compose), (".env".into(), defaults.into())]);
+            project.write("tools/Dockerfile", "FROM jre\nENV CHOICE=0\n");
             for (value, status) in [("all", 0), ("1", 1)] {
                 project.write(".env.production", format!("CHOICE={value}\n"));
                 assert_eq!(project.run_line(GATE).status, status, "{name}: {placeholder}, {value}");

@@ -233,6 +233,12 @@ impl NameSearch<'_> {
         if line.has_prefix || self.reads_file(source) && line.section.label.is_none() {
             return false;
         }
+        if *route == Route::Interpolated {
+            let is_env_file = source.name().contains("env") && line.section.title.is_empty();
+            return is_env_file
+                || source.contains_any(&["compose ", "COMPOSE", "stack deploy"])
+                    && !line.section.has_literal_image;
+        }
         if *route == Route::ChartValue {
             let chart = charts_around(path, cache).next();
             return self.renders.of_client(&self.files[self.id.file].parts()[self.id.part]).is_none()

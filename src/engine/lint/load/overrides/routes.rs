@@ -22,6 +22,8 @@ pub(super) enum Route {
     Default,
     /// The application defines or expects it, and a deployment takes precedence.
     Defined,
+    /// Compose fills it in, from an env file or from the shell that runs Compose.
+    Interpolated,
     /// It is Kafka's own key, in a file that code loads at run time.
     LoadedFile,
     /// A template puts this value of its chart into the setting.
@@ -40,18 +42,19 @@ pub(super) fn supplied_text(setting: &LayerSetting) -> String {
 /// Returns the variables and properties that give a setting its value.
 pub(super) fn names_of(setting: &LayerSetting, files: &Files) -> Vec<(String, Route)> {
     if let Some(own) = &setting.provenance {
-        let unset = own.unset_names.iter().map(|name| (name.clone(), Route::Default));
-        let (text, mut others) = (supplied_text(setting), own.defined_names.clone());
-        for name in own.defined_names.iter().chain(setting.location().map(|at| &at.raw_key)) {
-            others.extend(
-                interpolated_variables(&text, name).into_iter().filter(|new| !own.unset_names.contains(new)),
-            );
-        }
+        let text = supplied_text(setting);
         // A placeholder without a default leaves the value unknown, but a line may still show a weak one.
-        if matches!(setting.value, LayerValue::Unknown) {
-            others.extend(placeholder::names(&text).map(str::to_owned));
+        let expected = placeholder::names(&text).filter(|_| setting.value == LayerValue::Unknown);
+        let defined = own.defined_names.iter().map(String::as_str).chain(expected);
+        let mut names: Vec<_> = defined.map(|name| (name.to_owned(), Route::Defined)).collect();
+        names.extend(own.unset_names.iter().map(|name| (name.clone(), Route::Default)));
+        let written = own.defined_names.iter().chain(setting.location().map(|at| &at.raw_key));
+        for variable in written.flat_map(|name| interpolated_variables(&text, name)) {
+            if names.iter().all(|(known, _)| *known != variable) {
+                names.push((variable, Route::Interpolated));
+            }
         }
-        return unset.chain(others.into_iter().map(|name| (name, Route::Defined))).collect();
+        return names;
     }
     let Some(at) = setting.location().filter(|at| is_source_code(at.source().file_name())) else {
         return Vec::new();
