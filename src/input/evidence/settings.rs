@@ -220,8 +220,26 @@ impl SettingSearch<'_> {
             || self.mentions_kafka && (has_role || !setting.is_common || is_in_kafka_file)
             || setting.key == "acks" && path.contains("producer")
             || name.text == setting.key && name.text.contains('.')
-            || edits_application_file(name) && !is_shared_word && Weakening::of(setting.key, value).is_some();
+            || self.is_written_to_application_file(name)
+                && !is_shared_word
+                && Weakening::of(setting.key, value).is_some();
         is_possible.then_some(counts)
+    }
+
+    /// Whether a name is in the replacement of a `sed` command for an application's file. It may lack its prefix there.
+    fn is_written_to_application_file(&self, name: &Name<'_>) -> bool {
+        const MAX_LINES: usize = 16;
+        let is_replacement = ["s/", "s|", "s#"].iter().any(|start| {
+            let mut scripts = name
+                .lead
+                .rsplit(['\'', '"', ';'])
+                .filter_map(|script| script.trim_start().strip_prefix(start));
+            scripts.next().is_some_and(|script| script.matches(&start[1..]).count() == 1)
+        });
+        let pairs = self.outline.lines[name.line..].windows(2).take(MAX_LINES);
+        let continued = pairs.take_while(|pair| pair[0].code.ends_with('\\')).map(|pair| pair[1].code);
+        let mut arguments = [name.after].into_iter().chain(continued).flat_map(str::split_whitespace);
+        is_replacement && arguments.any(|path| path.contains("application") && !path.contains("test"))
     }
 
     fn is_address(&self, name: &Name<'_>, path: &LazyCell<String, impl FnOnce() -> String>) -> bool {
@@ -243,11 +261,6 @@ impl SettingSearch<'_> {
                 && (BROKER_ADDRESSES.iter().any(ends_with) && path.contains("kafka")
                     || ADDRESSES.split(' ').any(follows_kafka))
     }
-}
-
-/// Whether a name is in a `sed` command for an application's file. Its pattern may leave out the framework's prefix.
-fn edits_application_file(name: &Name<'_>) -> bool {
-    name.lead.contains("sed ") && name.after.contains("application")
 }
 
 fn last_word(key: &str) -> &str {

@@ -358,11 +358,12 @@ fn an_edit_of_the_applications_file_needs_no_prefix() {
     for (pattern, status) in [
         ("acks=all/acks=1", 1),
         ("isolation-level=.*/isolation-level=read_uncommitted", 1),
-        ("acks=.*/acks=all", 0),
+        ("acks=1/acks=all", 0),
         ("retries=3/retries=0", 0),
     ] {
-        let image =
-            format!("FROM maven\nRUN sed -i 's/{pattern}/' src/main/resources/application.properties\n");
+        let image = format!(
+            "FROM maven\nRUN sed -i 's/{pattern}/' \\\n  src/main/resources/application.properties\n"
+        );
         let project = service(&[("freight/Dockerfile", &image)]);
         assert_eq!((project.run_line(GATE).status, unread(&project).len()), (status, 0), "{pattern}");
     }
