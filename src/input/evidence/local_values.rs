@@ -32,14 +32,17 @@ pub(crate) fn only_configures_tests(source: &Source, offset: usize) -> bool {
 }
 
 impl Outline<'_> {
-    /// Whether a line starts a counter that its script increments and does not export, as `RETRIES=0` does before a
+    /// Whether a line resets a variable that its script counts with and does not export, as `RETRIES=0` does before a
     /// loop. Any other variable of a script counts, because the image or the caller may have exported it.
     pub(super) fn starts_counter(&self, name: &Name<'_>) -> bool {
-        if !matches!(name.lead, "" | "local ") || name.after != "=0" || self.is_too_long() {
+        if !matches!(name.lead, "" | "local ")
+            || name.after.replace(['"', '\'', ';'], "") != "=0"
+            || self.is_too_long()
+        {
             return false;
         }
         let mut lines = self.lines.iter().map(|line| line.code);
-        lines.clone().any(|code| increments(code, name.text)) && !lines.any(|code| exports(code, name.text))
+        lines.clone().any(|code| counts_with(code, name.text)) && !lines.any(|code| exports(code, name.text))
     }
 
     /// Whether a name gives no service a value that another line does not show.
@@ -149,10 +152,20 @@ impl Outline<'_> {
     }
 }
 
-/// Whether a line of a shell script adds to a variable, as `N=$((N + 1))` and `((N++))` do.
-fn increments(code: &str, variable: &str) -> bool {
-    let code = code.replace([' ', '"', '$', '(', '{', '}', '`'], "");
-    ["@=@+", "@=expr@+", "@++", "++@", "@+=1"].iter().any(|form| code.contains(&form.replace('@', variable)))
+/// Whether a line of a shell script counts with a variable, as `N=$((N + 1))` and `curl --retry $N` do.
+fn counts_with(code: &str, variable: &str) -> bool {
+    if words(code).skip_while(|word| *word != "--retry").nth(1) == Some(variable) {
+        return true;
+    }
+    if !["((", "expr ", "let "].iter().any(|arithmetic| code.contains(arithmetic)) {
+        return false;
+    }
+    let uses = code
+        .split(|next: char| !next.is_ascii_alphanumeric() && next != '_')
+        .filter(|word| *word == variable)
+        .count();
+    let has = |form: &str| code.replace(' ', "").contains(&form.replace('@', variable));
+    uses > 1 && has("@=") || uses > 0 && ["@++", "++@", "@+=", "@--", "--@", "@-="].into_iter().any(has)
 }
 
 /// Whether a line of a shell script exports a variable. `set -a` exports every variable.
