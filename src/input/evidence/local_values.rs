@@ -54,15 +54,18 @@ impl Outline<'_> {
             || self.is_in_test_task(name)
     }
 
-    /// Whether a line only exports a variable that a line just above assigns.
+    /// Whether a line only exports a variable that an earlier line assigns, with no sourced file in between.
     fn exports_assigned_variable(&self, name: &Name<'_>) -> bool {
         if !name.lead.starts_with("export ") || name.lead.contains('=') || name.after.contains('=') {
             return false;
         }
-        self.lines[..name.line].iter().rev().take(MAX_DISTANCE).any(|line| {
-            let rest = line.code.trim_start_matches([':', ' ', '"', '$', '{']).strip_prefix(name.text);
-            rest.is_some_and(|rest| rest.trim_start_matches(':').starts_with('='))
-        })
+        let above = self.lines[..name.line].iter().rev().take(MAX_DISTANCE);
+        above.take_while(|line| !line.code.split(' ').any(|word| is_listed(word, ". eval source"))).any(
+            |line| {
+                let rest = line.code.trim_start_matches([':', ' ', '"', '$', '{']).strip_prefix(name.text);
+                rest.is_some_and(|rest| rest.trim_start_matches(':').starts_with('='))
+            },
+        )
     }
 
     /// Whether a name is in the configuration of Maven's test plugins, or is a variable of Gradle's test task.

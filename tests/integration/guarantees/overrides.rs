@@ -404,3 +404,9 @@ fn a_variable_of_a_builds_test_task_changes_nothing() {
         }
     }
 }
+
+#[test]
+fn a_sourced_file_may_change_a_variable_before_its_export() {
+    let script = ("run.sh".into(), "LEVEL=all\n. /etc/site.conf\nexport LEVEL\n".into());
+    assert!(reading("LEVEL", 0, &[script]).run_line(GATE).out.starts_with("run.sh:3"));
+}
