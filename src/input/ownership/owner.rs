@@ -152,18 +152,16 @@ pub(crate) fn service_of(file: &Path, files: &Files) -> PathBuf {
         .unwrap_or_else(|| directory.into())
 }
 
-/// Removes the words of a command that may name a service which it does not run: a namespace, and variables such as
-/// `BILLING_HOST=billing`.
+/// Removes the words of a command that may name a service which it does not run: a namespace, a container's
+/// variables, and addresses such as `BILLING_HOST=billing`.
 fn without_peers(command: &str) -> String {
-    const OWN: [&str; 7] = ["app", "image", "jar", "module", "name", "repository", "service"];
+    const PEERS: &str = "addr database dbname endpoint host namespace topic uri url";
+    let has_namespace = command.split(' ').any(|word| matches!(word, "helm" | "kubectl" | "oc"));
     let (mut words, mut kept) = (command.split_whitespace(), Vec::new());
     while let Some(word) = words.next() {
-        if matches!(word, "-n" | "--namespace" | "--network") {
+        if matches!(word, "-e" | "--env" | "--namespace" | "--network") || word == "-n" && has_namespace {
             words.next();
-        } else if word
-            .split_once('=')
-            .is_none_or(|(name, _)| OWN.iter().any(|own| squash(name).ends_with(own)))
-        {
+        } else if word.split_once('=').is_none_or(|(name, _)| !mentions(name, PEERS)) {
             kept.push(word);
         }
     }

@@ -346,6 +346,9 @@ fn a_peer_that_a_command_names_does_not_own_it() {
         ("docker run -e TOLLS_HOST=tolls -e LEVEL=1 \"$IMAGE\"", 1),
         ("kubectl -n tolls set env deployment/$APP LEVEL=1", 1),
         ("docker run -e FREIGHT_HOST=freight -e LEVEL=1 shop/tolls", 0),
+        ("docker run -e PEER_SERVICE=tolls -e LEVEL=1 $IMAGE", 1),
+        ("az containerapp update -n tolls --set-env-vars LEVEL=1", 0),
+        ("JAR_FILE=tolls.jar LEVEL=1 ./start.sh", 0),
         ("kubectl run a --image=shop/tolls --env LEVEL=1", 0),
     ] {
         let project = reading("LEVEL", 0, &[("deploy/up.sh".into(), command.into())]);
