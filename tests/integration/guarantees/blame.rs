@@ -554,4 +554,6 @@ fn raising_a_weak_acks_passes() {
         assert_eq!(edit(path, &none, &leader), "");
         assert!(edit(path, &leader, &none).contains("idempotence-silently-off"));
     }
+    let [none, leader] = [0, 1].map(|acks| java(&format!("p.put(\"acks\", \"{acks}\"); // 0, 1 or all")));
+    assert_eq!(edit("A.java", &none, &leader), "");
 }

@@ -63,12 +63,15 @@ fn was_hidden_by_quotes(finding: &Finding, now: &Pass, old: &Pass) -> bool {
 fn raises_acks(finding: &Finding, now: &Pass, old: &Pass) -> bool {
     let is_about_acks = finding.keys.iter().any(|key| guarantee_key(key) == Some("acks"));
     let Some(line) = is_about_acks.then(|| reported_line(finding, now)).flatten() else { return false };
-    let Some((start, end)) = line.rsplit_once('1') else { return false };
+    let is_raised = |before: String| {
+        before.len() == line.len()
+            && before.bytes().zip(line.bytes()).filter(|(old, new)| old != new).eq([(b'0', b'1')])
+    };
     let clients = subject(now, finding).map(|own| &own.clients);
     old.run.report.findings.iter().any(|one| {
         (one.rule, one.severity, &one.keys) == (finding.rule, finding.severity, &finding.keys)
             && subject(old, one).map(|own| &own.clients) == clients
-            && reported_line(one, old) == Some(format!("{start}0{end}"))
+            && reported_line(one, old).is_some_and(is_raised)
     })
 }
 
