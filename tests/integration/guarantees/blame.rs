@@ -358,6 +358,8 @@ fn a_downgrade_is_one_finding() {
             ("src/main/java/B.java", &second),
         ];
         assert_eq!(outcome(&before, &[("build.gradle", &old)]), expected);
+        let findings = staged(&before, &[("build.gradle", &old)]).json(HOOK)["findings"].to_string();
+        assert_eq!(findings.contains("also affects src/main/java/B.java"), config.is_empty(), "{findings}");
     }
 }
 

@@ -274,9 +274,15 @@ fn describe_others(losses: &[Loss<'_>]) -> String {
     let mut others = sorted_unique(
         rows().map(|row| row.identity.service.clone()).filter(|name| *name != first.identity.service),
     );
+    let mut kind = "more service";
+    // The comment that accepts a downgrade is in one client's file, so the other files must be named.
+    if others.is_empty() && !describe_release_change(losses[0].change.client).is_empty() {
+        others = sorted_unique(rows().map(|row| row.path.clone()).filter(|path| *path != first.path));
+        kind = "more file";
+    }
     if others.len() > MAX_SERVICES {
         let rest = others.split_off(MAX_SERVICES).len();
-        others.push(pluralize(rest, "more service"));
+        others.push(pluralize(rest, kind));
     }
     let clients = sorted_unique(rows().map(|row| (row.id(), row.role))).len() - 1;
     let environments = sorted_unique(

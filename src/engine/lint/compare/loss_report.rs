@@ -76,7 +76,7 @@ impl<'a> LossReport<'a> {
         self.peek(name).is_some_and(|(task, _)| task.applied.settings.preset.value.includes(edition))
     }
 
-    /// Whether a loss in a file fails the run unless the change excuses it. Before preset 2026.5, old comments do too.
+    /// Whether a loss in a file is sure to fail the run. Before preset 2026.5, an old comment may excuse it.
     pub(super) fn is_failed_by_loss_in(&self, name: &str) -> bool {
         let Some(&file) = self.ids.get(name).filter(|_| self.includes(name, Edition::V2026_5)) else {
             return false;
