@@ -21,6 +21,26 @@ use super::{
 };
 use crate::{base::source::file_name, input::assembly::Files};
 
+/// The plugins that make a module an application.
+const PACKAGERS: [&str; 6] = [
+    "application",
+    "io.quarkus",
+    "maven-shade-plugin",
+    "org.springframework.boot",
+    "quarkus-maven-plugin",
+    "spring-boot-maven-plugin",
+];
+/// The plugins with which a module may run by itself. Libraries use some of them too.
+const DISTRIBUTORS: [&str; 7] = [
+    "com.google.cloud.tools.jib",
+    "com.gradleup.shadow",
+    "com.github.johnrengelman.shadow",
+    "jib-maven-plugin",
+    "maven-assembly-plugin",
+    "maven-publish",
+    "war",
+];
+
 /// The dependencies of a module's production code. Those of every Maven profile and every condition count.
 #[derive(Default)]
 pub(crate) struct Dependencies {
@@ -137,14 +157,6 @@ fn declared_in_pom(module: &Path, files: &Files) -> (Vec<Dependency>, bool) {
 /// Returns the modules of the project that run the code of `library`: those that are packaged as an application,
 /// or that no other module's code includes.
 pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
-    const PACKAGERS: [&str; 6] = [
-        "application",
-        "io.quarkus",
-        "maven-shade-plugin",
-        "org.springframework.boot",
-        "quarkus-maven-plugin",
-        "spring-boot-maven-plugin",
-    ];
     const NOT_DEPLOYED: [&str; 3] = ["jacoco-maven-plugin", "jacoco-report-aggregation", "java-platform"];
     struct UsersByLibrary(HashMap<PathBuf, Vec<PathBuf>>);
     let is_packaged = |module: &Path| BuildFiles::of(module, files).has_plugin(&PACKAGERS);
@@ -181,18 +193,9 @@ pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
 
 /// Whether a JVM module may run without the modules that include it: it is packaged, published or has a main function.
 pub(crate) fn may_run_by_itself(module: &Path, files: &Files) -> bool {
-    const PLUGINS: [&str; 7] = [
-        "com.google.cloud.tools.jib",
-        "com.gradleup.shadow",
-        "com.github.johnrengelman.shadow",
-        "jib-maven-plugin",
-        "maven-assembly-plugin",
-        "maven-publish",
-        "war",
-    ];
-    let is_war = files.scan(&module.join(POM)).is_ok_and(|pom| pom.contains_any(&["<packaging>war"]));
-    if is_war
-        || BuildFiles::of(module, files).has_plugin(&PLUGINS)
+    let build = BuildFiles::of(module, files);
+    if build.pom.as_ref().is_some_and(|pom| pom.is_war)
+        || build.has_plugin(&DISTRIBUTORS)
         || files.file_system().is_file(&module.join("Dockerfile"))
     {
         return true;

@@ -16,6 +16,8 @@ pub(crate) struct Pom {
     pub artifact: Option<String>,
     pub version: Option<ElementText>,
     pub parent: Option<Parent>,
+    /// Whether the `<packaging>` is a web application.
+    pub is_war: bool,
     /// The `<properties>`, in declaration order.
     pub properties: Vec<(String, ElementText)>,
     pub dependencies: Vec<PomDependency>,
@@ -109,6 +111,7 @@ impl Pom {
             artifact: child_text(project, "artifactId").map(|text| text.text),
             version: child_text(project, "version"),
             parent: child(project, "parent").map(parse_parent),
+            is_war: child_text(project, "packaging").is_some_and(|kind| kind.text == "war"),
             profiles: profiles.map(|profile| Self::parse_common_elements(path, profile)).collect(),
             ..Self::parse_common_elements(path, project)
         })
