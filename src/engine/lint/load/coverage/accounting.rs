@@ -20,13 +20,13 @@ use crate::{
     engine::lint::{
         load::{
             loaded::{ClientId, LoadedFile, layered_clients},
-            overrides::{Change, Overrides, suppliers},
+            overrides::{Change, Overrides},
         },
         request::file_request::FileRequest,
     },
     input::{
         assembly::Files,
-        client::{FileSpan, LayerSetting, LayerValue, LayeredClient},
+        client::FileSpan,
         config_source::is_application_file,
         document::{Document, Gap},
         evidence::{
@@ -242,23 +242,8 @@ impl<'a> Accounting<'a> {
             && (is_framework_key || overrides.changes(&at, change.key).is_none())
         {
             let reached = self.clients.iter().filter(|(service, _)| owner.reaches(service, path, self.cache));
-            // A client that has all of its settings in code only stands in if no other client can get the line.
-            let (fixed, others): (Vec<ClientId>, Vec<_>) = reached.flat_map(|(_, ids)| ids).partition(|id| {
-                !is_framework_key
-                    && self.files[id.file].client(**id).document.client().is_some_and(is_fixed_in_code)
-            });
-            let timeouts = if is_timeout(key) { suppliers(&at, change, self.cache) } else { Vec::new() };
-            for id in others {
-                overrides.add(id, &at, change, self.files, self.cache);
-                for (line, value) in &timeouts {
-                    overrides.add(id, line, Change { value, ..change }, self.files, self.cache);
-                }
-            }
-            if overrides.changes(&at, change.key).is_none() {
-                for id in fixed {
-                    overrides.add(id, &at, change, self.files, self.cache);
-                }
-            }
+            let clients = reached.flat_map(|(_, ids)| ids).copied();
+            overrides.offer(clients, &at, change, is_framework_key, self.files, self.cache);
         }
         let has_library = |module: &PathBuf| self.unread_libraries.contains(&(module.clone(), evidence.role));
         match overrides.changes(&at, change.key) {
@@ -535,17 +520,6 @@ impl Searched<'_> {
         let mut whole = self.gaps.iter().take_while(|gap| gap.span.is_none());
         whole.any(|gap| gap.kind != "unknown-value" && (self.file.has_clients() || !gap.is_whole_template()))
     }
-}
-
-/// Whether code constructs a client from nothing but its own literals.
-fn is_fixed_in_code(client: &LayeredClient) -> bool {
-    let is_unknown = |setting: &LayerSetting| {
-        setting.value == LayerValue::Unknown && guarantee_key(&setting.key).is_some()
-    };
-    client.call.is_some()
-        && !client.is_open()
-        && !client.settings().any(is_unknown)
-        && client.sources().all(|source| is_source_code(source.file_name()))
 }
 
 fn is_inferred(part: &Document) -> bool {

@@ -5,7 +5,10 @@ use std::{
     sync::Arc,
 };
 
-use super::effect::{Change, Effect};
+use super::{
+    effect::{Change, Effect},
+    suppliers::suppliers,
+};
 use crate::{
     base::{
         sort::group_by_key,
@@ -14,10 +17,14 @@ use crate::{
     engine::lint::load::loaded::{ClientId, LoadedFile},
     input::{
         assembly::Files,
-        client::{ClientLayer, FileSpan, Override, UnreadSource, attach},
+        client::{
+            ClientLayer, FileSpan, LayerSetting, LayerValue, LayeredClient, Override, UnreadSource, attach,
+        },
         document::Document,
-        evidence::{Weakening, literal},
+        evidence::{Weakening, guarantee_key, literal},
+        layout::is_source_code,
     },
+    kafka::key,
 };
 
 #[derive(Default)]
@@ -31,8 +38,37 @@ pub(in super::super) struct Overrides {
 }
 
 impl Overrides {
+    /// Records that the line `at` may reach the `clients` of its owner.
+    pub(in super::super) fn offer(
+        &mut self,
+        clients: impl Iterator<Item = ClientId>,
+        at: &FileSpan,
+        change: Change<'_>,
+        is_framework_key: bool,
+        files: &[LoadedFile],
+        cache: &Files,
+    ) {
+        // A client that has all of its settings in code only stands in if no other client can get the line.
+        let (fixed, others): (Vec<_>, Vec<_>) = clients.partition(|id| {
+            !is_framework_key && files[id.file].client(*id).document.client().is_some_and(is_fixed_in_code)
+        });
+        let is_timeout = change.key == key::TRANSACTION_TIMEOUT_MS.name();
+        let timeouts = if is_timeout { suppliers(at, change, cache) } else { Vec::new() };
+        for id in others {
+            self.add(id, at, change, files, cache);
+            for (line, value) in &timeouts {
+                self.add(id, line, Change { value, ..change }, files, cache);
+            }
+        }
+        if self.changes(at, change.key).is_none() {
+            for id in fixed {
+                self.add(id, at, change, files, cache);
+            }
+        }
+    }
+
     /// Records that the line `at` may reach a client.
-    pub(in super::super) fn add(
+    pub(super) fn add(
         &mut self,
         id: ClientId,
         at: &FileSpan,
@@ -105,4 +141,15 @@ impl Overrides {
                 Arc::new(attach(document.shared_copy().copy().with_parts(plain), clients));
         }
     }
+}
+
+/// Whether code constructs a client from nothing but its own literals.
+fn is_fixed_in_code(client: &LayeredClient) -> bool {
+    let is_unknown = |setting: &LayerSetting| {
+        setting.value == LayerValue::Unknown && guarantee_key(&setting.key).is_some()
+    };
+    client.call.is_some()
+        && !client.is_open()
+        && !client.settings().any(is_unknown)
+        && client.sources().all(|source| is_source_code(source.file_name()))
 }

@@ -10,4 +10,3 @@ mod suppliers;
 pub(super) use collect::Overrides;
 pub(super) use effect::Change;
 pub(super) use names::find_named_overrides;
-pub(super) use suppliers::suppliers;
