@@ -103,7 +103,6 @@ pub(super) fn run(args: &EffectiveArgs, terminal: &mut Terminal) -> Result<Statu
     });
     let style = terminal.look;
     format.write(EffectiveReport { clients: resolved, keys }, style, terminal.out())?;
-    terminal.flush()?;
     note_releases(read.iter().map(|(task, document)| task.applied.releases_for(document)), terminal);
     Ok(if reading.failed { Status::Failed } else { Status::Clean })
 }

@@ -31,6 +31,8 @@ pub struct Terminal {
     pub quiet: bool,
     /// Whether standard output supports hyperlinks.
     pub links: bool,
+    /// The notes that are printed last, when the terminal is dropped.
+    closing_notes: Vec<String>,
     err_color: bool,
     /// The wrap width for standard error. `None` when writing to a log, to keep messages searchable.
     err_width: Option<usize>,
@@ -57,6 +59,7 @@ impl Terminal {
             out: Box::new(BufWriter::with_capacity(1 << 16, IgnoreBrokenPipe(io::stdout()))),
             err: Box::new(IgnoreBrokenPipe(io::stderr())),
             report_file: None,
+            closing_notes: Vec::new(),
             suggest_subcommand,
         }
     }
@@ -127,6 +130,12 @@ impl Notices for Terminal {
         }
     }
 
+    fn closing_note(&mut self, text: &str) {
+        if !self.quiet && self.closing_notes.iter().all(|known| known != text) {
+            self.closing_notes.push(text.into());
+        }
+    }
+
     fn warning(&mut self, text: &str) {
         self.print_message("warning", AnsiColor::Yellow, text);
     }
@@ -141,6 +150,14 @@ impl Notices for Terminal {
 
     fn progress(&mut self, files: usize) -> Box<dyn Progress> {
         Box::new(DelayedProgressBar::new(files))
+    }
+}
+
+impl Drop for Terminal {
+    fn drop(&mut self) {
+        for text in std::mem::take(&mut self.closing_notes) {
+            self.note(&text);
+        }
     }
 }
 

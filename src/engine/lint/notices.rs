@@ -10,6 +10,11 @@ pub trait Notices {
     /// Reports an informational message.
     fn note(&mut self, text: &str);
 
+    /// Reports an informational message that belongs after the results, such as the release that was assumed.
+    fn closing_note(&mut self, text: &str) {
+        self.note(text);
+    }
+
     /// Reports a problem that the user should address.
     fn warning(&mut self, text: &str);
 

@@ -10,7 +10,7 @@ use textwrap::core::display_width;
 
 use super::{
     cells::{Tone, status_label},
-    model::{ASSUMED_LEGEND, ClientReport, EXCLUDED_SHORTFALL, PolicyFinding, Row, WRITTEN_LEGEND},
+    model::{ClientReport, EXCLUDED_SHORTFALL, PolicyFinding, Row, WRITTEN_LEGEND},
 };
 use crate::{
     base::{sort::sorted_unique, source::escaped, text::and_more},
@@ -72,7 +72,11 @@ pub(super) fn write(
                 .try_for_each(|text| writeln!(out, "{}", item(text)))?;
         }
         writeln!(out)?;
-        releases.extend(rows.iter().filter(|_| grid.layout > Layout::Full).filter_map(|row| row.release()));
+        releases.extend(
+            rows.iter()
+                .filter(|row| grid.layout > Layout::Full && !row.client.is_release_assumed)
+                .filter_map(|row| row.release()),
+        );
         is_shortened |= grid.layout == Layout::ShortNames;
         if grid.layout >= Layout::ShortHeadings {
             let headings = guarantees.iter().zip(&grid.lines[0][NAMES..]);
@@ -95,7 +99,6 @@ pub(super) fn write(
         (!abbreviations.is_empty()).then(|| abbreviations.join(", ") + "."),
         (!releases.is_empty() && !verbose)
             .then(|| format!("Releases: {}.", sorted_unique(releases).join(", "))),
-        report.shown().any(|row| !row.standing.assumed.is_empty()).then(|| ASSUMED_LEGEND.into()),
         written_legend(report),
         (is_shortened && !verbose)
             .then(|| "Use -v for full names, all environments and deciding lines.".into()),
@@ -103,7 +106,23 @@ pub(super) fn write(
     for text in legend.into_iter().flatten() {
         writeln!(out, "{}", paint(&style.fill(&text, "", ""), Style::new().dimmed(), style))?;
     }
-    summary(report).iter().try_for_each(|text| writeln!(out, "{}", style.fill(text, "", "  ")))
+    summary(report)
+        .iter()
+        .chain(&assumed_releases(report))
+        .try_for_each(|text| writeln!(out, "{}", style.fill(text, "", "  ")))
+}
+
+/// Returns the last line, if a release had to be assumed.
+fn assumed_releases(report: &ClientReport) -> Option<String> {
+    let assumed = report
+        .shown()
+        .map(|row| &row.client)
+        .filter(|client| client.is_release_assumed && !client.releases.is_empty());
+    let releases = sorted_unique(assumed.map(|client| client.releases.format_with_library()));
+    let has_mark = report.shown().any(|row| !row.standing.assumed.is_empty());
+    let legend = if has_mark { ", which yes* depends on" } else { "" };
+    (!releases.is_empty())
+        .then(|| format!("Assumed {}{legend}; set it with --client.", releases.join(" and ")))
 }
 
 /// Explains the written answers, and names their outside sources.

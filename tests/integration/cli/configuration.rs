@@ -122,7 +122,7 @@ fn the_nearest_configuration_is_found_and_shown() {
     fs::create_dir_all(repository.path().join("inner/.git")).unwrap();
     repository.write("inner/x.properties", BAD.as_bytes());
     let inner = repository.run(&["inner", "--format", "json"]);
-    assert!(inner.err.contains("the newest known"), "{}", inner.err);
+    assert!(inner.err.contains("assumed kafka-clients"), "{}", inner.err);
 }
 
 #[test]
@@ -149,10 +149,7 @@ fn the_release_is_reported_with_its_source() {
     let repository = Project::repository(&[("a/p.properties", BAD), ("b/p.properties", BAD)]);
     let run = repository.run(&["--format", "json"]);
     assert!(
-        run.err.starts_with(&format!(
-            "note: 2 files were read as kafka-clients {}, the newest known; ",
-            Version::NEWEST
-        )),
+        run.err.starts_with(&format!("note: assumed kafka-clients {}; ", Version::NEWEST)),
         "{}",
         run.err
     );

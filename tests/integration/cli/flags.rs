@@ -56,7 +56,7 @@ fn an_assumed_release_is_noted_once() {
     let run = project.run(&["."]);
     let assumed = format!("Assumed kafka-clients {newest}; set it with --client or in ackward.toml.");
     assert_eq!(run.err + &run.out, format!("No findings in 2 producers (idempotent).\n{assumed}\n"));
-    assert!(project.run(&["--format", "json"]).line().contains("the newest known"));
+    assert!(project.run(&["--format", "json"]).line().contains("assumed kafka-clients"));
     assert_eq!(project.run(&["--client", "3.9.1"]).err, "");
     assert_eq!(project.run(&["--quiet"]).err, "");
 }

@@ -113,3 +113,24 @@ fn the_assumed_release_is_named_even_if_the_role_is_unknown() {
         Project::with(&[("kafka.properties", "bootstrap.servers=k:1\nclient.id=a\n")]).run_line("check").out;
     assert!(out.lines().last().unwrap().starts_with("Assumed kafka-clients "), "{out}");
 }
+
+#[test]
+fn every_command_names_an_assumed_release_once_and_last() {
+    let project = Project::repository(&[("producer.properties", "transactional.id=a\nlinger.ms=soon\n")]);
+    for line in
+        ["check", "check -v", "check --format concise", "effective", "guarantees", "simulate", "txn-window"]
+    {
+        let arguments: Vec<_> = line.split(' ').chain(["producer.properties"]).collect();
+        let log = std::fs::File::create(project.path().join("output")).unwrap();
+        let mut command = project.command(&arguments);
+        command
+            .stdin(std::process::Stdio::null())
+            .stdout(log.try_clone().unwrap())
+            .stderr(log)
+            .status()
+            .unwrap();
+        let text = project.read("output");
+        let first = text.lines().position(|line| line.contains("ssumed kafka-clients"));
+        assert_eq!(first, Some(text.lines().count() - 1), "{line}:\n{text}");
+    }
+}

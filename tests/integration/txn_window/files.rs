@@ -31,12 +31,7 @@ fn check_reads_inputs_from_producer_and_broker_files() {
 fn an_assumed_release_gets_a_note() {
     let project = Project::repository(&[("p.properties", "transactional.id=a\n")]);
     let run = run_in(&project, &format!("{FLOOR} --producer p.properties"));
-    assert!(
-        run.err.starts_with("note: 1 file was read as kafka-clients ")
-            && run.err.contains("the newest known"),
-        "{}",
-        run.err
-    );
+    assert!(run.err.starts_with("note: assumed kafka-clients "), "{}", run.err);
 }
 
 #[test]

@@ -23,10 +23,13 @@ const UNKNOWN_BROKER_RELEASE: &str = "the release of a broker is unknown, so the
 /// specifies them.
 pub fn note_releases(files: impl Iterator<Item = ReleaseSelection>, notices: &mut dyn Notices) {
     let notes = release_notes(files);
-    notes.iter().take(MAX_NOTES).for_each(|note| notices.note(note));
+    notes.iter().take(MAX_NOTES).for_each(|note| notices.closing_note(note));
     if notes.len() > MAX_NOTES {
         let more = notes.len() - MAX_NOTES;
-        notices.note(&format!("other files use the releases from {}", pluralize(more, "more build file")));
+        notices.closing_note(&format!(
+            "other files use the releases from {}",
+            pluralize(more, "more build file")
+        ));
     }
 }
 
@@ -47,10 +50,10 @@ pub(crate) fn report_releases<'a>(
         Detail::Full => {
             let notes = release_notes(files.clone().filter(has_client).map(releases_of));
             for note in &notes {
-                notices.note(note);
+                notices.closing_note(note);
             }
             if files.into_iter().any(is_broker_release_guessed) {
-                notices.note(UNKNOWN_BROKER_RELEASE);
+                notices.closing_note(UNKNOWN_BROKER_RELEASE);
             }
         }
         Detail::Brief => {
@@ -60,11 +63,11 @@ pub(crate) fn report_releases<'a>(
             let count = guessed.len();
             match &release_notes(guessed.into_iter())[..] {
                 [] if files.into_iter().any(is_broker_release_guessed) => {
-                    notices.note(UNKNOWN_BROKER_RELEASE);
+                    notices.closing_note(UNKNOWN_BROKER_RELEASE);
                 }
                 [] => {}
-                [only] => notices.note(only),
-                _ => notices.note(&format!(
+                [only] => notices.closing_note(only),
+                _ => notices.closing_note(&format!(
                     "{count} files were read as {}, which is assumed (-v shows why); set the release with \
                      --client or in ackward.toml",
                     releases.format_with_library()
@@ -99,7 +102,7 @@ fn release_notes(files: impl Iterator<Item = ReleaseSelection>) -> Vec<String> {
     let notes = group_by_key(counts).into_iter().map(|((Reverse(from), clients, because), counts)| {
         let because = match from {
             ReleaseOrigin::Nobody => {
-                ", the newest known; choose another with --client or in ackward.toml".into()
+                return format!("assumed {clients}; set it with --client or in ackward.toml");
             }
             ReleaseOrigin::Unclear => format!(", {because}; specify it with --client or in ackward.toml"),
             ReleaseOrigin::TooOld => format!(", the newest known, though {because}"),

@@ -136,6 +136,10 @@ impl Notices for ErrorLog<'_> {
         self.notices.note(text);
     }
 
+    fn closing_note(&mut self, text: &str) {
+        self.notices.closing_note(text);
+    }
+
     fn warning(&mut self, text: &str) {
         self.notices.warning(text);
     }
