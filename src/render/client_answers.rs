@@ -41,12 +41,13 @@ pub(crate) fn write(
     }
     let coverage = Risk::ALL.into_iter().filter_map(|risk| {
         let question = format!("can {}: ", <&str>::from(risk));
-        printed.contains(&format!("{question}{NO}")).then(|| question + risk.coverage())
+        printed.contains(&format!("{question}no")).then(|| question + risk.coverage())
     });
+    if printed.contains(": yes*") || printed.contains(": no*") {
+        writeln!(out, "\n* depends on a default of the assumed release; set it with --client.")?;
+    }
     write_section("what a \"no\" covers", coverage, style, out)
 }
-
-const NO: &str = "no by these settings";
 
 /// Returns an unknown answer to each subject if the client was not read.
 fn unread_statements(row: &ListedClient, subjects: &[Subject]) -> Vec<Statement> {
@@ -71,8 +72,8 @@ fn format_lines(statements: &[&Statement], subjects: &[Subject]) -> Vec<String> 
     let mut lines = Vec::new();
     for subject in subjects {
         let mut shown: Vec<String> = Vec::new();
-        let is_protected = about(*subject).all(|statement| statement.exposure == Exposure::Protected);
-        for statement in about(*subject).filter(|one| is_protected || one.exposure != Exposure::Protected) {
+        let is_protected = about(*subject).all(|statement| statement.exposure >= Exposure::Assumed);
+        for statement in about(*subject).filter(|one| is_protected || one.exposure < Exposure::Assumed) {
             let text = spell_acks(&statement.text);
             // A default that protects the client has no line.
             let is_default = statement.exposure == Exposure::Protected && !statement.is_written;
@@ -98,14 +99,17 @@ fn format_lines(statements: &[&Statement], subjects: &[Subject]) -> Vec<String> 
 }
 
 fn format_verdict(statement: &Statement) -> Option<String> {
-    let (question, exposed, protected) = match statement.subject {
-        Subject::Risk(risk) => (format!("can {}", <&str>::from(risk)), "yes", NO),
-        Subject::Guarantee(guarantee) => (guarantee.name().into(), "no", "yes"),
+    let (question, exposed, [protected, assumed]) = match statement.subject {
+        Subject::Risk(risk) => {
+            (format!("can {}", <&str>::from(risk)), "yes", ["no by these settings", "no*"])
+        }
+        Subject::Guarantee(guarantee) => (guarantee.name().into(), "no", ["yes", "yes*"]),
         Subject::Setting(_) => return None,
     };
     let answer = match statement.exposure {
         Exposure::Exposed => exposed,
         Exposure::Unknown => "unknown",
+        Exposure::Assumed => assumed,
         Exposure::Protected => protected,
     };
     Some(format!("{question}: {answer}"))

@@ -59,6 +59,8 @@ pub(crate) enum Subject {
 pub(crate) enum Exposure {
     Exposed,
     Unknown,
+    /// A default of the assumed release protects the client.
+    Assumed,
     Protected,
 }
 
@@ -307,11 +309,7 @@ impl Assessment<'_, '_> {
         }
         let is_default = effective.setting(key).is_none_or(|setting| setting.by.is_none());
         let is_guess = is_default && self.row.is_release_assumed && exposure == Exposure::Protected;
-        let (exposure, effect) = if is_guess {
-            (Exposure::Unknown, "the release is assumed, so set it with --client")
-        } else {
-            (exposure, effect)
-        };
+        let exposure = if is_guess { Exposure::Assumed } else { exposure };
         let span = entry.map(|entry| document.entry(entry).span()).filter(|span| !span.is_empty());
         let line = span.map(|span| {
             let (source, span) = document.locate(span);

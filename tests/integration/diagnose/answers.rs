@@ -51,15 +51,18 @@ fn each_client_gets_a_verdict_and_its_deciding_line_before_the_general_text() {
 }
 
 #[test]
-fn unread_clients_and_defaults_of_a_guessed_release_are_unknown() {
+fn unread_clients_are_unknown_and_defaults_of_a_guessed_release_are_marked() {
     let script =
         "import { Kafka } from 'kafkajs';\nconst p = new Kafka({ brokers: ['b:9092'] }).producer();\n";
     for file in [("send.ts", script), ("producer.properties", "bootstrap.servers=b:9092\nlinger.ms=5\n")] {
         let out = explain(&["."], &[file]);
+        let is_unread = file.0 == "send.ts";
+        let answer = if is_unread { "unknown" } else { "no*" };
         // A default has no line.
-        assert_eq!(out.contains(&format!("unknown. {}", file.0)), file.0 == "send.ts", "{out}");
+        assert_eq!(out.contains(&format!("{answer}. {}", file.0)), is_unread, "{out}");
+        assert_eq!(out.contains("* depends on a default of the assumed release"), !is_unread, "{out}");
         for risk in ["lose", "duplicate", "reorder"] {
-            assert!(out.contains(&format!("can {risk}: unknown. ")), "{out}");
+            assert!(out.contains(&format!("can {risk}: {answer}. ")), "{out}");
         }
     }
 }
