@@ -8,3 +8,4 @@ pub(crate) mod stage;
 pub mod text;
 pub mod version;
 pub mod vfs;
+pub(crate) mod wording;

@@ -10,6 +10,7 @@ use crate::{
     },
     base::sort::group_by_key,
     base::text::spell_acks,
+    base::wording::for_people,
     input::client::EvidenceLevel,
     kafka::Role,
 };
@@ -61,7 +62,7 @@ fn unread_statements(row: &ListedClient, subjects: &[Subject]) -> Vec<Statement>
         exposure: Exposure::Unknown,
         location: row.location(),
         is_written: false,
-        text: reason.clone(),
+        text: for_people(reason),
     };
     subjects.iter().filter(applies).map(unknown).collect()
 }

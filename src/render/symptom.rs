@@ -137,7 +137,7 @@ pub(crate) fn write_library_names(
 /// Lists the files that may hold a cause that was not seen.
 pub(crate) fn write_gaps(report: &Report, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
     let gaps = sorted_unique(report.not_checked.iter().map(|file| &file.path));
-    write_section("not checked in full", gaps, style, out)
+    write_section("not checked", gaps, style, out)
 }
 
 /// Writes a heading and a list, unless the list is empty.

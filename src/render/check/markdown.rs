@@ -17,6 +17,7 @@ use crate::{
     analysis::report::{GateNotice, Report, Review, SecretsCache},
     analysis::suppress::Suppressed,
     base::sort::{group_by_key, sorted_unique},
+    base::wording::for_people,
     render::{escaped, pluralize},
 };
 
@@ -98,7 +99,7 @@ impl<'a> Rows<'a> {
             format_omitted(finding, *count)
         } else {
             let help = shown.help.as_ref().map(|help| format!("<br>{}", prose(help))).unwrap_or_default();
-            format!("{}{help}<br>{}", prose(&shown.message), code_span(finding.rule))
+            format!("{}{help}<br>{}", prose(&for_people(&shown.message)), code_span(finding.rule))
         };
         [self.place(&shown), finding.severity.name().into(), text]
     }
@@ -107,7 +108,7 @@ impl<'a> Rows<'a> {
         let shown = DisplayFinding::of(self.report, &group[0].finding, &mut self.secrets);
         let rules = sorted_unique(group.iter().map(|one| code_span(one.finding.rule))).join(", ");
         let reason = describe_reason(group[0], &mut self.secrets);
-        [self.place(&shown), format!("{}<br>{rules}", prose(&shown.message)), prose(&reason)]
+        [self.place(&shown), format!("{}<br>{rules}", prose(&for_people(&shown.message))), prose(&reason)]
     }
 
     /// Formats a finding's service, file and line.

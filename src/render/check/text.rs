@@ -21,6 +21,7 @@ use crate::{
     analysis::finding::{FileId, Finding, Severity},
     analysis::report::{Redactions, Report},
     base::source::{Span, slash_path},
+    base::wording::for_people,
     render::escaped,
 };
 
@@ -85,7 +86,7 @@ impl FindingBlock<'_> {
         let file = report.file(finding.file);
         let color = severity_style(finding.severity, style);
         let bold = if style.color { Style::new().bold() } else { Style::new() };
-        let message = files.file(finding.file).secrets.clean(&finding.message);
+        let message = for_people(&files.file(finding.file).secrets.clean(&finding.message));
         let heading = format!(
             "{color}{}[{}]{color:#}: {bold}{message}{bold:#}{}",
             finding.severity.name(),

@@ -2,6 +2,7 @@
 
 use super::cells::Tone;
 use crate::base::text::spell_acks;
+use crate::base::wording::for_people;
 
 pub(super) const TITLE: &str = "Kafka delivery guarantees";
 
@@ -69,7 +70,7 @@ impl Section {
 
 /// Formats prose with one function for its text and one for its code.
 pub(super) fn format_prose(prose: &str, text: fn(&str) -> String, code: fn(&str) -> String) -> String {
-    let prose = &spell_acks(prose);
+    let prose = &for_people(&spell_acks(prose));
     if prose.contains("``") || prose.matches('`').count() % 2 == 1 {
         return text(prose);
     }

@@ -13,6 +13,7 @@ use super::{
     model::{ClientReport, EXCLUDED_SHORTFALL, PolicyFinding, Row, WRITTEN_LEGEND},
 };
 use crate::{
+    base::wording::for_people,
     base::{sort::sorted_unique, source::escaped, text::and_more},
     engine::lint::PolicyStatus,
     input::document::Gap,
@@ -149,7 +150,8 @@ fn summary(report: &ClientReport) -> Vec<String> {
 /// Returns the lines below a row.
 fn details(row: &Row, verbose: bool, shows_findings: bool) -> Vec<String> {
     let place = row.client.location();
-    let mut lines = Vec::from_iter(row.client.unread.as_ref().map(|reason| format!("{place}: {reason}")));
+    let mut lines =
+        Vec::from_iter(row.client.unread.as_ref().map(|reason| format!("{place}: {}", for_people(reason))));
     lines.extend(row.client.describe_failure().map(|failure| format!("{place}: {failure}")));
     if verbose {
         lines.extend(row.release().map(|release| format!("{place}, {release}")));
@@ -162,7 +164,7 @@ fn details(row: &Row, verbose: bool, shows_findings: bool) -> Vec<String> {
 }
 
 fn describe(finding: &PolicyFinding) -> String {
-    format!("{}: {}", finding.place, finding.message)
+    format!("{}: {}", finding.place, for_people(&finding.message))
 }
 
 impl Grid {

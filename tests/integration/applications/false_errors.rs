@@ -65,7 +65,7 @@ fn other_microprofile_servers_are_unread_and_not_quarkus() {
         let files = [(&*format!("src/main/resources/{name}"), text)];
         assert_passes(&files, "--require read-committed");
         let run = Project::repository(&files).run_line("check --format concise --require acks-all");
-        assert!(run.out.contains("was not read") && !run.out.contains("Quarkus"), "{name}: {}", run.out);
+        assert!(run.out.contains("was not checked") && !run.out.contains("Quarkus"), "{name}: {}", run.out);
     }
 }
 

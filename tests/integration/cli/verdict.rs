@@ -134,3 +134,31 @@ fn every_command_names_an_assumed_release_once_and_last() {
         assert_eq!(first, Some(text.lines().count() - 1), "{line}:\n{text}");
     }
 }
+
+#[test]
+fn text_explains_what_was_not_checked_and_json_keeps_its_words() {
+    let project = Project::repository(&[
+        ("send.ts", "import { Kafka } from 'kafkajs';\nnew Kafka({}).producer();\n"),
+        ("kafka.properties", "bootstrap.servers=k:9092\n"),
+    ]);
+    let print = |line: &str| {
+        let run = project.run_line(&format!("{line} --require idempotent"));
+        (run.out + &run.err).split_whitespace().collect::<Vec<_>>().join(" ")
+    };
+    for (released, plain) in [
+        ("was not read: its role is unknown", "was not checked: no setting shows whether it is a producer"),
+        ("KafkaJS client settings in source code", "KafkaJS client in code that ackward cannot analyse"),
+    ] {
+        for line in [
+            "check -v",
+            "check --format github",
+            "check --format markdown",
+            "guarantees -v",
+            "guarantees --format html",
+        ] {
+            let text = print(line);
+            assert!(text.contains(plain) && !text.contains(released), "{line}: {text}");
+        }
+        assert!(print("guarantees --format json").contains(released));
+    }
+}

@@ -85,7 +85,7 @@ fn a_comment_excepts_one_unread_client() {
         let project = project("", &[(name, &format!("{head}{client}"))]);
         assert_run(&project, "check --require read-committed --add-suppressions=reviewed", 0, "suppressed");
         assert!(project.read(name).ends_with(&format!("read-committed] reviewed\n{client}")));
-        assert_run(&project, "check --require manual-commit", 1, "was not read");
+        assert_run(&project, "check --require manual-commit", 1, "was not checked");
         project.write(name, project.read(name) + client);
         if name == "a.ts" {
             assert_run(&project, "check --require read-committed", 1, "a.ts:4");
