@@ -198,14 +198,8 @@ fn an_unrelated_failure_does_not_hide_a_weaker_guarantee() {
 #[test]
 fn without_a_release_a_finding_says_what_happens_on_each() {
     let project = project_with_clients(&[("producer", "max.in.flight.requests.per.connection=6")]);
-    let both = "fails to start (ConfigException); on 3.9.2, it \
-                disables idempotence";
-    assert_prints(
-        &project,
-        "--fail-on error",
-        0,
-        &["on 4.4.0, max", both, "fails to start on the assumed release"],
-    );
+    let both = "connection=6 prevents start-up on 4.4.0; on 3.9.2, it disables idempotence";
+    assert_prints(&project, "--fail-on error", 0, &[both, "fails to start on the assumed release"]);
     let project = project_with_clients(&[("producer", "transactional.id=t\nacks=1")]);
     assert_prints(&project, "--fail-on error", 1, &["error[transactional-without-idempotence]"]);
 }

@@ -1,7 +1,7 @@
 //! A finding with its evidence, before it is assigned to a file of the report.
 
 use crate::{
-    analysis::finding::{Finding, Severity},
+    analysis::finding::{Finding, Outcome, Severity},
     analysis::rule::{definition::PolicyFlag, shortfall::Shortfall},
     base::{
         text,
@@ -65,10 +65,19 @@ impl Violation {
             }
             DowngradeReason::NoErrorOn(other, Some(instead)) => {
                 let subject = finding.message.split(' ').next().filter(|word| word.contains('='));
-                let instead = subject
-                    .and_then(|word| instead.strip_prefix(word))
-                    .map_or(instead.to_owned(), |rest| format!("it{rest}"));
-                finding.message = format!("on {}, {}; on {other}, {instead}", affected(), finding.message);
+                finding.message = match subject.and_then(|word| Some((word, instead.strip_prefix(word)?))) {
+                    // The label and the help give the cause, so the message only compares the results.
+                    Some((setting, rest))
+                        if finding.outcome == Outcome::RefusesToStart && finding.label.is_some() =>
+                    {
+                        let effect = rest.split(": ").next().unwrap_or(rest);
+                        format!("{setting} prevents start-up on {}; on {other}, it{effect}", affected())
+                    }
+                    Some((_, rest)) => {
+                        format!("on {}, {}; on {other}, it{rest}", affected(), finding.message)
+                    }
+                    None => format!("on {}, {}; on {other}, {instead}", affected(), finding.message),
+                };
             }
             DowngradeReason::NewerRelease => {
                 finding.message = format!("{} (unless the build's newer release has it)", finding.message);
