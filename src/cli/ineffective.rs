@@ -1,6 +1,10 @@
 //! Warns about valid input that does not do what users of other linters expect.
 
-use std::{ffi::OsString, fs, path::Path};
+use std::{
+    ffi::OsString,
+    fs,
+    path::{Path, PathBuf},
+};
 
 use crate::{
     analysis::{report::Report, rule::rule},
@@ -45,7 +49,20 @@ pub(super) fn in_arguments(args: &[OsString]) -> Vec<String> {
         .find(|path| !words.contains(&"--config") && path.is_file());
     let has_table = fs::read_to_string(PYPROJECT).is_ok_and(|text| text.contains("[tool.ackward"));
     let unread = hidden.map(|path| slash_path(&path)).or(has_table.then(|| "[tool.ackward]".into()));
-    flags.chain(unread.map(|name| format!("{name} is not read; put its settings in ackward.toml"))).collect()
+    flags.chain(unread.as_deref().map(describe_unread)).collect()
+}
+
+/// Returns a warning for each `.ackward.toml` above a checked file. [`in_arguments`] covers the `named` directories.
+pub(super) fn in_subdirectories(report: &Report, named: &[PathBuf]) -> Vec<String> {
+    let above = report.files.iter().flat_map(|file| Path::new(file.source().name()).ancestors().skip(1));
+    let directories = above.filter(|directory| directory.file_name().is_some());
+    let unnamed = sorted_unique(directories).into_iter().filter(|own| !named.iter().any(|path| path == own));
+    let hidden = unnamed.map(|directory| directory.join(".ackward.toml")).filter(|path| path.is_file());
+    hidden.map(|path| describe_unread(&slash_path(&path))).collect()
+}
+
+fn describe_unread(name: &str) -> String {
+    format!("{name} is not read; put its settings in ackward.toml")
 }
 
 /// Returns a warning for each reported rule that its file tries to suppress with another linter's comment.
@@ -56,7 +73,7 @@ pub(super) fn in_comments(report: &Report) -> Vec<String> {
         let at = [id, "ackward-disable", "ackward-ignore", "ackward disable"]
             .into_iter()
             // In source code, a bare noqa belongs to another linter.
-            .chain(is_properties(source.file_name()).then_some("# noqa"))
+            .chain(is_properties(source.file_name()).then_some(" noqa"))
             .find_map(|word| memchr::memmem::find(source.bytes(), word.as_bytes()))?;
         let line = source.text(source.whole_line(at)).to_lowercase().replace(id, "");
         let is_foreign =

@@ -29,6 +29,7 @@ const FLAG_SYNONYMS: &[(&str, &[&str])] = &[
     ("ignore", &["e", "d", "disable", "skip", "extend-ignore"]),
     ("exclude", &["extend-exclude", "ignore-pattern"]),
     ("config", &["c", "config-file", "rcfile"]),
+    ("show-settings", &["print-config", "show-config"]),
     ("isolated", &["no-config"]),
     ("color never", &["no-color", "no-colour"]),
     ("quiet", &["silent"]),

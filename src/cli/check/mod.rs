@@ -75,7 +75,11 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
         let omitted = pluralize(omitted, "more finding");
         terminal.warning(&format!("{omitted} omitted: the limit is {MAX_FINDINGS} for each rule and file"));
     }
-    for warning in super::ineffective::in_comments(&run.report) {
+    let mut warnings = super::ineffective::in_comments(&run.report);
+    if files.project.config.is_none() {
+        warnings.extend(super::ineffective::in_subdirectories(&run.report, &files.paths));
+    }
+    for warning in warnings {
         terminal.warning(&warning);
     }
     result.review.lists_exceptions = args.show_suppressed;

@@ -54,6 +54,10 @@ pub(super) fn reword_toml_error(message: &str) -> String {
     if first.starts_with("missing field") {
         return format!("`{found}` is missing");
     }
+    // A line that is appended to the file belongs to its last table.
+    if first.starts_with("unknown field") && matches!(found, "baseline" | "client" | "preset") {
+        return format!("unknown key `{found}` in this table; move it above the first table");
+    }
     let problem = if first.starts_with("unknown field") {
         format!("unknown key `{found}`")
     } else if first.starts_with("unknown variant") {

@@ -208,3 +208,19 @@ fn an_unknown_rule_is_an_error_only_if_it_is_selected() {
     assert_eq!(ignored.status, 1);
     assert!(ignored.err.starts_with("warning: ") && ignored.err.contains(FINDING), "{}", ignored.err);
 }
+
+#[test]
+fn misplaced_configuration_gets_one_tip() {
+    let project =
+        Project::repository(&[("s/.ackward.toml", ""), ("s/producer.properties", "# ruff: noqa\nacks=1\n")]);
+    for line in ["check", "check s", "check s/producer.properties"] {
+        let err = project.run_line(line).err;
+        assert!(
+            err.matches("s/.ackward.toml is not read").count() == 1 && err.contains("suppresses nothing"),
+            "{err}"
+        );
+    }
+    assert!(project.run_line("check --print-config s").err.contains("--show-settings"));
+    project.write("ackward.toml", "[[pipeline]]\nname = 'a'\n[pipeline.transaction]\nclient = '3.9.1'\n");
+    assert!(project.run_line("check").err.contains("move it above the first table"));
+}
