@@ -256,7 +256,7 @@ fn client_state(client: &ListedClient) -> Option<(u8, String)> {
             .filter(|_| client.has_guarantee_as_written(ManualCommit) == Some(false));
     }
     let acks = client.cell(AcksAll)?;
-    // A framework's own weak value has no line. The default of an old release only shows as missing idempotence.
+    // A framework's own weak value has no line.
     let of_framework = Some(acks)
         .filter(|cell| cell.answer.holds == Some(false) && cell.answer.because.starts_with("acks="));
     if let Some(weak) = acks.weak_value().or(of_framework) {
@@ -270,6 +270,10 @@ fn client_state(client: &ListedClient) -> Option<(u8, String)> {
         }
         None if !lacking.is_empty() => Some((3, "not idempotent on some releases".into())),
         None => Some((2, "with unknown idempotence".into())),
+        Some(false) if acks.answer.holds == Some(false) => Some((
+            4,
+            [Idempotent, AcksAll].map(|guarantee| client.describe_guarantee(guarantee)).join(" and "),
+        )),
         Some(holds) => state(if holds { 1 } else { 3 }, Idempotent),
     }
 }

@@ -63,13 +63,13 @@ fn a_producer_is_reported_as_idempotent_only_if_that_is_certain() {
     ]);
     for (arguments, expected) in [
         ("new", "1 producer (idempotent) on kafka-clients 3.9.1."),
-        ("old", "1 producer (not idempotent)"),
-        ("new old", "2 producers (1 not idempotent, 1 idempotent)"),
+        ("old", "1 producer (not idempotent and not acks-all)"),
+        ("new old", "2 producers (1 not idempotent and not acks-all, 1 idempotent)"),
         ("new --client 3.0.0..3.0.2", "1 producer (not idempotent on 3.0.0)"),
         ("open", "1 producer (with unknown idempotence)"),
         ("guessed", "1 producer (idempotent).\nAssumed kafka-clients"),
         ("unpinned", "1 producer (idempotent).\nAssumed kafka-python"),
-        (".", "5 producers (1 not idempotent, 1 with unknown idempotence, 3 idempotent)"),
+        (".", "5 producers (1 not idempotent and not acks-all, 1 with unknown idempotence, 3 idempotent)"),
     ] {
         let text = unwrapped_output(&project, arguments);
         assert!(text.contains(expected), "{arguments}: {text}");
