@@ -88,12 +88,20 @@ impl Inquiry<'_> {
             hazard.apply(&mut clients);
         }
 
+        // A finding answers a question about a symptom, so the clients that cannot cause it need no answer.
+        if has_risk && self.diagnosis.is_some() && !args.verbose && !report.findings.is_empty() {
+            clients.retain(|(row, statements)| {
+                let mut asked = statements.iter().filter(|one| shown.contains(&one.subject));
+                row.unread.is_some() || asked.any(|one| one.exposure != Exposure::Protected)
+            });
+        }
+
         let (style, out) = (terminal.look, terminal.out());
         if self.is_empty() {
             write_unlinked_findings(report, style, out)?;
         } else if self.subjects.is_empty() {
             write_findings(report, self.diagnosis.is_some(), style, out)?;
-        } else if clients.is_empty() {
+        } else if clients.is_empty() && report.findings.is_empty() {
             writeln!(out, "\nNo producer or consumer was found in these files.")?;
         }
         client_answers::write(&clients, &shown, style, out)?;

@@ -241,3 +241,11 @@ fn a_setting_that_causes_the_symptom_is_the_whole_answer() {
         "{out}"
     );
 }
+
+#[test]
+fn a_finding_leaves_out_the_clients_that_cannot_cause_the_symptom() {
+    let files = [("weak.properties", "acks=1\n"), ("safe.properties", "acks=all\nenable.idempotence=true\n")];
+    let out = explain(&["duplicates", "."], &files);
+    assert!(out.contains("weak.properties: producer") && !out.contains("safe.properties"), "{out}");
+    assert!(explain(&["duplicates", ".", "-v"], &files).contains("safe.properties: producer"));
+}
