@@ -33,7 +33,7 @@ pub(crate) fn only_configures_tests(source: &Source, offset: usize) -> bool {
 
 impl Outline<'_> {
     /// Whether a line resets a variable that its script counts with and does not export, as `RETRIES=0` does before a
-    /// loop. Any other variable of a script counts, because the image or the caller may have exported it.
+    /// loop. Any other variable keeps its value, because the image or the caller may have exported it.
     pub(super) fn starts_counter(&self, name: &Name<'_>) -> bool {
         if !matches!(name.lead, "" | "local ")
             || name.after.replace(['"', '\'', ';'], "") != "=0"
@@ -45,7 +45,7 @@ impl Outline<'_> {
         lines.clone().any(|code| counts_with(code, name.text)) && !lines.any(|code| exports(code, name.text))
     }
 
-    /// Whether a name gives no service a value that another line does not show.
+    /// Whether a name can be skipped, because it only repeats another line's value or only tests get it.
     pub(super) fn has_no_effect(&self, name: &Name<'_>) -> bool {
         name.lead.ends_with("</")
             || self.only_repeats_variable(name)

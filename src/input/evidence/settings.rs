@@ -216,13 +216,16 @@ impl SettingSearch<'_> {
             _ => true,
         };
         let is_shared_word = setting.is_common && !is_listed(setting.key, "acks isolation.level");
+        if !is_shared_word
+            && Weakening::of(setting.key, value).is_some()
+            && self.is_written_to_application_file(name)
+        {
+            return is_possible.then_some(true);
+        }
         let counts = is_in_kafka
             || self.mentions_kafka && (has_role || !setting.is_common || is_in_kafka_file)
             || setting.key == "acks" && path.contains("producer")
-            || name.text == setting.key && name.text.contains('.')
-            || self.is_written_to_application_file(name)
-                && !is_shared_word
-                && Weakening::of(setting.key, value).is_some();
+            || name.text == setting.key && name.text.contains('.');
         is_possible.then_some(counts)
     }
 

@@ -1,8 +1,7 @@
 //! The structure of the report page, which Markdown and HTML both write. All of its text is unescaped.
 
 use super::cells::Tone;
-use crate::base::text::spell_acks;
-use crate::base::wording::for_people;
+use crate::base::{text::spell_acks, wording::for_people};
 
 pub(super) const TITLE: &str = "Kafka delivery guarantees";
 
