@@ -16,6 +16,7 @@ const ORDER: &[&str] = &[
     "base/source",
     "base/version",
     "base/text",
+    "base/wording",
     "base/vfs",
     "kafka",
     "input/document",
