@@ -58,11 +58,14 @@ pub(super) fn template_lines(
 }
 
 fn lines_of_chart(key: &str, name: &str, chart: &Render, files: &Files) -> Vec<TemplateLine> {
-    let templates = chart.texts().filter(|(_, text)| text.contains("{{"));
-    let templates: Vec<_> =
-        templates.map(|(path, text)| (path, without_comments("", text.as_bytes()))).collect();
+    struct Templates(Vec<(PathBuf, String)>);
+    let cached = files.cached(&chart.unit.manifest, || {
+        let texts = chart.texts().filter(|(_, text)| text.contains("{{"));
+        Templates(texts.map(|(path, text)| (path.clone(), without_comments("", text.as_bytes()))).collect())
+    });
+    let Templates(templates) = &*cached;
     let mut found = Vec::new();
-    for (path, text) in &templates {
+    for (path, text) in templates {
         for line in find_assignments(&Source::new(files.name(path), text.clone().into_bytes()), name) {
             let above = &text[..line.at.span.start];
             let helper = templates.iter().find_map(|(_, text)| included_helper(&line.value, text));
