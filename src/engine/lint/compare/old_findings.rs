@@ -9,6 +9,7 @@ use crate::{
         report::match_in_place,
         rule::ListedClient,
     },
+    base::sort::group_by_key,
     engine::lint::pass::{
         run::Pass,
         subjects::{Mistake, Subject},
@@ -34,12 +35,15 @@ pub(super) fn find_old(
         return vec![true; matches.len()];
     }
     let mut moved = MovedFindings::new(&old.pass, &matches.iter().flatten().copied().collect(), now, pairs);
+    let by_file = old.pass.run.report.findings.iter().map(|one| (path_of(one, &old.pass), one));
+    let by_file: HashMap<_, _> = group_by_key(by_file).into_iter().collect();
     let findings = now.run.report.findings.iter().zip(matches);
     findings
         .map(|(finding, matched)| {
+            let earlier = by_file.get(path_of(finding, now)).map_or(&[][..], Vec::as_slice);
             matched.is_some()
-                || was_hidden_by_quotes(finding, now, &old.pass)
-                || raises_acks(finding, now, &old.pass)
+                || was_hidden_by_quotes(finding, now, earlier, &old.pass)
+                || raises_acks(finding, now, earlier, &old.pass)
                 || subject(now, finding).is_some_and(|subject| {
                     moved.was_superseded(finding, subject) || moved.take(finding, subject)
                 })
@@ -48,19 +52,19 @@ pub(super) fn find_old(
 }
 
 /// Whether the change only repaired the quotes of a line that kept its client from starting. Its value is then old.
-fn was_hidden_by_quotes(finding: &Finding, now: &Pass, old: &Pass) -> bool {
+fn was_hidden_by_quotes(finding: &Finding, now: &Pass, earlier: &[&Finding], old: &Pass) -> bool {
     let Some(own) = reported_line(finding, now).filter(|_| finding.outcome == Outcome::WeakerGuarantee)
     else {
         return false;
     };
-    let failures = old.run.report.findings.iter().filter(|one| one.outcome == Outcome::RefusesToStart);
+    let failures = earlier.iter().filter(|one| one.outcome == Outcome::RefusesToStart);
     failures
         .filter_map(|one| reported_line(one, old))
         .any(|text| text != own && text.replace('"', "") == own.replace('"', ""))
 }
 
 /// Whether the change only raised a reported `acks` from 0 to 1. That is still weak, but it is an improvement.
-fn raises_acks(finding: &Finding, now: &Pass, old: &Pass) -> bool {
+fn raises_acks(finding: &Finding, now: &Pass, earlier: &[&Finding], old: &Pass) -> bool {
     let is_about_acks = finding.keys.iter().any(|key| guarantee_key(key) == Some("acks"));
     let Some(line) = is_about_acks.then(|| reported_line(finding, now)).flatten() else { return false };
     let is_raised = |before: String| {
@@ -68,17 +72,21 @@ fn raises_acks(finding: &Finding, now: &Pass, old: &Pass) -> bool {
             && before.bytes().zip(line.bytes()).filter(|(old, new)| old != new).eq([(b'0', b'1')])
     };
     let clients = subject(now, finding).map(|own| &own.clients);
-    old.run.report.findings.iter().any(|one| {
+    earlier.iter().any(|one| {
         (one.rule, one.severity, &one.keys) == (finding.rule, finding.severity, &finding.keys)
             && subject(old, one).map(|own| &own.clients) == clients
             && reported_line(one, old).is_some_and(is_raised)
     })
 }
 
-/// Returns the name of a finding's file and the text of its line.
+fn path_of<'a>(finding: &Finding, pass: &'a Pass) -> &'a str {
+    pass.run.report.file(finding.file).source().name()
+}
+
+/// Returns the text of a finding's line.
 fn reported_line(finding: &Finding, pass: &Pass) -> Option<String> {
     let source = pass.run.report.file(finding.file).source();
-    Some(format!("{}:{}", source.name(), source.text(source.whole_line(finding.span?.start)).trim()))
+    Some(source.text(source.whole_line(finding.span?.start)).trim().into())
 }
 
 fn subject<'a>(pass: &'a Pass, finding: &Finding) -> Option<&'a Subject> {
