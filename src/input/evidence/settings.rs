@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     base::{sort::group_by_key, source::Span},
-    input::config_source::audit::weakening_keys,
+    input::{config_source::audit::weakening_keys, layout::split_words},
     kafka::{Role, delivery_name_endings},
 };
 
@@ -242,7 +242,8 @@ impl SettingSearch<'_> {
         let pairs = self.outline.lines[name.line..].windows(2).take(MAX_LINES);
         let continued = pairs.take_while(|pair| pair[0].code.ends_with('\\')).map(|pair| pair[1].code);
         let mut arguments = [name.after].into_iter().chain(continued).flat_map(str::split_whitespace);
-        is_replacement && arguments.any(|path| path.contains("application") && !path.contains("test"))
+        let is_test = |path: &str| split_words(path).any(|word| is_listed(word, "test tests"));
+        is_replacement && arguments.any(|path| path.contains("application") && !is_test(path))
     }
 
     fn is_address(&self, name: &Name<'_>, path: &LazyCell<String, impl FnOnce() -> String>) -> bool {

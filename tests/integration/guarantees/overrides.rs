@@ -413,3 +413,19 @@ fn a_sourced_file_may_change_a_variable_before_its_export() {
     let script = ("run.sh".into(), "LEVEL=all\n. /etc/site.conf\nexport LEVEL\n".into());
     assert!(reading("LEVEL", 0, &[script]).run_line(GATE).out.starts_with("run.sh:3"));
 }
+
+#[test]
+fn only_a_whole_word_marks_a_test_or_an_env_file() {
+    let compose =
+        "services:\n  freight:\n    build: freight\n    environment:\n      LEVEL: ${CHOICE:-all}\n";
+    for (path, text, status) in [
+        ("envoy/Dockerfile", "FROM proxy\nENV CHOICE=0\n", 0),
+        ("envs/prod", "CHOICE=0\n", 1),
+        ("freight/run.sh", "sed -i 's/acks=.*/acks=1/' /opt/latest/application.properties\n", 1),
+        ("freight/run.sh", "sed -i 's/acks=.*/acks=1/' src/test/resources/application.properties\n", 0),
+    ] {
+        let project =
+            reading("LEVEL", 0, &[("compose.yaml".into(), compose.into()), (path.into(), text.into())]);
+        assert_eq!(project.run_line(GATE).status, status, "{path}: {text}");
+    }
+}

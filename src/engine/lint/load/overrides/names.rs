@@ -27,7 +27,7 @@ use crate::{
         evidence::{
             Assignment, Evidence, Spelling, Subject, Weakening, guarantee_key, has_client_prefix, squash,
         },
-        layout::{MAIN_RESOURCES, MAIN_SOURCES, is_properties, is_source_code},
+        layout::{MAIN_RESOURCES, MAIN_SOURCES, is_properties, is_source_code, split_words},
         overlays::charts_around,
         ownership::{Owner, ProjectSearch, evidence_in, preset_reports_doubt, service_of},
         reader::linked_variables,
@@ -234,7 +234,10 @@ impl NameSearch<'_> {
             return false;
         }
         if *route == Route::Interpolated {
-            let is_env_file = source.name().contains("env") && line.section.title.is_empty();
+            const ENV_WORDS: [&str; 7] =
+                ["dotenv", "env", "envfile", "environment", "environments", "envrc", "envs"];
+            let is_env_file = split_words(source.name()).any(|word| ENV_WORDS.contains(&word))
+                && line.section.title.is_empty();
             return is_env_file
                 || source.contains_any(&["compose ", "COMPOSE", "stack deploy"])
                     && !line.section.has_literal_image;
