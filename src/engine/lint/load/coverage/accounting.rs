@@ -7,7 +7,7 @@ use std::{
 };
 
 use super::{
-    gaps::{is_reported, is_timeout},
+    gaps::is_reported,
     listed::{Listed, Roles},
     packages::is_in_project,
     standing::{
@@ -20,7 +20,7 @@ use crate::{
     engine::lint::{
         load::{
             loaded::{ClientId, LoadedFile, layered_clients},
-            overrides::{Change, Overrides},
+            overrides::{Change, Overrides, is_timeout},
         },
         request::file_request::FileRequest,
     },

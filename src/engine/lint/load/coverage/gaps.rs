@@ -9,7 +9,7 @@ use super::standing::{Standing, Unaccounted};
 use crate::{
     analysis::suppress::lines_with_gap_exception,
     base::{sort::sorted_unique, source::Span},
-    engine::lint::load::{loaded::LoadedFile, skipped::file_gaps},
+    engine::lint::load::{loaded::LoadedFile, overrides::is_timeout, skipped::file_gaps},
     input::{
         assembly::{Files, InputKind},
         document::Gap,
@@ -265,10 +265,6 @@ fn library_name(LibraryUse { package, library, .. }: &LibraryUse) -> String {
         None if package.is_empty() => "Kafka".into(),
         None => package[..end.unwrap_or(package.len())].into(),
     }
-}
-
-pub(super) fn is_timeout(key: &str) -> bool {
-    key == crate::kafka::key::TRANSACTION_TIMEOUT_MS.name()
 }
 
 fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {

@@ -6,7 +6,7 @@ use std::{
 };
 
 use super::{
-    effect::{Change, Effect},
+    effect::{Change, Effect, is_timeout},
     suppliers::suppliers,
 };
 use crate::{
@@ -24,7 +24,6 @@ use crate::{
         evidence::{Weakening, guarantee_key, literal},
         layout::is_source_code,
     },
-    kafka::key,
 };
 
 #[derive(Default)]
@@ -52,8 +51,7 @@ impl Overrides {
         let (fixed, others): (Vec<_>, Vec<_>) = clients.partition(|id| {
             !is_framework_key && files[id.file].client(*id).document.client().is_some_and(is_fixed_in_code)
         });
-        let is_timeout = change.key == key::TRANSACTION_TIMEOUT_MS.name();
-        let timeouts = if is_timeout { suppliers(at, change, cache) } else { Vec::new() };
+        let timeouts = if is_timeout(change.key) { suppliers(at, change, cache) } else { Vec::new() };
         for id in others {
             self.add(id, at, change, files, cache);
             for (line, value) in &timeouts {

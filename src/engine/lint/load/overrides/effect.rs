@@ -23,6 +23,10 @@ pub(in super::super) struct Change<'a> {
     pub(in super::super) role: Option<Role>,
 }
 
+pub(in super::super) fn is_timeout(key: &str) -> bool {
+    key == crate::kafka::key::TRANSACTION_TIMEOUT_MS.name()
+}
+
 #[derive(Default)]
 pub(super) struct Effect {
     /// The value under each key that takes it. Empty if the client has another role.

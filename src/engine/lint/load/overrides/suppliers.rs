@@ -1,6 +1,9 @@
 //! Follows an override to the lines that supply its value.
 
-use super::{chart_values::values_in, effect::Change};
+use super::{
+    chart_values::values_in,
+    effect::{Change, is_timeout},
+};
 use crate::{
     base::source::Span,
     input::{
@@ -10,7 +13,6 @@ use crate::{
         overlays::charts_around,
         ownership::ProjectSearch,
     },
-    kafka::key,
 };
 
 /// Returns the weak values and timeouts that a line passes on from its chart, or from a variable such as a
@@ -20,8 +22,7 @@ pub(super) fn suppliers(at: &FileSpan, change: Change<'_>, files: &Files) -> Vec
     let variable =
         change.value.strip_prefix('$').and_then(|rest| words(rest).next()).filter(|own| *own != name);
     let counts = |value: &str| {
-        Weakening::of(change.key, value).is_some()
-            || change.key == key::TRANSACTION_TIMEOUT_MS.name() && literal(value).is_some()
+        Weakening::of(change.key, value).is_some() || is_timeout(change.key) && literal(value).is_some()
     };
     let above = change.value.contains("{{").then(|| at.source.text(Span::new(0, at.span.start)));
     let mut found = Vec::new();
