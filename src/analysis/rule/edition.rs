@@ -9,4 +9,5 @@ pub(crate) enum Edition {
     V2026_4,
     V2026_5,
     V2026_6,
+    V2027_1,
 }

@@ -45,14 +45,22 @@ impl Preset {
         Self { name: "2026.5", edition: Edition::V2026_5, frozen: Some(include_str!("presets/2026.5.txt")) };
     const V2026_6: Self =
         Self { name: "2026.6", edition: Edition::V2026_6, frozen: Some(include_str!("presets/2026.6.txt")) };
+    const V2027_1: Self = Self { name: "2027.1", edition: Edition::V2027_1, frozen: None };
 
     /// Every preset, oldest first.
-    pub const ALL: &'static [Self] =
-        &[Self::V2026_1, Self::V2026_2, Self::V2026_3, Self::V2026_4, Self::V2026_5, Self::V2026_6];
+    pub const ALL: &'static [Self] = &[
+        Self::V2026_1,
+        Self::V2026_2,
+        Self::V2026_3,
+        Self::V2026_4,
+        Self::V2026_5,
+        Self::V2026_6,
+        Self::V2027_1,
+    ];
 
     /// The preset used if a project does not specify one. It changes only with a major version (before 1.0,
     /// with a minor version).
-    pub const DEFAULT: &'static Self = &Self::V2026_6;
+    pub const DEFAULT: &'static Self = &Self::V2027_1;
 
     /// Whether the preset is unreleased and still gains every stable rule.
     pub const fn is_open(&self) -> bool {
@@ -72,7 +80,7 @@ impl Preset {
             Edition::V2026_3 => InputKinds::before(InputKind::WrapperLibraries),
             Edition::V2026_4 => InputKinds::before(InputKind::StagelessEnvironments),
             Edition::V2026_5 => InputKinds::before(InputKind::StraySettings),
-            Edition::V2026_6 => InputKinds::default(),
+            Edition::V2026_6 | Edition::V2027_1 => InputKinds::default(),
         }
     }
 
