@@ -237,7 +237,7 @@ pub(crate) struct Example {
     /// Other rules that report an error for this example.
     pub also: Vec<String>,
     /// A whole project, as file contents by path, instead of one file per role. The only other fields that
-    /// apply are `name`, `committed`, `args`, `says`, `fixed`, `severity` and `shown`.
+    /// apply are `name`, `committed`, `args`, `says`, `fixed`, `severity`, `shown` and `way-out`.
     pub files: BTreeMap<String, String>,
     /// The files of a git commit that `files` then changes.
     pub committed: BTreeMap<String, String>,
@@ -245,6 +245,28 @@ pub(crate) struct Example {
     pub args: Vec<String>,
     /// Makes this the example in the rule's documentation. Exactly one `[[bad]]` example has it.
     pub shown: Option<Shown>,
+    /// The result of each alternative in the finding's help. `shown` has that of the first one.
+    pub way_out: Vec<WayOut>,
+}
+
+/// One alternative in a help, and the example after a user has followed it.
+#[derive(Debug, Default, Deserialize)]
+#[cfg_attr(ackward_schema, derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields, default)]
+#[allow(dead_code, reason = "the tests read the rule's file")]
+pub(crate) struct WayOut {
+    /// The alternative, quoted from the help.
+    pub step: String,
+    /// The new text of each file that changes, by its field (such as `producer`) or its path.
+    pub corrected: BTreeMap<String, String>,
+    /// The files that are deleted, by field or path.
+    pub removed: Vec<String>,
+    /// The new client release.
+    pub client: Option<Release>,
+    /// The new arguments of `ackward check`.
+    pub args: Option<Vec<String>>,
+    /// The word with which the step says that it lies outside the files, such as `broker`. It then has no result.
+    pub outside: Option<String>,
 }
 
 /// The finding and the correction that the documentation shows for an example.
