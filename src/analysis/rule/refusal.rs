@@ -9,7 +9,7 @@ use super::{
     definition::{Argument, FileRule, KeyRef, KeyTest, Predicate, Rule, Variant},
     family_problem,
     message::{Details, display_value},
-    native::security,
+    native::{idempotence, security},
     options::Options,
     report::report,
 };
@@ -143,6 +143,10 @@ fn is_misspelled(refusal: &Refusal, version: Version) -> bool {
 /// Returns the keys involved in a start-up failure. The finding points at the first one.
 fn involved_keys(refusal: &Refusal, cx: &ClientContext<'_>) -> Vec<KeyRef> {
     let mut keys: Vec<KeyRef> = refusal.key.iter().chain(&refusal.with).copied().map(KeyRef::Own).collect();
+    // The transactional id is wanted. The mistake is the setting that disables idempotence.
+    if refusal.reason == Reason::TransactionalNeedsIdempotence {
+        keys.rotate_left(1);
+    }
     // Point at a key that is set, unless the absent key is the mistake.
     let absent = matches!(
         refusal.reason,
@@ -220,6 +224,9 @@ fn refusal_details(refusal: &Refusal, cx: &ClientContext<'_>) -> Details {
         Reason::Keystore => Some(diagnose_store(refusal, &text, cx)),
         _ => None,
     };
+    if refusal.reason == Reason::TransactionalNeedsIdempotence {
+        details.arguments.extend(idempotence::steps_to_enable(cx).map(|steps| (Argument::Remedy, steps)));
+    }
     details.edits = replacement_edit(refusal, &text, &details, cx).into_iter().collect();
     details
 }

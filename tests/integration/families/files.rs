@@ -72,7 +72,9 @@ fn appsettings_json_uses_dotnet_property_and_enum_names() {
         rows(&report["findings"], &["line", "rule", "keys"]),
         ["5 idempotence-above-five-in-flight max.in.flight,enable.idempotence"]
     );
-    assert!(report["findings"][0]["help"].as_str().unwrap().contains("EnableIdempotence=false"));
+    let text = text.replace("\"EnableIdempotence\": true", "\"EnableIdempotence\": false");
+    let report = Project::repository(&[("appsettings.json", &text)]).json("check");
+    assert!(report["findings"].to_string().contains("EnableIdempotence=true"), "{report}");
 }
 
 #[test]

@@ -29,7 +29,13 @@ use crate::{
 const CONDITIONS: [KeyId; 3] = [ACKS, RETRIES, IN_FLIGHT];
 
 pub(super) fn check_acks(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let variant = if cx.string(ACKS)? == "0" { Variant::Zero } else { Variant::Default };
+    let variant = match cx.string(ACKS)? {
+        "0" => Variant::Zero,
+        _ if cx.number(RETRIES) == Some(0) => Variant::NoRetries,
+        // With these requests in flight, opting out would only lead to `reordering-possible`.
+        _ if is_set(IN_FLIGHT, cx) && cx.number(IN_FLIGHT) > Some(1) => Variant::InFlight,
+        _ => Variant::Default,
+    };
     Some(problem_for_cause(ACKS, cx).variant(variant))
 }
 
@@ -40,7 +46,18 @@ pub(super) fn check_retries(cx: &ClientContext<'_>) -> Option<ClientProblem> {
 }
 
 pub(super) fn check_in_flight(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    (disables_idempotence(ACKS, cx) != Some(true)).then(|| problem_for_cause(IN_FLIGHT, cx))
+    let variant = if cx.number(RETRIES) == Some(0) { Variant::NoRetries } else { Variant::Default };
+    (disables_idempotence(ACKS, cx) != Some(true)).then(|| problem_for_cause(IN_FLIGHT, cx).variant(variant))
+}
+
+/// Returns the steps that make a producer idempotent, if it fails to start because it is not.
+pub(in crate::analysis::rule) fn steps_to_enable(cx: &ClientContext<'_>) -> Option<String> {
+    let causes: Vec<_> = CONDITIONS
+        .into_iter()
+        .filter(|key| is_set(*key, cx) && disables_idempotence(*key, cx) == Some(true))
+        .collect();
+    let problem = with_help_and_fix(ClientProblem::new([]), &causes, is_set(ENABLE_IDEMPOTENCE, cx), cx);
+    problem.details.argument(Argument::Remedy).map(str::to_owned)
 }
 
 /// Reports that 3.0.0 and 3.1.0 fail to enable idempotence by default, unless a setting is known to disable

@@ -12,7 +12,7 @@ mod flink;
 mod foreign;
 mod framework_config;
 mod framework_keys;
-mod idempotence;
+pub(super) mod idempotence;
 mod key_names;
 mod mirror_maker;
 mod names;
