@@ -4,7 +4,7 @@ use super::{definition::Variant, nearest};
 use crate::{
     base::text::simple_name,
     base::version::{Version, VersionSet},
-    kafka::{Class, Definition, Type, VendorClass, class_named, key},
+    kafka::{Class, ClassKind, Definition, KeyId, Type, VendorClass, class_named, key},
 };
 
 /// librdkafka's assignor names, with the equivalent classes of the Java client.
@@ -36,6 +36,47 @@ pub(super) fn suggest_class(name: &str, version: Version) -> Option<String> {
         .or_else(|| similar_class(name, version))
         .or_else(|| find_by_simple_name(name, version))
         .map(str::to_owned)
+}
+
+/// Returns a suggested value for `key`, unless it is a class of a kind that the key rejects. A serializer in the place
+/// of a deserializer, or the reverse, gives its counterpart.
+pub(super) fn of_kind_for(key: KeyId, suggestion: String, version: Version) -> Option<String> {
+    let Some(expected) = expected_kind(key) else { return Some(suggestion) };
+    let is_accepted = |name: &str| kind_of(name, version) == Some(expected);
+    if suggestion.split(", ").all(is_accepted) {
+        return Some(suggestion);
+    }
+    serde_counterpart(&suggestion, version).filter(|name| is_accepted(name)).map(str::to_owned)
+}
+
+fn expected_kind(key: KeyId) -> Option<ClassKind> {
+    Some(match key {
+        key::KEY_SERIALIZER | key::VALUE_SERIALIZER => ClassKind::Serializer,
+        key::KEY_DESERIALIZER | key::VALUE_DESERIALIZER => ClassKind::Deserializer,
+        key::PARTITIONER_CLASS => ClassKind::Partitioner,
+        key::PARTITION_ASSIGNMENT_STRATEGY => ClassKind::Assignor,
+        key::INTERCEPTOR_CLASSES => ClassKind::Interceptor,
+        key::METRIC_REPORTERS => ClassKind::MetricsReporter,
+        key::SASL_CLIENT_CALLBACK_HANDLER_CLASS | key::SASL_LOGIN_CALLBACK_HANDLER_CLASS => {
+            ClassKind::CallbackHandler
+        }
+        key::SASL_LOGIN_CLASS => ClassKind::Login,
+        key::SASL_JAAS_CONFIG => ClassKind::LoginModule,
+        key::SSL_ENGINE_FACTORY_CLASS => ClassKind::SslEngineFactory,
+        _ => return None,
+    })
+}
+
+/// Returns the kind of a class of Kafka, or of a vendor's class, whose name ends with its kind.
+fn kind_of(name: &str, version: Version) -> Option<ClassKind> {
+    let endings = [
+        ("Deserializer", ClassKind::Deserializer),
+        ("Serializer", ClassKind::Serializer),
+        ("CallbackHandler", ClassKind::CallbackHandler),
+        ("LoginModule", ClassKind::LoginModule),
+    ];
+    let by_name = || endings.into_iter().find(|(ending, _)| name.ends_with(ending)).map(|(_, kind)| kind);
+    class_named(name, version).map(|class| class.kind).or_else(by_name)
 }
 
 /// Returns a known class that is within two edits of `name`, or has the same simple name in another package
@@ -76,7 +117,8 @@ pub(super) fn serde_counterpart(name: &str, version: Version) -> Option<&'static
         Some(stem) => format!("{stem}Serializer"),
         None => format!("{}Deserializer", name.strip_suffix("Serializer")?),
     };
-    class_named(&other, version).map(|class| class.name)
+    let of_vendor = || VendorClass::ALL.iter().map(|class| class.name).find(|name| *name == other);
+    class_named(&other, version).map(|class| class.name).or_else(of_vendor)
 }
 
 /// The reason why a release lacks a class: it was moved, removed or only added later.

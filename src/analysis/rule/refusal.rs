@@ -135,9 +135,13 @@ fn covers_refusal(
         && (!rule.only_misspelt || !refusal.certain && is_misspelled(refusal, effective.version))
 }
 
-/// Whether the rejected part of the value looks like a misspelling of a known class name.
+/// Whether the rejected part of the value looks like a misspelling of a known class that the key accepts.
 fn is_misspelled(refusal: &Refusal, version: Version) -> bool {
-    refusal.part.as_deref().is_some_and(|name| class_name::similar_class(name, version).is_some())
+    let Some(similar) = refusal.part.as_deref().and_then(|name| class_name::similar_class(name, version))
+    else {
+        return false;
+    };
+    refusal.key.is_none_or(|key| class_name::of_kind_for(key, similar.into(), version).is_some())
 }
 
 /// Returns the keys involved in a start-up failure. The finding points at the first one.
@@ -195,6 +199,7 @@ fn refusal_details(refusal: &Refusal, cx: &ClientContext<'_>) -> Details {
             Reason::JaasMissing => security::expected_login_module(cx.own.effective).map(str::to_owned),
             _ => suggestion,
         };
+        let suggestion = suggestion.and_then(|name| class_name::of_kind_for(subject, name, version));
         details.arguments.push((Argument::Accepted, accepted::describe_key(definition, version)));
         details.arguments.push((Argument::Meant, suggestion.unwrap_or_default()));
     }
