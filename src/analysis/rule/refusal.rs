@@ -341,6 +341,7 @@ fn diagnose_store(refusal: &Refusal, text: &str, cx: &ClientContext<'_>) -> Vari
     let is_set = with.is_some_and(|key| cx.own.effective.is_set(key));
     match refusal.key {
         Some(key::SSL_KEYSTORE_PASSWORD | key::SSL_TRUSTSTORE_PASSWORD) if is_set => Variant::StoreIsPem,
+        Some(key::SSL_KEY_PASSWORD) if is_set => Variant::NeedsKeyPassword,
         Some(key::SSL_KEYSTORE_KEY | key::SSL_TRUSTSTORE_CERTIFICATES)
             if java_trim(text).starts_with("-----BEGIN ") && !text.contains("-----END ") =>
         {

@@ -10,7 +10,7 @@ use crate::{
         finding::{Finding, Outcome, Severity},
         rule::{
             collector::Grade,
-            definition::{Argument, FileRule, PolicyFlag, Rule},
+            definition::{Argument, FileRule, PolicyFlag, Rule, Variant},
             file_context::{FileContext, FindingBuilder},
             input::RuleInput,
             nearest,
@@ -325,8 +325,10 @@ fn report_misnamed_key<'c, 'a>(
     // A value such as `kafka.serializer.StringEncoder` names a Scala client class, which no new key accepts.
     let keeps_value =
         Foreign::named(name).is_none_or(|foreign| foreign.takes_value) && !entry.value.starts_with("kafka.");
-    let change = (keeps_value && !file.sets_key(intended)).then(|| entry.with_key(&renamed));
-    report.fix(change.flatten()).arg(Argument::Meant, renamed)
+    if file.sets_key(intended) {
+        return report.variant(Variant::AlreadySet).arg(Argument::Meant, renamed);
+    }
+    report.fix(keeps_value.then(|| entry.with_key(&renamed)).flatten()).arg(Argument::Meant, renamed)
 }
 
 fn grade_misnamed_key(

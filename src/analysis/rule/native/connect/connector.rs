@@ -53,6 +53,7 @@ pub(in crate::analysis::rule) fn check_override_support(cx: &mut FileContext<'_>
     for entry in &overrides {
         cx.report_at(FileRule::KeyOfLaterRelease, *entry)
             .only_on(VersionSet::ALL.difference(releases!("2.3.0"..)))
+            .variant(Variant::Override)
             .arg(Argument::Release, "2.3.0");
     }
     cx.report_all(FileRule::OverrideNeedsPolicy, &overrides).list_keys();
