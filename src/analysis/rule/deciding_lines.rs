@@ -1,12 +1,13 @@
 //! The lines that decide a client's guarantees. A comparison of two revisions blames one of them.
 
+use super::required_edit::assignment;
 use crate::{
     base::stage::names_early_stage,
     input::{
         client::{CaveatEffect, FileSpan, LayeredClient},
         document::Entry,
     },
-    kafka::{DeliveryGuarantee, Value, key},
+    kafka::{DeliveryGuarantee, KeyId, Value, key},
     model::resolve::ResolvedClient,
 };
 
@@ -31,6 +32,8 @@ pub(crate) struct SettingLine {
     /// The constant, property or variable that supplies the value.
     pub(crate) via: Option<FileSpan>,
     pub(crate) is_known: bool,
+    /// The line with the value that gives a guarantee, such as `acks=all`, if one value always does.
+    pub(crate) remedy: Option<String>,
 }
 
 #[derive(Clone, Debug)]
@@ -48,11 +51,12 @@ impl DecidingLines {
         let own = keys
             .chain(&[key::AUTO_OFFSET_RESET, key::BOOTSTRAP_SERVERS, key::TRANSACTION_TIMEOUT_MS])
             .filter_map(|key| {
-                SettingLine::new(
-                    key.name(),
-                    client.entry(*key)?,
-                    effective.value(*key) != Some(&Value::Unknown),
-                )
+                let entry = client.entry(*key)?;
+                let line =
+                    SettingLine::new(key.name(), entry, effective.value(*key) != Some(&Value::Unknown))?;
+                let value = strong_value(*key).filter(|_| !effective.version.family().is_go());
+                let remedy = value.map(|value| assignment(client.document, Some(entry), key.name(), value));
+                Some(SettingLine { remedy, ..line })
             });
         let switch = client.inner.and_then(|_| client.document.last(STREAMS_SWITCH));
         let switch = switch.and_then(|entry| {
@@ -92,6 +96,13 @@ impl DecidingLines {
     }
 }
 
+fn strong_value(key: KeyId) -> Option<&'static str> {
+    let mut remedies = DeliveryGuarantee::ALL.into_iter().flat_map(DeliveryGuarantee::remedies);
+    // Without idempotence, only one request in flight keeps the order.
+    let remedy = remedies.find(|(own, _)| *own == key && key != key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION);
+    remedy.map(|(_, value)| *value)
+}
+
 impl WeakLine {
     /// Whether this is an override in a file that is named after a stage before production.
     pub(crate) fn is_for_development(&self) -> bool {
@@ -110,7 +121,7 @@ impl WeakLine {
 impl SettingLine {
     fn new(key: &'static str, entry: Entry<'_>, is_known: bool) -> Option<Self> {
         let via = entry.setting().and_then(|setting| setting.location()?.via.clone());
-        (!entry.span().is_empty()).then(|| Self { key, at: entry.into(), via, is_known })
+        (!entry.span().is_empty()).then(|| Self { key, at: entry.into(), via, is_known, remedy: None })
     }
 
     pub(crate) fn places(&self) -> impl Iterator<Item = &FileSpan> {

@@ -94,6 +94,11 @@ pub(crate) fn lines_with_gap_exception(document: &Document) -> std::collections:
     parse_directives(document).into_iter().flatten().filter_map(line).collect()
 }
 
+/// Returns every valid suppression comment.
+pub(crate) fn all_comments(document: &Document) -> Vec<Span> {
+    parse_directives(document).into_iter().flatten().map(|one| one.span).collect()
+}
+
 /// Returns the comments that accept a lost guarantee.
 pub(crate) fn loss_comments(document: &Document) -> Vec<Span> {
     if !document.source().contains_any(&[GUARANTEE_LOST]) {

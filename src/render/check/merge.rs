@@ -19,7 +19,7 @@ use crate::{
         text::{join_and, pluralize},
     },
     input::document::describe_environments,
-    kafka::{DeliveryGuarantee, key},
+    kafka::{DeliveryGuarantee, DeliveryUse, key},
 };
 
 /// The maximum number of losses that one message spells out.
@@ -196,7 +196,12 @@ impl Mistake<'_> {
             let misspells_key = rule.span == finding.span
                 && !facts.is_set
                 && facts.key.is_some_and(|key| intended_key(rule).as_deref() == Some(key.name()));
-            (has_same_fix || reports_effect || misspells_key) && has_same_releases
+            // The delivery setting on this line has no effect, or took the place of the one that gave the guarantee.
+            let causes_loss = facts.requirement.is_none()
+                && overlap(rule.span, finding.span)
+                && (!facts.is_set || rule.outcome == Outcome::SilentlyDifferent)
+                && rule.keys.iter().any(|name| DeliveryUse::Decisive.is_suggested_by(&name.to_lowercase()));
+            (has_same_fix || reports_effect || misspells_key || causes_loss) && has_same_releases
         })
     }
 

@@ -6,7 +6,10 @@ use std::{
     path::Path,
 };
 
-use super::{loss_report::LossReport, old_files::OldFiles};
+use super::{
+    loss_report::{LossReport, UNDO_LINE},
+    old_files::OldFiles,
+};
 use crate::{
     analysis::{
         finding::Finding,
@@ -184,6 +187,7 @@ fn add_finding(WeakValue { file, span, weakening, .. }: &WeakValue, report: &mut
     };
     report.add(
         finding,
+        UNDO_LINE,
         Shortfall {
             is_set: true,
             is_certain: true,

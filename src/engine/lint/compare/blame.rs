@@ -5,7 +5,7 @@ use std::ptr;
 use super::{
     changed_lines::ChangedLines,
     guarantee_changes::ChangedClient,
-    loss_report::LossReport,
+    loss_report::{LossReport, UNDO_LINE},
     verdict::{CellChange, Verdict, is_worse},
 };
 use crate::{
@@ -13,6 +13,7 @@ use crate::{
         finding::{FileId, Finding},
         rule::{
             ListedGuarantee,
+            deciding_lines::SettingLine,
             definition::{Argument, FileRule, Variant},
             engine_finding,
             message::Details,
@@ -28,7 +29,7 @@ use crate::{
         client::FileSpan,
         document::{Gap, describe_environments},
     },
-    kafka::Role,
+    kafka::{DeliveryGuarantee, Role},
     workspace::project::preset::Edition,
 };
 
@@ -169,6 +170,28 @@ impl<'a> Loss<'a> {
         report.place_of_mistake(&client.now, cell.answer.key).is_none().then(|| (via.source.name(), via.span))
     }
 
+    /// Returns the step that gives the client its guarantee back.
+    fn remedy(&self, report: &LossReport<'_>) -> String {
+        let CellChange { client: ChangedClient { before, now, .. }, lines, .. } = self.change;
+        if self.changed_supplier(report).is_some() || matches!(self.verdict, Verdict::WeakLine(_)) {
+            return UNDO_LINE.into();
+        }
+        let current = self.cell().and_then(|cell| self.change.current_line(cell));
+        let removed = self.change.removed_line();
+        match (current.filter(|line| removed.is_none() || lines.is_new(&line.at)), removed) {
+            (Some(SettingLine { remedy: Some(line), .. }), _)
+            | (None, Some(SettingLine { remedy: Some(line), .. })) => {
+                format!("set {line}")
+            }
+            (Some(line), _) if lines.is_new(&line.at) => UNDO_LINE.into(),
+            (_, Some(_)) => "restore the deleted setting".into(),
+            _ if before.releases != now.releases && !now.releases.is_empty() => {
+                format!("go back to {}", before.releases.format_with_library())
+            }
+            _ => "undo this change".into(),
+        }
+    }
+
     fn cause(&self, consequence: Consequence, report: &LossReport<'_>) -> Cause<'a> {
         let path = &self.change.client.now.path;
         if consequence != Consequence::Blocks {
@@ -218,6 +241,7 @@ fn add_finding(losses: &[Loss<'_>], report: &mut LossReport<'_>) {
             (Argument::Client, describe_client(client)),
             (Argument::Accepted, describe_guarantees(losses) + if is_written { " as written" } else { "" }),
             (Argument::Fault, first.reason() + &describe_others(losses)),
+            (Argument::Instead, describe_effect(first.change.guarantee).into()),
         ])
     };
     let mut finding = Finding {
@@ -236,7 +260,20 @@ fn add_finding(losses: &[Loss<'_>], report: &mut LossReport<'_>) {
     if now.identity.rendered.is_some() {
         shortfall.environments = sorted_unique(now.environments.clone());
     }
-    report.add(finding, shortfall);
+    let remedy = first.remedy(report);
+    report.add(finding, &remedy, shortfall);
+}
+
+/// Returns what a client does while it has a guarantee.
+const fn describe_effect(guarantee: DeliveryGuarantee) -> &'static str {
+    match guarantee {
+        DeliveryGuarantee::AcksAll => "waits for all replicas",
+        DeliveryGuarantee::Idempotent => "retries without duplicates",
+        DeliveryGuarantee::Ordered => "keeps the order on a retry",
+        DeliveryGuarantee::Transactional => "writes in transactions",
+        DeliveryGuarantee::ReadCommitted => "skips aborted records",
+        DeliveryGuarantee::ManualCommit => "commits only processed records",
+    }
 }
 
 fn describe_doubt(losses: &[Loss<'_>]) -> String {

@@ -15,6 +15,7 @@ use super::{
     offset_reset::OffsetReset,
     old_files::OldFiles,
     old_findings::find_old,
+    opt_outs::remove_opt_outs,
     review::Comparison,
     window_changes::UncheckedWindow,
 };
@@ -45,6 +46,7 @@ pub(crate) fn apply(
         return Ok(Comparison::default());
     };
     let pairs = pair_revisions(&old.pass.clients, &pass.clients, &old.renames);
+    remove_opt_outs(&pairs, &pass.subjects, &mut pass.run.report.findings);
     let is_old = find_old(&old, pass, &BTreeMap::new(), &pairs);
     suppress_old_findings(&old, &is_old, &mut pass.run, notices);
     let mut removed = check_removed_applications(&history, &old, &pairs, request, notices)?;

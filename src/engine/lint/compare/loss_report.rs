@@ -5,19 +5,22 @@ use std::{
     sync::Arc,
 };
 
-use super::old_files::OldFiles;
+use super::{
+    loss_comments::{Expired, expired_comments, has_same_cause, newly_accepted, unneeded_comment},
+    old_files::OldFiles,
+};
 use crate::{
     analysis::{
         finding::{FileId, Finding, Outcome},
         report::GateNotice,
         rule::{
             ListedClient, Rule,
-            definition::{Argument, FileRule, SuppressionRule, Variant},
+            definition::{Argument, FileRule, Variant},
             engine_finding,
             message::Details,
             shortfall::Shortfall,
         },
-        suppress::{self, GUARANTEE_LOST, IF_INTENDED, SuppressedBy},
+        suppress::{self, GUARANTEE_LOST, IF_INTENDED, Suppressed, SuppressedBy},
     },
     base::{
         sort::{group_by_key, sorted_unique},
@@ -30,6 +33,9 @@ use crate::{
     kafka::KeyId,
     workspace::project::preset::Edition,
 };
+
+/// The remedy for a changed line that no single value corrects.
+pub(super) const UNDO_LINE: &str = "undo the change of this line";
 
 /// The losses of a run, before comments apply.
 pub(super) struct LossReport<'a> {
@@ -165,14 +171,14 @@ impl<'a> LossReport<'a> {
         }
     }
 
-    /// Adds a finding. Unless it has a help, it gets one that shows how to accept the loss.
-    pub(super) fn add(&mut self, mut finding: Finding, shortfall: Shortfall) {
+    /// Adds a finding. Unless it has a help, it gets one with `remedy` and the comment that accepts the loss.
+    pub(super) fn add(&mut self, mut finding: Finding, remedy: &str, shortfall: Shortfall) {
         let run = &mut self.pass.run;
         let document = &run.report.file(finding.file).document;
         self.lines.extend(finding.span.map(|span| (finding.file, document.source().line_at(span.start))));
         finding.help.get_or_insert_with(|| {
             format!(
-                "restore the setting or the release{IF_INTENDED}{}",
+                "{remedy}{IF_INTENDED}{}",
                 suppress::describe_comment(document, finding.span, &[GUARANTEE_LOST])
             )
             .into()
@@ -199,7 +205,11 @@ impl<'a> LossReport<'a> {
                 Expired::default()
             };
             findings.extend(
-                expired.comments.iter().filter(|_| expired.is_file_changed).map(|span| unneeded(id, *span)),
+                expired
+                    .comments
+                    .iter()
+                    .filter(|_| expired.is_file_changed)
+                    .map(|span| unneeded_comment(id, *span)),
             );
             let disabled = findings.extract_if(.., |finding| !selection.is_selected(finding));
             self.notices.extend(disabled.filter(|finding| finding.rule == GUARANTEE_LOST).map(|finding| {
@@ -212,54 +222,18 @@ impl<'a> LossReport<'a> {
                 selection.adjust(finding);
             }
             let (reported, suppressed) = suppress::silence_except(&document, id, findings, &expired.comments);
-            let mut seen = HashSet::new();
-            run.report
-                .findings
-                .extend(reported.into_iter().filter(|one| seen.insert((one.span, one.message.clone()))));
+            let accepted = newly_accepted((id, &document), &run.report.suppressed, old, &removed);
             run.report.suppressed.extend(suppressed);
+            let mut seen = HashSet::new();
+            for finding in reported.into_iter().filter(|one| seen.insert((one.span, one.message.clone()))) {
+                let has_line = run.report.shortfall(&finding).is_some_and(|facts| facts.is_set);
+                match accepted.iter().find(|one| has_same_cause(&one.finding, &finding, has_line)) {
+                    Some(comment) => run.report.suppressed.push(Suppressed { finding, ..comment.clone() }),
+                    None => run.report.findings.push(finding),
+                }
+            }
         }
         run.report.sort();
         sorted_unique(self.notices)
     }
-}
-
-/// The comments for `guarantee-lost` that the base revision already has.
-#[derive(Default)]
-struct Expired {
-    comments: Vec<Span>,
-    is_file_changed: bool,
-}
-
-/// Finds the `comments` of a file that its old text has as often. A new file may continue one that was `removed`.
-fn expired_comments(
-    source: &Source,
-    mut comments: Vec<Span>,
-    old: &OldFiles<'_>,
-    removed: &[&Source],
-) -> Expired {
-    if comments.is_empty() {
-        return Expired::default();
-    }
-    let own = old.source(source.name());
-    let before = own.as_ref().map_or_else(|| removed.to_vec(), |own| vec![own]);
-    comments.retain(|span| {
-        let text = source.bytes()[span.start..span.end].trim_ascii();
-        let count = |source: &Source| {
-            source
-                .bytes()
-                .split(|byte| *byte == b'\n')
-                .filter(|line| line.trim_ascii().ends_with(text))
-                .count()
-        };
-        before.iter().any(|before| count(before) >= count(source))
-    });
-    Expired { comments, is_file_changed: own.is_none_or(|own| own.bytes() != source.bytes()) }
-}
-
-fn unneeded(file: FileId, comment: Span) -> Finding {
-    let details = Details {
-        variant: Some(Variant::Expired),
-        ..Details::new([(Argument::Rule, GUARANTEE_LOST.into())])
-    };
-    engine_finding(SuppressionRule::Unused, file, Some(comment), &details)
 }

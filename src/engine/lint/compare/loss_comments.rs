@@ -1,0 +1,112 @@
+//! Decides which suppression comments accept a loss. A comment does so only in the change that adds or edits it.
+
+use super::old_files::OldFiles;
+use crate::{
+    analysis::{
+        finding::{FileId, Finding, Outcome},
+        rule::{
+            definition::{Argument, SuppressionRule, Variant},
+            engine_finding, intended_key,
+            message::Details,
+        },
+        suppress::{self, GUARANTEE_LOST, Suppressed, SuppressedBy},
+    },
+    base::source::{Source, Span},
+    input::{document::Document, evidence::squash},
+    kafka::{DeliveryGuarantee, DeliveryUse, KeyId, delivery_name_endings},
+};
+
+/// The comments that the base revision already has.
+#[derive(Default)]
+pub(super) struct Expired {
+    pub(super) comments: Vec<Span>,
+    pub(super) is_file_changed: bool,
+}
+
+/// Finds the `comments` of a file that its old text has as often. A new file may continue one that was `removed`.
+pub(super) fn expired_comments(
+    source: &Source,
+    mut comments: Vec<Span>,
+    old: &OldFiles<'_>,
+    removed: &[&Source],
+) -> Expired {
+    if comments.is_empty() {
+        return Expired::default();
+    }
+    let own = old.source(source.name());
+    let before = own.as_ref().map_or_else(|| removed.to_vec(), |own| vec![own]);
+    comments.retain(|span| {
+        let text = source.bytes()[span.start..span.end].trim_ascii();
+        let count = |source: &Source| {
+            source
+                .bytes()
+                .split(|byte| *byte == b'\n')
+                .filter(|line| line.trim_ascii().ends_with(text))
+                .count()
+        };
+        before.iter().any(|before| count(before) >= count(source))
+    });
+    Expired { comments, is_file_changed: own.is_none_or(|own| own.bytes() != source.bytes()) }
+}
+
+pub(super) fn unneeded_comment(file: FileId, comment: Span) -> Finding {
+    let details = Details {
+        variant: Some(Variant::Expired),
+        ..Details::new([(Argument::Rule, GUARANTEE_LOST.into())])
+    };
+    engine_finding(SuppressionRule::Unused, file, Some(comment), &details)
+}
+
+/// Returns the findings of rules that a new or edited comment suppresses. The author has accepted their
+/// settings, and so the losses that they cause. A requirement's comment accepts only that requirement.
+pub(super) fn newly_accepted(
+    (file, document): (FileId, &Document),
+    suppressed: &[Suppressed],
+    old: &OldFiles<'_>,
+    removed: &[&Source],
+) -> Vec<Suppressed> {
+    let by_comment = suppressed.iter().filter(|one| one.by == SuppressedBy::Comment).map(|one| &one.finding);
+    let findings: Vec<_> =
+        by_comment.filter(|one| one.file == file && !one.rule.starts_with("requirement-")).cloned().collect();
+    if findings.is_empty() {
+        return Vec::new();
+    }
+    let expired = expired_comments(document.source(), suppress::all_comments(document), old, removed);
+    suppress::silence_except(document, file, findings, &expired.comments).1
+}
+
+/// Whether a rule's finding is about the setting that causes `loss`. `has_line` is false if a default causes it.
+pub(super) fn has_same_cause(finding: &Finding, loss: &Finding, has_line: bool) -> bool {
+    let names: Vec<_> = finding.keys.iter().chain(&intended_key(finding)).map(|name| squash(name)).collect();
+    if loss.rule != GUARANTEE_LOST || !names.iter().any(|name| DeliveryUse::Decisive.is_suggested_by(name)) {
+        return false;
+    }
+    // A client that fails to start has no guarantee, whichever key would decide it.
+    if finding.outcome == Outcome::RefusesToStart && !has_line {
+        return true;
+    }
+    let related = finding.related.iter().filter(|related| related.file == loss.file);
+    let mut spans = related.map(|related| Some(related.span)).chain([finding.span]);
+    let is_same_place = spans.any(|span| match (span, loss.span) {
+        (Some(own), Some(lost)) => own.start < lost.end && lost.start < own.end || own == lost,
+        (own, lost) => own == lost,
+    });
+    // The loss of a deleted line is reported at its neighbour, which may have a comment about another guarantee.
+    is_same_place && (has_line || names.iter().any(|name| decides_same_guarantee(name, loss)))
+}
+
+/// Whether a name in any spelling stands for a key that decides the guarantee of `loss`.
+fn decides_same_guarantee(name: &str, loss: &Finding) -> bool {
+    let is_lost = |key: &KeyId| {
+        loss.keys
+            .iter()
+            .flat_map(|name| KeyId::named_in_any_family(name))
+            .any(|lost| lost.java_or_self() == *key)
+    };
+    let mut keys = DeliveryGuarantee::ALL
+        .into_iter()
+        .map(DeliveryGuarantee::keys)
+        .filter(|keys| keys.iter().any(is_lost))
+        .flatten();
+    keys.any(|key| delivery_name_endings().any(|(own, ending)| own == key.name() && name.contains(ending)))
+}
