@@ -58,6 +58,10 @@ impl Violation {
             | DowngradeReason::SetInCode { .. }
             | DowngradeReason::ReadInCode { .. } => Severity::Info,
         });
+        // The edit is right only on the guessed release, and may break the client on the real one.
+        if matches!(reason, DowngradeReason::AcceptedBy(_) | DowngradeReason::RemovedSetting) {
+            finding.fix = None;
+        }
         let affected = || text::format_releases(finding.clients, VersionSet::ALL);
         match reason {
             DowngradeReason::AcceptedBy(other) | DowngradeReason::NoErrorOn(other, None) => {
