@@ -70,7 +70,16 @@ impl DisjointEdits {
 /// Line feeds in an edit are converted to the file's line ending, and characters that the file's encoding
 /// cannot represent become `\uXXXX`.
 pub fn apply<'a>(findings: &[Finding], level: FixLevel, source: impl Fn(FileId) -> &'a Source) -> Round {
-    let mut round = Round::default();
+    apply_and_list(findings, level, source).0
+}
+
+/// Applies fixes like [`apply`], and also returns the findings that were fixed.
+pub(crate) fn apply_and_list<'a, 'f>(
+    findings: &'f [Finding],
+    level: FixLevel,
+    source: impl Fn(FileId) -> &'a Source,
+) -> (Round, Vec<&'f Finding>) {
+    let (mut round, mut fixed) = (Round::default(), Vec::new());
     let mut accepted: BTreeMap<FileId, DisjointEdits> = BTreeMap::new();
     let mut fixes: Vec<(&Finding, &Fix)> = findings
         .iter()
@@ -95,12 +104,13 @@ pub fn apply<'a>(findings: &[Finding], level: FixLevel, source: impl Fn(FileId) 
             accepted.entry(file).or_default().add(edit);
         }
         round.applied.push(finding.rule);
+        fixed.push(finding);
     }
     for (file, edits) in accepted {
         let edits: Vec<Replacement> = edits.into_replacements().collect();
         round.changed.push((file, splice(source(file).bytes(), &edits)));
     }
-    round
+    (round, fixed)
 }
 
 /// Returns the contents of `source` with `edits` applied, encoded as in [`apply`]. Returns `None` if the

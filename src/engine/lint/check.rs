@@ -4,7 +4,7 @@ use std::{io, sync::Arc};
 
 use super::{
     Error, NoNotices, Notices,
-    edit::fixes,
+    edit::{applied_fixes::report_applied_fixes, fixes},
     load::release_notices::report_releases,
     parallel,
     pass::{
@@ -148,20 +148,22 @@ impl Check {
         let Some(level) = self.mending.which else { return Ok(pass) };
         let writes = self.mending.writes() && request.lookup.file_system.is_on_disk();
         let results = parallel::map(fixes::apply(&pass, level, request, context, notices)?, |change| {
-            let fixes::FileChange { input, file, rejected } = change;
+            let fixes::FileChange { input, file, mut applied, rejected } = change;
             if let Some(side_effect) = rejected {
                 return Err(Error::Write { path: input.shown.into(), error: io::Error::other(side_effect) });
             }
             if writes && file.circular.is_empty() {
                 write(&input, file.before.source(), file.after.source())?;
             }
-            Ok(file)
+            applied.retain(|_| file.circular.is_empty());
+            Ok((file, applied))
         });
         let failed = results.iter().any(Result::is_err);
-        let fixed: Vec<_> = results
+        let (fixed, applied): (Vec<_>, Vec<_>) = results
             .into_iter()
             .filter_map(|result| result.map_err(|error| notices.error(&error)).ok())
-            .collect();
+            .unzip();
+        report_applied_fixes(applied.into_iter().flatten().collect(), self.mending.writes(), notices);
         if self.mending.writes() && !fixed.is_empty() {
             request.lookup = request.lookup.with_overlay(fixed.iter().map(|file| file.after.source()));
             pass = Pass::new(request, context, notices)?;

@@ -5,11 +5,11 @@ use std::{
     sync::Arc,
 };
 
-use super::new_errors::new_errors;
+use super::{applied_fixes::AppliedFix, new_errors::new_errors};
 use crate::{
     analysis::finding::{FileId, Finding},
     analysis::fix::{self, FixLevel, SideEffect},
-    analysis::report::Report,
+    analysis::report::{Report, SecretsCache},
     base::sort::{group_by_key, sorted_unique},
     base::source::Source,
     engine::lint::{
@@ -28,6 +28,7 @@ const MAX_ROUNDS: usize = 100;
 pub(crate) struct FileChange {
     pub(crate) input: Input,
     pub(crate) file: FixedFile,
+    pub(crate) applied: Vec<AppliedFix>,
     /// The side effect that prevents writing the file, if any.
     pub(crate) rejected: Option<SideEffect>,
 }
@@ -145,12 +146,15 @@ fn apply_round(
 ) -> BTreeMap<String, Vec<&'static str>> {
     let report = &pass.run.report;
     let mut applied: BTreeMap<String, Vec<&'static str>> = BTreeMap::new();
+    let mut secrets = SecretsCache::new(report);
     for (files, findings) in fixable_findings(pass, level, skipped) {
         // The offsets of these edits are out of date, so they wait for the next round.
         if files.iter().any(|file| applied.contains_key(report.file(*file).source().name())) {
             continue;
         }
-        let round = fix::apply(&findings, level, |file| report.file(file).source());
+        let (round, fixed) = fix::apply_and_list(&findings, level, |file| report.file(file).source());
+        let mut fixed: Vec<_> =
+            fixed.into_iter().filter_map(|one| AppliedFix::of(one, report, &mut secrets)).collect();
         let mut count = round.applied.len();
         for (file, bytes) in round.changed {
             let before = Arc::clone(&report.file(file).document);
@@ -164,6 +168,7 @@ fn apply_round(
                     fixes: 0,
                     circular: Vec::new(),
                 },
+                applied: Vec::new(),
                 rejected: None,
             });
             change.rejected =
@@ -171,6 +176,7 @@ fn apply_round(
             if change.rejected.is_none() {
                 change.file.after = after;
                 change.file.fixes += std::mem::take(&mut count);
+                change.applied.append(&mut fixed);
                 applied.insert(name, round.applied.clone());
             }
         }

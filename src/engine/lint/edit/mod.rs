@@ -1,5 +1,6 @@
 //! Step 6: applies fixes and adds suppression comments, and repeats the pass to verify them.
 
+pub(super) mod applied_fixes;
 pub(super) mod fixes;
 pub(super) mod new_errors;
 pub(super) mod suppressions;

@@ -1,4 +1,4 @@
-//! Removes fixes with side effects beyond the edited setting, before any output is produced.
+//! Removes fixes with side effects beyond the edited setting, and names the steps that a fix leaves to the user.
 
 use std::{cell::OnceCell, collections::HashMap, path::Path};
 
@@ -6,7 +6,7 @@ use super::findings::FileFindings;
 use crate::{
     analysis::{
         finding::{Edit, Finding},
-        fix::{References, commits_offsets, disables_auto_commit},
+        fix::{References, THEN, commits_offsets, disables_auto_commit},
         rule::{Rule, definition::FileRule},
     },
     base::source::{Source, normalize_path},
@@ -38,7 +38,12 @@ pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &In
             finding.fix = None;
             finding.add_help(&format!("there is no automatic fix, because {reason}"));
         }
+        let mut edits = finding.fix.iter().flat_map(|fix| &fix.edits);
+        let remaining = edits.find_map(|edit| files.get(&edit.file)?.remaining_step(finding, edit));
         if let Some(fix) = &mut finding.fix {
+            if let Some(step) = remaining {
+                fix.title = format!("{}{THEN}{step}", fix.title).into();
+            }
             fix.safe &= fix.edits.iter().all(|edit| files.get(&edit.file).is_none_or(|file| !file.is_shared));
         }
     }
@@ -117,6 +122,16 @@ impl<'a> EditedFile<'a> {
         }
     }
 
+    /// Returns what the application's code must do after an edit, unless it is seen to do so.
+    fn remaining_step(&self, finding: &Finding, edit: &Edit) -> Option<&'static str> {
+        if disables_auto_commit(finding, edit, self.document.source()) && self.all_commit() != Some(true) {
+            return Some("the code must commit its offsets, because auto-commit is disabled");
+        }
+        let is_renamed_to_id = edit.text.ends_with(key::TRANSACTIONAL_ID.name());
+        is_renamed_to_id
+            .then_some("the code must send in transactions, because the producer is transactional")
+    }
+
     fn is_referenced(&self, finding: &Finding, edit: &Edit) -> bool {
         let entry = self.document.entry_at(edit.span.start).filter(|_| !edit.span.is_empty());
         let key = entry.map(|entry| entry.raw_key()).or(finding.keys.first().map(String::as_str));
@@ -149,10 +164,14 @@ impl<'a> EditedFile<'a> {
     }
 
     fn consumers_commit(&self, finding: &Finding) -> bool {
+        // It may be unknown whether the consumers commit. An ordinary rule then keeps its fix, which says that the
+        // code must commit. A requirement loses its fix, because the requirement would simply pass afterwards.
+        self.all_commit().unwrap_or(!finding.rule.starts_with("requirement-"))
+    }
+
+    fn all_commit(&self) -> Option<bool> {
         let all = || self.readers.iter().filter_map(|(part, file)| commits_offsets(part, file)).min();
-        // It may be unknown whether the consumers commit. An ordinary rule then keeps its fix, because its help
-        // explains how to commit. A requirement loses its fix, because the requirement would simply pass afterwards.
-        self.all_commit.get_or_init(all).unwrap_or(!finding.rule.starts_with("requirement-"))
+        *self.all_commit.get_or_init(all)
     }
 }
 

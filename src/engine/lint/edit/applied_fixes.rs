@@ -1,0 +1,56 @@
+//! Tells the user which edits `--fix` made, and which steps remain.
+
+use crate::{
+    analysis::{
+        finding::Finding,
+        fix::THEN,
+        report::{Report, SecretsCache},
+    },
+    base::{
+        sort::{group_by_key, sorted_unique},
+        text::{and_more, pluralize},
+    },
+    engine::lint::Notices,
+};
+
+/// The number of edits that fill a screen.
+const MAX_NAMED: usize = 20;
+
+/// One fix, at its line before the edit.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct AppliedFix {
+    path: String,
+    line: usize,
+    title: String,
+}
+
+impl AppliedFix {
+    pub(super) fn of(finding: &Finding, report: &Report, secrets: &mut SecretsCache<'_>) -> Option<Self> {
+        let fix = finding.fix.as_ref()?;
+        let edit = fix.edits.first()?;
+        let source = report.file(edit.file).source();
+        let title = secrets.file(finding.file).scrub(&fix.title).into_owned();
+        Some(Self { path: source.name().into(), line: source.line_at(edit.span.start), title })
+    }
+}
+
+/// Names the edits if they were written, and warns about each step that they leave to the user.
+pub(crate) fn report_applied_fixes(fixes: Vec<AppliedFix>, are_written: bool, notices: &mut dyn Notices) {
+    let fixes = sorted_unique(fixes);
+    if are_written {
+        for AppliedFix { path, line, title } in fixes.iter().take(MAX_NAMED) {
+            let edit = title.split_once(THEN).map_or(&**title, |(edit, _)| edit);
+            notices.note(&format!("{path}:{line}: {edit}"));
+        }
+        if fixes.len() > MAX_NAMED {
+            notices.note(&format!("and {}", pluralize(fixes.len() - MAX_NAMED, "more edit")));
+        }
+    }
+    let steps = fixes.iter().filter_map(|fix| Some((fix.title.split_once(THEN)?.1, &*fix.path)));
+    for (step, paths) in group_by_key(steps) {
+        let paths = sorted_unique(paths);
+        let named = &paths[..paths.len().min(MAX_NAMED)];
+        let files = named.join(", ") + &and_more(paths.len() - named.len());
+        notices.warning(&format!("{files}: after the fix, {step}"));
+    }
+}
