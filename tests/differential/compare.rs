@@ -6,11 +6,13 @@ use std::{collections::BTreeMap, error::Error, io, thread, time::Instant};
 use ackward::version::{RELEASES, Version};
 
 use crate::{
-    Options, generate,
+    Options,
+    fixes::find_harmful_fixes,
+    generate,
     jvm::Jvm,
     random::Random,
     truth::{
-        Values,
+        ClientOutcome, Values,
         comparison::{ClassPath, Disagreement, compare_client},
         scenario::{ROLES, Scenario},
     },
@@ -112,31 +114,42 @@ fn find_disagreements(
 ) -> io::Result<BTreeMap<String, DisagreementGroup>> {
     let mut jvm = Jvm::start("construct", world)?;
     let mut kinds: BTreeMap<String, DisagreementGroup> = BTreeMap::new();
+    let mut fixed = 0;
     for &version in releases {
         let bases = base_values(&mut jvm, version)?;
         for batch in scenarios.chunks(BATCH_SIZE) {
             let measured = jvm.construct(version, &batch.iter().collect::<Vec<_>>())?;
-            for (scenario, measured) in batch.iter().zip(measured) {
-                for found in compare_client(scenario, version, &measured, &bases[scenario.role.name()], world)
-                {
-                    let kind = kinds.entry(found.kind.clone()).or_insert_with(|| DisagreementGroup {
-                        count: 0,
-                        releases: Vec::new(),
-                        scenario: scenario.clone(),
-                        version,
-                        example: found.clone(),
-                    });
-                    kind.count += 1;
-                    if kind.releases.last() != Some(&version) {
-                        kind.releases.push(version);
-                    }
-                    if scenario.entries.len() < kind.scenario.entries.len() {
-                        (kind.scenario, kind.version, kind.example) = (scenario.clone(), version, found);
-                    }
+            let results = || batch.iter().zip(&measured);
+            let started = results().filter(|(_, outcome)| matches!(outcome, ClientOutcome::Starts { .. }));
+            let (count, harmful) =
+                find_harmful_fixes(&mut jvm, version, started.map(|(scenario, _)| scenario))?;
+            fixed += count;
+            let mismatches = results().flat_map(|(scenario, measured)| {
+                let found = compare_client(scenario, version, measured, &bases[scenario.role.name()], world);
+                found.into_iter().map(move |found| (scenario, found))
+            });
+            for (scenario, found) in mismatches.chain(harmful) {
+                let kind = kinds.entry(found.kind.clone()).or_insert_with(|| DisagreementGroup {
+                    count: 0,
+                    releases: Vec::new(),
+                    scenario: scenario.clone(),
+                    version,
+                    example: found.clone(),
+                });
+                kind.count += 1;
+                if kind.releases.last() != Some(&version) {
+                    kind.releases.push(version);
+                }
+                if scenario.entries.len() < kind.scenario.entries.len() {
+                    (kind.scenario, kind.version, kind.example) = (scenario.clone(), version, found);
                 }
             }
         }
     }
+    println!(
+        "{fixed} configurations that started were run again after their fixes, on {} releases",
+        releases.len()
+    );
     Ok(kinds)
 }
 

@@ -6,6 +6,7 @@
 
 mod answers;
 mod compare;
+mod fixes;
 mod frameworks;
 mod generate;
 mod jvm;
