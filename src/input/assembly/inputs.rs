@@ -42,6 +42,8 @@ pub(crate) enum InputKind {
     EveryOverride,
     /// The clients, keys and annotations of a framework that no reader models.
     UnmodelledFeatures,
+    /// Spring Boot's transaction prefix beside a custom factory that gets the other properties.
+    TransactionPrefix,
 }
 
 /// A set of enabled input kinds. All are enabled by default.

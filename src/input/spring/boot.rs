@@ -22,6 +22,13 @@ use crate::{
 pub(super) const PREFIX: &str = "spring.kafka";
 pub(super) const BOOTSTRAP_SERVERS: &str = "bootstrap.servers";
 pub(crate) const TRANSACTION_PREFIX: &str = "spring.kafka.producer.transaction-id-prefix";
+
+/// Whether `name` is [`TRANSACTION_PREFIX`] in any spelling.
+#[cfg(feature = "tree-sitter")]
+pub(crate) fn is_transaction_prefix(name: &str) -> bool {
+    let letters = |text: &str| text.replace(|c: char| !c.is_alphabetic(), "").to_ascii_lowercase();
+    letters(name) == letters(TRANSACTION_PREFIX)
+}
 pub(crate) const ACK_MODE: &str = "spring.kafka.listener.ack-mode";
 pub(super) const OVERRULED: &str = "overruled-by-spring";
 const DEFAULT: &str = "Spring Boot's default";

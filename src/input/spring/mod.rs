@@ -28,7 +28,9 @@ mod variables;
 pub(crate) use self::binder_libraries::{has_cloud_bus, stream_binders};
 pub(crate) use self::boot::ACK_MODE;
 #[cfg(feature = "tree-sitter")]
-pub(crate) use self::boot::{TRANSACTION_PREFIX, releases_without_auto_commit, template_caveats};
+pub(crate) use self::boot::{
+    TRANSACTION_PREFIX, is_transaction_prefix, releases_without_auto_commit, template_caveats,
+};
 pub(crate) use self::bootstrap_libraries::bootstrap_sources;
 pub(crate) use self::config_server::requested_names;
 pub(crate) use self::declared::DeclaredClients;

@@ -80,7 +80,8 @@ impl Preset {
             Edition::V2026_3 => InputKinds::before(InputKind::WrapperLibraries),
             Edition::V2026_4 => InputKinds::before(InputKind::StagelessEnvironments),
             Edition::V2026_5 => InputKinds::before(InputKind::StraySettings),
-            Edition::V2026_6 | Edition::V2027_1 => InputKinds::default(),
+            Edition::V2026_6 => InputKinds::before(InputKind::TransactionPrefix),
+            Edition::V2027_1 => InputKinds::default(),
         }
     }
 

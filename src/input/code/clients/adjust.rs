@@ -5,10 +5,11 @@ use std::collections::BTreeSet;
 use super::{beans::FrameworkUsage, libraries::client_kind_of};
 use crate::{
     base::version::Version,
-    input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient, Problem},
+    input::assembly::{InputKind, InputKinds},
+    input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient, Problem, SettingLocation},
     input::code::keys::is_delivery_key,
     input::document::{ClientKind, Host},
-    input::spring::{ACK_MODE, MISPLACED_IN_BINDING},
+    input::spring::{ACK_MODE, MISPLACED_IN_BINDING, is_transaction_prefix},
     kafka::{self, KeyId, Role},
 };
 
@@ -28,6 +29,7 @@ pub(super) fn adjust_clients(
     usage: &FrameworkUsage,
     in_code: &[LayeredClient],
     annotated: &[ClientKind],
+    inputs: InputKinds,
 ) {
     usage.property_reads.mark_read_settings(clients);
     for client in clients.iter_mut().filter(|client| Host::Application.is_source_of(&client.metadata)) {
@@ -59,7 +61,7 @@ pub(super) fn adjust_clients(
         || usage.wiring.declared.functions.iter().any(|function| function.is_streams);
     clients.retain_mut(|client| {
         !Host::Spring.is_source_of(&client.metadata)
-            || adjust_spring_client(client, usage, in_code, has_bindings)
+            || adjust_spring_client(client, usage, in_code, has_bindings, inputs)
     });
     if let Some(transaction) = &usage.default_transaction
         && !usage.wiring.replaced.contains(&Role::Producer)
@@ -124,6 +126,7 @@ fn adjust_spring_client(
     usage: &FrameworkUsage,
     in_code: &[LayeredClient],
     has_bindings: bool,
+    inputs: InputKinds,
 ) -> bool {
     retain_settings(client, |setting| !is_unbound(setting) || !usage.reads_property(&setting.key));
     client.problems.retain(|problem| {
@@ -173,11 +176,17 @@ fn adjust_spring_client(
     let is_passed_on = custom.iter().any(|custom| custom.uses_application);
     // The properties apply wherever a deployment switches the factories off.
     let is_optional = custom.iter().all(|custom| usage.activation.can_switch(custom));
-    if is_understood && !is_optional && !usage.uses_kafka_properties && !has_bindings && !client.is_test {
-        let lost: Vec<_> = client
-            .settings()
-            .filter_map(|setting| unused_setting_problem(setting, role, &custom, usage))
-            .collect();
+    if is_understood && !is_optional && !has_bindings && !client.is_test {
+        // `KafkaProperties` builds a map of every property but the prefix, which code must pass to the factory.
+        let misses_prefix = inputs.contains(InputKind::TransactionPrefix)
+            && !usage.updated.contains(&role)
+            && custom.iter().flat_map(|custom| custom.settings()).all(|one| one.key != "transactional.id");
+        let problem = |setting: &LayerSetting| match setting.location() {
+            Some(at) if misses_prefix && is_transaction_prefix(&at.raw_key) => Some(not_passed_on(at, role)),
+            _ if usage.uses_kafka_properties => None,
+            _ => unused_setting_problem(setting, role, &custom, usage),
+        };
+        let lost: Vec<_> = client.settings().filter_map(problem).collect();
         client.problems.extend(lost);
     }
     // The clients in the code replace this one. Keep only the settings that concern Spring Boot's own
@@ -223,9 +232,12 @@ fn unused_setting_problem(
     let is_set_in_code = in_code.clone().next().is_some();
     let is_lost = if is_set_in_code { in_code.all(differs) } else { !is_default };
     let is_for_role = at.raw_key.starts_with(&format!("spring.kafka.{}.", role.name()));
-    (is_for_role && is_lost && !usage.reads_property(&at.raw_key)).then(|| {
-        Problem::new("setting-not-passed-on", &at.raw_key)
-            .with_location(at.entry())
-            .with_arg("client", role.name())
-    })
+    (is_for_role && is_lost && !usage.reads_property(&at.raw_key)).then(|| not_passed_on(at, role))
+}
+
+fn not_passed_on(at: &SettingLocation, role: Role) -> Problem {
+    Problem::new("setting-not-passed-on", &at.raw_key)
+        .with_location(at.entry())
+        .variant(if is_transaction_prefix(&at.raw_key) { "prefix" } else { "default" })
+        .with_arg("client", role.name())
 }

@@ -26,7 +26,7 @@ use crate::{
     base::sort::sorted_unique,
     base::source::{Source, file_name},
     input::application::{Application, Scenario, unconfigured_clients},
-    input::assembly::{Assembler, Assembly, Files, InputKind},
+    input::assembly::{Assembler, Assembly, Files, InputKind, InputKinds},
     input::client::{BranchVariation, ClientLayer, Inference, LayeredClient},
     input::code::{
         build::ModuleListing,
@@ -233,7 +233,7 @@ fn assemble_module(
         ..build_client(module, scanned, code, &documents, &Variations::of(&[]))
     }));
     assembly.clients.extend(scripts.iter().flat_map(|sql| sql.clients(&documents, module)));
-    adjust_clients(&mut defaults, usage, &assembly.clients, &[]);
+    adjust_clients(&mut defaults, usage, &assembly.clients, &[], InputKinds::NONE);
     assembly.clients.append(&mut defaults);
     report_shared_prefixes(&mut assembly.clients, &SinksByPrefix::default());
     assembly.gaps.extend(file_level_gaps(module, scanned));

@@ -112,6 +112,12 @@ pub(crate) fn framework_clients(
 /// Adjusts an application's clients to reflect the code in `module`.
 fn apply_code(clients: &mut Vec<LayeredClient>, code: &ModuleClients, module: &Path, files: &Files) {
     drop_read_stray_keys(clients, module, files);
-    adjust_clients(clients, &code.usage, &code.assembly.clients, &code.usage.micronaut.unread);
+    adjust_clients(
+        clients,
+        &code.usage,
+        &code.assembly.clients,
+        &code.usage.micronaut.unread,
+        files.project().inputs(&module.join(MAIN_RESOURCES)),
+    );
     record_misnamed_classes(clients, module, files);
 }

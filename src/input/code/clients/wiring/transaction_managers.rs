@@ -18,9 +18,9 @@ use crate::{
         module::Module,
     },
     input::layout::Dependency,
+    input::spring::{TRANSACTION_PREFIX, is_transaction_prefix},
 };
 
-const PREFIX: &str = "spring.kafka.producer.transaction-id-prefix";
 const TRANSACTIONAL: &str = "Transactional";
 
 /// The starters that do not affect transaction managers, without `spring-boot-starter-`.
@@ -56,7 +56,7 @@ impl DefaultTransaction {
             .scenarios
             .iter()
             .any(|one| !one.environment.definitions_under("spring.autoconfigure").is_empty());
-        if !sets(PREFIX)
+        if !sets(TRANSACTION_PREFIX)
             || may_exclude
             || !index.has_any(&APPLICATION[..1])
             || module.sources.iter().any(|file| !file.is_test && file.source.contains_any(CUSTOMIZATIONS))
@@ -82,11 +82,10 @@ impl DefaultTransaction {
 
     /// Adds a problem to Spring Boot's `producer`, if it has the prefix and all its settings were read.
     pub(in super::super) fn report(&self, producer: &mut LayeredClient) {
-        let prefix =
-            producer.settings().filter(|setting| setting.key == "transactional.id").find_map(|setting| {
-                let name = |text: &str| text.replace(|c: char| !c.is_alphabetic(), "").to_ascii_lowercase();
-                setting.location().filter(|at| name(&at.raw_key) == name(PREFIX))
-            });
+        let prefix = producer
+            .settings()
+            .filter(|setting| setting.key == "transactional.id")
+            .find_map(|setting| setting.location().filter(|at| is_transaction_prefix(&at.raw_key)));
         let is_known = producer.application.as_ref() == Some(&self.application) && !producer.is_open();
         let Some(prefix) = prefix.filter(|_| is_known) else { return };
         let problem = Problem::new("database-transaction-manager-lost", &*prefix.raw_key)
