@@ -29,6 +29,8 @@ pub(crate) struct PartRequirements {
     pub(crate) requirements: Vec<Arc<Requirement>>,
     /// Whether the part's release is a guess, so that its defaults prove nothing.
     pub(crate) is_release_guessed: bool,
+    /// Whether the release is a guess because the build names one that is newer than all known releases.
+    pub(crate) is_release_newer: bool,
     /// Whether the preset accepts a demand that holds only on the guessed release, instead of reporting a finding.
     pub(crate) accepts_guess: bool,
     /// Whether the part only says how the clients of other rows connect.
@@ -107,7 +109,8 @@ impl DemandCheck<'_> {
                     (Ok(_), Variant::Code) => Variant::OutsideCode,
                     (Ok(_), _) => Variant::Outside,
                     (Err(other), Variant::Missing)
-                        if other.status.holds.is_some() || other.variant == Variant::Guessed =>
+                        if other.status.holds.is_some()
+                            || matches!(other.variant, Variant::Guessed | Variant::Newer) =>
                     {
                         Variant::OutsideDefault
                     }
@@ -133,13 +136,19 @@ impl DemandCheck<'_> {
             && status.entry.is_none()
             && let Some(other) = condition.failing_release(config, client)
         {
-            let other = VersionSet::one(other).format_with_library();
-            let because = format!("{} is not set, and {other} would not meet it", status.key.name());
-            return if own.accepts_guess {
-                Ok(Proof::Assumed)
-            } else {
-                Err(unproved(Variant::Guessed, because))
-            };
+            let (name, other) = (status.key.name(), VersionSet::one(other).format_with_library());
+            if own.accepts_guess {
+                return Ok(Proof::Assumed);
+            }
+            if own.is_release_newer {
+                let because =
+                    format!("{name} is not set, and the defaults of the build's newer release are unknown");
+                return Err(unproved(Variant::Newer, because));
+            }
+            return Err(unproved(
+                Variant::Guessed,
+                format!("{name} is not set, and {other} would not meet it"),
+            ));
         }
         let fails_on = |version: &Version| {
             config

@@ -49,6 +49,6 @@ pub(super) fn for_unknown_setting(client: &ResolvedClient<'_>, key: KeyId) -> Va
 
 /// Whether the help of a variant names a setting to write.
 pub(super) const fn names_setting(variant: Variant) -> bool {
-    use Variant::{Below, Code, Guessed, OutsideBelow, OutsideCode, OutsideDefault, Unknown};
-    matches!(variant, Below | Code | Guessed | OutsideBelow | OutsideCode | OutsideDefault | Unknown)
+    use Variant::{Below, Code, Guessed, Newer, OutsideBelow, OutsideCode, OutsideDefault, Unknown};
+    matches!(variant, Below | Code | Guessed | Newer | OutsideBelow | OutsideCode | OutsideDefault | Unknown)
 }

@@ -145,6 +145,17 @@ impl FileSettings {
                 || matches!(self.releases_for(part).from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear))
     }
 
+    /// Whether the build names a release for this part of a file that is newer than all known releases.
+    pub(crate) fn is_release_newer(&self, part: &Document) -> bool {
+        match part.non_java_clients().next() {
+            Some(client) => client.release_source == ReleaseSource::Newer,
+            None => {
+                self.releases_for(part).from == ReleaseOrigin::Unclear
+                    && self.selection.build.is_release_newer
+            }
+        }
+    }
+
     /// Returns the guessed releases of a file's clients, if any.
     pub(crate) fn guessed_releases(&self, document: &Document) -> Option<ReleaseSelection> {
         let guessed = document

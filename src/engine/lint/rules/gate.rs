@@ -92,6 +92,7 @@ pub(crate) fn check_requirements_and_gaps(
         PartRequirements {
             requirements,
             is_release_guessed,
+            is_release_newer: is_release_guessed && file.task.applied.is_release_newer(part),
             accepts_guess,
             is_mention: file.is_mention,
             judges_written_values: file.task.applied.settings.preset.value.includes(Edition::V2026_5),
