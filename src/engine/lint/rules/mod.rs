@@ -8,6 +8,7 @@ pub(super) mod failed_start;
 pub(super) mod gate;
 pub(super) mod groups;
 mod guessed_release;
+mod local_tool;
 mod nested_settings;
 pub(super) mod offset_pairs;
 pub(super) mod only_broker;
