@@ -64,7 +64,9 @@ impl Spring {
         let (binder, code) = (Binder::new(environment, versions), &*code);
         let mut clients = binder_clients(&binder, code);
         add_boot_clients(&binder, code, &mut clients);
-        clients.extend(stream::streams_dead_letter_client(environment));
+        if versions.inputs.contains(InputKind::UnmodelledFeatures) {
+            clients.extend(stream::streams_dead_letter_client(environment));
+        }
         for (role, definition) in unbound_properties(environment) {
             if clients.is_empty() {
                 clients.push(boot::client(&binder, role, definition));

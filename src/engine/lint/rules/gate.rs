@@ -42,6 +42,7 @@ use crate::{
     input::layout::MAIN_RESOURCES,
     input::{
         client::EvidenceLevel,
+        container::TEMPLATED_WORKER,
         document::{ClientIdentity, Document, Gap, ServiceName},
     },
     workspace::project::preset::Edition,
@@ -152,7 +153,27 @@ pub(crate) fn check_requirements_and_gaps(
             }
         }
     }
+    if !file.task.applied.settings.preset.value.includes(Edition::V2026_6) {
+        violations
+            .retain(|one| !doubts_linked_worker(one, ClientId { file: index, part: one.client }, inventory));
+    }
+    super::local_tool::offer_exclude(&mut violations, &file.document);
     if is_excluded { Vec::new() } else { violations }
+}
+
+/// Whether a requirement is not proved only because a template names a connector's worker, although that worker was
+/// found. Before preset 2026.6, the worker's own findings stand for the connector's.
+fn doubts_linked_worker(violation: &Violation, connector: ClientId, inventory: &Inventory) -> bool {
+    let layers = inventory.files[connector.file].parts()[connector.part]
+        .client()
+        .into_iter()
+        .flat_map(|own| &own.layers);
+    violation
+        .shortfall
+        .as_ref()
+        .is_some_and(|facts| facts.key.is_some() && !facts.is_certain && !facts.is_set)
+        && layers.filter_map(|layer| layer.open.as_ref()).any(|open| open.reason == TEMPLATED_WORKER)
+        && inventory.links.iter().any(|(linked, _)| *linked == connector)
 }
 
 /// Returns the requirements for a part of `file`, or for one of its gaps, which has its own `identity`.

@@ -15,6 +15,9 @@ use crate::{
     input::document::{ClientKind, DeclaredReleases, FrameworkSetting, Host, SyntaxKind},
 };
 
+/// The reason why a connector may have settings from a worker that was not identified.
+pub(crate) const TEMPLATED_WORKER: &str = "a template names its worker";
+
 /// Reads the clients and brokers that a Strimzi resource defines.
 pub(super) fn read_strimzi_resource<'a>(
     kind: &str,
@@ -49,7 +52,7 @@ pub(super) fn read_strimzi_resource<'a>(
                 || label_map.is_none_or(|all| !all.members().is_empty()),
                 |name| name.text().is_some_and(is_literal),
             );
-            vec![if is_known { part } else { part.with_unseen_settings("a template names its worker") }]
+            vec![if is_known { part } else { part.with_unseen_settings(TEMPLATED_WORKER) }]
         }
         "KafkaMirrorMaker" => read_legacy_mirror_maker(spec),
         "KafkaMirrorMaker2" => {
