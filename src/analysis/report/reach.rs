@@ -92,6 +92,16 @@ impl Reach {
         Self { causes, ..self }
     }
 
+    /// Returns the profiles that the scope is limited to.
+    pub(super) fn profiles(&self) -> impl Iterator<Item = &str> {
+        self.profiles.iter().map(String::as_str)
+    }
+
+    /// Returns the scope without its limit to certain profiles.
+    pub(super) fn in_any_profile(&self) -> Self {
+        Self { profiles: BTreeSet::new(), ..self.clone() }
+    }
+
     /// Whether an earlier finding with this scope covers a finding with the scope `current`.
     ///
     /// `functions` lists the functions that still create clients. A finding that moved to another function is covered

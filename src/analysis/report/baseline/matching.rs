@@ -3,13 +3,14 @@
 //! Another version may use another rule id, list other keys, hide other values or report at a related place.
 //! Its entry still covers a finding if they share a key and the file has every value that the entry recorded.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::entry::{BaselineRoot, Known};
 use crate::{
     analysis::finding::{FileId, Finding},
     analysis::report::{Report, keys::short_digest},
     analysis::rule::former_ids::current_and_former_ids,
+    base::source::Source,
     input::document::{Document, Entry},
 };
 
@@ -44,7 +45,9 @@ pub(super) fn match_findings(
                     .flat_map(|id| names().map(move |key| [path.as_str(), id, key]));
                 lookups.filter_map(|lookup| by_key.get(&lookup)).flatten().any(|index| {
                     let (entry, count) = &mut rest[*index];
-                    entry.reach.covers(&current.reach, &functions)
+                    (entry.reach.covers(&current.reach, &functions)
+                        || is_same_in_every_profile(entry, finding, report)
+                            && entry.reach.in_any_profile().covers(&current.reach, &functions))
                         && is_unchanged(entry, current, finding, (file, document))
                         && try_decrement(count)
                 })
@@ -72,6 +75,36 @@ fn try_decrement(count: &mut usize) -> bool {
     let is_available = *count > 0;
     *count -= usize::from(is_available);
     is_available
+}
+
+/// Whether a finding's values are literals that none of the stored entry's profiles supplies. Another profile that
+/// gets the finding then has the very line that was accepted.
+fn is_same_in_every_profile(stored: &Known, finding: &Finding, report: &Report) -> bool {
+    let Some(span) = finding.span else { return false };
+    // The line may have come from a profile that is gone.
+    let clients = report.file(finding.file).document.parts().iter().filter_map(Document::client);
+    let known: HashSet<_> =
+        clients.flat_map(|client| client.profiles.mentioned()).map(String::as_str).collect();
+    if !stored.reach.profiles().all(|profile| known.contains(profile)) {
+        return false;
+    }
+    let related = finding.related.iter().map(|related| (related.file, related.span));
+    related.chain([(finding.file, span)]).all(|(file, span)| {
+        let document = &report.file(file).document;
+        let is_literal = document.entry_at(span.start).is_some_and(|entry| {
+            let via = entry.setting().and_then(|setting| setting.location()?.via.as_ref());
+            via.is_none() && !document.source().text(span).contains("${")
+        });
+        is_literal && !stored.reach.profiles().any(|profile| may_belong_to(profile, document.source()))
+    })
+}
+
+/// Whether a file, or a part of it, may apply only under `profile`. Every framework then names the profile in the
+/// file's path or text, other than in the line that activates it.
+fn may_belong_to(profile: &str, source: &Source) -> bool {
+    let text = String::from_utf8_lossy(source.bytes());
+    let mut lines = text.lines().filter(|line| !line.contains("active")).chain([source.name()]);
+    lines.any(|line| line.contains(profile))
 }
 
 /// Whether the file still has the values that an entry recorded.
