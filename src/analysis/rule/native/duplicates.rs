@@ -1,6 +1,6 @@
 //! Keys that a file sets more than once. Java keeps the last value.
 
-use foldhash::{HashMap, HashMapExt};
+use foldhash::{HashMap, HashMapExt, HashSet, HashSetExt};
 
 use super::framework_keys::has_plugin_prefix;
 use crate::{
@@ -34,7 +34,13 @@ pub(super) fn check_duplicate_keys(cx: &mut FileContext<'_>) {
     };
     // Indexed by the whole name, because a key with another prefix is another setting.
     let mut seen = HashMap::with_capacity(file.keys.len());
-    for entry in file.document.entries().filter(is_read) {
+    // A framework may copy one line to a client several times.
+    let mut lines = HashSet::with_capacity(file.keys.len());
+    for entry in file
+        .document
+        .entries()
+        .filter(|entry| is_read(entry) && lines.insert((entry.raw_key(), entry.span())))
+    {
         let Some(earlier) = seen.insert(entry.raw_key(), entry) else { continue };
         let is_repeat = entry.trimmed() == earlier.trimmed();
         let is_name = file.role == Role::Connector && are_outer_and_inner_name(file.document, earlier, entry);
