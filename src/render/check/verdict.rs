@@ -10,7 +10,7 @@ use crate::{
     analysis::{
         finding::Finding,
         report::{NotChecked, Report},
-        rule::{ListedClient, rows_to_show},
+        rule::{ListedClient, definition::PolicyFlag, rows_to_show},
         suppress::SuppressedBy,
     },
     base::{
@@ -64,7 +64,7 @@ impl RunVerdict<'_> {
         let sentences = [
             Some(self.format_result(&clients, known > 0)),
             (self.displayed.is_empty()
-                && self.report.findings.iter().any(|hidden| hidden.rule == "retries-without-idempotence"))
+                && self.report.findings.iter().any(|hidden| PolicyFlag::RetriesDuplicate.applies_to(hidden)))
             .then(|| "Retries can write duplicates; --require idempotent forbids that.".into()),
             (self.met_as_written > 0).then(|| {
                 format!(
@@ -252,8 +252,11 @@ fn client_state(client: &ListedClient) -> Option<(u8, String)> {
     }
     let state = |rank, guarantee| Some((rank, client.describe_guarantee(guarantee)));
     if client.role != Some(Role::Producer) {
-        return state(3, ManualCommit)
-            .filter(|_| client.has_guarantee_as_written(ManualCommit) == Some(false));
+        let cell = client.cell(ManualCommit).filter(|cell| cell.as_written().answer.holds == Some(false))?;
+        // A framework can also commit early without auto-commit, by acknowledging records on receipt.
+        let is_automatic =
+            cell.answer.holds.is_some() && cell.answer.because.starts_with("enable.auto.commit");
+        return if is_automatic { Some((3, "auto-commit".into())) } else { state(3, ManualCommit) };
     }
     let acks = client.cell(AcksAll)?;
     // A framework's own weak value has no line.

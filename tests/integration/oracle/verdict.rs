@@ -380,7 +380,7 @@ fn the_verdict_and_guarantees_agree_with_the_real_clients_on_failures_and_auto_c
             failing > sample_size(150, 1000) && verdict.contains(&format!("({failing} fail to start")),
             "{verdict}"
         );
-        let note = format!(" {committing} not manual-commit");
+        let note = format!(" {committing} auto-commit");
         assert_eq!(verdict.contains(&note), role == Role::Consumer, "{verdict}");
     }
 }

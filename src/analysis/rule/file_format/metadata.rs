@@ -83,6 +83,8 @@ pub(crate) enum PolicyFlag {
     UnknownKey,
     /// The rule's message describes a running producer, so it gets a condition if the producer may not start.
     AssumesStart,
+    /// The rule is an info about a producer whose retries can write duplicates. The verdict says so if it is hidden.
+    RetriesDuplicate,
     /// The rule was lowered to info, and raised again later. The first two presets still list its original severity.
     FormerlyInfo,
 }
