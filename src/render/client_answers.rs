@@ -85,6 +85,9 @@ fn format_lines(statements: &[&Statement], subjects: &[Subject]) -> Vec<String> 
             };
             if !shown.contains(&reason) && !lines.contains(&reason) {
                 lines.push(match format_verdict(statement) {
+                    Some(verdict) if shown.is_empty() && reason.ends_with(", the default") => {
+                        format!("{verdict} ({reason})")
+                    }
                     Some(verdict) if shown.is_empty() => format!("{verdict}. {reason}"),
                     Some(_) => format!("also {reason}"),
                     None => reason.clone(),
@@ -101,9 +104,7 @@ fn format_lines(statements: &[&Statement], subjects: &[Subject]) -> Vec<String> 
 
 fn format_verdict(statement: &Statement) -> Option<String> {
     let (question, exposed, [protected, assumed]) = match statement.subject {
-        Subject::Risk(risk) => {
-            (format!("can {}", <&str>::from(risk)), "yes", ["no by these settings", "no*"])
-        }
+        Subject::Risk(risk) => (format!("can {}", <&str>::from(risk)), "yes", ["no", "no*"]),
         Subject::Guarantee(guarantee) => (guarantee.name().into(), "no", ["yes", "yes*"]),
         Subject::Setting(_) => return None,
     };

@@ -6,7 +6,7 @@ use super::{TextStyle, check::Format, write_topic};
 use crate::{
     analysis::finding::Finding,
     analysis::report::{Report, Secrets},
-    analysis::symptom::{Diagnosis, ErrorCode, Symptom, is_spelling_of},
+    analysis::symptom::{Audience, Diagnosis, ErrorCode, Symptom, is_spelling_of},
     base::sort::sorted_unique,
     base::source::escaped,
     base::version::{Family, VersionSet},
@@ -28,18 +28,26 @@ pub(crate) fn write_guarantee(
     write_topic(&format!("{title}\n- {}\n- {}", guarantee.definition(), guarantee.limits()), style, out)
 }
 
-/// Writes what happened, the causes and the fix. `others` are further symptoms in the same input.
+/// Writes what happened, the causes and the fix. `others` are further symptoms in the same input. `audience` is
+/// `None` without files, and the rules that find a cause are then listed too.
 pub(crate) fn write(
     symptom: &Symptom,
     others: &[Diagnosis],
+    audience: Option<&Audience>,
     style: TextStyle,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    write_section("what happened", [&symptom.what], style, out)?;
-    write_section("causes in the configuration", &symptom.causes, style, out)?;
-    write_section("configuration is not the only possible cause", &symptom.other_causes, style, out)?;
-    write_section("what to change", [&symptom.fix], style, out)?;
-    let rules = symptom.linked_rules();
+    let everyone = Audience::default();
+    for (heading, texts) in [
+        ("what happened", std::slice::from_ref(&symptom.what)),
+        ("causes in the configuration", &symptom.causes),
+        ("configuration is not the only possible cause", symptom.other_causes.as_slice()),
+        ("what to change", std::slice::from_ref(&symptom.fix)),
+    ] {
+        let selected = texts.iter().map(|text| audience.unwrap_or(&everyone).select(text));
+        write_section(heading, selected.filter(|text| !text.is_empty()), style, out)?;
+    }
+    let rules = symptom.linked_rules().filter(|_| audience.is_none());
     write_section(
         "rules that find a cause (ackward explain RULE)",
         rules.map(|rule| match format_releases_by_family(rule.clients) {

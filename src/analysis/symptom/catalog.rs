@@ -27,7 +27,7 @@ const FILES: [&str; 11] = [
 /// A problem that a user observes, such as an error message or duplicate records.
 ///
 /// Each symptom is a table in `data/*.toml` that lists the patterns to recognise it by, its causes, and the
-/// rules that detect those causes.
+/// rules that detect those causes. Its texts can limit a sentence to some clients; see [`super::Audience`].
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[expect(clippy::struct_excessive_bools, reason = "independent flags")]

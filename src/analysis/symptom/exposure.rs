@@ -315,6 +315,11 @@ impl Assessment<'_, '_> {
             let (source, span) = document.locate(span);
             format!("{}:{}", source.name(), source.line_at(span.start))
         });
+        if let Some(setting) =
+            effective.setting(key).filter(|_| because.contains(" defaults to ") && holds == Some(true))
+        {
+            because = format!("{}={}, the default", key.name(), setting.display_value());
+        }
         let because = because.replace("acks=-1", "acks=all");
         let because = self.secrets.scrub(&because);
         self.statements.push(Statement {

@@ -1,5 +1,6 @@
 //! Maps error messages, exception names, error codes and questions to their causes and to rules.
 
+mod audience;
 mod catalog;
 mod codes;
 mod diagnosis;
@@ -8,6 +9,7 @@ mod hazard;
 mod pattern;
 mod question;
 
+pub(crate) use audience::Audience;
 pub(crate) use catalog::{Symptom, symptoms};
 pub(crate) use codes::ErrorCode;
 pub(crate) use diagnosis::{Diagnosis, diagnose};

@@ -6,7 +6,7 @@ use super::args::ExplainArgs;
 use crate::{
     analysis::{
         finding::{Finding, Severity},
-        symptom::{Diagnosis, Exposure, Hazard, Risk, Subject, is_spelling_of},
+        symptom::{Audience, Diagnosis, Exposure, Hazard, Risk, Subject, is_spelling_of},
     },
     cli::{CliError, Status, Terminal, reading::build_scope},
     engine::lint::{Check, GateOptions, Notices, Overrides, inspect_clients},
@@ -33,8 +33,23 @@ pub(super) struct Inquiry<'a> {
     pub subjects: Vec<Subject>,
     /// The settings that the query names.
     pub settings: Vec<String>,
+    /// Whether the question already has its answer, which the warnings and errors only add to.
+    pub is_answered: bool,
     /// Whether the answer showed a finding or a setting as the cause of a risk.
     pub has_cause: Cell<bool>,
+}
+
+/// Returns the kinds of client in the files. If there is none, or one that was not read, any advice may apply.
+pub(super) fn audience(args: &ExplainArgs) -> Result<Audience, CliError> {
+    if args.reading.paths.is_empty() {
+        return Ok(Audience::default());
+    }
+    let scope = build_scope(&args.reading, Overrides::from(&args.reading))?;
+    let clients = inspect_clients(&scope, |_, client, _| vec![Audience::traits_of(client)])?;
+    if clients.iter().any(|(_, traits)| traits.is_empty()) {
+        return Ok(Audience::default());
+    }
+    Ok(Audience(clients.into_iter().flat_map(|(_, traits)| traits).collect()))
 }
 
 impl Inquiry<'_> {
@@ -97,7 +112,9 @@ impl Inquiry<'_> {
         }
 
         let (style, out) = (terminal.look, terminal.out());
-        if self.is_empty() {
+        if self.is_answered && !report.findings.is_empty() {
+            write_findings(report, false, style, out)?;
+        } else if self.is_empty() {
             write_unlinked_findings(report, style, out)?;
         } else if self.subjects.is_empty() {
             write_findings(report, self.diagnosis.is_some(), style, out)?;

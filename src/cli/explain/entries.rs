@@ -4,7 +4,7 @@ use super::topics::{GLOSSARY, TOPICS};
 use crate::{
     analysis::{
         rule::{Rule, rules},
-        symptom::{Symptom, symptoms},
+        symptom::{Audience, Symptom, symptoms},
     },
     base::{sort::sorted_unique, version::Family},
     cli::txn_window::EXACTLY_ONCE,
@@ -26,13 +26,18 @@ pub(super) struct Entry {
     pub weight: f32,
 }
 
-pub(super) fn all() -> Vec<Entry> {
+/// Returns the entries that concern `audience`.
+pub(super) fn all(audience: &Audience) -> Vec<Entry> {
     let topics =
         TOPICS.iter().map(|topic| (topic.name, topic.text)).chain([(EXACTLY_ONCE, exactly_once::PAGE)]);
-    let mut entries: Vec<_> = symptoms().iter().map(of_symptom).collect();
+    let mut entries: Vec<_> = symptoms()
+        .iter()
+        .filter(|one| audience.includes_symptom(one))
+        .map(|one| of_symptom(one, audience))
+        .collect();
     entries.extend(topics.flat_map(|(name, text)| of_topic(name, text)));
     entries.extend(DeliveryGuarantee::ALL.map(of_guarantee));
-    entries.extend(rules().iter().map(of_rule));
+    entries.extend(rules().iter().filter(|rule| audience.includes_rule(rule)).map(of_rule));
     let others =
         FrameworkKey::all().map(|key| key.name).chain(BrokerSetting::all().iter().map(|key| key.name));
     let described = Family::ALL.iter().flat_map(|family| KeyId::all_in(*family)).map(KeyId::name);
@@ -41,7 +46,7 @@ pub(super) fn all() -> Vec<Entry> {
     entries
 }
 
-fn of_symptom(symptom: &'static Symptom) -> Entry {
+fn of_symptom(symptom: &'static Symptom, audience: &Audience) -> Entry {
     let texts =
         [&symptom.what].into_iter().chain(&symptom.causes).chain(&symptom.other_causes).chain([&symptom.fix]);
     let lists =
@@ -49,7 +54,7 @@ fn of_symptom(symptom: &'static Symptom) -> Entry {
     Entry {
         name: &symptom.id,
         title: symptom.title.clone(),
-        passages: texts.flat_map(|text| sentences(text)).collect(),
+        passages: texts.flat_map(|text| sentences(&audience.select(text))).collect(),
         keywords: lists
             .chain(symptom.all_names())
             .chain(symptom.all_messages())

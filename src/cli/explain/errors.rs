@@ -1,6 +1,10 @@
 //! `ackward explain ERROR [PATH]…`: explains an error, or a question about a symptom or a setting.
 
-use super::{answer::Inquiry, args::ExplainArgs, keys, search};
+use super::{
+    answer::{Inquiry, audience},
+    args::ExplainArgs,
+    keys, search,
+};
 use crate::{
     analysis::symptom::{ErrorCode, Subject, diagnose, is_about_kafka, is_prose},
     cli::{CliError, Status, Terminal},
@@ -31,7 +35,7 @@ pub(super) fn explain(
         let status = inquiry.answer(args, terminal)?;
         write_key_pages(&inquiry.settings, terminal)?;
         let shown: Vec<_> = inquiry.settings.iter().map(String::as_str).collect();
-        search::write_alternatives(text, &shown, style, terminal.out())?;
+        search::write_alternatives(text, &shown, &audience(args)?, style, terminal.out())?;
         return Ok(Some(status));
     };
     inquiry.diagnosis = Some(best);
@@ -44,12 +48,19 @@ pub(super) fn explain(
         writeln!(terminal.out(), "Use -v for the fix and the other possible causes.")?;
         return Ok(Some(status));
     }
-    write(best.symptom, others, style, terminal.out())?;
+    let audience = audience(args)?;
+    write(
+        best.symptom,
+        others,
+        Some(&audience).filter(|_| !args.reading.paths.is_empty()),
+        style,
+        terminal.out(),
+    )?;
     if args.reading.paths.is_empty() {
         write_key_pages(best.key.as_slice(), terminal)?;
     }
     if others.is_empty() && is_prose(text) && text.split_whitespace().count() > 2 {
-        search::write_alternatives(text, &[&best.symptom.id], style, terminal.out())?;
+        search::write_alternatives(text, &[&best.symptom.id], &audience, style, terminal.out())?;
     }
     Ok(Some(status))
 }
@@ -61,7 +72,7 @@ pub(super) fn explain_unmatched(
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let (style, has_paths) = (terminal.look, !args.reading.paths.is_empty());
-    match search::write_suggestions(text, style, terminal.out()) {
+    match search::write_suggestions(text, &audience(args)?, style, terminal.out()) {
         Err(CliError::NothingToExplain { .. }) if has_paths && is_about_kafka(text) => {
             writeln!(terminal.out(), "No entry matches this question; `ackward explain errors` lists them.")?;
         }

@@ -4,6 +4,7 @@ mod answer;
 mod args;
 mod entries;
 mod errors;
+mod exactly_once;
 mod keys;
 mod mentions;
 mod ranking;
@@ -17,7 +18,7 @@ use std::{
     path::{Path, PathBuf, is_separator},
 };
 
-use answer::Inquiry;
+use answer::{Inquiry, audience};
 pub(super) use args::ExplainArgs;
 use topics::Topic;
 
@@ -25,7 +26,7 @@ use super::{CliError, Status, terminal::Terminal, txn_window};
 use crate::{
     analysis::{
         rule,
-        symptom::{ErrorCode, Subject, diagnose, symptoms},
+        symptom::{ErrorCode, Subject, diagnose, is_prose, symptoms},
     },
     base::source::to_utf8,
     engine::lint::{self, Notices, files::MAX_INPUT_SIZE},
@@ -38,7 +39,15 @@ use crate::{
 pub(super) fn run(args: &ExplainArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
     let log = PathBuf::from(&args.what);
     args.output.redirect(args.reading.named_files().chain(&args.broker.broker).chain([&log]), terminal)?;
-    if to_page_name(&args.what) == txn_window::EXACTLY_ONCE {
+    let has_paths = !args.reading.paths.is_empty();
+    let is_page = to_page_name(&args.what) == txn_window::EXACTLY_ONCE;
+    if is_page || asks_about(&args.what, &["exactly-once", "exactly_once"]) {
+        if has_paths {
+            exactly_once::write(args, terminal)?;
+        }
+        if has_paths && !is_page {
+            return Inquiry { is_answered: true, ..Inquiry::default() }.answer(args, terminal);
+        }
         let status = answer_before_page(&Inquiry::all_risks(), args, terminal)?;
         let general = txn_window::explain_exactly_once(&args.window, terminal)?;
         return Ok(if status == Status::Clean { general } else { status });
@@ -48,8 +57,8 @@ pub(super) fn run(args: &ExplainArgs, terminal: &mut Terminal) -> Result<Status,
     }
     let text =
         if args.what == "-" { read_text("<stdin>", Ok(io::stdin().lock()))? } else { args.what.clone() };
-    let (query, style) = (text.trim(), terminal.look);
-    let has_paths = !args.reading.paths.is_empty();
+    let query = if asks_about(&text, &["monitor", "metric"]) { "metrics" } else { text.trim() };
+    let style = terminal.look;
     // `ordering` is a topic, and with paths a symptom to look for.
     let is_symptom = has_paths && Topic::from_name(query).is_some() && !diagnose(query).is_empty();
     let mut page = if is_symptom { Vec::new() } else { render_page(query, style)? };
@@ -68,7 +77,7 @@ pub(super) fn run(args: &ExplainArgs, terminal: &mut Terminal) -> Result<Status,
         }
         if let Some(definition) = definition {
             let term = definition.split(": ").next();
-            search::write_alternatives(query, term.as_slice(), style, &mut page)?;
+            search::write_alternatives(query, term.as_slice(), &audience(args)?, style, &mut page)?;
         } else if query == search::ERRORS {
             search::write_errors(style, &mut page)?;
         } else {
@@ -87,6 +96,15 @@ pub(super) fn run(args: &ExplainArgs, terminal: &mut Terminal) -> Result<Status,
     }
     terminal.out().write_all(&page)?;
     Ok(status)
+}
+
+/// Whether `text` is a question that has one of `words`, and names no symptom or setting.
+fn asks_about(text: &str, words: &[&str]) -> bool {
+    text.contains(' ')
+        && is_prose(text)
+        && words.iter().any(|word| to_page_name(text).contains(word))
+        && diagnose(text).is_empty()
+        && mentions::settings_in(text).is_empty()
 }
 
 fn answer_before_page(
@@ -156,7 +174,7 @@ fn render_page(name: &str, style: TextStyle) -> io::Result<Vec<u8>> {
         symptom::write_guarantee(guarantee, style, &mut page)?;
         // `read-committed` is also the id of a symptom.
         if let Some(symptom) = symptoms().iter().find(|symptom| symptom.id == to_page_name(name)) {
-            symptom::write(symptom, &[], style, &mut page)?;
+            symptom::write(symptom, &[], None, style, &mut page)?;
         }
     }
     if let Some(topic) = Topic::from_name(name) {

@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashSet};
 use rust_stemmers::{Algorithm, Stemmer};
 
 use super::entries::{self, Entry};
-use crate::analysis::symptom::{search_form, to_dotted};
+use crate::analysis::symptom::{Audience, search_form, to_dotted};
 
 const MAX_RESULTS: usize = 3;
 /// The number of times that an entry's name and title count.
@@ -27,8 +27,8 @@ pub(super) struct Hit {
 
 /// Returns the entries that best match a query, except those in `shown`. A query without spaces is a name, which an entry
 /// must have as a whole.
-pub(super) fn rank(query: &str, shown: &[&str]) -> Vec<Hit> {
-    let entries = entries::all();
+pub(super) fn rank(query: &str, shown: &[&str], audience: &Audience) -> Vec<Hit> {
+    let entries = entries::all(audience);
     let texts: Vec<_> = entries.iter().map(full_text).collect();
     let query: String = query.chars().take(MAX_QUERY_CHARACTERS).collect();
     let is_name = !query.contains(char::is_whitespace);
@@ -125,7 +125,8 @@ mod tests {
 
     /// Returns the names, such as `at-least-once` or `KIP-98`, that no entry has.
     fn missing(names: &BTreeSet<String>) -> Vec<&String> {
-        let texts: Vec<_> = entries::all().iter().map(|entry| stems(&full_text(entry))).collect();
+        let texts: Vec<_> =
+            entries::all(&Audience::default()).iter().map(|entry| stems(&full_text(entry))).collect();
         let is_found = |name: &str| {
             let wanted = stems(name);
             texts.iter().any(|own| own.windows(wanted.len()).any(|run| run == wanted))

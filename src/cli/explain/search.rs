@@ -10,7 +10,7 @@ use super::{
 use crate::{
     analysis::{
         rule::definition::rules,
-        symptom::{is_about_kafka, symptoms},
+        symptom::{Audience, is_about_kafka, symptoms},
     },
     cli::{CliError, txn_window::EXACTLY_ONCE},
     kafka::DeliveryGuarantee,
@@ -32,8 +32,13 @@ pub(super) fn write_errors(style: TextStyle, out: &mut dyn Write) -> io::Result<
 }
 
 /// Writes the entries that resemble a query. Fails if the query is not about Kafka and no entry has most of its words.
-pub(super) fn write_suggestions(query: &str, style: TextStyle, out: &mut dyn Write) -> Result<(), CliError> {
-    let hits = rank(query, &[]);
+pub(super) fn write_suggestions(
+    query: &str,
+    audience: &Audience,
+    style: TextStyle,
+    out: &mut dyn Write,
+) -> Result<(), CliError> {
+    let hits = rank(query, &[], audience);
     let names = if query.contains(' ') { Vec::new() } else { similar_names(query) };
     let is_misspelt_setting = query.contains('.') && !names.is_empty();
     if is_misspelt_setting || !hits.iter().any(|hit| hit.has_most_words || is_about_kafka(query)) {
@@ -52,10 +57,12 @@ pub(super) fn write_suggestions(query: &str, style: TextStyle, out: &mut dyn Wri
 pub(super) fn write_alternatives(
     question: &str,
     shown: &[&str],
+    audience: &Audience,
     style: TextStyle,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let hits = rank(question, shown).into_iter().take(2).map(|hit| format!("{}: {}", hit.name, hit.title));
+    let hits =
+        rank(question, shown, audience).into_iter().take(2).map(|hit| format!("{}: {}", hit.name, hit.title));
     write_section("related entries (ackward explain NAME)", hits, style, out)
 }
 

@@ -12,7 +12,7 @@ fn explain(args: &[&str], files: &[(&str, &str)]) -> String {
 #[test]
 fn each_client_gets_a_verdict_and_its_deciding_line_before_the_general_text() {
     const ROUND_ROBIN: &str = "partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner";
-    const NO: &str = "no by these settings";
+    const NO: &str = "no";
     for (query, role, release, settings, verdict, line) in [
         ("duplicates", "producer", "3.9.1", "enable.idempotence=false", "yes", "2: enable.idempotence=false"),
         ("duplicates", "producer", "3.9.1", "acks=1", "yes", "2: acks=1"),
@@ -45,8 +45,8 @@ fn each_client_gets_a_verdict_and_its_deciding_line_before_the_general_text() {
             &[("c.properties", &file)],
         );
         let first = out.split(" - ").nth(1).unwrap();
-        let file = if line.starts_with(char::is_alphabetic) { "" } else { "c.properties:" };
-        assert!(first.contains(&format!(": {verdict}. {file}{line}")), "{settings}: {out}");
+        let start = if line.starts_with(char::is_alphabetic) { " (" } else { ". c.properties:" };
+        assert!(first.contains(&format!(": {verdict}{start}{line}")), "{settings}: {out}");
     }
 }
 
@@ -62,7 +62,10 @@ fn unread_clients_are_unknown_and_defaults_of_a_guessed_release_are_marked() {
         assert_eq!(out.contains(&format!("{answer}. {}", file.0)), is_unread, "{out}");
         assert_eq!(out.contains("* depends on a default of the assumed release"), !is_unread, "{out}");
         for risk in ["lose", "duplicate", "reorder"] {
-            assert!(out.contains(&format!("can {risk}: {answer}. ")), "{out}");
+            assert!(
+                out.contains(&format!("can {risk}: {answer}{}", if is_unread { ". " } else { " (" })),
+                "{out}"
+            );
         }
     }
 }
@@ -70,7 +73,7 @@ fn unread_clients_are_unknown_and_defaults_of_a_guessed_release_are_marked() {
 #[test]
 fn an_asynchronous_writer_can_lose_records() {
     for (value, expected) in
-        [("true", "yes. a.go:6: Async=true"), ("false", "no by"), ("fast", "unknown. a.go:6")]
+        [("true", "yes. a.go:6: Async=true"), ("false", "no. a.go:5"), ("fast", "unknown. a.go:6")]
     {
         let code = format!(
             "package a\nimport \"github.com/segmentio/kafka-go\"\nfunc New(fast bool) *kafka.Writer {{\n\

@@ -1,0 +1,100 @@
+//! Selects the advice that concerns the clients in the user's files.
+//!
+//! A text of a symptom can limit its sentences with a tag: `[for spring] …` or `[unless streams] …`. A tag holds until
+//! the next one, and `[for all]` ends it.
+
+use std::collections::BTreeSet;
+
+use super::catalog::Symptom;
+use crate::{analysis::rule::Rule, input::document::Host, kafka::Role, model::resolve::ResolvedClient};
+
+/// The frameworks that a tag can name, which are also categories of rules. A tag can name a client library too.
+const FRAMEWORKS: [&str; 7] =
+    ["connect", "flink", "micronaut", "mirror-maker", "quarkus", "spring", "streams"];
+
+/// The library and the frameworks of one client.
+pub(crate) type ClientTraits = BTreeSet<&'static str>;
+
+/// The kinds of client that an answer is for. The default is for every kind.
+#[derive(Default)]
+pub(crate) struct Audience(pub(crate) BTreeSet<ClientTraits>);
+
+impl Audience {
+    pub(crate) fn traits_of(client: &ResolvedClient<'_>) -> ClientTraits {
+        let document = client.document;
+        let mut traits = BTreeSet::from([client.effective.version.family().name()]);
+        traits.extend(match Host::of(document) {
+            Some(Host::Spring) => Some("spring"),
+            Some(Host::Quarkus) => Some("quarkus"),
+            Some(Host::Micronaut) => Some("micronaut"),
+            Some(Host::Flink) => Some("flink"),
+            // A factory bean builds its client in code.
+            _ => document.source().contains_any(&["org.springframework"]).then_some("spring"),
+        });
+        traits.extend(
+            client.inner.map(|inner| if inner.of.starts_with("streams") { "streams" } else { "connect" }),
+        );
+        traits
+    }
+
+    /// Returns the sentences of `text` that concern a client, without their tags.
+    pub(crate) fn select(&self, text: &str) -> String {
+        let (mut selected, mut rest, mut applies) = (Vec::new(), text, true);
+        loop {
+            let next = ["[for ", "[unless "].iter().filter_map(|tag| rest.find(tag)).min();
+            let (sentences, tagged) = rest.split_at(next.unwrap_or(rest.len()));
+            selected.extend(Some(sentences.trim()).filter(|sentences| applies && !sentences.is_empty()));
+            let Some((tag, after)) = tagged.split_once(']') else { return selected.join(" ") };
+            (applies, rest) = (self.matches_tag(tag), after);
+        }
+    }
+
+    fn matches_tag(&self, tag: &str) -> bool {
+        let (word, names) = tag.split_once(' ').unwrap_or_default();
+        let is_named =
+            |traits: &ClientTraits| names.split(", ").any(|name| name == "all" || traits.contains(name));
+        self.0.is_empty() || self.0.iter().any(|traits| is_named(traits) == (word == "[for"))
+    }
+
+    /// Whether a rule can report one of the clients.
+    pub(crate) fn includes_rule(&self, rule: &Rule) -> bool {
+        let framework = match rule.category() {
+            "mirror-maker" => Some("connect"),
+            category if FRAMEWORKS.contains(&category) => Some(category),
+            _ => (rule.roles == [Role::Streams]).then_some("streams"),
+        };
+        let applies = |traits: &ClientTraits| {
+            framework.is_none_or(|name| traits.contains(name))
+                && rule.releases().families().any(|family| traits.contains(family.name()))
+        };
+        self.0.is_empty() || self.0.iter().any(applies)
+    }
+
+    /// Whether one of the clients can have a symptom, judged by the rules that find its causes.
+    pub(crate) fn includes_symptom(&self, symptom: &Symptom) -> bool {
+        let is_of_framework = |rule: &Rule| FRAMEWORKS.contains(&rule.category());
+        symptom.rules.is_empty()
+            || symptom.linked_rules().any(|rule| !is_of_framework(rule) || self.includes_rule(rule))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{analysis::symptom::symptoms, base::version::Family};
+
+    #[test]
+    fn every_tag_names_a_framework_or_a_library() {
+        let texts = symptoms()
+            .iter()
+            .flat_map(|one| one.causes.iter().chain(&one.other_causes).chain([&one.what, &one.fix]));
+        let tags =
+            texts.flat_map(|text| ["[for ", "[unless "].map(|start| text.split(start).skip(1))).flatten();
+        let names: BTreeSet<_> = tags.flat_map(|rest| rest.split(']').next().unwrap().split(", ")).collect();
+        assert!(names.contains("spring"));
+        for name in names {
+            let is_library = Family::ALL.iter().any(|family| family.name() == name);
+            assert!(name == "all" || is_library || FRAMEWORKS.contains(&name), "{name}");
+        }
+    }
+}
