@@ -30,6 +30,7 @@ use files::BuildFileCache;
 pub use names::is_build_file;
 use names::is_jvm_build_file;
 use pattern::is_dockerfile;
+pub(crate) use version_spec::vendor_release;
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::build_files::*;

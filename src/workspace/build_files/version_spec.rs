@@ -46,6 +46,16 @@ pub(super) fn parse(text: &str) -> ReleaseMatch {
     parse_exact(text)
 }
 
+/// Returns the Apache release of a vendor's build, and a note that says so. For Confluent's, that has no patch number.
+pub(crate) fn vendor_release(text: &str) -> Option<(String, String)> {
+    if let Some(platform) = confluent_platform_version(text) {
+        let apache = apache_release_for_platform(&platform)?;
+        return Some((apache.into(), format!("{text} is Confluent's build of {apache}")));
+    }
+    let (release, _) = text.split_once(".redhat-")?;
+    Some((release.into(), format!("{text} is Red Hat's build of {release}")))
+}
+
 /// Parses the version of a fork, which adds its own suffix to a release: `2.0.0.37`, `2.8.1-acme`.
 pub(super) fn parse_fork(text: &str) -> ReleaseMatch {
     const QUALIFIERS: [&str; 7] = ["alpha", "beta", "final", "m", "rc", "release", "snapshot"];

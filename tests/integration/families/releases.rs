@@ -34,11 +34,8 @@ fn the_client_flag_accepts_lists_ranges_and_unmeasured_releases() {
 fn latest_and_confluent_versions_are_understood() {
     let project = Project::repository(&[("producer.properties", "bootstrap.servers=k:9092\n")]);
     assert_eq!(selected_releases(&project, "--client latest"), ackward::version::Version::NEWEST.to_string());
-    for platform in ["7.5.0", "7.5.1-ccs"] {
-        assert!(
-            combined_output(&project, &format!("check --client {platform}")).contains("Apache Kafka 3.5")
-        );
-    }
+    assert!(combined_output(&project, "check --client 7.5.0").contains("Apache Kafka 3.5"));
+    assert_eq!(selected_releases(&project, "--client 7.5.1-ccs"), "3.5.2");
 }
 
 #[test]

@@ -6,7 +6,7 @@ use super::patches::Patches;
 use crate::{
     base::version::{Family, Version, VersionSet},
     engine::lint::Error,
-    workspace::build_files::{DeclaredRelease, Detected},
+    workspace::build_files::{DeclaredRelease, Detected, vendor_release},
 };
 
 /// The client releases to check against, from a specification such as `3.0.0..3.9.1` or from build files.
@@ -101,6 +101,7 @@ impl ReleaseSpec {
             return Ok(VersionSet::all_of(family));
         }
         let Some((first, last)) = item.split_once("..") else {
+            let item = &*self.without_vendor_suffix(item);
             let releases = matching_releases(item)?;
             let newest = releases.newest().ok_or_else(|| Error::NotARelease(item.into()))?;
             self.note_resolved_version(item, newest, releases);
@@ -124,6 +125,13 @@ impl ReleaseSpec {
             self.note_resolved_version(last, to, last_releases);
         }
         Ok(VersionSet::range(from, to))
+    }
+
+    /// Returns the Apache release of a vendor's build, such as `7.9.1-ccs` or `3.9.0.redhat-00005`, as in a build file.
+    fn without_vendor_suffix(&mut self, item: &str) -> String {
+        let Some((release, note)) = vendor_release(item) else { return item.into() };
+        self.notes.push(note);
+        release
     }
 
     fn note_resolved_version(&mut self, typed: &str, newest: Version, releases: VersionSet) {
