@@ -192,7 +192,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--config', '--config', [CompletionResultType]::ParameterName, 'Use this configuration file instead of the nearest ackward.toml')
             [CompletionResult]::new('--to', '--to', [CompletionResultType]::ParameterName, 'The target release [default: the newest known; with --from-base, the current one]')
             [CompletionResult]::new('--from-base', '--from-base', [CompletionResultType]::ParameterName, 'Read the previous release from the build files and images at the merge base with REV')
-            [CompletionResult]::new('--want', '--want', [CompletionResultType]::ParameterName, 'List the releases that provide a guarantee, e.g. idempotent, acks-all or acknowledged_by=leader')
+            [CompletionResult]::new('--want', '--want', [CompletionResultType]::ParameterName, 'Add to the report the earliest release that gives a guarantee, e.g. idempotent, acks-all or acknowledged_by=leader')
             [CompletionResult]::new('--format', '--format', [CompletionResultType]::ParameterName, 'Output format')
             [CompletionResult]::new('--broker', '--broker', [CompletionResultType]::ParameterName, 'Broker configuration; - reads the output of kafka-configs.sh --describe --all from standard input')
             [CompletionResult]::new('--broker-set', '--broker-set', [CompletionResultType]::ParameterName, 'A broker setting; can be repeated')

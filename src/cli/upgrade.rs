@@ -50,7 +50,7 @@ pub struct UpgradeArgs {
     #[arg(long)]
     path: bool,
 
-    /// List the releases that provide a guarantee, e.g. idempotent, acks-all or acknowledged_by=leader
+    /// Add to the report the earliest release that gives a guarantee, e.g. idempotent, acks-all or acknowledged_by=leader
     #[arg(long, value_name = "GUARANTEE", value_delimiter = ',')]
     want: Vec<WantedGuarantee>,
 

@@ -152,7 +152,10 @@ const MIN_TABLE_WIDTH: usize = 110;
 fn describe_condition(rule: &Rule) -> String {
     let mut parts: Vec<String> =
         rule.when.iter().map(|(key, test)| describe_test(*key, test, true)).collect();
+    let is_tested = |key| rule.when.iter().any(|(other, test)| *other == key && test.equals.is_some());
     match rule.predicate {
+        // A value other than the default can only come from the file.
+        Predicate::Require(key, test) if test.written == Some(false) && is_tested(key) => {}
         Predicate::Require(key, test) => parts.push(describe_test(key, &test, false)),
         Predicate::Unread(keys) => {
             let keys: Vec<&str> = keys.iter().map(|key| key.name()).collect();

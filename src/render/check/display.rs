@@ -122,7 +122,12 @@ pub(super) fn scope_suffix(finding: &Finding, file: &ReportedFile) -> String {
         || file.roles.iter().filter(|role| !finding.roles.contains(role)).filter_map(|role| role.client());
     // Omit the role if the message or a role-specific key already identifies it.
     let key = finding.span.and(finding.keys.first()).and_then(|key| KeyId::named(key));
-    let mentions_role = matches!(finding.roles[..], [role] if finding.message.contains(role.name()));
+    let names_role = |role: Role| {
+        let written = finding.span.and(finding.keys.first());
+        finding.message.contains(role.name())
+            || written.is_some_and(|key| key.to_lowercase().contains(role.name()))
+    };
+    let mentions_role = matches!(finding.roles[..], [role] if names_role(role));
     if !finding.inner.is_empty() {
         parts.push(format!("for {}", framework_clients::describe_clients(&finding.inner)));
     } else if !mentions_role

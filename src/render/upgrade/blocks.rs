@@ -151,11 +151,15 @@ impl<'a> Block<'a> {
         {
             return named;
         }
-        let peers = pluralize(peers.len(), &role.map_or_else(|| "client".into(), role_name));
+        let noun = role.map_or_else(|| "client".into(), role_name);
         let starting = if failing.is_empty() { "" } else { " that start now" };
-        let count = if exceptions.is_empty() { "all".into() } else { format!("{} of", self.clients.len()) };
+        let count = match (exceptions.is_empty(), peers.len()) {
+            (true, 2) => format!("both {noun}s"),
+            (true, all) => format!("all {}", pluralize(all, &noun)),
+            (false, all) => format!("{} of {}", self.clients.len(), pluralize(all, &noun)),
+        };
         let exceptions = exceptions.into_iter().map(|row| format!("except {row}"));
-        std::iter::once(format!("{count} {peers}{starting}")).chain(exceptions).collect()
+        std::iter::once(format!("{count}{starting}")).chain(exceptions).collect()
     }
 }
 

@@ -131,7 +131,8 @@ fn producer_and_consumer_are_paired_by_name_when_either_is_checked() {
 fn a_transactional_producer_without_a_paired_consumer_gets_a_note() {
     let project = project_with_clients(&[("orders-producer", TRANSACTIONAL), ("audit", "group.id=a")]);
     project.write("orders-consumer.properties", "bootstrap.servers=other:9092\ngroup.id=g\n");
-    assert_prints(&project, "", 0, &["orders-producer.properties", "[[pipeline]]"]);
+    assert_prints(&project, "-v", 0, &["orders-producer.properties", "[[pipeline]]"]);
+    assert!(!project.run_line("").err.contains("[[pipeline]]"));
     project.write(
         "ackward.toml",
         "[[pipeline]]\nname = 'a'\nproducer = 'orders-producer.properties'\nconsumer = 'audit.properties'",
@@ -207,7 +208,7 @@ fn without_a_release_a_finding_says_what_happens_on_each() {
 #[test]
 fn a_passing_run_says_that_a_consumer_commits_automatically() {
     let project = project_with_clients(&[("consumer", "group.id=g")]);
-    let note = ["1 consumer (not manual-commit)"];
+    let note = ["1 consumer (auto-commit)"];
     assert_prints(&project, "--client 3.9.1", 0, &note);
     assert_prints(&project, "--client 3.9.1 --require manual-commit", 1, &[]);
     let project = project_with_clients(&[("consumer", "group.id=g\nenable.auto.commit=false")]);

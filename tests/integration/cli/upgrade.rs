@@ -30,8 +30,7 @@ producer.properties: a producer, from kafka-clients 2.8.2 to 4.4.0
  will not start  max.in.flight.requests.per.connection=10 exceeds   since 4.0.0
                  the limit of 5 for idempotence: the producer
                  fails to start (ConfigException) (line 4)
-                 lower it to 5 or less, or set
-                 enable.idempotence=false
+                 lower it to 5 or less
  safer           a send now succeeds when all in-sync replicas      since 3.0.0
                  have the record (previously only the leader)
                  acks 1 → all
@@ -183,7 +182,7 @@ fn markdown_report_matches_the_snapshot() {
 <!-- ackward upgrade -->
 ### kafka-clients 3.9.2 to 4.0.0
 
-all 2 clients
+both clients
 
 | | | since |
 |---|---|---|
@@ -508,8 +507,7 @@ p.properties: a producer, from kafka-clients 3.9.2 to 4.0.0
                  max.in.flight.requests.per.connection=10 exceeds
                  the limit of 5 for idempotence: the producer
                  fails to start (ConfigException) (line 5)
-                 lower it to 5 or less, or set
-                 enable.idempotence=false
+                 lower it to 5 or less
  changes         linger.ms 0 → 5                                    since 4.0.0
                  how long a batch waits for more records
                  metadata.recovery.strategy none → rebootstrap      since 4.0.0
@@ -664,8 +662,7 @@ c/p.properties: a producer
  will not start  max.in.flight.requests.per.connection=10 exceeds   since 4.0.0
                  the limit of 5 for idempotence: the producer
                  fails to start (ConfigException) (line 4)
-                 lower it to 5 or less, or set
-                 enable.idempotence=false
+                 lower it to 5 or less
 
  (also changes for some clients: enable.metrics.push, but metrics are sent only
   if the broker requests them)

@@ -170,7 +170,7 @@ impl Pass {
             requirement_warnings: Vec::new(),
             evaluations,
             fits,
-            pairing_notes: unpaired_producer_notes(&inventory.files, context),
+            pairing_notes: unpaired_producer_notes(&inventory.files, context, request.lookup.gate.detail),
             skipped,
             errors,
         };

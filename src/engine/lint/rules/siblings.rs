@@ -14,7 +14,7 @@ use crate::{
     base::text::and_more,
     base::vfs::FileKind,
     engine::lint::{
-        Error, Notices,
+        Detail, Error, Notices,
         load::{
             inventory::Inventory,
             loaded::{ClientId, Interest, LoadedFile},
@@ -137,7 +137,11 @@ impl<'a> Siblings<'a> {
 
 /// Returns notes about requested producers that could not be paired with a consumer or broker in the same
 /// directory.
-pub(crate) fn unpaired_producer_notes(files: &[LoadedFile], context: &Context) -> Vec<String> {
+pub(crate) fn unpaired_producer_notes(
+    files: &[LoadedFile],
+    context: &Context,
+    detail: Detail,
+) -> Vec<String> {
     let (mut without_consumer, mut without_broker) = (Vec::new(), Vec::new());
     let in_pipeline: HashSet<_> = context.pipelines.groups().flat_map(|(paths, _)| paths).collect();
     for siblings in
@@ -167,7 +171,7 @@ pub(crate) fn unpaired_producer_notes(files: &[LoadedFile], context: &Context) -
             }
         }
     }
-    let consumer_note = without_consumer.split_first().map(|(first, rest)| {
+    let consumer_note = without_consumer.split_first().filter(|_| detail == Detail::Full).map(|(first, rest)| {
         format!(
             "no consumer has the name and the brokers of the transactional producer {first}{}; to pair one, name both in a [[pipeline]] in ackward.toml",
             and_more(rest.len())
