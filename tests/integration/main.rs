@@ -6,6 +6,7 @@ mod generated;
 mod project;
 mod sample;
 
+mod advice;
 mod applications;
 mod brokers;
 mod build_tools;

@@ -5,12 +5,15 @@
 mod advice;
 mod catalogue;
 mod complete;
+mod example;
+mod hook_advice;
 mod projects;
 mod reference;
 mod slips;
 mod templates;
 mod trials;
 mod unknown_values;
+mod ways_out;
 
 use std::{collections::BTreeSet, fmt::Write as _};
 

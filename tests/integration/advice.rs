@@ -1,0 +1,235 @@
+//! Advice describes the configuration at hand: the hook's comments, the output of `--fix`, baselines and `explain`.
+
+use crate::project::{Project, Run};
+
+const HOOK: &str = "check --tracked --diff-base HEAD --quiet";
+const CONSUMER: &str = "bootstrap.servers=k:9092\ngroup.id=g\nisolation.level=read_committed\n";
+
+/// Commits `before` as a file, and runs the hook on `after`.
+fn hook(name: &str, before: &str, after: &str) -> Run {
+    let project = Project::with(&[("ackward.toml", "client = '3.9.1'"), (name, before)]);
+    project.commit();
+    project.write(name, after);
+    project.run_line(HOOK)
+}
+
+fn unwrapped(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn only_a_new_comment_for_the_same_setting_accepts_a_loss() {
+    let comment = "# ackward: ignore[idempotence-silently-off] clicks\n";
+    let old_comment = "# ackward: ignore-file[idempotence-silently-off] a trial\n";
+    let of_requirement = "# ackward: ignore[requirement-not-met] clicks\n";
+    for (before, after, status) in [
+        ("acks=all\n".into(), format!("{comment}acks=1\n"), 0),
+        (format!("{old_comment}acks=all\n"), format!("{old_comment}acks=1\n"), 1),
+        (format!("{old_comment}acks=all\n"), format!("{old_comment}{of_requirement}acks=1\n"), 1),
+        // The comment suppresses no finding.
+        ("acks=all\n".into(), format!("{comment}enable.idempotence=false\n"), 1),
+    ] {
+        let run = hook("producer.properties", &before, &after);
+        assert_eq!(run.status, status, "{after}{}", run.out);
+    }
+    let both = "bootstrap.servers=k:9092\ngroup.id=g\nenable.auto.commit=false\n";
+    let before = format!("{both}isolation.level=read_committed\nacks=all\n");
+    let run = hook("client.properties", &before, &format!("{both}{comment}acks=1\n"));
+    assert!(run.status == 1 && run.out.contains("lost `read-committed`"), "{}", run.out);
+}
+
+#[test]
+fn the_hook_names_the_value_and_points_at_the_weak_setting() {
+    let run = hook("producer.properties", "transactional.id=t\n", "transactional.id=t\nacks=1\n");
+    assert!(
+        run.out.contains("producer.properties:2:1") && run.out.contains("help: set acks=all\n"),
+        "{}",
+        run.out
+    );
+    let run = hook("consumer.properties", "group.id=g\nenable.auto.commit=false\n", "group.id=g\n");
+    assert!(run.out.contains("help: set enable.auto.commit=false; if"), "{}", run.out);
+}
+
+#[test]
+fn a_comparison_offers_no_opt_out_that_it_would_block() {
+    let project =
+        Project::with(&[("ackward.toml", "client = '3.9.1'"), ("a/producer.properties", "acks=all\n")]);
+    project.commit();
+    project.write("a/producer.properties", "acks=1\n");
+    project.write("b/new-producer.properties", "linger.ms=5\nbatch.size=100\nacks=1\n");
+    let report = project.json("check --diff-base HEAD --select idempotence-silently-off");
+    let helps: Vec<_> =
+        report["findings"].as_array().unwrap().iter().map(|one| one["help"].as_str().unwrap()).collect();
+    assert_eq!(helps, ["set acks=all", "set acks=all, or set enable.idempotence=false if this is intended"]);
+}
+
+#[test]
+fn a_fix_names_its_edits_and_the_step_that_is_left() {
+    let files = [("consumer.properties", CONSUMER), ("producer.properties", "acks=1\ntransaction.id=t\n")];
+    let run = Project::with(&files).run_line("--client 3.9.1 --fix --unsafe-fixes");
+    let commit = "consumer.properties: after the fix, the code must commit its offsets";
+    for line in [
+        "note: consumer.properties:4: set enable.auto.commit=false note:",
+        "note: producer.properties:1: set acks=all",
+        commit,
+        "producer.properties: after the fix, the code must send in transactions",
+    ] {
+        assert!(unwrapped(&run.err).contains(line), "{line}\n{}", run.err);
+    }
+    let quiet = Project::with(&files).run_line("--client 3.9.1 --fix --unsafe-fixes --quiet");
+    assert!(unwrapped(&quiet.err).contains(commit) && !quiet.err.contains("note:"), "{}", quiet.err);
+}
+
+#[test]
+fn a_fix_names_only_a_screenful_of_edits() {
+    let project = Project::new();
+    (0..25).for_each(|number| project.write(&format!("{number}/producer.properties"), "acks=1\n"));
+    let run = project.run_line("--client 3.9.1 --fix --unsafe-fixes");
+    assert!(
+        run.err.matches("set acks=all").count() == 20 && run.err.contains("and 5 more edits"),
+        "{}",
+        run.err
+    );
+}
+
+#[test]
+fn a_spring_container_needs_no_reminder_to_commit() {
+    let text = "spring.kafka.consumer.group-id=g\nspring.kafka.consumer.isolation-level=read_committed\n\
+                spring.kafka.consumer.enable-auto-commit=true\n";
+    let run =
+        Project::with(&[("application.properties", text)]).run_line("--client 3.9.1 --fix --unsafe-fixes");
+    assert!(run.err.contains("1 finding fixed") && !run.err.contains("must commit"), "{}", run.err);
+}
+
+#[test]
+fn a_scala_file_is_not_translated_on_an_assumed_release() {
+    let text = "metadata.broker.list=k:9092\nproducer.type=async\nrequest.required.acks=1\n";
+    let project = Project::with(&[("producer.properties", text)]);
+    assert_eq!(project.run_line("--fix --unsafe-fixes").status, 0);
+    assert_eq!(project.read("producer.properties"), text);
+}
+
+#[test]
+fn a_suggested_class_is_of_the_kind_that_its_key_takes() {
+    let package = "org.apache.kafka.common.serialization";
+    for (line, expected) in [
+        (
+            "partitioner.class=sticky".into(),
+            "name an existing class of the right kind, with its package".into(),
+        ),
+        (format!("key.serializer={package}.StringDeserialiser"), format!("use {package}.StringSerializer")),
+    ] {
+        let (line, expected): (String, String) = (line, expected);
+        let project = Project::with(&[("producer.properties", &format!("acks=all\n{line}\n"))]);
+        assert_eq!(project.json("--client 3.9.1")["findings"][0]["help"], expected);
+    }
+}
+
+#[test]
+fn only_a_producer_that_retries_is_said_to_write_duplicates() {
+    let binder =
+        "spring.cloud.stream.kafka.binder.brokers=k\nspring.cloud.stream.bindings.a-out-0.destination=a\n";
+    for (name, text, duplicates) in [
+        ("producer.properties", "acks=1\n", true),
+        ("producer.properties", "acks=1\nretries=0\n", false),
+        ("application.properties", binder, true),
+    ] {
+        let run = Project::with(&[(name, text)]).run_line("--client 3.9.1");
+        assert_eq!(run.out.contains("etries can write duplicates"), duplicates, "{}", run.out);
+    }
+}
+
+#[test]
+fn a_baseline_covers_further_profiles_only_for_a_literal_outside_them() {
+    let key = "spring.kafka.producer.acks";
+    for (base, dev, status) in [("1", "", 0), ("${orders.acks}", "orders.acks=1", 1)] {
+        let entry = serde_json::json!({
+            "path": "application.properties", "rule": "idempotence-silently-off", "role": "producer",
+            "keys": {key: base}, "profiles": ["dev"],
+        });
+        let project = Project::with(&[
+            ("application.properties", &format!("{key}={base}\n")),
+            ("application-dev.properties", dev),
+            ("application-prod.properties", dev),
+            ("baseline.json", &serde_json::json!({"version": 1, "findings": [entry]}).to_string()),
+        ]);
+        let run = project.run_line("--client 3.9.1 --baseline baseline.json");
+        assert_eq!(run.status, status, "{base}: {}", run.out);
+    }
+}
+
+#[test]
+fn doubt_that_0_6_added_starts_with_its_preset() {
+    let dead_letters = "spring.cloud.stream.bindings.a-in-0.destination=a\n\
+                        spring.cloud.stream.kafka.streams.binder.application-id=a\n\
+                        spring.cloud.stream.kafka.streams.binder.deserialization-exception-handler=sendToDlq\n";
+    let connector = "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaConnect\nmetadata:\n  name: {{ .Release.Name }}\n\
+                     spec:\n  bootstrapServers: k:9092\n---\napiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaConnector\n\
+                     metadata:\n  name: sink\n  labels:\n    strimzi.io/cluster: {{ .Release.Name }}\n\
+                     spec:\n  class: com.example.JdbcSinkConnector\n  config:\n    topics: a\n";
+    for (name, text, reason) in [
+        ("application.properties", dead_letters, "the Streams binder builds this producer"),
+        ("templates/connect.yaml", connector, "a template names its worker"),
+    ] {
+        for preset in ["2026.5", "2026.6"] {
+            let project = Project::with(&[(name, text), ("ackward.toml", &format!("preset = '{preset}'"))]);
+            let run = project.run_line("--client 3.9.1 --require idempotent,manual-commit --format concise");
+            assert_eq!(run.out.contains(reason), preset == "2026.6", "{preset}: {}", run.out);
+        }
+    }
+}
+
+#[test]
+fn a_line_that_the_streams_binder_copies_is_no_duplicate() {
+    let text = "spring.kafka.security.protocol=SSL\nspring.cloud.stream.bindings.a-in-0.destination=a\n\
+                spring.cloud.stream.kafka.streams.binder.application-id=a\n\
+                spring.cloud.stream.kafka.streams.binder.configuration.compression.type=lz4\n";
+    let run = Project::with(&[("application.properties", text)]).run_line("--client 3.9.1 --format concise");
+    assert!(!run.completed().out.contains("duplicate-key"));
+}
+
+#[test]
+fn the_question_about_exactly_once_starts_with_the_three_settings() {
+    let project =
+        Project::with(&[("consumer.properties", CONSUMER), ("producer.properties", "transactional.id=t\n")]);
+    let out = unwrapped(&project.run(&["explain", "Do I have exactly-once?", ".", "--client", "3.9.1"]).out);
+    let parts = [
+        "producer.properties:1: transactional.id",
+        "consumer.properties:3: isolation.level",
+        "missing: consumer.properties",
+        "sendOffsetsToTransaction",
+    ];
+    assert!(parts.iter().try_fold(&*out, |rest, part| Some(rest.split_once(part)?.1)).is_some(), "{out}");
+    assert!(!out.contains("Streams") && !out.contains("Connect"), "{out}");
+    assert!(project.run(&["explain", "what should I monitor?"]).out.starts_with("metrics:"));
+}
+
+#[test]
+fn explain_speaks_only_of_the_clients_in_the_files() {
+    let project = Project::with(&[
+        (
+            "streams/streams.properties",
+            "application.id=a\nbootstrap.servers=k:9092\nprocessing.guarantee=exactly_once_v2\n",
+        ),
+        ("plain/producer.properties", "transactional.id=t\n"),
+        ("spring/application.properties", "spring.kafka.producer.transaction-id-prefix=t-\n"),
+    ]);
+    let explain = |args: &[&str]| unwrapped(&project.run(&[&["explain"], args].concat()).out);
+    for (query, advice, wanted, unwanted) in [
+        ("ProducerFencedException", "its own stable transactional.id", "plain", "streams"),
+        ("No transaction is in process", "@Transactional", "spring", "plain"),
+    ] {
+        assert!(explain(&[query]).contains(advice) && explain(&[query, wanted]).contains(advice), "{query}");
+        assert!(!explain(&[query, unwanted]).contains(advice), "{query}");
+        assert!(!explain(&[query, wanted]).contains("rules that find a cause"), "{query}");
+    }
+}
+
+#[test]
+fn client_accepts_the_versions_of_vendors() {
+    let project = Project::with(&[("producer.properties", "acks=all\n")]);
+    for (version, release) in [("7.9.1-ccs", "3.9."), ("8.0.0-ce", "4.0."), ("3.9.0.redhat-00005", "3.9.0")] {
+        let report = project.json(&format!("--client {version}"));
+        assert!(report["files"][0]["clients"][0].as_str().unwrap().starts_with(release), "{report}");
+    }
+}
