@@ -36,7 +36,8 @@ final class Broker implements AutoCloseable {
     /** Where clients reach it through the proxy. */
     final String throughProxy;
     final Proxy proxy;
-    private final Path folder;
+    /** Deleted when it stops. */
+    final Path folder;
     private final List<Process> processes = new ArrayList<>();
 
     /** Starts a broker of that release; `transaction.version` among the settings is the feature's level. */
@@ -128,6 +129,11 @@ final class Broker implements AutoCloseable {
         java(320, "kafka.Kafka", file);
     }
 
+    /** The `timeout` process whose child is the broker's JVM. */
+    Process process() {
+        return processes.get(processes.size() - 1);
+    }
+
     /** Sets the broker's wall clock that far ahead. */
     void setClockAhead(long millis) throws IOException {
         Files.writeString(folder.resolve("clock"), String.valueOf(millis));
@@ -151,7 +157,7 @@ final class Broker implements AutoCloseable {
     private void awaitReady() throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(300);
         int port = Integer.parseInt(address.substring(address.indexOf(':') + 1));
-        while (System.nanoTime() < deadline && processes.get(processes.size() - 1).isAlive()) {
+        while (System.nanoTime() < deadline && process().isAlive()) {
             try (var socket = new java.net.Socket(InetAddress.getLoopbackAddress(), port); Observer observer = new Observer(this)) {
                 observer.topic(READY, 1);
                 return;

@@ -37,9 +37,11 @@ public final class Main {
         rows.put("failover", new Rows("failover", Failover.QUESTION));
         rows.put("errors", new Rows("errors", ErrorMessages.QUESTION));
         rows.put("prerequisites", new Rows("prerequisites", Prerequisites.QUESTION));
-        wanted.addAll(names.isEmpty() ? rows.keySet() : names);
-        if (!rows.keySet().containsAll(wanted)) {
-            throw new IllegalArgumentException("the scenarios are " + rows.keySet());
+        Set<String> scenarios = new TreeSet<>(rows.keySet());
+        scenarios.add("pauses");
+        wanted.addAll(names.isEmpty() ? scenarios : names);
+        if (!scenarios.containsAll(wanted)) {
+            throw new IllegalArgumentException("the scenarios are " + scenarios);
         }
     }
 
@@ -51,8 +53,12 @@ public final class Main {
         root.setLevel(Level.SEVERE);
         Path fixtures = Path.of(System.getProperty("ackward.root"), "fixtures", "brokers");
         List<String> names = List.of(arguments);
-        boolean quick = names.contains("--quick");
-        int status = quick ? new Main(List.of("duplicates")).quick(fixtures) : new Main(names).whole(fixtures);
+        int status;
+        if (names.contains("--quick")) {
+            status = names.contains("pauses") ? Pauses.check(fixtures) : new Main(List.of("duplicates")).quick(fixtures);
+        } else {
+            status = new Main(names).whole(fixtures);
+        }
         System.out.flush();
         System.exit(status);
     }
@@ -93,6 +99,14 @@ public final class Main {
         }
         if (wanted.contains("failover")) {
             Failover.run("3.9.2", rows.get("failover"));
+        }
+        if (wanted.contains("pauses")) {
+            try {
+                Pauses.record(fixtures);
+            } catch (Exception e) {
+                e.printStackTrace();
+                failed.add("pauses");
+            }
         }
         for (Map.Entry<String, Rows> scenario : rows.entrySet()) {
             if (wanted.contains(scenario.getKey()) && !failed.contains(scenario.getKey())) {
