@@ -60,7 +60,11 @@ impl DecidingLines {
             });
         let switch = client.inner.and_then(|_| client.document.last(STREAMS_SWITCH));
         let switch = switch.and_then(|entry| {
-            SettingLine::new(STREAMS_SWITCH, entry, entry.value.starts_with("exactly_once"))
+            let mode = ["exactly_once_v2", "exactly_once_beta", "exactly_once"]
+                .into_iter()
+                .find(|mode| entry.value.starts_with(mode));
+            let remedy = mode.map(|mode| assignment(client.document, Some(entry), STREAMS_SWITCH, mode));
+            Some(SettingLine { remedy, ..SettingLine::new(STREAMS_SWITCH, entry, mode.is_some())? })
         });
         let caveats = layered
             .into_iter()

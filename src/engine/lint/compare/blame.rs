@@ -13,7 +13,7 @@ use crate::{
         finding::{FileId, Finding},
         rule::{
             ListedGuarantee,
-            deciding_lines::SettingLine,
+            deciding_lines::{STREAMS_SWITCH, SettingLine},
             definition::{Argument, FileRule, Variant},
             engine_finding,
             message::Details,
@@ -224,7 +224,17 @@ impl<'a> Loss<'a> {
         }
         let deleted = || {
             let (source, line) = lines.successor(&self.change.removed_line()?.at)?;
-            report.place_near(source.name(), line)
+            let (file, span) = report.place_near(source.name(), line)?;
+            // A comment for another setting that this change wrote must not accept this loss too.
+            let is_other_change = |own: &SettingLine| {
+                own.at.source.name() == source.name() && Some(own.at.span) == span && lines.is_new(&own.at)
+            };
+            Some((
+                file,
+                span.filter(|_| {
+                    now.lines.settings.iter().all(|own| own.key == STREAMS_SWITCH || !is_other_change(own))
+                }),
+            ))
         };
         plain.or_else(deleted).or_else(|| Some((report.file(&now.path)?, now.span)))
     }
