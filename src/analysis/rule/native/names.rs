@@ -328,7 +328,14 @@ fn report_misnamed_key<'c, 'a>(
     if file.sets_key(intended) {
         return report.variant(Variant::AlreadySet).arg(Argument::Meant, renamed);
     }
+    // Renaming cannot finish a file of the Scala client: its serializers and modes have no equivalent.
+    let keeps_value =
+        keeps_value && !(file.is_scala && file.document.entries().any(|other| is_scala_only(other.key)));
     report.fix(keeps_value.then(|| entry.with_key(&renamed)).flatten()).arg(Argument::Meant, renamed)
+}
+
+fn is_scala_only(name: &str) -> bool {
+    Foreign::named(name).is_some_and(|foreign| foreign.meant.is_none() || !foreign.takes_value)
 }
 
 fn grade_misnamed_key(
