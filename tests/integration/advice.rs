@@ -39,6 +39,23 @@ fn only_a_new_comment_for_the_same_setting_accepts_a_loss() {
 }
 
 #[test]
+fn a_comment_for_a_new_line_does_not_accept_the_deletion_of_its_neighbour() {
+    let after = "linger.ms=5\n# ackward: ignore[guarantee-lost, idempotence-silently-off] speed\nacks=1\n";
+    let run = hook("producer.properties", "linger.ms=5\ntransactional.id=t\n", after);
+    assert!(run.status == 1 && run.out.contains("lost `transactional`"), "{}", run.out);
+}
+
+#[test]
+fn advice_for_streams_names_its_processing_guarantee() {
+    let text = |mode| format!("application.id=a\nbootstrap.servers=k:9092\nprocessing.guarantee={mode}\n");
+    let run = hook("streams.properties", &text("exactly_once_v2"), &text("at_least_once"));
+    assert!(run.out.contains("help: set processing.guarantee=exactly_once_v2;"), "{}", run.out);
+    let project = Project::with(&[("streams.properties", &text("at_least_once"))]);
+    let out = project.run(&["explain", "Do I have exactly-once?", "."]).out;
+    assert!(out.contains("missing: streams.properties:3: processing.guarantee=at_least_once"), "{out}");
+}
+
+#[test]
 fn the_hook_names_the_value_and_points_at_the_weak_setting() {
     let run = hook("producer.properties", "transactional.id=t\n", "transactional.id=t\nacks=1\n");
     assert!(
@@ -102,10 +119,11 @@ fn a_spring_container_needs_no_reminder_to_commit() {
 }
 
 #[test]
-fn a_scala_file_is_not_translated_on_an_assumed_release() {
+fn a_scala_file_is_not_half_translated() {
     let text = "metadata.broker.list=k:9092\nproducer.type=async\nrequest.required.acks=1\n";
     let project = Project::with(&[("producer.properties", text)]);
     assert_eq!(project.run_line("--fix --unsafe-fixes").status, 0);
+    project.run_line("--fix --unsafe-fixes --client 3.9.1").completed();
     assert_eq!(project.read("producer.properties"), text);
 }
 

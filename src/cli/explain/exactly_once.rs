@@ -3,14 +3,15 @@
 use super::{answer::audience, args::ExplainArgs};
 use crate::{
     analysis::{
-        rule::ListedClient,
-        symptom::{Exposure, Statement, Subject},
+        rule::{ListedClient, PROCESSING_MODES, deciding_lines::STREAMS_SWITCH},
+        symptom::{Audience, Exposure, Statement, Subject},
     },
     base::{sort::sorted_unique, wording::for_people},
     cli::{CliError, Terminal, reading::build_scope},
     engine::lint::{Overrides, inspect_clients},
     input::layout::is_source_code,
     kafka::DeliveryGuarantee,
+    model::resolve::ResolvedClient,
     render::symptom::write_section,
 };
 
@@ -24,7 +25,7 @@ const SETTINGS: [(DeliveryGuarantee, &str); 3] = [
 const DUTIES: [&str; 7] = [
     "[unless spring, streams, connect, flink, quarkus] Send the records between the start and the commit of a transaction, and abort it after an error.",
     "[unless spring, streams, connect, flink, quarkus] Commit the consumer's offsets in that transaction, with sendOffsetsToTransaction. After an abort, seek back to the committed offsets.",
-    "[for spring] Send from a listener whose container has a KafkaTransactionManager, so that the container commits the offsets in the same transaction.",
+    "[for spring] In Spring Boot, transaction-id-prefix gives the id. Send from a listener whose container has a KafkaTransactionManager, so that the container commits the offsets in the same transaction.",
     "[for quarkus] Send with KafkaTransactions, and pass it the incoming message, so that it commits the offsets in the same transaction.",
     "[for streams] In Streams, processing.guarantee=exactly_once_v2 gives all three settings and runs the transactions.",
     "[for flink] In Flink, enable checkpoints in exactly-once mode, and give the sink that delivery guarantee.",
@@ -36,7 +37,8 @@ pub(super) fn write(args: &ExplainArgs, terminal: &mut Terminal) -> Result<(), C
     let scope = build_scope(&args.reading, Overrides::from(&args.reading))?;
     let clients = inspect_clients(&scope, |row, client, secrets| {
         let subjects = SETTINGS.iter().map(|(guarantee, _)| Subject::Guarantee(*guarantee));
-        subjects.flat_map(|subject| subject.assess(row, client, secrets)).collect()
+        let statements = subjects.flat_map(|subject| subject.assess(row, client, secrets));
+        statements.map(|statement| with_streams_switch(statement, client)).collect()
     })?;
     let audience = audience(args)?;
     let (style, out) = (terminal.look, terminal.out());
@@ -51,6 +53,23 @@ pub(super) fn write(args: &ExplainArgs, terminal: &mut Terminal) -> Result<(), C
     }
     let duties = DUTIES.iter().map(|duty| audience.select(duty)).filter(|duty| !duty.is_empty());
     Ok(write_section("what the code must still do", duties, style, out)?)
+}
+
+/// Cites `processing.guarantee` if Streams derives the setting from it.
+fn with_streams_switch(statement: Statement, client: &ResolvedClient<'_>) -> Statement {
+    let is_derived =
+        statement.subject != Subject::Guarantee(DeliveryGuarantee::ManualCommit) && !statement.is_written;
+    if !is_derived || !Audience::traits_of(client).contains("streams") {
+        return statement;
+    }
+    let Some(entry) = client.document.last(STREAMS_SWITCH) else {
+        return Statement { text: format!("{STREAMS_SWITCH} is not set"), ..statement };
+    };
+    let Some(mode) = PROCESSING_MODES.iter().find(|mode| entry.known_value() == Some(**mode)) else {
+        return statement;
+    };
+    let location = format!("{}:{}", entry.source().name(), entry.line);
+    Statement { location, is_written: true, text: format!("{STREAMS_SWITCH}={mode}"), ..statement }
 }
 
 fn describe_client(
