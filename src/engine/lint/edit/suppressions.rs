@@ -53,6 +53,7 @@ pub(crate) fn add_suppressions(
         Plan { id, document, findings, edits, is_verified }
     };
     let mut plans: Vec<Plan<'_>> = by_file.into_iter().map(plan).collect();
+    let plans_were_empty = plans.is_empty();
     let try_plans = |plans: &[Plan<'_>]| {
         let texts: Vec<Source> = plans.iter().filter_map(Plan::edited_source).collect();
         check(&FileRequest { lookup: request.lookup.with_overlay(texts.iter()), ..request.clone() })
@@ -99,7 +100,13 @@ pub(crate) fn add_suppressions(
             changed.push(after);
         }
     }
-    notices.note(&format!("comments added to {}", pluralize(changed.len(), "file")));
+    let is_compared = request.recordings.is_some();
+    let hint = if plans_were_empty && !is_compared {
+        "; to accept a loss that the hook reports, add --diff-base HEAD"
+    } else {
+        ""
+    };
+    notices.note(&format!("comments added to {}{hint}", pluralize(changed.len(), "file")));
     Ok(changed)
 }
 
