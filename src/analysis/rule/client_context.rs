@@ -4,10 +4,12 @@ use std::borrow::Cow;
 
 use super::{
     definition::{GuaranteeRef, KeyRef, KeyTest, NumericExpr, RuleLiteral},
+    edition::Edition,
     facts::BrokerFacts,
     input::RuleInput,
 };
 use crate::{
+    base::version::{Family, Version},
     input::document::Entry,
     kafka::{KeyId, Role, Value, equals_ignoring_case, family::property, java_trim, key},
     model::effective::{Effective, SetBy, Setting},
@@ -106,7 +108,12 @@ impl<'a> ClientContext<'a> {
             }
             KeyRef::Broker(name) => self.facts.value(name).map(Cow::Owned),
             KeyRef::DefaultBroker(name) => {
-                self.facts.default_where_unknown(name, self.own.effective.version).map(Cow::Owned)
+                // Only a Java client's release says something about its brokers'.
+                let release = self.own.effective.version;
+                let is_other = release.family() != Family::Java && self.own.file.edition >= Edition::V2027_1;
+                self.facts
+                    .default_where_unknown(name, if is_other { Version::NEWEST } else { release })
+                    .map(Cow::Owned)
             }
             KeyRef::Guarantee(guarantee) => {
                 let guarantees = &self.own.effective.guarantees;
