@@ -20,7 +20,7 @@ use super::{
 use crate::input::config_source::{ConfigFile, Level};
 use crate::{
     input::assembly::InputKind,
-    input::client::{Caveat, LayerSetting, OffsetLink, OffsetRoute},
+    input::client::{Caveat, LayerSetting, OffsetLink, OffsetRoute, OtherReader},
     input::config_source::{
         AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, PropertyDefinition, Versions,
         audit, is_for_other_role, relaxed_name,
@@ -85,6 +85,7 @@ impl Spring {
         for client in clients.iter_mut().filter(|client| client.name.is_none()) {
             client.is_unused |= uses_boot_client(environment, code, client.role) == Some(false);
         }
+        mark_timeout_for_streams(&mut clients);
         let unlisted = unlisted_properties(environment, versions);
         for client in &mut clients {
             client.caveats.extend(unlisted.iter().cloned());
@@ -292,4 +293,20 @@ fn unlisted_properties(environment: &Environment, versions: &Versions) -> Vec<Ca
         audit::CLOUD_STREAM.for_unlisted(of_binder, versions),
     ]
     .concat()
+}
+
+/// Marks a producer's transaction timeout if a Streams application gets the same line, as under the Streams binder.
+fn mark_timeout_for_streams(clients: &mut [ClientDraft]) {
+    let line = |setting: &LayerSetting| {
+        let at = setting.location().filter(|_| setting.key.ends_with("transaction.timeout.ms"))?;
+        Some((at.source().name().to_owned(), at.value_span))
+    };
+    let streams = clients.iter().filter(|client| client.role == ClientKind::Streams);
+    let lines: Vec<_> = streams.flat_map(|client| &client.settings).filter_map(line).collect();
+    let producers = clients.iter_mut().filter(|client| client.role == ClientKind::Producer);
+    for setting in producers.flat_map(|client| &mut client.settings) {
+        if line(setting).is_some_and(|own| lines.contains(&own)) {
+            setting.other_reader = Some(OtherReader::Client);
+        }
+    }
 }
