@@ -36,10 +36,7 @@ fn the_finding_gives_the_window_and_the_value_to_set() {
     assert_eq!((run.status, run.findings()), (1, vec![format!("{RULE}:3")]));
     let finding = &run.json()["findings"][0];
     assert!(
-        finding["message"]
-            .as_str()
-            .unwrap()
-            .contains("window is 222 s to 470 s: it is 162 s below the floor")
+        finding["message"].as_str().unwrap().contains("which is 222 s to 470 s: it is 162 s below the floor")
     );
     assert_eq!(finding["help"], "set transaction.timeout.ms=450000");
     assert_eq!(project.run_line("--fix").status, 0);

@@ -82,9 +82,9 @@ pub(super) fn describe_window(answer: &Answer) -> String {
     let (floor, ceiling) = (answer.window.floor, answer.window.ceiling);
     let is_inside = answer.judgement.as_ref().is_some_and(|own| (floor..=ceiling).contains(&own.timeout));
     match answer.window.verdict {
-        Verdict::NoLegalValue => "which has no window".into(),
-        _ if is_inside => format!("although it is inside the window of {floor} to {ceiling}"),
-        _ => format!("whose window is {floor} to {ceiling}"),
+        Verdict::NoLegalValue => "which is empty".into(),
+        _ if is_inside => format!("although it is inside {floor} to {ceiling}"),
+        _ => format!("which is {floor} to {ceiling}"),
     }
 }
 

@@ -82,7 +82,7 @@ impl<'a> Rejected<'a> {
         let advised = self.advised.as_ref().map(|(.., timeout)| *timeout);
         let mut details = Details::new([
             (Argument::Value, describe_timeout(answer)),
-            (Argument::Owner, self.located.name.clone()),
+            (Argument::Owner, self.located.config_path.clone().unwrap_or_default()),
             (Argument::Accepted, describe_window(answer)),
             (Argument::Fault, misfits.first().map(|misfit| misfit.description.clone()).unwrap_or_default()),
             (Argument::Remedy, describe_remedy(solution, advised, &self.located.name)),
@@ -130,7 +130,7 @@ impl WindowViolation {
                 Argument::Value,
                 overview.timeout.map_or_else(|| "the timeout".into(), |own| format!("the timeout of {own}")),
             ),
-            (Argument::Owner, located.name.clone()),
+            (Argument::Owner, located.config_path.clone().unwrap_or_default()),
             (Argument::Accepted, "even without its missing inputs".into()),
             (Argument::Fault, problem.into()),
             (Argument::Remedy, format!("add {missing} to [pipeline.transaction] to get the value to set")),
