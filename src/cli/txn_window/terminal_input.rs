@@ -44,12 +44,18 @@ impl<'a> Prompter<'a> {
         parse: impl Fn(&str) -> Result<T, String>,
     ) -> Result<Option<T>, CliError> {
         self.terminal.flush()?;
-        let prompt =
-            proposed.map_or_else(|| format!("{question} "), |value| format!("{question} [{value}] "));
+        let prompt = proposed.map_or_else(|| question.to_owned(), |value| format!("{question} [{value}]"));
+        // The terminal would break a long question inside a word.
+        let wrapped = self.terminal.error_style().fill_prose(&escaped(&prompt), "", "");
+        let (above, last) = wrapped.rsplit_once('\n').unwrap_or(("", &wrapped));
+        if !above.is_empty() {
+            writeln!(self.terminal.err(), "{above}")?;
+        }
+        let prompt = format!("{last} ");
         let mut typed = proposed.unwrap_or_default().to_owned();
         loop {
             self.editor.add_history_entry(typed).map_err(prompt_error)?;
-            typed = match self.editor.readline(&*escaped(&prompt)) {
+            typed = match self.editor.readline(&prompt) {
                 Err(ReadlineError::Interrupted) if self.escape.0.swap(false, Ordering::Relaxed) => {
                     return Ok(None);
                 }
@@ -75,7 +81,19 @@ impl<'a> Prompter<'a> {
         }
         self.ask(question, Some("1"), |typed| {
             let number = typed.parse::<usize>().ok().filter(|number| (1..=items.len()).contains(number));
-            number.map(|number| number - 1).ok_or_else(|| format!("type a number from 1 to {}", items.len()))
+            let is_named =
+                |item: &String| item.split(' ').next().is_some_and(|word| word.eq_ignore_ascii_case(typed));
+            let named: Vec<_> = items
+                .iter()
+                .map(ToString::to_string)
+                .enumerate()
+                .filter(|(_, item)| is_named(item))
+                .collect();
+            let only = if let [(index, _)] = named[..] { Some(index) } else { None };
+            number
+                .map(|number| number - 1)
+                .or(only)
+                .ok_or_else(|| format!("type a number from 1 to {}", items.len()))
         })
     }
 
