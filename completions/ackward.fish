@@ -3089,7 +3089,7 @@ flink\t'Flink\'s exactly-once Kafka sink'
 spring\t'a Spring Kafka listener with a transaction manager'"
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l commit-interval -l processing-time -l checkpoint-interval -d 'Time between commits (loop: processing time; Flink: checkpoint interval)' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l commit-latency -l longest-checkpoint -d 'Slowest commit, p99.9 (Flink: longest checkpoint)' -r
-complete -c ackward -n "__fish_ackward_using_subcommand explain" -l restart -d 'Longest pause or restart that an open transaction must survive' -r
+complete -c ackward -n "__fish_ackward_using_subcommand explain" -l restart -d 'Longest pause that an open transaction must survive; with Flink, the longest restart' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l visibility -d 'Longest acceptable delay before consumers see a committed record' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l sweep -d 'How often the broker checks for timed-out transactions [default: 10s, or the broker release\'s]' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l broker-max -d 'The broker\'s transaction.max.timeout.ms [default: 900s]' -r
@@ -3314,7 +3314,7 @@ flink\t'Flink\'s exactly-once Kafka sink'
 spring\t'a Spring Kafka listener with a transaction manager'"
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l commit-interval -l processing-time -l checkpoint-interval -d 'Time between commits (loop: processing time; Flink: checkpoint interval)' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l commit-latency -l longest-checkpoint -d 'Slowest commit, p99.9 (Flink: longest checkpoint)' -r
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l restart -d 'Longest pause or restart that an open transaction must survive' -r
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l restart -d 'Longest pause that an open transaction must survive; with Flink, the longest restart' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l visibility -d 'Longest acceptable delay before consumers see a committed record' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l sweep -d 'How often the broker checks for timed-out transactions [default: 10s, or the broker release\'s]' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l broker-max -d 'The broker\'s transaction.max.timeout.ms [default: 900s]' -r
@@ -3506,7 +3506,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l fix -d 'W
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l save -d 'Save the inputs in ackward.toml, so that `ackward check` and its hook check that the timeout fits'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l unsafe-fixes -d 'Let --fix and --diff lower a Flink timeout, which can lose records, or raise it to a broker file\'s maximum'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l diff -d 'Print the changes of --fix as a diff without writing them'
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -s v -l verbose -d 'Also print the derivation and the source of each input'
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -s v -l verbose -d 'Also print the floor, the ceiling and the source of each input; Markdown has the whole derivation'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -s q -l quiet -d 'Hide notes'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c ackward -n "__fish_ackward_using_subcommand init" -l color -d 'Colour the output' -r -f -a "auto\t''

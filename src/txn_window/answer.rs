@@ -241,7 +241,12 @@ impl Answer {
 
     /// Describes the cheapest change of an input after which a timeout fits. `None` if one fits already.
     pub(crate) fn input_to_change(&self) -> Option<String> {
-        Some(self.mends.first()?.describe(&self.inputs))
+        Some(self.mends.first()?.describe(&self.inputs, self.driver))
+    }
+
+    /// Returns the word for an input in this type of application.
+    pub(crate) fn word_for(&self, input: InputName) -> &'static str {
+        Driver::word_for(self.driver, input)
     }
 
     /// Whether a transaction that times out loses its records, as in Flink. Other applications resend them.

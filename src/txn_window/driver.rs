@@ -209,6 +209,13 @@ impl Driver {
         }
     }
 
+    /// Returns the word for an input. Only Flink resumes a transaction after a restart, so R is a pause for any other
+    /// known type of application.
+    pub(crate) fn word_for(driver: Option<Self>, input: InputName) -> &'static str {
+        let is_pause = input == InputName::Restart && driver.is_some_and(|driver| driver != Self::Flink);
+        if is_pause { "pause" } else { input.description() }
+    }
+
     /// Returns the first kafka-clients release that supports transactions for this type of application
     /// (KIP-98 and KIP-129, or KIP-618 for Connect sources).
     #[must_use]

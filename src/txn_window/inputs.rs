@@ -57,7 +57,7 @@ pub enum InputName {
     /// The longest pause or restart that an open transaction has to outlast.
     #[strum(
         message = "restart",
-        detailed_message = "longest pause or restart that an open transaction must survive"
+        detailed_message = "longest pause that an open transaction must survive; with Flink, the longest restart"
     )]
     Restart,
     /// The longest acceptable delay before consumers see a committed record.

@@ -1,8 +1,9 @@
 //! Suggests changes to the inputs if the required timeout does not fit in the window.
 
 use super::{
+    driver::Driver,
     headroom::Headroom,
-    inputs::{Inputs, KEY_LIMIT},
+    inputs::{InputName, Inputs, KEY_LIMIT},
     inverse::Extremes,
     millis::Millis,
     window::{Verdict, Window},
@@ -29,23 +30,48 @@ pub enum Remedy {
 }
 
 impl Remedy {
-    pub(crate) fn describe(self, inputs: &Inputs) -> String {
-        let rolling = "requires a rolling restart";
-        match self {
+    /// Describes the change, and ends with the flags that make it.
+    pub(crate) fn describe(self, inputs: &Inputs, driver: Option<Driver>) -> String {
+        let rolling = "which requires a rolling restart";
+        let change = match self {
             Self::CommitInterval(to) => {
                 format!("shorten the commit interval from {} to {to}", inputs.commit_interval)
             }
-            Self::Restart(to) => format!("shorten the restart from {} to {to}", inputs.restart),
+            Self::Restart(to) => {
+                format!(
+                    "shorten the {} from {} to {to}",
+                    Driver::word_for(driver, InputName::Restart),
+                    inputs.restart
+                )
+            }
             Self::Visibility(to) => format!("raise the visibility limit to {to}"),
             Self::BrokerMax(to) => {
-                format!("raise the broker's transaction.max.timeout.ms to {}: {rolling}", to.get())
+                format!("raise the broker's transaction.max.timeout.ms to {}, {rolling}", to.get())
             }
             Self::VisibilityAndBrokerMax(visibility, broker_max) => format!(
-                "raise the visibility limit to {visibility} and the broker's transaction.max.timeout.ms to {}: \
-             {rolling}",
+                "raise the visibility limit to {visibility} and the broker's transaction.max.timeout.ms to {}, {rolling}",
                 broker_max.get()
             ),
-            Self::Headroom(max) => format!("or accept a headroom of ×{}", max.format_truncated(3)),
+            Self::Headroom(_) => "accept less headroom".into(),
+        };
+        format!("{change} ({})", self.flags())
+    }
+
+    fn flags(self) -> String {
+        let flag = |input: InputName, value: Millis| format!("--{input} {}", value.as_flag());
+        match self {
+            Self::CommitInterval(to) => flag(InputName::CommitInterval, to),
+            Self::Restart(to) => flag(InputName::Restart, to),
+            Self::Visibility(to) => flag(InputName::Visibility, to),
+            Self::BrokerMax(to) => flag(InputName::BrokerMax, to),
+            Self::VisibilityAndBrokerMax(visibility, broker_max) => {
+                format!(
+                    "{} {}",
+                    flag(InputName::Visibility, visibility),
+                    flag(InputName::BrokerMax, broker_max)
+                )
+            }
+            Self::Headroom(max) => format!("--{} {}", InputName::Headroom, max.format_truncated(3)),
         }
     }
 }
@@ -86,7 +112,9 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::txn_window::quantity::Quantity;
     use crate::txn_window::testing::{any_inputs, example_inputs, inputs};
+    use strum::VariantArray as _;
 
     #[test]
     fn no_remedies_if_the_timeout_fits() {
@@ -122,6 +150,27 @@ mod tests {
     }
 
     proptest! {
+        #[test]
+        fn the_flags_that_a_remedy_prints_make_the_timeout_fit(inputs in any_inputs()) {
+            for remedy in remedies(&inputs) {
+                let text = remedy.describe(&inputs, None);
+                let words: Vec<_> = text.rsplit_once('(').unwrap().1.trim_end_matches(')').split(' ').collect();
+                let mut pasted = inputs;
+                for flag in words.chunks(2) {
+                    let input = *InputName::VARIANTS.iter().find(|input| flag[0] == format!("--{input}")).unwrap();
+                    match (input, Quantity::read(input, flag[1]).unwrap()) {
+                        (InputName::CommitInterval, (Quantity::Time(to), None)) => pasted.commit_interval = to,
+                        (InputName::Restart, (Quantity::Time(to), None)) => pasted.restart = to,
+                        (InputName::Visibility, (Quantity::Time(to), None)) => pasted.visibility = Some(to),
+                        (InputName::BrokerMax, (Quantity::Time(to), None)) => pasted.broker_max = to,
+                        (_, (Quantity::Factor(to), None)) => pasted.headroom = to,
+                        other => prop_assert!(false, "{text}: {other:?}"),
+                    }
+                }
+                prop_assert_eq!(Window::of(&pasted).verdict, Verdict::Fits, "{}", text);
+            }
+        }
+
         #[test]
         fn every_remedy_makes_the_timeout_fit(inputs in any_inputs()) {
             for remedy in remedies(&inputs) {

@@ -45,7 +45,7 @@ pub fn input_warnings(inputs: &Inputs, sample: Option<&Sample>) -> Vec<Note> {
         notes.push(Note::warning("a commit latency of 0 s assumes that commits take no time"));
     }
     if inputs.restart == Millis::ZERO {
-        notes.push(Note::info("a restart of 0 s leaves no allowance for pauses"));
+        notes.push(Note::info("--restart 0s leaves no allowance for pauses"));
     }
     notes
 }

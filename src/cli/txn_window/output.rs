@@ -15,7 +15,7 @@ use crate::{
         TextStyle,
         check::write_patch,
         escaped,
-        txn_window::{json, markdown, overview, svg, text},
+        txn_window::{json, markdown, overview, repeats, svg, text},
     },
     txn_window::{
         advice::{Advice, Solution},
@@ -45,7 +45,8 @@ pub(super) fn print_solutions(
         WindowFormat::Json => json::write(solutions, out),
         WindowFormat::Svg => svg::write(solutions, out),
         WindowFormat::Text | WindowFormat::Markdown => {
-            let complete = solutions.iter().map(|solution| (solution.answer(), Some(solution)));
+            let merged = repeats::merge_equal_windows(solutions, args.verbose);
+            let complete = merged.iter().map(|solution| (solution.answer(), Some(solution)));
             let partial = without_interval.iter().map(|answer| (answer, None));
             complete.chain(partial).enumerate().try_for_each(|(index, (answer, solution))| {
                 if index > 0 {

@@ -171,7 +171,7 @@ fn prompt_input(
     let proposed = initial_value(request, input).or_else(|| is_optional(input).then(|| "none".into()));
     let question = match input {
         InputName::Timeout => "current timeout?".to_owned(),
-        _ => format!("{}?", input.description()),
+        _ => format!("{}?", Driver::word_for(request.driver, input)),
     };
     let Some(parsed) = prompter.ask(&question, proposed.as_deref(), |typed| parse_reply(input, typed))?
     else {
@@ -233,15 +233,15 @@ fn parse_reply(input: InputName, typed: &str) -> Result<Option<Quantity>, String
 /// An item in the "what next?" menu.
 enum MenuAction {
     Done,
-    Change(InputName, Option<Quantity>),
+    Change(&'static str, Option<Quantity>),
 }
 
 impl fmt::Display for MenuAction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Done => f.write_str("done"),
-            Self::Change(input, Some(value)) => write!(f, "change the {} ({value})", input.description()),
-            Self::Change(input, None) => write!(f, "set the {}", input.description()),
+            Self::Change(input, Some(value)) => write!(f, "change the {input} ({value})"),
+            Self::Change(input, None) => write!(f, "set the {input}"),
         }
     }
 }
@@ -251,7 +251,7 @@ fn prompt_next_change(answer: &Answer, prompter: &mut Prompter<'_>) -> Result<Op
         |input| answer.origins.iter().find(|(name, _)| *name == input).map(|(_, candidate)| candidate.value);
     let poll = [InputName::MaxPollInterval].into_iter().filter(|input| value(*input).is_some());
     let inputs: Vec<InputName> = InputName::FLOOR.into_iter().chain(EXTRA_INPUTS).chain(poll).collect();
-    let changes = inputs.iter().map(|input| MenuAction::Change(*input, value(*input)));
+    let changes = inputs.iter().map(|input| MenuAction::Change(answer.word_for(*input), value(*input)));
     writeln!(prompter.terminal.out())?;
     let index =
         prompter.choose("what next?", &[MenuAction::Done].into_iter().chain(changes).collect::<Vec<_>>())?;
@@ -268,7 +268,7 @@ fn describe_changes(before: &Solution, after: &Solution) -> String {
         [
             ("floor", window.floor.to_string()),
             ("ceiling", window.ceiling.to_string()),
-            ("recommended", show(advised)),
+            (if after.answer().fits() { "recommended" } else { "best available" }, show(advised)),
             ("stall", show(stall)),
             ("verdict", messages::headline(answer)),
         ]
@@ -313,7 +313,7 @@ mod tests {
         let after = Query::from(request).solve().unwrap();
         assert_eq!(
             describe_changes(&before, &after),
-            "changed: floor 222 s → 402 s, recommended 450 s → 470 s, stall 460 s → 480 s, verdict fits → \
+            "changed: floor 222 s → 402 s, best available 450 s → 470 s, stall 460 s → 480 s, verdict fits → \
              headroom lost"
         );
         assert_eq!(describe_changes(&after, &after), "nothing changed");

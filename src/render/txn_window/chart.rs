@@ -36,11 +36,11 @@ pub(super) fn draw(variation: &Variation, answer: &Answer, top: i64, out: &mut S
         top,
         "strong",
         Anchor::Start,
-        &format!("worst stall as the {} changes", variation.input.description()),
+        &format!("worst stall as the {} changes", answer.word_for(variation.input)),
     );
     frame.draw_bands(variation, out);
     frame.draw_grid(out);
-    frame.draw_ticks(variation, out);
+    frame.draw_ticks(variation, answer.word_for(variation.input), out);
     frame.draw_polyline("curve", variation, |row| Some(row.stall), out);
     frame.draw_polyline("limit", variation, |row| row.inputs.visibility, out);
     frame.draw_polyline("broker", variation, |row| Some(stall_at_broker_max(row)), out);
@@ -155,14 +155,14 @@ impl PlotArea {
         }
     }
 
-    fn draw_ticks(&self, variation: &Variation, out: &mut String) {
+    fn draw_ticks(&self, variation: &Variation, word: &str, out: &mut String) {
         let every = variation.rows.len().div_ceil(8);
         for row in variation.rows.iter().step_by(every) {
             let x = self.x_position(row.at.raw());
             line(out, "axis", (x, self.bottom), (x, self.bottom + 5));
             text(out, x, self.bottom + 20, "dim", Anchor::Middle, &row.at.format_with_unit(9));
         }
-        text(out, RIGHT, self.bottom + 38, "dim", Anchor::End, variation.input.description());
+        text(out, RIGHT, self.bottom + 38, "dim", Anchor::End, word);
     }
 
     fn draw_polyline(

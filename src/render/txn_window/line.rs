@@ -49,6 +49,8 @@ impl Mark {
     }
 }
 
+pub(super) const BEST_AVAILABLE: &str = "best available";
+
 /// A value on the number line, with all the marks that have that value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Point {
@@ -64,6 +66,12 @@ impl Point {
     pub fn name(&self) -> String {
         let names: Vec<&str> = self.marks.iter().map(|mark| mark.name()).collect();
         names.join(" = ")
+    }
+
+    /// Returns the names of the marks. An advised timeout that does not fit is only the best available.
+    pub(super) fn names_in(&self, answer: &Answer) -> Vec<&'static str> {
+        let is_best = |mark: &Mark| *mark == Mark::Recommended && self.value < answer.window.required;
+        self.marks.iter().map(|mark| if is_best(mark) { BEST_AVAILABLE } else { mark.name() }).collect()
     }
 }
 
@@ -152,7 +160,8 @@ pub fn draw(answer: &Answer, width: usize) -> Vec<Vec<StyledChar>> {
 
 pub(super) fn draw_with_advice(answer: &Answer, advice: Advice, width: usize) -> Vec<Vec<StyledChar>> {
     let points = points_with_advice(answer, advice);
-    let longest = points.iter().map(|point| point.name().chars().count()).max().unwrap_or(0);
+    let longest =
+        points.iter().map(|point| point.names_in(answer).join(" = ").chars().count()).max().unwrap_or(0);
     if width <= longest.max(24) {
         return Vec::new();
     }
@@ -179,7 +188,7 @@ pub(super) fn draw_with_advice(answer: &Answer, advice: Advice, width: usize) ->
         .map(|point| Label {
             at: column(point.value),
             above: point.value.to_string(),
-            below: point.name(),
+            below: point.names_in(answer).join(" = "),
             style: mark_style(point.marks[0]),
         })
         .collect();

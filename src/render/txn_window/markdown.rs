@@ -33,11 +33,19 @@ pub(crate) fn write(solution: &Solution, out: &mut dyn Write) -> io::Result<()> 
     write_assessment(answer, out)?;
     write_remedies(answer, out)?;
     for variation in &answer.variations {
-        writeln!(out, "### What if the {} changes\n", variation.input.description())?;
+        writeln!(out, "### What if the {} changes\n", answer.word_for(variation.input))?;
         let (heading, rows) = table::cells(variation, answer);
         write_table(&heading, &rows, out)?;
         for crossing in &variation.crossings {
-            writeln!(out, "- {}", messages::crossing(crossing, variation.input, answer.inputs.headroom))?;
+            writeln!(
+                out,
+                "- {}",
+                messages::describe_crossing(
+                    crossing,
+                    (variation.input, answer.word_for(variation.input)),
+                    answer.inputs.headroom
+                )
+            )?;
         }
         writeln!(out)?;
     }
@@ -82,7 +90,7 @@ fn write_inputs(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
             let value = candidate.value.format_with_unit(9);
             let origin = escape_markdown(&candidate.origin.to_string());
             vec![
-                input.description().to_owned(),
+                answer.word_for(*input).to_owned(),
                 formula_symbol(*input).to_owned(),
                 value,
                 meaning(*input).to_owned(),
@@ -128,9 +136,10 @@ pub(super) fn derivation_steps(answer: &Answer, advice: Advice) -> Vec<String> {
         (inputs.commit_interval, inputs.commit_latency, inputs.restart, inputs.headroom);
     let mut steps = vec![format!(
         "**Floor.** A transaction has to outlast its commit interval, the commit itself and the longest \
-         pause: Tc + L + R = {interval} + {latency} + {restart} = **{}**. The restart is {} % of it, the \
+         pause: Tc + L + R = {interval} + {latency} + {restart} = **{}**. The {} is {} % of it, the \
          commit interval {} %, the commit {} %.",
         window.floor,
+        answer.word_for(InputName::Restart),
         messages::percent(window.shares.restart),
         messages::percent(window.shares.commit_interval),
         messages::percent(window.shares.commit_latency),
@@ -307,7 +316,7 @@ mod tests {
         let page = render_markdown(&[(InputName::Restart, 720)]);
         assert!(page.contains("**no value fits**"));
         assert!(page.contains(
-            "1. shorten the restart from 720 s to 193 s\n2. raise the visibility limit to 1,534 s"
+            "1. shorten the restart from 720 s to 193 s (--restart 193s)\n2. raise the visibility limit to 1,534 s"
         ));
         assert!(page.contains("no commit interval would make it fit"));
     }

@@ -14,6 +14,7 @@ pub mod messages;
 pub(crate) mod overview;
 #[cfg(feature = "web")]
 pub(crate) mod page;
+pub(crate) mod repeats;
 mod summary;
 pub mod svg;
 mod table;

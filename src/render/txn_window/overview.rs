@@ -6,6 +6,7 @@ use anstyle::{AnsiColor, Style};
 
 use super::{
     markdown::{self, write_notes, write_summary, write_table},
+    repeats::merge_equal_windows,
     summary::{self, SummaryRow},
     text::{self, Page, Statement},
 };
@@ -30,13 +31,16 @@ pub(crate) fn write_text(
     if overviews.is_empty() {
         return writeln!(out, "No transactional client found.");
     }
-    for (index, overview) in overviews.iter().enumerate() {
+    let solved = merge_equal_windows(overviews.iter().filter_map(|one| one.solution.as_ref()), verbose);
+    for (index, solution) in solved.iter().enumerate() {
         if index > 0 {
             writeln!(out)?;
         }
-        if let Some(solution) = &overview.solution {
-            text::write(solution, verbose, style, out)?;
-            continue;
+        text::write(solution, verbose, style, out)?;
+    }
+    for (index, overview) in overviews.iter().filter(|one| one.solution.is_none()).enumerate() {
+        if index + solved.len() > 0 {
+            writeln!(out)?;
         }
         writeln!(out, "{}", escaped(&title(&overview.client)))?;
         let mut page = Page::new(style, out);
@@ -56,12 +60,11 @@ pub(crate) fn write_markdown(overviews: &[Overview], out: &mut dyn Write) -> io:
     if overviews.is_empty() {
         return writeln!(out, "No transactional client found.");
     }
-    for overview in overviews {
-        if let Some(solution) = &overview.solution {
-            markdown::write(solution, out)?;
-            writeln!(out)?;
-            continue;
-        }
+    for solution in merge_equal_windows(overviews.iter().filter_map(|one| one.solution.as_ref()), false) {
+        markdown::write(&solution, out)?;
+        writeln!(out)?;
+    }
+    for overview in overviews.iter().filter(|one| one.solution.is_none()) {
         writeln!(out, "## {}\n", escape_markdown(&title(&overview.client)))?;
         write_summary(&overview.notes, &summary_rows(overview), out)?;
         let row = |Statement(name, figure, text)| vec![name.to_owned(), figure, escape_markdown(&text)];
@@ -88,7 +91,11 @@ fn summary_rows(overview: &Overview) -> Vec<SummaryRow> {
     }
     sources.default_to_shortest_interval();
     if let Some(inputs) = sources.inputs().ok().filter(|inputs| inputs.validate().is_ok()) {
-        rows.extend(summary::limit_rows(&inputs, !overview.missing.contains(&InputName::CommitInterval)));
+        rows.extend(summary::limit_rows(
+            &inputs,
+            !overview.missing.contains(&InputName::CommitInterval),
+            overview.driver,
+        ));
     }
     rows
 }
@@ -145,14 +152,14 @@ fn detail_rows(overview: &Overview) -> Vec<Statement> {
 }
 
 fn longest_pause_statement(overview: &Overview) -> Statement {
-    let (what, loss) = if overview.driver == Driver::Flink {
+    let (what, loss) = if overview.driver == Some(Driver::Flink) {
         ("an outage", "; a longer one loses records")
     } else {
         ("a pause", "")
     };
     let part = |input: InputName| match overview.inputs.iter().find(|(name, _)| *name == input) {
-        Some((_, known)) => format!("the {} ({})", input.description(), known.value),
-        None => format!("the {}", input.description()),
+        Some((_, known)) => format!("the {} ({})", Driver::word_for(overview.driver, input), known.value),
+        None => format!("the {}", Driver::word_for(overview.driver, input)),
     };
     let work = join_and(&[InputName::CommitInterval, InputName::CommitLatency].map(part));
     match overview.survives_at_most.filter(|pause| *pause > Millis::ZERO) {

@@ -46,7 +46,7 @@ impl WindowView {
         let poll_fix =
             messages::poll_interval_problem(answer).map(|[_, _, setting]| format!("set {setting}"));
         Self {
-            headlines: headlines(&summary),
+            headlines: headlines(&summary, answer),
             line: number_line(answer),
             statements: summary_tiles(&summary, advice).chain(details).collect(),
             remarks: note_rows(answer),
@@ -69,9 +69,10 @@ struct Headline {
 }
 
 /// Returns a headline for the recommended timeout and for each other summary row that has a verdict.
-fn headlines(summary: &[SummaryRow]) -> Vec<Headline> {
+fn headlines(summary: &[SummaryRow], answer: &Answer) -> Vec<Headline> {
     let headline = |(index, row): (usize, &SummaryRow)| {
-        let advised = (index == 0).then(|| ("recommended".into(), AnsiColor::Yellow));
+        let word = if answer.fits() { "recommended" } else { super::line::BEST_AVAILABLE };
+        let advised = (index == 0).then(|| (word.into(), AnsiColor::Yellow));
         let (verdict, colour) = row.verdict.clone().or(advised)?;
         let tone = match colour {
             AnsiColor::Green => "good",
@@ -137,7 +138,7 @@ fn number_line(answer: &Answer) -> NumberLine {
     let marks = points.iter().map(|point| LineMark {
         at: scale.at(point.value),
         value: point.value.to_string(),
-        names: point.marks.iter().map(|mark| mark.name()).collect(),
+        names: point.names_in(answer),
     });
     NumberLine {
         length: LENGTH,

@@ -8,6 +8,7 @@ use crate::txn_window::{
     advice::{Advice, Solution},
     answer::Answer,
     assessment::Assessment,
+    driver::Driver,
     headroom::Headroom,
     inputs::{InputName, Inputs},
     inverse::Extremes,
@@ -57,7 +58,7 @@ pub(super) fn timeout_rows(solution: &Solution) -> Vec<SummaryRow> {
     let (answer, advice) = (solution.answer(), solution.advice);
     let mut advised = advised_timeout_row(answer, advice);
     advised.reason.extend(solution.obstacle.as_deref().map(escaped));
-    let [window, critical] = limit_rows(&answer.inputs, true);
+    let [window, critical] = limit_rows(&answer.inputs, true, answer.driver);
     let mut rows: Vec<_> =
         [advised, window].into_iter().chain(fitting_row(solution)).chain([critical]).collect();
     rows.extend(broker_file_row(answer));
@@ -97,13 +98,13 @@ pub(super) fn rows_without_interval(answer: &Answer) -> Vec<SummaryRow> {
         Verdict::NoLegalValue => value.with_verdict(Verdict::NoLegalValue.description(), AnsiColor::Red),
         _ => SummaryRow { reason: "give --commit-interval to get a value".into(), ..value },
     }];
-    rows.extend(limit_rows(&answer.inputs, false));
+    rows.extend(limit_rows(&answer.inputs, false, answer.driver));
     rows.extend(answer.judgement.as_ref().map(|present| {
         let inputs = Inputs { broker_max: present.timeout, ..answer.inputs };
         let requested = format!("the {}× headroom", inputs.headroom);
         if !present.is_in_window() {
-            return current_timeout_row(present, "no commit interval changes that".into())
-                .with_verdict(messages::headline(answer), AnsiColor::Red);
+            return current_timeout_row(present, String::new())
+                .with_verdict(messages::headline(answer) + ", whatever the commit interval", AnsiColor::Red);
         }
         let reason = match Extremes::of(&inputs).commit_interval {
             Some(longest) => format!("keeps {requested} up to a commit interval of {longest}"),
@@ -144,6 +145,11 @@ fn advised_timeout_row(answer: &Answer, advice: Advice) -> SummaryRow {
         SummaryRow::new(format!("{verb}{}", value.format_assignment(key)), describe_headroom(value, answer))
     };
     let row = match (advice, &answer.judgement) {
+        (Advice::Keep(value), Some(present)) if !present.passes() => {
+            let mut row = row("", value);
+            row.reason = row.reason.replacen("best available", "best available, and does not fit", 1);
+            row
+        }
         (Advice::Keep(value), _) => row("keep ", value),
         (Advice::Set(value), None) => row("", value),
         // The verdict is about the present value, which has its own row.
@@ -191,10 +197,14 @@ fn describe_headroom(timeout: Millis, answer: &Answer) -> String {
     if timeout > required && Some(timeout) == recommended {
         return format!("{requested} × {floor}, rounded up");
     }
+    let at_ceiling = if timeout == ceiling { "the ceiling, " } else { "" };
+    // Far above the floor, decimals say nothing.
+    if timeout >= required && floor > Millis::ZERO && timeout.wide() >= 10 * floor.wide() {
+        return format!("{at_ceiling}{} times the floor", (timeout.wide() + floor.wide() / 2) / floor.wide());
+    }
     let factor = Headroom::at_most(timeout.wide(), floor.wide())
         .map(|factor| factor.format_truncated(3))
         .unwrap_or_default();
-    let at_ceiling = if timeout == ceiling { "the ceiling, " } else { "" };
     let shortfall =
         if timeout < required { format!("; {requested}× headroom needs {required}") } else { String::new() };
     format!("{at_ceiling}{factor} × {floor}{shortfall}")
@@ -202,8 +212,8 @@ fn describe_headroom(timeout: Millis, answer: &Answer) -> String {
 
 /// Returns the rows for the window and the critical commit interval. If `has_interval` is false, `inputs`
 /// contains the shortest possible interval.
-pub(super) fn limit_rows(inputs: &Inputs, has_interval: bool) -> [SummaryRow; 2] {
-    [window_row(inputs, has_interval), critical_interval_row(inputs, has_interval)]
+pub(super) fn limit_rows(inputs: &Inputs, has_interval: bool, driver: Option<Driver>) -> [SummaryRow; 2] {
+    [window_row(inputs, has_interval), critical_interval_row(inputs, has_interval, driver)]
 }
 
 fn window_row(inputs: &Inputs, has_interval: bool) -> SummaryRow {
@@ -229,13 +239,14 @@ fn window_row(inputs: &Inputs, has_interval: bool) -> SummaryRow {
     SummaryRow::new("window: none".into(), reason)
 }
 
-fn critical_interval_row(inputs: &Inputs, has_interval: bool) -> SummaryRow {
+fn critical_interval_row(inputs: &Inputs, has_interval: bool, driver: Option<Driver>) -> SummaryRow {
     let headroom = inputs.headroom;
     let Some(critical) = Extremes::of(inputs).commit_interval else {
         let fixed = latency_and_restart(inputs);
         let needed = Millis::from_wide(headroom.times(fixed.wide()));
         let reason = format!(
-            "commit latency and restart alone need {headroom} × {fixed} = {needed}, which leaves no time below the ceiling"
+            "commit latency and {} alone need {headroom} × {fixed} = {needed}, which leaves no time below the ceiling",
+            Driver::word_for(driver, InputName::Restart)
         );
         return SummaryRow::new("critical commit interval: none".into(), reason);
     };

@@ -89,7 +89,9 @@ pub(crate) fn write(solutions: &[Solution], out: &mut dyn Write) -> io::Result<(
 fn alt_text(answer: &Answer, advice: Advice) -> String {
     let mut parts = vec![format!("{}: {}", heading(answer), messages::headline_with_advice(answer, advice))];
     parts.extend(
-        points_with_advice(answer, advice).iter().map(|point| format!("{} {}", point.name(), point.value)),
+        points_with_advice(answer, advice)
+            .iter()
+            .map(|point| format!("{} {}", point.names_in(answer).join(" = "), point.value)),
     );
     parts.join(", ")
 }
@@ -167,7 +169,7 @@ fn detail_rows(answer: &Answer, advice: Advice) -> Vec<(&'static str, String)> {
             }),
         );
     }
-    let [_, critical] = summary::limit_rows(&answer.inputs, true);
+    let [_, critical] = summary::limit_rows(&answer.inputs, true, answer.driver);
     rows.push(("interval", format!("{}, {}", critical.statement, critical.reason)));
     rows.extend(
         messages::constraints(answer)
@@ -195,7 +197,7 @@ fn draw_number_line(answer: &Answer, advice: Advice, top: i64, out: &mut String)
         .map(|point| Label {
             at: usize::try_from(scale.at(point.value) / CHAR_WIDTH).unwrap_or(0).min(columns - 1),
             above: point.value.to_string(),
-            below: point.name(),
+            below: point.names_in(answer).join(" = "),
             style: Style::new(),
         })
         .collect();

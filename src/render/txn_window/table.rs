@@ -10,7 +10,7 @@ pub(super) fn cells(variation: &Variation, answer: &Answer) -> (Vec<String>, Vec
     let with_tolerance = variation.rows.iter().any(|row| row.spare.is_some());
     let over_broker = variation.rows.iter().any(|row| row.excess().broker_max.is_some());
     let mut heading = vec![
-        variation.input.description().to_owned(),
+        answer.word_for(variation.input).to_owned(),
         format!("timeout ×{}", answer.inputs.headroom),
         "worst stall".to_owned(),
     ];

@@ -6,6 +6,7 @@ use anstyle::{AnsiColor, Style};
 
 use super::{
     line, messages,
+    repeats::TITLE_SEPARATOR,
     summary::{self, SummaryRow},
     table,
 };
@@ -52,7 +53,11 @@ pub(crate) fn write(
             writeln!(page.out, "{}", row.trim_end())?;
         }
         for crossing in &variation.crossings {
-            let message = messages::crossing(crossing, variation.input, answer.inputs.headroom);
+            let message = messages::describe_crossing(
+                crossing,
+                (variation.input, answer.word_for(variation.input)),
+                answer.inputs.headroom,
+            );
             page.fill(MARGIN, MARGIN, &message, Style::new())?;
         }
     }
@@ -94,7 +99,7 @@ pub(super) fn detail_rows(answer: &Answer, advice: Advice, verbose: bool) -> Vec
                 Some(_) if answer.abort_loses_records() => {
                     "the longest outage; a longer one loses records".into()
                 }
-                Some(_) => "the longest pause or restart".into(),
+                Some(_) => "the longest pause for which the broker keeps the transaction open".into(),
                 None => messages::describe_longest_pause(&assessment, answer),
             };
             rows.push(Statement("survives", pause, format!("{which}{text}")));
@@ -112,7 +117,10 @@ pub(super) fn detail_rows(answer: &Answer, advice: Advice, verbose: bool) -> Vec
         let fails = messages::describe_abort_rate(present, answer)
             .map(|text| format!("; {text}"))
             .unwrap_or_default();
-        let text = format!("survives {}{fails}", messages::describe_longest_pause(present, answer));
+        let text = format!(
+            "the broker keeps the transaction open for {}{fails}",
+            messages::describe_longest_pause(present, answer)
+        );
         rows.push(Statement("current", present.timeout.to_string(), text));
     }
     if let Some(sample) = &answer.sample {
@@ -154,8 +162,8 @@ impl<'a> Page<'a> {
     }
 
     fn write_header(&mut self, answer: &Answer, rows: &[SummaryRow]) -> io::Result<()> {
-        if let Some(pipeline) = &answer.pipeline {
-            self.fill("", "", &escaped(pipeline), Style::new().bold())?;
+        for title in answer.pipeline.iter().flat_map(|titles| titles.split(TITLE_SEPARATOR)) {
+            self.fill("", "", &escaped(title), Style::new().bold())?;
         }
         self.write_unit_warnings(&answer.notes)?;
         self.write_summary(rows)
@@ -268,7 +276,7 @@ impl<'a> Page<'a> {
         self.fill(MARGIN, MARGIN, &intro, Style::new())?;
         let row = |(input, candidate): &(InputName, Candidate)| {
             (
-                input.description(),
+                answer.word_for(*input),
                 candidate.value.format_with_unit(9),
                 escaped(&candidate.origin.to_string()).into_owned(),
             )

@@ -207,7 +207,7 @@ fn the_verdict_and_the_advice_come_first() {
     let (brief, verbose) = (lines(""), lines("-v"));
     assert!(brief.starts_with("keep properties.transaction.timeout.ms=900000   fits: "), "{brief}");
     assert!(
-        brief.lines().count() == 13 && !brief.contains("target") && verbose.contains("target"),
+        brief.lines().count() == 14 && !brief.contains("target") && verbose.contains("target"),
         "{brief}"
     );
 }
@@ -219,8 +219,8 @@ fn lost_headroom_is_explained_and_never_called_a_fit() {
     for more in ["", "--timeout 470s", "--format markdown"] {
         let words =
             run_in(&project, &format!("{flags} {more}")).out.split_whitespace().collect::<Vec<_>>().join(" ");
-        let expected = "470 s is the best available; 2× headroom needs 804 s, whose stall is 334 s too long";
-        assert!(words.contains(expected), "{words}");
+        let expected = "; 2× headroom needs 804 s, whose stall is 334 s too long";
+        assert!(words.contains("470 s is the best available") && words.contains(expected), "{words}");
     }
 }
 

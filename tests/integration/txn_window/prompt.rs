@@ -45,7 +45,7 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     send_line(&mut session, "30s");
     session.exp_string("commit latency?").unwrap();
     send_line(&mut session, "12s");
-    session.exp_string("restart?").unwrap();
+    session.exp_string("pause?").unwrap();
     send_line(&mut session, "3m");
     session.exp_string("visibility limit?").unwrap();
     send_line(&mut session, "480000");
@@ -59,10 +59,10 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     session.exp_string("transaction.timeout.ms=450000").unwrap();
     session.exp_string("what next?").unwrap();
     send_line(&mut session, "4");
-    session.exp_string("restart?").unwrap();
+    session.exp_string("pause?").unwrap();
     send_line(&mut session, "360s");
     // Match around the arrows between the numbers, because the session reads only ASCII.
-    for moved in ["changed: floor 222 s ", " 402 s, recommended 450 s ", " 470 s, stall 460 s "] {
+    for moved in ["changed: floor 222 s ", " 402 s, best available 450 s ", " 470 s, stall 460 s "] {
         session.exp_string(moved).unwrap();
     }
     session.exp_string("what next?").unwrap();

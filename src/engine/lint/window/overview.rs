@@ -17,7 +17,8 @@ use crate::{
 /// The known facts about one transactional client. Nothing in it is estimated.
 pub(crate) struct Overview {
     pub(crate) client: ListedClient,
-    pub(crate) driver: Driver,
+    /// The type of application, if it is known.
+    pub(crate) driver: Option<Driver>,
     pub(crate) timeout_key: &'static str,
     /// The inputs that have a value.
     pub(crate) inputs: Vec<(InputName, Candidate)>,
@@ -87,7 +88,7 @@ impl Overview {
         notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
         Self {
             client,
-            driver,
+            driver: request.driver,
             timeout_key: request.timeout_key.unwrap_or(driver.timeout_key()),
             inputs: sources.winners().map(|(input, candidate)| (input, candidate.clone())).collect(),
             timeout,

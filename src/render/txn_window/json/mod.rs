@@ -18,6 +18,7 @@ use crate::{
         advice::{Advice, Solution},
         answer::Answer,
         assessment::{Assessment, TimeoutProblem},
+        driver::Driver,
         headroom::Headroom,
         inputs::InputName,
         latencies::Percentile,
@@ -63,7 +64,7 @@ pub(crate) fn write_overviews(
         name: overview.client.name.clone(),
         id: overview.client.id(),
         profile: Some(overview.client.profile.clone()).filter(|profile| !profile.is_empty()),
-        preset: overview.driver,
+        preset: overview.driver.unwrap_or(Driver::Plain),
         timeout_key: overview.timeout_key,
         timeout_ms: overview.timeout,
         broker_accepts: match overview.acceptance {

@@ -5,7 +5,7 @@ use crate::txn_window::{
     answer::Answer,
     assessment::{Assessment, TimeoutProblem},
     driver::Driver,
-    inputs::KEY_LIMIT,
+    inputs::{InputName, KEY_LIMIT},
     millis::Millis,
     poll::PollGap,
 };
@@ -131,7 +131,11 @@ pub fn headroom(assessment: &Assessment, answer: &Answer) -> Option<String> {
 pub fn describe_longest_pause(assessment: &Assessment, answer: &Answer) -> String {
     match assessment.survives {
         Some(pause) => {
-            format!("a pause of at most {pause} (the restart allowance is {})", answer.inputs.restart)
+            format!(
+                "a pause of at most {pause} (the {} allowance is {})",
+                answer.word_for(InputName::Restart),
+                answer.inputs.restart
+            )
         }
         None => format!("no pause: the work alone takes {}", commit_cycle_time(answer)),
     }
@@ -147,16 +151,16 @@ pub fn describe_abort_rate(assessment: &Assessment, answer: &Answer) -> Option<S
         0 => "fewer than 1 in 1,000".to_owned(),
         thousandths => format!("about {} %", format_percentage(thousandths)),
     };
-    let by = overrun.by;
+    let (by, word) = (overrun.by, answer.word_for(InputName::Restart));
     let which = if overrun.without_pause {
         format!(
             "the slowest transaction exceeds the timeout even without a pause ({}), and by {by} with a full \
-             restart",
+             {word}",
             commit_cycle_time(answer)
         )
     } else {
         format!(
-            "a transaction exceeds the timeout by {by} with a full restart, but not without a pause ({})",
+            "a transaction exceeds the timeout by {by} with a full {word}, but not without a pause ({})",
             commit_cycle_time(answer)
         )
     };
@@ -180,7 +184,7 @@ fn format_percentage(thousandths: u16) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::txn_window::{inputs::InputName, note::Note, testing::solve_example};
+    use crate::txn_window::{note::Note, testing::solve_example};
 
     #[test]
     fn headline_distinguishes_config_errors_from_timeout_problems() {

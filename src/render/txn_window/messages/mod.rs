@@ -27,8 +27,11 @@ use crate::txn_window::{
 pub fn floor(answer: &Answer) -> String {
     let inputs = &answer.inputs;
     format!(
-        "{} commit interval + {} commit + {} restart",
-        inputs.commit_interval, inputs.commit_latency, inputs.restart
+        "{} commit interval + {} commit + {} {}",
+        inputs.commit_interval,
+        inputs.commit_latency,
+        inputs.restart,
+        answer.word_for(InputName::Restart)
     )
 }
 
@@ -187,7 +190,7 @@ pub fn describe_shortfall(answer: &Answer) -> Option<String> {
 /// Formats a remedy as an instruction, such as `shorten the restart from 720 s to 193 s`.
 #[must_use]
 pub fn describe_remedy(remedy: &Remedy, answer: &Answer) -> String {
-    remedy.describe(&answer.inputs)
+    remedy.describe(&answer.inputs, answer.driver)
 }
 
 /// Returns the note that precedes the remedies if neither a shorter commit interval nor a shorter restart is
@@ -196,13 +199,24 @@ pub fn describe_remedy(remedy: &Remedy, answer: &Answer) -> String {
 pub fn no_cheap_remedy_note(answer: &Answer) -> Option<&'static str> {
     let cheap =
         answer.mends.iter().any(|remedy| matches!(remedy, Remedy::CommitInterval(_) | Remedy::Restart(_)));
-    (answer.window.verdict != Verdict::Fits && !cheap)
-        .then_some("shortening only the commit interval or only the restart is not enough")
+    (answer.window.verdict != Verdict::Fits && !cheap).then_some(match answer.word_for(InputName::Restart) {
+        "pause" => "shortening only the commit interval or only the pause is not enough",
+        _ => "shortening only the commit interval or only the restart is not enough",
+    })
 }
 
 /// Describes the value of a varied input at which the verdict changes.
 #[must_use]
 pub fn crossing(crossing: &Crossing, input: InputName, base: Headroom) -> String {
+    describe_crossing(crossing, (input, input.description()), base)
+}
+
+/// Like [`crossing`], with the word for the input.
+pub(super) fn describe_crossing(
+    crossing: &Crossing,
+    (input, word): (InputName, &str),
+    base: Headroom,
+) -> String {
     let verdict = match crossing.verdict {
         Verdict::Fits if input == InputName::Headroom => "fits".to_owned(),
         Verdict::Fits => format!("fits with headroom ×{base}"),
@@ -210,7 +224,7 @@ pub fn crossing(crossing: &Crossing, input: InputName, base: Headroom) -> String
     };
     let at = crossing.at.format_with_unit(6);
     let to = if crossing.more_is_worse { "up to" } else { "from" };
-    format!("{verdict} {to} a {} of exactly {at}", input.description())
+    format!("{verdict} {to} a {word} of exactly {at}")
 }
 
 /// Converts thousandths to a rounded whole percentage.
@@ -263,7 +277,12 @@ mod tests {
             describe_shortfall(&none).unwrap(),
             "no value fits: the floor of 762 s is 292 s above the ceiling of 470 s"
         );
-        assert_eq!(describe_remedy(&none.mends[0], &none), "shorten the restart from 720 s to 193 s");
-        assert!(describe_remedy(&none.mends[1], &none).ends_with("to 1524000: requires a rolling restart"));
+        assert_eq!(
+            describe_remedy(&none.mends[0], &none),
+            "shorten the restart from 720 s to 193 s (--restart 193s)"
+        );
+        assert!(
+            describe_remedy(&none.mends[1], &none).contains("to 1524000, which requires a rolling restart")
+        );
     }
 }
