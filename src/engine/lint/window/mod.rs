@@ -16,6 +16,7 @@ mod librdkafka;
 mod misfit;
 mod overview;
 mod participant;
+mod pause_limits;
 mod pipeline;
 mod project_brokers;
 mod query;

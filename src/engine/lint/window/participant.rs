@@ -15,6 +15,7 @@ use crate::{
         reader::is_source_code,
     },
     kafka::{Role, Value, key},
+    model::effective::Effective,
     model::{
         classify::{classify, classify_as},
         resolve::{ClientConfig, Closeness, ResolvedClient},
@@ -122,13 +123,24 @@ impl Participant {
 
     /// Returns the `max.poll.interval.ms` of a consumer, or of a framework's input consumer.
     pub(crate) fn poll_interval(&self, release: Version) -> Option<Millis> {
+        let read = |consumer: &Effective<'_>| consumer.value(key::MAX_POLL_INTERVAL_MS)?.as_number();
+        self.read_as_written(release, Role::Consumer, read).map(Millis::new)
+    }
+
+    /// Reads the client of `role` that handles the application's records, as if its outside sources set nothing.
+    pub(super) fn read_as_written<T>(
+        &self,
+        release: Version,
+        role: Role,
+        read: impl FnOnce(&Effective<'_>) -> Option<T>,
+    ) -> Option<T> {
         let configs = ClientConfig::all(&self.document, &classify_as(&self.document, self.role, ""), false);
         let written = configs.first()?.as_written();
         let clients = written.as_ref().unwrap_or(&configs[0]).resolve(release);
-        let consumer = clients
+        let own = clients
             .iter()
-            .find(|client| client.effective.role == Role::Consumer && client.handles_application_records())?;
-        consumer.effective.value(key::MAX_POLL_INTERVAL_MS)?.as_number().map(Millis::new)
+            .find(|client| client.effective.role == role && client.handles_application_records())?;
+        read(&own.effective)
     }
 
     /// Whether this is a worker whose policy forbids connectors to override the timeout.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::{
     findings, job_limits,
     participant::{Participant, timeout_owner},
+    pause_limits,
     pipeline::LocatedPipeline,
     requirements,
 };
@@ -150,6 +151,7 @@ impl Query {
             job_limits::lowered_timeout_warning(&solution).filter(|_| self.lowers_flink_timeout(&solution)),
             job_limits::raised_timeout_warning(&solution),
             job_limits::uncovered_backoff_warning(&solution, self.owner()),
+            pause_limits::exceeded_limit_note(self, solution.answer()),
             self.eviction_warning(solution.answer()),
         ];
         notes.iter().flatten().for_each(|note| solution.add_note(note));
