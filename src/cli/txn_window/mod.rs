@@ -157,8 +157,12 @@ fn solve_discovered_clients(
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let Survey { mut clients, failures, undecided, is_complete } = survey;
-    if let Some((_, error)) = failures.into_iter().next() {
-        return Err(error.into());
+    let mut errors: Vec<CliError> = failures.into_iter().map(|(_, error)| error.into()).collect();
+    // One client that cannot be sized does not keep the others from being saved or fixed.
+    let edits_others =
+        (args.save || args.fix) && clients.iter().any(|client| client.newest().solve().is_ok());
+    if !errors.is_empty() && !edits_others {
+        return Err(errors.remove(0));
     }
     gate::note_undecided(args, &undecided, terminal);
     for SizedClient { listed, queries, .. } in &mut clients {
@@ -167,8 +171,14 @@ fn solve_discovered_clients(
             query.request.pipeline = Some(overview::title(listed) + &name.unwrap_or_default());
         }
     }
-    let has_inputs =
-        |client: &&SizedClient| client.newest().missing_inputs().is_empty() || !args.vary.is_empty();
+    let has_inputs = |client: &&SizedClient| {
+        let query = client.newest();
+        if edits_others {
+            query.solve().is_ok()
+        } else {
+            query.missing_inputs().is_empty() || !args.vary.is_empty()
+        }
+    };
     let (complete, incomplete): (Vec<_>, Vec<_>) = clients.iter().partition(has_inputs);
     // `--fix` edits the clients that have their inputs without asking about the others.
     let asks = should_offer_prompt(args) && (!args.fix || complete.is_empty());
@@ -181,15 +191,18 @@ fn solve_discovered_clients(
     }
     if args.save {
         save::require_one_client(args, sizing, &clients)?;
-        incomplete.iter().try_for_each(|client| solve(client.newest()).map(drop))?;
     }
-    let needs_window = args.fix || args.diff || args.format == WindowFormat::Svg;
+    let needs_window = args.save || args.fix || args.diff || args.format == WindowFormat::Svg;
     let status = if !clients.is_empty() && (needs_window || incomplete.is_empty()) {
         let queries = if complete.is_empty() { &incomplete } else { &complete };
         let status =
             solve_all(args, sizing, queries.iter().map(|client| client.queries.clone()).collect(), terminal)?;
-        // Print the complete clients' results first, then fail for a client with missing inputs.
-        incomplete.iter().try_for_each(|client| solve(client.newest()).map(drop))?;
+        // Print the complete clients' results first, then fail for each client that could not be sized.
+        errors.extend(incomplete.iter().filter_map(|client| solve(client.newest()).err()));
+        if let Some(last) = errors.pop() {
+            errors.iter().for_each(|error| terminal.print_error(error));
+            return Err(last);
+        }
         status
     } else {
         list_clients(args, &clients, &undecided, terminal)?
@@ -292,7 +305,14 @@ fn solve_all(
             terminal.note(&escaped(&note.line()));
         }
         terminal.flush()?;
-        return output::apply_advice(args, sizing, &advice, terminal);
+        let status = output::apply_advice(args, sizing, &advice, terminal)?;
+        if !args.diff {
+            save::report_outcome(sizing, terminal);
+        }
+        return Ok(status);
+    }
+    if args.save {
+        save::report_outcome(sizing, terminal);
     }
     if args.check && !solutions.iter().all(Solution::passes) {
         return Ok(Status::Findings);

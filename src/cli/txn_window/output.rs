@@ -2,9 +2,12 @@
 
 use std::io::{self, Write};
 
+use similar::{ChangeTag, TextDiff};
+
 use super::args::{WindowArgs, WindowFormat};
 use crate::{
     analysis::{fix::finish_writes_on_signal, rule::ListedClient},
+    base::{sort::sorted_unique, source::Source},
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
         lint::{Notices, files, replace},
@@ -129,7 +132,9 @@ pub(super) fn apply_advice(
             write_patch(&before, &after, style, terminal.out())?.inspect(|note| terminal.note(note));
         } else {
             replace(&files::named_input(name.as_ref(), &sizing.here), before, after)?;
-            terminal.note(&format!("{} changed", escaped(name)));
+            for (line, setting) in written_lines([before, after], &timeouts, solved) {
+                terminal.note(&escaped(&format!("{name}:{line}: set {setting}")));
+            }
         }
     }
     for failure in &edits.failures {
@@ -137,4 +142,29 @@ pub(super) fn apply_advice(
         status = Status::Findings;
     }
     Ok(status)
+}
+
+/// Returns the number of each line that an edit wrote, with the setting that it has.
+fn written_lines(
+    [before, after]: [&Source; 2],
+    timeouts: &[(&Query, Millis)],
+    solved: &[(Query, Solution)],
+) -> Vec<(usize, String)> {
+    let [before, after] = [before, after].map(|source| String::from_utf8_lossy(source.bytes()));
+    let diff = TextDiff::from_lines(&*before, &*after);
+    let added: Vec<_> = diff.iter_all_changes().filter(|change| change.tag() == ChangeTag::Insert).collect();
+    let settings = solved.iter().filter_map(|(query, solution)| {
+        let (_, timeout) = timeouts.iter().find(|(own, _)| std::ptr::eq(*own, query))?;
+        Some((timeout.get().to_string(), timeout.format_assignment(solution.answer().timeout_key)))
+    });
+    let lines = settings.flat_map(|(digits, setting)| {
+        let own = added.iter().filter(move |line| line.value().contains(&digits));
+        // Profiles may spell the key differently, so the spelling that the line has comes first.
+        own.filter_map(move |line| {
+            Some((line.new_index()? + 1, !line.value().contains(&setting), setting.clone()))
+        })
+    });
+    let mut lines = sorted_unique(lines);
+    lines.dedup_by_key(|(line, ..)| *line);
+    lines.into_iter().map(|(line, _, setting)| (line, setting)).collect()
 }

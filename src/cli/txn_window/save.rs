@@ -2,13 +2,14 @@
 
 use super::args::WindowArgs;
 use crate::{
-    base::sort::sorted_unique,
+    base::sort::{group_by_key, sorted_unique},
+    base::text::pluralize,
     cli::{CliError, Terminal},
     engine::{
         lint::Notices,
-        sizing::{Query, SizedClient, Sizing, ToSave, takes_precedence},
+        sizing::{Failure, Query, SizedClient, Sizing, ToSave, takes_precedence},
     },
-    render::join_and,
+    render::{escaped, join_and},
     txn_window::advice::{Advice, Solution},
     txn_window::inputs::InputName,
 };
@@ -63,8 +64,10 @@ pub(super) fn write(
     if !clients.iter().all(|client| can_save(client.query)) {
         return Err(CliError::Unread(NO_CLIENT.into()));
     }
-    for saved in sizing.save(clients, args.files.pipeline.as_deref())? {
-        terminal.note(&format!("saved pipeline {} in {}", saved.name, saved.path));
+    let saved = sizing.save(clients, args.files.pipeline.as_deref())?;
+    for (path, names) in group_by_key(saved.iter().map(|one| (&one.path, &one.name))) {
+        let windows = if names.len() == 1 { "the window".into() } else { pluralize(names.len(), "window") };
+        terminal.note(&format!("saved {windows} in {path}"));
     }
     let is_uncertain = |ToSave { query, .. }: &ToSave<'_>| {
         let is_contradicted = |input: &InputName| {
@@ -79,7 +82,6 @@ pub(super) fn write(
     if clients.iter().any(is_uncertain) {
         terminal.warning("`ackward check` cannot confirm the window, because the files leave a value unknown; set it there, or save it with its flag, such as --timeout");
     } else {
-        terminal.note("`ackward check` now checks the window");
         let is_advised = |client: &ToSave<'_>| {
             client.query.solve().is_ok_and(|solution| {
                 matches!(solution.advice, Advice::Set(_))
@@ -112,6 +114,22 @@ pub(super) fn write(
         }
     }
     Ok(())
+}
+
+/// Ends the output with whether a plain run now passes, or else with what to change.
+pub(super) fn report_outcome(sizing: &Sizing, terminal: &mut Terminal) {
+    let text = match sizing.first_failure() {
+        Ok(None) => "`ackward` now passes".into(),
+        Ok(Some(Failure { step, others: 0 })) => format!("`ackward` does not pass yet; {step}"),
+        Ok(Some(Failure { step, others })) => {
+            format!(
+                "`ackward` does not pass yet; {step}; it reports {} too",
+                pluralize(others, "other finding")
+            )
+        }
+        Err(error) => format!("`ackward` does not pass yet: {error}"),
+    };
+    terminal.closing_note(&escaped(&text));
 }
 
 pub(super) fn warn_if_nothing_fits(solution: &Solution, terminal: &mut Terminal) {

@@ -68,11 +68,15 @@ impl Session<'_> {
         if !args.prints_text() {
             output::print_solutions(args, slice::from_ref(&solution), &[], terminal)?;
         }
-        if edit {
-            output::apply_advice(args, sizing, &[(query, solution)], terminal)
+        let status = if edit {
+            output::apply_advice(args, sizing, &[(query, solution)], terminal)?
         } else {
-            Ok(Status::Clean)
+            Status::Clean
+        };
+        if store || edit && !args.diff {
+            save::report_outcome(sizing, terminal);
         }
+        Ok(status)
     }
 
     /// Offers to write the recommended timeout, if that is possible and allowed.

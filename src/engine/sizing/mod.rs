@@ -8,6 +8,8 @@ mod config_file;
 #[cfg(feature = "system")]
 mod fix;
 mod options;
+#[cfg(feature = "system")]
+mod outcome;
 mod pipelines;
 #[cfg(feature = "system")]
 mod repair;
@@ -32,6 +34,7 @@ pub use options::Sizing;
 pub(crate) use {
     super::lint::window::{Acceptance, Overview, SizedClient, takes_precedence},
     fix::write_timeouts,
+    outcome::Failure,
     save::ToSave,
     survey::Survey,
     windows::{ClientWindow, client_windows},

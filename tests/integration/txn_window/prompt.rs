@@ -220,7 +220,7 @@ fn the_prompt_saves_the_inputs_of_the_chosen_client() {
         session.exp_string(question).unwrap();
         send_line(&mut session, reply);
     }
-    session.exp_string("saved pipeline job in ackward.toml").unwrap();
+    session.exp_string("saved the window in ackward.toml").unwrap();
     session.exp_eof().unwrap();
     let report = project.json("check");
     let lines: Vec<_> = super::hook::misfits(&report).iter().map(|finding| &finding["line"]).collect();

@@ -15,7 +15,7 @@ const MEASURED: &str = "--commit-latency 12s --restart 180s --visibility 480s";
 #[track_caller]
 fn save(project: &Project, flags: &str) -> String {
     let run = run_in(project, &format!("{flags} --save"));
-    assert!(run.status == 0 && run.err.contains("saved pipeline "), "{flags}: {}", run.err);
+    assert!(run.status == 0 && run.err.contains("note: saved "), "{flags}: {}", run.err);
     project.read("ackward.toml")
 }
 
@@ -167,7 +167,7 @@ fn saving_says_whether_the_window_can_be_checked() {
     let project = ledger(450_000);
     let run = run_in(&project, "--restart 190s --save");
     assert!(
-        run.err.contains("now checks the window") && !run.out.contains("warning"),
+        run.err.contains("`ackward` does not pass yet") && !run.out.contains("warning"),
         "{}{}",
         run.out,
         run.err

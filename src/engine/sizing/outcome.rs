@@ -1,0 +1,44 @@
+//! Finds out whether `ackward check` passes after a window was saved or a timeout was written.
+
+use super::Sizing;
+use crate::{
+    analysis::report::SecretsCache,
+    engine::lint::{Check, Error, NoNotices, Scope},
+};
+
+/// The finding to correct first, among those that fail the check.
+pub(crate) struct Failure {
+    /// The place of the finding, and its help.
+    pub(crate) step: String,
+    pub(crate) others: usize,
+}
+
+impl Sizing {
+    /// Checks the working directory as a plain run does. Returns `None` if it passes.
+    pub(crate) fn first_failure(&self) -> Result<Option<Failure>, Error> {
+        let Self { here, config, isolated, .. } = self;
+        let scope = Scope {
+            here: here.clone(),
+            paths: vec![".".into()],
+            config: config.clone(),
+            isolated: *isolated,
+            ..Scope::default()
+        };
+        let run = Check { scope, ..Check::default() }.run(&mut NoNotices)?;
+        let failing: Vec<_> =
+            run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
+        let Some(first) =
+            failing.iter().min_by_key(|finding| !finding.rule.starts_with("transaction-timeout"))
+        else {
+            return Ok(run
+                .incomplete
+                .then(|| Failure { step: "some files cannot be read".into(), others: 0 }));
+        };
+        let line =
+            run.report.position(first).map(|position| format!(":{}", position.line)).unwrap_or_default();
+        let advice = first.help.as_deref().unwrap_or(&first.message);
+        let advice = SecretsCache::new(&run.report).file(first.file).scrub(advice).into_owned();
+        let step = format!("{}{line}: {advice}", run.report.file(first.file).source().name());
+        Ok(Some(Failure { step, others: failing.len() - 1 }))
+    }
+}
