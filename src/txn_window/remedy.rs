@@ -32,8 +32,12 @@ pub enum Remedy {
 impl Remedy {
     /// Describes the change, and ends with the flags that make it.
     pub(crate) fn describe(self, inputs: &Inputs, driver: Option<Driver>) -> String {
+        format!("{} ({})", self.change(inputs, driver), self.flags())
+    }
+
+    pub(crate) fn change(self, inputs: &Inputs, driver: Option<Driver>) -> String {
         let rolling = "which requires a rolling restart";
-        let change = match self {
+        match self {
             Self::CommitInterval(to) => {
                 format!("shorten the commit interval from {} to {to}", inputs.commit_interval)
             }
@@ -53,11 +57,10 @@ impl Remedy {
                 broker_max.get()
             ),
             Self::Headroom(_) => "accept less headroom".into(),
-        };
-        format!("{change} ({})", self.flags())
+        }
     }
 
-    fn flags(self) -> String {
+    pub(crate) fn flags(self) -> String {
         let flag = |input: InputName, value: Millis| format!("--{input} {}", value.as_flag());
         match self {
             Self::CommitInterval(to) => flag(InputName::CommitInterval, to),

@@ -74,7 +74,13 @@ fn the_last_line_of_an_edit_says_whether_a_plain_run_passes() {
             format!("{FITTING} --save"),
             "set transaction.timeout.ms=450000",
         ),
-        ("producer.properties", PRODUCER, "", format!("{too_long} --save --fix"), "(--commit-interval 77s)"),
+        (
+            "producer.properties",
+            PRODUCER,
+            "",
+            format!("{too_long} --save --fix"),
+            "--commit-interval 77s --save",
+        ),
         (
             "application.properties",
             SPRING,

@@ -22,18 +22,13 @@ fn follow(project: &Project, step: &str) {
             set(PRODUCER, "enable.idempotence=true");
         }
         ["save", key, "=", value, ..] => set("ackward.toml", &format!("{key} = {value}")),
-        ["shorten", "the", "restart", "from", _, _, "to", value, unit, ..] => {
-            set("ackward.toml", &format!("restart = '{value}{unit}'"));
-        }
-        ["shorten", "the", "commit", "interval", "from", _, _, "to", value, unit, ..] => {
-            set("ackward.toml", &format!("commit-interval = '{value}{unit}'"));
-        }
+        ["then", "run", "ackward", ref command @ ..] => _ = project.run_line(&command.join(" ")).completed(),
         ["allow", line, ..] => {
             replace("max = 300000", &line.replace("transaction.timeout.ms", "max"));
             set(PRODUCER, line);
         }
         ["upgrade", ..] => replace("0.10.2.2", "3.9.1"),
-        ["ackward", ..] => {}
+        ["ackward" | "shorten", ..] => {}
         _ => panic!("no edit is known for `{step}`"),
     }
 }
@@ -52,7 +47,7 @@ fn following_the_help_removes_each_reason() {
         ("above the visibility limit", ledger_producer(600_000), saved(), 1),
         ("above the broker's", ledger_producer(1_000_000), saved(), 1),
         ("above the ceiling", ledger_producer(470_000), saved().replace("180s", "12m"), 1),
-        ("headroom needs", fitting(), saved().replace("30s", "60s"), 2),
+        ("headroom needs", fitting(), saved().replace("30s", "60s"), 1),
         (
             "max.poll.interval.ms",
             fitting(),

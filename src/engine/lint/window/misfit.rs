@@ -92,9 +92,11 @@ pub(super) fn describe_window(answer: &Answer) -> String {
 pub(super) fn describe_remedy(solution: &Solution, advised: Option<Millis>, pipeline: &str) -> String {
     let answer = solution.answer();
     let name = shell_word(pipeline);
-    if let Some(change) = answer.input_to_change() {
+    if let Some(remedy) = answer.mends.first() {
         return format!(
-            "{change}, because no timeout fits these inputs; `ackward txn-window --pipeline {name}` shows the alternatives"
+            "{}, because no timeout fits these inputs; then run `ackward txn-window --pipeline {name} {} --save --fix`",
+            remedy.change(&answer.inputs, answer.driver),
+            remedy.flags()
         );
     }
     if !answer.has_transactions {

@@ -87,7 +87,9 @@ impl<'a> Rejected<'a> {
             (Argument::Fault, misfits.first().map(|misfit| misfit.description.clone()).unwrap_or_default()),
             (Argument::Remedy, describe_remedy(solution, advised, &self.located.name)),
         ]);
-        let is_editable = listed.evidence == EvidenceLevel::Observed
+        // If no timeout fits, no edit ends the finding.
+        let is_editable = answer.mends.is_empty()
+            && listed.evidence == EvidenceLevel::Observed
             && listed.identity.rendered.is_none()
             && answer.unread.is_empty()
             && !answer.origin(InputName::Timeout).is_some_and(Origin::is_override);
