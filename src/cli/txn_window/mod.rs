@@ -307,12 +307,12 @@ fn solve_all(
         terminal.flush()?;
         let status = output::apply_advice(args, sizing, &advice, terminal)?;
         if !args.diff {
-            save::report_outcome(sizing, terminal);
+            save::report_outcome(sizing, &advice, terminal);
         }
         return Ok(status);
     }
     if args.save {
-        save::report_outcome(sizing, terminal);
+        save::report_outcome(sizing, &advice, terminal);
     }
     if args.check && !solutions.iter().all(Solution::passes) {
         return Ok(Status::Findings);

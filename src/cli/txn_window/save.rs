@@ -117,8 +117,8 @@ pub(super) fn write(
 }
 
 /// Ends the output with whether a plain run now passes, or else with what to change.
-pub(super) fn report_outcome(sizing: &Sizing, terminal: &mut Terminal) {
-    let text = match sizing.first_failure() {
+pub(super) fn report_outcome(sizing: &Sizing, sized: &[(Query, Solution)], terminal: &mut Terminal) {
+    let mut text = match sizing.first_failure() {
         Ok(None) => "`ackward` now passes".into(),
         Ok(Some(Failure { step, others: 0 })) => format!("`ackward` does not pass yet; {step}"),
         Ok(Some(Failure { step, others })) => {
@@ -129,6 +129,11 @@ pub(super) fn report_outcome(sizing: &Sizing, terminal: &mut Terminal) {
         }
         Err(error) => format!("`ackward` does not pass yet: {error}"),
     };
+    if let Some(file) = sized.iter().find_map(|(query, _)| sizing.file_outside_pipeline(query)) {
+        text = format!(
+            "{text}; but that pipeline is for another file, so the window of {file} is not checked: save it without --pipeline"
+        );
+    }
     terminal.closing_note(&escaped(&text));
 }
 

@@ -68,13 +68,10 @@ impl Session<'_> {
         if !args.prints_text() {
             output::print_solutions(args, slice::from_ref(&solution), &[], terminal)?;
         }
-        let status = if edit {
-            output::apply_advice(args, sizing, &[(query, solution)], terminal)?
-        } else {
-            Status::Clean
-        };
+        let sized = [(query, solution)];
+        let status = if edit { output::apply_advice(args, sizing, &sized, terminal)? } else { Status::Clean };
         if store || edit && !args.diff {
-            save::report_outcome(sizing, terminal);
+            save::report_outcome(sizing, &sized, terminal);
         }
         Ok(status)
     }

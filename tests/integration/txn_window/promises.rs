@@ -220,3 +220,29 @@ fn a_timeout_that_the_streams_binder_uses_is_not_called_ignored() {
         Project::with(&[("application.properties", &text)]).run_line("--format concise").completed().out;
     assert!(!out.contains("without-transactional-id"), "{out}");
 }
+
+#[test]
+fn the_last_line_names_a_file_that_the_pipeline_did_not_add() {
+    let project = Project::repository(&[("producer.properties", PRODUCER), ("other.properties", PRODUCER)]);
+    let last_line = |file: &str| {
+        let run = project.run_line(&format!("txn-window {file} {FITTING} --pipeline ledger --save --fix"));
+        run.completed().err.lines().last().unwrap().to_owned()
+    };
+    for _ in 0..2 {
+        assert_eq!(last_line("producer.properties"), "note: `ackward` now passes");
+    }
+    assert!(last_line("other.properties").contains("the window of other.properties is not checked"));
+}
+
+#[test]
+fn if_no_timeout_fits_a_saved_window_the_help_is_a_command_that_works() {
+    let project = Project::repository(&[("producer.properties", PRODUCER)]);
+    let inputs = "--commit-interval 5s --commit-latency 2s --restart 55s --visibility 100s";
+    project.run_line(&format!("txn-window producer.properties {inputs} --save")).completed();
+    let report = project.json("check");
+    let finding = super::hook::misfits(&report)[0];
+    assert!(finding["fix"].is_null(), "{finding}");
+    let command = finding["help"].as_str().unwrap().split('`').nth(1).unwrap();
+    let run = project.run_line(command.strip_prefix("ackward ").unwrap());
+    assert!(run.err.ends_with("`ackward` now passes\n"), "{command}: {}", run.err);
+}
