@@ -3,6 +3,7 @@
 pub mod finding;
 pub mod fix;
 pub mod report;
+pub(crate) mod rows;
 pub mod rule;
 pub mod suppress;
 #[cfg(feature = "system")]

@@ -9,7 +9,7 @@ use super::{
     report_file::OutputArgs,
 };
 use crate::{
-    analysis::rule::Requirement,
+    analysis::rows::Requirement,
     base::{
         sort::sorted_unique,
         source::{normalize_path, slash_path},

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use super::{TextStyle, symptom::write_section};
 use crate::{
     analysis::{
-        rule::ListedClient,
+        rows::ListedClient,
         symptom::{Exposure, Risk, Statement, Subject},
     },
     base::sort::group_by_key,

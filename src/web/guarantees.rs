@@ -5,7 +5,8 @@ use serde::Serialize;
 use crate::{
     analysis::{
         finding::FileId,
-        rule::{CheckTarget, File, ListedClient, list_clients},
+        rows::{ListedClient, list_clients},
+        rule::{CheckTarget, File},
     },
     base::source::escaped,
     engine::lint::{Context, Task},

@@ -21,7 +21,7 @@ pub(crate) struct DeclaredSetting {
 
 impl DeclaredFacts {
     /// Returns the declared settings of a client. The engine adds the other facts.
-    pub(super) fn of(document: &Document) -> Self {
+    pub(in crate::analysis) fn of(document: &Document) -> Self {
         let settings = document.entries().filter_map(|entry| {
             let at = entry.setting()?.declared_at.as_ref()?;
             (document.last(entry.key)?.index == entry.index).then(|| DeclaredSetting {

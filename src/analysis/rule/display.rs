@@ -39,7 +39,7 @@ pub(super) fn display_value(key: &str, value: &str) -> String {
 }
 
 /// Formats a key for a message: on one line and truncated if it is long.
-pub(super) fn display_key(value: &str) -> String {
+pub(in crate::analysis) fn display_key(value: &str) -> String {
     let mut text = String::new();
     for (count, char) in value.chars().enumerate() {
         if count == MAX_CHARS || count >= SOFT_MAX_CHARS && !is_name_char(char) {

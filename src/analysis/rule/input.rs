@@ -26,11 +26,11 @@ use crate::{
 /// settings that each role receives, how complete the configuration is and how certain its role is. There is
 /// always at least one view.
 #[expect(clippy::struct_excessive_bools, reason = "separate facts about a file, not states")]
-pub(super) struct RuleInput<'a> {
-    pub(super) id: FileId,
-    pub(super) document: &'a Document,
+pub(in crate::analysis) struct RuleInput<'a> {
+    pub(in crate::analysis) id: FileId,
+    pub(in crate::analysis) document: &'a Document,
     /// The releases to check.
-    pub(super) releases: VersionSet,
+    pub(in crate::analysis) releases: VersionSet,
     /// Whether the user chose the releases, rather than a build file or an image.
     pub(super) is_release_given: bool,
     /// Whether the user specified the file's role; see [`CheckTarget`].
@@ -44,11 +44,11 @@ pub(super) struct RuleInput<'a> {
     /// The file's settings as input for its framework. Empty for plain clients.
     pub(super) frameworks: Vec<framework::FrameworkConfig<'a>>,
     /// Whether the role is undecided because the file has only keys that are common to every role.
-    pub(super) is_undecided: bool,
+    pub(in crate::analysis) is_undecided: bool,
     /// Whether the file's role was inferred from weak evidence.
     pub(super) is_role_uncertain: bool,
     /// Whether the file is for the Scala clients, which Kafka shipped up to 1.1.1.
-    pub(super) is_scala: bool,
+    pub(in crate::analysis) is_scala: bool,
     classification: &'a Classification,
     pub(super) completeness: Completeness,
     /// For each entry, the client key that it sets, whatever its prefix.
@@ -61,7 +61,7 @@ pub(super) struct RuleInput<'a> {
 
 impl<'a> RuleInput<'a> {
     /// Prepares a target for the rules. Returns `None` if no rule applies to the file.
-    pub(super) fn of(target: &CheckTarget<'a>, options: &Options) -> Option<Self> {
+    pub(in crate::analysis) fn of(target: &CheckTarget<'a>, options: &Options) -> Option<Self> {
         let file = &target.file;
         let document = file.document;
         let views: Vec<_> =
@@ -121,7 +121,7 @@ impl<'a> RuleInput<'a> {
 
     /// Returns the subset of `clients` on which a Java client reads the file. Up to 1.1.1, a file with Scala
     /// client keys is read by the Scala clients instead.
-    pub(super) fn java_client_releases(&self, clients: VersionSet) -> VersionSet {
+    pub(in crate::analysis) fn java_client_releases(&self, clients: VersionSet) -> VersionSet {
         if self.is_scala { clients.intersection(releases!("2.0.0"..)) } else { clients }
     }
 
@@ -137,7 +137,7 @@ impl<'a> RuleInput<'a> {
     }
 
     /// Whether an application framework creates the client.
-    pub(super) fn is_application(&self) -> bool {
+    pub(in crate::analysis) fn is_application(&self) -> bool {
         self.document.client_kind().is_some_and(ClientKind::is_application_client)
     }
 
@@ -149,7 +149,7 @@ impl<'a> RuleInput<'a> {
 
     /// Returns the index of the first entry that is specific to `role`, meaning that an admin client does not
     /// read it.
-    pub(super) fn entry_specific_to(&self, role: Role) -> Option<usize> {
+    pub(in crate::analysis) fn entry_specific_to(&self, role: Role) -> Option<usize> {
         let client = role.client()?;
         let is_specific = |key: KeyId| key.is_known_to(client) && !key.is_known_to(Client::Admin);
         self.keys.iter().position(|key| key.is_some_and(is_specific))

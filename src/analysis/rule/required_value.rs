@@ -43,7 +43,7 @@ impl ValueConstraint {
     }
 
     /// Returns the client's own key that decides the setting `key`, and whether its value is allowed.
-    pub(super) fn check(&self, key: KeyId, client: &Effective<'_>) -> (KeyId, Option<bool>) {
+    pub(in crate::analysis) fn check(&self, key: KeyId, client: &Effective<'_>) -> (KeyId, Option<bool>) {
         let family = client.version.family();
         let allows = |text: &str| self.contains(key.name(), text, family);
         match (family, key) {
@@ -80,7 +80,7 @@ impl ValueConstraint {
     }
 
     /// Checks `processing.guarantee` of the Streams application that creates `producer`.
-    pub(super) fn check_processing(
+    pub(in crate::analysis) fn check_processing(
         &self,
         config: &ClientConfig<'_>,
         producer: &ResolvedClient<'_>,
@@ -108,7 +108,7 @@ impl ValueConstraint {
     }
 
     /// Returns the value that a fix should set: the only allowed value, or the bound that `value` violates.
-    pub(super) fn nearest_value(&self, value: Option<i64>) -> Option<String> {
+    pub(in crate::analysis) fn nearest_value(&self, value: Option<i64>) -> Option<String> {
         match self {
             Self::OneOf(values) => values.first().filter(|_| values.len() == 1).cloned(),
             Self::Range { min, max } => {

@@ -76,7 +76,7 @@ impl Shortfall {
     }
 
     /// Describes unmet demands, from the arguments of their finding's message.
-    pub(super) fn of_requirement(demands: Vec<&'static str>, details: &Details) -> Self {
+    pub(in crate::analysis) fn of_requirement(demands: Vec<&'static str>, details: &Details) -> Self {
         let [origin, condition, client, cause] =
             [Argument::Owner, Argument::Accepted, Argument::Client, Argument::Fault]
                 .map(|argument| details.argument(argument).unwrap_or_default().to_owned());
@@ -87,7 +87,12 @@ impl Shortfall {
 
     /// Records the setting that is responsible. If `has_caveat` is true, the cause is a framework that removes the
     /// guarantee, and not the setting's value.
-    pub(super) fn caused_by(self, key: KeyId, setting: Option<&Setting<'_>>, has_caveat: bool) -> Self {
+    pub(in crate::analysis) fn caused_by(
+        self,
+        key: KeyId,
+        setting: Option<&Setting<'_>>,
+        has_caveat: bool,
+    ) -> Self {
         let is_from_worker = !has_caveat && setting.and_then(|setting| setting.by) == Some(SET_BY_WORKER);
         Self {
             key: Some(key),

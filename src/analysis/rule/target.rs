@@ -28,7 +28,7 @@ impl<'a> File<'a> {
     }
 
     /// Returns the parts of the file, or the file itself if it has none.
-    pub(super) fn parts(&self) -> impl Iterator<Item = File<'a>> + use<'a> {
+    pub(in crate::analysis) fn parts(&self) -> impl Iterator<Item = File<'a>> + use<'a> {
         let Self { id, document, classification } = *self;
         classification.zip_parts(document).map(move |(document, classification)| File {
             id,
@@ -69,12 +69,12 @@ impl<'a> CheckTarget<'a> {
     }
 
     /// Returns a target for each part of the file, or this target if the file has no parts.
-    pub(super) fn parts(&self) -> impl Iterator<Item = Self> {
+    pub(in crate::analysis) fn parts(&self) -> impl Iterator<Item = Self> {
         self.file.parts().map(|file| Self { file, ..*self })
     }
 
     /// Returns a copy of this target with the releases that its file declares, if they apply.
-    pub(super) fn with_declared_releases(&self, options: &Options) -> Self {
+    pub(in crate::analysis) fn with_declared_releases(&self, options: &Options) -> Self {
         self.with_releases(self.file.releases(self.releases, options))
     }
 }

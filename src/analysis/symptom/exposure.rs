@@ -3,7 +3,7 @@
 use serde::Deserialize;
 
 use crate::{
-    analysis::{report::Secrets, rule::ListedClient},
+    analysis::{report::Secrets, rows::ListedClient},
     base::version::Family,
     input::document::Host,
     kafka::{

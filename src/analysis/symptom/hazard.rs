@@ -11,7 +11,8 @@ use crate::{
     analysis::{
         finding::{Finding, Outcome, Severity},
         report::Report,
-        rule::{ListedClient, rule},
+        rows::ListedClient,
+        rule::rule,
     },
     input::document::{Document, Entry},
     kafka::{DeliveryUse, Role},

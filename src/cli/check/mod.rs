@@ -20,7 +20,7 @@ use super::{CliError, Status, Terminal, progress::render_progress, reading, sett
 use crate::{
     analysis::fix::finish_writes_on_signal,
     analysis::report::MAX_FINDINGS,
-    analysis::rule::Requirement,
+    analysis::rows::Requirement,
     base::text::pluralize,
     engine::lint::{Check, Detail, GateOptions, Notices, Overrides, Purpose},
     input::document::Host,

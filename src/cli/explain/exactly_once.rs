@@ -3,7 +3,8 @@
 use super::{answer::audience, args::ExplainArgs};
 use crate::{
     analysis::{
-        rule::{ListedClient, PROCESSING_MODES, deciding_lines::STREAMS_SWITCH},
+        rows::{ListedClient, deciding_lines::STREAMS_SWITCH},
+        rule::PROCESSING_MODES,
         symptom::{Audience, Exposure, Statement, Subject},
     },
     base::{sort::sorted_unique, wording::for_people},

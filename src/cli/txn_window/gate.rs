@@ -4,7 +4,7 @@ use std::{collections::HashSet, path::Path};
 
 use super::args::WindowArgs;
 use crate::{
-    analysis::rule::ListedClient,
+    analysis::rows::ListedClient,
     cli::{CliError, Status, Terminal},
     engine::{
         lint::{NoNotices, Notices},

@@ -20,7 +20,7 @@ use terminal_input::Prompter;
 
 use super::{CliError, Status, Terminal, reading, report_file::refuse_input};
 use crate::{
-    analysis::rule::ListedClient,
+    analysis::rows::ListedClient,
     base::source::file_name,
     engine::{
         lint::{NoNotices, Notices},

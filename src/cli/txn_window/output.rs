@@ -6,7 +6,7 @@ use similar::{ChangeTag, TextDiff};
 
 use super::args::{WindowArgs, WindowFormat};
 use crate::{
-    analysis::{fix::finish_writes_on_signal, rule::ListedClient},
+    analysis::{fix::finish_writes_on_signal, rows::ListedClient},
     base::{sort::sorted_unique, source::Source},
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{

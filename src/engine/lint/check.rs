@@ -20,7 +20,7 @@ use super::{
 };
 use crate::{
     analysis::report::Report,
-    analysis::rule::ListedClient,
+    analysis::rows::ListedClient,
     base::source::Source,
     base::vfs::{Disk, FileSystem, Memory},
     engine::lint::request::applied::ReleaseOrigin,

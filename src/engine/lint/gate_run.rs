@@ -16,7 +16,8 @@ use super::{
 };
 use crate::{
     analysis::report::{NotChecked, Review},
-    analysis::rule::{Evaluation, ListedClient, Proof},
+    analysis::rows::ListedClient,
+    analysis::rule::{Evaluation, Proof},
     base::vfs::{Disk, FileSystem},
 };
 

@@ -8,7 +8,7 @@ use std::{
 
 use super::options::Sizing;
 use crate::{
-    analysis::rule::ListedClient,
+    analysis::rows::ListedClient,
     base::source::normalize_path,
     base::version::{Version, VersionSet},
     engine::lint::{

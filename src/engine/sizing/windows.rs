@@ -2,7 +2,7 @@
 
 use super::options::Sizing;
 use crate::{
-    analysis::rule::ListedClient,
+    analysis::rows::ListedClient,
     engine::lint::{
         Brokers, NoNotices, Scope,
         window::{Overview, SizingError},

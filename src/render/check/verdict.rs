@@ -10,7 +10,8 @@ use crate::{
     analysis::{
         finding::Finding,
         report::{NotChecked, Report},
-        rule::{ListedClient, definition::PolicyFlag, rows_to_show},
+        rows::{ListedClient, rows_to_show},
+        rule::definition::PolicyFlag,
         suppress::SuppressedBy,
     },
     base::{

@@ -1,7 +1,7 @@
 //! The cells and totals shared by all output formats.
 
 use crate::{
-    analysis::rule::ListedClient,
+    analysis::rows::ListedClient,
     base::{sort::group_by_key, version::VersionSet},
     engine::lint::PolicyStatus,
     kafka::DeliveryGuarantee,

@@ -1,6 +1,6 @@
 //! Merges the environments of a client that have equal guarantees into one row.
 
-use crate::{analysis::rule::ListedClient, base::sort::group_by_key};
+use crate::{analysis::rows::ListedClient, base::sort::group_by_key};
 
 /// Merges the profiles, containers and code branches of one client that have equal guarantees.
 pub(super) fn merge_profiles(mut clients: Vec<ListedClient>) -> Vec<ListedClient> {

@@ -10,7 +10,7 @@ use crate::{
     analysis::{
         finding::{FileId, Finding},
         report::{Report, SecretsCache},
-        rule::{ListedClient, ListedGuarantee},
+        rows::{ListedClient, ListedGuarantee},
     },
     base::{
         sort::{group_by_key, sorted_unique},

@@ -11,7 +11,7 @@ use super::{
     text::{self, Page, Statement},
 };
 use crate::{
-    analysis::rule::ListedClient,
+    analysis::rows::ListedClient,
     engine::sizing::{Acceptance, Overview},
     render::{TextStyle, check::escape_markdown, escaped, join_and},
     txn_window::{driver::Driver, inputs::InputName, millis::Millis, sources::Sources},

@@ -20,7 +20,8 @@ use super::{
     nearest,
 };
 use crate::{
-    analysis::rule::{PROCESSING_GUARANTEE, PROCESSING_MODES, Requirement, ValueConstraint},
+    analysis::rows::Requirement,
+    analysis::rule::{PROCESSING_GUARANTEE, PROCESSING_MODES, ValueConstraint},
     base::{
         source::{Source, Span, normalize_path},
         text::{join_and, join_or},

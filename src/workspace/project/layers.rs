@@ -17,7 +17,7 @@ use super::{
     preset::{Edition, Preset},
 };
 use crate::{
-    analysis::rule::Requirement,
+    analysis::rows::Requirement,
     base::source::{Source, normalize_path},
     base::vfs::{FileSystem, read_unrestricted},
     input::assembly::{ConfigServer, DeclaredService},

@@ -10,10 +10,7 @@ use super::{
     settings::{RuleToggle, Settings, Sourced},
 };
 use crate::{
-    analysis::{
-        finding::Severity,
-        rule::{Requirement, rule},
-    },
+    analysis::{finding::Severity, rows::Requirement, rule::rule},
     base::{sort::sorted_unique, source::normalize_path},
     input::document::ServiceName,
 };

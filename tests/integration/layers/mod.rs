@@ -53,6 +53,7 @@ const ORDER: &[&str] = &[
     "analysis/finding",
     "txn_window",
     "analysis/rule",
+    "analysis/rows",
     "analysis/suppress",
     "analysis/fix",
     "analysis/report",

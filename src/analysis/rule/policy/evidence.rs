@@ -86,7 +86,7 @@ pub(super) fn add_module_condition(finding: &mut Finding, input: &RuleInput<'_>)
 }
 
 /// Determines how certain it is that a file's settings as a whole reach a client.
-pub(in crate::analysis::rule) fn client_evidence_level(input: &RuleInput<'_>) -> EvidenceLevel {
+pub(in crate::analysis) fn client_evidence_level(input: &RuleInput<'_>) -> EvidenceLevel {
     if is_test(input) {
         return EvidenceLevel::Test;
     }

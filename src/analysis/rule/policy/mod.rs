@@ -18,7 +18,7 @@ mod profiles;
 mod reasons;
 mod violation;
 
-pub(super) use self::{evidence::client_evidence_level, profiles::edited_profiles};
+pub(in crate::analysis) use self::{evidence::client_evidence_level, profiles::edited_profiles};
 pub(crate) use self::{
     keys::keys_assumed_absent,
     violation::{DowngradeReason, Violation},
@@ -138,7 +138,11 @@ pub(super) fn apply_to_deployment(
 
 /// Applies the policy to a requirement finding. The severity never drops below warning, because weak evidence
 /// does not prove that the requirement is met.
-pub(super) fn apply_to_requirement(finding: Finding, input: &RuleInput<'_>, options: &Options) -> Violation {
+pub(in crate::analysis) fn apply_to_requirement(
+    finding: Finding,
+    input: &RuleInput<'_>,
+    options: &Options,
+) -> Violation {
     let mut violation = finalize_finding(finding, input, None, options);
     violation.finding.severity = violation.finding.severity.max(Severity::Warning);
     violation

@@ -8,7 +8,7 @@ use crate::{
 };
 
 /// Returns the profiles affected by an edit, or an empty list if it may affect all profiles.
-pub(in crate::analysis::rule) fn edited_profiles(edit: &Edit, client: &Document) -> Vec<String> {
+pub(in crate::analysis) fn edited_profiles(edit: &Edit, client: &Document) -> Vec<String> {
     let (source, span) = client.locate(edit.span);
     if !span.is_empty() {
         return profiles_in(client, source, span.end);

@@ -13,9 +13,8 @@ use super::{
 use crate::{
     analysis::{
         finding::Finding,
+        rows::{ListedClient, ListedGuarantee, deciding_lines::WeakLine},
         rule::{
-            ListedClient, ListedGuarantee,
-            deciding_lines::WeakLine,
             definition::{Argument, FileRule, Variant},
             engine_finding,
             message::Details,

@@ -11,9 +11,11 @@ use super::{
 use crate::{
     analysis::{
         finding::{FileId, Finding},
-        rule::{
+        rows::{
             ListedGuarantee,
             deciding_lines::{STREAMS_SWITCH, SettingLine},
+        },
+        rule::{
             definition::{Argument, FileRule, Variant},
             engine_finding,
             message::Details,

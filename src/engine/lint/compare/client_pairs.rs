@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use crate::{
-    analysis::rule::ListedClient,
+    analysis::rows::ListedClient,
     base::{
         sort::{group_by_key, sorted_unique},
         stage::names_early_stage,

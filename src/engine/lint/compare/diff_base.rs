@@ -21,7 +21,7 @@ use super::{
 };
 use crate::{
     analysis::report::Baseline,
-    analysis::rule::ListedClient,
+    analysis::rows::ListedClient,
     base::text::{join_and, pluralize_with_verb},
     engine::lint::{
         Error, Notices,

@@ -8,7 +8,8 @@ use std::{
 use super::base_pass::BasePass;
 use crate::{
     analysis::report::{GateNotice, Report},
-    analysis::rule::{ListedClient, rule},
+    analysis::rows::ListedClient,
+    analysis::rule::rule,
     base::sort::{group_by_key, sorted_unique},
     base::source::normalize_path,
     base::text::pluralize,

@@ -7,7 +7,7 @@ use std::{
 
 use super::changed_lines::ChangedLines;
 use crate::{
-    analysis::rule::{
+    analysis::rows::{
         ListedClient, ListedGuarantee,
         deciding_lines::{DecidingLines, WeakLine},
     },

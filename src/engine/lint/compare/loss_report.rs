@@ -13,8 +13,9 @@ use crate::{
     analysis::{
         finding::{FileId, Finding, Outcome},
         report::GateNotice,
+        rows::ListedClient,
         rule::{
-            ListedClient, Rule,
+            Rule,
             definition::{Argument, FileRule, Variant},
             engine_finding,
             message::Details,

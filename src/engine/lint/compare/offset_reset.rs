@@ -2,7 +2,7 @@
 
 use super::{changed_lines::ChangedLines, loss_report::LossReport};
 use crate::{
-    analysis::rule::ListedClient, input::client::EvidenceLevel, kafka::key,
+    analysis::rows::ListedClient, input::client::EvidenceLevel, kafka::key,
     workspace::project::preset::Edition,
 };
 

@@ -7,7 +7,7 @@ use crate::{
     analysis::{
         finding::{Finding, Outcome, Severity},
         report::match_in_place,
-        rule::ListedClient,
+        rows::ListedClient,
     },
     base::sort::group_by_key,
     engine::lint::pass::{

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use crate::{
     analysis::{
         finding::{FileId, Finding},
-        rule::ListedClient,
+        rows::ListedClient,
     },
     engine::lint::pass::subjects::Subjects,
     input::{document::ClientIdentity, evidence::guarantee_key},

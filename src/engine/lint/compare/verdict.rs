@@ -2,7 +2,7 @@
 
 use super::{changed_lines::ChangedLines, guarantee_changes::ChangedClient};
 use crate::{
-    analysis::rule::{
+    analysis::rows::{
         ListedGuarantee,
         deciding_lines::{STREAMS_SWITCH, SettingLine, WeakLine},
     },

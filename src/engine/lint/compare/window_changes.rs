@@ -2,7 +2,7 @@
 
 use super::loss_report::LossReport;
 use crate::{
-    analysis::rule::ListedClient,
+    analysis::rows::ListedClient,
     base::source::Span,
     engine::lint::window::{Fit, WindowFits},
     input::client::{EvidenceLevel, Override},

@@ -11,7 +11,8 @@ use super::{
 };
 use crate::{
     analysis::finding::{Finding, Outcome},
-    analysis::rule::{ListedClient, rule},
+    analysis::rows::ListedClient,
+    analysis::rule::rule,
     base::source::{file_name, slash_path},
     input::layout::{MAIN_RESOURCES, build_root, module_of},
     input::{

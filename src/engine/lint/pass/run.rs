@@ -11,7 +11,8 @@ use crate::engine::lint::{load::rendering::locations, request::rendering::render
 use crate::{
     analysis::finding::{FileId, Finding, Severity},
     analysis::report::{NotChecked, Report, ReportedFile},
-    analysis::rule::{Evaluation, ListedClient},
+    analysis::rows::ListedClient,
+    analysis::rule::Evaluation,
     base::source::slash_path,
     base::version::VersionSet,
     engine::lint::{

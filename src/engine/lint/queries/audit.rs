@@ -6,7 +6,7 @@ use super::compliance::Compliance;
 use crate::{
     analysis::{
         report::Report,
-        rule::{ListedClient, rows_to_show},
+        rows::{ListedClient, rows_to_show},
         symptom::is_spelling_of,
     },
     base::{

@@ -6,7 +6,8 @@ use crate::{
     analysis::{
         finding::Finding,
         report::Report,
-        rule::{ClientKey, Evaluation, ListedClient, Proof},
+        rows::ListedClient,
+        rule::{ClientKey, Evaluation, Proof},
     },
     base::sort::sorted_unique,
     kafka::DeliveryGuarantee,

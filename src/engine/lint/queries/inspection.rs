@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::{
     analysis::{
         report::Secrets,
-        rule::{ListedClient, for_each_resolved_client},
+        rows::{ListedClient, for_each_resolved_client},
     },
     base::vfs::Disk,
     engine::lint::{

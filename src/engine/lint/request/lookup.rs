@@ -15,7 +15,7 @@ use super::{
     scope::Overrides,
 };
 use crate::{
-    analysis::rule::Requirement,
+    analysis::rows::Requirement,
     base::source::{Source, escaped, normalize_path},
     base::spelling,
     base::version::Family,

@@ -142,7 +142,7 @@ impl Context {
 
     /// Returns the indexes of the parts that may be edited, which are those with `Observed` evidence.
     pub(crate) fn editable_parts(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<usize> {
-        crate::analysis::rule::editable_parts(&self.target(task, file, releases), &self.options(task))
+        crate::analysis::rows::editable_parts(&self.target(task, file, releases), &self.options(task))
     }
 
     /// Runs the rules on each client of a file and returns the violations.

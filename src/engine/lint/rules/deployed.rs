@@ -12,7 +12,8 @@ use super::{
     offset_pairs::{Pairing, ServiceClients},
 };
 use crate::{
-    analysis::rule::{BrokerFacts, ListedClient},
+    analysis::rows::ListedClient,
+    analysis::rule::BrokerFacts,
     base::sort::sorted_unique,
     engine::lint::{
         Context, Task,

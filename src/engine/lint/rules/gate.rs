@@ -17,11 +17,14 @@ use crate::engine::lint::{
 use crate::{
     analysis::{
         finding::{FileId, Finding},
+        rows::{
+            ListedClient, PartRequirements, Requirement, assumed_guarantees, check_requirements,
+            list_clients, merge_branches,
+        },
         rule::{
-            ClientKey, Evaluation, ListedClient, PartRequirements, Proof, Requirement, Violation,
-            assumed_guarantees, check_requirements,
+            ClientKey, Evaluation, Proof, Violation,
             definition::{Argument, FileRule},
-            engine_finding, list_clients, merge_branches,
+            engine_finding,
             message::Details,
         },
     },

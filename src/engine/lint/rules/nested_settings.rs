@@ -6,7 +6,8 @@ use std::{path::Path, sync::Arc};
 use crate::{
     analysis::{
         finding::{FileId, Finding},
-        rule::{Requirement, shortfall::Shortfall},
+        rows::Requirement,
+        rule::shortfall::Shortfall,
     },
     base::version::{Family, VersionSet},
     engine::lint::{

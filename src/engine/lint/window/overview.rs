@@ -2,7 +2,7 @@
 
 use super::{query::Query, saved::SizedClient};
 use crate::{
-    analysis::{finding::Severity, rule::ListedClient},
+    analysis::{finding::Severity, rows::ListedClient},
     txn_window::{
         advice::Solution,
         answer::SolveError,

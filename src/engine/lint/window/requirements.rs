@@ -2,7 +2,8 @@
 
 use super::participant::Participant;
 use crate::{
-    analysis::rule::{Requirement, ValueConstraint},
+    analysis::rows::Requirement,
+    analysis::rule::ValueConstraint,
     base::text::join_and,
     kafka::key,
     txn_window::{advice::Solution, millis::Millis, note::Note, window::Window},

@@ -11,7 +11,7 @@ use super::{
     transactional::is_transactional,
 };
 use crate::{
-    analysis::rule::ListedClient,
+    analysis::rows::ListedClient,
     base::{sort::sorted_unique, text::join_and},
     engine::lint::{
         Error, NoNotices,

@@ -7,8 +7,9 @@ use std::{collections::BTreeSet, path::Path, sync::Arc};
 use super::{config::FailOn, layers::Project, selection::Selection, settings::Settings};
 use crate::{
     analysis::finding::Severity,
+    analysis::rows::Requirement,
     analysis::rule::{
-        PROCESSING_GUARANTEE, Requirement, Rule, ValueConstraint, definition::FileRule, former_ids::FormerId,
+        PROCESSING_GUARANTEE, Rule, ValueConstraint, definition::FileRule, former_ids::FormerId,
     },
     base::text::{and_more, join_and},
     base::version::Family,

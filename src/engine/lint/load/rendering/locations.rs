@@ -3,11 +3,12 @@
 use std::path::{Path, PathBuf};
 
 use crate::{
-    analysis::rule::ListedGuarantee,
+    analysis::rows::ListedGuarantee,
     analysis::{
         finding::{FileId, Finding},
         report::{NotChecked, Secrets},
-        rule::{ListedClient, Violation},
+        rows::ListedClient,
+        rule::Violation,
         suppress::silence_with_demands,
     },
     base::{

@@ -3,7 +3,8 @@
 use super::{condition::RequiredCondition, declared::Requirement};
 use crate::{
     analysis::finding::{Edit, FileId},
-    analysis::rule::{required_edit, required_value::PROCESSING_GUARANTEE},
+    analysis::rows::required_edit,
+    analysis::rule::required_value::PROCESSING_GUARANTEE,
     base::text::join_or,
     input::document::NewEntry,
     kafka::{KeyId, key},

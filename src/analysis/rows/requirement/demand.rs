@@ -10,8 +10,8 @@ use super::{
 };
 use crate::{
     analysis::finding::{Finding, InnerClient},
+    analysis::rows::clients::ResolvablePart,
     analysis::rule::{
-        clients::ResolvablePart,
         definition::{Argument, FileRule, Variant},
         engine_finding::engine_finding,
         evaluation::Proof,

@@ -1,6 +1,7 @@
 //! Spells the setting that meets a requirement as the client's file needs it.
 
 use crate::{
+    analysis::rule::display::display_key,
     base::version::Family,
     input::document::{Document, Entry},
     kafka::{DeliveryGuarantee, KeyId, family::Trait, key},
@@ -9,7 +10,7 @@ use crate::{
 /// Formats `name=value` with the framework's property, the variable or the Python literal.
 pub(super) fn assignment(document: &Document, entry: Option<Entry<'_>>, name: &str, value: &str) -> String {
     let name = entry.map_or_else(|| document.name_of(name), |entry| entry.raw_key().to_owned());
-    let name = super::display::display_key(&name);
+    let name = display_key(&name);
     let is_python = matches!(document.family(), Family::KafkaPython | Family::Aiokafka);
     match value {
         "true" if is_python => format!("{name}=True"),

@@ -2,6 +2,7 @@
 
 use super::required_edit::assignment;
 use crate::{
+    analysis::rule::PROCESSING_GUARANTEE,
     base::stage::names_early_stage,
     input::{
         client::{CaveatEffect, FileSpan, LayeredClient},
@@ -12,7 +13,7 @@ use crate::{
 };
 
 /// The key with which Streams sets several of its clients' keys.
-pub(crate) const STREAMS_SWITCH: &str = super::required_value::PROCESSING_GUARANTEE;
+pub(crate) const STREAMS_SWITCH: &str = PROCESSING_GUARANTEE;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DecidingLines {

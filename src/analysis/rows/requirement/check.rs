@@ -7,8 +7,8 @@ use super::{
 };
 use crate::{
     analysis::finding::Finding,
+    analysis::rows::clients::{ResolvablePart, UNKNOWN_ROLE},
     analysis::rule::{
-        clients::{ResolvablePart, UNKNOWN_ROLE},
         evaluation::{ClientKey, Evaluation},
         options::Options,
         policy::{self, Violation},

@@ -4,11 +4,12 @@ use std::{hash::BuildHasher, sync::Arc};
 
 use foldhash::quality::FixedState;
 
-use super::{
-    deciding_lines::DecidingLines, declared_facts::DeclaredFacts, evaluation::ClientKey, input::RuleInput,
-    listed_guarantee::ListedGuarantee, options::Options, policy, target::CheckTarget,
-};
+use super::{deciding_lines::DecidingLines, listed_guarantee::ListedGuarantee};
 use crate::{
+    analysis::rule::{
+        declared_facts::DeclaredFacts, evaluation::ClientKey, input::RuleInput, options::Options, policy,
+        target::CheckTarget,
+    },
     base::{
         sort::sorted_unique,
         source::Span,

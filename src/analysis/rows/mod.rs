@@ -1,0 +1,15 @@
+//! The rows that `guarantees` lists, one for each client, and the requirements that their cells must meet.
+
+mod clients;
+mod constructions;
+pub(crate) mod deciding_lines;
+mod listed_guarantee;
+mod required_edit;
+mod requirement;
+
+pub(crate) use self::{
+    clients::{ListedClient, editable_parts, for_each_resolved_client, list_clients},
+    constructions::{merge_branches, rows_to_show},
+    listed_guarantee::ListedGuarantee,
+    requirement::{PartRequirements, Requirement, assumed_guarantees, check_requirements},
+};
