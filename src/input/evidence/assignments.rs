@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use super::{
     comments::{settings_text, without_comments},
-    names::{squash, strip_ending},
-    occurrence::{Name, for_each_name, is_in_name_field, is_usual_value},
+    names::{is_variable, squash, strip_ending},
+    occurrence::{Name, Usage, for_each_name, is_in_name_field, is_usual_value},
     outline::{Outline, Section},
     scope::only_quotes_settings,
 };
@@ -55,17 +55,9 @@ pub(crate) fn find_assignments(source: &Source, wanted: &str) -> Vec<Assignment>
         for_each_name(line.code, index, is_candidate, |name, offset| {
             let Some(has_prefix) = compare(name, wanted, &squashed, &outline) else { return };
             let Some(value) = assigned_value(name, is_code, &outline) else { return };
-            if outline.has_no_effect(name) {
-                return;
-            }
             let span = Span::new(line.span.start + offset, line.span.start + offset + name.text.len());
-            let at = FileSpan { source: source.clone(), span };
-            found.push(Assignment {
-                at,
-                value: value.into(),
-                has_prefix,
-                section: outline.section(index).into(),
-            });
+            let (at, section) = (FileSpan { source: source.clone(), span }, outline.section(index).into());
+            found.push(Assignment { at, value: value.into(), has_prefix, section });
         });
     }
     found
@@ -76,7 +68,6 @@ fn compare(name: &Name<'_>, wanted: &str, squashed: &str, outline: &Outline<'_>)
     let Some(prefix) = strip_ending(name.text, squashed) else {
         return (wanted.contains('.') && outline.key_path(name).ends_with(squashed)).then_some(false);
     };
-    let is_variable = |text: &str| !text.contains(|next: char| next.is_ascii_lowercase());
     if prefix.ends_with("env.vars.") || prefix.ends_with('.') && is_variable(&name.text[prefix.len()..]) {
         return Some(false);
     }
@@ -84,26 +75,16 @@ fn compare(name: &Name<'_>, wanted: &str, squashed: &str, outline: &Outline<'_>)
     Some(!is_plain || is_variable(wanted) && !is_variable(name.text))
 }
 
-/// Returns the value that a line gives to a name, or `None` if it only reads or mentions the name.
+/// Returns the value that a line gives to a name, or `None` if it gives none.
 fn assigned_value<'n>(name: &Name<'n>, is_code: bool, outline: &'n Outline<'n>) -> Option<&'n str> {
-    let is_reference =
-        ["$", "${", "${?", "$(", "%", "{{", "{{ "].iter().any(|start| name.lead.ends_with(start));
-    let assigns_default =
-        name.after.starts_with(":=") || name.lead.ends_with("${") && name.after.starts_with('=');
-    if is_reference && !assigns_default
-        || outline.is_in_prose(name)
-        || ["Usage:", "usage:"].iter().any(|word| name.lead.contains(word))
-    {
-        return None;
-    }
-    let value = outline.value(name);
+    let value = match outline.usage(name) {
+        Usage::Assigns(value) => Some(value),
+        Usage::Names => None,
+        Usage::Reads(_) | Usage::Quotes | Usage::StaysLocal => return None,
+    };
     if !is_code {
         // `docker run -e NAME` passes the variable on.
-        return value.or(name
-            .text
-            .bytes()
-            .all(|byte| !byte.is_ascii_lowercase() && byte != b'.')
-            .then_some(""));
+        return value.or((is_variable(name.text) && !name.text.contains('.')).then_some(""));
     }
     let above = outline.lines[name.line.saturating_sub(1)].code;
     let call = if above.ends_with('(') { format!("{above}{}", name.lead) } else { name.lead.into() };

@@ -27,6 +27,11 @@ pub(crate) fn has_client_prefix(name: &str) -> bool {
     mentions(name, CLIENT_PREFIXES)
 }
 
+/// Whether a name is written like an environment variable.
+pub(super) fn is_variable(name: &str) -> bool {
+    !name.contains(|next: char| next.is_ascii_lowercase())
+}
+
 /// Converts a text to lower case, and removes the separators within names.
 pub(crate) fn squash(text: &str) -> String {
     let mut bytes = text.as_bytes().to_ascii_lowercase();

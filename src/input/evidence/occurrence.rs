@@ -11,6 +11,8 @@ const VALUES: &str = "all at_least_once at-least-once exactly_once exactly_once_
     read_committed read_uncommitted read-committed read-uncommitted true yes";
 /// The keys whose values are prose, which may quote a setting.
 const PROSE_KEYS: &str = "comment description help message note summary title";
+/// The texts that start a reference to a variable.
+const REFERENCES: [&str; 7] = ["$", "${", "${?", "$(", "%", "{{", "{{ "];
 /// The greatest number of lines between the fields `name` and `value` of one setting.
 const MAX_FIELD_DISTANCE: usize = 3;
 /// A placeholder without a name. It stands for a value that a script computes.
@@ -28,9 +30,55 @@ pub(super) struct Name<'a> {
     pub(super) lead: &'a str,
 }
 
+/// What a line does with a name.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Usage<'a> {
+    Assigns(&'a str),
+    /// It refers to the name. The value is a placeholder's default, or that of a script's own variable.
+    Reads(Option<&'a str>),
+    /// It has the bare name, so the value may come from elsewhere.
+    Names,
+    /// It is a description or a usage text.
+    Quotes,
+    /// It only repeats another line's value, or only tests get it.
+    StaysLocal,
+}
+
+impl<'a> Usage<'a> {
+    /// Returns the value that the name has, or may have, after the line.
+    pub(super) const fn value(self) -> Option<&'a str> {
+        match self {
+            Self::Assigns(value) | Self::Reads(Some(value)) => Some(value),
+            _ => None,
+        }
+    }
+}
+
 impl Outline<'_> {
+    /// Decides what a line does with a name. The answer does not depend on the name's words.
+    pub(super) fn usage<'n>(&'n self, name: &Name<'n>) -> Usage<'n> {
+        if self.has_no_effect(name) {
+            return Usage::StaysLocal;
+        }
+        if self.is_in_prose(name) || ["Usage:", "usage:"].iter().any(|word| name.lead.contains(word)) {
+            return Usage::Quotes;
+        }
+        let value = self.value(name);
+        let is_reference = REFERENCES.iter().any(|start| name.lead.ends_with(start));
+        if !is_reference
+            || name.after.starts_with(":=")
+            || name.lead.ends_with("${") && name.after.starts_with('=')
+        {
+            return value.map_or(Usage::Names, Usage::Assigns);
+        }
+        // A shell compares in `[ "$ACKS" = 1 ]`, and demands a value in `${ACKS:?message}`.
+        let command = name.lead.strip_suffix('$').and_then(|lead| lead.rsplit(' ').nth(1));
+        let is_compared = command.is_some_and(|word| is_listed(word, "[ [[ test"));
+        Usage::Reads(value.filter(|_| !is_compared && !name.after.starts_with(":?")))
+    }
+
     /// Whether a name is in the text of a field such as `description`.
-    pub(super) fn is_in_prose(&self, name: &Name<'_>) -> bool {
+    fn is_in_prose(&self, name: &Name<'_>) -> bool {
         let is_prose_field = |text: &str| {
             text.split_once([':', '='])
                 .is_some_and(|(key, _)| is_listed(key.trim_matches([' ', '"']), PROSE_KEYS))

@@ -7,8 +7,10 @@ use std::{
 };
 
 use super::{
-    names::{DeliveryName, SUFFIXES, has_client_prefix, is_listed, mentions, squash, strip_ending},
-    occurrence::{Name, for_each_name, is_usual_value},
+    names::{
+        DeliveryName, SUFFIXES, has_client_prefix, is_listed, is_variable, mentions, squash, strip_ending,
+    },
+    occurrence::{Name, Usage, for_each_name, is_usual_value},
     outline::{Outline, Section},
     tools::is_not_a_client,
     types::{Evidence, Spelling, Subject},
@@ -56,7 +58,7 @@ impl SettingSearch<'_> {
         for (index, line) in self.outline.lines.iter().enumerate() {
             for_each_name(line.code, index, is_candidate, |name, offset| {
                 let Some((subject, role, needs_address)) = self.classify(name) else { return };
-                if self.outline.has_no_effect(name) {
+                if self.outline.usage(name) == Usage::StaysLocal {
                     return;
                 }
                 if strip_ending(name.text, KAFKA_ADDRESSES[0]).is_some() {
@@ -101,7 +103,7 @@ impl SettingSearch<'_> {
     /// Returns what a name is evidence of, its role, and whether it only counts beside `bootstrap.servers`.
     fn classify(&self, name: &Name<'_>) -> Option<(Subject, Option<Role>, bool)> {
         let path = LazyCell::new(|| self.outline.key_path(name));
-        let spelling = || spelling(name.text, &path);
+        let (spelling, value) = (|| spelling(name.text, &path), || self.outline.usage(name).value());
         let setting = |key, value: &str| Subject::Setting {
             key,
             spelling: spelling(),
@@ -109,16 +111,16 @@ impl SettingSearch<'_> {
             weakening: Weakening::of(key, value),
         };
         if let Some(known) = DeliveryName::of(name.text) {
-            let value = self.outline.value(name).filter(|_| !self.outline.is_in_prose(name))?;
+            let value = value()?;
             let counts = self.is_kafka_setting(&known, value, &path, name)?;
             return Some((setting(known.key, value), known.role(), !counts));
         }
         if let Some(key) = self.other_keys.iter().find(|key| self.is_framework_setting(key, name, &path)) {
             let role = role_named_last(&path, &["producer", "outgoing"], &["consumer", "incoming"]);
-            return Some((setting(key, self.outline.value(name)?), role, false));
+            return Some((setting(key, value()?), role, false));
         }
         if let Some(key) = weakening_keys().find(|key| self.is_framework_setting(key, name, &path)) {
-            let value = self.outline.value(name)?;
+            let value = value()?;
             return Some((setting(key, value), Some(Weakening::of(key, value)?.guarantee.role()), false));
         }
         if strip_ending(name.text, "readuncommitted") == Some("") {
@@ -175,8 +177,7 @@ impl SettingSearch<'_> {
         (has_client_prefix(path) || strip_ending(name.text, &squash(key)).is_some_and(is_general))
             && !mentions(path, "admin")
             && !is_not_a_client(&self.outline.section(name.line).title, self.path)
-            && self.outline.value(name).is_some()
-            && !self.outline.is_in_prose(name)
+            && self.outline.usage(name).value().is_some()
     }
 
     /// Whether a setting is Kafka's. Returns `Some(false)` if that depends on its neighbours.
@@ -287,9 +288,8 @@ fn may_be_address(value: &str) -> bool {
 }
 
 fn spelling(name: &str, path: &str) -> Spelling {
-    let is_variable = name.contains('_') && !name.contains(|next: char| next.is_ascii_lowercase());
     let starts_with_framework = |text: &str| FRAMEWORKS.iter().any(|start| text.starts_with(start));
-    if is_variable {
+    if name.contains('_') && is_variable(name) {
         let is_bound = starts_with_framework(&squash(name));
         if is_bound { Spelling::FrameworkVariable } else { Spelling::Variable }
     } else if mentions(path, "springkafka springcloudstream mpmessaging quarkus camel") {
