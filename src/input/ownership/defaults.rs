@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use super::{
-    owner::Owner,
+    reach::{OwnedLine, Reach},
     search::{ProjectSearch, preset_reports_doubt},
 };
 use crate::{
@@ -49,9 +49,8 @@ fn replaces(
     files: &Files,
 ) -> bool {
     let (source, path) = (&line.at.source, files.path(&line.at.source));
-    // An image of another name may still be built from this code.
-    let owner = Owner::of(source, line.at.span, &line.section, files);
-    if *owner != Owner::OtherService && !owner.reaches(module, &path, files) {
+    let reach = OwnedLine::of_read_name(source, line.at.span, &line.section, files).reach(module, files);
+    if matches!(reach, Reach::OtherModule | Reach::NotRead) {
         return false;
     }
     if search.positional_patch(&line.at, files).is_some() {

@@ -3,9 +3,11 @@
 #[cfg(feature = "tree-sitter")]
 mod defaults;
 mod owner;
+mod reach;
 mod search;
 
 #[cfg(feature = "tree-sitter")]
 pub(crate) use defaults::may_override;
 pub(crate) use owner::{Owner, includes, service_of};
+pub(crate) use reach::{OwnedLine, Reach};
 pub(crate) use search::{ProjectSearch, evidence_in, preset_reports_doubt};

@@ -85,21 +85,6 @@ impl Owner {
     pub(crate) fn modules(&self) -> &[PathBuf] {
         if let Self::Modules(modules) = self { modules } else { &[] }
     }
-
-    /// Whether the line, which is in `file`, may reach a client in `module` that reads its name.
-    pub(crate) fn reaches(&self, module: &Path, file: &Path, files: &Files) -> bool {
-        let Self::Modules(owners) = self else { return *self != Self::OtherService };
-        owners.iter().any(|owner| {
-            if owner == module || includes(owner, module, files) {
-                return true;
-            }
-            // A library's resources are on the class path of its users.
-            if file.starts_with(owner.join("src")) {
-                return includes(module, owner, files);
-            }
-            module.starts_with(owner)
-        })
-    }
 }
 
 /// Returns the nearest module around a directory that is more than the packaging or deployment of another.

@@ -7,10 +7,10 @@ use crate::{
     input::{
         assembly::Files,
         document::{ClientIdentity, Document},
-        evidence::{Evidence, Subject},
+        evidence::Evidence,
         layout::{MAIN_RESOURCES, deployed_module},
         overlays::charts_around,
-        ownership::{Owner, evidence_in},
+        ownership::{OwnedLine, evidence_in},
         reader::modules_named_in_text_or_path,
     },
     workspace::project::preset::Edition,
@@ -55,8 +55,7 @@ impl Overridden {
             return Self::Services(Vec::new());
         }
         let weakens_any = |one: &Evidence| {
-            matches!(one.subject, Subject::Setting { spelling, weakening: Some(_), .. } if spelling.is_of_framework())
-                && *Owner::of(source, one.span, &one.section, files) == Owner::Unspecified
+            one.weakening().is_some() && OwnedLine::of(one, source, files).weakens_every_application()
         };
         if evidence_in(source, files).iter().any(weakens_any) {
             return Self::Any;

@@ -34,7 +34,7 @@ use crate::{
         },
         layout::{Dependencies, GRADLE_SCRIPTS, POM, build_root, deployed_module, is_source_code},
         overlays::{charts_around, patches_in},
-        ownership::{Owner, includes, service_of},
+        ownership::{OwnedLine, Owner, includes, service_of},
         reader::{is_read_as_code, linked_variables, modules_named_in_text_or_path},
     },
     kafka::Role,
@@ -226,32 +226,21 @@ impl<'a> Accounting<'a> {
         let Subject::Setting { key, spelling, value, .. } = &evidence.subject else { return UnreadClient };
         let change = Change { key, value, role: evidence.role };
         let at = FileSpan { source: file.document.source().clone(), span: evidence.span };
-        let owner = Owner::of(&at.source, at.span, &evidence.section, self.cache);
-        let is_framework_key = spelling.is_of_framework();
-        let has_readers = match *owner {
-            // Code configures its own client, and a worker is no part of a module.
-            _ if is_source_code(at.source.file_name()) && !is_framework_key => false,
-            _ if at.source.text(at.span).starts_with("CONNECT_") => false,
-            Owner::Modules(_) => true,
-            Owner::Unspecified => is_framework_key,
-            Owner::UnknownName => is_timeout(change.key),
-            Owner::OtherService => false,
-        };
-        if has_readers
-            && is_reported(evidence, file)
-            && (is_framework_key || overrides.changes(&at, change.key).is_none())
-        {
-            let reached = self.clients.iter().filter(|(service, _)| owner.reaches(service, path, self.cache));
+        let line = OwnedLine::of(evidence, &at.source, self.cache);
+        let (owner, is_framework_key) = (&line.owner, spelling.is_of_framework());
+        if is_reported(evidence, file) && (is_framework_key || overrides.changes(&at, change.key).is_none()) {
+            let reached =
+                self.clients.iter().filter(|(service, _)| line.reach(service, self.cache).is_reached());
             let clients = reached.flat_map(|(_, ids)| ids).copied();
             overrides.offer(clients, &at, change, is_framework_key, self.files, self.cache);
         }
         let has_library = |module: &PathBuf| self.unread_libraries.contains(&(module.clone(), evidence.role));
         match overrides.changes(&at, change.key) {
-            _ if *owner == Owner::OtherService => UnreadClient,
+            _ if **owner == Owner::OtherService => UnreadClient,
             Some(true) => Override,
             Some(false) => Harmless,
             None if owner.modules().iter().any(has_library) => Mention,
-            None if !self.request.covers(path) && self.is_outside_request(&owner) => Harmless,
+            None if !self.request.covers(path) && self.is_outside_request(owner) => Harmless,
             None => UnreadClient,
         }
     }

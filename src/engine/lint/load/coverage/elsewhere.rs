@@ -15,7 +15,7 @@ use crate::{
         assembly::Files,
         evidence::{Evidence, Subject, Support},
         layout::{deployed_module, is_source_code},
-        ownership::{Owner, ProjectSearch, evidence_in},
+        ownership::{OwnedLine, ProjectSearch, evidence_in},
         reader::configured_module,
     },
 };
@@ -62,11 +62,9 @@ pub(in super::super) fn files_naming_requested_services<'a>(
         paths.extend(own.filter(|path| !is_source_code(file_name(path)) || is_in_module(path)).cloned());
     }
     let names_module = |source: &Source, evidence: &Evidence| match &evidence.subject {
-        Subject::Setting { spelling, weakening, .. } => {
-            match &*Owner::of(source, evidence.span, &evidence.section, files) {
-                Owner::Unspecified => weakening.is_some() && spelling.is_of_framework(),
-                owner => owner.modules().iter().any(|own| modules.contains(own)),
-            }
+        Subject::Setting { .. } => {
+            let line = OwnedLine::of(evidence, source, files);
+            line.weakens_every_application() || line.owner.modules().iter().any(|own| modules.contains(own))
         }
         Subject::Use(used) => used.library.is_none_or(|library| library.support != Support::Read),
         _ => false,

@@ -117,11 +117,8 @@ fn in_render_inputs(evidence: &Evidence, file: &LoadedFile, inventory: &Inventor
 
 impl WeakValue {
     fn new(evidence: &Evidence, source: &Source, has_row: bool, cache: &Files) -> Option<Self> {
-        let (path, mut scopes) = (
-            cache.path(source),
-            Owner::of(source, evidence.span, &evidence.section, cache).modules().to_vec(),
-        );
-        scopes.extend(charts_around(&path, cache).next().map(Path::to_owned));
+        let mut scopes = Owner::of(source, evidence.span, &evidence.section, cache).modules().to_vec();
+        scopes.extend(charts_around(&cache.path(source), cache).next().map(Path::to_owned));
         let weakening = evidence.weakening()?.clone();
         Some(Self { file: source.name().into(), span: evidence.span, weakening, scopes, has_row })
     }

@@ -14,7 +14,7 @@ use super::{
     suppliers::suppliers,
 };
 use crate::{
-    base::source::{Source, file_name},
+    base::source::{Source, Span, file_name},
     engine::lint::{
         load::loaded::{ClientId, LoadedFile, layered_clients},
         request::rendering::renders::Renders,
@@ -25,11 +25,12 @@ use crate::{
         client::{FileSpan, LayerSetting, LayeredClient},
         config_source::is_application_file,
         evidence::{
-            Assignment, Evidence, Spelling, Subject, Weakening, guarantee_key, has_client_prefix, squash,
+            Assignment, Evidence, Section, Spelling, Subject, Weakening, guarantee_key, has_client_prefix,
+            squash,
         },
         layout::{MAIN_RESOURCES, MAIN_SOURCES, is_properties, is_source_code, split_words},
         overlays::charts_around,
-        ownership::{Owner, ProjectSearch, evidence_in, preset_reports_doubt, service_of},
+        ownership::{OwnedLine, ProjectSearch, Reach, evidence_in, preset_reports_doubt, service_of},
         reader::linked_variables,
     },
     kafka::{DeliveryUse, KeyId},
@@ -137,8 +138,7 @@ impl NameSearch<'_> {
                 let Assignment { at: FileSpan { source, span }, has_prefix, section, .. } = &one.line;
                 let written = source.text(*span);
                 let is_read = if name == key { has_client_prefix(&written) } else { !has_prefix };
-                let owner = || Owner::of(source, *span, section, self.cache);
-                if is_read && owner().reaches(&self.module, &self.cache.path(source), self.cache) {
+                if is_read && self.reach(source, *span, section).is_reached() {
                     found.extend(rendered_values(one).map(|(name, route)| (key, name, route)));
                 }
             }
@@ -167,11 +167,9 @@ impl NameSearch<'_> {
         let is_chart_value = matches!(route, Route::ChartValue | Route::RenderedValue(..));
         for line in search.assignments(name, cache).iter() {
             let (FileSpan { source, span }, path) = (&line.at, cache.path(&line.at.source));
-            let owner = Owner::of(source, *span, &line.section, cache);
-            let is_foreign = *owner == Owner::OtherService && line.section.has_literal_image;
-            if !(is_foreign || is_chart_value || owner.reaches(&self.module, &path, cache))
-                || !self.may_read(line, route, &path)
-            {
+            let reach = self.reach(source, *span, &line.section);
+            let is_foreign = reach == Reach::OtherImage;
+            if !(is_foreign || is_chart_value || reach.is_reached()) || !self.may_read(line, route, &path) {
                 continue;
             }
             let value = match route {
@@ -262,6 +260,10 @@ impl NameSearch<'_> {
                 && own().all(|own| own.parent() != path.parent())
     }
 
+    fn reach(&self, source: &Source, span: Span, section: &Section) -> Reach {
+        OwnedLine::of_read_name(source, span, section, self.cache).reach(&self.module, self.cache)
+    }
+
     fn reads_file(&self, source: &Source) -> bool {
         self.client.sources().any(|own| own.name() == source.name())
     }
@@ -286,9 +288,7 @@ impl NameSearch<'_> {
                     continue;
                 };
                 // A value that is above every outside source stays certain.
-                let owner = || Owner::of(source, one.span, &one.section, cache);
-                if self.client.may_override(key) && owner().reaches(&self.module, &cache.path(source), cache)
-                {
+                if self.client.may_override(key) && self.reach(source, one.span, &one.section).is_reached() {
                     let at = FileSpan { source: source.clone(), span: one.span };
                     overrides.add(self.id, &at, Change { key, value, role: one.role }, files, cache);
                 }

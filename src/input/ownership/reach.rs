@@ -1,0 +1,123 @@
+//! Decides whether a line reaches the clients of a module.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::owner::{Owner, includes};
+use crate::{
+    base::source::{Source, Span},
+    input::{
+        assembly::Files,
+        evidence::{Evidence, Section, Subject},
+        layout::is_source_code,
+    },
+    kafka::key,
+};
+
+/// The reason why a line reaches a module, or why it does not.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Reach {
+    /// The line's owner is the module, encloses it, runs its code or is on its class path.
+    Owner,
+    /// The line names no service, so it is for every module that reads the name.
+    EveryReader,
+    /// Its job matches no module by name, and may still run this one.
+    UnknownJob,
+    /// It is for an image of another name, which may still be built from this code.
+    OtherImage,
+    /// It is for an application that a config server serves, and that has no code here.
+    OtherApplication,
+    OtherModule,
+    /// The module is not known to read the name.
+    NotRead,
+}
+
+impl Reach {
+    pub(crate) const fn is_reached(self) -> bool {
+        matches!(self, Self::Owner | Self::EveryReader | Self::UnknownJob)
+    }
+}
+
+/// Who is known to read the name that a line sets.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Readers {
+    /// The module in question does.
+    Module,
+    /// Every application of a framework does.
+    Framework,
+    /// It only looks like a setting, so at most its owner does.
+    Owner,
+    /// Code configures its own client, and a worker is no part of a module.
+    Nobody,
+}
+
+/// A line that sets a name, with its owner.
+pub(crate) struct OwnedLine {
+    pub(crate) owner: Arc<Owner>,
+    file: PathBuf,
+    readers: Readers,
+    has_image: bool,
+    is_timeout: bool,
+    is_weak: bool,
+}
+
+impl OwnedLine {
+    /// Returns a line whose name the module in question reads.
+    pub(crate) fn of_read_name(source: &Source, span: Span, section: &Section, files: &Files) -> Self {
+        let (owner, file) = (Owner::of(source, span, section, files), files.path(source));
+        let has_image = section.has_literal_image;
+        Self { owner, file, readers: Readers::Module, has_image, is_timeout: false, is_weak: false }
+    }
+
+    /// Returns a line that was found by its own words.
+    pub(crate) fn of(evidence: &Evidence, source: &Source, files: &Files) -> Self {
+        let line = Self::of_read_name(source, evidence.span, &evidence.section, files);
+        let Subject::Setting { key, spelling, weakening, .. } = &evidence.subject else {
+            return Self { readers: Readers::Nobody, ..line };
+        };
+        let readers = match spelling.is_of_framework() {
+            _ if source.text(evidence.span).starts_with("CONNECT_") => Readers::Nobody,
+            true => Readers::Framework,
+            false if is_source_code(source.file_name()) => Readers::Nobody,
+            false => Readers::Owner,
+        };
+        Self {
+            readers,
+            is_timeout: *key == key::TRANSACTION_TIMEOUT_MS.name(),
+            is_weak: weakening.is_some(),
+            ..line
+        }
+    }
+
+    pub(crate) fn reach(&self, module: &Path, files: &Files) -> Reach {
+        let is_read = self.readers == Readers::Module;
+        let owners = match &*self.owner {
+            Owner::OtherService if self.has_image => return Reach::OtherImage,
+            Owner::OtherService => return Reach::OtherApplication,
+            _ if self.readers == Readers::Nobody => return Reach::NotRead,
+            Owner::Unspecified if self.readers != Readers::Owner => return Reach::EveryReader,
+            // A saved window must see each timeout that its client may get.
+            Owner::UnknownName if is_read || self.is_timeout => return Reach::UnknownJob,
+            Owner::Unspecified | Owner::UnknownName => return Reach::NotRead,
+            Owner::Modules(owners) => owners,
+        };
+        let owns = |owner: &PathBuf| {
+            if owner == module || includes(owner, module, files) {
+                return true;
+            }
+            // A library's resources are on the class path of its users.
+            if self.file.starts_with(owner.join("src")) {
+                return includes(module, owner, files);
+            }
+            module.starts_with(owner)
+        };
+        if owners.iter().any(owns) { Reach::Owner } else { Reach::OtherModule }
+    }
+
+    /// Whether the line has a weak value for a framework, and does not say for which service.
+    pub(crate) fn weakens_every_application(&self) -> bool {
+        self.is_weak && self.readers == Readers::Framework && *self.owner == Owner::Unspecified
+    }
+}
