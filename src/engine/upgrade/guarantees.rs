@@ -3,7 +3,7 @@
 use super::release_path::ReleasePath;
 use crate::{
     base::version::Version,
-    kafka::{KeyId, Value, key},
+    kafka::{IDEMPOTENCE_CONDITIONS, KeyId, Value, key, rules_out_idempotence},
     model::effective::{Acknowledged, Effective, GroupProtocol, Guarantees, Reads, Setting},
 };
 
@@ -172,14 +172,11 @@ fn idempotence_cause(effective: &Effective<'_>) -> (KeyId, &'static str) {
             (key::ENABLE_IDEMPOTENCE, default)
         };
     }
-    let number = |key| effective.value(key).and_then(Value::as_number);
-    let weakens = |key: &KeyId| match *key {
-        key::RETRIES => number(*key) == Some(0),
-        key::ACKS => effective.value(*key).and_then(Value::as_text) != Some("-1"),
-        _ => number(*key).is_some_and(|in_flight| in_flight > 5),
-    };
-    let weaker = [key::RETRIES, key::ACKS, key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION];
-    let cause = weaker.into_iter().find(|key| is_set(*key) && weakens(key));
+    let weakens =
+        |key| effective.value(key).and_then(|value| rules_out_idempotence(key, value)) == Some(true);
+    // `retries=0` comes first, because the producer tests it first.
+    let causes = IDEMPOTENCE_CONDITIONS.into_iter().filter(|key| is_set(*key) && weakens(*key));
+    let cause = causes.min_by_key(|key| *key != key::RETRIES);
     (cause.filter(|_| setting.because.is_some()).unwrap_or(key::ENABLE_IDEMPOTENCE), default)
 }
 

@@ -4,7 +4,11 @@ use super::{
     names::{is_listed, squash},
     occurrence::is_usual_value,
 };
-use crate::{base::text::is_key_char, input::config_source::audit::weakened_by, kafka::DeliveryGuarantee};
+use crate::{
+    base::text::is_key_char,
+    input::config_source::audit::weakened_by,
+    kafka::{DeliveryGuarantee, KeyId, Value, rules_out_idempotence},
+};
 
 /// A value that takes a guarantee away.
 #[derive(Clone, PartialEq, Eq)]
@@ -26,6 +30,9 @@ impl Weakening {
         let text = of_template.map_or(text, |(_, value)| value.trim_start_matches(['"', '\'', '\\']));
         let word = text.split(|next| !is_key_char(next)).next()?;
         let (number, word) = (word.parse::<i64>().ok(), squash(word.rsplit('.').next()?));
+        let rules_out = |number| {
+            KeyId::named(key).and_then(|key| rules_out_idempotence(key, &Value::Number(number))) == Some(true)
+        };
         let (guarantee, value) = match (key, number) {
             ("acks", Some(0 | 1)) => (DeliveryGuarantee::AcksAll, &*word),
             ("acks", None) if word == "none" => (DeliveryGuarantee::AcksAll, "0"),
@@ -33,7 +40,7 @@ impl Weakening {
             ("enable.idempotence", None) if is_listed(&word, "false no off") => {
                 (DeliveryGuarantee::Idempotent, "false")
             }
-            ("retries", Some(0)) | ("max.in.flight.requests.per.connection", Some(6..)) => {
+            (_, Some(number)) if key != "acks" && rules_out(number) => {
                 (DeliveryGuarantee::Idempotent, &*word)
             }
             ("isolation.level", None) if word == "readuncommitted" => {

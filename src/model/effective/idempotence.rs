@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     base::text::join_and,
-    kafka::{KeyId, Value, key},
+    kafka::{KeyId, Value, key, rules_out_idempotence},
 };
 
 /// Returns whether the producer is idempotent on releases that enable this by default
@@ -19,18 +19,14 @@ pub(super) fn resolve_default_idempotence(config: &mut Resolution<'_>, era: Era)
     let mut idempotent = config.flag(key::ENABLE_IDEMPOTENCE);
     let mut disabled_by = Vec::new();
     if idempotent == Some(true) {
-        let retries_none = config.integer(key::RETRIES).map(|retries| retries == 0);
-        let acks_weaker = config.known_value(key::ACKS).map(|acks| acks.as_text() != Some("-1"));
-        let in_flight_over =
-            config.integer(key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION).map(|in_flight| in_flight > 5);
         let over = Reason::IdempotenceNeedsInFlight5;
-        for (conflicts, key, reason) in [
-            (retries_none, key::RETRIES, Reason::IdempotenceNeedsRetries),
-            (acks_weaker, key::ACKS, Reason::IdempotenceNeedsAcksAll),
-            (in_flight_over, key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, over),
+        for (key, reason) in [
+            (key::RETRIES, Reason::IdempotenceNeedsRetries),
+            (key::ACKS, Reason::IdempotenceNeedsAcksAll),
+            (key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, over),
         ] {
             let is_enforced = is_explicit || (reason == over && era == Era::StrictInFlight);
-            match conflicts {
+            match conflicts(config, key) {
                 Some(false) => {}
                 Some(true) if is_enforced => {
                     config.reject(reason, key, &[key::ENABLE_IDEMPOTENCE], Impact::CONFIG);
@@ -58,6 +54,10 @@ pub(super) fn resolve_default_idempotence(config: &mut Resolution<'_>, era: Era)
     idempotent
 }
 
+fn conflicts(config: &Resolution<'_>, key: KeyId) -> Option<bool> {
+    rules_out_idempotence(key, config.known_value(key)?)
+}
+
 /// The reasons why a producer's default idempotence is disabled. Removing only one of them changes nothing.
 #[derive(Clone, Copy)]
 pub(super) struct DisablingCauses {
@@ -74,8 +74,8 @@ impl DisablingCauses {
     pub(super) fn of(config: &Resolution<'_>) -> Self {
         Self {
             acks: ["0", "1"].into_iter().position(|acks| config.text(key::ACKS) == Some(acks)),
-            never_retries: config.integer(key::RETRIES) == Some(0),
-            exceeds_in_flight: config.integer(key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION) > Some(5),
+            never_retries: conflicts(config, key::RETRIES) == Some(true),
+            exceeds_in_flight: conflicts(config, key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION) == Some(true),
             has_bug: Era::of(config.version) == Era::DefaultNotApplied,
         }
     }
@@ -162,7 +162,7 @@ pub(super) fn resolve_retries(config: &mut Resolution<'_>, idempotent: Option<bo
                 LoggedValue::Before,
             );
         }
-    } else if config.integer(key::RETRIES) == Some(0) {
+    } else if conflicts(config, key::RETRIES) == Some(true) {
         config.reject(
             Reason::IdempotenceNeedsRetries,
             key::RETRIES,
@@ -178,7 +178,7 @@ pub(super) fn resolve_acks(
     throws: Impact,
     logged: LoggedValue,
 ) {
-    let weaker = config.known_value(key::ACKS).is_some_and(|acks| acks.as_text() != Some("-1"));
+    let weaker = conflicts(config, key::ACKS) == Some(true);
     if weaker {
         config.propagate_unknown_if_unset(key::ACKS, &[key::ENABLE_IDEMPOTENCE]);
     }
@@ -224,7 +224,7 @@ pub(super) fn resolve_in_flight(config: &mut Resolution<'_>, era: Era, idempoten
                 throws,
             );
         }
-    } else if in_flight > 5 {
+    } else if conflicts(config, key) == Some(true) {
         config.reject(Reason::IdempotenceNeedsInFlight5, key, &[key_enabling_idempotence(config)], throws);
     }
 }

@@ -4,7 +4,7 @@ use super::{client::ResolvedClient, startup::parse_failure};
 use crate::{
     base::version::Family,
     input::client::{ClientLayer, FileSpan, Override},
-    kafka::{DeliveryGuarantee, KeyId, Value, family::property, key},
+    kafka::{DeliveryGuarantee, KeyId, Value, family::property, key, rules_out_idempotence},
     model::effective::{
         Acknowledged, Certainty, Effective, Reads, SetBy, Setting, StartupVerdict, ValueOrigin,
     },
@@ -227,10 +227,9 @@ fn auto_commit_depends_on_group_id(client: &Effective<'_>) -> bool {
 fn disables_idempotence(client: &Effective<'_>, key: KeyId) -> bool {
     let Some(setting) = client.setting(key).filter(|setting| setting.by.is_some()) else { return false };
     match key {
+        // Each library spells its values of `acks` differently.
         key::ACKS => client.guarantees.acknowledged_by != Some(Acknowledged::All),
-        key::RETRIES => setting.value == Value::Number(0),
-        key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION => setting.value.as_number() > Some(5),
-        _ => false,
+        _ => rules_out_idempotence(key, &setting.value) == Some(true),
     }
 }
 

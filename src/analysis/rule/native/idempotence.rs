@@ -19,14 +19,12 @@ use crate::{
     },
     input::client::Explicit,
     kafka::{
-        KeyId,
+        IDEMPOTENCE_CONDITIONS as CONDITIONS, KeyId,
         key::{ACKS, ENABLE_IDEMPOTENCE, MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION as IN_FLIGHT, RETRIES},
+        rules_out_idempotence,
     },
     model::effective::Era,
 };
-
-/// The settings that can disable idempotence.
-const CONDITIONS: [KeyId; 3] = [ACKS, RETRIES, IN_FLIGHT];
 
 pub(super) fn check_acks(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let variant = match cx.string(ACKS)? {
@@ -168,11 +166,7 @@ fn with_help_and_fix(
 
 /// Whether the value of one of the [`CONDITIONS`] rules out idempotence. `None` if it is unknown.
 fn disables_idempotence(key: KeyId, cx: &ClientContext<'_>) -> Option<bool> {
-    Some(match key {
-        ACKS => cx.string(key)? != "-1",
-        RETRIES => cx.number(key)? == 0,
-        _ => cx.number(key)? > 5,
-    })
+    rules_out_idempotence(key, cx.own.effective.value(key)?)
 }
 
 fn is_set(key: KeyId, cx: &ClientContext<'_>) -> bool {
