@@ -1,8 +1,23 @@
 //! Formats counts, lists and sets of releases as English text.
 
+use std::{
+    collections::BTreeSet,
+    sync::{Mutex, PoisonError},
+};
+
 use crate::base::version::VersionSet;
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::text::*;
+
+/// Keeps a text for the rest of the run, for the public types that hold a `&'static str`. Each distinct text is kept
+/// once, so the caller must have only a few.
+pub(crate) fn intern(text: String) -> &'static str {
+    static TEXTS: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
+    let mut texts = TEXTS.lock().unwrap_or_else(PoisonError::into_inner);
+    let kept = texts.get(text.as_str()).copied().unwrap_or_else(|| text.leak());
+    texts.insert(kept);
+    kept
+}
 
 /// Formats a count with its noun: `1 warning`, `2 warnings`.
 pub fn pluralize(number: usize, noun: &str) -> String {

@@ -1,6 +1,6 @@
 //! Resolves producer idempotence, the defaults that depend on it and the settings that conflict with it.
 
-use std::{borrow::Cow, sync::OnceLock};
+use std::borrow::Cow;
 
 use super::{
     Era, Reason,
@@ -8,7 +8,7 @@ use super::{
     resolution::{LoggedValue, Resolution},
 };
 use crate::{
-    base::text::join_and,
+    base::text::{intern, join_and},
     kafka::{KeyId, Value, key, rules_out_idempotence},
 };
 
@@ -82,8 +82,6 @@ impl DisablingCauses {
 
     /// Names every cause, as in `disabled by acks=1 and retries=0`.
     pub(super) fn describe(self) -> &'static str {
-        // A setting's reason is a static string, so each combination is formatted once and kept.
-        static TEXTS: [OnceLock<String>; 32] = [const { OnceLock::new() }; 32];
         let causes = [
             (self.acks == Some(0), "acks=0"),
             (self.acks == Some(1), "acks=1"),
@@ -91,18 +89,14 @@ impl DisablingCauses {
             (self.exceeds_in_flight, "more than 5 requests in flight"),
             (self.has_bug, "a bug in 3.0.0 and 3.1.0 (KAFKA-13598); the start-up log says true"),
         ];
-        let index = causes.iter().fold(0, |bits, (applies, _)| bits * 2 + usize::from(*applies));
-        TEXTS[index].get_or_init(|| {
-            let names: Vec<_> = causes.iter().filter(|(applies, _)| *applies).map(|(_, name)| name).collect();
-            match names.len() {
-                0 => "disabled by a conflicting setting".into(),
-                1 if self.has_bug => {
-                    "3.0.0 and 3.1.0 ignore their own default of true (KAFKA-13598), although the start-up log says true"
-                        .into()
-                }
-                _ => format!("disabled by {}", join_and(&names)),
+        let names: Vec<_> = causes.iter().filter(|(applies, _)| *applies).map(|(_, name)| name).collect();
+        match names.len() {
+            0 => "disabled by a conflicting setting",
+            1 if self.has_bug => {
+                "3.0.0 and 3.1.0 ignore their own default of true (KAFKA-13598), although the start-up log says true"
             }
-        })
+            _ => intern(format!("disabled by {}", join_and(&names))),
+        }
     }
 }
 

@@ -1,13 +1,8 @@
 //! Reads the inputs of the window from the resolved clients of a pipeline.
 
-use std::{
-    collections::BTreeSet,
-    sync::{Mutex, PoisonError},
-};
-
 use super::participant::{Participant, timeout_owner};
 use crate::{
-    base::version::Version,
+    base::{text::intern, version::Version},
     input::document::{Entry, Host},
     kafka::{KeyId, Role, Type, Value, equals_ignoring_case},
     model::effective::{Certainty, is_placeholder},
@@ -151,16 +146,11 @@ pub(super) fn add_paired_consumer(request: &mut Request, consumer: Option<&Parti
 
 /// Returns the key that sets the timeout in the owner's file, or the key to add if it is not set.
 fn timeout_key(owner: &Participant, release: Version) -> Option<&'static str> {
-    // The public `Request` needs a `&'static str`, so intern the name. There are only a few distinct names.
-    static NAMES: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
     let name = match owner.timeout_entry(release) {
         Some(entry) => entry.raw_key().to_owned(),
         None => owner.document.name_of(&owner.new_timeout_key(release)?),
     };
-    let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
-    let name = names.get(name.as_str()).copied().unwrap_or_else(|| name.leak());
-    names.insert(name);
-    Some(name)
+    Some(intern(name))
 }
 
 /// Adds the first of `candidates` that is set as the value of `input`, or else the client's default.
