@@ -1,6 +1,7 @@
 //! Helm charts and kustomizations: the units that can be rendered, the files that they read, and what they leave
 //! unknown if they are not rendered. Nothing here starts a program.
 
+mod actions;
 mod assembler;
 mod change;
 mod changes;
@@ -19,6 +20,7 @@ mod units;
 mod values;
 mod varying;
 
+pub(crate) use self::actions::{included_helper, open_blocks, values_in};
 pub(crate) use self::assembler::{Overlays, mark_overlaid_clients};
 pub(crate) use self::changes::touched_names;
 pub(crate) use self::changes::{is_patch, patches_in};

@@ -7,6 +7,7 @@ use std::{
 };
 
 use super::{
+    actions::actions,
     change::{Change, names_client, place, text_of},
     chart::{MANIFEST, OWN_VALUES, charts_around, first_document, is_standard_entry, override_files},
     dependencies::chart_copies,
@@ -21,7 +22,7 @@ use crate::{
     base::stage::is_stage,
     input::evidence::{guarantee_key, has_client_settings, mentions, words},
     input::layout::directories,
-    input::{assembly::Files, config_source::is_application_file},
+    input::{assembly::Files, config_source::is_application_file, yaml::TemplateAction},
 };
 
 /// Returns a change for each top-level key that a values file or a parent chart sets over a chart's own values.
@@ -175,13 +176,6 @@ impl ChartValues {
     }
 }
 
-fn actions(text: &str) -> impl Iterator<Item = &str> {
-    text.split("{{")
-        .skip(1)
-        .filter_map(|rest| rest.split("}}").next())
-        .map(|action| action.trim_matches(['-', ' ']))
-}
-
 /// Returns the keys of each path in a template's actions, such as `kafka` and `mode` for `.Values.kafka.mode`.
 fn value_paths(text: &str) -> impl Iterator<Item = BTreeSet<String>> {
     let paths = sorted_unique(actions(text)).into_iter().flat_map(|action| {
@@ -213,12 +207,16 @@ fn deciding_paths(templates: &[String]) -> Vec<BTreeSet<String>> {
             }
             awaits_value =
                 if line.contains("name:") { has_key } else { awaits_value && !line.contains("value") };
-            for keyword in actions(line).filter_map(|action| words(action).next()) {
-                match keyword {
-                    "if" | "range" => conditions.push(vec![line]),
-                    "with" | "define" | "block" => conditions.push(Vec::new()),
-                    "else" => conditions.last_mut().into_iter().for_each(|lines| lines.push(line)),
-                    "end" => drop(conditions.pop()),
+            for action in actions(line) {
+                match TemplateAction::of(action) {
+                    TemplateAction::Open if action.starts_with("if") || action.starts_with("range") => {
+                        conditions.push(vec![line])
+                    }
+                    TemplateAction::Open => conditions.push(Vec::new()),
+                    TemplateAction::Else => {
+                        conditions.last_mut().into_iter().for_each(|lines| lines.push(line))
+                    }
+                    TemplateAction::End => drop(conditions.pop()),
                     _ => {}
                 }
             }

@@ -10,6 +10,7 @@ use super::{kustomization::is_listed, strict_yaml};
 use crate::{
     input::document::UNKNOWN,
     input::evidence::{guarantee_key, has_client_settings, mentions, words},
+    input::yaml::TemplateAction,
     kafka::is_secret_key,
 };
 
@@ -96,10 +97,14 @@ impl<'a> Template<'a> {
             literal.push_str(&" ".repeat(start + length + 2 - literal.len()));
             let code = if comment > 0 { "" } else { rest[..length].trim_end_matches(is_padding) };
             let action = Action { code, range: start..start + code.len() };
-            match code.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default() {
-                "block" | "define" | "if" | "range" | "with" => open.push(vec![actions.len()]),
-                "else" => open.last_mut().into_iter().for_each(|block| block.push(actions.len())),
-                "end" => open.pop().into_iter().flatten().for_each(|index| actions[index].range.end = start),
+            match TemplateAction::of(code) {
+                TemplateAction::Open => open.push(vec![actions.len()]),
+                TemplateAction::Else => {
+                    open.last_mut().into_iter().for_each(|block| block.push(actions.len()))
+                }
+                TemplateAction::End => {
+                    open.pop().into_iter().flatten().for_each(|index| actions[index].range.end = start)
+                }
                 _ => {}
             }
             actions.push(action);

@@ -23,8 +23,9 @@ pub(super) struct MaskedTemplate {
     sections: Vec<usize>,
 }
 
+/// What an action of Helm or Jinja does to the blocks of its template.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum TemplateAction {
+pub(crate) enum TemplateAction {
     Open,
     Else,
     End,
@@ -116,18 +117,20 @@ fn find_actions(template: &str) -> Option<Vec<(Span, TemplateAction)>> {
         let comment = if code.starts_with("/*") { code.find("*/")? } else { 0 };
         let length = comment + code[comment..].find(close)?;
         end = template.len() - code.len() + length + close.len();
-        actions.push((Span::new(start, end), classify(&code[..length])));
+        actions.push((Span::new(start, end), TemplateAction::of(&code[..length])));
     }
     Some(actions)
 }
 
-fn classify(code: &str) -> TemplateAction {
-    match code.split(|next: char| !next.is_alphanumeric() && next != '_').next().unwrap_or_default() {
-        "if" | "with" | "range" | "define" | "block" | "for" => TemplateAction::Open,
-        "else" | "elif" => TemplateAction::Else,
-        "end" | "endif" | "endfor" | "endwith" | "endblock" => TemplateAction::End,
-        _ if code.starts_with("/*") || code.starts_with('$') && code.contains(":=") => TemplateAction::Silent,
-        _ => TemplateAction::Output,
+impl TemplateAction {
+    pub(crate) fn of(code: &str) -> Self {
+        match code.split(|next: char| !next.is_alphanumeric() && next != '_').next().unwrap_or_default() {
+            "if" | "with" | "range" | "define" | "block" | "for" => Self::Open,
+            "else" | "elif" => Self::Else,
+            "end" | "endif" | "endfor" | "endwith" | "endblock" => Self::End,
+            _ if code.starts_with("/*") || code.starts_with('$') && code.contains(":=") => Self::Silent,
+            _ => Self::Output,
+        }
     }
 }
 

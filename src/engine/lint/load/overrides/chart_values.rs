@@ -3,12 +3,12 @@
 use std::{path::PathBuf, sync::Arc};
 
 use crate::{
-    base::{source::Source, text::is_key_char},
+    base::source::Source,
     engine::lint::request::rendering::renders::{Render, Renders},
     input::{
         assembly::Files,
         evidence::{Assignment, Weakening, find_assignments, literal, without_comments},
-        overlays::Tool,
+        overlays::{Tool, included_helper, open_blocks, values_in},
     },
 };
 
@@ -82,12 +82,6 @@ fn lines_of_chart(key: &str, name: &str, chart: &Render, files: &Files) -> Vec<T
     found
 }
 
-/// Returns the definition in `template` of the helper that an action includes.
-fn included_helper<'t>(action: &str, template: &'t str) -> Option<&'t str> {
-    let name = action.split('"').nth(1)?;
-    template.split("define \"").find_map(|definition| definition.strip_prefix(name)?.strip_prefix('"'))
-}
-
 /// Returns the innermost `if` around a weak literal.
 fn switch_around(key: &str, value: &str, above: &str) -> Option<Switch> {
     Weakening::of(key, &literal(value)?)?;
@@ -95,47 +89,4 @@ fn switch_around(key: &str, value: &str, above: &str) -> Option<Switch> {
     let condition = action.strip_prefix("if ")?;
     let is_negated = is_in_else != (condition.starts_with("not ") || condition.starts_with("ne "));
     Some(Switch { condition: condition.into(), is_negated, weak_value: value.into() })
-}
-
-/// Returns the actions whose blocks are open at the end of a text, and whether each has reached its `else`.
-fn open_blocks(template: &str) -> Vec<(&str, bool)> {
-    let mut open = Vec::new();
-    for action in
-        template.split("{{").filter_map(|rest| Some(rest.split_once("}}")?.0.trim_matches([' ', '-'])))
-    {
-        match action.split_once(' ').unwrap_or((action, "")) {
-            ("block" | "define" | "if" | "range" | "with", _) => open.push((action, false)),
-            ("else", next) => {
-                if let Some(last) = open.last_mut() {
-                    *last = if next.is_empty() { (last.0, true) } else { (next, false) };
-                }
-            }
-            ("end", _) => _ = open.pop(),
-            _ => {}
-        }
-    }
-    open
-}
-
-/// Returns the paths of the values that a part of a template reads. The text `above` it may bind `.` or a variable.
-pub(super) fn values_in(part: &str, above: &str) -> Vec<String> {
-    references(part).filter_map(|reference| value_path(reference, above)).collect()
-}
-
-fn references(part: &str) -> impl Iterator<Item = &str> {
-    part.split(|next| next != '$' && !is_key_char(next)).filter(|word| word.starts_with(['.', '$']))
-}
-
-fn value_path(reference: &str, above: &str) -> Option<String> {
-    if let Some((_, path)) = reference.split_once(".Values.") {
-        return Some(path.into());
-    }
-    let (variable, field) = reference.split_once('.').unwrap_or((reference, ""));
-    let binding = if variable.is_empty() {
-        open_blocks(above).into_iter().rev().find_map(|(action, _)| action.strip_prefix("with "))?
-    } else {
-        above.rsplit_once(&format!("{variable} := "))?.1.lines().next()?
-    };
-    let bound = references(binding).next()?;
-    Some(format!("{}.{field}", bound.split_once(".Values.")?.1).trim_end_matches('.').into())
 }

@@ -7,7 +7,7 @@ use std::{
 };
 
 use super::{
-    chart_values::{TemplateLine, template_lines, values_in},
+    chart_values::{TemplateLine, template_lines},
     collect::Overrides,
     effect::Change,
     routes::{Route, names_of, supplied_text},
@@ -29,7 +29,7 @@ use crate::{
             squash,
         },
         layout::{MAIN_RESOURCES, MAIN_SOURCES, is_properties, is_source_code, split_words},
-        overlays::charts_around,
+        overlays::{charts_around, values_in},
         ownership::{OwnedLine, ProjectSearch, Reach, evidence_in, preset_reports_doubt, service_of},
         reader::linked_variables,
     },

@@ -1,16 +1,13 @@
 //! Follows an override to the lines that supply its value.
 
-use super::{
-    chart_values::values_in,
-    effect::{Change, is_timeout},
-};
+use super::effect::{Change, is_timeout};
 use crate::{
     base::source::Span,
     input::{
         assembly::Files,
         client::FileSpan,
         evidence::{Weakening, literal, words},
-        overlays::charts_around,
+        overlays::{charts_around, values_in},
         ownership::ProjectSearch,
     },
 };
