@@ -22,9 +22,9 @@ use crate::{
     },
 };
 
-/// The starts of the names of directories that deploy other code, even if they have a build file.
-const DEPLOYING: &str =
-    "ansible cdk chart deploy docker helm iac infra k8s kube ops pulumi script terraform tool";
+/// The first words of the names of directories that deploy other code, even if they have a build file.
+const DEPLOYING: &str = "ansible cdk chart charts deploy deployment deployments docker dockerfiles helm iac infra \
+    infrastructure k8s kube kubernetes ops pulumi script scripts terraform tool tooling tools";
 
 /// The owner of a line that no client gets.
 #[derive(PartialEq, Eq, Debug)]
@@ -100,7 +100,9 @@ fn enclosing_service(directory: &Path, files: &Files) -> Option<PathBuf> {
     if !has_cdk && files.file_system().is_directory(&module.join(MAIN_SOURCES)) {
         return Some(module);
     }
-    if has_cdk || DEPLOYING.split(' ').any(|start| file_name(&module).starts_with(start)) {
+    if has_cdk
+        || DEPLOYING.split(' ').any(|word| file_name(&module).split(['-', '_', '.']).next() == Some(word))
+    {
         return enclosing_service(parent, files);
     }
     enclosing_service(parent, files).filter(|_| !has_build_file(&module, files)).or(Some(module))
