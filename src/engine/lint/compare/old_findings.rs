@@ -14,7 +14,10 @@ use crate::{
         run::Pass,
         subjects::{Mistake, Subject},
     },
-    input::{document::ClientIdentity, evidence::guarantee_key},
+    input::{
+        document::ClientIdentity,
+        evidence::{Weakening, guarantee_key, words},
+    },
 };
 
 /// Returns, for each finding of `now`, whether `old` has it too.
@@ -66,16 +69,19 @@ fn was_hidden_by_quotes(finding: &Finding, now: &Pass, earlier: &[&Finding], old
 /// Whether the change only raised a reported `acks` from 0 to 1. That is still weak, but it is an improvement.
 fn raises_acks(finding: &Finding, now: &Pass, earlier: &[&Finding], old: &Pass) -> bool {
     let is_about_acks = finding.keys.iter().any(|key| guarantee_key(key) == Some("acks"));
-    let Some(line) = is_about_acks.then(|| reported_line(finding, now)).flatten() else { return false };
-    let is_raised = |before: String| {
-        before.len() == line.len()
-            && before.bytes().zip(line.bytes()).filter(|(old, new)| old != new).eq([(b'0', b'1')])
+    let has = |finding: &Finding, pass: &Pass, setting: &str| {
+        let weak = reported_line(finding, pass)
+            .and_then(|line| words(&line).find_map(|word| Weakening::of("acks", word)));
+        weak.is_some_and(|weak| weak.setting == setting)
     };
+    if !is_about_acks || !has(finding, now, "acks=1") {
+        return false;
+    }
     let clients = subject(now, finding).map(|own| &own.clients);
     earlier.iter().any(|one| {
         (one.rule, one.severity, &one.keys) == (finding.rule, finding.severity, &finding.keys)
             && subject(old, one).map(|own| &own.clients) == clients
-            && reported_line(one, old).is_some_and(is_raised)
+            && has(one, old, "acks=0")
     })
 }
 
