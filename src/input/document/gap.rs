@@ -24,6 +24,8 @@ pub(crate) struct Gap {
     pub(crate) is_outside: bool,
     /// Whether the gap may be a client of its own. It is not if it only overrides or mentions a listed one.
     pub(crate) has_row: bool,
+    /// Whether it only says that its file is a template.
+    pub(crate) is_whole_template: bool,
 }
 
 impl Gap {
@@ -45,7 +47,6 @@ impl Gap {
     pub(crate) const RENDER_HINT: &'static str = "pass --render to check the result";
 
     const CONSEQUENCE: &'static str = ", so Kafka settings may be missing";
-    const LITERAL_ONLY: &'static str = "only literal, unconditional settings are checked";
 
     /// Creates a gap for an unsupported construct or an unknown value. It does not change the exit status.
     pub(crate) fn new(kind: &'static str, title: &'static str, reason: impl Into<String>) -> Self {
@@ -59,6 +60,7 @@ impl Gap {
             digest: None,
             is_outside: false,
             has_row: true,
+            is_whole_template: false,
         }
     }
 
@@ -86,12 +88,13 @@ impl Gap {
 
     /// Creates the gap for a template of which only the literal text is read. `condition` ends the reason.
     pub(crate) fn partly_read_template(condition: &str) -> Self {
-        Self::new("template", "templates", format!("{}{condition}", Self::LITERAL_ONLY))
+        let reason = format!("only literal, unconditional settings are checked{condition}");
+        Self { is_whole_template: true, ..Self::new("template", "templates", reason) }
     }
 
     /// Whether the gap only says that its file is a template, which matters only if the file has evidence of a client.
     pub(crate) fn is_whole_template(&self) -> bool {
-        self.reason.starts_with(Self::LITERAL_ONLY)
+        self.is_whole_template
     }
 
     /// Sets the location of the gap.

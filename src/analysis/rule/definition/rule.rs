@@ -221,6 +221,13 @@ impl Rule {
         self.definition().native.is_some()
     }
 
+    /// Whether a rule id is that of a requirement's finding.
+    pub(crate) fn reports_requirement(id: &str) -> bool {
+        [super::FileRule::RequirementNotMet, super::FileRule::RequirementNotProved]
+            .into_iter()
+            .any(|rule| Self::of(rule).id == id)
+    }
+
     /// Returns the rule for a native rule identifier.
     pub(crate) fn of(native: impl Into<NativeRule>) -> &'static Self {
         &RULES[native.into().index()]

@@ -2,6 +2,7 @@
 
 use super::keys::{absent_keys, entries, keys_assumed_absent, tested_keys};
 use crate::{
+    analysis::rule::Rule,
     analysis::{
         finding::{Finding, Outcome, Severity},
         rule::{definition::PolicyFlag, input::RuleInput, native::intended_key},
@@ -70,7 +71,7 @@ pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &
 pub(super) fn add_module_condition(finding: &mut Finding, input: &RuleInput<'_>) {
     let lacks_module = input.document.client().is_some_and(|client| client.lacks_only_module);
     if !lacks_module
-        || finding.rule.starts_with("requirement-")
+        || Rule::reports_requirement(finding.rule)
         || !assumes_overridable_key_is_unset(input, finding)
     {
         return;

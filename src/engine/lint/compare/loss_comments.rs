@@ -2,6 +2,7 @@
 
 use super::old_files::OldFiles;
 use crate::{
+    analysis::rule::Rule,
     analysis::{
         finding::{FileId, Finding, Outcome},
         rule::{
@@ -67,7 +68,7 @@ pub(super) fn newly_accepted(
 ) -> Vec<Suppressed> {
     let by_comment = suppressed.iter().filter(|one| one.by == SuppressedBy::Comment).map(|one| &one.finding);
     let findings: Vec<_> =
-        by_comment.filter(|one| one.file == file && !one.rule.starts_with("requirement-")).cloned().collect();
+        by_comment.filter(|one| one.file == file && !Rule::reports_requirement(one.rule)).cloned().collect();
     if findings.is_empty() {
         return Vec::new();
     }

@@ -166,7 +166,7 @@ impl<'a> EditedFile<'a> {
     fn consumers_commit(&self, finding: &Finding) -> bool {
         // It may be unknown whether the consumers commit. An ordinary rule then keeps its fix, which says that the
         // code must commit. A requirement loses its fix, because the requirement would simply pass afterwards.
-        self.all_commit().unwrap_or(!finding.rule.starts_with("requirement-"))
+        self.all_commit().unwrap_or(!Rule::reports_requirement(finding.rule))
     }
 
     fn all_commit(&self) -> Option<bool> {

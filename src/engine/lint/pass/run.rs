@@ -13,6 +13,7 @@ use crate::{
     analysis::report::{NotChecked, Report, ReportedFile},
     analysis::rows::ListedClient,
     analysis::rule::Evaluation,
+    analysis::rule::Rule,
     base::source::slash_path,
     base::version::VersionSet,
     engine::lint::{
@@ -74,11 +75,11 @@ impl Run {
 
     pub(crate) fn is_failed_by(&self, finding: &Finding) -> bool {
         let Task { input, applied } = &*self.tasks[finding.file.0];
-        let is_required = finding.rule.starts_with("requirement-")
+        let is_required = Rule::reports_requirement(finding.rule)
             && applied.project.has_strict_requirements()
             && applied.selection.rules_with_severity_override().iter().all(|rule| rule.id != finding.rule);
         // A nested project cannot switch off the requirements of an enclosing one.
-        let is_enforced = finding.rule.starts_with("requirement-")
+        let is_enforced = Rule::reports_requirement(finding.rule)
             && matches!(applied.settings.fail_on.by, SettingSource::Line(..))
             && applied.project.is_enforced_from_above(input.shown.as_ref());
         applied

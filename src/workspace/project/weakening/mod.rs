@@ -179,7 +179,7 @@ fn weaker_rules(old: &Settings, new: &Settings) -> impl Iterator<Item = String> 
     let is_lowered = |rule: &&Rule| {
         // Without a configured severity, a requirement finding fails the run even if `fail-on` is `error`. It
         // therefore counts as an error.
-        let is_error = rule.id.starts_with("requirement-") && new.fail_on.value == FailOn::Error;
+        let is_error = Rule::reports_requirement(rule.id) && new.fail_on.value == FailOn::Error;
         let (usual, highest) =
             if is_error { (Severity::Error, Severity::Error) } else { (rule.severity, rule.severest) };
         let (old, new) = (before.configured_severity(rule), now.configured_severity(rule));
