@@ -9,6 +9,8 @@ pub(crate) mod applications;
 pub mod catalogue;
 pub(crate) mod details;
 pub(crate) mod engine;
+#[cfg(feature = "system")]
+mod git_export;
 pub(crate) mod presets;
 pub(crate) mod renamed;
 mod renamed_methods;

@@ -4,8 +4,7 @@ use std::{
     collections::BTreeMap,
     env,
     ffi::OsStr,
-    fs,
-    io::{self, BufRead, BufReader, Read, Write},
+    io,
     path::{Component, Path, PathBuf},
     process::{Command, Stdio},
 };
@@ -26,13 +25,13 @@ const REPOSITORY_VARIABLES: [&str; 5] =
 /// Queries run the `git` command in the repository's root and do not modify the repository.
 #[derive(Clone, Debug)]
 pub struct Git {
-    pub(super) root: PathBuf,
+    pub(crate) root: PathBuf,
 }
 
 /// An error from running `git`.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 #[error("{0}")]
-pub struct GitError(pub(super) String);
+pub struct GitError(pub(crate) String);
 
 /// A file in a git revision.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -41,7 +40,7 @@ pub struct Blob {
     pub path: String,
     /// Whether the file is a symbolic link.
     pub is_link: bool,
-    object: String,
+    pub(crate) object: String,
 }
 
 impl Git {
@@ -142,40 +141,6 @@ impl Git {
         }
         Ok(renames)
     }
-
-    /// Writes files from a commit into `directory`. Symbolic links that point outside it are skipped.
-    pub fn export(&self, blobs: &[Blob], directory: &Path) -> Result<(), GitError> {
-        let failed = |error: io::Error| GitError(format!("git cat-file: {error}"));
-        let mut child = git_command(&self.root)
-            .args(["cat-file", "--batch"])
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .stderr(Stdio::null())
-            .spawn()
-            .map_err(|error| spawn_error(&error))?;
-        let (Some(mut stdin), Some(stdout)) = (child.stdin.take(), child.stdout.take()) else {
-            return Err(GitError("git cat-file: no pipe".into()));
-        };
-        let requests = blobs.iter().flat_map(|blob| [blob.object.as_str(), "\n"]).collect::<String>();
-        // Write from another thread to avoid a deadlock: git responds before it has read all its input.
-        let writer = std::thread::spawn(move || stdin.write_all(requests.as_bytes()));
-        let mut stdout = BufReader::new(stdout);
-        for blob in blobs {
-            let mut head = String::new();
-            stdout.read_line(&mut head).map_err(failed)?;
-            let size = head.trim_end().rsplit(' ').next().and_then(|size| size.parse::<usize>().ok());
-            let size =
-                size.ok_or_else(|| GitError(format!("git cat-file: {}: {}", blob.path, head.trim_end())))?;
-            let mut bytes = vec![0; size + 1];
-            stdout.read_exact(&mut bytes).map_err(failed)?;
-            bytes.truncate(size);
-            write_blob(blob, &bytes, directory)
-                .map_err(|error| GitError(format!("{}: {error}", blob.path)))?;
-        }
-        let _ = writer.join();
-        let _ = child.wait();
-        Ok(())
-    }
 }
 
 /// Returns the tracked files below a directory. The list is empty outside a repository.
@@ -198,35 +163,7 @@ pub(crate) fn existed_together(directory: &Path, old: &Path, other: &Path) -> bo
     has(&last, other)
 }
 
-fn write_blob(blob: &Blob, bytes: &[u8], directory: &Path) -> io::Result<()> {
-    let relative = Path::new(&blob.path);
-    if relative.components().any(|part| !matches!(part, Component::Normal(_))) {
-        return Ok(());
-    }
-    let path = directory.join(relative);
-    if let Some(parent) = path.parent() {
-        fs::create_dir_all(parent)?;
-    }
-    if !blob.is_link {
-        return fs::write(path, bytes);
-    }
-    let target = PathBuf::from(String::from_utf8_lossy(bytes).into_owned());
-    let depth = relative.components().count() - 1;
-    let parent_steps = target.components().filter(|part| matches!(part, Component::ParentDir)).count();
-    if target.is_absolute() || parent_steps > depth { Ok(()) } else { create_symlink(&target, &path) }
-}
-
-#[cfg(unix)]
-fn create_symlink(target: &Path, path: &Path) -> io::Result<()> {
-    std::os::unix::fs::symlink(target, path)
-}
-
-#[cfg(not(unix))]
-fn create_symlink(_: &Path, _: &Path) -> io::Result<()> {
-    Ok(())
-}
-
-pub(super) fn git_command(directory: &Path) -> Command {
+pub(crate) fn git_command(directory: &Path) -> Command {
     let mut command = Command::new("git");
     command.arg("-C").arg(directory).env("LC_ALL", "C").env("GIT_OPTIONAL_LOCKS", "0");
     // Disable the file system monitor, which would run a program chosen by the repository's configuration.
@@ -264,7 +201,7 @@ pub(super) fn run_git<I: IntoIterator<Item = S>, S: AsRef<OsStr>>(
     Err(GitError(format!("git: {message}")))
 }
 
-fn spawn_error(error: &io::Error) -> GitError {
+pub(crate) fn spawn_error(error: &io::Error) -> GitError {
     let detail =
         if error.kind() == io::ErrorKind::NotFound { "command not found".into() } else { error.to_string() };
     GitError(format!("git cannot be run: {detail}"))
@@ -276,6 +213,8 @@ fn trimmed_output(bytes: &[u8]) -> String {
 
 #[cfg(test)]
 mod tests {
+    use std::fs;
+
     use super::*;
 
     fn git(directory: &Path, args: &[&str]) {
