@@ -122,7 +122,7 @@ fn a_spring_container_needs_no_reminder_to_commit() {
 fn a_scala_file_is_not_half_translated() {
     let text = "metadata.broker.list=k:9092\nproducer.type=async\nrequest.required.acks=1\n";
     let project = Project::with(&[("producer.properties", text)]);
-    assert_eq!(project.run_line("--fix --unsafe-fixes").status, 0);
+    project.run_line("--fix --unsafe-fixes").assert_status(0);
     project.run_line("--fix --unsafe-fixes --client 3.9.1").completed();
     assert_eq!(project.read("producer.properties"), text);
 }

@@ -55,9 +55,9 @@ fn shared_anchor_does_not_block_other_fixes_or_suppressions() {
     let text = "spring.kafka.producer: &shared\n  retries: 5\n  acks: 1\napp: *shared\n\
                 spring.kafka.consumer.isolation-level: read_uncommitted\n";
     let project = Project::with(&[("application.yml", text)]);
-    assert_eq!(project.run_line(&format!("{FIX} --require read-committed")).status, 1);
+    project.run_line(&format!("{FIX} --require read-committed")).assert_status(1);
     assert_eq!(project.read("application.yml"), text.replace("uncommitted", "committed"));
-    assert_eq!(project.run_line("--client 3.9.1 --add-suppressions=metrics").status, 0);
+    project.run_line("--client 3.9.1 --add-suppressions=metrics").assert_status(0);
 }
 
 #[test]
@@ -142,7 +142,7 @@ class A { void run() {
 fn auto_commit_is_fixed_for_spring_but_not_for_a_standalone_file() {
     let command = format!("{FIX} --require manual-commit");
     let spring = "spring.kafka.consumer.group-id=g\nspring.kafka.consumer.enable-auto-commit=true\n";
-    assert_eq!(Project::with(&[("application.properties", spring)]).run_line(&command).status, 0);
+    Project::with(&[("application.properties", spring)]).run_line(&command).assert_status(0);
     assert_eq!(assert_unchanged(&[("consumer.properties", "group.id=g\n")], &command).status, 1);
 }
 
@@ -201,7 +201,7 @@ fn a_requirement_on_the_command_line_edits_only_the_selected_profile() {
         ("application.properties", base),
         ("application-prod.properties", "spring.kafka.producer.retries=5\n"),
     ]);
-    assert_eq!(project.run_line(&format!("{FIX} --profile prod --require acks-all")).status, 0);
+    project.run_line(&format!("{FIX} --profile prod --require acks-all")).assert_status(0);
     assert_eq!(project.read("application.properties"), base);
 }
 
@@ -217,7 +217,7 @@ fn a_value_that_another_setting_refers_to_is_not_edited() {
         assert_eq!(assert_unchanged(files, FIX).status, 1, "{files:?}");
     }
     let project = Project::with(&[("application.properties", &format!("{acks}# {shards}"))]);
-    assert_eq!(project.run_line(FIX).status, 0);
+    project.run_line(FIX).assert_status(0);
 }
 
 #[test]

@@ -137,7 +137,7 @@ fn missing_base_revision_is_an_error() {
     assert_eq!((run.status, run.err.as_str()), (2, "error: unknown git revision `nowhere`\n"));
     let project = Project::with(&[("p.properties", BOOTSTRAP)]);
     let run = project.run(&["--diff-base", "main", "--client", "3.9.1"]);
-    assert_eq!(run.status, 2);
+    run.assert_status(2);
     assert!(run.err.starts_with("error: git: not a git repository"), "{}", run.err);
 }
 

@@ -18,6 +18,8 @@ pub(crate) struct Run {
     pub(crate) status: i32,
     pub(crate) out: String,
     pub(crate) err: String,
+    /// The arguments, for failed assertions.
+    arguments: String,
 }
 
 impl Project {
@@ -115,10 +117,17 @@ impl Run {
         }
         let output = child.wait_with_output().unwrap();
         Self {
+            arguments: format!("{:?}", command.get_args().collect::<Vec<_>>()),
             status: output.status.code().unwrap(),
             out: String::from_utf8(output.stdout).unwrap(),
             err: String::from_utf8(output.stderr).unwrap(),
         }
+    }
+
+    /// Asserts the exit status. A failure shows the arguments and both streams.
+    #[track_caller]
+    pub(crate) fn assert_status(&self, expected: i32) {
+        assert_eq!(self.status, expected, "{}\n{}{}", self.arguments, self.out, self.err);
     }
 
     /// Asserts that the exit status is 0 or 1.

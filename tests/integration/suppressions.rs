@@ -249,5 +249,5 @@ linger.ms=5
             "suppression-malformed:7"
         ]
     );
-    assert_eq!(run.status, 1);
+    run.assert_status(1);
 }

@@ -88,7 +88,7 @@ fn hocon_file_below_an_overlay_holds_defaults() {
     assert_passes(&[base, ("src/main/resources/policy.conf", overlay)], "");
     // A stage's file does not change the other stages.
     let staged = Project::repository(&[base, ("src/main/resources/dev.conf", overlay)]);
-    assert_eq!(staged.run_line("check").status, 1);
+    staged.run_line("check").assert_status(1);
 }
 
 #[test]

@@ -548,10 +548,7 @@ fn an_application_that_uses_a_librarys_factories_does_not_pass_unproved() {
         let expected: Vec<_> = boots.into_iter().chain(["consumer true", "producer false"]).collect();
         assert_eq!(rows(&project), expected, "{name}");
         for guarantee in ["idempotent", "read-committed"] {
-            assert_eq!(
-                project.run_line(&format!("check shop --client 3.9.1 --require {guarantee}")).status,
-                1
-            );
+            project.run_line(&format!("check shop --client 3.9.1 --require {guarantee}")).assert_status(1);
         }
     }
 }

@@ -27,7 +27,7 @@ fn a_baseline_hides_known_findings_but_not_new_ones() {
         written.err
     );
     assert!(!fs::read_to_string(project.path().join("ackward-baseline.json")).unwrap().contains("hunter2"));
-    assert_eq!(run(&project, &["--baseline", "ackward-baseline.json"]).status, 0);
+    run(&project, &["--baseline", "ackward-baseline.json"]).assert_status(0);
     // Moving lines and changing separators does not make the findings new.
     project.write("a.properties", b"# new\n\nlinger.ms = 1s\nssl.key.pasword : hunter2\n\nacks 1\n");
     assert_eq!(run(&project, &["--baseline", "ackward-baseline.json"]).findings(), Vec::<String>::new());
@@ -50,7 +50,7 @@ fn a_baseline_shrinks_when_a_finding_is_fixed() {
     assert_eq!(read_baseline(&project, "known.json")["findings"].as_array().unwrap().len(), before - 1);
     // The fixed finding has left the baseline, so it is reported when it returns.
     project.write("a.properties", BROKEN.as_bytes());
-    assert_eq!(run(&project, &["--baseline", "known.json"]).status, 1);
+    run(&project, &["--baseline", "known.json"]).assert_status(1);
     // Updating the baseline does not add entries.
     run(&project, &["--baseline", "known.json", "--write-baseline"]);
     assert_eq!(read_baseline(&project, "known.json")["findings"].as_array().unwrap().len(), before - 1);
@@ -117,7 +117,7 @@ fn a_missing_or_invalid_baseline_is_an_error() {
 #[test]
 fn baseline_entries_depend_on_values_but_not_on_line_numbers() {
     let project = Project::with(&[("a.properties", "acks=1\nlinger.ms=1s\n")]);
-    assert_eq!(project.run(&["--client", "3.9.1", "--write-baseline", "known.json"]).status, 0);
+    project.run(&["--client", "3.9.1", "--write-baseline", "known.json"]).assert_status(0);
     let known: serde_json::Value =
         serde_json::from_slice(&fs::read(project.path().join("known.json")).unwrap()).unwrap();
     for finding in known["findings"].as_array().unwrap() {
@@ -140,7 +140,7 @@ fn a_baseline_set_in_ackward_toml_applies_without_a_flag() {
         "{}",
         written.err
     );
-    assert_eq!(project.run_line("check").status, 1);
+    project.run_line("check").assert_status(1);
     project.write("ackward.toml", "baseline = \"ackward-baseline.json\"\n");
     project.write("a/ackward.toml", "extends = \"../ackward.toml\"\n");
     for (arguments, status) in
@@ -149,7 +149,7 @@ fn a_baseline_set_in_ackward_toml_applies_without_a_flag() {
         assert_eq!(project.run_line(arguments).status, status, "{arguments}");
     }
     project.write("b/producer.properties", "acks=1\n");
-    assert_eq!(project.run_line("check").status, 1);
+    project.run_line("check").assert_status(1);
 }
 
 #[test]
@@ -166,16 +166,16 @@ fn each_directory_can_have_its_own_baseline() {
         let written = project.run_line(&format!("check {directory} --write-baseline"));
         assert!(written.err.contains(&format!("next, commit {directory}/known.json")), "{}", written.err);
     }
-    assert_eq!(project.run_line("check").status, 0);
+    project.run_line("check").assert_status(0);
 }
 
 #[test]
 fn all_findings_are_new_before_the_first_commit() {
     let project = Project::with(&[("producer.properties", "acks=1\n")]);
     project.git(&["init", "-q"]);
-    assert_eq!(project.run_line("--diff-base HEAD").status, 1);
+    project.run_line("--diff-base HEAD").assert_status(1);
     project.write("producer.properties", "acks=all\n");
-    assert_eq!(project.run_line("--diff-base HEAD").status, 0);
+    project.run_line("--diff-base HEAD").assert_status(0);
 }
 
 #[test]
@@ -204,7 +204,7 @@ fn writing_after_a_filtered_run_keeps_the_other_entries() {
     assert!(complete.contains("misspelt-key") && complete.contains("idempotence-silently-off"), "{complete}");
     for filter in ["--diff-base HEAD", "--select misspelt-key", "--ignore misspelt-key"] {
         for shrink in ["", " --baseline known.json"] {
-            assert_eq!(project.run_line(&format!("{filter}{shrink} --write-baseline")).status, 0);
+            project.run_line(&format!("{filter}{shrink} --write-baseline")).assert_status(0);
             assert_eq!(project.read("known.json"), complete, "{filter}{shrink}");
         }
     }
@@ -240,5 +240,5 @@ fn an_untracked_baseline_is_an_error_with_the_tracked_flag() {
     let run = project.run_line("--tracked");
     assert!(run.status == 2 && run.err.contains("--tracked hides known.json"), "{}", run.err);
     project.git(&["add", "."]);
-    assert_eq!(project.run_line("--tracked").status, 0);
+    project.run_line("--tracked").assert_status(0);
 }

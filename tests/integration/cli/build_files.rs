@@ -27,7 +27,7 @@ fn an_unsupported_old_release_is_not_checked() {
              --client to check another release"
         )
     );
-    assert_eq!(project.run(&[".", "--client", "0.9.0.0"]).status, 1);
+    project.run(&[".", "--client", "0.9.0.0"]).assert_status(1);
     let run = project.run(&["effective", "a.properties"]);
     assert_eq!(
         run.line(),

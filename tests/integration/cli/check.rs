@@ -66,7 +66,7 @@ fn a_finding_shared_by_framework_clients_is_reported_once() {
 fn a_finding_lists_the_affected_releases() {
     let project = Project::with(&[("producer.properties", ACKS_1)]);
     let run = project.run(&["producer.properties", "--client", "2.8.2..", "--format", "concise"]);
-    assert_eq!(run.status, 1);
+    run.assert_status(1);
     assert!(run.out.contains(&format!("(on 3.0.0 to {})", Version::NEWEST)), "{}", run.out);
 }
 
@@ -74,7 +74,7 @@ fn a_finding_lists_the_affected_releases() {
 fn json_report_matches_the_snapshot() {
     let project = Project::with(&[("producer.properties", ACKS_1)]);
     let run = project.run(&["producer.properties", "--client", "3.0.0,3.0.1", "--format", "json"]);
-    assert_eq!(run.status, 1);
+    run.assert_status(1);
     assert_snapshot(
         run.out,
         snapbox::str![[r#"
@@ -236,10 +236,10 @@ fn broker_settings_come_from_a_file_a_flag_or_a_release() {
         (["--broker-version", "9.9.9"], "error: 9.9.9 is not a known release of kafka-clients"),
     ] {
         let run = project.run(&[&["p.properties", "--client", "3.9.1"], &args[..]].concat());
-        assert_eq!(run.status, 2);
+        run.assert_status(2);
         assert!(run.line().starts_with(message), "{}", run.err);
     }
-    assert_eq!(project.run(&["p.properties", "--broker-set", "nothing"]).status, 2);
+    project.run(&["p.properties", "--broker-set", "nothing"]).assert_status(2);
 }
 
 #[test]

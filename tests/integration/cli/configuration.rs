@@ -37,10 +37,10 @@ fn excludes_apply_to_named_paths() {
         "note: legacy/old.properties is excluded (`legacy/`, ackward.toml:2), so nothing to check\n"
     );
     // The exclusion also applies to other spellings of the path, and from inside the excluded directory.
-    assert_eq!(repository.run(&["./own.properties/../legacy/old.properties"]).status, 2);
-    assert_eq!(repository.run(&["./legacy/./old.properties"]).status, 0);
+    repository.run(&["./own.properties/../legacy/old.properties"]).assert_status(2);
+    repository.run(&["./legacy/./old.properties"]).assert_status(0);
     let absolute = repository.path().join("legacy/old.properties");
-    assert_eq!(repository.run(&[absolute.to_str().unwrap()]).status, 0);
+    repository.run(&[absolute.to_str().unwrap()]).assert_status(0);
     let within =
         Run::of(repository.command(&["old.properties"]).current_dir(repository.path().join("legacy")), b"");
     assert_eq!(within.status, 0, "{}", within.err);
@@ -83,7 +83,7 @@ fn a_missing_path_is_an_error_but_an_excluded_one_is_not() {
     assert_eq!(nothing.err, "note: 2 files excluded (`*`, ackward.toml:1), so nothing to check\n");
     let empty = Project::repository(&[]);
     let run = empty.run(&[]);
-    assert_eq!(run.status, 0);
+    run.assert_status(0);
     assert!(run.err.starts_with("note: no Kafka client configuration found"), "{}", run.err);
 }
 
@@ -99,8 +99,8 @@ fn the_nearest_configuration_is_found_and_shown() {
         ("team/deep/x.properties", BAD),
         ("x.properties", BAD),
     ]);
-    assert_eq!(repository.run(&["team"]).status, 0);
-    assert_eq!(repository.run(&["x.properties"]).status, 1);
+    repository.run(&["team"]).assert_status(0);
+    repository.run(&["x.properties"]).assert_status(1);
     let shown = repository.run(&["--show-settings", "team/deep/x.properties"]);
     assert_eq!(shown.status, 0);
     for (setting, value, from) in [

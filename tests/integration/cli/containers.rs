@@ -28,7 +28,7 @@ fn findings_in_connector_json_have_a_line_and_column() {
     let project = Project::with(&[("connector.json", CONNECTOR)]);
     for args in [&["connector.json"][..], &["."]] {
         let run = project.run(&[&["--client", "3.9.1", "--format", "json"], args].concat());
-        assert_eq!(run.status, 1);
+        run.assert_status(1);
         let report = run.json();
         assert_eq!(report["files"][0]["role"], "connector");
         let findings = report["findings"].as_array().unwrap();
@@ -63,11 +63,8 @@ fn json_supports_fixes_and_baselines_but_not_suppressions() {
     assert!(run.err.contains("fixed in 1 file"), "{}", run.err);
     let fixed = fs::read_to_string(project.path().join("connector.json")).unwrap();
     assert_eq!(fixed, CONNECTOR.replace("\n    \"producer.override.linger.ms\": 5,", ""));
-    assert_eq!(
-        project.run(&["--client", "3.9.1", "--write-baseline", "known.json", "connector.json"]).status,
-        0
-    );
-    assert_eq!(project.run(&["--client", "3.9.1", "--baseline", "known.json", "connector.json"]).status, 0);
+    project.run(&["--client", "3.9.1", "--write-baseline", "known.json", "connector.json"]).assert_status(0);
+    project.run(&["--client", "3.9.1", "--baseline", "known.json", "connector.json"]).assert_status(0);
 }
 
 #[test]

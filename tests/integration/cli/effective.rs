@@ -71,7 +71,7 @@ fn text_output_explains_why_a_consumer_fails_to_start() {
                 session.timeout.ms=8000\nisolation.level=read_committed\n";
     let project = Project::with(&[("c.properties", text)]);
     let run = run_effective(&project, &["c.properties", "--client", "3.9.1"]);
-    assert_eq!(run.status, 0);
+    run.assert_status(0);
     assert_snapshot(
         run.out,
         snapbox::str![[r#"
@@ -130,7 +130,7 @@ fn json_report_matches_the_snapshot() {
         &project,
         &["producer.properties", "--client", "3.0.0", "--format", "json", "--keys", "enable.idempotence"],
     );
-    assert_eq!(run.status, 0);
+    run.assert_status(0);
     assert_snapshot(
         run.out,
         snapbox::str![[r#"

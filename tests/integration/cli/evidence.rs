@@ -52,8 +52,8 @@ fn the_first_preset_still_warns_about_a_failure_on_the_guessed_release() {
 fn scala_client_config_fails_only_if_the_release_is_known() {
     let project =
         Project::with(&[("producer.properties", "metadata.broker.list=a:9092\nproducer.type=sync\n")]);
-    assert_eq!(project.run(&[]).status, 0);
-    assert_eq!(project.run(&["--client", "3.9.1"]).status, 1);
+    project.run(&[]).assert_status(0);
+    project.run(&["--client", "3.9.1"]).assert_status(1);
 }
 
 #[test]

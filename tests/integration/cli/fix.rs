@@ -110,7 +110,7 @@ fn diff_prints_the_changes_without_writing_them() {
             "{}",
             run.out
         );
-        assert_eq!(run.status, 1);
+        run.assert_status(1);
     }
     assert_eq!(run_check(&project, &["--diff", "clean.properties"]).out, "");
 }
@@ -196,7 +196,7 @@ fn fixing_a_hard_linked_file_is_an_error() {
     let project = Project::with(&[("a.properties", MISSPELT), ("b.properties", MISSPELT)]);
     fs::hard_link(project.path().join("a.properties"), project.path().join("a.backup")).unwrap();
     let run = run_check(&project, &["--fix", "--unsafe-fixes", "a.properties", "b.properties"]);
-    assert_eq!(run.status, 2);
+    run.assert_status(2);
     assert!(
         run.err.contains("a.properties: not changed: replacing the file would separate its 2 hard links"),
         "{}",

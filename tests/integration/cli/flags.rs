@@ -23,9 +23,9 @@ fn check_is_the_default_command() {
 fn subcommand_flags_must_follow_the_subcommand() {
     let project = Project::with(&[("a.properties", MISSPELT)]);
     let run = project.run(&["--client", "3.9.1", "effective", "a.properties"]);
-    assert_eq!(run.status, 2);
+    run.assert_status(2);
     assert!(run.err.contains("options for `effective` must follow it"), "{}", run.err);
-    assert_eq!(project.run(&["--color", "never", "check", "a.properties", "--client", "3.9.1"]).status, 1);
+    project.run(&["--color", "never", "check", "a.properties", "--client", "3.9.1"]).assert_status(1);
 }
 
 #[test]
@@ -44,8 +44,8 @@ fn fail_on_sets_the_exit_status_in_every_format() {
             assert_eq!(run.status, status, "{path} {fail_on} {format}");
         }
     }
-    assert_eq!(project.run(&["a.properties", "--fail-on", "sometimes"]).status, 2);
-    assert_eq!(project.run(&["--no-such-flag"]).status, 2);
+    project.run(&["a.properties", "--fail-on", "sometimes"]).assert_status(2);
+    project.run(&["--no-such-flag"]).assert_status(2);
     assert_eq!((project.run(&["--help"]).status, project.run(&["--version"]).status), (0, 0));
 }
 
@@ -103,7 +103,7 @@ fn a_partial_version_gets_a_note_if_its_patch_releases_differ() {
     let version_note = "note: 3.0 read as 3.0.2, the newest of 3.0.0 to 3.0.2\n";
     let extra_notes = |args: &[&str]| {
         let run = project.run(args);
-        assert_eq!(run.status, 0);
+        run.assert_status(0);
         run.err.strip_prefix(version_note).unwrap().to_owned()
     };
     let difference_note = "note: 3.0.0 differs from 3.0.2 in a.properties: idempotence-default-not-applied; --client \
@@ -134,7 +134,7 @@ fn a_partial_version_gets_a_note_if_its_patch_releases_differ() {
 fn standard_input_is_checked_like_a_file() {
     let project = Project::new();
     let run = project.pipe(MISSPELT.as_bytes(), &["-", "--client", "3.9.1", "--format", "concise"]);
-    assert_eq!(run.status, 1);
+    run.assert_status(1);
     assert!(run.out.starts_with("<stdin>:3:1: warning[misspelt-key]"), "{}", run.out);
     let run = project.pipe(
         MISSPELT.as_bytes(),
@@ -162,11 +162,11 @@ fn formats_can_be_written_to_files_but_cannot_share_stdout() {
     let run = project.run(&["a.properties", "--client", "3.9.1", "--format", "json=out/x.json"]);
     assert!(run.status == 1 && project.path().join("out/x.json").is_file(), "{}", run.err);
     let run = project.run(&["a.properties", "--client", "3.9.1", "--format", "json=a.properties/x.json"]);
-    assert_eq!(run.status, 2);
+    run.assert_status(2);
     assert!(run.line().starts_with("error: a.properties/x.json: "), "{}", run.err);
     let run =
         project.run(&["a.properties", "--client", "3.9.1", "--format", "json=x.json", "--format", "concise"]);
-    assert_eq!(run.status, 1);
+    run.assert_status(1);
     assert!(run.out.starts_with("a.properties:3:1:"), "{}", run.out);
     assert!(fs::read_to_string(project.path().join("x.json")).unwrap().starts_with("{\n  \"version\": 1,"));
     let run = project.run(&["a.properties", "--client", "3.9.1", "--color", "always", "--output", "y.txt"]);
@@ -174,14 +174,14 @@ fn formats_can_be_written_to_files_but_cannot_share_stdout() {
     let text = fs::read_to_string(project.path().join("y.txt")).unwrap();
     assert!(text.starts_with("warning[misspelt-key]") && !text.contains('\u{1b}'), "{text}");
     let run = project.run(&["a.properties", "--format", "json", "--format", "text"]);
-    assert_eq!(run.status, 2);
+    run.assert_status(2);
     assert!(
         run.err
             .ends_with("error: only one format can go to standard output; write the others as FORMAT=FILE\n"),
         "{}",
         run.err
     );
-    assert_eq!(project.run(&["a.properties", "--format", "yaml"]).status, 2);
+    project.run(&["a.properties", "--format", "yaml"]).assert_status(2);
 }
 
 #[test]
@@ -245,7 +245,7 @@ fn statistics_count_by_rule() {
     let quiet = project.run(&["--client", "3.9.1", "--statistics", "--quiet"]);
     assert_eq!(quiet.out, " rule          severity  findings\n misspelt-key  warning   2\n");
     let run = project.run(&["--client", "3.9.1", "--statistics"]);
-    assert_eq!(run.status, 1);
+    run.assert_status(1);
     assert_snapshot(
         run.out,
         snapbox::str![[r#"
@@ -341,7 +341,7 @@ fn every_report_can_go_to_a_file_but_never_over_an_input() {
 #[test]
 fn a_failed_command_keeps_the_previous_report() {
     let project = Project::with(&[("report.txt", "previous")]);
-    assert_eq!(project.run_line("explain xyzzy -o report.txt").status, 2);
+    project.run_line("explain xyzzy -o report.txt").assert_status(2);
     assert_eq!(project.read("report.txt"), "previous");
 }
 
@@ -355,7 +355,7 @@ fn a_dash_as_the_output_file_is_standard_output() {
         assert_eq!(project.run_line(&format!("{command} -o -")).out, printed);
         assert!(!project.path().join("-").exists(), "{command}");
     }
-    assert_eq!(project.run_line("--format text --format json=-").status, 2);
+    project.run_line("--format text --format json=-").assert_status(2);
 }
 
 /// A limit on the size of files makes a write fail half-way, as a full disk does.

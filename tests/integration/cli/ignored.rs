@@ -77,7 +77,7 @@ fn a_latin_1_file_name_is_not_skipped() {
 
     let project = Project::new();
     std::fs::write(project.path().join(OsStr::from_bytes(b"gr\xfcn.properties")), MISSPELT).unwrap();
-    assert_eq!(project.run(&["--client", "3.9.1"]).status, 1);
+    project.run(&["--client", "3.9.1"]).assert_status(1);
 }
 
 #[test]

@@ -25,7 +25,7 @@ fn a_missing_path_is_an_error() {
 #[test]
 fn a_missing_path_does_not_stop_other_paths_being_checked() {
     let run = check(&Project::with(&[("a.properties", MISSPELT)]), &["nowhere.properties", "a.properties"]);
-    assert_eq!(run.status, 2);
+    run.assert_status(2);
     assert!(run.out.contains("warning[misspelt-key]"), "{}", run.out);
 }
 
@@ -85,7 +85,7 @@ fn an_empty_file_fails_with_the_complete_flag() {
     let run = check(&project, &["a.properties", "--role", "producer"]);
     assert_eq!(run.status, 0, "{}", run.out);
     let run = check(&project, &["a.properties", "--role", "producer", "--complete", "--format", "json"]);
-    assert_eq!(run.status, 1);
+    run.assert_status(1);
     assert!(run.json()["findings"].as_array().unwrap().iter().all(|finding| finding["line"].is_null()));
 }
 
@@ -194,7 +194,7 @@ fn a_file_in_utf16_is_never_edited() {
     let project = Project::new();
     project.write("Sender.java", encode_utf16(&JAVA.replace("ssl.keystore.pasword", "client.idd")));
     let run = check(&project, &["--fix", "--unsafe-fixes"]);
-    assert_eq!(run.status, 2);
+    run.assert_status(2);
     assert!(run.err.contains("Sender.java: not changed: the file is UTF-16"), "{}", run.err);
 }
 
@@ -296,7 +296,7 @@ fn a_very_long_line_is_truncated() {
     let long = format!("{MISSPELT}client.id={}\nclient.id={}\n", "x".repeat(1 << 20), "y".repeat(1 << 20));
     project.write("a.properties", long.as_bytes());
     let run = check(&project, &["a.properties"]);
-    assert_eq!(run.status, 1);
+    run.assert_status(1);
     assert!(run.out.contains("client.id=xxxx") && run.out.contains("x…"), "{}", run.out.len());
     assert!(run.out.len() < 20_000, "{}", run.out.len());
 }
@@ -306,7 +306,7 @@ fn a_directory_with_a_file_extension_is_searched() {
     let project = Project::with(&[("x.properties/inner.properties", MISSPELT)]);
     for path in ["x.properties", "."] {
         let run = check(&project, &[path, "--format", "concise"]);
-        assert_eq!(run.status, 1);
+        run.assert_status(1);
         assert!(
             run.out.starts_with("x.properties/inner.properties:3:1: warning[misspelt-key]"),
             "{}",
@@ -329,15 +329,15 @@ fn dangling_and_circular_symlinks_are_reported() {
     symlink("../a.properties", path_of("sub/linked.properties")).unwrap();
 
     let run = check(&project, &["dangling.properties"]);
-    assert_eq!(run.status, 2);
+    run.assert_status(2);
     assert_eq!(run.line(), "error: dangling.properties: symbolic link to nowhere, which does not exist");
     let run = check(&project, &["one.properties"]);
-    assert_eq!(run.status, 2);
+    run.assert_status(2);
     assert!(run.line().starts_with("error: one.properties: "), "{}", run.err);
 
     // A directory search skips these links with a note. It follows links to files, but not to directories.
     let run = check(&project, &[".", "--format", "concise"]);
-    assert_eq!(run.status, 1);
+    run.assert_status(1);
     assert_eq!(run.out.lines().count(), 2, "{}", run.out);
     assert!(run.out.contains("sub/linked.properties:3:1:"), "{}", run.out);
     assert_eq!(run.err.lines().filter(|line| line.starts_with("note: ")).count(), 3, "{}", run.err);
@@ -416,7 +416,7 @@ fn control_characters_never_reach_a_terminal_raw() {
     for format in ["text", "concise", "json"] {
         for color in ["always", "never"] {
             let run = project.run(&[".", "--client", "3.9.1", "--format", format, "--color", color]);
-            assert_eq!(run.status, 1);
+            run.assert_status(1);
             let color_codes = [
                 "\u{1b}[0m",
                 "\u{1b}[1m",

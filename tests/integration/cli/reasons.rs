@@ -47,7 +47,7 @@ fn a_missing_baseline_names_the_command_that_writes_it() {
     let run = project.run(&[]);
     assert!(run.status == 2 && run.err.contains("--write-baseline"), "{}", run.err);
     project.run(&["--write-baseline"]);
-    assert_eq!(project.run(&[]).status, 0);
+    project.run(&[]).assert_status(0);
 }
 
 #[test]

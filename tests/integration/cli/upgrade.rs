@@ -151,7 +151,7 @@ fn the_exit_status_is_1_only_for_a_regression() {
 fn the_starting_release_defaults_to_the_project_release() {
     let project = Project::with(&[("p.properties", PRODUCER)]);
     let run = run_upgrade(&project, &["p.properties"]);
-    assert_eq!(run.status, 2);
+    run.assert_status(2);
     assert_eq!(
         run.line(),
         "error: p.properties: cannot detect the current kafka-clients release; use --from, or set client in ackward.toml"
@@ -609,7 +609,7 @@ fn a_scala_client_file_gets_a_warning_but_no_startup_failure() {
     let project = Project::with(&[("a.properties", "zookeeper.connect=a:2181\ngroup.id=till\n")]);
     let run = project.run(&["upgrade", "a.properties", "--from", "1.1.1", "--to", "4.4.0"]);
     assert!(run.out.contains("new warning") && !run.out.contains("will not start"), "{}", run.out);
-    assert_eq!(run.status, 0);
+    run.assert_status(0);
 }
 
 #[test]

@@ -79,7 +79,7 @@ fn resources_without_settings_are_clients() {
     let connect = "apiVersion: platform.confluent.io/v1beta1\nkind: Connect\nmetadata: {name: a}\nspec:\n  image: {application: 'confluentinc/cp-server-connect:7.6.0'}\n";
     let project = Project::with(&[("a.yaml", connect)]);
     assert_eq!(cells(&project, "idempotent"), ["a false"]);
-    assert_eq!(project.run_line("--fail-on-unchecked").status, 0);
+    project.run_line("--fail-on-unchecked").assert_status(0);
     let sink = "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaConnector\nmetadata: {name: a}\nspec:\n  class: a.S3SinkConnector\n  config: {topics: a}\n";
     assert_eq!(cells(&Project::with(&[("a.yaml", sink)]), "manual-commit"), ["a true"]);
 }

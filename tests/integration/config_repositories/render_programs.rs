@@ -80,7 +80,7 @@ fn only_a_needed_program_must_be_installed() {
         assert_eq!((run.status, run.err.matches("--render").count()), (2, 1));
         assert!(run.err.contains(&format!("install {name}")), "{}", run.err);
     }
-    assert_eq!(run(&Project::with(&[("producer.properties", PRODUCER)])).status, 0);
+    run(&Project::with(&[("producer.properties", PRODUCER)])).assert_status(0);
 }
 
 #[test]

@@ -40,7 +40,7 @@ fn shared_file_is_below_each_application() {
 fn application_files_and_their_imports_stay_one_whole_application() {
     assert_eq!(rows(&[("a/application.yml", LZ4), ("a/config/application.yml", LZ4)]).len(), 1);
     let files = [("application.yml", "spring.config.import: kafka.yml\n"), ("kafka.yml", LZ4)];
-    assert_eq!(Project::with(&files).run_line("--client 3.9.1 --require idempotent").status, 0);
+    Project::with(&files).run_line("--client 3.9.1 --require idempotent").assert_status(0);
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn deleting_a_profile_file_breaks_its_requirement() {
         ("orders.yml", LZ4),
         ("orders-prod.yml", ACKS_ALL),
     ]);
-    assert_eq!(project.run_line("check").status, 0);
+    project.run_line("check").assert_status(0);
     project.commit();
     project.git(&["rm", "-q", "orders-prod.yml"]);
     let run = project.run_line("--diff-base HEAD");
@@ -261,7 +261,7 @@ fn a_requirement_that_names_a_deleted_application_fails() {
             ("pay.yml", ACKS_ALL),
         ]);
         project.commit();
-        assert_eq!(project.run_line("check").status, 0);
+        project.run_line("check").assert_status(0);
         project.git(&["rm", "-q", "orders.yml"]);
         for line in ["check", "check --diff-base HEAD"] {
             let run = project.run_line(line);

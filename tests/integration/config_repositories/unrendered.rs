@@ -90,7 +90,7 @@ fn a_harmless_overlay_changes_nothing() {
 #[test]
 fn a_patched_tuning_setting_is_listed_but_fails_no_requirement() {
     let project = overlay(&json_patch("add", "env/-", "{name: SPRING_KAFKA_PRODUCER_BATCH_SIZE, value: 1}"));
-    assert_eq!(project.run_line(GATE).status, 0);
+    project.run_line(GATE).assert_status(0);
     assert_needs_rendering(&project, "--fail-on-unchecked", "");
 }
 
@@ -140,7 +140,7 @@ fn a_values_file_replaces_a_whole_list() {
         ("chart/values.yaml", &format!("env: [{{name: {ACKS}, value: all}}]")),
         ("chart/values-qa.yaml", "replicas: 2"),
     ]);
-    assert_eq!(project.run_line(GATE).status, 0);
+    project.run_line(GATE).assert_status(0);
     project.write("chart/values-prod.yaml", "env: [{name: LOG, value: debug}]");
     assert_needs_rendering(&project, GATE, "");
 }
@@ -155,7 +155,7 @@ fn only_a_template_that_can_hold_a_client_is_a_gap() {
         ("chart/templates/job.yaml", &named("Job")),
         ("chart/templates/pod.yaml", "kind: Pod\nspec:\n  containers:\n  - env: {{ tpl .Values.env . }}\n"),
     ]);
-    assert_eq!(project.run_line(&format!("{GATE} --fail-on-unchecked")).status, 0);
+    project.run_line(&format!("{GATE} --fail-on-unchecked")).assert_status(0);
     project.write("chart/values.yaml", format!("env: |\n  - name: {ACKS}\n    value: '0'\n"));
     assert!(project.run_line("check").out.contains("--render"));
     let out = project.run_line(GATE).out;
@@ -184,9 +184,9 @@ fn naming_an_overlay_checks_its_bases_and_components() {
         assert_needs_rendering(&overlay("components: [../fast]"), arguments, "");
     }
     let project = overlay("");
-    assert_eq!(project.run_line(&gate).status, 0);
+    project.run_line(&gate).assert_status(0);
     project.write("base/app.yaml", project.read("base/app.yaml").replace("all", "'0'"));
-    assert_eq!(project.run_line(&gate).status, 1);
+    project.run_line(&gate).assert_status(1);
 }
 
 #[test]

@@ -61,11 +61,11 @@ fn upgrade_finds_and_pins_a_default_that_breaks_the_client() {
         "bootstrap.servers=k\ngroup.id=g\nmax.poll.interval.ms=30000\n",
     )]);
     let command = "upgrade --from librdkafka-1.6.1 --to librdkafka-2.6.1";
-    assert_eq!(project.run_line(command).status, 1);
+    project.run_line(command).assert_status(1);
     assert!(combined_output(&project, command).contains("librdkafka-1.7.0"));
     project.run_line(&format!("{command} --pin --fix"));
     assert!(project.read("consumer.properties").contains("session.timeout.ms=10000"));
-    assert_eq!(project.run_line(command).status, 0);
+    project.run_line(command).assert_status(0);
 }
 
 #[test]

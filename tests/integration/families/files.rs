@@ -151,7 +151,7 @@ fn the_first_preset_does_not_check_librdkafka_files() {
 fn fixes_and_suppressions_work_with_key_aliases() {
     let text = "metadata.broker.list=k\nenable.idempotence=true\nrequest.required.acks=1\n";
     let project = Project::repository(&[("p.conf", text)]);
-    assert_eq!(project.run_line("check --fix --unsafe-fixes").status, 0);
+    project.run_line("check --fix --unsafe-fixes").assert_status(0);
     assert_eq!(project.read("p.conf"), text.replace("acks=1", "acks=all"));
     let allowed = "metadata.broker.list=k\n# ackward: ignore[reordering-possible] metrics only\nretries=3\n";
     assert_findings("p.conf", allowed, RELEASE, &[]);

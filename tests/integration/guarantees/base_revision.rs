@@ -61,7 +61,7 @@ fn files_that_no_commit_has_are_new() {
     let (project, outside) = (committed(STRONG), Project::with(&[(FILE, FLAWED)]));
     project.write("new/producer.properties", FLAWED);
     assert_passes(&project.run(HOOK));
-    assert_eq!(project.run_line("check --diff-base HEAD").status, 1);
+    project.run_line("check --diff-base HEAD").assert_status(1);
     for path in ["new", outside.path().to_str().unwrap()] {
         assert_eq!(hook(&project, "", &[path]).status, 1, "{path}");
     }
@@ -92,7 +92,7 @@ fn the_base_is_read_through_its_filter() {
     project.write(FILE, OFF);
     assert_loses(&project.run(HOOK));
     git(&project, "config filter.mask.smudge false");
-    assert_eq!(project.run(HOOK).status, 2);
+    project.run(HOOK).assert_status(2);
 }
 
 #[test]
@@ -138,7 +138,7 @@ fn a_moved_submodule_is_compared_with_its_old_place() {
     assert_passes(&project.run(HOOK));
     assert_passes(&hook(&project, "", &["moved"]));
     git(&project, "clone -q moved second; add second");
-    assert_eq!(project.run(HOOK).status, 1);
+    project.run(HOOK).assert_status(1);
     let project = with_submodule(STRONG);
     project.write("lib/producer.properties", OFF);
     git(&project, "mv lib moved; -C moved commit -qam two; add moved");

@@ -120,7 +120,7 @@ fn findings_are_matched_by_profile_unless_the_baseline_omits_it() {
         serde_json::from_str(&project.read("ackward-baseline.json")).unwrap();
     assert!(baseline["findings"][0].as_object_mut().unwrap().remove("profiles").is_some(), "{baseline}");
     project.write("old.json", baseline.to_string());
-    assert_eq!(project.run_line("check --baseline old.json").status, 0);
+    project.run_line("check --baseline old.json").assert_status(0);
     project.git(&["mv", "application-dev.properties", "application-prod.properties"]);
     assert_eq!(findings(&project, "--diff-base HEAD", "idempotence-silently-off").len(), 1);
 }
@@ -134,7 +134,7 @@ fn a_submodule_is_compared_with_its_own_old_commit() {
     project.commit();
     assert_eq!([project.run_line("check").status, project.run_line("check --diff-base HEAD").status], [1, 0]);
     project.write("lib/producer.properties", "bootstrap.servers=k:1\nacks=0\n");
-    assert_eq!(project.run_line("check --diff-base HEAD").status, 1);
+    project.run_line("check --diff-base HEAD").assert_status(1);
 }
 
 #[test]

@@ -236,7 +236,7 @@ fn a_setting_elsewhere_counts_for_the_service_that_it_names() {
         let project =
             service(&[("deploy/job.nomad", &job(name)), ("lone/producer.properties", "acks=all\n")]);
         assert_eq!(project.run_line(&format!("{GATE} freight")).status, status);
-        assert_eq!(project.run_line(&format!("{GATE} lone/producer.properties")).status, 0);
+        project.run_line(&format!("{GATE} lone/producer.properties")).assert_status(0);
         for selection in ["paths = ['freight/**']", "services = ['freight']"] {
             project.write(
                 "ackward.toml",
@@ -290,7 +290,7 @@ fn an_override_counts_for_the_module_that_it_is_in() {
         ("src/main/resources/application.properties", SETTINGS),
         ("Dockerfile", "FROM eclipse-temurin:21\nENV SPRING_KAFKA_PRODUCER_ACKS=1\n"),
     ]);
-    assert_eq!(project.run_line("check").status, 1);
+    project.run_line("check").assert_status(1);
     assert_eq!(project.json("guarantees")["clients"][0]["service"], "freight");
 }
 
@@ -318,25 +318,25 @@ fn an_import_in_another_file_of_a_listed_client_is_no_client() {
     let bootstrap = "freight/src/main/resources/bootstrap.properties";
     let project = service(&[(bootstrap, "spring.cloud.vault.uri=https://vault\n")]);
     assert_eq!(unread(&project), Vec::<String>::new());
-    assert_eq!(project.run_line(GATE).status, 1);
-    assert_eq!(project.run_line(&format!("{GATE} --as-written")).status, 0);
+    project.run_line(GATE).assert_status(1);
+    project.run_line(&format!("{GATE} --as-written")).assert_status(0);
 }
 
 #[test]
 fn a_gap_fails_only_the_requirements_of_its_role_and_its_preset() {
     let project = service(&[("Dockerfile", "ENV SPRING_KAFKA_PRODUCER_ACKS=1\n")]);
-    assert_eq!(project.run_line("check --client 3.9.1").status, 0);
-    assert_eq!(project.run_line("check --client 3.9.1 --require read-committed").status, 0);
-    assert_eq!(project.run_line(GATE).status, 1);
+    project.run_line("check --client 3.9.1").assert_status(0);
+    project.run_line("check --client 3.9.1 --require read-committed").assert_status(0);
+    project.run_line(GATE).assert_status(1);
     project.write("ackward.toml", "preset = \"2026.3\"\n");
-    assert_eq!(project.run_line(GATE).status, 0);
+    project.run_line(GATE).assert_status(0);
 }
 
 #[test]
 fn a_comment_above_any_line_of_an_unread_client_covers_it() {
     let comment = "# ackward: ignore[requirement-not-proved] reviewed";
     let text = format!("env:\n  SHOP_KAFKA_ACKS: '1'\n  {comment}\n  SHOP_KAFKA_IDEMPOTENCE: 'false'\n");
-    assert_eq!(service(&[("values.yaml", &text)]).run_line(GATE).status, 0);
+    service(&[("values.yaml", &text)]).run_line(GATE).assert_status(0);
 }
 
 #[test]

@@ -71,7 +71,7 @@ fn an_address_gives_no_row_and_no_unknown() {
     let manifest = workload("ledger", "x", "env: [{name: SPRING_KAFKA_BOOTSTRAP_SERVERS, value: 'k:1'}]");
     let files = [PLACEHOLDER, (MANIFEST, &manifest)];
     assert_eq!(rows(&files), ["ledger/producer in default,workload ledger: true"]);
-    assert_eq!(Project::repository(&files).run_line("--require acks-all").status, 0);
+    Project::repository(&files).run_line("--require acks-all").assert_status(0);
 }
 
 #[test]
@@ -173,13 +173,13 @@ fn declaring(variables: &str) -> Project {
 #[test]
 fn a_declared_value_counts_and_is_shown_as_declared() {
     let project = declaring("LEDGER_ACKS = 'all'");
-    assert_eq!(project.run_line("--require acks-all").status, 0);
+    project.run_line("--require acks-all").assert_status(0);
     for command in ["guarantees --format json", "effective"] {
         let out = project.run_line(command).out.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(out.contains("declared in ackward.toml:4"), "{out}");
     }
     project.write(MANIFEST, workload("pay", "x", WEAK));
-    assert_eq!(project.run_line("--require acks-all").status, 1);
+    project.run_line("--require acks-all").assert_status(1);
 }
 
 #[test]
@@ -281,7 +281,7 @@ fn a_fix_keeps_a_placeholder_that_one_container_fills_wrongly() {
         (SETTINGS, text),
         (MANIFEST, &workload("app", "x", "env: [{name: N, value: '0'}]")),
     ]);
-    assert_eq!(project.run_line("--fix --unsafe-fixes").status, 1);
+    project.run_line("--fix --unsafe-fixes").assert_status(1);
     assert_eq!(project.read(SETTINGS), text);
 }
 
@@ -297,9 +297,9 @@ fn an_unapplied_variable_is_a_loss_only_when_it_is_new() {
     let project = Project::repository(&[PLACEHOLDER]);
     project.commit();
     project.write("main.tf", "LEDGER_ACKS = \"1\"\n");
-    assert_eq!(project.run_line("--diff-base HEAD").status, 1);
+    project.run_line("--diff-base HEAD").assert_status(1);
     project.commit();
-    assert_eq!(project.run_line("--diff-base HEAD").status, 0);
+    project.run_line("--diff-base HEAD").assert_status(0);
 }
 
 #[test]

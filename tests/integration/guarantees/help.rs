@@ -115,5 +115,5 @@ fn a_default_below_an_outside_source_is_set_and_then_accepted_as_written() {
         &format!("{properties}spring.kafka.consumer.isolation-level=read_committed\n"),
         "",
     );
-    assert_eq!(fixed.run_line(&format!("{gate} --as-written")).status, 0);
+    fixed.run_line(&format!("{gate} --as-written")).assert_status(0);
 }

@@ -81,7 +81,7 @@ fn the_finding_names_the_service_and_an_edit_in_the_files_spelling() {
 #[test]
 fn one_generated_comment_accepts_the_change_but_no_later_demand() {
     let project = changed(REQUIRE, "acks=1");
-    assert_eq!(project.run_line("check --diff-base HEAD --add-suppressions=metrics").status, 0);
+    project.run_line("check --diff-base HEAD --add-suppressions=metrics").assert_status(0);
     assert_eq!(
         project.read(FILE),
         "bootstrap.servers=k:1\n# ackward: ignore[guarantee-lost, idempotence-silently-off, \
@@ -90,7 +90,7 @@ fn one_generated_comment_accepts_the_change_but_no_later_demand() {
     for flags in ["-v", "--diff-base HEAD"] {
         assert_eq!(findings(&project, flags, ""), [""; 0]);
     }
-    assert_eq!(project.run_line("check --require acks-all").status, 1);
+    project.run_line("check --require acks-all").assert_status(1);
 }
 
 #[test]
@@ -117,8 +117,8 @@ fn a_comment_covers_only_what_it_names() {
 fn a_finding_about_several_demands_needs_each_of_them() {
     let project =
         Project::with(&[("client.properties", "bootstrap.servers=k:1\nrequest.timeout.ms=20000\n")]);
-    assert_eq!(project.run_line("check --require idempotent,ordered --add-suppressions=admin").status, 0);
-    assert_eq!(project.run_line("check --require idempotent,acks-all").status, 1);
+    project.run_line("check --require idempotent,ordered --add-suppressions=admin").assert_status(0);
+    project.run_line("check --require idempotent,acks-all").assert_status(1);
 }
 
 #[test]

@@ -119,7 +119,7 @@ fn an_exception_for_the_former_unread_client_covers_its_overrides_and_no_others(
         let run = project.run_line(&format!("{GATE}{flag}"));
         assert_eq!(run.status, 0, "{}{}", run.out, run.err);
         project.write("second.nomad", job("freight", lines));
-        assert_eq!(project.run_line(&format!("{GATE}{flag}")).status, 1);
+        project.run_line(&format!("{GATE}{flag}")).assert_status(1);
     }
 }
 
@@ -221,7 +221,7 @@ fn a_weak_value_is_found_in_setters_and_after_a_tool() {
         assert_eq!(reading("LEVEL", 0, &[(path.into(), text.into())]).run_line(GATE).status, 1, "{text}");
     }
     let nested = ("deploy/site.yml".into(), "orders:\n  ackLevel: 1\n".into());
-    assert_eq!(reading("orders.ackLevel", 0, &[nested]).run_line(GATE).status, 1);
+    reading("orders.ackLevel", 0, &[nested]).run_line(GATE).assert_status(1);
 }
 
 #[test]
@@ -233,7 +233,7 @@ fn a_literal_client_keeps_its_answer_if_another_client_may_load_the_line() {
         ("probe.py", literal),
         ("defaults/consumer.yaml", "enable.auto.commit: true\n"),
     ]);
-    assert_eq!(project.run_line("check --require manual-commit").status, 1);
+    project.run_line("check --require manual-commit").assert_status(1);
     project
         .write("worker.py", "from confluent_kafka import Consumer\nimport files\nConsumer(files.load())\n");
     assert_eq!(guarantee_cells(&project, "", &["manual-commit"]), "unknown, yes");
@@ -317,7 +317,7 @@ fn a_line_that_passes_on_the_same_value_changes_nothing() {
 fn a_variable_beside_a_setting_does_not_decide_it() {
     let compose = "services:\n  freight:\n    build: freight\n    environment:\n      \
         {SPRING_KAFKA_PRODUCER_ACKS: all, POOL: '${THREADS:-4}'}\n";
-    assert_eq!(service(&[("compose.yaml", compose), ("prod.env", "THREADS=1\n")]).run_line(GATE).status, 0);
+    service(&[("compose.yaml", compose), ("prod.env", "THREADS=1\n")]).run_line(GATE).assert_status(0);
 }
 
 #[test]

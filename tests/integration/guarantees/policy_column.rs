@@ -77,7 +77,7 @@ fn an_assumed_yes_is_marked_and_proves_nothing_under_any_preset() {
     let is_marked = |name| text.lines().any(|line| line.starts_with(name) && line.contains("yes*"));
     assert!(is_marked("a/") && !is_marked("b/"), "{text}");
     project.write("ackward.toml", format!("preset = '2026.3'\n{POLICY}"));
-    assert_eq!(project.run_line("check").status, 0);
+    project.run_line("check").assert_status(0);
     assert_eq!(project.json("guarantees")["clients"][0]["policy"], "unproved");
 }
 

@@ -106,7 +106,7 @@ fn values_are_compared_by_their_meaning() {
 fn an_unread_client_is_held_only_to_the_demands_of_its_role() {
     let code = "from arroyo.backends.kafka import KafkaConsumer\nc = KafkaConsumer(load())\n";
     let project = Project::repository(&[("a.py", code)]);
-    assert_eq!(project.run_line("check --require idempotent").status, 0);
+    project.run_line("check --require idempotent").assert_status(0);
     let run = project.run_line("check --require idempotent,read-committed");
     assert!(run.status == 1 && !run.out.contains("`idempotent`"), "{}", run.out);
     assert!(!run.err.contains("newest known"), "{}", run.err);

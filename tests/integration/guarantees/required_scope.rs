@@ -188,7 +188,7 @@ fn an_empty_selection_fails_a_run_over_the_whole_project() {
 fn a_rename_that_empties_a_selection_is_new() {
     let project = project(&format!("{REQUIRE}paths = ['gone/**', 'a/**']"), &[("a/producer.properties", ON)]);
     project.commit();
-    assert_eq!(project.run_line("check --diff-base HEAD").status, 0);
+    project.run_line("check --diff-base HEAD").assert_status(0);
     project.git(&["mv", "a", "b"]);
     assert_eq!(findings(&project, "--tracked --diff-base HEAD", "requirement").len(), 1);
 }

@@ -109,7 +109,7 @@ fn the_fix_for_an_unmet_requirement_needs_unsafe_fixes() {
     ] {
         let project = Project::repository(&[(name, text)]);
         let flags = format!("--client {release} --require idempotent --select requirement-not-met");
-        assert_eq!(project.run_line(&format!("check {flags} --fix")).status, 1);
+        project.run_line(&format!("check {flags} --fix")).assert_status(1);
         assert_eq!(project.read(name), text);
         assert_eq!(project.run_line(&format!("check {flags} --fix --unsafe-fixes")).status, 0, "{name}");
         assert_eq!(
@@ -124,11 +124,11 @@ fn an_unmet_requirement_can_be_suppressed_or_baselined() {
     let line = "enable.idempotence=false\n";
     let suppressed = format!("{PRODUCER}# ackward: ignore[requirement-not-met] metrics only\n{line}");
     let project = Project::repository(&[("ackward.toml", REQUIRE), ("producer.properties", &suppressed)]);
-    assert_eq!(project.run_line("check").status, 0);
+    project.run_line("check").assert_status(0);
     project.write("producer.properties", format!("{PRODUCER}{line}"));
-    assert_eq!(project.run_line("check").status, 1);
+    project.run_line("check").assert_status(1);
     project.run_line("check --write-baseline");
-    assert_eq!(project.run_line("check --baseline ackward-baseline.json").status, 0);
+    project.run_line("check --baseline ackward-baseline.json").assert_status(0);
 }
 
 #[test]
@@ -165,7 +165,7 @@ fn an_unmatched_glob_is_reported_only_when_checking_the_whole_project() {
 fn fail_on_unchecked_reports_gaps_that_can_be_ignored_or_baselined() {
     let files = [("A.java", &*JAVA.replace("BODY", "p.putAll(extra);")), ("templates/map.yaml", TEMPLATE)];
     let project = Project::repository(&files);
-    assert_eq!(project.run_line("check").status, 0);
+    project.run_line("check").assert_status(0);
     assert_eq!(project.run_line("check --format github").out.matches("title=not checked").count(), 2);
     assert_eq!(project.run_line("check --format junit").out.matches("<skipped ").count(), 2);
     assert_eq!(findings(&project, "--fail-on-unchecked", "not-checked").len(), 2);
@@ -177,7 +177,7 @@ fn fail_on_unchecked_reports_gaps_that_can_be_ignored_or_baselined() {
     project.write("ackward.toml", config);
     assert_eq!(findings(&project, "", "not-checked"), ["error not-checked A.java:7"]);
     project.run_line("check --write-baseline");
-    assert_eq!(project.run_line("check --baseline ackward-baseline.json").status, 0);
+    project.run_line("check --baseline ackward-baseline.json").assert_status(0);
 }
 
 #[test]

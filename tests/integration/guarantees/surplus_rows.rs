@@ -65,7 +65,7 @@ fn a_map_that_may_feed_a_listed_client_has_no_row_but_is_still_checked() {
         ),
     ]);
     assert_eq!(guarantee_cells(&project, "", &["manual-commit"]), "unknown");
-    assert_eq!(project.run_line("check --require manual-commit").status, 1);
+    project.run_line("check --require manual-commit").assert_status(1);
 }
 
 #[test]
@@ -126,5 +126,5 @@ fn test_fixtures_and_the_subprojects_of_sbt_are_no_clients() {
         ("build.sbt", "lazy val root = project\n  .aggregate(kafka, core)\n"),
         ("project/Versions.scala", "object Versions\n"),
     ]);
-    assert_eq!(project.run_line("check --client 3.9.1 --require idempotent").status, 0);
+    project.run_line("check --client 3.9.1 --require idempotent").assert_status(0);
 }

@@ -225,7 +225,7 @@ fn a_requirement_accepts_the_written_answer_only_if_it_says_so() {
         [0, 1]
     );
     project.write("task.json", r#"{"environment": [{"name": "KAFKA_ACKS", "value": "1"}]}"#);
-    assert_eq!(project.run_line("check").status, 1);
+    project.run_line("check").assert_status(1);
 }
 
 #[test]

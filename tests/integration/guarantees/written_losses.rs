@@ -48,7 +48,7 @@ fn a_new_outside_source_is_a_notice_that_quiet_keeps() {
         run.out,
         run.err
     );
-    assert_eq!(project.run_line(&format!("{HOOK} --require idempotent")).status, 1);
+    project.run_line(&format!("{HOOK} --require idempotent")).assert_status(1);
     assert!(!losses(&project, &[("ackward.toml", "preset = \"2026.4\"\n")]).is_empty());
 }
 

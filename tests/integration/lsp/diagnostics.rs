@@ -237,7 +237,7 @@ fn findings_stay_while_a_line_is_half_typed() {
 fn a_baseline_set_in_ackward_toml_hides_known_findings() {
     let (project, mut editor) =
         start_editor(&[(PRODUCER, "acks=1\n"), ("ackward.toml", "baseline = \"known.json\"\n")]);
-    assert_eq!(project.run_line("--write-baseline").status, 0);
+    project.run_line("--write-baseline").assert_status(0);
     editor.open(PRODUCER, "acks=1\n");
     assert_eq!(editor.diagnostic_codes(PRODUCER), NONE);
 }

@@ -182,7 +182,7 @@ fn no_command_shows_a_default_for_a_partly_read_client() {
         let out = project.run_line(line).completed().out;
         assert!(out.contains(expected) && !out.contains(forbidden), "{line}:\n{out}");
     }
-    assert_eq!(project.run_line(&format!("{window} --check")).status, 2);
+    project.run_line(&format!("{window} --check")).assert_status(2);
 }
 
 #[test]

@@ -189,6 +189,6 @@ fn run_hook(project: &Project, args: &[String]) -> Run {
 }
 
 fn expect_pass(project: &Project, args: &[String], step: &str) -> Result<(), String> {
-    let Run { status, out, err } = run_hook(project, args);
+    let Run { status, out, err, .. } = run_hook(project, args);
     if status == 0 { Ok(()) } else { Err(format!("after {step:?}, the hook still blocks:\n{out}{err}")) }
 }

@@ -47,7 +47,7 @@ fn unsupported_sources_and_templates_are_listed_as_not_checked() {
         ("tox.ini", "[testenv]\ndeps =\n    kafka-python\npassenv = KAFKA_VERSION\n"),
     ]);
     let run = check(&project, &[]);
-    assert_eq!(run.status, 0);
+    run.assert_status(0);
     assert_eq!(field_values(&run, "not_checked", "path"), ["main.rs", "sink.xml.j2"]);
     assert!(project.run(&[]).out.replace("\n  ", " ").contains("2 files were not checked"));
 }
@@ -87,7 +87,7 @@ fn a_fifo_with_the_name_of_a_related_file_is_not_opened() {
     assert!(
         mkfifo.args(["pom.xml", "application.yml"]).current_dir(project.path()).status().unwrap().success()
     );
-    assert_eq!(project.run(&[]).status, 1);
+    project.run(&[]).assert_status(1);
 }
 
 #[test]

@@ -234,6 +234,6 @@ fn a_baseline_entry_still_matches_a_redacted_key() {
     let baseline = r#"{"version": 1, "findings": [{"path": "kcat.conf", "rule": "binding-rejects-setting",
         "role": "shared", "keys": {"-----BEGIN": "[hidden] 16a5"}}]}"#;
     let project = Project::with(&[("kcat.conf", text), ("known.json", baseline)]);
-    assert_eq!(project.run(&[]).status, 1);
-    assert_eq!(project.run(&["--baseline", "known.json"]).status, 0);
+    project.run(&[]).assert_status(1);
+    project.run(&["--baseline", "known.json"]).assert_status(0);
 }

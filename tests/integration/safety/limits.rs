@@ -18,7 +18,7 @@ fn an_oversized_file_fails_the_run_only_if_it_has_settings() {
     }
     assert_eq!(check(&project, &["data.json"]).status, 0);
     let run = check(&project, &["--exclude", "data.json"]);
-    assert_eq!(run.status, 2);
+    run.assert_status(2);
     assert_eq!(field_values(&run, "not_checked", "kind"), ["limit"]);
     assert!(run.err.contains("16 MiB"), "{}", run.err);
 }

@@ -73,7 +73,7 @@ fn full_output_matches_its_snapshot_on_the_shop_fixture() {
         "init",
     ]
     .map(|line| {
-        let Run { status, out, err } = project.run_line(line);
+        let Run { status, out, err, .. } = project.run_line(line);
         format!("$ ackward {line}\n{out}{err}exit status {status}\n")
     });
     assert_generated("tests/integration/snapshots/fixtures/shop.txt", &transcript.join("\n"));

@@ -130,7 +130,7 @@ fn a_timeout_is_not_lowered_if_the_restart_delay_may_exceed_it() {
         assert!(run.status == 1 && run.out.is_empty() && run.err.contains(reason), "{}{}", run.out, run.err);
     }
     let project = Project::with(&[("job.sql", &flink_job("", 900_000))]);
-    assert_eq!(run_in(&project, &format!("job.sql {TOO_OPTIMISTIC} --timeout 20s --diff")).status, 2);
+    run_in(&project, &format!("job.sql {TOO_OPTIMISTIC} --timeout 20s --diff")).assert_status(2);
 }
 
 #[test]
@@ -175,7 +175,7 @@ fn a_timeout_that_was_not_read_is_unknown() {
             "{text}"
         );
         assert_eq!(project.json(&format!("txn-window {flags}"))["advice"], advice_json("none", Value::Null));
-        assert_eq!(run_in(&project, &format!("{flags} --check")).status, 2);
+        run_in(&project, &format!("{flags} --check")).assert_status(2);
     }
 }
 

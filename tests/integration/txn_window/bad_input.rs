@@ -54,7 +54,7 @@ fn missing_flags_are_an_error_without_a_terminal() {
 #[test]
 fn a_small_number_without_a_unit_gets_a_warning() {
     let run = run("--commit-interval 30 --commit-latency 12s --restart 180s");
-    assert_eq!(run.status, 0);
+    run.assert_status(0);
     assert!(run.out.contains("commit-interval is 30 without a unit, read as 30 ms"), "{}", run.out);
     let swept = super::run(&format!("{LEDGER} --vary restart=30..60/10"));
     assert!(swept.out.contains("--vary restart is 30 without a unit"), "{}", swept.out);
@@ -77,7 +77,7 @@ fn a_visibility_limit_below_the_sweep_interval_leaves_no_valid_timeout() {
 #[test]
 fn an_implausibly_long_duration_gets_a_warning() {
     let run = run("--commit-interval 30d --commit-latency 1s --restart 1s");
-    assert_eq!(run.status, 0);
+    run.assert_status(0);
     assert!(run.out.contains("above the largest possible timeout"), "{}", run.out);
 }
 

@@ -23,7 +23,7 @@ fn a_connector_gets_advice_even_if_another_client_lacks_inputs() {
         project.json(&format!("txn-window . {INPUTS}"))["clients"][0]["advice"]["timeout_ms"],
         210_000
     );
-    assert_eq!(run_in(&project, &format!(". {INPUTS} --fix")).status, 2);
+    run_in(&project, &format!(". {INPUTS} --fix")).assert_status(2);
     assert!(project.read("a.properties").contains("producer.override.transaction.timeout.ms=210000"));
     let is_ignored = || project.run_line("check --format concise").out.contains("without-transactional-id");
     assert!(!is_ignored());

@@ -103,7 +103,7 @@ fn check_fails_if_the_timeout_is_unknown() {
             "p.properties:2: transaction.timeout.ms has an unknown value; specify it with --timeout"
         )
     );
-    assert_eq!(run_in(&project, &format!("{flags} --check --timeout 450s")).status, 0);
+    run_in(&project, &format!("{flags} --check --timeout 450s")).assert_status(0);
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn a_processing_guarantee_that_the_release_lacks_fails_the_check() {
     let project =
         Project::repository(&[("s.properties", "application.id=a\nprocessing.guarantee=exactly_once\n")]);
     let flags = "--isolated --streams s.properties --commit-latency 100ms --restart 1s --check";
-    assert_eq!(run_in(&project, &format!("{flags} --client 3.9.2")).status, 0);
+    run_in(&project, &format!("{flags} --client 3.9.2")).assert_status(0);
     let removed = run_in(&project, &format!("{flags} --client 4.0.0"));
     assert_eq!(removed.status, 1);
     assert!(removed.out.contains("[streams-guarantee-unknown]"), "{}", removed.out);
@@ -128,7 +128,7 @@ fn the_streams_timeout_needs_the_producer_prefix() {
     let refused = run_in(&project, &format!("{flags} bare.properties"));
     assert_eq!(refused.status, 1);
     assert!(refused.out.contains("[streams-commit-interval-too-long]"), "{}", refused.out);
-    assert_eq!(run_in(&project, &format!("{flags} right.properties")).status, 0);
+    run_in(&project, &format!("{flags} right.properties")).assert_status(0);
 }
 
 #[test]
@@ -262,7 +262,7 @@ fn an_invalid_project_file_is_reported_with_its_line() {
         "[[pipeline]]\nname = \"a\"\n[pipeline.transaction]\nrestart = \"3x\"\n",
     )]);
     let run = run_in(&project, "--check");
-    assert_eq!(run.status, 2);
+    run.assert_status(2);
     assert!(run.err.contains("ackward.toml:4:") && run.err.contains("unknown unit"), "{}", run.err);
 }
 

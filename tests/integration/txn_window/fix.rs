@@ -92,7 +92,7 @@ fn a_diff_writes_nothing_and_a_fitting_timeout_is_left_alone() {
     );
     assert_eq!(project.read("job.sql"), flink_job("", 20_000));
     project.write("job.sql", flink_job("", 900_000));
-    assert_eq!(run_in(&project, &format!("job.sql {INPUTS} --fix")).status, 0);
+    run_in(&project, &format!("job.sql {INPUTS} --fix")).assert_status(0);
     assert_eq!(project.read("job.sql"), flink_job("", 900_000));
     assert_eq!(run_in(&project, "job.sql --fix").status, 2, "without inputs there is no advice");
 }
@@ -109,7 +109,7 @@ fn a_fix_never_shortens_the_timeout_of_another_client() {
         one.err
     );
     assert_eq!(project.read("application.properties"), shared);
-    assert_eq!(run_in(&project, &format!(". {INPUTS} --visibility 5m --fix")).status, 0);
+    run_in(&project, &format!(". {INPUTS} --visibility 5m --fix")).assert_status(0);
     assert_eq!(project.read("application.properties"), shared.replace("900000", "290000"));
 }
 

@@ -31,7 +31,7 @@ fn lowering_the_timeout_is_an_unsafe_fix_and_warns_of_data_loss() {
             assert_eq!(run_in(&project, &format!("{flags} {edit}")).status, 1, "{edit}");
             assert_eq!(project.read("job.sql"), source);
         }
-        assert_eq!(run_in(&project, &format!("{flags} --fix --unsafe-fixes")).status, 0);
+        run_in(&project, &format!("{flags} --fix --unsafe-fixes")).assert_status(0);
         assert!(project.read("job.sql").contains("'170000'"));
     }
 }
@@ -79,7 +79,7 @@ fn restart_time_is_raised_to_the_maximum_flink_backoff() {
         unwrapped_output(&project, &format!(". {INPUTS}")).contains("default restart delay grows to 300 s")
     );
     project.write("k8s/job.yaml", "kind: FlinkDeployment\nspec:\n  flinkVersion: v1_18\n");
-    assert_eq!(run_in(&project, &format!(". {INPUTS} --check")).status, 1);
+    run_in(&project, &format!(". {INPUTS} --check")).assert_status(1);
 }
 
 #[test]
@@ -137,9 +137,9 @@ fn a_pyflink_sink_is_listed_as_unread() {
     let source = "from pyflink.datastream.connectors.kafka import KafkaSink\n# KafkaSink.builder()\nsink = KafkaSink.builder().build()\n";
     let project = Project::repository(&[("job.py", source)]);
     assert_eq!(project.json("txn-window .")["undecided"], json!(["job.py:3"]));
-    assert_eq!(project.run_line("check --fail-on-unchecked").status, 1);
+    project.run_line("check --fail-on-unchecked").assert_status(1);
     project.write("ackward.toml", "preset = \"2026.3\"\n");
-    assert_eq!(project.run_line("check --fail-on-unchecked").status, 0);
+    project.run_line("check --fail-on-unchecked").assert_status(0);
 }
 
 #[test]
@@ -149,9 +149,9 @@ fn raising_the_timeout_above_the_default_broker_maximum_is_unsafe() {
     let warning = "a broker with the default maximum of 900 s rejects";
     assert!(unwrapped_output(&project, &format!(". {INPUTS}")).contains(warning));
     assert!(!unwrapped_output(&project, &format!(". {INPUTS} --visibility 10m")).contains(warning));
-    assert_eq!(run_in(&project, &format!(". {INPUTS} --fix")).status, 1);
+    run_in(&project, &format!(". {INPUTS} --fix")).assert_status(1);
     assert_eq!(project.read("job.sql"), flink_job("", 60_000));
-    assert_eq!(run_in(&project, &format!(". {INPUTS} --fix --unsafe-fixes")).status, 0);
+    run_in(&project, &format!(". {INPUTS} --fix --unsafe-fixes")).assert_status(0);
 }
 
 #[test]

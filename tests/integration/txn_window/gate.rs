@@ -48,7 +48,7 @@ fn a_requirement_limits_the_advised_timeout() {
                 ("producer.properties", &with_timeout(current)),
                 ("ackward.toml", &config),
             ]);
-            assert_eq!(run_in(&project, &format!(". {LEDGER} --check")).status, 1);
+            run_in(&project, &format!(". {LEDGER} --check")).assert_status(1);
             let run = run_in(&project, &format!(". {LEDGER} --fix"));
             assert!(run.out.contains("ackward.toml:1 requires"), "{}", run.out);
             assert_eq!(run.status == 0, expected.is_some());

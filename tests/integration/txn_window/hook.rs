@@ -39,7 +39,7 @@ fn the_finding_gives_the_window_and_the_value_to_set() {
         finding["message"].as_str().unwrap().contains("which is 222 s to 470 s: it is 162 s below the floor")
     );
     assert_eq!(finding["help"], "set transaction.timeout.ms=450000");
-    assert_eq!(project.run_line("--fix").status, 0);
+    project.run_line("--fix").assert_status(0);
     assert_eq!(project.read("producer.properties"), ledger_producer(450_000));
 }
 
@@ -102,9 +102,9 @@ fn a_hook_that_names_only_the_changed_file_finds_the_window() {
 #[test]
 fn only_an_unsafe_fix_lowers_a_flink_timeout() {
     let project = with_file("producer", "job.sql", &flink_job(RESTART_AFTER_3_MIN, 900_000));
-    assert_eq!(project.run_line("--fix").status, 1);
+    project.run_line("--fix").assert_status(1);
     assert_eq!(project.read("job.sql"), flink_job(RESTART_AFTER_3_MIN, 900_000));
-    assert_eq!(project.run_line("--fix --unsafe-fixes").status, 0);
+    project.run_line("--fix --unsafe-fixes").assert_status(0);
     assert_eq!(project.read("job.sql"), flink_job(RESTART_AFTER_3_MIN, 470_000));
 }
 
@@ -117,7 +117,7 @@ fn a_window_that_cannot_be_checked_is_a_gap() {
         let run = project.run_line("--format json");
         assert_eq!((run.status, &run.json()["not_checked"][0]["kind"]), (0, &"saved-window".into()));
         assert!(run.out.contains(reason), "{}", run.out);
-        assert_eq!(project.run_line("--fail-on-unchecked").status, 1);
+        project.run_line("--fail-on-unchecked").assert_status(1);
     }
 }
 
@@ -147,15 +147,15 @@ fn a_commit_that_overrides_the_timeout_in_a_file_without_a_reader_is_blocked() {
         "export TIMEOUT=1000\n",
     ] {
         let project = with_file("producer", "application.properties", settings);
-        assert_eq!(project.run_line("--fail-on-unchecked").status, 0);
+        project.run_line("--fail-on-unchecked").assert_status(0);
         for (name, text, status) in [("run.sh", command, 1), ("notes.md", "Unrelated.\n", 0)] {
             project.commit();
             project.write(name, text);
             project.git(&["add", "."]);
             assert_eq!(project.run_line(HOOK).status, status, "{command}");
         }
-        assert_eq!(project.run_line("check").status, 0);
-        assert_eq!(project.run_line("--fail-on-unchecked").status, 1);
+        project.run_line("check").assert_status(0);
+        project.run_line("--fail-on-unchecked").assert_status(1);
     }
 }
 
@@ -193,10 +193,10 @@ fn an_invalid_pipeline_exits_with_2() {
 fn comments_baselines_and_presets_apply_to_the_finding() {
     let project = ledger(60_000);
     project.run_line("--write-baseline known.json").completed();
-    assert_eq!(project.run_line("--baseline known.json").status, 0);
+    project.run_line("--baseline known.json").assert_status(0);
     project.write("ackward.toml", format!("preset = '2026.4'\n{LEDGER_PIPELINE}"));
-    assert_eq!(project.run_line("check").status, 0);
-    assert_eq!(project.run_line(&format!("--select {RULE}")).status, 1);
+    project.run_line("check").assert_status(0);
+    project.run_line(&format!("--select {RULE}")).assert_status(1);
     let project = ledger(60_000);
     project.run_line("--add-suppressions=accepted").completed();
     assert_eq!(project.json("check --client 3.9.1")["findings"], serde_json::json!([]));

@@ -115,8 +115,8 @@ fn a_service_that_only_sends_has_no_poll_interval() {
         .replace("30s", "6m")
         .replace("180s", "1s");
     let project = Project::with(&[(APPLICATION, PRODUCER), ("ackward.toml", &(saved + "headroom = 1"))]);
-    assert_eq!(run_in(&project, "--check").status, 0);
-    assert_eq!(run_in(&project, "--pipeline ledger --for spring --check").status, 1);
+    run_in(&project, "--check").assert_status(0);
+    run_in(&project, "--pipeline ledger --for spring --check").assert_status(1);
 }
 
 #[test]

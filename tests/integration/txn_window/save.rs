@@ -194,12 +194,12 @@ fn a_saved_timeout_confirms_the_one_below_an_outside_source() {
     for written in [String::new(), format!("{line}450000")] {
         let project = Project::repository(&[("application.properties", &format!("{base}{written}"))]);
         run_in(&project, &format!(". {} --save", super::LEDGER)).completed();
-        assert_eq!(run_in(&project, "--check").status, 2);
+        run_in(&project, "--check").assert_status(2);
         run_in(&project, ". --timeout 450s --save").completed();
         let run = run_in(&project, "--check");
         assert!(run.status == 0 && !run.out.contains("--timeout"), "{}{}", run.out, run.err);
         project.write("application.properties", format!("{base}{line}60000"));
-        assert_eq!(run_in(&project, "--check").status, 1);
+        run_in(&project, "--check").assert_status(1);
     }
 }
 
@@ -261,7 +261,7 @@ fn a_deleted_file_leaves_its_pipeline_and_no_input_is_lost() {
     project.write("audit-producer.properties", "acks=all");
     run_suggested_command(&project, &project.run_line("check").err);
     assert_eq!(project.read("ackward.toml").replace("# ", ""), super::LEDGER_PIPELINE);
-    assert_eq!(project.run_line("check").status, 0);
+    project.run_line("check").assert_status(0);
 }
 
 #[test]
@@ -270,8 +270,8 @@ fn a_file_that_existed_beside_the_deleted_one_is_not_its_new_name() {
     project.write("audit-producer.properties", "transactional.id=audit\n");
     project.commit();
     project.git(&["rm", "-q", "producer.properties"]);
-    assert_eq!(run_in(&project, "--save --fix").status, 2);
+    run_in(&project, "--save --fix").assert_status(2);
     project.commit();
-    assert_eq!(run_in(&project, "--save --fix").status, 2);
+    run_in(&project, "--save --fix").assert_status(2);
     assert_eq!(project.read("ackward.toml"), super::LEDGER_PIPELINE);
 }

@@ -28,7 +28,7 @@ fn every_way_to_name_the_file_finds_its_saved_inputs() {
             }
         }
     }
-    assert_eq!(run_in(&ledger(60_000), "producer.properties --check --isolated").status, 0);
+    run_in(&ledger(60_000), "producer.properties --check --isolated").assert_status(0);
 }
 
 #[test]
@@ -83,9 +83,9 @@ fn a_producer_that_only_feeds_streams_is_not_sized() {
         "application.id=a\nprocessing.guarantee=exactly_once_v2\nproducer.transaction.timeout.ms=450000\n",
     );
     assert_eq!(project.json("txn-window")["pipeline"], "ledger");
-    assert_eq!(run_in(&project, "--check").status, 0);
+    run_in(&project, "--check").assert_status(0);
     project.write("producer.properties", ledger_producer(60_000));
-    assert_eq!(run_in(&project, "--check").status, 1);
+    run_in(&project, "--check").assert_status(1);
 }
 
 #[test]
@@ -98,10 +98,10 @@ fn a_check_without_paths_names_the_clients_without_saved_inputs() {
         "{}",
         run.err
     );
-    assert_eq!(run_in(&project, "--check --fail-on-unchecked").status, 2);
-    assert_eq!(run_in(&project, "--check --fail-on-unchecked --pipeline ledger").status, 0);
+    run_in(&project, "--check --fail-on-unchecked").assert_status(2);
+    run_in(&project, "--check --fail-on-unchecked --pipeline ledger").assert_status(0);
     project.write("ackward.toml", format!("preset = '2026.4'\n{LEDGER_PIPELINE}"));
-    assert_eq!(run_in(&project, "--check --fail-on-unchecked").status, 0);
+    run_in(&project, "--check --fail-on-unchecked").assert_status(0);
     project.write("pay/ackward.toml", LEDGER_PIPELINE);
     assert_eq!(run_in(&project, "--check").status, 1, "a nested project's window counts");
 }
@@ -142,5 +142,5 @@ fn a_saved_value_counts_if_it_is_stricter_or_the_files_do_not_know() {
     assert_eq!(project.json("txn-window")["ceiling_ms"], 400_000);
     project.write("producer.properties", "transactional.id=a\ntransaction.timeout.ms=${env:T}\n");
     project.write("ackward.toml", format!("{LEDGER_PIPELINE}timeout = '450s'\n"));
-    assert_eq!(run_in(&project, "--check").status, 0);
+    run_in(&project, "--check").assert_status(0);
 }
