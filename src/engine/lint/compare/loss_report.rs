@@ -29,6 +29,7 @@ use crate::{
         version::VersionSet,
     },
     engine::lint::{pass::run::Pass, request::task::Task},
+    input::document::ClientIdentity,
     input::evidence::squash,
     input::layout::is_source_code,
     kafka::KeyId,
@@ -46,13 +47,32 @@ pub(super) struct LossReport<'a> {
     notices: Vec<GateNotice>,
     /// The file and line of each finding.
     lines: HashSet<(FileId, usize)>,
+    /// The findings of the rules about each client, including those that a comment excuses.
+    by_client: HashMap<Arc<ClientIdentity>, Vec<RuleFinding>>,
+}
+
+struct RuleFinding {
+    finding: Finding,
+    is_excused: bool,
 }
 
 impl<'a> LossReport<'a> {
     pub(super) fn new(pass: &'a mut Pass) -> Self {
         let names = pass.run.report.files.iter().map(|file| file.source().name().to_owned());
         let ids = names.zip((0..).map(FileId)).collect();
-        Self { pass, ids, findings: Vec::new(), notices: Vec::new(), lines: HashSet::new() }
+        let (report, mut by_client) = (&pass.run.report, HashMap::<_, Vec<_>>::new());
+        let excused = report.suppressed.iter().filter(|one| one.by == SuppressedBy::Comment);
+        let reported = report.findings.iter().map(|finding| (finding, false));
+        for (finding, is_excused) in reported.chain(excused.map(|one| (&one.finding, true))) {
+            let subject = pass.subjects.get(&finding.file).and_then(|all| all.get(finding));
+            for client in subject.into_iter().flat_map(|subject| &subject.clients) {
+                by_client
+                    .entry(client.clone())
+                    .or_default()
+                    .push(RuleFinding { finding: finding.clone(), is_excused });
+            }
+        }
+        Self { pass, ids, findings: Vec::new(), notices: Vec::new(), lines: HashSet::new(), by_client }
     }
 
     /// Returns the id of a file. One that only has unread settings is added to the report first.
@@ -105,37 +125,36 @@ impl<'a> LossReport<'a> {
         self.lines.contains(&(file, self.pass.run.report.file(file).source().line_at(span.start)))
     }
 
-    fn is_about(&self, finding: &Finding, row: &ListedClient) -> bool {
-        let subject = self.pass.subjects.get(&finding.file).and_then(|all| all.get(finding));
-        subject.is_some_and(|subject| subject.clients.contains(&row.identity))
+    fn findings_about(&self, row: &ListedClient) -> impl Iterator<Item = &RuleFinding> {
+        self.by_client.get(&row.identity).into_iter().flatten()
     }
 
     /// Whether a new error says that a client does not start, and fails the run.
     pub(super) fn has_startup_error(&self, row: &ListedClient) -> bool {
         let run = &self.pass.run;
-        run.report.findings.iter().any(|finding| {
+        self.findings_about(row).any(|RuleFinding { finding, is_excused }| {
             let prevents_start = finding.rule == "broken-syntax"
                 || finding.outcome == Outcome::RefusesToStart && finding.clients.overlaps(row.failing_on);
-            prevents_start && self.is_about(finding, row) && run.is_failed_by(finding)
+            prevents_start && !is_excused && run.is_failed_by(finding)
         })
     }
 
     /// Removes the finding that a client does not fit its saved window.
     pub(super) fn remove_misfit(&mut self, row: &ListedClient) {
-        let mut findings = std::mem::take(&mut self.pass.run.report.findings);
         let misfit = Rule::of(FileRule::TransactionTimeoutDoesNotFit).id;
-        findings.retain(|one| one.rule != misfit || !self.is_about(one, row));
-        self.pass.run.report.findings = findings;
+        let Pass { run, subjects, .. } = &mut *self.pass;
+        let is_about_row = |finding: &Finding| {
+            let subject = subjects.get(&finding.file).and_then(|all| all.get(finding));
+            subject.is_some_and(|subject| subject.clients.contains(&row.identity))
+        };
+        run.report.findings.retain(|one| one.rule != misfit || !is_about_row(one));
     }
 
     /// Returns the place at which a rule or a requirement reports a client's setting, even if a comment excuses it.
     pub(super) fn place_of_mistake(&self, row: &ListedClient, key: KeyId) -> Option<(FileId, Option<Span>)> {
         let report = &self.pass.run.report;
-        let excused =
-            report.suppressed.iter().filter(|one| one.by == SuppressedBy::Comment).map(|one| &one.finding);
-        let own = report.findings.iter().chain(excused).filter(|finding| {
+        let own = self.findings_about(row).map(|one| &one.finding).filter(|finding| {
             finding.outcome == Outcome::WeakerGuarantee
-                && self.is_about(finding, row)
                 && finding.keys.iter().any(|name| squash(name).ends_with(&squash(key.name())))
         });
         own.min_by_key(|finding| (report.shortfall(finding).is_none(), finding.rule))
