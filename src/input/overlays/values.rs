@@ -20,7 +20,7 @@ use crate::{
     base::sort::sorted_unique,
     base::source::{Source, file_name},
     base::stage::is_stage,
-    input::evidence::{guarantee_key, has_client_settings, mentions, words},
+    input::evidence::{guarantee_key, has_client_settings, mentions, tuning_key, words},
     input::layout::directories,
     input::{assembly::Files, config_source::is_application_file, yaml::TemplateAction},
 };
@@ -43,7 +43,8 @@ pub(super) fn values_changes(chart: &Path, files: &Files) -> Vec<Arc<Change>> {
     changes
 }
 
-/// Returns the changes of a YAML file that looks like values for a chart, but is not rendered with it.
+/// Returns the changes of a YAML file that looks like values for a chart, but is not rendered with it. Those that
+/// cannot concern a client may be left out.
 pub(super) fn undeclared_changes(path: &Path, files: &Files) -> Vec<Change> {
     // Finding the charts lists the whole project, so other kinds of YAML are ruled out first.
     let is_other_tool = file_name(path).split(['-', '.']).any(|word| word == "compose")
@@ -54,26 +55,25 @@ pub(super) fn undeclared_changes(path: &Path, files: &Files) -> Vec<Change> {
     }
     let is_named = path.ancestors().take(2).any(|part| file_name(part).contains("values"));
     let around = charts_around(path, files).next();
-    let charts = match around {
+    let project = match around {
         Some(chart)
             if path
                 .ancestors()
                 .any(|entry| entry.parent() == Some(chart) && is_standard_entry(file_name(entry))) =>
         {
-            Vec::new()
+            return Vec::new();
         }
-        Some(chart) => vec![chart.to_owned()],
-        None => project_charts(path, files),
+        Some(chart) => Arc::new(Charts::new(vec![chart.to_owned()], files)),
+        None => Charts::of_project(path, files),
     };
-    if charts.is_empty() {
+    if project.all.is_empty() || project.override_files.contains(path) {
         return Vec::new();
     }
     let root =
         first_document(path, files).filter(|root| root.get("apiVersion").and(root.get("kind")).is_none());
     let Some((source, root)) = files.scan(path).ok().zip(root) else { return Vec::new() };
-    if charts.iter().any(|chart| override_files(chart, files).iter().any(|one| one == path)) {
-        return Vec::new();
-    }
+    // A change matters only if the file or the chart has a client's setting.
+    let charts = if has_setting_name(&source) { &project.all } else { project.with_settings(files) };
     let is_likely = is_named || around.is_some() || names_environment(path, files);
     let fits = |chart: &Arc<ChartValues>| {
         let known = root
@@ -94,15 +94,46 @@ fn names_environment(path: &Path, files: &Files) -> bool {
     stems.any(|stem| is_stage(stem) || is_listed(stem, "env envs environments"))
 }
 
-/// Returns the charts in the project of a file.
-fn project_charts(path: &Path, files: &Files) -> Vec<PathBuf> {
-    struct Charts(Vec<PathBuf>);
-    let Some(root) = path.parent().and_then(|directory| files.project().root(directory)) else {
-        return Vec::new();
-    };
-    let has_manifest = |directory: &PathBuf| files.list(directory).iter().any(|one| one.name() == MANIFEST);
-    let find = || Charts(directories(&root, files, |_| true).filter(has_manifest).collect());
-    files.cached(&root, find).0.clone()
+/// The charts for which a file may have values.
+#[derive(Default)]
+struct Charts {
+    all: Vec<PathBuf>,
+    /// The values files that are rendered with one of them.
+    override_files: BTreeSet<PathBuf>,
+    with_settings: OnceLock<Vec<PathBuf>>,
+}
+
+impl Charts {
+    fn new(all: Vec<PathBuf>, files: &Files) -> Self {
+        let override_files = all.iter().flat_map(|chart| override_files(chart, files)).collect();
+        Self { all, override_files, with_settings: OnceLock::new() }
+    }
+
+    fn of_project(path: &Path, files: &Files) -> Arc<Self> {
+        let Some(root) = path.parent().and_then(|directory| files.project().root(directory)) else {
+            return Arc::default();
+        };
+        let has_manifest =
+            |directory: &PathBuf| files.list(directory).iter().any(|one| one.name() == MANIFEST);
+        files.cached(&root, || {
+            Self::new(directories(&root, files, |_| true).filter(has_manifest).collect(), files)
+        })
+    }
+
+    /// Returns the charts in which a value may change a client although its own name says nothing.
+    fn with_settings(&self, files: &Files) -> &Vec<PathBuf> {
+        let has_settings = |chart: &&PathBuf| {
+            let values = ChartValues::of(chart, files);
+            has_setting_name(&values.source) || !values.deciding().is_empty()
+        };
+        self.with_settings.get_or_init(|| self.all.iter().filter(has_settings).cloned().collect())
+    }
+}
+
+fn has_setting_name(source: &Source) -> bool {
+    words(&String::from_utf8_lossy(source.bytes())).any(|word| {
+        guarantee_key(word).is_some() || tuning_key(word).is_some() || mentions(word, "connector")
+    })
 }
 
 /// A chart's own values, and how its templates use values.
@@ -112,7 +143,7 @@ struct ChartValues {
     /// The keys that templates refer to, and the names of subcharts.
     used: BTreeSet<String>,
     templates: Vec<String>,
-    /// The keys on the path of each value that may decide a guarantee. Only a chart with an override needs them.
+    /// The keys on the path of each value that may decide a guarantee.
     deciding: OnceLock<Vec<BTreeSet<String>>>,
 }
 
@@ -146,13 +177,16 @@ impl ChartValues {
         })
     }
 
+    fn deciding(&self) -> &[BTreeSet<String>] {
+        self.deciding.get_or_init(|| deciding_paths(&self.templates))
+    }
+
     fn changes(&self, source: &Source, values: &Tree) -> Vec<Change> {
         let change = |(key, value): &(Arc<Tree>, Arc<Tree>)| {
             let (mut touched, old) = (Touched::default(), self.own.get(&key.text));
             touched.add_merge(value, old, false).then(|| touched.add_text(&key.text))?;
             let old = Vec::from_iter(old.map(|old| place(&self.source, old.span())));
-            let paths = self.deciding.get_or_init(|| deciding_paths(&self.templates));
-            let deciding: Vec<_> = paths.iter().filter(|path| path.is_subset(&touched.0)).collect();
+            let deciding: Vec<_> = self.deciding().iter().filter(|path| path.is_subset(&touched.0)).collect();
             let is_opaque = deciding.iter().any(|path| path.iter().all(|name| guarantee_key(name).is_none()));
             let adds_connector = touched.0.iter().any(|name| mentions(name, "connectorclass"))
                 || mentions(&key.text, "connector") && touched.0.contains("class");
