@@ -4,9 +4,11 @@ mod assembler;
 mod cache;
 mod declared;
 mod files;
+mod indexed_texts;
 mod inputs;
 mod merge;
 
+pub(crate) use self::indexed_texts::IndexedTexts;
 pub(crate) use assembler::{Assembler, Assembly, WorkerLink};
 pub(crate) use declared::{ConfigServer, DeclaredService};
 #[cfg(feature = "tree-sitter")]

@@ -11,7 +11,7 @@ use crate::{
         vfs::FileKind,
     },
     input::{
-        assembly::{Files, InputKind},
+        assembly::{Files, IndexedTexts, InputKind},
         client::FileSpan,
         evidence::{
             Assignment, Evidence, SETTERS, find_assignments, is_documentation, is_searched,
@@ -90,34 +90,21 @@ impl ProjectSearch {
 
     /// Returns the production files that may set a name, and contain all `words` in one of the usual cases.
     pub(crate) fn files_with(&self, words: &[&str], files: &Files) -> Vec<Source> {
-        /// Larger files are read again for each search, to save memory.
-        const MAX_KEPT_BYTES: usize = 1 << 16;
-        let texts = files.cached(&self.root, || {
-            let texts = self
-                .paths
-                .iter()
-                .filter(|path| !files.project().is_excluded_or_test(path))
-                .filter_map(|path| {
-                    let (source, name) = (files.scan(path).ok()?, file_name(path));
-                    let may_set = !is_read_as_code(name)
-                        || is_module_file(name)
-                        || source.contains_any(&SETTERS)
-                        || source.contains_any(&LAUNCHERS);
-                    (may_set && !source.bytes().contains(&0) && searched_path(path, files).is_some()).then(
-                        || (path.clone(), Some(source).filter(|own| own.bytes().len() < MAX_KEPT_BYTES)),
-                    )
-                });
-            texts.collect::<Vec<(PathBuf, Option<Source>)>>()
-        });
-        // Without its first letter, a word in lower case also matches camel case.
-        let cases: Vec<_> = words
-            .iter()
-            .map(|word| (word.to_uppercase(), word.to_lowercase().chars().skip(1).collect::<String>()))
-            .collect();
-        let sources = texts.iter().filter_map(|(path, kept)| kept.clone().or_else(|| files.scan(path).ok()));
-        sources
-            .filter(|source| cases.iter().all(|(upper, lower)| source.contains_any(&[lower, upper])))
-            .collect()
+        self.texts(files).all(files).filter(has_words(words)).collect()
+    }
+
+    fn texts(&self, files: &Files) -> Arc<IndexedTexts> {
+        let may_set_name = |path: &PathBuf| {
+            let (source, name) = (files.scan(path).ok()?, file_name(path));
+            let may_set = !is_read_as_code(name)
+                || is_module_file(name)
+                || source.contains_any(&SETTERS)
+                || source.contains_any(&LAUNCHERS);
+            (may_set && !source.bytes().contains(&0) && searched_path(path, files).is_some())
+                .then_some(source)
+        };
+        let paths = self.paths.iter().filter(|path| !files.project().is_excluded_or_test(path));
+        files.cached(&self.root, || IndexedTexts::new(paths.filter_map(may_set_name), files))
     }
 
     /// Returns the lines that may set a variable or a property.
@@ -126,7 +113,9 @@ impl ProjectSearch {
             let numbered =
                 name.split(['.', '_', '-']).filter(|word| word.contains(|next: char| next.is_ascii_digit()));
             let words: Vec<_> = numbered.chain(split_words(name)).collect();
-            self.files_with(&words, files).iter().flat_map(|source| find_assignments(source, name)).collect()
+            let texts = self.texts(files);
+            let sources = texts.with_word_ending(name.rsplit(['.', '-']).next().unwrap_or(name), files);
+            sources.filter(has_words(&words)).flat_map(|source| find_assignments(&source, name)).collect()
         })
     }
 
@@ -152,6 +141,13 @@ impl ProjectSearch {
                 .map(|(at, _)| at)
         })
     }
+}
+
+fn has_words(words: &[&str]) -> impl Fn(&Source) -> bool + use<> {
+    // Without its first letter, a word in lower case also matches camel case.
+    let cases = |word: &&str| (word.to_uppercase(), word.to_lowercase().chars().skip(1).collect::<String>());
+    let cases: Vec<_> = words.iter().map(cases).collect();
+    move |source| cases.iter().all(|(upper, lower)| source.contains_any(&[lower, upper]))
 }
 
 /// Whether the preset lets a line in `source` replace a default although its value is not known to be weak. Presets

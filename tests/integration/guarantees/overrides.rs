@@ -438,3 +438,18 @@ fn only_a_whole_word_marks_a_directory_that_deploys_other_code() {
         assert_eq!(reading("LEVEL", 0, &files).run_line(GATE).status, status, "{directory}");
     }
 }
+
+#[test]
+fn each_of_many_variables_is_found() {
+    let project = Project::repository(&[]);
+    for number in 0..40 {
+        let settings = format!(
+            "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.producer.acks=${{LEVEL_{number}:all}}\n"
+        );
+        project.write(&format!("s{number}/pom.xml"), POM.replace("freight", &format!("s{number}")));
+        project.write(&format!("s{number}/src/main/resources/application.properties"), settings);
+        project.write(&format!("s{number}/run.sh"), format!("export LEVEL_{number}=1\n"));
+    }
+    let run = project.run_line("check --client 3.9.1 --require acks-all --format concise");
+    assert_eq!(run.out.matches("/run.sh:1").count(), 40, "{}", run.out);
+}
