@@ -29,16 +29,7 @@ pub(crate) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<Br
             && !lookup.is_excluded_or_test(&normalize_path(input.path(here)))
     });
     let read = |input| files::read_in(file_system, input, here).ok();
-    // Callers only need the limits of transactions, and most projects set neither.
-    let limits = [
-        "transaction.max",
-        "transaction.abort",
-        "TRANSACTION_MAX",
-        "TRANSACTION_ABORT",
-        "transaction_max",
-        "transaction_abort",
-    ];
-    inputs.iter().filter_map(read).find(|source| source.contains_any(&limits))?;
+    inputs.iter().filter_map(read).find(sets_transaction_limit)?;
     let brokers = parallel::map(inputs.iter().collect(), |input| {
         let source = read(input)?;
         Some((reader::is_compose(&source), shared_settings(&reader::read(source))?))
@@ -52,6 +43,18 @@ pub(crate) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<Br
             .retain(|key, fact| other.settings.get(key).is_some_and(|own| own.value == fact.value));
         common
     })
+}
+
+/// Whether a file may set a broker's limit on transactions. Callers need only those, and most projects set none.
+pub(crate) fn sets_transaction_limit(source: &Source) -> bool {
+    source.contains_any(&[
+        "transaction.max",
+        "transaction.abort",
+        "TRANSACTION_MAX",
+        "TRANSACTION_ABORT",
+        "transaction_max",
+        "transaction_abort",
+    ])
 }
 
 /// Whether a file defines brokers.

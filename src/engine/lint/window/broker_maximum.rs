@@ -1,6 +1,9 @@
 //! Checks the timeouts that have no saved window against the project's broker, which `txn-window` uses too.
 
-use std::collections::{BTreeSet, HashSet};
+use std::{
+    cell::LazyCell,
+    collections::{BTreeSet, HashSet},
+};
 
 use super::{
     pipeline::LocatedPipeline, rejection::WindowViolation, sizer::Sizer, transactional::participants,
@@ -9,8 +12,11 @@ use crate::{
     analysis::rule::{DowngradeReason, Options, check_file, rule},
     engine::lint::{
         Context,
-        load::{inventory::Inventory, loaded::ClientId},
-        rules::deployed::DeployedClients,
+        load::{
+            inventory::Inventory,
+            loaded::{ClientId, LoadedFile},
+        },
+        rules::{deployed::DeployedClients, only_broker::sets_transaction_limit},
     },
     input::{client::ExactlyOnceSink, document::Document},
     txn_window::{
@@ -31,6 +37,14 @@ pub(super) fn check(
     // Finding the broker takes a search of the project, which most runs do not need.
     let files =
         inventory.files.iter().filter(|file| file.is_checked() && file.parts().iter().any(sets_timeout));
+    let has_limit =
+        LazyCell::new(|| inventory.files.iter().any(|file| sets_transaction_limit(file.document.source())));
+    let is_read_whole = |file: &LoadedFile| {
+        let project = &file.task.applied.project;
+        let has_no_root = project.top.parent().is_none() && project.layers.is_empty();
+        !inventory.renders.is_enabled && (has_no_root || inventory.cache.project().is_requested(&project.top))
+    };
+    let files = files.filter(|file| !is_read_whole(file) || *has_limit);
     let paths: HashSet<_> = files.map(|file| inventory.cache.path(file.document.source())).collect();
     if paths.is_empty() {
         return Vec::new();
