@@ -1,8 +1,8 @@
 //! Searches text for many secret strings at once.
 
-use std::{collections::BTreeSet, ops::Range};
+use std::ops::Range;
 
-use aho_corasick::AhoCorasick;
+use foldhash::HashSet;
 
 /// The minimum length of a secret that is searched for in messages. Shorter ones would match inside ordinary
 /// words.
@@ -14,8 +14,8 @@ pub(super) const MIN_PATTERN_LEN: usize = 4;
 pub(super) struct SecretMatcher {
     /// The strings to search for, sorted by `build_index`.
     patterns: Vec<Box<[u8]>>,
-    /// Finds the first bytes of the patterns. An automaton of whole secrets would need many times their size.
-    prefixes: Option<AhoCorasick>,
+    /// The first bytes of the patterns. Building an automaton would cost more than the few searches in most files.
+    prefixes: HashSet<[u8; MIN_PATTERN_LEN]>,
 }
 
 impl SecretMatcher {
@@ -27,16 +27,16 @@ impl SecretMatcher {
     pub(super) fn build_index(&mut self) {
         self.patterns.sort_unstable();
         self.patterns.dedup();
-        let prefixes: BTreeSet<_> = self.patterns.iter().map(|text| &text[..MIN_PATTERN_LEN]).collect();
-        let build = |prefixes| AhoCorasick::new(prefixes).expect("a file has far fewer than 2^31 bytes");
-        self.prefixes = (!prefixes.is_empty()).then(|| build(prefixes));
+        self.prefixes = self.patterns.iter().filter_map(|text| text.first_chunk().copied()).collect();
     }
 
     /// Returns the ranges of `text` that match a pattern, in order. Overlapping matches are merged.
     pub(super) fn find_matches(&self, text: &[u8]) -> Vec<Range<usize>> {
         let mut found: Vec<Range<usize>> = Vec::new();
-        let candidates = self.prefixes.iter().flat_map(|prefixes| prefixes.find_overlapping_iter(text));
-        for start in candidates.map(|prefix| prefix.start()) {
+        let has_prefix =
+            |start: &usize| text[*start..].first_chunk().is_some_and(|prefix| self.prefixes.contains(prefix));
+        let end = if self.prefixes.is_empty() { 0 } else { text.len() };
+        for start in (0..end).filter(has_prefix) {
             let Some(length) = self.longest_prefix_len(&text[start..]) else { continue };
             match found.last_mut() {
                 Some(last) if start < last.end => last.end = last.end.max(start + length),
