@@ -29,6 +29,8 @@ mod types;
 mod uses;
 mod weak;
 
+#[cfg(all(test, feature = "system"))]
+pub(crate) use self::occurrence::for_each_name;
 pub(crate) use self::{
     assignments::{Assignment, SETTERS, find_assignments},
     comments::without_comments,

@@ -19,7 +19,7 @@ const MAX_FIELD_DISTANCE: usize = 3;
 const RUN_TIME_VALUE: &str = "${}";
 
 /// One occurrence of a name.
-pub(super) struct Name<'a> {
+pub(crate) struct Name<'a> {
     pub(super) text: &'a str,
     /// The index of its line.
     pub(super) line: usize,
@@ -32,7 +32,7 @@ pub(super) struct Name<'a> {
 
 /// What a line does with a name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Usage<'a> {
+pub(crate) enum Usage<'a> {
     Assigns(&'a str),
     /// It refers to the name. The value is a placeholder's default, or that of a script's own variable.
     Reads(Option<&'a str>),
@@ -56,7 +56,7 @@ impl<'a> Usage<'a> {
 
 impl Outline<'_> {
     /// Decides what a line does with a name. The answer does not depend on the name's words.
-    pub(super) fn usage<'n>(&'n self, name: &Name<'n>) -> Usage<'n> {
+    pub(crate) fn usage<'n>(&'n self, name: &Name<'n>) -> Usage<'n> {
         if self.has_no_effect(name) {
             return Usage::StaysLocal;
         }
@@ -199,7 +199,7 @@ pub(super) fn is_usual_value(value: &str) -> bool {
 }
 
 /// Calls `visit` with each candidate name in a line, and its offset. Brackets and commas decide what encloses it.
-pub(super) fn for_each_name<'a>(
+pub(crate) fn for_each_name<'a>(
     code: &'a str,
     line: usize,
     is_candidate: impl Fn(&str) -> bool,

@@ -199,27 +199,7 @@ fn an_override_excuses_no_missing_setting() {
 }
 
 #[test]
-fn a_weak_value_is_found_in_setters_and_after_a_tool() {
-    for (path, text) in [
-        (
-            "infra/Stack.java",
-            "import software.amazon.awscdk.*;\nclass Stack { { box.addEnvironment(\"LEVEL\", \"1\"); } }",
-        ),
-        (
-            "infra/Stack.java",
-            "import software.amazon.awscdk.*;\nclass Stack { { target.put(\"LEVEL\", \"1\"); } }",
-        ),
-        (RELAY, "class Relay { static { System.setProperty(\n\"LEVEL\", \"1\"); } }"),
-        (RELAY, "class Relay { static { System.getProperties().put(\"LEVEL\", \"1\"); } }"),
-        ("infra/__main__.py", "import pulumi\nService(environment=[{'name': 'LEVEL', 'value': '1'}])\n"),
-        ("site.yml", "- ini_file:\n    option: LEVEL\n    value: '1'\n"),
-        ("run.sh", ": ${LEVEL=1}\n"),
-        ("main.tf", "LEVEL = all == var.mode ? \"1\" : \"all\"\n"),
-        ("run.sh", "docker run --link kcat -e LEVEL=1 shop/freight\n"),
-        ("run.sh", "java -Dtopics=$(kcat -L) -DLEVEL=1 -jar freight.jar\n"),
-    ] {
-        assert_eq!(reading("LEVEL", 0, &[(path.into(), text.into())]).run_line(GATE).status, 1, "{text}");
-    }
+fn a_weak_value_is_found_under_a_nested_key() {
     let nested = ("deploy/site.yml".into(), "orders:\n  ackLevel: 1\n".into());
     reading("orders.ackLevel", 0, &[nested]).run_line(GATE).assert_status(1);
 }
@@ -287,33 +267,6 @@ fn only_the_image_of_a_workload_makes_a_line_another_services() {
 }
 
 #[test]
-fn a_line_that_passes_on_the_same_value_changes_nothing() {
-    for name in ["LEVEL", "SPRING_KAFKA_PRODUCER_ACKS"] {
-        for (path, text, status) in [
-            ("run.sh", "echo \"starting with NAME=$NAME\"\n", 0),
-            ("run.sh", "echo \"NAME=$NAME\" > app.env\n", 1),
-            ("run.sh", "{\n  echo \"NAME=$NAME\"\n} > app.env\n", 1),
-            ("run.sh", "export NAME=\"${NAME:-all}\"\n", 0),
-            ("run.sh", "export NAME=\"${NAME:--1}\"\n", 0),
-            ("run.sh", "export NAME=\"${NAME:-0}\"\n", 1),
-            ("run.sh", "export NAME=\"${OTHER:-all}\"\n", 1),
-            ("run.sh", "NAME=all\nexport NAME\n", 0),
-            ("run.sh", "NAME=1\nexport NAME\n", 1),
-            ("run.sh", ": \"${NAME:=all}\"\nexport PORT NAME\n", 0),
-            ("run.bat", ":: set NAME=1\n", 0),
-            ("image.xml", "<NAME>all</NAME>\n", 0),
-            ("image.xml", "<NAME>1</NAME>\n", 1),
-            ("Dockerfile", "FROM jre\nARG NAME=all\nENV NAME=${NAME}\n", 0),
-            ("Dockerfile", "FROM jre\nARG NAME=1\nENV NAME=${NAME}\n", 1),
-            ("Dockerfile", "FROM jre\nARG NAME\nENV NAME=${NAME}\n", 1),
-        ] {
-            let project = reading("LEVEL", 0, &[(format!("freight/{path}"), text.replace("NAME", name))]);
-            assert_eq!(project.run_line(GATE).status, status, "{name} {text}");
-        }
-    }
-}
-
-#[test]
 fn a_variable_beside_a_setting_does_not_decide_it() {
     let compose = "services:\n  freight:\n    build: freight\n    environment:\n      \
         {SPRING_KAFKA_PRODUCER_ACKS: all, POOL: '${THREADS:-4}'}\n";
@@ -337,22 +290,6 @@ fn a_variable_that_compose_fills_in_is_searched_for() {
                 assert_eq!(project.run_line(GATE).status, status, "{name}: {placeholder}, {value}");
             }
         }
-    }
-}
-
-#[test]
-fn a_peer_that_a_command_names_does_not_own_it() {
-    for (command, status) in [
-        ("docker run -e TOLLS_HOST=tolls -e LEVEL=1 \"$IMAGE\"", 1),
-        ("kubectl -n tolls set env deployment/$APP LEVEL=1", 1),
-        ("docker run -e FREIGHT_HOST=freight -e LEVEL=1 shop/tolls", 0),
-        ("docker run -e PEER_SERVICE=tolls -e LEVEL=1 $IMAGE", 1),
-        ("az containerapp update -n tolls --set-env-vars LEVEL=1", 0),
-        ("JAR_FILE=tolls.jar LEVEL=1 ./start.sh", 0),
-        ("kubectl run a --image=shop/tolls --env LEVEL=1", 0),
-    ] {
-        let project = reading("LEVEL", 0, &[("deploy/up.sh".into(), command.into())]);
-        assert_eq!(project.run_line(GATE).status, status, "{command}");
     }
 }
 
