@@ -1,0 +1,241 @@
+#!/usr/bin/env python3
+"""Measures how CPU time grows on generated repositories: repositories.py BINARY [SHAPE...]
+
+Exits with 1 if ten times the input costs more than 13 times the CPU. `overlays-render` needs kustomize on PATH.
+"""
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+from collections.abc import Callable
+from typing import NamedTuple
+
+MAX_GROWTH = 13
+RUNS = 3
+Files = dict[str, str]
+
+
+class Shape(NamedTuple):
+    size: int
+    files: Callable[[int], Files]
+    arguments: list[str]
+    staged: Callable[[int], Files] | None = None
+    first_command: list[str] | None = None
+
+
+POM = ('<project><parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId>'
+       '<version>3.3.4</version></parent><artifactId>%s</artifactId><dependencies><dependency><groupId>org.springframework.kafka'
+       '</groupId><artifactId>spring-kafka</artifactId></dependency></dependencies></project>\n')
+YML = 'spring:\n  application:\n    name: %s\n  kafka:\n    bootstrap-servers: kafka:9092\n    producer:\n      acks: all\n'
+PUB = ('package com.acme;\nimport org.springframework.kafka.core.KafkaTemplate;\n@org.springframework.stereotype.Service\n'
+       'public class Pub { KafkaTemplate<String, String> t; void go() { t.send("a", "b"); } }\n')
+DEP = ('apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: %s\nspec:\n  template:\n    spec:\n      containers:\n'
+       '        - name: app\n          image: acme/%s:1\n          env:\n            - name: SPRING_KAFKA_BOOTSTRAP_SERVERS\n'
+       '              value: %s:9092\n')
+TOML = 'client = "3.9.1"\n[[require]]\nguarantees = ["idempotent"]\n'
+HOOK = ['check', '--tracked', '--diff-base', 'HEAD']
+CHECK = ['check']
+
+
+def deleted(files: Files) -> Files:
+    """An empty text stands for a file to delete."""
+    return dict.fromkeys(files, '')
+
+
+def module(name: str) -> Files:
+    return {f'{name}/pom.xml': POM % name, f'{name}/src/main/resources/application.yml': YML % name,
+            f'{name}/src/main/java/com/acme/Pub.java': PUB}
+
+
+def modules(n: int) -> Files:
+    return {k: v for i in range(n) for k, v in module(f's{i}').items()}
+
+
+def plain(n: int, acks: str = 'all', path: str = 'conf/p{}-producer.properties') -> Files:
+    return {path.format(i): f'bootstrap.servers=kafka:9092\nclient.id=p{i}\nacks={acks}\n' for i in range(n)}
+
+
+def pairs(n: int) -> Files:
+    return plain(n // 2) | {f'conf/p{i}-consumer.properties': f'bootstrap.servers=kafka:9092\ngroup.id=g{i}\n' for i in range(n // 2)}
+
+
+def served(n: int, acks: str = 'all') -> Files:
+    return {'config/application.yml': f'spring.kafka:\n  bootstrap-servers: kafka:9092\n  producer.acks: {acks}\n'} | {
+        f'config/app{i}.yml': f'spring.kafka.producer.client-id: a{i}\n' for i in range(n)}
+
+
+def compose(n: int) -> Files:
+    return {'compose.yaml': 'services:\n' + ''.join(
+        f'  s{i}:\n    image: acme/s{i}\n    environment:\n      SPRING_KAFKA_BOOTSTRAP_SERVERS: k:9092\n      SPRING_KAFKA_PRODUCER_ACKS: all\n'
+        for i in range(n))}
+
+
+def overlays(n: int) -> Files:
+    return module('orders') | {'k8s/base/kustomization.yaml': 'resources: [d.yaml]\n', 'k8s/base/d.yaml': DEP % ('orders', 'orders', 'k')} | {
+        f'k8s/overlays/e{i}/kustomization.yaml': f'resources: [../../base]\nnamespace: e{i}\n' for i in range(n)}
+
+
+def callers(n: int) -> Files:
+    return {'app/bus.py': 'from confluent_kafka import Producer\ndef make(name: str) -> Files:\n    return Producer({"bootstrap.servers": "k:9092", '
+            '"client.id": name, "enable.idempotence": True})\n'} | {
+        f'app/job{i}.py': f'from app.bus import make\ndef run{i}():\n    make("j{i}").flush()\n' for i in range(n)}
+
+
+def java_callers(n: int) -> Files:
+    base = 'o/src/main/java/com/acme/'
+    return {'o/pom.xml': POM % 'o', base + 'Bus.java': 'package com.acme;\nimport java.util.*;\nimport org.apache.kafka.clients.producer.*;\n'
+            'public class Bus { static Producer<String,String> make(String id) { Properties p = new Properties(); p.put("client.id", id); '
+            'p.put("acks", "all"); return new KafkaProducer<>(p); } }\n'} | {
+        base + f'Job{i}.java': f'package com.acme;\nclass Job{i} {{ void run() {{ Bus.make("j{i}").flush(); }} }}\n' for i in range(n)}
+
+
+def connectors(n: int) -> Files:
+    return {'connect/worker.properties': 'bootstrap.servers=k:9092\ngroup.id=c\nconfig.storage.topic=c\noffset.storage.topic=o\n'
+            'status.storage.topic=s\nproducer.enable.idempotence=true\n'} | {
+        f'connect/c{i}.json': '{"name": "c%d", "config": {"connector.class": "a.JdbcSourceConnector", "tasks.max": "1"}}\n' % i for i in range(n)}
+
+
+def deployed(n: int) -> Files:
+    return modules(n) | {f'k8s/s{i}.yaml': DEP % (f's{i}', f's{i}', 'k') for i in range(n)}
+
+
+def renamed(n: int) -> Files:
+    """Every module gets a prefix, in its directory and its name."""
+    return deleted(own_code(n)) | own_code(n, 'acme-')
+
+
+def own_code(n: int, prefix: str = '') -> Files:
+    return {k.replace('Pub.', f'Pub{i}.'): v.replace('Pub ', f'Pub{i} ') for i in range(n) for k, v in module(f'{prefix}s{i}').items()}
+
+
+def defaults(n: int) -> Files:
+    return {k: v.replace('acks: all', 'acks: ${ACKS_%s:all}' % k.split('/')[0].upper()) for k, v in deployed(n).items()}
+
+
+def built(n: int) -> Files:
+    return modules(n) | {'compose.yaml': 'services:\n' + ''.join(
+        f'  s{i}:\n    build: ./s{i}\n    environment:\n      SPRING_KAFKA_BOOTSTRAP_SERVERS: k:9092\n' for i in range(n))}
+
+
+def served_profiles(n: int) -> Files:
+    """Each application has one profile of its own, such as a customer's."""
+    return served(n) | {f'config/app{i}-c{i}.yml': 'spring.kafka.producer.batch-size: 1000\n' for i in range(n)}
+
+
+def service_overlays(n: int) -> Files:
+    return modules(n) | {k: v for i in range(n) for k, v in {
+        f'k8s/s{i}/base/kustomization.yaml': 'resources: [d.yaml]\n', f'k8s/s{i}/base/d.yaml': DEP % (f's{i}', f's{i}', 'k'),
+        f'k8s/s{i}/prod/kustomization.yaml': 'resources: [../base]\npatches:\n  - path: p.yaml\n',
+        f'k8s/s{i}/prod/p.yaml': DEP % (f's{i}', f's{i}', 'prod')}.items()}
+
+
+def multi_module(n: int) -> Files:
+    parent = POM.replace('<dependencies>', '<version>1</version><groupId>g</groupId><modules>%s</modules><dependencies>')
+    child = '<project><parent><groupId>g</groupId><artifactId>root</artifactId><version>1</version></parent><artifactId>s%d</artifactId></project>\n'
+    return modules(n) | {'pom.xml': parent % ('root', ''.join(f'<module>s{i}</module>' for i in range(n)))} | {f's{i}/pom.xml': child % i for i in range(n)}
+
+
+def gradle(n: int) -> Files:
+    build = "plugins { id 'org.springframework.boot' version '3.3.4'; id 'io.spring.dependency-management' version '1.1.6' }\ndependencies { implementation 'org.springframework.kafka:spring-kafka' }\n"
+    return {k: v for k, v in modules(n).items() if not k.endswith('pom.xml')} | {f's{i}/build.gradle': build for i in range(n)} | {
+        'settings.gradle': ''.join(f"include 's{i}'\n" for i in range(n))}
+
+
+def wrapper_charts(n: int) -> Files:
+    """Each service has a chart that wraps a company chart, and a values file for all stages in a directory beside the charts."""
+    chart = 'apiVersion: v2\nname: s%d\nversion: 1.0.0\ndependencies:\n  - {name: service, version: 1.0.0, repository: "https://charts.example.test"}\n'
+    values = 'service:\n  image: acme/s%d\n  env:\n    KAFKA_BROKERS: k:9092\n' + ''.join(f'    SETTING_{k}: v\n' for k in range(40))
+    return {path.format(i): text % i for i in range(n) for path, text in (
+        ('helm/prod/s{}/Chart.yaml', chart), ('helm/prod/s{}/values.yaml', values), ('helm/common/s{}.yaml', values))}
+
+
+ONE = {'conf/p0-producer.properties': 'bootstrap.servers=kafka:9092\nclient.id=x\nacks=all\n'}
+SHAPES = {
+    'services': Shape(100, modules, CHECK),
+    'services-hook': Shape(100, modules, HOOK, lambda n: {'s0/src/main/resources/application.yml': YML % 's0' + '      batch-size: 1000\n'}),
+    'services-html': Shape(100, modules, ['guarantees', '--format', 'html']),
+    'services-with-manifests': Shape(100, deployed, CHECK),
+    'profiles': Shape(100, lambda n: module('o') | {f'o/src/main/resources/application-c{i}.yml': f'spring.kafka.producer.client-id: c{i}\n' for i in range(n)}, CHECK),
+    'environments': Shape(100, lambda n: module('o') | {f'k8s/e{i}/o.yaml': DEP % ('o', 'o', f'k{i}') for i in range(n)}, CHECK),
+    'compose-services': Shape(200, compose, CHECK),
+    'config-applications': Shape(200, served, CHECK),
+    'config-applications-hook': Shape(200, served, HOOK, lambda n: served(0, '1')),
+    'overlays': Shape(100, overlays, CHECK),
+    'wrapper-charts': Shape(30, wrapper_charts, CHECK),
+    'overlays-render': Shape(10, overlays, CHECK + ['--render']),
+    'keys': Shape(5000, lambda n: {'producer.properties': 'bootstrap.servers=k:9092\nacks=all\n' + ''.join(f'app.key{i}=v\n' for i in range(n))}, CHECK),
+    'findings': Shape(2000, lambda n: {'producer.properties': 'bootstrap.servers=k:9092\n' + ''.join(f'linger.ms={i}\n' for i in range(n))}, CHECK),
+    'callers-python': Shape(40, callers, CHECK),
+    'callers-java': Shape(40, java_callers, CHECK),
+    'baseline': Shape(500, lambda n: plain(n, '1', 'd{}/producer.properties'), CHECK + ['--baseline', 'b.json'], None, ['check', '--write-baseline', 'b.json']),
+    'one-directory': Shape(500, plain, CHECK),
+    'one-directory-pairs': Shape(500, pairs, CHECK),
+    'one-directory-hook': Shape(500, plain, HOOK, lambda n: ONE),
+    'one-directory-hook-all-lose': Shape(500, plain, HOOK, lambda n: plain(n, '1')),
+    'one-directory-hook-moved': Shape(500, plain, HOOK, lambda n: deleted(plain(n)) | plain(n, path='etc/p{}-producer.properties')),
+    'one-directory-fix': Shape(200, lambda n: plain(n, '1'), CHECK + ['--fix', '--unsafe-fixes']),
+    'services-renamed-hook': Shape(50, own_code, HOOK, renamed),
+    'services-with-defaults': Shape(400, defaults, CHECK),
+    'services-with-one-default': Shape(100, lambda n: {k: v.replace('acks: all', 'acks: ${KAFKA_ACKS:all}') for k, v in deployed(n).items()}, CHECK),
+    'compose-builds': Shape(100, built, CHECK),
+    'config-own-profiles': Shape(50, served_profiles, CHECK),
+    'services-with-overlays': Shape(100, service_overlays, CHECK),
+    'maven-modules': Shape(100, multi_module, CHECK),
+    'gradle-modules': Shape(100, gradle, CHECK),
+    'connectors': Shape(200, connectors, CHECK),
+}
+
+
+def write(root: str, files: Files) -> None:
+    for name, text in files.items():
+        path = pathlib.Path(root, name)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        if text:
+            path.write_text(text)
+        else:
+            path.unlink()
+
+
+def measure(binary: str, shape: Shape, size: int) -> float:
+    """Returns the CPU seconds of one run on a new repository."""
+    with tempfile.TemporaryDirectory() as root:
+        def git(*arguments: str) -> None:
+            settings = ['-c', 'user.name=a', '-c', 'user.email=a@example.test', '-c', 'gc.auto=0']
+            subprocess.run(['git', *settings, *arguments], cwd=root, check=True, capture_output=True)
+
+        def run() -> float:
+            child = subprocess.Popen([binary, *shape.arguments], cwd=root, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+            _, status, usage = os.wait4(child.pid, 0)
+            if os.waitstatus_to_exitcode(status) not in (0, 1):
+                sys.exit(f'ackward {" ".join(shape.arguments)} failed')
+            return usage.ru_utime + usage.ru_stime
+
+        write(root, shape.files(size) | {'ackward.toml': TOML})
+        git('init', '-q')
+        git('add', '-A')
+        git('commit', '-qm', 'a')
+        if shape.staged:
+            write(root, shape.staged(size))
+            git('add', '-A')
+        if shape.first_command:
+            subprocess.run([binary, *shape.first_command], cwd=root, capture_output=True, check=False)
+        # A second run would find nothing to fix.
+        return min(run() for _ in range(1 if '--fix' in shape.arguments else RUNS))
+
+
+def main() -> None:
+    binary, *names = sys.argv[1:]
+    too_slow = []
+    for name in names or SHAPES:
+        shape = SHAPES[name]
+        small, large = (measure(os.path.abspath(binary), shape, shape.size * factor) for factor in (1, 10))
+        print(f'{name:28} {shape.size:5}: {small:.2f} s, {shape.size * 10:5}: {large:.2f} s, x{large / small:.1f}', flush=True)
+        if large > MAX_GROWTH * small:
+            too_slow.append(name)
+    if too_slow:
+        sys.exit(f'more than {MAX_GROWTH} times the CPU: {", ".join(too_slow)}')
+
+
+if __name__ == '__main__':
+    main()
