@@ -46,7 +46,9 @@ fn only_findings_with_one_cause_are_merged() {
         // The second finding lists the placeholders of the whole file.
         (REQUIRE, "acks=${ACKS}", 2),
         ("[[require]]\nsettings = { acks = 'all' }\n", "acks=1", 1),
-        (REQUIRE, "acks=all\nacks=1", 2),
+        // The duplicate is the cause of the loss only if it is the weak line.
+        (REQUIRE, "acks=all\nacks=1", 1),
+        (REQUIRE, "acks=1\nlinger.ms=1\nlinger.ms=2", 2),
         (&format!("preset = '2026.3'\n{REQUIRE}"), "acks=1", 4),
     ] {
         let out = output(&changed(config, lines), "concise");
