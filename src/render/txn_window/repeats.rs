@@ -1,10 +1,7 @@
 //! Merges the windows that read the same, such as those of a client's profiles, so that each is printed once.
 
-use super::text;
+use super::text::{self, TITLE_SEPARATOR};
 use crate::{render::TextStyle, txn_window::advice::Solution};
-
-/// The separator between the titles of a merged window. Text output gives each title a line.
-pub(super) const TITLE_SEPARATOR: &str = "; also ";
 
 /// Returns one solution for each distinct report, in order. It has the titles of all that it stands for.
 pub(crate) fn merge_equal_windows<'a>(

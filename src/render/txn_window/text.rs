@@ -6,7 +6,6 @@ use anstyle::{AnsiColor, Style};
 
 use super::{
     line, messages,
-    repeats::TITLE_SEPARATOR,
     summary::{self, SummaryRow},
     table,
 };
@@ -20,6 +19,9 @@ use crate::txn_window::millis::group_thousands;
 use crate::txn_window::note::Note;
 use crate::txn_window::sources::{Candidate, Origin};
 use crate::txn_window::window::Verdict;
+
+/// The separator between the titles of a merged window. Text output gives each title a line.
+pub(super) const TITLE_SEPARATOR: &str = "; also ";
 
 /// The maximum output width, because longer lines are harder to read.
 const MAX_WIDTH: usize = 100;

@@ -2,11 +2,13 @@
 //!
 //! `fixtures/brokers/pauses.tsv` has the measurements, which are of the Java client.
 
-use super::{participant::Participant, query::Query};
+use super::participant::{Participant, timeout_owner};
 use crate::{
     base::version::{Family, Version, release},
     kafka::{Client, KeyId, Role, key},
-    txn_window::{answer::Answer, driver::Driver, inputs::InputName, millis::Millis, note::Note},
+    txn_window::{
+        answer::Answer, driver::Driver, inputs::InputName, millis::Millis, note::Note, request::Request,
+    },
 };
 
 /// The first release whose transactions commit offsets as a member of the group (KIP-447).
@@ -23,13 +25,20 @@ struct PauseLimit {
 }
 
 /// Returns a note about the shortest limit that the pause exceeds.
-pub(super) fn exceeded_limit_note(query: &Query, answer: &Answer) -> Option<Note> {
+pub(super) fn exceeded_limit_note(
+    request: &Request,
+    participants: &[Participant],
+    answer: &Answer,
+) -> Option<Note> {
     let driver = answer.driver.filter(|driver| ![Driver::Flink, Driver::Connect].contains(driver))?;
-    if query.request.client.family() != Family::Java || !answer.has_transactions {
+    if request.client.family() != Family::Java || !answer.has_transactions {
         return None;
     }
     let pause = answer.inputs.restart;
-    let limits = [session_limit(query, driver), delivery_limit(query, driver)].into_iter().flatten();
+    let limits =
+        [session_limit(request, participants, driver), delivery_limit(request, participants, driver)]
+            .into_iter()
+            .flatten();
     let PauseLimit { name, value, is_default, effect } =
         limits.filter(|limit| pause > limit.value).min_by_key(|limit| limit.value)?;
     let origin = if is_default { " by default" } else { "" };
@@ -40,12 +49,11 @@ pub(super) fn exceeded_limit_note(query: &Query, answer: &Answer) -> Option<Note
     )))
 }
 
-fn session_limit(query: &Query, driver: Driver) -> Option<PauseLimit> {
-    let release = query.request.client;
-    let consumer = query.participants.iter().find(|one| matches!(one.role, Role::Consumer | Role::Streams));
+fn session_limit(request: &Request, participants: &[Participant], driver: Driver) -> Option<PauseLimit> {
+    let release = request.client;
+    let consumer = participants.iter().find(|one| matches!(one.role, Role::Consumer | Role::Streams));
     // A Spring service without a known consumer may only send.
-    let may_only_send =
-        consumer.is_none() && query.request.without_default.contains(&InputName::MaxPollInterval);
+    let may_only_send = consumer.is_none() && request.without_default.contains(&InputName::MaxPollInterval);
     if driver == Driver::Plain || may_only_send || release < FENCES_BY_GROUP {
         return None;
     }
@@ -66,17 +74,17 @@ fn session_limit(query: &Query, driver: Driver) -> Option<PauseLimit> {
     client_limit(consumer, (Client::Consumer, Role::Consumer), key::SESSION_TIMEOUT_MS, release, effect)
 }
 
-fn delivery_limit(query: &Query, driver: Driver) -> Option<PauseLimit> {
+fn delivery_limit(request: &Request, participants: &[Participant], driver: Driver) -> Option<PauseLimit> {
     // With exactly-once, Streams has no such limit unless its files set one.
-    if driver == Driver::Streams && query.owner().is_none() {
+    if driver == Driver::Streams && timeout_owner(participants).is_none() {
         return None;
     }
     let effect = "a pending send expires and the transaction fails";
     client_limit(
-        query.owner(),
+        timeout_owner(participants),
         (Client::Producer, Role::Producer),
         key::DELIVERY_TIMEOUT_MS,
-        query.request.client,
+        request.client,
         effect,
     )
 }

@@ -151,7 +151,7 @@ impl Query {
             job_limits::lowered_timeout_warning(&solution).filter(|_| self.lowers_flink_timeout(&solution)),
             job_limits::raised_timeout_warning(&solution),
             job_limits::uncovered_backoff_warning(&solution, self.owner()),
-            pause_limits::exceeded_limit_note(self, solution.answer()),
+            pause_limits::exceeded_limit_note(&self.request, &self.participants, solution.answer()),
             self.eviction_warning(solution.answer()),
         ];
         notes.iter().flatten().for_each(|note| solution.add_note(note));
