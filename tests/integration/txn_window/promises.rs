@@ -241,7 +241,7 @@ fn if_no_timeout_fits_a_saved_window_the_help_is_a_command_that_works() {
     project.run_line(&format!("txn-window producer.properties {inputs} --save")).completed();
     let report = project.json("check");
     let finding = super::hook::misfits(&report)[0];
-    assert!(finding["fix"].is_null(), "{finding}");
+    assert!(finding["fix"]["title"].to_string().contains("; then shorten the"), "{finding}");
     let command = finding["help"].as_str().unwrap().split('`').nth(1).unwrap();
     let run = project.run_line(command.strip_prefix("ackward ").unwrap());
     assert!(run.err.ends_with("`ackward` now passes\n"), "{command}: {}", run.err);

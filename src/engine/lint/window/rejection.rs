@@ -12,6 +12,7 @@ use super::{
     sizer::Sizer,
 };
 use crate::{
+    analysis::fix::THEN,
     analysis::{
         finding::{Edit, FileId, Finding},
         rule::{
@@ -87,9 +88,7 @@ impl<'a> Rejected<'a> {
             (Argument::Fault, misfits.first().map(|misfit| misfit.description.clone()).unwrap_or_default()),
             (Argument::Remedy, describe_remedy(solution, advised, &self.located.name)),
         ]);
-        // If no timeout fits, no edit ends the finding.
-        let is_editable = answer.mends.is_empty()
-            && listed.evidence == EvidenceLevel::Observed
+        let is_editable = listed.evidence == EvidenceLevel::Observed
             && listed.identity.rendered.is_none()
             && answer.unread.is_empty()
             && !answer.origin(InputName::Timeout).is_some_and(Origin::is_override);
@@ -106,6 +105,11 @@ impl<'a> Rejected<'a> {
         }
         let releases = self.releases.iter().map(|(query, _)| query.request.client).collect();
         let mut found = WindowViolation::new(self.client, self.id, query, releases, &details, inventory);
+        // If no timeout fits, the fix only writes the best available one.
+        if let (Some(fix), Some(remedy)) = (&mut found.violation.finding.fix, answer.mends.first()) {
+            let change = remedy.change(&answer.inputs, answer.driver);
+            fix.title = format!("{}{THEN}{change}, because no timeout fits yet", fix.title).into();
+        }
         if let Some(risk) = risk {
             let finding = &mut found.violation.finding;
             finding.fix.iter_mut().for_each(|fix| fix.safe = false);
