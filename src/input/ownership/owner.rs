@@ -22,9 +22,10 @@ use crate::{
     },
 };
 
-/// The first words of the names of directories that deploy other code, even if they have a build file.
-const DEPLOYING: &str = "ansible cdk chart charts deploy deployment deployments docker dockerfiles helm iac infra \
-    infrastructure k8s kube kubernetes ops pulumi script scripts terraform tool tooling tools";
+/// The starts of the names of directories that deploy other code, even if they have a build file.
+const DEPLOYING: &str = "ansible cdk deploy docker helm iac infra k8s kube pulumi script terraform";
+/// The first words of such names. They also start other words, as in `opsgenie`.
+const DEPLOYING_WORDS: &str = "chart charts ops tool tooling tools";
 
 /// The owner of a line that no client gets.
 #[derive(PartialEq, Eq, Debug)]
@@ -100,8 +101,10 @@ fn enclosing_service(directory: &Path, files: &Files) -> Option<PathBuf> {
     if !has_cdk && files.file_system().is_directory(&module.join(MAIN_SOURCES)) {
         return Some(module);
     }
+    let (name, first_word) = (file_name(&module), file_name(&module).split(['-', '_', '.']).next());
     if has_cdk
-        || DEPLOYING.split(' ').any(|word| file_name(&module).split(['-', '_', '.']).next() == Some(word))
+        || DEPLOYING.split(' ').any(|start| name.starts_with(start))
+        || DEPLOYING_WORDS.split(' ').any(|word| first_word == Some(word))
     {
         return enclosing_service(parent, files);
     }

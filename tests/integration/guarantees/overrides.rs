@@ -369,7 +369,9 @@ fn only_a_whole_word_marks_a_test_or_an_env_file() {
 
 #[test]
 fn only_a_whole_word_marks_a_directory_that_deploys_other_code() {
-    for (directory, status) in [("ops", 1), ("ops-tools", 1), ("opsgenie", 0), ("charting", 0)] {
+    for (directory, status) in
+        [("ops", 1), ("ops-tools", 1), ("cdk8s", 1), ("deployer", 1), ("opsgenie", 0), ("charting", 0)]
+    {
         let files = [("package.json", "{}"), ("Dockerfile", "FROM node\nENV LEVEL=1\n")];
         let files = files.map(|(name, text)| (format!("{directory}/{name}"), text.into()));
         assert_eq!(reading("LEVEL", 0, &files).run_line(GATE).status, status, "{directory}");

@@ -10,7 +10,7 @@ use crate::{
         client::{LayerSetting, LayerValue},
         config_source::{ConfigFiles, is_application_file, is_yaml},
         evidence::{find_assignments, mentions, words},
-        layout::{is_source_code, split_words},
+        layout::is_source_code,
     },
     kafka::KeyId,
 };
@@ -69,13 +69,12 @@ pub(super) fn names_of(setting: &LayerSetting, files: &Files) -> Vec<(String, Ro
                 && word.starts_with(char::is_alphabetic)
                 && KeyId::named(word).is_none()
         };
-        let is_environment = |word: &str| word.to_lowercase().ends_with("env") || mentions(word, "environ");
         let quoted = text
             .split(['"', '\''])
             .skip(1)
             .step_by(2)
             .filter(is_name)
-            .filter(|_| split_words(&text).any(is_environment) || text.contains("getProperty"));
+            .filter(|_| mentions(&text, "env") || text.contains("getProperty"));
         names.extend(quoted.chain(placeholder::names(&text)).map(|name| (name.to_owned(), Route::Defined)));
         if is_application_file(source.file_name())
             && let Ok(file) = files.load(&files.path(source), is_yaml(source.name().as_ref()))
