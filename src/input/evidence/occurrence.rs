@@ -60,7 +60,7 @@ impl Outline<'_> {
         if self.has_no_effect(name) {
             return Usage::StaysLocal;
         }
-        if self.is_in_prose(name) || ["Usage:", "usage:"].iter().any(|word| name.lead.contains(word)) {
+        if self.is_in_prose(name) || is_in_usage_text(name.lead) {
             return Usage::Quotes;
         }
         let value = self.value(name);
@@ -169,6 +169,13 @@ impl Outline<'_> {
             }
         }
     }
+}
+
+/// Whether a text ends inside a usage text. One in `${1:?usage: …}` ends at the brace.
+fn is_in_usage_text(lead: &str) -> bool {
+    ["Usage:", "usage:"].iter().filter_map(|word| lead.rsplit_once(word)).any(|(before, rest)| {
+        !rest.contains(|next| matches!(next, '"' | '\'' | ';') || next == '}' && before.ends_with(":?"))
+    })
 }
 
 /// Returns the default in `ACKS=${ACKS:-all}`. Any other value of the variable has a line of its own.
