@@ -9,7 +9,7 @@ use crate::{
         assembly::Files,
         client::{LayerSetting, LayerValue},
         config_source::{ConfigFiles, is_application_file, is_yaml},
-        evidence::{find_assignments, mentions, words},
+        evidence::{find_assignments, words},
         layout::is_source_code,
     },
     kafka::KeyId,
@@ -74,7 +74,7 @@ pub(super) fn names_of(setting: &LayerSetting, files: &Files) -> Vec<(String, Ro
             .skip(1)
             .step_by(2)
             .filter(is_name)
-            .filter(|_| mentions(&text, "env") || text.contains("getProperty"));
+            .filter(|_| ["env", "Env", "getProperty"].iter().any(|word| text.contains(word)));
         names.extend(quoted.chain(placeholder::names(&text)).map(|name| (name.to_owned(), Route::Defined)));
         if is_application_file(source.file_name())
             && let Ok(file) = files.load(&files.path(source), is_yaml(source.name().as_ref()))
