@@ -81,12 +81,12 @@ pub(crate) fn apply_and_list<'a, 'f>(
 ) -> (Round, Vec<&'f Finding>) {
     let (mut round, mut fixed) = (Round::default(), Vec::new());
     let mut accepted: BTreeMap<FileId, DisjointEdits> = BTreeMap::new();
-    let mut fixes: Vec<(&Finding, &Fix)> = findings
+    let mut offered: Vec<(&Finding, &Fix)> = findings
         .iter()
         .filter_map(|finding| Some((finding, finding.fix.as_ref().filter(|fix| level.includes(fix))?)))
         .collect();
-    fixes.sort_by_key(|(finding, _)| std::cmp::Reverse(finding.severity));
-    for (finding, fix) in fixes {
+    offered.sort_by_key(|(finding, _)| std::cmp::Reverse(finding.severity));
+    for (finding, fix) in offered {
         let Some(edits) = encode_edits(&fix.edits, &source) else { continue };
         // Two findings can share an edit, which is applied once for both.
         let is_new = |(file, edit): &&(FileId, Replacement)| {

@@ -200,7 +200,9 @@ fn solve_discovered_clients(
         // Print the complete clients' results first, then fail for each client that could not be sized.
         errors.extend(incomplete.iter().filter_map(|client| solve(client.newest()).err()));
         if let Some(last) = errors.pop() {
-            errors.iter().for_each(|error| terminal.print_error(error));
+            for error in &errors {
+                terminal.print_error(error);
+            }
             return Err(last);
         }
         status

@@ -25,7 +25,8 @@ mod queries;
 mod request;
 mod rules;
 #[cfg(feature = "lsp")]
-#[cfg(all(test, feature = "system"))]
+#[cfg(test)]
+#[cfg(feature = "system")]
 mod search_grid;
 mod single_file;
 pub(crate) mod window;

@@ -244,11 +244,11 @@ fn deciding_paths(templates: &[String]) -> Vec<BTreeSet<String>> {
             for action in actions(line) {
                 match TemplateAction::of(action) {
                     TemplateAction::Open if action.starts_with("if") || action.starts_with("range") => {
-                        conditions.push(vec![line])
+                        conditions.push(vec![line]);
                     }
                     TemplateAction::Open => conditions.push(Vec::new()),
                     TemplateAction::Else => {
-                        conditions.last_mut().into_iter().for_each(|lines| lines.push(line))
+                        conditions.last_mut().into_iter().for_each(|lines| lines.push(line));
                     }
                     TemplateAction::End => drop(conditions.pop()),
                     _ => {}

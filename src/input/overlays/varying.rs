@@ -100,10 +100,10 @@ impl<'a> Template<'a> {
             match TemplateAction::of(code) {
                 TemplateAction::Open => open.push(vec![actions.len()]),
                 TemplateAction::Else => {
-                    open.last_mut().into_iter().for_each(|block| block.push(actions.len()))
+                    open.last_mut().into_iter().for_each(|block| block.push(actions.len()));
                 }
                 TemplateAction::End => {
-                    open.pop().into_iter().flatten().for_each(|index| actions[index].range.end = start)
+                    open.pop().into_iter().flatten().for_each(|index| actions[index].range.end = start);
                 }
                 _ => {}
             }

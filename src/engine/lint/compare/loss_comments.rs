@@ -89,8 +89,8 @@ pub(super) fn has_same_cause(finding: &Finding, loss: &Finding, has_line: bool) 
     let related = finding.related.iter().filter(|related| related.file == loss.file);
     let mut spans = related.map(|related| Some(related.span)).chain([finding.span]);
     let is_same_place = spans.any(|span| match (span, loss.span) {
-        (Some(own), Some(lost)) => own.start < lost.end && lost.start < own.end || own == lost,
-        (own, lost) => own == lost,
+        (Some(own), Some(other)) => own.start < other.end && other.start < own.end || own == other,
+        (own, other) => own == other,
     });
     // The loss of a deleted line is reported at its neighbour, which may have a comment about another guarantee.
     is_same_place && (has_line || names.iter().any(|name| decides_same_guarantee(name, loss)))

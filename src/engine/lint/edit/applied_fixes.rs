@@ -50,7 +50,7 @@ pub(crate) fn report_applied_fixes(fixes: Vec<AppliedFix>, are_written: bool, no
     for (step, paths) in group_by_key(steps) {
         let paths = sorted_unique(paths);
         let named = &paths[..paths.len().min(MAX_NAMED)];
-        let files = named.join(", ") + &and_more(paths.len() - named.len());
-        notices.warning(&format!("{files}: after the fix, {step}"));
+        let places = named.join(", ") + &and_more(paths.len() - named.len());
+        notices.warning(&format!("{places}: after the fix, {step}"));
     }
 }

@@ -110,22 +110,15 @@ pub(crate) fn check_requirements_and_gaps(
         .filter(|_| has_requirements && (is_excluded || file.is_checked()))
         .map(for_part)
         .collect();
-    let mut findings: Vec<_> = hidden_by_role(file, id)
-        .into_iter()
-        .map(|(finding, facts)| (finding, Some(Box::new(facts))))
-        .collect();
+    let boxed = |(finding, facts)| (finding, Some(Box::new(facts)));
+    let mut findings: Vec<_> = hidden_by_role(file, id).into_iter().map(boxed).collect();
     for (gap, identity) in required_unread_clients(file) {
         let not_read = |requirement: &Arc<Requirement>| {
             let (finding, mut facts) = requirement.unverified_finding(id, gap)?;
             facts.clients.push(unread_key(file, gap));
             Some((finding, facts))
         };
-        findings.extend(
-            requirements_of(&file.document, identity)
-                .iter()
-                .filter_map(not_read)
-                .map(|(finding, facts)| (finding, Some(Box::new(facts)))),
-        );
+        findings.extend(requirements_of(&file.document, identity).iter().filter_map(not_read).map(boxed));
     }
     for gap in gaps_outside_tests(file).into_iter().filter(|_| fails_on_gaps) {
         let details = Details::new([(Argument::Fault, gap.reason)]);
