@@ -53,7 +53,9 @@ fn files(row: &Row) -> Vec<(&'static str, String)> {
 /// Runs `txn-window` on a row's settings, and returns the limit that its note names.
 fn named_limit(row: &Row) -> Option<&'static str> {
     let (project, files) = (Project::new(), files(row));
-    files.iter().for_each(|(name, text)| project.write(name, text));
+    for (name, text) in &files {
+        project.write(name, text);
+    }
     let names: Vec<_> = files.iter().map(|(name, _)| *name).collect();
     // The broker sets the session of the consumer protocol. It is assumed to be 45 s, so the pause is scaled to that.
     let [pause, session] =

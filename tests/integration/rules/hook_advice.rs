@@ -132,7 +132,7 @@ fn set_value(project: &Project, path: &str, step: &str) -> Option<()> {
     let line = step.strip_prefix("set ")?.split([' ', ',', ';']).next()?;
     let (key, _) = line.split_once('=')?;
     let text = project.read(path);
-    if path.ends_with(".py") {
+    if path.rsplit('.').next() == Some("py") {
         let (before, rest) = text.split_once(&format!("{key}="))?;
         project.write(path, format!("{before}{line}{}", &rest[rest.find([',', ')'])?..]));
         return Some(());
