@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures how CPU time grows on generated repositories: repositories.py BINARY [SHAPE...]
+"""Measures how CPU time grows on generated repositories: shapes.py BINARY [SHAPE...]
 
 Exits with 1 if ten times the input costs more than 13 times the CPU. `overlays-render` needs kustomize on PATH.
 """
@@ -33,6 +33,7 @@ PUB = ('package com.acme;\nimport org.springframework.kafka.core.KafkaTemplate;\
 DEP = ('apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: %s\nspec:\n  template:\n    spec:\n      containers:\n'
        '        - name: app\n          image: acme/%s:1\n          env:\n            - name: SPRING_KAFKA_BOOTSTRAP_SERVERS\n'
        '              value: %s:9092\n')
+CONNECTOR = '{"name": "c%d", "config": {"connector.class": "a.JdbcSourceConnector", "tasks.max": "1"}}\n'
 TOML = 'client = "3.9.1"\n[[require]]\nguarantees = ["idempotent"]\n'
 HOOK = ['check', '--tracked', '--diff-base', 'HEAD']
 CHECK = ['check']
@@ -93,7 +94,7 @@ def java_callers(n: int) -> Files:
 def connectors(n: int) -> Files:
     return {'connect/worker.properties': 'bootstrap.servers=k:9092\ngroup.id=c\nconfig.storage.topic=c\noffset.storage.topic=o\n'
             'status.storage.topic=s\nproducer.enable.idempotence=true\n'} | {
-        f'connect/c{i}.json': '{"name": "c%d", "config": {"connector.class": "a.JdbcSourceConnector", "tasks.max": "1"}}\n' % i for i in range(n)}
+        f'connect/c{i}.json': CONNECTOR % i for i in range(n)}
 
 
 def deployed(n: int) -> Files:
@@ -110,7 +111,7 @@ def own_code(n: int, prefix: str = '') -> Files:
 
 
 def defaults(n: int) -> Files:
-    return {k: v.replace('acks: all', 'acks: ${ACKS_%s:all}' % k.split('/')[0].upper()) for k, v in deployed(n).items()}
+    return {k: v.replace('acks: all', 'acks: ${ACKS_' + k.split('/')[0].upper() + ':all}') for k, v in deployed(n).items()}
 
 
 def built(n: int) -> Files:
