@@ -24,10 +24,10 @@ mod pass;
 mod queries;
 mod request;
 mod rules;
-#[cfg(feature = "lsp")]
 #[cfg(test)]
 #[cfg(feature = "system")]
 mod search_grid;
+#[cfg(feature = "lsp")]
 mod single_file;
 pub(crate) mod window;
 
