@@ -40,7 +40,7 @@ impl Reach {
     }
 }
 
-/// Who is known to read the name that a line sets.
+/// The known readers of the name that a line sets.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Readers {
     /// The module in question does.
@@ -60,7 +60,8 @@ pub(crate) struct OwnedLine {
     readers: Readers,
     has_image: bool,
     is_timeout: bool,
-    is_weak: bool,
+    /// Whether it gives a weak value to a framework's key.
+    weakens_framework: bool,
 }
 
 impl OwnedLine {
@@ -68,7 +69,7 @@ impl OwnedLine {
     pub(crate) fn of_read_name(source: &Source, span: Span, section: &Section, files: &Files) -> Self {
         let (owner, file) = (Owner::of(source, span, section, files), files.path(source));
         let has_image = section.has_literal_image;
-        Self { owner, file, readers: Readers::Module, has_image, is_timeout: false, is_weak: false }
+        Self { owner, file, readers: Readers::Module, has_image, is_timeout: false, weakens_framework: false }
     }
 
     /// Returns a line that was found by its own words.
@@ -86,7 +87,7 @@ impl OwnedLine {
         Self {
             readers,
             is_timeout: *key == key::TRANSACTION_TIMEOUT_MS.name(),
-            is_weak: weakening.is_some(),
+            weakens_framework: weakening.is_some() && spelling.is_of_framework(),
             ..line
         }
     }
@@ -118,6 +119,6 @@ impl OwnedLine {
 
     /// Whether the line has a weak value for a framework, and does not say for which service.
     pub(crate) fn weakens_every_application(&self) -> bool {
-        self.is_weak && self.readers == Readers::Framework && *self.owner == Owner::Unspecified
+        self.weakens_framework && *self.owner == Owner::Unspecified
     }
 }

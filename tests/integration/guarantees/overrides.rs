@@ -392,3 +392,17 @@ fn each_of_many_variables_is_found() {
     let run = project.run_line("check --client 3.9.1 --require acks-all --format concise");
     assert_eq!(run.out.matches("/run.sh:1").count(), 40, "{}", run.out);
 }
+
+#[test]
+fn a_workers_weak_variable_without_an_owner_fails_a_required_service() {
+    let project = service(&[
+        ("deploy/up.sh", "#!/bin/sh\nexport CONNECT_PRODUCER_ACKS=1\n"),
+        (
+            "ackward.toml",
+            "client = '3.9.1'\n[[require]]\nservices = ['freight']\nguarantees = ['acks-all']\n",
+        ),
+    ]);
+    for path in [".", "freight"] {
+        project.run_line(&format!("check {path}")).assert_status(1);
+    }
+}
