@@ -133,11 +133,16 @@ pub(super) fn is_stdin(path: &Path) -> bool {
 
 /// Reads standard input as a source file, named `name` if one is provided.
 pub(super) fn read_stdin(name: Option<&Path>) -> Result<Source, CliError> {
+    /// The stream can be read only once, but `explain` builds several scopes.
+    static BYTES: std::sync::OnceLock<Vec<u8>> = std::sync::OnceLock::new();
     let name = name.map_or_else(|| reader::STDIN.into(), |name| name.to_string_lossy().into_owned());
+    if let Some(bytes) = BYTES.get() {
+        return Ok(Source::new(name, bytes.clone()));
+    }
     let bytes = read_stream(&name, io::stdin().lock())
         .map_err(|error| lint::Error::Read { path: name.clone(), error })?
         .ok_or_else(|| lint::Error::TooLarge { path: name.clone(), limit: MAX_INPUT_SIZE })?;
-    Ok(Source::new(name, bytes))
+    Ok(Source::new(name, BYTES.get_or_init(|| bytes).clone()))
 }
 
 /// Returns the working directory, or an empty path if it is unavailable.

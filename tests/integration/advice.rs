@@ -251,3 +251,10 @@ fn client_accepts_the_versions_of_vendors() {
         assert!(report["files"][0]["clients"][0].as_str().unwrap().starts_with(release), "{report}");
     }
 }
+
+#[test]
+fn every_part_of_an_answer_sees_standard_input() {
+    let producer = b"bootstrap.servers=k:9092\nacks=1\ntransactional.id=a\n";
+    let run = Project::new().pipe(producer, &["explain", "do I have exactly-once?", "-"]);
+    assert!(run.out.contains("transactional-without-idempotence"), "{}{}", run.out, run.err);
+}
