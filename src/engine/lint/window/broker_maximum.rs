@@ -39,10 +39,11 @@ pub(super) fn check(
         inventory.files.iter().filter(|file| file.is_checked() && file.parts().iter().any(sets_timeout));
     let has_limit =
         LazyCell::new(|| inventory.files.iter().any(|file| sets_transaction_limit(file.document.source())));
+    let reads_all_files = !inventory.renders.is_enabled && !sizer.lookup.gate.tracked_only;
     let is_read_whole = |file: &LoadedFile| {
         let project = &file.task.applied.project;
         let has_no_root = project.top.parent().is_none() && project.layers.is_empty();
-        !inventory.renders.is_enabled && (has_no_root || inventory.cache.project().is_requested(&project.top))
+        reads_all_files && (has_no_root || inventory.cache.project().is_requested(&project.top))
     };
     let files = files.filter(|file| !is_read_whole(file) || *has_limit);
     let paths: HashSet<_> = files.map(|file| inventory.cache.path(file.document.source())).collect();
