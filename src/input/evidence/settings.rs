@@ -57,8 +57,11 @@ impl SettingSearch<'_> {
         let is_candidate = |name: &str| self.may_be_evidence(name);
         for (index, line) in self.outline.lines.iter().enumerate() {
             for_each_name(line.code, index, is_candidate, |name, offset| {
-                let Some((subject, role, needs_address)) = self.classify(name) else { return };
-                if self.outline.usage(name) == Usage::StaysLocal {
+                let usage = LazyCell::new(|| self.outline.usage(name));
+                let Some((subject, role, needs_address)) = self.classify(name, || usage.value()) else {
+                    return;
+                };
+                if *usage == Usage::StaysLocal {
                     return;
                 }
                 if strip_ending(name.text, KAFKA_ADDRESSES[0]).is_some() {
@@ -101,9 +104,14 @@ impl SettingSearch<'_> {
     }
 
     /// Returns what a name is evidence of, its role, and whether it only counts beside `bootstrap.servers`.
-    fn classify(&self, name: &Name<'_>) -> Option<(Subject, Option<Role>, bool)> {
+    fn classify<'v>(
+        &self,
+        name: &Name<'_>,
+        value: impl Fn() -> Option<&'v str>,
+    ) -> Option<(Subject, Option<Role>, bool)> {
         let path = LazyCell::new(|| self.outline.key_path(name));
-        let (spelling, value) = (|| spelling(name.text, &path), || self.outline.usage(name).value());
+        let spelling = || spelling(name.text, &path);
+        let is_set = |key: &str| self.is_framework_setting(key, name, &path) && value().is_some();
         let setting = |key, value: &str| Subject::Setting {
             key,
             spelling: spelling(),
@@ -115,11 +123,11 @@ impl SettingSearch<'_> {
             let counts = self.is_kafka_setting(&known, value, &path, name)?;
             return Some((setting(known.key, value), known.role(), !counts));
         }
-        if let Some(key) = self.other_keys.iter().find(|key| self.is_framework_setting(key, name, &path)) {
+        if let Some(key) = self.other_keys.iter().find(|key| is_set(key)) {
             let role = role_named_last(&path, &["producer", "outgoing"], &["consumer", "incoming"]);
             return Some((setting(key, value()?), role, false));
         }
-        if let Some(key) = weakening_keys().find(|key| self.is_framework_setting(key, name, &path)) {
+        if let Some(key) = weakening_keys().find(|key| is_set(key)) {
             let value = value()?;
             return Some((setting(key, value), Some(Weakening::of(key, value)?.guarantee.role()), false));
         }
@@ -162,7 +170,7 @@ impl SettingSearch<'_> {
         })
     }
 
-    /// Whether a name gives `key` a value under a framework's prefix. The key's words may be nested.
+    /// Whether a name stands for `key` under a framework's prefix. The key's words may be nested.
     fn is_framework_setting(
         &self,
         key: &str,
@@ -177,7 +185,6 @@ impl SettingSearch<'_> {
         (has_client_prefix(path) || strip_ending(name.text, &squash(key)).is_some_and(is_general))
             && !mentions(path, "admin")
             && !is_not_a_client(&self.outline.section(name.line).title, self.path)
-            && self.outline.usage(name).value().is_some()
     }
 
     /// Whether a setting is Kafka's. Returns `Some(false)` if that depends on its neighbours.
