@@ -5,7 +5,7 @@
 use super::participant::{Participant, timeout_owner};
 use crate::{
     base::version::{Family, Version, release},
-    kafka::{Client, KeyId, Role, key},
+    kafka::{KeyId, Role, key},
     txn_window::{
         answer::Answer, driver::Driver, inputs::InputName, millis::Millis, note::Note, request::Request,
     },
@@ -71,7 +71,7 @@ fn session_limit(request: &Request, participants: &[Participant], driver: Driver
             effect,
         });
     }
-    client_limit(consumer, (Client::Consumer, Role::Consumer), key::SESSION_TIMEOUT_MS, release, effect)
+    client_limit(consumer, Role::Consumer, key::SESSION_TIMEOUT_MS, release, effect)
 }
 
 fn delivery_limit(request: &Request, participants: &[Participant], driver: Driver) -> Option<PauseLimit> {
@@ -82,7 +82,7 @@ fn delivery_limit(request: &Request, participants: &[Participant], driver: Drive
     let effect = "a pending send expires and the transaction fails";
     client_limit(
         timeout_owner(participants),
-        (Client::Producer, Role::Producer),
+        Role::Producer,
         key::DELIVERY_TIMEOUT_MS,
         request.client,
         effect,
@@ -92,7 +92,7 @@ fn delivery_limit(request: &Request, participants: &[Participant], driver: Drive
 /// Returns a participant's value of `key`, or the release's default if there is no participant.
 fn client_limit(
     participant: Option<&Participant>,
-    (client, role): (Client, Role),
+    role: Role,
     key: KeyId,
     release: Version,
     effect: &'static str,
@@ -101,7 +101,7 @@ fn client_limit(
         Some(own) => own.read_as_written(release, role, |client| {
             Some((client.value(key)?.as_number()?, !client.is_set(key)))
         })?,
-        None => (key.definition(client, release)?.default.value().as_number()?, true),
+        None => (key.definition(role.client()?, release)?.default.value().as_number()?, true),
     };
     Some(PauseLimit { name: key.name(), value: Millis::new(value), is_default, effect })
 }
