@@ -22,7 +22,7 @@ const SETTINGS: [(DeliveryGuarantee, &str); 3] = [
     (DeliveryGuarantee::ManualCommit, "enable.auto.commit=false on the consumer of the input"),
 ];
 
-/// What no setting provides, with the tags of [`crate::analysis::symptom::Audience`].
+/// The duties of the code, which no setting provides, with the tags of [`crate::analysis::symptom::Audience`].
 const DUTIES: [&str; 7] = [
     "[unless spring, streams, connect, flink, quarkus] Send the records between the start and the commit of a transaction, and abort it after an error.",
     "[unless spring, streams, connect, flink, quarkus] Commit the consumer's offsets in that transaction, with sendOffsetsToTransaction. After an abort, seek back to the committed offsets.",

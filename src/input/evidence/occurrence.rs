@@ -30,7 +30,7 @@ pub(crate) struct Name<'a> {
     pub(super) lead: &'a str,
 }
 
-/// What a line does with a name.
+/// The use that a line makes of a name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Usage<'a> {
     Assigns(&'a str),

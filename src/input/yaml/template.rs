@@ -23,7 +23,7 @@ pub(super) struct MaskedTemplate {
     sections: Vec<usize>,
 }
 
-/// What an action of Helm or Jinja does to the blocks of its template.
+/// The effect of a Helm or Jinja action on the blocks of its template.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum TemplateAction {
     Open,
