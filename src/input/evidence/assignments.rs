@@ -54,6 +54,10 @@ pub(crate) fn find_assignments(source: &Source, wanted: &str) -> Vec<Assignment>
     for (index, line) in outline.lines.iter().enumerate() {
         for_each_name(line.code, index, is_candidate, |name, offset| {
             let Some(has_prefix) = compare(name, wanted, &squashed, &outline) else { return };
+            // In code, the client's key `acks` is not the variable `ACKS`.
+            if is_code && is_variable(wanted) && !is_variable(name.text) {
+                return;
+            }
             let Some(value) = assigned_value(name, is_code, &outline) else { return };
             let span = Span::new(line.span.start + offset, line.span.start + offset + name.text.len());
             let (at, section) = (FileSpan { source: source.clone(), span }, outline.section(index).into());
