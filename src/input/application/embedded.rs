@@ -2,7 +2,7 @@
 
 use std::{
     collections::{HashMap, HashSet},
-    path::Path,
+    path::{Path, PathBuf},
     sync::Arc,
 };
 
@@ -32,8 +32,8 @@ pub(crate) fn bind_applications(
     for (index, client) in deployment.clients.iter().enumerate() {
         let start =
             client.embedded_file().and_then(Document::embedded_text).map(|text| text.outside(Span::at(0)));
-        let usage = start.and_then(|start| mounted.get(&start)).copied();
-        if usage == Some(MountUsage::Combined) {
+        let usage = start.and_then(|start| mounted.get(&start));
+        if usage.is_some_and(|(usage, _)| *usage == MountUsage::Combined) {
             continue;
         }
         let is_application = client.metadata.reader == Some(ClientKind::Application);
@@ -54,8 +54,10 @@ pub(crate) fn bind_applications(
     for (offset, files) in group_by_key(embedded) {
         let (files, usages): (Vec<_>, Vec<_>) = files.into_iter().unzip();
         let mut created = embedded_file_clients(offset, &files, &mut gaps);
-        if let Some(MountUsage::Module { is_overridden }) = usages.into_iter().flatten().max() {
+        if let Some(&(MountUsage::Module { is_overridden }, ref modules)) = usages.into_iter().flatten().max()
+        {
             for client in &mut created {
+                client.overlaid_modules.clone_from(modules);
                 client.assumes_no_other_settings |= !client.is_open();
                 let position = if is_overridden { client.layers.len() } else { 0 };
                 client.layers.insert(
@@ -88,8 +90,11 @@ enum MountUsage {
     Module { is_overridden: bool },
 }
 
-/// Maps the start of each mounted file of `deployment` to its usage.
-fn mount_usages(deployment: &Deployment, neighbours: &[&Deployment]) -> HashMap<Span, MountUsage> {
+/// Maps the start of each mounted file of `deployment` to its usage, and to the modules that run with it.
+fn mount_usages(
+    deployment: &Deployment,
+    neighbours: &[&Deployment],
+) -> HashMap<Span, (MountUsage, Vec<PathBuf>)> {
     let (mut usages, name) = (HashMap::new(), deployment.document.source().name());
     for manifest in neighbours.iter().chain([&deployment]) {
         for (index, mounts) in &manifest.mounts {
@@ -106,8 +111,10 @@ fn mount_usages(deployment: &Deployment, neighbours: &[&Deployment]) -> HashMap<
                     (false, true) => MountUsage::Combined,
                     (false, false) => MountUsage::Separate,
                 };
-                let known = usages.entry(file.text.outer_span(Span::at(0))).or_insert(usage);
+                let (known, modules) =
+                    usages.entry(file.text.outer_span(Span::at(0))).or_insert((usage, Vec::new()));
                 *known = usage.max(*known);
+                modules.extend(manifest.modules.get(index).into_iter().flat_map(|link| link.modules.clone()));
             }
         }
     }

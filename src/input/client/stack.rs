@@ -121,6 +121,8 @@ pub(crate) struct LayeredClient {
     /// Files that affect the client without containing any of its settings, such as a file that activates a
     /// profile.
     pub(crate) depends_on: Vec<Source>,
+    /// For the client of a mounted file, the modules whose own files it lies over.
+    pub(crate) overlaid_modules: Vec<PathBuf>,
     /// Digests of the unapplied patches and overrides that may change the client.
     pub(crate) patch_digests: Vec<u16>,
     pub(crate) problems: Vec<Problem>,
@@ -192,6 +194,7 @@ impl LayeredClient {
             misnamed_classes: Vec::new(),
             insertion: None,
             depends_on: Vec::new(),
+            overlaid_modules: Vec::new(),
             patch_digests: Vec::new(),
             problems: Vec::new(),
             gaps: Vec::new(),

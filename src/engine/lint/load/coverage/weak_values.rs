@@ -68,18 +68,34 @@ pub(crate) fn weak_values(inventory: &Inventory) -> Vec<WeakValue> {
         let source = file.document.source();
         for evidence in weak_evidence(source) {
             let has_row = listed.has_row_for(source, evidence.span);
+            let overlaid = overlaid_modules(file, evidence.span);
             let is_candidate = if has_row { may_override(&evidence, source, cache) } else { is_unread(file) };
-            if !is_candidate {
+            if !is_candidate && overlaid.is_empty() {
                 continue;
             }
             if inventory.renders.file(&file.document).is_none() {
-                values.extend(WeakValue::new(&evidence, source, has_row, cache));
+                let value = WeakValue::new(&evidence, source, has_row, cache);
+                values.extend(
+                    value.map(|value| WeakValue { scopes: [value.scopes, overlaid].concat(), ..value }),
+                );
             } else if !has_row {
                 values.extend(in_render_inputs(&evidence, file, inventory));
             }
         }
     }
     values
+}
+
+/// Returns the modules whose containers mount the application file in which a manifest has the setting at `span`.
+fn overlaid_modules(file: &LoadedFile, span: Span) -> Vec<PathBuf> {
+    let clients = file.parts().iter().filter_map(|part| part.client());
+    let mounted = clients.filter(|client| !client.overlaid_modules.is_empty()).filter(|client| {
+        client
+            .settings()
+            .filter_map(|setting| setting.location())
+            .any(|at| at.entry().key_span.contains(span.start))
+    });
+    mounted.flat_map(|client| client.overlaid_modules.clone()).collect()
 }
 
 /// Whether a file has settings that were not read. Without a gap, a reader has found that nothing uses the value.
