@@ -212,6 +212,31 @@ fn a_sparse_checkout_lacks_the_same_files_on_both_sides() {
 }
 
 #[test]
+fn a_saved_window_outside_a_sparse_checkout_is_left_out() {
+    let project = committed(STRONG);
+    project.write("orders/producer.properties", "bootstrap.servers=k:9092\ntransactional.id=orders\n");
+    project.write("cluster/server.properties", "node.id=1\nlog.dirs=/data\n");
+    project.write(
+        "ackward.toml",
+        "client = '3.9.1'\n[[pipeline]]\nname = 'orders'\nproducer = 'orders/producer.properties'\n\
+         broker = 'cluster/server.properties'\n[pipeline.transaction]\ncommit-interval = '1s'\ncommit-latency = '1s'\n\
+         restart = '1s'\nvisibility = '2m'\n",
+    );
+    project.commit();
+    for (directory, has_gap) in [("pay", false), ("orders", true)] {
+        git(&project, &format!("sparse-checkout set --cone {directory}"));
+        project.write(FILE, format!("{STRONG}linger.ms=7\n"));
+        assert_passes(&project.run(HOOK));
+        let gaps = project.json("check")["not_checked"].to_string();
+        assert_eq!(
+            gaps.contains("cluster/server.properties, which is outside the sparse checkout"),
+            has_gap,
+            "{gaps}"
+        );
+    }
+}
+
+#[test]
 #[cfg(unix)]
 fn a_blobless_clone_fetches_the_base_or_fails() {
     let origin = committed(STRONG);

@@ -11,7 +11,7 @@ use crate::{
     },
     engine::lint::{
         notices::NoNotices,
-        request::{files, lookup::Lookup, scope::Scope, task::Task},
+        request::{files, lookup::Lookup, pipelines::file_outside_checkout, scope::Scope, task::Task},
     },
     input::{assembly::ProjectInfo as _, document::Document},
     kafka::Role,
@@ -35,6 +35,9 @@ pub(crate) struct MissingFile {
 impl MissingFile {
     /// Returns the missing files of a pipeline whose paths are relative to `directory`.
     pub(crate) fn all(pipeline: &Pipeline, directory: &Path, lookup: &Lookup) -> Vec<Self> {
+        if file_outside_checkout(pipeline, directory, lookup).is_some() {
+            return Vec::new();
+        }
         let missing = pipeline
             .files()
             .filter(|(_, path)| !lookup.file_system.is_file(&normalize_path(directory.join(path))));

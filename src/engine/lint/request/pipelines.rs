@@ -58,6 +58,9 @@ impl Pipelines {
                 if !is_broker_requested && !members.iter().any(|member| requested.contains(member)) {
                     continue;
                 }
+                if file_outside_checkout(&pipeline.value, &layer.folder, lookup).is_some() {
+                    continue;
+                }
                 let invalid = |cause| {
                     Error::from(layer.error(pipeline, format!("pipeline {}: {cause}", pipeline.value.name)))
                 };
@@ -99,6 +102,23 @@ impl Pipelines {
     pub(crate) fn has_requested_broker(&self, client: &PathBuf) -> bool {
         self.all.iter().any(|pipeline| pipeline.is_broker_requested && pipeline.members.contains(client))
     }
+}
+
+/// Returns a file of a pipeline that a sparse checkout leaves out. Such a pipeline is not checked.
+pub(crate) fn file_outside_checkout<'p>(
+    pipeline: &'p Pipeline,
+    directory: &Path,
+    lookup: &Lookup,
+) -> Option<&'p Path> {
+    #[cfg(feature = "system")]
+    use crate::workspace::git::is_outside_sparse_checkout;
+    #[cfg(not(feature = "system"))]
+    let is_outside_sparse_checkout = |_: &Path, _: &Path| false;
+    let latencies = pipeline.transaction.as_ref().and_then(|saved| saved.latencies.as_deref());
+    pipeline.files().map(|(_, path)| path).chain(latencies).find(|path| {
+        !lookup.file_system.is_file(&normalize_path(directory.join(path)))
+            && is_outside_sparse_checkout(directory, path)
+    })
 }
 
 /// Returns the absolute form of a file's display path.

@@ -94,6 +94,12 @@ impl SavedWindows {
         if self.is_empty() {
             return results;
         }
+        for (writer, reason) in self.left_out() {
+            let Some(file) = inventory.index_named(&input_at(writer, request).shown) else { continue };
+            results
+                .gaps
+                .push((ClientId { file, part: 0 }, Gap::new("saved-window", "saved windows", reason)));
+        }
         let writers: BTreeSet<_> = self.writers().collect();
         let producers = DeployedClients::of(inventory, context, &[], |path| writers.contains(path));
         let (mut all, mut rejected) = (Vec::new(), Vec::new());

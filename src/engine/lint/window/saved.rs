@@ -12,11 +12,11 @@ use super::{
 };
 use crate::{
     analysis::rows::ListedClient,
-    base::{sort::sorted_unique, text::join_and},
+    base::{sort::sorted_unique, source::slash_path, text::join_and},
     engine::lint::{
         Error, NoNotices,
         load::{loaded::ClientId, moved_files::MissingFile},
-        request::file_request::FileRequest,
+        request::{file_request::FileRequest, pipelines::file_outside_checkout},
         rules::{
             deployed::{DeployedClient, DeployedClients},
             only_broker::defines_brokers,
@@ -35,6 +35,8 @@ struct SavedWindow {
     writer: PathBuf,
     /// Whether the run includes `ackward.toml`, or a file that the pipeline takes an input from.
     is_requested: bool,
+    /// An input that a sparse checkout leaves out, so that the window cannot be checked.
+    left_out: Option<String>,
 }
 
 /// A client with a query for each of its releases, oldest first.
@@ -81,6 +83,7 @@ impl SavedWindows {
             let (pipeline, (_, writer)) = (&located.pipeline, located.writer()?);
             let latencies = pipeline.transaction.as_ref()?.latencies.as_deref();
             let files = pipeline.files().map(|(_, path)| path).chain(latencies);
+            let left_out = file_outside_checkout(pipeline, &located.directory, lookup).map(slash_path);
             // After a rename, a hook names only the new path.
             let missing = MissingFile::all(pipeline, &located.directory, lookup).into_iter();
             let moved = missing
@@ -92,7 +95,7 @@ impl SavedWindows {
                 .chain(moved)
                 .any(|path| request.covers(&path))
                 || pipeline.broker.is_none() && *names_broker;
-            Some(SavedWindow { located: located.into(), writer, is_requested })
+            Some(SavedWindow { located: located.into(), writer, is_requested, left_out })
         });
         Self(windows.collect())
     }
@@ -111,9 +114,22 @@ impl SavedWindows {
         self.0.iter().map(|window| &window.writer)
     }
 
+    /// Returns the writer of each window that a sparse checkout leaves unchecked, with the reason.
+    pub(super) fn left_out(&self) -> impl Iterator<Item = (&Path, String)> {
+        self.0.iter().filter_map(|window| {
+            let (name, file) = (&window.located.name, window.left_out.as_ref()?);
+            Some((
+                &*window.writer,
+                format!(
+                    "the saved window of pipeline {name} needs {file}, which is outside the sparse checkout"
+                ),
+            ))
+        })
+    }
+
     /// Returns the files that a run must load, because one of their window's inputs was requested.
     pub(crate) fn requested_writers(&self) -> Vec<PathBuf> {
-        let requested = self.0.iter().filter(|window| window.is_requested);
+        let requested = self.0.iter().filter(|window| window.is_requested && window.left_out.is_none());
         sorted_unique(requested.map(|window| window.writer.clone()))
     }
 
@@ -128,6 +144,7 @@ impl SavedWindows {
     ) -> Vec<SizedPipeline> {
         let windows = self.0.iter().filter(|window| {
             (window.is_requested || producers.reading(&window.writer).any(|client| client.is_affected))
+                && window.left_out.is_none()
                 && is_wanted(&window.located)
         });
         windows.map(|window| (Arc::clone(&window.located), window.size(sizer, producers, paths))).collect()
@@ -141,7 +158,7 @@ impl SavedWindow {
         producers: &DeployedClients,
         paths: &[PathBuf],
     ) -> Result<Vec<SizedClient>, SizingError> {
-        let Self { located, writer, is_requested } = self;
+        let Self { located, writer, is_requested, .. } = self;
         let invalid = |cause: &str| Error::from(located.error(cause));
         let shown = display_path_in(&*sizer.lookup.file_system, writer, &sizer.lookup.here);
         if let Some(cause) =
