@@ -85,9 +85,14 @@ impl Git {
 
     /// Returns the commit being merged into `HEAD`, if a merge is in progress.
     pub(crate) fn merge_head(&self) -> Option<String> {
-        run_git(&self.root, ["rev-parse", "--verify", "--quiet", "MERGE_HEAD"])
-            .ok()
-            .map(|commit| trimmed_output(&commit))
+        // A `pre-merge-commit` hook runs before git writes MERGE_HEAD. Only the name of a variable has the commit then.
+        let in_hook =
+            env::vars_os().filter_map(|(name, _)| Some(name.to_str()?.strip_prefix("GITHEAD_")?.to_owned()));
+        ["MERGE_HEAD".to_owned()].into_iter().chain(in_hook).find_map(|name| {
+            let arguments =
+                ["rev-parse", "--verify", "--quiet", "--end-of-options", &format!("{name}^{{commit}}")];
+            run_git(&self.root, arguments).ok().map(|commit| trimmed_output(&commit))
+        })
     }
 
     /// Whether the index has exactly the files of `commit`.
