@@ -182,6 +182,17 @@ impl ListedClient {
         self.workload.is_some() && !self.is_deployment
     }
 
+    /// Whether the client is certain to fail to start on all of its releases.
+    pub(crate) fn never_starts(&self) -> bool {
+        !self.releases.is_empty() && self.failing_on == self.releases
+    }
+
+    /// Whether the client is, or may be, of the role that can have a guarantee. A client in tests is not.
+    pub(crate) fn may_need(&self, guarantee: DeliveryGuarantee) -> bool {
+        self.evidence != EvidenceLevel::Test
+            && self.role.or(self.unread_role).is_none_or(|role| role == guarantee.role())
+    }
+
     /// Formats the client's location as `path:line`.
     pub(crate) fn location(&self) -> String {
         self.line.map_or_else(|| self.path.clone(), |line| format!("{}:{line}", self.path))

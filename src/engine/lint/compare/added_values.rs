@@ -28,11 +28,9 @@ use crate::{
     },
     engine::lint::load::coverage::{WeakValue, changes_spring_client, weak_evidence},
     input::{
-        client::EvidenceLevel,
         evidence::{Evidence, guarantee_key, words},
         layout::is_source_code,
     },
-    kafka::DeliveryGuarantee,
     workspace::project::preset::Edition,
 };
 
@@ -144,7 +142,7 @@ impl<'a> OldRows<'a> {
         let guarantee = value.weakening.guarantee;
         let scoped =
             value.scopes.iter().filter_map(|scope| self.by_directory.get(&**scope)).flatten().copied();
-        let mut related: Vec<_> = scoped.filter(|row| has_role(row, guarantee)).collect();
+        let mut related: Vec<_> = scoped.filter(|row| row.may_need(guarantee)).collect();
         // An outside source only stands in for the clients of a service if none of them is listed.
         if related.iter().any(|row| !row.is_outside_source) {
             related.retain(|row| !row.is_outside_source);
@@ -159,13 +157,8 @@ impl<'a> OldRows<'a> {
             return related.into_iter().any(may_hold);
         }
         !is_new_file
-            || value.scopes.is_empty() && self.all.iter().any(|row| has_role(row, guarantee) && may_hold(row))
+            || value.scopes.is_empty() && self.all.iter().any(|row| row.may_need(guarantee) && may_hold(row))
     }
-}
-
-fn has_role(row: &ListedClient, guarantee: DeliveryGuarantee) -> bool {
-    row.evidence != EvidenceLevel::Test
-        && row.role.or(row.unread_role).is_none_or(|role| role == guarantee.role())
 }
 
 fn add_finding(WeakValue { file, span, weakening, .. }: &WeakValue, report: &mut LossReport<'_>) {

@@ -89,7 +89,7 @@ impl<'a> CellChange<'a> {
     }
 
     fn failed_before(&self) -> bool {
-        self.old.is_some() && self.client.before.failing_on == self.client.before.releases
+        self.old.is_some() && self.client.before.never_starts()
     }
 
     fn lost_answer(&self) -> Option<&'a ListedGuarantee> {
