@@ -20,6 +20,7 @@ use super::{
 use crate::{
     analysis::finding::{FileId, Finding, Severity},
     analysis::report::{Redactions, Report},
+    analysis::suppress::GUARANTEE_LOST,
     base::source::{Span, slash_path},
     base::wording::for_people,
     render::escaped,
@@ -96,9 +97,9 @@ impl FindingBlock<'_> {
         writeln!(out, "{}", style.fill(&heading, "", "  "))?;
         // A setting that a file lacks has no line to underline.
         let is_absent = matches!(&finding.keys[..], [key] if finding.label.as_deref() == Some(&format!("{key} is not set")));
-        if is_absent
+        let has_no_own_line = finding.rule == GUARANTEE_LOST && finding.label.is_none();
+        if (has_no_own_line || is_absent && file.document.parts().is_empty())
             && finding.related.is_empty()
-            && file.document.parts().is_empty()
             && let Some(at) = report.position(finding)
         {
             writeln!(out, "   ──▶ {}:{}:{}", escaped(file.source().name()), at.line, at.column)?;

@@ -152,6 +152,12 @@ impl<'a> Loss<'a> {
         reason.cloned().unwrap_or_default() + &describe_release_change(client)
     }
 
+    /// Quotes the setting that the change deleted, for the end of a message.
+    fn describe_deletion(&self) -> String {
+        let deleted = self.change.deleted_line().filter(|_| !matches!(self.verdict, Verdict::WeakLine(_)));
+        deleted.map(|line| format!("; this change deletes `{}`", line.written)).unwrap_or_default()
+    }
+
     /// Returns the current line that is responsible.
     fn line(&self) -> Option<(&'a str, Span)> {
         let place = |at: &'a FileSpan| (at.source.name(), at.span);
@@ -252,7 +258,7 @@ fn add_finding(losses: &[Loss<'_>], report: &mut LossReport<'_>) {
         ..Details::new([
             (Argument::Client, describe_client(client)),
             (Argument::Accepted, describe_guarantees(losses) + if is_written { " as written" } else { "" }),
-            (Argument::Fault, first.reason() + &describe_others(losses)),
+            (Argument::Fault, first.reason() + &first.describe_deletion() + &describe_others(losses)),
             (Argument::Instead, describe_effect(first.change.guarantee).into()),
         ])
     };
@@ -263,6 +269,10 @@ fn add_finding(losses: &[Loss<'_>], report: &mut LossReport<'_>) {
         help: None,
         ..engine_finding(FileRule::GuaranteeLost, file, span, &details)
     };
+    // Without a line to blame, the place only says where a comment goes.
+    if first.line().is_none() && (now.call.is_none() || first.change.deleted_line().is_some()) {
+        finding.label = None;
+    }
     if client.is_removed {
         let service = before.identity.service.escape_debug();
         finding.message = format!("if {service} still runs, {}", finding.message);
@@ -291,7 +301,7 @@ const fn describe_effect(guarantee: DeliveryGuarantee) -> &'static str {
 fn describe_doubt(losses: &[Loss<'_>]) -> String {
     let client @ ChangedClient { before, now, .. } = losses[0].change.client;
     if !matches!(losses[0].verdict, Verdict::OutsideSource) {
-        let (reason, others) = (losses[0].reason(), describe_others(losses));
+        let (reason, others) = (losses[0].reason() + &losses[0].describe_deletion(), describe_others(losses));
         return format!(
             "{} may have lost {}: {reason}{others}",
             describe_client(client),

@@ -145,6 +145,19 @@ impl<'a> CellChange<'a> {
         })
     }
 
+    /// Returns the old line that gave the guarantee, if the change deleted it and wrote no value that decides instead.
+    pub(super) fn deleted_line(&self) -> Option<&'a SettingLine> {
+        let is_written = |line: &SettingLine| line.places().any(|at| self.lines.is_new(at));
+        let current = self.now.and_then(|cell| self.current_line(cell.without_overrides()));
+        if !matches!(self.own_answers(), [Some(true), None | Some(false)]) || current.is_some_and(is_written)
+        {
+            return None;
+        }
+        let overriding = || self.client.before.lines.setting(current?.key);
+        let old = self.removed_line().or_else(overriding).filter(|old| self.lines.is_gone(&old.at))?;
+        self.client.now.lines.setting(old.key).is_none_or(|line| !is_written(line)).then_some(old)
+    }
+
     pub(super) fn current_line(&self, cell: &ListedGuarantee) -> Option<&'a SettingLine> {
         let all = self
             .client
