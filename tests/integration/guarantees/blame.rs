@@ -2,25 +2,31 @@
 
 use crate::project::{Project, Run};
 
-const HOOK: &str = "check --tracked --diff-base HEAD";
-const CLIENT: (&str, &str) = ("ackward.toml", "client = '3.9.1'\n");
+pub(super) const HOOK: &str = "check --tracked --diff-base HEAD";
+pub(super) const CLIENT: (&str, &str) = ("ackward.toml", "client = '3.9.1'\n");
+/// Stands for the text of a file that the change deletes.
+pub(super) const DELETED: &str = "\0";
 const SPRING: &str = "src/main/resources/application.properties";
 const PRODUCER: &str = "bootstrap.servers=k:9092\nlinger.ms=5\n";
 const CONSUMER: &str = "spring.kafka.consumer.group-id=a\n";
 const COMMITTED: &str = "spring.kafka.consumer.isolation-level=read_committed\n";
 
-fn staged(before: &[(&str, &str)], after: &[(&str, &str)]) -> Project {
+pub(super) fn staged(before: &[(&str, &str)], after: &[(&str, &str)]) -> Project {
     let project = Project::with(before);
     project.commit();
     for (path, text) in after {
-        project.write(path, text);
+        if *text == DELETED {
+            project.git(&["rm", "-q", path]);
+        } else {
+            project.write(path, text);
+        }
     }
     project.git(&["add", "."]);
     project
 }
 
 /// Returns the hook's warnings and errors as `rule file:line`, and then the kinds of its notices.
-fn outcome(before: &[(&str, &str)], after: &[(&str, &str)]) -> String {
+pub(super) fn outcome(before: &[(&str, &str)], after: &[(&str, &str)]) -> String {
     let report = staged(before, after).json(HOOK);
     let findings =
         report["findings"].as_array().unwrap().iter().filter(|one| one["severity"] != "info").map(|one| {
@@ -35,11 +41,11 @@ fn outcome(before: &[(&str, &str)], after: &[(&str, &str)]) -> String {
     findings.chain(notices).collect::<Vec<_>>().join(", ").replace('"', "")
 }
 
-fn edit(path: &str, before: &str, after: &str) -> String {
+pub(super) fn edit(path: &str, before: &str, after: &str) -> String {
     outcome(&[CLIENT, (path, before)], &[(path, after)])
 }
 
-fn java(statements: &str) -> String {
+pub(super) fn java(statements: &str) -> String {
     format!(
         "import org.apache.kafka.clients.producer.*;\nclass A {{ Object open() {{ var p = new java.util.Properties();\np.put(\"bootstrap.servers\", \"k:1\");\n{statements}\nreturn new KafkaProducer<>(p, a, b); }} }}\n"
     )

@@ -8,6 +8,7 @@ mod changes;
 mod channels;
 mod chart_values;
 mod code_values;
+mod compared_clients;
 mod constructions;
 mod coverage;
 mod environments;

@@ -115,6 +115,7 @@ impl<'a> Loss<'a> {
         let proved = change.answers(|cell| cell);
         Some(match self.verdict {
             Verdict::FailsToStart | Verdict::DidNotRun | Verdict::NoLoss => return None,
+            Verdict::InferredLineRemoved => doubt,
             _ if !includes(Edition::V2026_4) && proved[0] != Some(true) => doubt,
             Verdict::OutsideSource if includes(Edition::V2026_5) => Consequence::Notice("outside-source"),
             Verdict::Doubt if includes(Edition::V2026_6) || change.client.was_replaced => doubt,

@@ -12,6 +12,7 @@ use super::{
     client_pairs::pair_revisions,
     guarantee_changes::{ChangedClient, compare, newly_listed_clients},
     loss_report::LossReport,
+    observed_peers::defer_to_observed_peers,
     offset_reset::OffsetReset,
     old_files::OldFiles,
     old_findings::find_old,
@@ -88,9 +89,12 @@ pub(crate) fn apply(
     let files: Vec<_> =
         [&old].into_iter().chain(&bases).map(|base| OldFiles::new(base, history.git.top().into())).collect();
     let lines = ChangedLines { bases: &files, lookup: &request.lookup };
-    let first = newly_listed_clients(&pairs, [&old.pass.clients, &pass.clients], &lines);
-    let windows: Vec<_> = pairs
-        .iter()
+    let mut first = newly_listed_clients(&pairs, [&old.pass.clients, &pass.clients], &lines);
+    defer_to_observed_peers(&mut changed, &pairs);
+    defer_to_observed_peers(&mut first, &pairs);
+    let weaker = weaker_since_all([&old].into_iter().chain(&bases).zip(&files), request, &pass.clients);
+    let successors = || pairs.iter().filter(|[_, now]| !splits.is_early_copy(now));
+    let windows: Vec<_> = successors()
         .filter_map(|pair| UncheckedWindow::between(*pair, [&old.pass.fits, &pass.fits]))
         .collect();
     let resets: BTreeSet<_> = pairs.iter().filter_map(|pair| OffsetReset::between(*pair, &lines)).collect();

@@ -22,6 +22,8 @@ pub(crate) struct ChangedClient {
     pub(crate) now: ListedClient,
     /// The guarantees whose change the revision is responsible for.
     pub(super) guarantees: Vec<DeliveryGuarantee>,
+    /// For an inferred client, the guarantees whose answers are known and no worse for its service's observed clients.
+    pub(super) kept_by_peers: Vec<DeliveryGuarantee>,
     /// Whether the application's files left a config repository, so that `now` has only the shared files.
     pub(super) is_removed: bool,
     /// Whether a library's factory replaced the client at the base revision.
@@ -31,7 +33,14 @@ pub(crate) struct ChangedClient {
 impl ChangedClient {
     fn new(before: &ListedClient, now: &ListedClient) -> Self {
         let guarantees = before.guarantees.iter().map(|cell| cell.guarantee).collect();
-        Self { before: before.clone(), now: now.clone(), guarantees, is_removed: false, was_replaced: false }
+        Self {
+            before: before.clone(),
+            now: now.clone(),
+            guarantees,
+            kept_by_peers: Vec::new(),
+            is_removed: false,
+            was_replaced: false,
+        }
     }
 
     /// Marks the application as removed. A guarantee is compared only if it held before and an explicit setting now

@@ -13,6 +13,7 @@ mod gate_notices;
 mod guarantee_changes;
 mod loss_comments;
 mod loss_report;
+mod observed_peers;
 mod offset_reset;
 mod old_files;
 mod old_findings;

@@ -1,6 +1,6 @@
 //! Gives a notice if a consumer without a committed offset now skips the waiting records.
 
-use super::{changed_lines::ChangedLines, loss_report::LossReport};
+use super::{changed_lines::ChangedLines, loss_report::LossReport, observed_peers::is_only_a_layer};
 use crate::{
     analysis::rows::ListedClient, input::client::EvidenceLevel, kafka::key,
     workspace::project::preset::Edition,
@@ -29,6 +29,9 @@ impl OffsetReset {
             row.lines.setting(key::AUTO_OFFSET_RESET.name()).filter(|_| row.identity.rendered.is_none())
         });
         let written = new.and_then(|line| line.places().find(|at| lines.is_new(at)));
+        if written.is_none() && is_only_a_layer(now) {
+            return None;
+        }
         let changed = written.or_else(|| old?.places().find(|at| lines.is_gone(at)));
         Some(Self { client_file: now.path.clone(), changed_file: changed.map(|at| at.source.name().into()) })
     }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use super::base_pass::BasePass;
+use super::{base_pass::BasePass, observed_peers::is_only_a_layer, split_files::Splits};
 use crate::{
     analysis::{
         finding::{Finding, Outcome, Severity},
@@ -119,6 +119,10 @@ struct MovedFindings<'a> {
     predecessors: HashMap<&'a ClientIdentity, Vec<(&'a ListedClient, bool)>>,
     /// The old mistakes of each client.
     mistakes: HashMap<&'a ClientIdentity, Vec<(&'a Mistake, Severity)>>,
+    /// The clients of the copies of a split file. Each of them keeps the file's findings.
+    copies: HashSet<&'a ClientIdentity>,
+    /// The current rows that only feed other clients.
+    layers: HashSet<&'a ClientIdentity>,
     /// The old name of each current service.
     services: HashMap<&'a str, &'a str>,
 }
@@ -127,6 +131,9 @@ impl<'a> MovedFindings<'a> {
     fn new(old: &'a Pass, matched: &HashSet<usize>, now: &'a Pass, pairs: &[[&'a ListedClient; 2]]) -> Self {
         let mut moved = Self::default();
         moved.predecessors.extend(now.clients.iter().map(|row| (&*row.identity, Vec::new())));
+        moved.layers.extend(now.clients.iter().filter(|row| is_only_a_layer(row)).map(|row| &*row.identity));
+        let splits = Splits::between(&old.clients, &now.clients);
+        moved.copies.extend(now.clients.iter().filter(|row| splits.is_copy(row)).map(|row| &*row.identity));
         for &[old, new] in pairs {
             moved
                 .predecessors
@@ -165,7 +172,9 @@ impl<'a> MovedFindings<'a> {
     /// A match uses up one count in `vacated`, unless the mistake is only about unset keys.
     fn take(&mut self, finding: &Finding, Subject { mistake, clients }: &'a Subject) -> bool {
         let had = |owner| self.severities.get(&(mistake, owner)) >= Some(&finding.severity);
-        let is_old = clients.iter().all(|client| {
+        let has_real_client = clients.iter().any(|client| !self.layers.contains(&**client));
+        let mut real = clients.iter().filter(|client| !has_real_client || !self.layers.contains(&***client));
+        let is_old = real.all(|client| {
             if let Some(rows) = self.predecessors.get(&**client) {
                 // An old row may lack the finding although its settings are unchanged. Such a row was outside the
                 // requirement's profiles.

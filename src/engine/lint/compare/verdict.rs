@@ -14,6 +14,8 @@ use crate::{
 pub(super) enum Verdict<'a> {
     /// A start-up error already fails the run.
     FailsToStart,
+    /// Only an inferred client lost its line, and no observed client shows an effect.
+    InferredLineRemoved,
     /// This answer was yes and is now no.
     Lost(&'a ListedGuarantee),
     /// The change gives the client this weak value, or moves it out of development.
@@ -48,6 +50,9 @@ impl<'a> CellChange<'a> {
         let now = &self.client.now;
         if has_startup_error {
             return Verdict::FailsToStart;
+        }
+        if self.client.kept_by_peers.contains(&self.guarantee) && self.deleted_line().is_some() {
+            return Verdict::InferredLineRemoved;
         }
         if let Some(cell) = self.lost_answer() {
             return Verdict::Lost(cell);
