@@ -26,6 +26,21 @@ pub(crate) fn names_early_stage(name: &str) -> bool {
         || means_production(name) == Some(false)
 }
 
+/// Whether a path names a stage before production, and does not name production as well.
+#[cfg(feature = "system")]
+pub(crate) fn is_only_before_production(path: &str) -> bool {
+    names_early_stage(path) && !path.split('/').any(|name| means_production(name) == Some(true))
+}
+
+/// Returns the words of a name or a path that are no stage, in lower case, and the number of those that are.
+#[cfg(feature = "system")]
+pub(crate) fn without_stages(name: &str) -> (Vec<String>, usize) {
+    let words = name.split(|next: char| !next.is_alphanumeric()).filter(|word| !word.is_empty());
+    let (stages, others): (Vec<_>, Vec<_>) =
+        words.map(str::to_lowercase).partition(|word| is_stage(word) || means_production(word).is_some());
+    (others, stages.len())
+}
+
 /// Whether settings that move from `old` to `new` are no longer confined to a stage before production.
 pub(crate) fn leaves_development(old: &str, new: &str) -> bool {
     names_early_stage(old) && !names_early_stage(new)

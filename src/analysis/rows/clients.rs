@@ -44,6 +44,8 @@ pub(crate) struct ListedClient {
     pub(crate) replacement: Option<Box<Self>>,
     /// The path of the file that the client is listed under.
     pub(crate) path: String,
+    /// For a row of a base revision, the path before a rename. `path` is then the current one.
+    pub(crate) former_path: Option<String>,
     /// The index of the client's part in its file.
     pub(crate) part: usize,
     /// The span that represents the client in its file.
@@ -81,6 +83,8 @@ pub(crate) struct ListedClient {
     pub(crate) is_release_assumed: bool,
     pub(crate) evidence: EvidenceLevel,
     pub(crate) group: Option<String>,
+    /// The written ids by which brokers know the client.
+    pub(crate) own_ids: Vec<String>,
     pub(crate) guarantees: Vec<ListedGuarantee>,
     /// The guarantees of the environments that were merged into this entry. Their answers are the same as this
     /// entry's, but other lines may decide them.
@@ -112,6 +116,7 @@ pub(crate) struct PlaceholderDefault {
 
 /// Parts of the keys that describe a cluster or a data format rather than one client.
 const COMMON_KEYS: [&str; 6] = ["bootstrap", "sasl.", "schema.", "security.", "serializer", "ssl."];
+const ID_KEYS: [&str; 4] = ["application.id", "client.id", "group.id", "transactional.id"];
 
 /// The reason reported for a file whose keys are valid for every kind of client.
 pub(super) const UNKNOWN_ROLE: &str = "its role is unknown";
@@ -135,6 +140,7 @@ impl ListedClient {
             environments: document.identity().environments.clone(),
             is_deployment: document.client().is_some_and(|client| client.deployed_module.is_some()),
             path: document.source().name().into(),
+            former_path: None,
             is_redundant: false,
             replacement: None,
             is_default_launch: document.client().is_some_and(|client| client.profiles.is_default_launch),
@@ -159,6 +165,7 @@ impl ListedClient {
             failing_on: VersionSet::NONE,
             evidence,
             group: None,
+            own_ids: Vec::new(),
             guarantees: Vec::new(),
             merged_guarantees: Vec::new(),
             outside_sources: Vec::new(),
@@ -396,6 +403,8 @@ impl<'a> ResolvablePart<'a> {
                     entry.span().is_empty() || COMMON_KEYS.iter().any(|part| entry.key.contains(part));
                 new.distinctive_settings.extend((!is_common).then_some(hash));
             }
+            let ids = ID_KEYS.iter().filter_map(|key| document.last(key)?.known_value());
+            new.own_ids = ids.map(str::to_owned).collect();
             new.keys.push(self.key(Some(client)));
             new.placeholder_defaults = placeholder_defaults(document);
             new.declared = DeclaredFacts::of(document);

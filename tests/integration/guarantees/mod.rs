@@ -33,6 +33,7 @@ mod required_values;
 mod requirements;
 mod review;
 mod services;
+mod split_files;
 mod surplus_rows;
 mod unknown_cells;
 mod wrappers;

@@ -178,7 +178,7 @@ impl<'a> History<'a> {
             let renamed =
                 || renames.get(&self.absolute(&client.path)).map(|path| display_path(path, &self.scope.here));
             if let Some(name) = names.get(&client.path).cloned().or_else(renamed) {
-                client.path = name;
+                client.former_path = Some(std::mem::replace(&mut client.path, name));
             }
         }
         let root = BaselineRoot::of(&self.git.top().join(FILE_NAME), &self.scope.here);

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use super::split_files::{Splits, share_only_a_name};
 use crate::{
     analysis::rows::ListedClient,
     base::{
@@ -26,13 +27,21 @@ pub(super) fn pair_revisions<'a>(
     now: &'a [ListedClient],
     renames: &BTreeMap<String, String>,
 ) -> Vec<[&'a ListedClient; 2]> {
+    let splits = Splits::between(before, now);
     let pair = |is_test: bool| {
         let mut sides: [Vec<_>; 2] = [before, now]
             .map(|rows| rows.iter().filter(|row| (row.evidence == EvidenceLevel::Test) == is_test).collect());
         remove_abandoned_files(&mut sides);
-        let keys = sides.each_ref().map(|side| side.iter().map(|row| pairing_key(row)).collect::<Vec<_>>());
-        let mut pairs = pair_clients([&keys[0], &keys[1]]);
-        pairs.retain(|(_, by)| *by != PairedBy::Surplus);
+        let (old_rows, old_keys): (_, Vec<_>) =
+            splits.places(&sides).into_iter().map(|[old, place]| (old, key_in_place(old, place))).unzip();
+        sides[0] = old_rows;
+        let keys: Vec<_> = sides[1].iter().map(|row| pairing_key(row)).collect();
+        let mut pairs = pair_clients([&old_keys, &keys]);
+        pairs.retain(|&([old, new], by)| {
+            by != PairedBy::Surplus
+                && (old_keys[old].service == keys[new].service
+                    || !share_only_a_name(sides[0][old], sides[1][new]))
+        });
         pair_renamed_services(&sides, &mut pairs, renames);
         pair_across_services(&sides, &mut pairs, PairedBy::Name, distinctive_name);
         pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| row.settings_hash);
@@ -123,6 +132,12 @@ fn pairing_key(client: &ListedClient) -> PairingKey<'_> {
         settings_hash: client.settings_hash,
         behavior: format!("{holds:?}"),
     }
+}
+
+/// Returns the key that `client` would have in the file of `place`.
+fn key_in_place<'a>(client: &'a ListedClient, place: &'a ListedClient) -> PairingKey<'a> {
+    let (service, location) = (&*place.identity.service, &*place.identity.location);
+    PairingKey { service, location, path: &place.path, ..pairing_key(client) }
 }
 
 /// Returns the name of a client's class, function, channel or binding. Unrelated services share other names,

@@ -18,6 +18,7 @@ use super::{
     old_findings::find_old,
     opt_outs::remove_opt_outs,
     review::Comparison,
+    split_files::Splits,
     window_changes::UncheckedWindow,
 };
 use crate::{
@@ -82,8 +83,10 @@ pub(crate) fn apply(
         });
         bases.push(merged);
     }
-    changed.retain(|client| {
-        client.now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))
+    let splits = Splits::between(&old.pass.clients, &pass.clients);
+    changed.retain(|ChangedClient { now, .. }| {
+        now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))
+            && !splits.is_early_copy(now)
     });
     let (compared, weak_values) = (compared_lines(&pairs), std::mem::take(&mut pass.weak_values));
     let files: Vec<_> =
@@ -97,7 +100,7 @@ pub(crate) fn apply(
     let windows: Vec<_> = successors()
         .filter_map(|pair| UncheckedWindow::between(*pair, [&old.pass.fits, &pass.fits]))
         .collect();
-    let resets: BTreeSet<_> = pairs.iter().filter_map(|pair| OffsetReset::between(*pair, &lines)).collect();
+    let resets: BTreeSet<_> = successors().filter_map(|pair| OffsetReset::between(*pair, &lines)).collect();
     uncompared.report(request, pass, notices);
     let mut report = LossReport::new(pass);
     report_changes(changed.iter().chain(&removed).chain(&first), &lines, &mut report);

@@ -19,5 +19,6 @@ mod old_files;
 mod old_findings;
 mod opt_outs;
 pub(super) mod review;
+mod split_files;
 mod verdict;
 mod window_changes;

@@ -169,7 +169,7 @@ impl<'a> MovedFindings<'a> {
     }
 
     /// Whether a finding is an old one that moved. Every client of the finding must have had the same mistake before.
-    /// A match uses up one count in `vacated`, unless the mistake is only about unset keys.
+    /// A match uses up one count in `vacated`, unless the mistake is only about unset keys or its file was split.
     fn take(&mut self, finding: &Finding, Subject { mistake, clients }: &'a Subject) -> bool {
         let had = |owner| self.severities.get(&(mistake, owner)) >= Some(&finding.severity);
         let has_real_client = clients.iter().any(|client| !self.layers.contains(&**client));
@@ -186,7 +186,8 @@ impl<'a> MovedFindings<'a> {
             let service = self.services.get(&*client.service).copied().unwrap_or(&client.service);
             !service.is_empty() && had(Owner::Service(service, &client.environments))
         });
-        if !is_old || mistake.is_omission() {
+        let is_split = clients.iter().any(|client| self.copies.contains(&**client));
+        if !is_old || mistake.is_omission() || is_split {
             return is_old;
         }
         self.vacated.get_mut(mistake).filter(|count| **count > 0).map(|count| *count -= 1).is_some()

@@ -1,0 +1,141 @@
+//! Finds the files that a change splits by stage, and tells a file's successor from a new file of the same name.
+
+use std::collections::{HashMap, HashSet};
+
+use crate::{
+    analysis::rows::ListedClient,
+    base::{
+        sort::group_by_key,
+        stage::{is_only_before_production, is_stage, without_stages},
+    },
+    kafka::key,
+};
+
+/// The old file of each copy for a stage. Both are named by the `path` of their rows.
+pub(super) struct Splits<'a>(HashMap<&'a str, &'a str>);
+
+impl<'a> Splits<'a> {
+    pub(super) fn between(before: &'a [ListedClient], now: &'a [ListedClient]) -> Self {
+        let old_paths: HashSet<_> = before.iter().map(original_path).collect();
+        let paths: HashSet<_> = now.iter().map(|row| &*row.path).collect();
+        let mut gone = Originals::default();
+        for row in before.iter().filter(|row| is_defined_by_file(row) && !paths.contains(original_path(row)))
+        {
+            gone.add(row);
+        }
+        let added = now.iter().filter(|row| is_defined_by_file(row) && !old_paths.contains(&*row.path));
+        Self(added.filter_map(|row| Some((&*row.path, &*gone.of_copy(row)?.path))).collect())
+    }
+
+    pub(super) fn is_copy(&self, row: &ListedClient) -> bool {
+        is_defined_by_file(row) && self.0.contains_key(&*row.path)
+    }
+
+    /// Whether a row is a copy for a stage before production, which need not keep any guarantee.
+    pub(super) fn is_early_copy(&self, row: &ListedClient) -> bool {
+        self.is_copy(row) && is_only_before_production(&row.path)
+    }
+
+    /// Returns each old row with a row of the file in which to look for it. The rows of a split file are repeated for
+    /// each copy, as if the file had been renamed to all of them.
+    pub(super) fn places(&self, [before, now]: &[Vec<&'a ListedClient>; 2]) -> Vec<[&'a ListedClient; 2]> {
+        let mut seen = HashSet::new();
+        let copies = now.iter().filter(|row| self.is_copy(row) && seen.insert(&row.path));
+        let copies: HashMap<_, _> =
+            group_by_key(copies.map(|row| (self.0[&*row.path], *row))).into_iter().collect();
+        let places = before.iter().flat_map(|&old| {
+            let own =
+                copies.get(&*old.path).filter(|_| is_defined_by_file(old)).map_or(&[][..], Vec::as_slice);
+            let has_other_successor = own.is_empty() || old.former_path.is_some() && !self.is_copy(old);
+            own.iter().copied().chain(has_other_successor.then_some(old)).map(move |place| [old, place])
+        });
+        places.collect()
+    }
+}
+
+/// The rows of the files that no longer exist.
+#[derive(Default)]
+struct Originals<'a> {
+    by_path: HashMap<Vec<String>, Vec<&'a ListedClient>>,
+    /// The rows by the first word of their file's name, and by their directory.
+    by_hint: HashMap<String, Vec<&'a ListedClient>>,
+}
+
+impl<'a> Originals<'a> {
+    fn add(&mut self, row: &'a ListedClient) {
+        let (original, (current, stages)) = (original_path(row), path_words(&row.path));
+        self.by_path.entry(path_words(original).0).or_default().insert(0, row);
+        // Git takes one copy for the renamed file. If that one names no stage, the file only moved.
+        if row.former_path.is_none() || stages > 0 {
+            self.by_path.entry(current).or_default().push(row);
+            let (directory, name) = split_path(original);
+            for hint in path_words(name).0.into_iter().take(1).chain([directory.into()]) {
+                self.by_hint.entry(hint).or_default().push(row);
+            }
+        }
+    }
+
+    /// Returns the row of the file that a new file is a copy of. The new path must name a further stage.
+    fn of_copy(&self, copy: &ListedClient) -> Option<&'a ListedClient> {
+        let (words, stages @ 1..) = path_words(&copy.path) else { return None };
+        let is_candidate =
+            |old: &&&ListedClient| old.role == copy.role && path_words(original_path(old)).1 < stages;
+        if let Some(old) = self.by_path.get(&words).into_iter().flatten().find(is_candidate) {
+            return Some(old);
+        }
+        let (directory, name) = split_path(&copy.path);
+        let is_named_after_stage = name.split(['-', '_', '.']).next().is_some_and(is_stage);
+        let hints = words.iter().map(String::as_str).chain(is_named_after_stage.then_some(directory));
+        let related =
+            hints.filter_map(|hint| self.by_hint.get(hint)).flatten().filter(|old| may_be_same(old, copy));
+        let shared_words = |old: &&&ListedClient| {
+            path_words(original_path(old)).0.iter().filter(|word| words.contains(word)).count()
+        };
+        related.filter(is_candidate).max_by_key(shared_words).copied()
+    }
+}
+
+/// Whether two rows of different services have nothing in common but the name of their files.
+pub(super) fn share_only_a_name(old: &ListedClient, new: &ListedClient) -> bool {
+    is_defined_by_file(old)
+        && is_defined_by_file(new)
+        && path_words(&old.path).0 != path_words(&new.path).0
+        && !may_be_same(old, new)
+}
+
+fn may_be_same(old: &ListedClient, new: &ListedClient) -> bool {
+    if !old.own_ids.is_empty() && !new.own_ids.is_empty() {
+        let is_shared =
+            |id: &String| new.own_ids.iter().any(|own| without_stages(own).0 == without_stages(id).0);
+        return old.own_ids.iter().any(is_shared);
+    }
+    let [old_address, address] =
+        [old, new].map(|row| row.lines.setting(key::BOOTSTRAP_SERVERS.name()).map(|line| &line.written));
+    old_address == address
+        || old.distinctive_settings.iter().any(|one| new.distinctive_settings.contains(one))
+}
+
+/// Whether a row is known by its file. Code, profiles, containers of a module and rendered environments have their own
+/// ways to be followed.
+fn is_defined_by_file(row: &ListedClient) -> bool {
+    row.role.is_some()
+        && row.call.is_none()
+        && row.profile.is_empty()
+        && !row.is_deployment
+        && row.identity.rendered.is_none()
+}
+
+fn original_path(row: &ListedClient) -> &str {
+    row.former_path.as_ref().unwrap_or(&row.path)
+}
+
+/// Returns the words of a path without its extension and its stages, and the number of those stages.
+fn path_words(path: &str) -> (Vec<String>, usize) {
+    let extension = std::path::Path::new(path).extension().map_or(0, std::ffi::OsStr::len);
+    without_stages(&path[..path.len() - extension])
+}
+
+/// Returns the directory of a path, with its slash, and the name of its file.
+fn split_path(path: &str) -> (&str, &str) {
+    path.split_at(path.rfind('/').map_or(0, |slash| slash + 1))
+}

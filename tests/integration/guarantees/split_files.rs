@@ -1,0 +1,85 @@
+//! Each copy of a file that is split by stage is its successor. A file that only shares its name is not.
+
+use proptest::{prelude::*, test_runner::RngSeed};
+
+use super::blame::{CLIENT, DELETED, HOOK, outcome, staged};
+
+/// The path of a file, and that of its copy for the stage `@`.
+const LAYOUTS: [[&str; 2]; 9] = [
+    ["producer.properties", "producer-eu-@.properties"],
+    ["config/kafka.properties", "config/@.properties"],
+    ["producer.properties", "@/producer.properties"],
+    ["producer.properties", "producer-@.properties"],
+    ["producer.properties", "envs/@/producer.properties"],
+    ["config/producer.properties", "deploy/@/producer.properties"],
+    ["config/producer.properties", "config/producer/@.properties"],
+    ["src/main/resources/producer.properties", "src/main/resources/producer-@.properties"],
+    ["src/main/resources/producer.properties", "src/main/resources/@/producer.properties"],
+];
+/// The stages, with whether each is production.
+const STAGES: [(&str, bool); 5] =
+    [("dev", false), ("staging", false), ("prod", true), ("prod-eu", true), ("production", true)];
+/// Delivery settings, from the strongest to the weakest.
+const LEVELS: [&str; 4] = [
+    "acks=all\ntransactional.id=orders\n",
+    "acks=all\n",
+    "acks=all\nenable.idempotence=false\n",
+    "acks=1\nenable.idempotence=false\n",
+];
+
+fn producer(cluster: &str, level: usize, padding: usize) -> String {
+    let comments =
+        "# This comment makes the copies similar enough for git to see a rename.\n".repeat(padding);
+    format!("{comments}bootstrap.servers={cluster}:9092\nclient.id=orders\nlinger.ms=5\n{}", LEVELS[level])
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig {
+        cases: 96, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default()
+    })]
+
+    #[test]
+    fn a_split_blocks_exactly_if_a_copy_for_production_is_weaker(
+        [path, pattern] in prop::sample::select(&LAYOUTS[..]),
+        stages in prop::sample::subsequence(&STAGES[..], 2..=4),
+        level in 0..LEVELS.len(),
+        levels in prop::array::uniform4(0..LEVELS.len()),
+        padding in prop::sample::select(&[0, 4][..]),
+    ) {
+        let copies = stages.iter().zip(levels);
+        let is_weaker = copies.clone().any(|((_, is_production), own)| *is_production && own > level);
+        let copies: Vec<_> =
+            copies.map(|((stage, _), own)| (pattern.replace('@', stage), producer(stage, own, padding))).collect();
+        let copies = copies.iter().map(|(path, text)| (&**path, &**text));
+        let base = [CLIENT, ("pom.xml", "<project/>"), (path, &*producer("kafka", level, padding))];
+        let base: Vec<_> = base.into_iter().filter(|(name, _)| *name != "pom.xml" || path.starts_with("src")).collect();
+        let run = staged(&base, &Vec::from_iter(copies.chain([(path, DELETED)]))).run_line(HOOK);
+        prop_assert_eq!(run.status, i32::from(is_weaker), "{}{}", run.out, run.err);
+    }
+}
+
+#[test]
+fn each_copy_keeps_the_old_findings() {
+    let weak = "bootstrap.servers=k:9092\nacks=1\n";
+    let copies = [("dev/producer.properties", weak), ("prod/producer.properties", weak)];
+    let base = [CLIENT, ("producer.properties", weak)];
+    assert_eq!(outcome(&base, &[copies[0], copies[1], ("producer.properties", DELETED)]), "");
+    assert!(outcome(&base, &copies[1..]).starts_with("idempotence-silently-off"));
+}
+
+#[test]
+fn a_new_service_does_not_inherit_the_guarantees_of_a_file_with_its_name() {
+    let old = "# The consumer that writes invoices.\nbootstrap.servers=k:9092\ngroup.id=billing\n\
+               enable.auto.commit=false\nauto.offset.reset=earliest\n";
+    let replaced = |path, text| {
+        let base = [CLIENT, ("billing/consumer.properties", old)];
+        outcome(&base, &[(path, text), ("billing/consumer.properties", DELETED)])
+    };
+    for path in ["clicks/consumer.properties", "clicks/prod/consumer.properties"] {
+        assert_eq!(replaced(path, "bootstrap.servers=k:9092\ngroup.id=clicks\n"), "", "{path}");
+        assert!(
+            replaced(path, "bootstrap.servers=m:9092\ngroup.id=billing\n").starts_with("guarantee-lost"),
+            "{path}"
+        );
+    }
+}
