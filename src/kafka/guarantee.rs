@@ -3,7 +3,7 @@
 use super::role::Role;
 
 /// A delivery guarantee of a producer or a consumer.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, strum::IntoStaticStr)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum DeliveryGuarantee {
     AcksAll,

@@ -44,3 +44,5 @@ pub(crate) use self::{
     types::{Evidence, LibraryUse, Spelling, Subject},
     weak::{Weakening, literal},
 };
+#[cfg(feature = "system")]
+pub(crate) use weak::{strong_value, written_number};

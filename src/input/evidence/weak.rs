@@ -1,4 +1,4 @@
-//! Tells whether the value of a delivery setting takes a guarantee away, without knowing the client that gets it.
+//! Tells whether the value of a delivery setting gives a guarantee or takes it away, without knowing the client that gets it.
 
 use super::{
     names::{is_listed, squash},
@@ -21,15 +21,8 @@ pub(crate) struct Weakening {
 impl Weakening {
     /// Judges the text after `key`. For a placeholder, its default counts.
     pub(crate) fn of(key: &str, text: &str) -> Option<Self> {
-        let default =
-            text.strip_prefix("${").and_then(|placeholder| placeholder.split('}').next()?.split_once(':'));
-        // `${A:-1}` is 1 in a shell, but -1 in Spring.
-        let text = default
-            .map_or(text, |(_, value)| value.strip_prefix('-').filter(|rest| *rest != "1").unwrap_or(value));
-        let of_template = text.strip_prefix("{{").and_then(|action| action.split_once("default "));
-        let text = of_template.map_or(text, |(_, value)| value.trim_start_matches(['"', '\'', '\\']));
-        let word = text.split(|next| !is_key_char(next)).next()?;
-        let (number, word) = (word.parse::<i64>().ok(), squash(word.rsplit('.').next()?));
+        let text = without_placeholder(text);
+        let (number, word) = number_and_word(text)?;
         let rules_out = |number| {
             KeyId::named(key).and_then(|key| rules_out_idempotence(key, &Value::Number(number))) == Some(true)
         };
@@ -59,6 +52,54 @@ impl Weakening {
         };
         Some(Self { guarantee, setting: format!("{key}={value}") })
     }
+}
+
+/// Returns the guarantee that the text after `key` is written to give, and that value in Kafka's spelling.
+#[cfg(feature = "system")]
+pub(crate) fn strong_value(key: &str, text: &str) -> Option<(DeliveryGuarantee, &'static str)> {
+    if key == "transactional.id" {
+        return Some((DeliveryGuarantee::Transactional, "transactional.id"));
+    }
+    let (number, word) = number_and_word(without_placeholder(text))?;
+    Some(match key {
+        "acks" if number == Some(-1) || word.ends_with("all") => (DeliveryGuarantee::AcksAll, "acks=all"),
+        "enable.idempotence" if is_listed(&word, "on true yes") => {
+            (DeliveryGuarantee::Idempotent, "enable.idempotence=true")
+        }
+        "isolation.level" if word == "readcommitted" => {
+            (DeliveryGuarantee::ReadCommitted, "isolation.level=read_committed")
+        }
+        "enable.auto.commit" if is_listed(&word, "false no off") => {
+            (DeliveryGuarantee::ManualCommit, "enable.auto.commit=false")
+        }
+        "processing.guarantee" if word.starts_with("exactlyonce") => {
+            (DeliveryGuarantee::Transactional, "exactly-once processing")
+        }
+        _ => return None,
+    })
+}
+
+/// Returns the number that starts a text. For a placeholder, its default counts.
+#[cfg(feature = "system")]
+pub(crate) fn written_number(text: &str) -> Option<i64> {
+    number_and_word(without_placeholder(text))?.0
+}
+
+/// Skips to the default of the placeholder or template action that starts a text, if it has one.
+fn without_placeholder(text: &str) -> &str {
+    let default =
+        text.strip_prefix("${").and_then(|placeholder| placeholder.split('}').next()?.split_once(':'));
+    // `${A:-1}` is 1 in a shell, but -1 in Spring.
+    let text = default
+        .map_or(text, |(_, value)| value.strip_prefix('-').filter(|rest| *rest != "1").unwrap_or(value));
+    let of_template = text.strip_prefix("{{").and_then(|action| action.split_once("default "));
+    of_template.map_or(text, |(_, value)| value.trim_start_matches(['"', '\'', '\\']))
+}
+
+/// Returns the first word of a text as a number, and the last part of that word without separators.
+fn number_and_word(text: &str) -> Option<(Option<i64>, String)> {
+    let word = text.split(|next| !is_key_char(next)).next()?;
+    Some((word.parse().ok(), squash(word.rsplit('.').next()?)))
 }
 
 /// Returns the literal value that starts a text, in Kafka's spelling. Returns `None` for a placeholder or an expression.

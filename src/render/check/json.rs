@@ -49,7 +49,8 @@ pub struct CheckJson<
 #[derive(Serialize, JsonSchema, Debug)]
 #[schemars(rename = "Notice")]
 struct NoticeJson {
-    /// `gate-weakened`, `guarantee-in-doubt`, `guarantee-lost`, `offset-reset`, `outside-source` or `requirement-ignored`.
+    /// `gate-weakened`, `guarantee-in-doubt`, `guarantee-lost`, `offset-reset`, `outside-source`, `requirement-ignored` or
+    /// `weaker-line`.
     kind: &'static str,
     /// The configuration file, or the file of the client.
     path: String,

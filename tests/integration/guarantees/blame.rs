@@ -82,7 +82,7 @@ fn a_weak_value_that_gives_old_settings_their_first_row_blocks() {
         outcome(&before, &[("application.properties", weak)]),
         "guarantee-lost application.properties:1"
     );
-    assert_eq!(outcome(&before, &[("billing.properties", weak)]), "");
+    assert_eq!(outcome(&before, &[("billing.properties", weak)]), "weaker-line");
     let address = "bootstrap.servers=k:9092\n";
     assert_eq!(
         edit("kafka.properties", address, &format!("{address}enable.idempotence=false\n")),

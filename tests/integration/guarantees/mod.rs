@@ -36,6 +36,7 @@ mod services;
 mod split_files;
 mod surplus_rows;
 mod unknown_cells;
+mod weaker_lines;
 mod wrappers;
 mod written_answers;
 mod written_losses;

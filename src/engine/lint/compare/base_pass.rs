@@ -41,6 +41,8 @@ pub(crate) struct BasePass {
     pub(crate) pass: Pass,
     /// Maps old paths to current ones, both relative to the repository's root.
     pub(super) renames: BTreeMap<String, String>,
+    /// The absolute paths of the files and directories that may differ from the commit.
+    pub(super) changed: Vec<PathBuf>,
     /// The repository's root, for both reports.
     pub(crate) root: BaselineRoot,
     /// Whether the commit has no valid `ackward.toml`, so that the current one was used.
@@ -191,6 +193,7 @@ impl<'a> History<'a> {
             request,
             pass,
             renames,
+            changed,
             root,
             uses_current_config,
             had_no_config,

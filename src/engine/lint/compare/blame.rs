@@ -92,7 +92,11 @@ pub(super) fn report_changes<'a>(
             losses.retain(|loss| !matches!(loss.verdict, Verdict::Doubt));
         }
         all.extend(losses.into_iter().filter_map(|loss| {
-            let consequence = loss.consequence(report)?;
+            let consequence = loss.consequence(report);
+            if consequence.is_some() || has_startup_error {
+                report.account_for(loss.change.places());
+            }
+            let consequence = consequence?;
             Some(((consequence, loss.cause(consequence, report)), loss))
         }));
     }

@@ -8,17 +8,21 @@ use super::{
     base_pass::{BasePass, History},
     base_renders::UncomparedRenders,
     blame::report_changes,
+    changed_files::changed_files,
     changed_lines::ChangedLines,
     client_pairs::pair_revisions,
     guarantee_changes::{ChangedClient, compare, newly_listed_clients},
+    line_users::LineUsers,
     loss_report::LossReport,
     observed_peers::defer_to_observed_peers,
     offset_reset::OffsetReset,
     old_files::OldFiles,
     old_findings::find_old,
     opt_outs::remove_opt_outs,
+    replica_changes::lowered_replicas,
     review::Comparison,
     split_files::Splits,
+    weaker_lines::{WeakerLine, weaker_lines},
     window_changes::UncheckedWindow,
 };
 use crate::{
@@ -111,9 +115,28 @@ pub(crate) fn apply(
     for reset in resets {
         reset.report(&mut report);
     }
+    report.add_weaker_lines(weaker);
     let notices = report.finish(&files[0]);
     bases.push(old);
     Ok(Comparison { changed, notices, bases })
+}
+
+/// Returns the lines that are weaker than in each of `bases`.
+fn weaker_since_all<'a>(
+    bases: impl Iterator<Item = (&'a BasePass, &'a OldFiles<'a>)>,
+    request: &FileRequest,
+    now: &[ListedClient],
+) -> BTreeSet<WeakerLine> {
+    let each = bases.map(|(base, old)| {
+        let files = changed_files(base, old, request);
+        let before = &base.pass.clients;
+        let users = || LineUsers::new([before, now], &pair_revisions(before, now, &base.renames));
+        let mut lines = weaker_lines(&files, users);
+        lines.extend(lowered_replicas(&files));
+        lines
+    });
+    each.reduce(|all, lines| all.into_iter().filter(|line| lines.contains(line)).collect())
+        .unwrap_or_default()
 }
 
 /// Warns about each application whose files were removed from a config repository.

@@ -8,10 +8,11 @@ use std::{
 use super::{
     loss_comments::{Expired, expired_comments, has_same_cause, newly_accepted, unneeded_comment},
     old_files::OldFiles,
+    weaker_lines::WeakerLine,
 };
 use crate::{
     analysis::{
-        finding::{FileId, Finding, Outcome},
+        finding::{FileId, Finding, Outcome, Severity},
         report::GateNotice,
         rows::ListedClient,
         rule::{
@@ -30,7 +31,7 @@ use crate::{
     },
     engine::lint::{pass::run::Pass, request::task::Task},
     input::document::ClientIdentity,
-    input::evidence::squash,
+    input::evidence::{guarantee_key, squash},
     input::layout::is_source_code,
     kafka::KeyId,
     workspace::project::preset::Edition,
@@ -47,6 +48,8 @@ pub(super) struct LossReport<'a> {
     notices: Vec<GateNotice>,
     /// The file and line of each finding.
     lines: HashSet<(FileId, usize)>,
+    /// The file and key of each setting that a loss or a doubt is about.
+    explained: HashSet<(String, &'static str)>,
     /// The findings of the rules about each client, including those that a comment excuses.
     by_client: HashMap<Arc<ClientIdentity>, Vec<RuleFinding>>,
 }
@@ -72,7 +75,15 @@ impl<'a> LossReport<'a> {
                     .push(RuleFinding { finding: finding.clone(), is_excused });
             }
         }
-        Self { pass, ids, findings: Vec::new(), notices: Vec::new(), lines: HashSet::new(), by_client }
+        Self {
+            pass,
+            ids,
+            findings: Vec::new(),
+            notices: Vec::new(),
+            lines: HashSet::new(),
+            explained: HashSet::new(),
+            by_client,
+        }
     }
 
     /// Returns the id of a file. One that only has unread settings is added to the report first.
@@ -179,6 +190,32 @@ impl<'a> LossReport<'a> {
 
     pub(super) fn notice(&mut self, kind: &'static str, path: &str, message: String) {
         self.notices.push(GateNotice { kind, path: path.into(), message });
+    }
+
+    pub(super) fn account_for<'p>(&mut self, settings: impl Iterator<Item = (&'p str, &'static str)>) {
+        self.explained.extend(settings.map(|(path, key)| (path.to_owned(), key)));
+    }
+
+    /// Adds a notice for each line that no finding or other notice is about.
+    pub(super) fn add_weaker_lines(&mut self, lines: impl IntoIterator<Item = WeakerLine>) {
+        let report = &self.pass.run.report;
+        let settings = |findings: &mut dyn Iterator<Item = &Finding>| -> HashSet<_> {
+            let serious = findings.filter(|finding| finding.severity > Severity::Info);
+            let keys = serious.flat_map(|finding| finding.keys.iter().map(|name| (finding.file, name)));
+            keys.filter_map(|(file, name)| {
+                Some((report.file(file).source().name().to_owned(), guarantee_key(name)?))
+            })
+            .collect()
+        };
+        self.explained.extend(settings(&mut report.findings.iter().chain(&self.findings)));
+        let by_comment = report.suppressed.iter().filter(|one| one.by == SuppressedBy::Comment);
+        let excused = settings(&mut by_comment.map(|one| &one.finding));
+        for WeakerLine { path, key, is_lowered, message } in lines {
+            let setting = (path, key);
+            if !self.explained.contains(&setting) && (is_lowered || !excused.contains(&setting)) {
+                self.notice("weaker-line", &setting.0, message);
+            }
+        }
     }
 
     /// Adds a `not-checked` finding, unless another client or `--fail-on-unchecked` gave the same one.

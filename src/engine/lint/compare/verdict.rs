@@ -93,6 +93,18 @@ impl<'a> CellChange<'a> {
         self.answers(ListedGuarantee::without_overrides)
     }
 
+    /// Returns the file and the key of each old and current line that may decide the guarantee.
+    pub(super) fn places(&self) -> impl Iterator<Item = (&'a str, &'static str)> {
+        let keys = self.guarantee.keys().iter().map(|key| key.name()).chain([STREAMS_SWITCH]);
+        let sides = [&self.client.before.lines, &self.client.now.lines];
+        keys.flat_map(move |key| {
+            let settings =
+                sides.into_iter().flat_map(|lines| &lines.settings).filter(move |line| line.key == key);
+            let weak = sides[1].weak.iter().map(|line| &line.at);
+            settings.flat_map(SettingLine::places).chain(weak).map(move |at| (at.source.name(), key))
+        })
+    }
+
     fn failed_before(&self) -> bool {
         self.old.is_some() && self.client.before.never_starts()
     }

@@ -1,0 +1,62 @@
+//! Lists the files that a change edits, adds or deletes, as far as they can matter in production.
+
+use std::{
+    collections::{BTreeMap, HashSet},
+    path::Path,
+};
+
+use super::{base_pass::BasePass, old_files::OldFiles};
+use crate::{
+    base::{source::Source, stage::is_only_before_production},
+    engine::lint::request::{file_request::FileRequest, files::Input, lookup::Lookup},
+    input::{
+        assembly::ProjectInfo as _,
+        evidence::{is_documentation, is_searched},
+        layout::{is_source_code, split_words},
+    },
+};
+
+const EXAMPLES: [&str; 6] = ["demo", "demos", "example", "examples", "sample", "samples"];
+
+pub(super) struct ChangedFile {
+    /// The old text, under the name that the base revision's report has for it.
+    pub(super) old: Option<Source>,
+    pub(super) now: Option<Source>,
+}
+
+pub(super) fn changed_files(base: &BasePass, old: &OldFiles<'_>, request: &FileRequest) -> Vec<ChangedFile> {
+    let changed: HashSet<&Path> = base.changed.iter().map(AsRef::as_ref).collect();
+    let read = |input: &Input, lookup: &Lookup| {
+        let path = input.path(&lookup.here);
+        let counts = path.ancestors().any(|above| changed.contains(above))
+            && is_for_production(&base.root.relative_path(&input.shown))
+            && !lookup.is_excluded_or_test(&path);
+        let bytes = counts.then(|| lookup.file_system.read(&path).ok())??;
+        Some(Source::new(&input.shown, bytes))
+    };
+    let before = base.request.inputs.iter().filter_map(|input| read(input, &base.request.lookup));
+    let mut before: BTreeMap<_, _> = before.map(|source| (old.current_path(source.name()), source)).collect();
+    let now = request.inputs.iter().filter_map(|input| {
+        let now = read(input, &request.lookup)?;
+        Some(ChangedFile { old: before.remove(&old.path(&input.shown)), now: Some(now) })
+    });
+    let mut files: Vec<_> = now.collect();
+    files.extend(before.into_values().map(|old| ChangedFile { old: Some(old), now: None }));
+    files.retain(|file| {
+        file.old
+            .iter()
+            .chain(&file.now)
+            .any(|source| is_searched(source.file_name()) && !source.bytes().contains(&0))
+    });
+    files
+}
+
+/// Whether a path in the repository is not that of documentation, an example or a stage before production.
+fn is_for_production(path: &str) -> bool {
+    // A package may be called `example` or `dev`.
+    let outside_packages =
+        path.split_once("src/").filter(|_| is_source_code(path)).map_or(path, |(above, _)| above);
+    !is_documentation(path.as_ref())
+        && !is_only_before_production(outside_packages)
+        && !split_words(outside_packages).any(|word| EXAMPLES.contains(&word))
+}

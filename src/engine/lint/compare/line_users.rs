@@ -1,0 +1,91 @@
+//! Tells from the listed clients whether a weaker line is harmless.
+
+use std::{
+    collections::{HashMap, HashSet},
+    path::Path,
+    ptr,
+};
+
+use crate::{
+    analysis::rows::ListedClient,
+    base::{sort::group_by_key, stage::names_early_stage},
+    input::client::{EvidenceLevel, FileSpan},
+    kafka::DeliveryGuarantee,
+};
+
+/// The rows that use each line, by its file and number.
+type Users<'a> = HashMap<(&'a str, usize), Vec<&'a ListedClient>>;
+
+pub(super) struct LineUsers<'a> {
+    before: Users<'a>,
+    now: Users<'a>,
+    /// The rows of the other revision that each row is paired with.
+    partners: HashMap<*const ListedClient, Vec<&'a ListedClient>>,
+    /// Whether all clients of the services in a file or below a directory have a guarantee as written.
+    holds_below: HashMap<(&'a Path, DeliveryGuarantee), bool>,
+}
+
+impl<'a> LineUsers<'a> {
+    pub(super) fn new(rows: [&'a [ListedClient]; 2], pairs: &[[&'a ListedClient; 2]]) -> Self {
+        let [before, now] = rows.map(|rows| -> Users<'a> {
+            let lines = rows.iter().filter(|row| !row.is_redundant).flat_map(|row| {
+                let places = row.lines.settings.iter().flat_map(|line| line.places());
+                places.map(move |at| ((at.source.name(), at.line()), row))
+            });
+            group_by_key(lines).into_iter().collect()
+        });
+        let partners =
+            pairs.iter().flat_map(|&[old, new]| [(ptr::from_ref(old), new), (ptr::from_ref(new), old)]);
+        let mut holds_below = HashMap::new();
+        for guarantee in DeliveryGuarantee::ALL {
+            let concerned = || rows[1].iter().filter(|row| !row.is_redundant && row.may_need(guarantee));
+            let lacking: HashSet<_> =
+                concerned().filter(|row| !keeps(row, guarantee)).map(|row| &row.identity.service).collect();
+            for row in concerned() {
+                for path in Path::new(&row.path).ancestors() {
+                    *holds_below.entry((path, guarantee)).or_insert(true) &=
+                        !lacking.contains(&row.identity.service);
+                }
+            }
+        }
+        Self { before, now, partners: group_by_key(partners).into_iter().collect(), holds_below }
+    }
+
+    /// Whether a new line is only for stages before production, or repairs clients that did not start.
+    pub(super) fn excuse_addition(&self, at: &FileSpan) -> bool {
+        let is_excused =
+            |row: &&ListedClient| is_early(row) || self.partners(row).iter().any(|old| old.never_starts());
+        self.now.get(&(at.source.name(), at.line())).is_some_and(|rows| rows.iter().all(is_excused))
+    }
+
+    /// Whether every client that an old line can concern has its guarantee without it. If no client is known to have
+    /// used the line, these are the clients nearest to `path`, its current file.
+    pub(super) fn excuse_removal(&self, at: &FileSpan, guarantee: DeliveryGuarantee, path: &str) -> bool {
+        let nearest =
+            Path::new(path).ancestors().find_map(|above| self.holds_below.get(&(above, guarantee))).copied();
+        let Some(rows) = self.before.get(&(at.source.name(), at.line())) else {
+            return nearest != Some(false);
+        };
+        rows.iter().filter(|old| old.may_need(guarantee) && !old.never_starts()).all(|old| {
+            match self.partners(old) {
+                // An inferred client may lose its row with the line, and still exist.
+                [] if matches!(old.evidence, EvidenceLevel::Inferred(_)) => nearest == Some(true),
+                partners => partners
+                    .iter()
+                    .all(|now| if now.is_redundant { nearest != Some(false) } else { keeps(now, guarantee) }),
+            }
+        })
+    }
+
+    fn partners(&self, row: &ListedClient) -> &[&'a ListedClient] {
+        self.partners.get(&ptr::from_ref(row)).map_or(&[], Vec::as_slice)
+    }
+}
+
+fn keeps(row: &ListedClient, guarantee: DeliveryGuarantee) -> bool {
+    is_early(row) || row.has_guarantee_as_written(guarantee) == Some(true)
+}
+
+fn is_early(row: &ListedClient) -> bool {
+    !row.environments.is_empty() && row.environments.iter().all(|name| names_early_stage(name))
+}

@@ -1,0 +1,116 @@
+//! Finds the delivery values that a change weakens, from its text alone. It is the net below all analysis.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+
+use super::{changed_files::ChangedFile, line_users::LineUsers};
+use crate::{
+    base::source::Source,
+    input::{
+        client::FileSpan,
+        evidence::{Subject, search, strong_value},
+    },
+    kafka::DeliveryGuarantee,
+    model::resolve::take_known_matches,
+};
+
+/// A notice about one line, before it is known whether a finding covers it.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct WeakerLine {
+    pub(super) path: String,
+    /// The setting whose findings in this file cover the line.
+    pub(super) key: &'static str,
+    /// Whether a weak value gets weaker still, which an old suppression comment did not accept.
+    pub(super) is_lowered: bool,
+    pub(super) message: String,
+}
+
+/// A weak or a strong value in a changed file.
+struct Value {
+    file: usize,
+    key: &'static str,
+    /// The setting in Kafka's spelling. It is no secret.
+    setting: String,
+    guarantee: DeliveryGuarantee,
+    is_weak: bool,
+    at: FileSpan,
+    /// The keys above the value, and its line.
+    context: [String; 2],
+}
+
+pub(super) fn weaker_lines<'a>(
+    files: &[ChangedFile],
+    clients: impl FnOnce() -> LineUsers<'a>,
+) -> BTreeSet<WeakerLine> {
+    let values = |side: fn(&ChangedFile) -> &Option<Source>| -> Vec<_> {
+        files
+            .iter()
+            .enumerate()
+            .filter_map(|(index, file)| Some(values_in(index, side(file).as_ref()?)))
+            .flatten()
+            .collect()
+    };
+    let all = [values(|file| &file.old), values(|file| &file.now)];
+    let [removed, added] = differences(&all);
+    let (clients, mut found) = (std::cell::LazyCell::new(clients), BTreeSet::new());
+    let replaced: HashMap<_, _> = removed.iter().map(|old| ((old.file, old.key), &*old.setting)).collect();
+    let mut add = |value: &Value, is_lowered, message| {
+        let path = files[value.file].now.as_ref().map(|now| now.name().to_owned());
+        found.extend(path.map(|path| WeakerLine { path, key: value.key, is_lowered, message }));
+    };
+    for new in added.iter().filter(|new| new.is_weak && !clients.excuse_addition(&new.at)) {
+        let (line, name) = (new.at.line(), new.guarantee.name());
+        match (replaced.get(&(new.file, new.key)).copied(), &*new.setting) {
+            (Some("acks=0"), "acks=1") => {}
+            (Some("acks=1"), "acks=0") => add(new, true, format!("line {line} lowers acks from 1 to 0")),
+            (_, setting) => {
+                add(new, false, format!("line {line} sets {setting}, which can take `{name}` away"))
+            }
+        }
+    }
+    let weakened: HashSet<_> =
+        added.iter().filter(|new| new.is_weak).map(|new| (new.file, new.key)).collect();
+    for old in removed.iter().filter(|old| !old.is_weak && !weakened.contains(&(old.file, old.key))) {
+        let Some(now) = &files[old.file].now else { continue };
+        if !clients.excuse_removal(&old.at, old.guarantee, now.name()) {
+            let (setting, name) = (&old.setting, old.guarantee.name());
+            add(old, false, format!("{setting} is removed, and `{name}` is not known to hold without it"));
+        }
+    }
+    found
+}
+
+fn values_in(file: usize, source: &Source) -> Vec<Value> {
+    let values = search(source, source.name(), false, &[]).into_iter().filter_map(|evidence| {
+        let Subject::Setting { key, value, weakening, .. } = evidence.subject else { return None };
+        let (is_weak, (guarantee, setting)) = match weakening {
+            Some(weak) => (true, (weak.guarantee, weak.setting)),
+            None => {
+                (false, strong_value(key, &value).map(|(guarantee, setting)| (guarantee, setting.into()))?)
+            }
+        };
+        let line = source.text(source.whole_line(evidence.span.start)).trim().to_owned();
+        let at = FileSpan { source: source.clone(), span: evidence.span };
+        Some(Value {
+            file,
+            key,
+            setting,
+            guarantee,
+            is_weak,
+            at,
+            context: [evidence.section.title.clone(), line],
+        })
+    });
+    values.collect()
+}
+
+/// Returns the values that a change removes and those that it adds. A value that moves or is respelt is in neither.
+fn differences(all: &[Vec<Value>; 2]) -> [Vec<&Value>; 2] {
+    let mut sides = all.each_ref().map(Vec::from_iter);
+    take_known_matches(&mut sides, |value| Some((value.file, &value.setting, &value.context)));
+    take_known_matches(&mut sides, |value| Some((value.file, &value.setting, &value.context[1])));
+    // Several copies of a value may move into one place.
+    let [old, new] =
+        sides.each_ref().map(|side| side.iter().map(|value| &value.setting).collect::<HashSet<_>>());
+    let moved = &old & &new;
+    sides.map(|side| side.into_iter().filter(|value| !moved.contains(&value.setting)).collect())
+}

@@ -1,0 +1,162 @@
+//! A weaker line gets a notice if nothing else reports it, whatever is known about its clients.
+
+use super::blame::{CLIENT, DELETED, HOOK, edit, java, outcome, staged};
+
+const NOTICE: &str = "weaker-line";
+const CODE: &str = "src/main/java/example/A.java";
+const TOPIC: &str = "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata:\n  name: orders\nspec:\n  \
+                     replicas: 3\n  config:\n    retention.ms: 1000\n";
+
+fn plain(acks: &str) -> String {
+    format!("bootstrap.servers=k:9092\nenable.idempotence=false\nacks={acks}\n")
+}
+
+/// Returns code whose producer may get any setting from its caller.
+fn open_code(statement: &str) -> String {
+    java(&format!("p.putAll(Other.options());\n{statement}"))
+}
+
+fn messages(before: &[(&str, &str)], after: &[(&str, &str)]) -> Vec<String> {
+    let project = staged(before, after);
+    project.run_line(HOOK).assert_status(0);
+    let report = project.json(HOOK);
+    let notices = report["notices"].as_array().into_iter().flatten();
+    notices.map(|one| one["message"].as_str().unwrap().to_owned()).collect()
+}
+
+#[test]
+fn lower_acks_get_a_notice_and_higher_ones_do_not() {
+    let path = "producer.properties";
+    assert_eq!(
+        messages(&[CLIENT, (path, &plain("1"))], &[(path, &plain("0"))]),
+        ["line 3 lowers acks from 1 to 0"]
+    );
+    assert_eq!(edit(path, &plain("0"), &plain("1")), "");
+    assert_eq!(edit(path, &plain("all"), &plain("1")), "guarantee-lost producer.properties:3");
+}
+
+#[test]
+fn an_old_comment_does_not_hide_lower_acks() {
+    let text = |acks| {
+        format!("bootstrap.servers=k:9092\n# ackward: ignore[idempotence-silently-off] clicks\nacks={acks}\n")
+    };
+    assert_eq!(edit("producer.properties", &text(1), &text(0)), NOTICE);
+    assert_eq!(outcome(&[CLIENT], &[("producer.properties", &text(1))]), "");
+}
+
+#[test]
+fn a_removed_strong_value_gets_a_notice_unless_its_clients_do_without() {
+    let fallback = "p.putIfAbsent(ProducerConfig.ACKS_CONFIG, \"all\");";
+    assert_eq!(
+        messages(&[CLIENT, (CODE, &open_code(fallback))], &[(CODE, &open_code(""))]),
+        ["acks=all is removed, and `acks-all` is not known to hold without it"]
+    );
+    assert_eq!(edit(CODE, &java(fallback), &java("")), "");
+    assert_eq!(outcome(&[CLIENT, (CODE, &open_code(fallback))], &[(CODE, DELETED)]), "");
+}
+
+#[test]
+fn a_value_that_moves_or_is_respelt_is_no_change() {
+    let strong = open_code("p.putIfAbsent(ProducerConfig.ACKS_CONFIG, \"all\");");
+    assert_eq!(edit(CODE, &strong, &open_code("p.putIfAbsent(\"acks\", \"-1\");")), "");
+    let shared =
+        "class Other { static void add(Map p) { // Kafka\np.put(ProducerConfig.ACKS_CONFIG, \"all\"); } }\n";
+    let moved = [(CODE, &*open_code("")), ("src/main/java/example/Defaults.java", shared)];
+    assert_eq!(outcome(&[CLIENT, (CODE, &strong)], &moved), "");
+}
+
+#[test]
+fn a_new_weak_value_counts_only_where_it_may_reach_production() {
+    let weak = "bootstrap.servers=k:9092\ngroup.id=a\nenable.auto.commit=true\n";
+    for (directory, expected) in [
+        ("prod", NOTICE),
+        ("clicks", NOTICE),
+        ("dev", ""),
+        ("docs", ""),
+        ("examples", ""),
+        ("src/test/resources", ""),
+    ] {
+        assert_eq!(
+            outcome(&[CLIENT], &[(&format!("{directory}/consumer.properties"), weak)]),
+            expected,
+            "{directory}"
+        );
+    }
+    let frozen = ("ackward.toml", "client = '3.9.1'\npreset = '2026.1'\n");
+    assert_eq!(outcome(&[frozen], &[("consumer.properties", weak)]), NOTICE);
+}
+
+#[test]
+fn a_repair_is_no_change() {
+    let text = |value| format!("bootstrap.servers=k:9092\nacks=1\nenable.idempotence={value}\n");
+    assert_eq!(edit("producer.properties", &text("true"), &text("false")), "");
+}
+
+#[test]
+fn fewer_replicas_get_a_notice() {
+    let with_minimum = |value| format!("{TOPIC}    min.insync.replicas: {value}\n");
+    let broker = |lines| format!("node.id=1\nlog.dirs=/data\n{lines}");
+    let variable = |value| {
+        format!(
+            "services:\n  kafka:\n    image: apache/kafka:4.{value}.0\n    environment:\n      KAFKA_MIN_INSYNC_REPLICAS: {value}\n"
+        )
+    };
+    for (path, before, after, start) in [
+        ("topic.yaml", with_minimum(2), with_minimum(1), "line 9 lowers min.insync.replicas from 2 to 1"),
+        ("topic.yaml", with_minimum(2), TOPIC.into(), "min.insync.replicas=2 is removed"),
+        ("topic.yaml", TOPIC.into(), with_minimum(1), "line 9 gives a topic min.insync.replicas=1"),
+        (
+            "topic.yaml",
+            TOPIC.into(),
+            TOPIC.replace("replicas: 3", "replicas: 1"),
+            "line 6 lowers replicas from 3 to 1",
+        ),
+        (
+            "server.properties",
+            broker("min.insync.replicas=2\n"),
+            broker(""),
+            "min.insync.replicas=2 is removed",
+        ),
+        (
+            "server.properties",
+            broker("default.replication.factor=3\n"),
+            broker("default.replication.factor=2\n"),
+            "line 3 lowers default.replication.factor from 3 to 2",
+        ),
+        ("compose.yaml", variable(2), variable(1), "line 5 lowers min.insync.replicas from 2 to 1"),
+    ] {
+        let found = messages(&[CLIENT, (path, &before)], &[(path, &after)]);
+        assert!(matches!(&found[..], [only] if only.starts_with(start)), "{after}: {found:?}");
+        assert_eq!(
+            outcome(&[CLIENT, (&format!("dev/{path}"), &before)], &[(&format!("dev/{path}"), &after)]),
+            ""
+        );
+    }
+}
+
+#[test]
+fn other_changes_of_topics_get_no_notice() {
+    let safe = format!("{TOPIC}    min.insync.replicas: 2\n");
+    let both = format!("{safe}---\n{}", safe.replace("name: orders", "name: orders-retry"));
+    let workload =
+        "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: kafka-ui\nspec:\n  replicas: 3\n";
+    for (before, after) in [
+        (TOPIC, &*safe),
+        (&safe, &safe.replace("1000", "10")),
+        (&both, &safe),
+        (workload, &workload.replace('3', "1")),
+    ] {
+        assert_eq!(edit("topics.yaml", before, after), "", "{after}");
+    }
+}
+
+#[test]
+fn a_merge_does_not_repeat_the_notice_of_either_parent() {
+    let project = staged(&[CLIENT, ("producer.properties", &plain("1"))], &[]);
+    project.git(&["branch", "topic"]);
+    project.write("producer.properties", plain("0"));
+    project.commit();
+    project.git(&["checkout", "-q", "topic"]);
+    project.git(&["merge", "-q", "--no-ff", "--no-commit", "-"]);
+    assert!(project.json(HOOK)["notices"].is_null());
+}
