@@ -12,7 +12,11 @@ use crate::{
     analysis::report::DEFAULT_FILE,
     base::source::slash_path,
     engine::lint::files,
-    input::{document::Syntax, evidence::search, reader},
+    input::{
+        document::Syntax,
+        evidence::{SearchScope, search},
+        reader,
+    },
     model::classify::{Kind, classify},
     workspace::{build_files::is_build_file, project::FILE_NAME},
 };
@@ -69,7 +73,7 @@ pub(super) fn refuse_input<'a>(
 
 fn has_settings(path: &Path) -> bool {
     files::read(&files::named_input(path, Path::new(""))).map(reader::read).is_ok_and(|document| {
-        let has_evidence = || !search(document.source(), "", false, &[]).is_empty();
+        let has_evidence = || !search(document.source(), "", SearchScope::Whole, &[]).is_empty();
         let classification = classify(&document);
         // An earlier JSON report mentions settings too.
         let may_be_report = matches!(document.syntax(), Syntax::Json | Syntax::Data);

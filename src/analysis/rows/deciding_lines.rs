@@ -33,8 +33,6 @@ pub(crate) struct SettingLine {
     /// The constant, property or variable that supplies the value.
     pub(crate) via: Option<FileSpan>,
     pub(crate) is_known: bool,
-    /// The setting in the file's spelling, such as `acks=all`. It has only the name if the value is unknown.
-    pub(crate) written: String,
     /// The line with the value that gives a guarantee, such as `acks=all`, if one value always does.
     pub(crate) remedy: Option<String>,
 }
@@ -128,18 +126,7 @@ impl WeakLine {
 impl SettingLine {
     fn new(key: &'static str, entry: Entry<'_>, is_known: bool) -> Option<Self> {
         let via = entry.setting().and_then(|setting| setting.location()?.via.clone());
-        let written = match entry.known_value() {
-            Some(value) => assignment(entry.document(), Some(entry), key, value),
-            None => entry.raw_key().into(),
-        };
-        (!entry.span().is_empty()).then(|| Self {
-            key,
-            at: entry.into(),
-            via,
-            is_known,
-            written,
-            remedy: None,
-        })
+        (!entry.span().is_empty()).then(|| Self { key, at: entry.into(), via, is_known, remedy: None })
     }
 
     pub(crate) fn places(&self) -> impl Iterator<Item = &FileSpan> {

@@ -39,7 +39,7 @@ pub(crate) use self::{
     names::{guarantee_key, has_client_prefix, has_client_settings, mentions, squash, tuning_key, words},
     outline::{Line, Outline, Section},
     scope::{is_documentation, is_searched, is_worth_searching},
-    search::search,
+    search::{SearchScope, search},
     tools::is_not_a_client,
     types::{Evidence, LibraryUse, Spelling, Subject},
     weak::{Weakening, literal},

@@ -155,6 +155,20 @@ impl Outline<'_> {
                     || name.text.contains("Values.")
                     || after.starts_with(['}', ')']);
                 let value = unquoted(after.trim_start_matches([',', '>', '(', '<', '|', '~', ' ']));
+                // Kotlin pairs a key with its value as in `ACKS_CONFIG to "all"`.
+                let value = value
+                    .strip_prefix("to ")
+                    .filter(|_| {
+                        name.text.ends_with("_CONFIG")
+                            || name.lead.ends_with("(\"")
+                            || name.lead.trim() == "\""
+                    })
+                    .map_or(value, unquoted);
+                let is_constant = name.text.ends_with("_CONFIG")
+                    && words(value)
+                        .next()
+                        .and_then(|word| word.rsplit('.').next())
+                        .is_some_and(is_usual_value);
                 let value =
                     if value.ends_with('{') { lines.get(name.line + 1)?.value_of("default")? } else { value };
                 // Code passes a key and its value as two arguments.
@@ -164,8 +178,9 @@ impl Outline<'_> {
                         .before
                         .last()
                         .is_some_and(|before| before.ends_with("(\"") || before.ends_with("('"));
-                (!is_reference && (is_argument || is_usual_value(value) || value.contains(":909")))
-                    .then_some(value)
+                (!is_reference
+                    && (is_argument || is_constant || is_usual_value(value) || value.contains(":909")))
+                .then_some(value)
             }
         }
     }

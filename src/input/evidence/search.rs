@@ -22,16 +22,25 @@ use crate::{
     },
 };
 
+/// The settings that a search looks for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum SearchScope {
+    /// The reader of source code accounts for the file's settings, except those that the code gives to a framework or to
+    /// another program.
+    BesideCodeReader,
+    Whole,
+    /// In code that mentions Kafka, a common word such as `acks` counts too. This is enough for a notice.
+    #[cfg_attr(not(feature = "system"), expect(dead_code, reason = "only a comparison gives notices"))]
+    Lenient,
+}
+
 /// Returns the evidence in a file, in order. `path` is its path in the project.
-///
-/// `is_read_as_code` tells that the reader of source code accounts for the file's settings. That reader does not know
-/// the variables that code gives to another program, as infrastructure code does.
 ///
 /// `other_keys` count like delivery settings, but only under a framework's prefix.
 pub(crate) fn search(
     source: &Source,
     path: &str,
-    is_read_as_code: bool,
+    scope: SearchScope,
     other_keys: &[&'static str],
 ) -> Vec<Evidence> {
     let (name, bytes) = (source.file_name(), source.bytes());
@@ -40,7 +49,7 @@ pub(crate) fn search(
     }
     let mut found = Vec::new();
     for part in parts_to_search(name, bytes) {
-        let own = search_part(name, &bytes[part.start..part.end], path, is_read_as_code, other_keys);
+        let own = search_part(name, &bytes[part.start..part.end], path, scope, other_keys);
         found.extend(own.into_iter().map(|one| if part.start == 0 { one } else { one.shifted(part.start) }));
     }
     found
@@ -50,9 +59,10 @@ fn search_part(
     name: &str,
     bytes: &[u8],
     path: &str,
-    is_read_as_code: bool,
+    scope: SearchScope,
     other_keys: &[&'static str],
 ) -> Vec<Evidence> {
+    let is_read_as_code = scope == SearchScope::BesideCodeReader;
     let (mut text, is_build) = (without_comments(name, bytes), is_module_file(name));
     let extension = name.rsplit('.').next().unwrap_or_default();
     let is_code = FileType::of(name) == FileType::SourceCode;
@@ -87,6 +97,7 @@ fn search_part(
         path,
         other_keys,
         names_kafka,
+        is_kafka_code: scope == SearchScope::Lenient && is_code && names_kafka,
         mentions_kafka: names_kafka || text.contains("ootstrap") || text.contains("OOTSTRAP"),
         finds_addresses: !is_build && addresses_count_in(path, bytes),
     };

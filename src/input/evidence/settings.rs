@@ -45,6 +45,8 @@ pub(super) struct SettingSearch<'a> {
     pub(super) other_keys: &'a [&'static str],
     /// Whether the file has the word Kafka.
     pub(super) names_kafka: bool,
+    /// Whether the whole file counts as a client's context, as one that is named after Kafka does.
+    pub(super) is_kafka_code: bool,
     /// Whether the file has the word Kafka or bootstrap.
     pub(super) mentions_kafka: bool,
     pub(super) finds_addresses: bool,
@@ -200,7 +202,8 @@ impl SettingSearch<'_> {
         let is_in_kafka =
             path.contains("kafka") || has_client_prefix(path) || path.contains("springcloudstream");
         let file_name = self.path.rsplit('/').next().unwrap_or_default();
-        let is_in_kafka_file = mentions(file_name, "kafka producer consumer") && !mentions(file_name, "sql");
+        let is_in_kafka_file = self.is_kafka_code && setting.key != "retries"
+            || mentions(file_name, "kafka producer consumer") && !mentions(file_name, "sql");
         let is_possible = match setting.key {
             _ if mentions(path, DATABASES) && setting.is_common || is_not_a_client(path, "") => false,
             _ if mentions(path, OTHER_LIBRARIES) && !is_in_kafka && !has_role && name.text != setting.key => {

@@ -14,7 +14,7 @@ use crate::{
         assembly::{Files, IndexedTexts, InputKind},
         client::FileSpan,
         evidence::{
-            Assignment, Evidence, SETTERS, find_assignments, is_documentation, is_searched,
+            Assignment, Evidence, SETTERS, SearchScope, find_assignments, is_documentation, is_searched,
             is_worth_searching, search, squash,
         },
         layout::{Walk, is_module_file, is_source_code, is_test_code, search_root, source_root, split_words},
@@ -37,7 +37,12 @@ pub(crate) fn evidence_in(source: &Source, files: &Files) -> Arc<Vec<Evidence>> 
     files.cached(&path, || {
         let Some(relative) = searched_path(&path, files) else { return Vec::new() };
         let keys = files.project().checked_keys(&path);
-        let mut found = search(source, &slash_path(relative), is_read_as_code(source.file_name()), &keys);
+        let scope = if is_read_as_code(source.file_name()) {
+            SearchScope::BesideCodeReader
+        } else {
+            SearchScope::Whole
+        };
+        let mut found = search(source, &slash_path(relative), scope, &keys);
         find_overrides(source, &mut found, files);
         found
     })

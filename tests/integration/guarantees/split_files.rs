@@ -83,3 +83,16 @@ fn a_new_service_does_not_inherit_the_guarantees_of_a_file_with_its_name() {
         );
     }
 }
+
+#[test]
+fn a_similar_file_with_another_group_is_a_new_client() {
+    let text = |group| {
+        format!(
+            "{}bootstrap.servers=k:9092\ngroup.id={group}\n",
+            "# A header that all files have.\n".repeat(9)
+        )
+    };
+    let old = text("billing") + "enable.auto.commit=false\n";
+    let after = [("clicks/consumer.properties", &*text("clicks")), ("billing/consumer.properties", DELETED)];
+    assert_eq!(outcome(&[CLIENT, ("billing/consumer.properties", &old)], &after), "weaker-line");
+}

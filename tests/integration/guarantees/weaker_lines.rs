@@ -160,3 +160,31 @@ fn a_merge_does_not_repeat_the_notice_of_either_parent() {
     project.git(&["merge", "-q", "--no-ff", "--no-commit", "-"]);
     assert!(project.json(HOOK)["notices"].is_null());
 }
+
+#[test]
+fn a_removal_gets_a_notice_in_any_file_whose_client_is_not_known() {
+    let streams =
+        "import org.apache.kafka.streams.StreamsConfig;\nclass A { static void add(Properties p) {\n@\n} }\n";
+    for (path, template, line) in [
+        ("run.sh", "#!/bin/sh\n@\nexec java -jar a.jar\n", "export KAFKA_ACKS=all"),
+        ("a.js", "const { Kafka } = require('kafkajs');\nconsumer.run({\n@\n});\n", "  autoCommit: false,"),
+        (
+            "A.java",
+            streams,
+            "p.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);",
+        ),
+        ("A.java", streams, "p.put(\"acks\", \"all\");"),
+        (
+            "A.kt",
+            "import org.apache.kafka.clients.producer.*\nval shared = mapOf(\n@\n)\n",
+            "  ProducerConfig.ACKS_CONFIG to \"all\",",
+        ),
+    ] {
+        assert_eq!(edit(path, &template.replace('@', line), &template.replace('@', "")), NOTICE, "{line}");
+    }
+}
+
+#[test]
+fn raising_a_variable_for_acks_passes() {
+    assert_eq!(edit(".env", "KAFKA_ACKS=0\n", "KAFKA_ACKS=1\n"), "");
+}

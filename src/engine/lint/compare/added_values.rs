@@ -109,7 +109,9 @@ fn added_spans(source: &Source, old: Option<&Source>) -> Vec<Span> {
                 // A value has moved to another container or release if the one that had it still exists.
                 let has_moved =
                     owner(other).is_some_and(|old| Some(old) != owner(one) && owners.contains(old));
-                other.weakening() == one.weakening()
+                let is_raised = [other, one].map(|own| own.weakening().map(|weak| &*weak.setting))
+                    == [Some("acks=0"), Some("acks=1")];
+                (other.weakening() == one.weakening() || is_raised)
                     && !has_moved
                     && (!needs_same_line || *text == line(source, one.span))
             });

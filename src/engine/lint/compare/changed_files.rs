@@ -57,6 +57,7 @@ fn is_for_production(path: &str) -> bool {
     let outside_packages =
         path.split_once("src/").filter(|_| is_source_code(path)).map_or(path, |(above, _)| above);
     !is_documentation(path.as_ref())
+        && !path.rsplit('/').take(1).flat_map(split_words).any(|word| matches!(word, "spec" | "test"))
         && !is_only_before_production(outside_packages)
         && !split_words(outside_packages).any(|word| EXAMPLES.contains(&word))
 }

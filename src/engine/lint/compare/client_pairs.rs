@@ -45,7 +45,9 @@ pub(super) fn pair_revisions<'a>(
         pair_renamed_services(&sides, &mut pairs, renames);
         pair_across_services(&sides, &mut pairs, PairedBy::Name, distinctive_name);
         pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| row.settings_hash);
-        pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| Some(&row.path));
+        pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| {
+            Some((&row.path, row.call.is_none().then_some(&row.own_ids)))
+        });
         pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| row.group.as_ref());
         pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| {
             Some((row.unread_role, row.unread.as_ref()?))

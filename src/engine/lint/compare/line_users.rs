@@ -19,6 +19,8 @@ type Users<'a> = HashMap<(&'a str, usize), Vec<&'a ListedClient>>;
 pub(super) struct LineUsers<'a> {
     before: Users<'a>,
     now: Users<'a>,
+    /// The files that had a client which was not read.
+    unread: HashSet<&'a str>,
     /// The rows of the other revision that each row is paired with.
     partners: HashMap<*const ListedClient, Vec<&'a ListedClient>>,
     /// Whether all clients of the services in a file or below a directory have a guarantee as written.
@@ -48,7 +50,8 @@ impl<'a> LineUsers<'a> {
                 }
             }
         }
-        Self { before, now, partners: group_by_key(partners).into_iter().collect(), holds_below }
+        let unread = rows[0].iter().filter(|row| row.role.is_none()).map(|row| &*row.path).collect();
+        Self { before, now, unread, partners: group_by_key(partners).into_iter().collect(), holds_below }
     }
 
     /// Whether a new line is only for stages before production, or repairs clients that did not start.
@@ -64,12 +67,14 @@ impl<'a> LineUsers<'a> {
         let nearest =
             Path::new(path).ancestors().find_map(|above| self.holds_below.get(&(above, guarantee))).copied();
         let Some(rows) = self.before.get(&(at.source.name(), at.line())) else {
-            return nearest != Some(false);
+            return nearest == Some(true) && !self.unread.contains(path);
         };
         rows.iter().filter(|old| old.may_need(guarantee) && !old.never_starts()).all(|old| {
             match self.partners(old) {
                 // An inferred client may lose its row with the line, and still exist.
                 [] if matches!(old.evidence, EvidenceLevel::Inferred(_)) => nearest == Some(true),
+                // The file may be renamed together with its client's ids.
+                [] if old.former_path.is_some() && old.call.is_none() => false,
                 partners => partners
                     .iter()
                     .all(|now| if now.is_redundant { nearest != Some(false) } else { keeps(now, guarantee) }),

@@ -99,7 +99,7 @@ impl<'a> Originals<'a> {
 pub(super) fn share_only_a_name(old: &ListedClient, new: &ListedClient) -> bool {
     is_defined_by_file(old)
         && is_defined_by_file(new)
-        && path_words(&old.path).0 != path_words(&new.path).0
+        && path_words(original_path(old)).0 != path_words(&new.path).0
         && !may_be_same(old, new)
 }
 
@@ -109,9 +109,11 @@ fn may_be_same(old: &ListedClient, new: &ListedClient) -> bool {
             |id: &String| new.own_ids.iter().any(|own| without_stages(own).0 == without_stages(id).0);
         return old.own_ids.iter().any(is_shared);
     }
-    let [old_address, address] =
-        [old, new].map(|row| row.lines.setting(key::BOOTSTRAP_SERVERS.name()).map(|line| &line.written));
-    old_address == address
+    let [old_address, address] = [old, new].map(|row| {
+        row.lines.setting(key::BOOTSTRAP_SERVERS.name()).map(|line| line.at.source.text(line.at.span))
+    });
+    old.path == new.path
+        || old_address == address
         || old.distinctive_settings.iter().any(|one| new.distinctive_settings.contains(one))
 }
 

@@ -7,7 +7,7 @@ use crate::{
     base::source::Source,
     input::{
         client::FileSpan,
-        evidence::{Subject, search, strong_value},
+        evidence::{SearchScope, Subject, search, strong_value},
     },
     kafka::DeliveryGuarantee,
     model::resolve::take_known_matches,
@@ -80,26 +80,28 @@ pub(super) fn weaker_lines<'a>(
 }
 
 fn values_in(file: usize, source: &Source) -> Vec<Value> {
-    let values = search(source, source.name(), false, &[]).into_iter().filter_map(|evidence| {
-        let Subject::Setting { key, value, weakening, .. } = evidence.subject else { return None };
-        let (is_weak, (guarantee, setting)) = match weakening {
-            Some(weak) => (true, (weak.guarantee, weak.setting)),
-            None => {
-                (false, strong_value(key, &value).map(|(guarantee, setting)| (guarantee, setting.into()))?)
-            }
-        };
-        let line = source.text(source.whole_line(evidence.span.start)).trim().to_owned();
-        let at = FileSpan { source: source.clone(), span: evidence.span };
-        Some(Value {
-            file,
-            key,
-            setting,
-            guarantee,
-            is_weak,
-            at,
-            context: [evidence.section.title.clone(), line],
-        })
-    });
+    let values =
+        search(source, source.name(), SearchScope::Lenient, &[]).into_iter().filter_map(|evidence| {
+            let Subject::Setting { key, value, weakening, .. } = evidence.subject else { return None };
+            let (is_weak, (guarantee, setting)) = match weakening {
+                Some(weak) => (true, (weak.guarantee, weak.setting)),
+                None => (
+                    false,
+                    strong_value(key, &value).map(|(guarantee, setting)| (guarantee, setting.into()))?,
+                ),
+            };
+            let line = source.text(source.whole_line(evidence.span.start)).trim().to_owned();
+            let at = FileSpan { source: source.clone(), span: evidence.span };
+            Some(Value {
+                file,
+                key,
+                setting,
+                guarantee,
+                is_weak,
+                at,
+                context: [evidence.section.title.clone(), line],
+            })
+        });
     values.collect()
 }
 

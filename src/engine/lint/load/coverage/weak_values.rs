@@ -11,7 +11,7 @@ use crate::{
     },
     input::{
         assembly::Files,
-        evidence::{Evidence, Spelling, Subject, Weakening, search},
+        evidence::{Evidence, SearchScope, Spelling, Subject, Weakening, search},
         layout::is_source_code,
         overlays::charts_around,
         ownership::{Owner, evidence_in},
@@ -32,7 +32,7 @@ pub(crate) struct WeakValue {
 
 /// Returns the weak values of a text, whether or not a reader understands them.
 pub(crate) fn weak_evidence(source: &Source) -> Vec<Evidence> {
-    let mut found = search(source, source.name(), false, &[]);
+    let mut found = search(source, source.name(), SearchScope::Whole, &[]);
     found.retain(|one| one.weakening().is_some());
     // A setting and its value `read_uncommitted` are found separately.
     found.dedup_by(|next, last| {

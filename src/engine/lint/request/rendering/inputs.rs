@@ -31,7 +31,7 @@ use crate::{
     input::{
         assembly::Files,
         config_source::{is_application_file, is_yaml},
-        evidence::{has_client_settings, is_searched, search},
+        evidence::{SearchScope, has_client_settings, is_searched, search},
         overlays::{RenderUnit, Tool, absent_dependencies, units_of},
         reader::{configured_module, is_candidate, is_source_code, may_name_module},
     },
@@ -203,7 +203,8 @@ fn may_hide_client(render: &Render, files: &Files) -> bool {
     }
     render.texts().filter(|(path, _)| is_searched(file_name(path))).any(|(path, text)| {
         has_client_settings(&text)
-            || !search(&Source::new(file_name(path), text.into_bytes()), "", false, &[]).is_empty()
+            || !search(&Source::new(file_name(path), text.into_bytes()), "", SearchScope::Whole, &[])
+                .is_empty()
     })
 }
 

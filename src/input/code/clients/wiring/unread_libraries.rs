@@ -5,7 +5,7 @@ use crate::{
     input::{
         assembly::InputKind,
         code::{build::declares_import, clients::annotations::jvm_files_mentioning, module::Module},
-        evidence::{Subject, search},
+        evidence::{SearchScope, Subject, search},
     },
     kafka::Role,
 };
@@ -20,7 +20,8 @@ pub(super) fn roles_of_unread_libraries(module: &Module<'_>) -> Vec<Role> {
     let roles = module.files.cached(module.root, || {
         let mut files = jvm_files_mentioning(module, "kafka");
         files.retain(|file| module.files.project().inputs(&file.path).contains(InputKind::WrapperLibraries));
-        let evidence = files.iter().flat_map(|file| search(&file.source, "", true, &[]));
+        let evidence =
+            files.iter().flat_map(|file| search(&file.source, "", SearchScope::BesideCodeReader, &[]));
         LibraryRoles(sorted_unique(evidence.filter_map(|evidence| {
             let Subject::Use(used) = evidence.subject else { return None };
             let is_unread =
