@@ -7,7 +7,7 @@ use super::{
     tally::{Tally, client_prefix_mark},
     verdict::{InferredKind, format_reason},
 };
-use crate::kafka::{Client, Role};
+use crate::kafka::{Client, DeliveryUse, Role};
 
 pub(super) fn infer_client(tally: &Tally<'_>, name: &FileName) -> InferredKind {
     let prefixed: Vec<KeyMark> = Client::ALL
@@ -31,8 +31,26 @@ pub(super) fn infer_client(tally: &Tally<'_>, name: &FileName) -> InferredKind {
         (0, 0) => infer_from_common_keys(tally, name),
         (_, 0) => (Kind::Role(Role::Producer), producer()),
         (0, _) => (Kind::Role(consumer_role(tally, name)), consumer()),
+        _ if has_only_strays(tally, name, Client::Producer) => (Kind::Role(Role::Producer), producer()),
+        _ if has_only_strays(tally, name, Client::Consumer) => {
+            (Kind::Role(consumer_role(tally, name)), consumer())
+        }
         _ => (Kind::Role(Role::Shared), format!("{}, {}", producer(), consumer())),
     }
+}
+
+/// Whether the file's name and its serializers or deserializers agree on `own`, and the keys of the other role are left over.
+fn has_only_strays(tally: &Tally<'_>, name: &FileName, own: Client) -> bool {
+    const MAX_STRAYS: u32 = 2;
+    let (other, [own_serde, other_serde]) = match own {
+        Client::Producer => (Client::Consumer, [KeyMark::Serializer, KeyMark::Deserializer]),
+        _ => (Client::Producer, [KeyMark::Deserializer, KeyMark::Serializer]),
+    };
+    name.client() == Some(own)
+        && tally.has(own_serde)
+        && !tally.has(other_serde)
+        && tally.evidence_score(other) <= MAX_STRAYS
+        && tally.client_keys().all(|key| key.is_known_to(own) || !DeliveryUse::Decisive.includes(key.name()))
 }
 
 /// Whether the file configures a Scala client, which used different key names. Such a file has no Java

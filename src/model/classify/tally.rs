@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     input::document::{Document, Entry},
-    kafka::{Client, key},
+    kafka::{Client, KeyId, key},
 };
 
 /// The number of entries with each mark, and the first such entry.
@@ -109,6 +109,13 @@ impl<'a> Tally<'a> {
     pub(super) fn has_role_key(&self) -> bool {
         self.evidence_score(Client::Producer) + self.evidence_score(Client::Consumer) > 0
             || self.document.last(key::RETRIES.name()).is_some()
+    }
+
+    /// Returns the counted keys that a client defines.
+    pub(super) fn client_keys(&self) -> impl Iterator<Item = KeyId> {
+        self.document
+            .entries()
+            .filter_map(|entry| KeyId::named(intended_key(entry).strip_prefix(self.prefix)?))
     }
 
     /// Whether none of the counted keys is a client key.

@@ -225,6 +225,13 @@ pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: 
         let applied = &file.task.applied;
         let is_fragment = file.document.parts().is_empty() && applied.role.is_none() && !applied.complete;
         let Some(readers) = dependents.get(&id.file).filter(|_| is_fragment) else { return false };
+        let mut loaders = readers.iter().flat_map(|reader| files[*reader].parts()).filter_map(client_in_code);
+        if own.rule == "key-of-other-client" {
+            let name = file.document.source().name();
+            return loaders.any(|client| {
+                loads(client, name) && client.role.is_some_and(|role| !own.roles.contains(&role))
+            });
+        }
         // The file's settings may be valid by themselves, although the client that loads them fails to start.
         let may_be_moot =
             own.outcome == Outcome::WeakerGuarantee && readers.iter().any(|reader| failing.contains(reader));
