@@ -318,7 +318,9 @@ impl<'a> ResolvablePart<'a> {
     /// Whether the kind of client that reads this part is unknown. This is never so for an application
     /// framework, which creates every kind.
     pub(super) fn has_unknown_role(&self) -> bool {
-        self.input.is_undecided && !self.input.is_application()
+        self.input.is_undecided
+            && !self.input.is_application()
+            && self.input.document.client().is_none_or(|client| !client.is_unused)
     }
 
     /// Returns the key of one of the part's clients, or of the whole part if its role is unknown.

@@ -9,7 +9,7 @@ use crate::{
     input::client::LayerValue,
     input::config_source::{ClientDraft, Environment, PropertyDefinition, is_for_other_role},
     input::container::has_unit,
-    input::document::{ClientKind, Host},
+    input::document::{ClientKind, Host, Syntax},
     kafka::{DeliveryUse, KeyId, key},
 };
 
@@ -18,7 +18,8 @@ const FRAMEWORK_PREFIXES: [&str; 7] =
 const ROLES: [(&str, ClientKind); 2] =
     [("producer", ClientKind::Producer), ("consumer", ClientKind::Consumer)];
 
-pub(super) fn clients(environment: &Environment, framework: Host) -> Vec<ClientDraft> {
+/// `reads_literals` is set if the framework has clients, because the reader of prefixes then leaves the file alone.
+pub(super) fn clients(environment: &Environment, framework: Host, reads_literals: bool) -> Vec<ClientDraft> {
     let mut blocks: BTreeMap<(&str, ClientKind), Vec<(KeyId, PropertyDefinition<'_>)>> = BTreeMap::new();
     for definition in environment.all_definitions() {
         let name = &definition.property.name;
@@ -52,7 +53,10 @@ pub(super) fn clients(environment: &Environment, framework: Host) -> Vec<ClientD
         .collect();
     blocks.retain(|name, block| !with_children.contains(name) || block.iter().any(is_delivery));
     let needs_binding = |(key, found): &(KeyId, PropertyDefinition<'_>)| {
-        !found.property.name.ends_with(key.name()) || found.property.text.contains("${")
+        let file = environment.levels[found.rank].source.file.as_ref();
+        reads_literals && file.is_some_and(|file| file.document.syntax() == Syntax::Properties)
+            || !found.property.name.ends_with(key.name())
+            || found.property.text.contains("${")
     };
     let decides_delivery =
         |(key, _): &(KeyId, PropertyDefinition<'_>)| DeliveryUse::Guarantee.includes(key.name());

@@ -226,7 +226,13 @@ impl Application {
                 bound.clients.extend(micronaut::bind(environment, annotated).clients);
             }
             if self.versions.inputs.contains(InputKind::OtherFrameworks) {
-                bound.clients.extend(custom_prefixes::clients(environment, self.framework.host()));
+                let reads_literals =
+                    !bound.clients.is_empty() && self.versions.inputs.contains(InputKind::SeveralPrefixes);
+                bound.clients.extend(custom_prefixes::clients(
+                    environment,
+                    self.framework.host(),
+                    reads_literals,
+                ));
             }
             bound
         };

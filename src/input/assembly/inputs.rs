@@ -44,6 +44,10 @@ pub(crate) enum InputKind {
     UnmodelledFeatures,
     /// Spring Boot's transaction prefix beside a custom factory that gets the other properties.
     TransactionPrefix,
+    /// The clients of a properties file that has several prefixes.
+    SeveralPrefixes,
+    /// A broker's address under a name such as `kafka.publisher.host`.
+    AddressesOfRoles,
 }
 
 /// A set of enabled input kinds. All are enabled by default.

@@ -12,6 +12,7 @@ mod mark;
 mod marks;
 mod names;
 mod prefix;
+mod sections;
 mod tally;
 mod tools;
 mod verdict;
@@ -20,13 +21,17 @@ mod view;
 use self::{file_name::FileName, tally::Tally, verdict::InferredKind};
 use crate::{
     base::version::Family,
-    input::document::{ClientKind, Document},
+    input::{
+        client::Inference,
+        document::{ClientKind, Document},
+    },
     kafka::Role,
 };
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::classify::*;
 pub use kind::{Dialect, Kind};
+pub(crate) use sections::split_by_prefix;
 pub use view::{View, VisibleEntry};
 
 /// The kind of a file, the reason for it, and the entries that each of its clients reads.
@@ -158,7 +163,14 @@ fn classify_assembled_client(document: &Document) -> Option<Classification> {
     };
     let seen = (0..document.entries().len()).map(|entry| VisibleEntry { entry, prefix: 0 }).collect();
     let views = vec![View { role, seen }];
-    Some(Classification { kind: Kind::Role(role), because, views, ..Classification::from_parts(Vec::new()) })
+    let is_prefixed = is_under_prefix(document);
+    Some(Classification {
+        kind: Kind::Role(role),
+        because,
+        views,
+        is_prefixed,
+        ..Classification::from_parts(Vec::new())
+    })
 }
 
 /// Classifies a non-Java client. These accept the keys of either role, so every view contains all entries.
@@ -242,8 +254,13 @@ fn build_classification(
 ) -> Classification {
     let is_scala = kind.is_client() && clients::is_scala(tally);
     let views = view::build_views(document, tally, kind);
-    let is_prefixed = !tally.prefix().is_empty();
+    let is_prefixed = !tally.prefix().is_empty() || is_under_prefix(document);
     Classification { kind, because, views, is_doubtful: false, is_scala, is_prefixed, parts: Vec::new() }
+}
+
+/// Whether a part has the keys under one prefix of its file.
+fn is_under_prefix(part: &Document) -> bool {
+    part.client().is_some_and(|client| client.inference == Some(Inference::CustomPrefix))
 }
 
 #[cfg(test)]

@@ -72,7 +72,7 @@ fn all_entries(document: &Document, tally: &Tally<'_>) -> Vec<VisibleEntry> {
 
 /// Selects the entries that one client receives. Other clients' keys are omitted if the file is shared, and
 /// otherwise kept as stray keys.
-fn client_view(document: &Document, tally: &Tally<'_>, role: Role, shared: bool) -> View {
+pub(super) fn client_view(document: &Document, tally: &Tally<'_>, role: Role, shared: bool) -> View {
     let Some(client) = role.client() else { return View { role, seen: Vec::new() } };
     // A framework that reads the file passes each key on with its prefix.
     let stripped: Vec<_> = Client::ALL

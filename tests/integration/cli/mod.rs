@@ -24,6 +24,7 @@ mod other_linters;
 mod pins;
 mod plain_files;
 mod prefixed;
+mod prefixes;
 mod readme;
 mod reasons;
 mod secrets;

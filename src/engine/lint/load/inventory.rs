@@ -35,7 +35,7 @@ use crate::{
     input::ownership::evidence_in,
     input::reader,
     kafka::Role,
-    model::classify::{Classification, Kind, classify},
+    model::classify::{Classification, Kind, classify, split_by_prefix},
     model::family::may_configure_librdkafka,
 };
 
@@ -196,7 +196,8 @@ impl Inventory {
         Ok(inventory)
     }
 
-    /// Adds a gap for the evidence that no client accounts for. The `searched` files are kept only if they get one.
+    /// Adds a gap for the evidence that no client accounts for. The `searched` files are kept only if they get one, or
+    /// have a client under a prefix.
     /// `elsewhere` has the sorted paths of the files that were not requested, but name a requested service.
     fn account_for_evidence(
         &mut self,
@@ -235,7 +236,10 @@ impl Inventory {
         overrides.apply(&mut self.files, &gaps);
         for file in self.files.split_off(first) {
             let name = file.document.source().name();
-            if file.document.gaps().is_empty() && !named.contains(&self.cache.path(file.document.source())) {
+            if !file.has_clients()
+                && file.document.gaps().is_empty()
+                && !named.contains(&self.cache.path(file.document.source()))
+            {
                 self.by_name.remove(name);
             } else {
                 self.by_name.insert(name.into(), self.files.len());
@@ -393,6 +397,11 @@ impl Inventory {
         let assigned = (!is_layer)
             .then(|| families::assign_families(&document, &task, &request.lookup, &self.cache))
             .flatten();
+        let reads_prefixes = task.applied.settings.preset.value.inputs().contains(InputKind::SeveralPrefixes);
+        let assigned = assigned.or_else(|| {
+            (reads_prefixes && !is_layer)
+                .then(|| split_by_prefix(&document, classification.kind, classification.is_prefixed))?
+        });
         if assigned.is_some()
             || task.applied.role.is_some()
             || task.forces_java_client(&document, &classification)

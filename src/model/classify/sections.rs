@@ -1,0 +1,144 @@
+//! Splits a properties file into one client for each of its prefixes.
+
+use std::{collections::HashSet, sync::Arc};
+
+use super::{
+    decide::infer_prefixed_kind,
+    file_name::FileName,
+    kind::{Dialect, Kind},
+    prefix::{client_prefixes, common_prefix, decides_guarantee},
+    tally::Tally,
+    view::{View, build_views, client_view},
+};
+use crate::{
+    input::{
+        client::{ClientLayer, Inference, LayerSetting, LayeredClient, PrefixedInsertion, attach},
+        document::{Document, Entry, Gap, Syntax},
+    },
+    kafka::{KeyId, key},
+};
+
+/// Each prefix costs a pass over the file, so a file with more is not split.
+const MAX_PREFIXES: usize = 256;
+
+/// The keys under one prefix, except those under a longer one. The prefix is empty for a plain client's own keys.
+struct Section<'a> {
+    tally: Tally<'a>,
+    kind: Kind,
+    views: Vec<View>,
+    entries: Vec<Entry<'a>>,
+}
+
+/// Returns the document with a part for each prefix, or `None` if reading it as a `whole` covers all of its clients.
+pub(crate) fn split_by_prefix(document: &Document, whole: Kind, is_prefixed: bool) -> Option<Document> {
+    let is_open = whole.is_client()
+        || whole == Kind::Dialect(Dialect::Prefixed)
+        || whole == Kind::NotKafka && FileName::of(document.file_name()).is_java_properties();
+    if !is_open || document.syntax() != Syntax::Properties || !document.parts().is_empty() {
+        return None;
+    }
+    let is_plain = whole.is_client() && !is_prefixed;
+    let mut prefixes = client_prefixes(document, whole, is_plain);
+    prefixes.extend(is_prefixed.then(|| common_prefix(document)).flatten());
+    if prefixes.len() <= usize::from(is_prefixed) || prefixes.len() > MAX_PREFIXES {
+        return None;
+    }
+    let mut sections: Vec<_> = prefixes.into_iter().map(|prefix| Section::new(document, prefix)).collect();
+    // Addresses alone say too little, and a file in which no client is read already has a gap.
+    let adds_nothing = |section: &Section<'_>| {
+        section.kind == Kind::Client || !whole.is_client() && !section.kind.is_client()
+    };
+    if sections.iter().all(adds_nothing) {
+        return None;
+    }
+    sections.splice(..0, is_plain.then(|| Section::new(document, "")));
+    for entry in document.entries() {
+        // A longer prefix sorts after its parents.
+        let owner = sections.iter_mut().rfind(|section| entry.key.starts_with(section.tally.prefix()));
+        owner.into_iter().for_each(|section| section.entries.push(entry));
+    }
+    let (read, unread): (Vec<_>, Vec<_>) = sections.iter().partition(|section| section.kind.is_client());
+    let gaps = unread.iter().filter_map(|section| {
+        let reason = format!(
+            "the prefix {} is not that of a producer or a consumer",
+            section.tally.prefix().escape_debug()
+        );
+        Some(
+            Gap::new(Dialect::Prefixed.name(), Dialect::Prefixed.title(), reason)
+                .at(section.entries.first()?.key_span),
+        )
+    });
+    let clients = read.iter().map(|section| section.client(document, &read)).collect();
+    Some(attach(document.copy().with_gaps(gaps), clients))
+}
+
+impl<'a> Section<'a> {
+    fn new(document: &'a Document, prefix: &'a str) -> Self {
+        let tally = Tally::with_prefix(prefix, document);
+        let names = [FileName::of(prefix), FileName::of(document.file_name())];
+        let name = names.iter().find(|name| name.client().is_some()).unwrap_or(&names[1]);
+        let kind = infer_prefixed_kind(&tally, name).0;
+        Self { views: build_views(document, &tally, kind), tally, kind, entries: Vec::new() }
+    }
+
+    fn is_parent_of(&self, other: &Self) -> bool {
+        other.tally.prefix().strip_prefix(self.tally.prefix()).is_some_and(|rest| !rest.is_empty())
+    }
+
+    fn client(&self, document: &Document, all: &[&Self]) -> LayeredClient {
+        let prefix = self.tally.prefix();
+        let own = self
+            .entries
+            .iter()
+            .map(|entry| LayerSetting::from_entry(&entry.key[prefix.len()..], entry.value.into(), *entry));
+        let own = ClientLayer { reports_duplicates: true, ..ClientLayer::new(own) };
+        let parents = all.iter().filter(|other| other.is_parent_of(self));
+        let layers = parents.map(|parent| self.inherited_from(parent, document)).chain([own]).collect();
+        let mut client = LayeredClient::new(document.source(), layers);
+        client.metadata.name = document.file_name().into();
+        client.insertion =
+            Some(Arc::new(PrefixedInsertion { document: document.shared_copy(), prefix: prefix.into() }));
+        client.is_unused = self.only_supplies(all, document);
+        client.metadata.is_completed = client.is_unused;
+        if !prefix.is_empty() {
+            client.name = Some(prefix.trim_end_matches('.').into());
+            client.inference = Some(Inference::CustomPrefix);
+            // Without a key of either role, only the prefix can name it.
+            client.role = self
+                .kind
+                .role()
+                .filter(|role| role.client().is_some_and(|own| !self.tally.has_evidence_for(own)));
+        }
+        client
+    }
+
+    /// Returns the keys of `parent` that this section's clients read and do not set.
+    fn inherited_from(&self, parent: &Self, document: &Document) -> ClientLayer {
+        let mut settings = Vec::new();
+        for view in &self.views {
+            let own: HashSet<_> = view.settings(document).map(|(name, _)| name).collect();
+            let client = view.role.client().filter(|client| self.tally.uses_prefix_for(*client));
+            let offered = client_view(document, &parent.tally, view.role, true);
+            let shared = offered
+                .settings(document)
+                .filter(|(name, _)| KeyId::named(name).is_some() && !own.contains(name));
+            settings.extend(shared.map(|(name, entry)| {
+                let name = format!("{}{name}", client.map_or("", |client| client.prefix()));
+                LayerSetting::from_entry(name, entry.value.into(), entry)
+            }));
+        }
+        ClientLayer::new(settings)
+    }
+
+    /// Whether the section has nothing but keys for the clients under longer prefixes.
+    fn only_supplies(&self, all: &[&Self], document: &Document) -> bool {
+        let children = all.iter().filter(|other| self.is_parent_of(other));
+        let roles: Vec<_> = children.flat_map(|child| &child.views).map(|view| view.role).collect();
+        let has_own_client = |view: &View| {
+            let mut keys = view.settings(document).filter_map(|(name, _)| KeyId::named(name));
+            self.kind != Kind::Client && !roles.contains(&view.role)
+                || keys.any(|key| key == key::GROUP_ID || key != key::RETRIES && decides_guarantee(key))
+        };
+        !roles.is_empty() && !self.views.iter().any(has_own_client)
+    }
+}

@@ -1,0 +1,195 @@
+//! Each prefix of a properties file is a client, and a stray key is none.
+
+use std::{collections::BTreeSet, fmt::Write as _};
+
+use proptest::{prelude::*, sample::select, test_runner::RngSeed};
+use serde_json::Value;
+
+use crate::project::Project;
+
+const FILE: &str = "kafka.properties";
+const ADDRESS: &str = "bootstrap.servers=k:9092";
+/// Prefixes of which none lies under another.
+const PREFIXES: [&str; 4] = ["kafka.orders.", "app.", "shop.events.", "billing.kafka."];
+const PRODUCER: [&[&str]; 4] = [
+    &["acks=1", "acks=all", "acks=2"],
+    &["", "enable.idempotence=true", "enable.idempotence=false"],
+    &["", "max.in.flight.requests.per.connection=6", "transactional.id=a"],
+    &["", "linger.ms=soon", "lingr.ms=5", "batch.size=1\n@batch.size=2"],
+];
+const CONSUMER: [&[&str]; 4] = [
+    &["enable.auto.commit=true", "enable.auto.commit=false", "isolation.level=read_committed"],
+    &["", "group.id=a"],
+    &["", "heartbeat.interval.ms=50000"],
+    &["", "sesion.timeout.ms=10000", "auto.offset.reset=oldest"],
+];
+
+fn project(name: &str, text: &str) -> Project {
+    Project::with(&[("ackward.toml", "client = '3.9.1'\n"), (name, text)])
+}
+
+/// Returns the lines of one client, with `@` for its prefix. The second line is a delivery setting.
+fn client() -> impl Strategy<Value = String> {
+    let lines = |(role, choices): (&'static str, [&'static [&'static str]; 4])| {
+        (select(vec!["", role]), choices.map(select)).prop_map(|(role, lines)| {
+            let lines = [ADDRESS].into_iter().chain(lines).filter(|line| !line.is_empty());
+            lines.fold(String::new(), |text, line| text + "@" + line + "\n").replace('@', &format!("@{role}"))
+        })
+    };
+    select(vec![("producer.", PRODUCER), ("consumer.", CONSUMER)]).prop_flat_map(lines)
+}
+
+fn findings(text: &str) -> BTreeSet<String> {
+    let report = project(FILE, text).json("check -v");
+    let all = report["findings"].as_array().unwrap().iter();
+    all.map(|one| format!("{} {} {}", one["line"], one["rule"], one["severity"])).collect()
+}
+
+/// Returns each row as its name and role, and its answer for `guarantee` if it has one.
+fn rows(project: &Project, guarantee: &str) -> Vec<String> {
+    let report = project.json("guarantees");
+    let row = |row: &Value| {
+        let mut text =
+            format!("{} {}", row["name"].as_str().unwrap_or("-"), row["role"].as_str().unwrap_or("unread"));
+        row["guarantees"].get(guarantee).inspect(|cell| write!(text, " {cell}").unwrap());
+        text
+    };
+    let mut rows: Vec<_> = report["clients"].as_array().unwrap().iter().map(row).collect();
+    rows.sort();
+    rows
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig {
+        cases: 96, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default()
+    })]
+
+    #[test]
+    fn a_second_prefix_loses_no_finding(
+        prefixes in prop::sample::subsequence(&PREFIXES[..], 2).prop_shuffle(),
+        is_nested: bool,
+        [first, second] in [client(), client()],
+    ) {
+        let other = if is_nested { format!("{}audit.", prefixes[0]) } else { prefixes[1].into() };
+        let first = first.replace('@', prefixes[0]);
+        let (alone, together) = (findings(&first), findings(&format!("{first}{}", second.replace('@', &other))));
+        prop_assert!(alone.is_subset(&together), "{:?}", &alone - &together);
+    }
+
+    #[test]
+    fn every_delivery_setting_has_a_row_or_a_gap(
+        root in select(&["", "bootstrap.servers=k:9092\n", "bootstrap.servers=k:9092\ngroup.id=a\n", "server.port=80\n"][..]),
+        prefixes in prop::sample::subsequence(&["kafka.", "kafka.orders.", "kafka.orders.retry.", "shop.events-", "app."][..], 2..=3),
+        has_addresses in prop::array::uniform3(any::<bool>()),
+        weak in 0..2_usize,
+    ) {
+        let mut text = root.to_owned();
+        for (index, prefix) in prefixes.iter().enumerate() {
+            if has_addresses[index] {
+                writeln!(text, "{prefix}producer.{ADDRESS}").unwrap();
+            }
+            writeln!(text, "{prefix}producer.acks={}", if index == weak { "0" } else { "all" }).unwrap();
+        }
+        let project = project(FILE, &text);
+        let rows = rows(&project, "acks-all");
+        prop_assert_eq!(rows.iter().filter(|row| row.contains(" producer ")).count(), prefixes.len(), "{:?}", rows);
+        prop_assert_eq!(rows.iter().filter(|row| row.ends_with("producer false")).count(), 1, "{:?}", rows);
+    }
+}
+
+#[test]
+fn a_prefix_inherits_from_a_parent_that_is_no_client() {
+    for (parent, shared) in
+        [("kafka.", "linger.ms=5"), ("kafka.", "client.id=a"), ("", "linger.ms=5"), ("", "client.id=a")]
+    {
+        let text = format!(
+            "{parent}{ADDRESS}\n{parent}{shared}\n{parent}orders.acks=1\n{parent}audit.acks=all\n{parent}http.retries=0\n"
+        );
+        let project = project(FILE, &text);
+        assert_eq!(
+            rows(&project, "acks-all"),
+            [format!("{parent}audit producer true"), format!("{parent}orders producer false")]
+        );
+        assert_eq!(project.run_line("check --format json").findings().len(), 1);
+        assert!(project.run_line(&format!("effective {FILE}")).out.contains("k:9092"));
+    }
+}
+
+#[test]
+fn a_parent_with_a_client_of_its_own_keeps_its_row() {
+    let text = "kafka.bootstrap.servers=k:9092\nkafka.consumer.group.id=a\nkafka.receipts.producer.acks=1\n";
+    assert_eq!(rows(&project(FILE, text), "acks-all"), ["kafka consumer", "kafka.receipts producer false"]);
+}
+
+#[test]
+fn a_prefix_that_is_not_read_has_a_gap() {
+    let text = "a.bootstrap.servers=k:9092\na.acks=all\nb.bootstrap.servers=k:9092\nb.application.id=b\n";
+    assert_eq!(rows(&project(FILE, text), "acks-all"), ["- unread", "a producer true"]);
+}
+
+#[test]
+fn a_prefix_is_read_beside_the_keys_of_a_framework() {
+    let text = "spring.kafka.consumer.group-id=a\nkafka.orders.producer.acks=1\n";
+    assert_eq!(
+        rows(&project("application.properties", text), "acks-all"),
+        ["- consumer", "kafka.orders.producer producer false"]
+    );
+}
+
+#[test]
+fn a_parent_gets_no_finding_about_defaults() {
+    let text = "kafka.bootstrap.servers=k:9092\nkafka.linger.ms=5\nkafka.a.enable.idempotence=true\nkafka.b.enable.idempotence=true\n";
+    project(FILE, text).run_line("check --client 3.0.0").assert_status(0);
+}
+
+#[test]
+fn a_frozen_preset_reads_one_prefix() {
+    let project = project(FILE, "a.bootstrap.servers=k:1\na.acks=1\nb.bootstrap.servers=k:1\nb.acks=1\n");
+    project.run_line("check").assert_status(1);
+    project.write("ackward.toml", "preset = '2026.6'\n");
+    project.run_line("check").assert_status(0);
+}
+
+#[test]
+fn a_stray_key_is_no_client() {
+    let deserializer = "value.deserializer=org.apache.kafka.common.serialization.StringDeserializer";
+    for (name, lines, has_producer) in [
+        ("consumer.properties", format!("{deserializer}\nmax.block.ms=1\nlinger.ms=1"), false),
+        (
+            "consumer.properties",
+            format!("{deserializer}\nmax.block.ms=1\nlinger.ms=1\nbuffer.memory=1"),
+            true,
+        ),
+        ("consumer.properties", format!("{deserializer}\nacks=1"), true),
+        (
+            "consumer.properties",
+            format!("{deserializer}\n{}", deserializer.replace("deser", "ser").replace("Deser", "Ser")),
+            true,
+        ),
+        ("consumer.properties", "max.block.ms=1".into(), true),
+        (FILE, format!("{deserializer}\nmax.block.ms=1"), true),
+    ] {
+        let project = project(name, &format!("{ADDRESS}\ngroup.id=a\n{lines}\n"));
+        assert_eq!(rows(&project, "").contains(&"- producer".into()), has_producer, "{name}: {lines}");
+        assert_eq!(
+            project.run_line("check -v").out.contains("key-of-other-client"),
+            !has_producer,
+            "{name}: {lines}"
+        );
+    }
+}
+
+#[test]
+fn a_stray_key_counts_for_the_code_that_loads_its_file() {
+    let text = "bootstrap.servers=k:9092\ngroup.id=a\nmax.block.ms=1\n\
+                value.deserializer=org.apache.kafka.common.serialization.StringDeserializer\n";
+    let project = project("src/main/resources/consumer.properties", text);
+    project.write("pom.xml", "<project/>");
+    project.write(
+        "src/main/java/A.java",
+        "import org.apache.kafka.clients.producer.*;\nclass A { Object open() throws Exception { var p = new java.util.Properties();\n\
+         p.load(A.class.getResourceAsStream(\"/consumer.properties\")); return new KafkaProducer<>(p, a, b); } }\n",
+    );
+    assert!(rows(&project, "").iter().any(|row| row.ends_with(" producer")));
+    assert!(!project.run_line("check -v").out.contains("max.block.ms is a setting of"));
+}
