@@ -281,7 +281,8 @@ impl ListedClient {
 /// Returns whether a client's settings make it transactional, and its timeout.
 fn transaction_facts(ResolvedClient { effective, .. }: &ResolvedClient<'_>) -> (bool, Option<i64>) {
     let has_id = effective.guarantees.transactional == Some(true)
-        || effective.withdrawn.contains(&DeliveryGuarantee::Transactional);
+        || effective.withdrawn.contains(&DeliveryGuarantee::Transactional)
+            && effective.value(key::TRANSACTIONAL_ID) != Some(&Value::Null);
     (has_id, effective.certain_value(key::TRANSACTION_TIMEOUT_MS).and_then(Value::as_number))
 }
 

@@ -7,6 +7,7 @@ mod assembler;
 mod asynchronous;
 mod beans;
 mod bindings;
+mod boot_module;
 mod checkpoints;
 mod comments;
 mod commit_context;

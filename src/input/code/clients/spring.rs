@@ -6,6 +6,7 @@ use super::{
     accounting::UNRESOLVED,
     adjust::{adjust_clients, is_listener_consumer},
     assembler::{ModuleClients, assemble_scanned, module_clients, module_root},
+    boot_module::mark_missing_kafka_module,
     plugins::record_misnamed_classes,
     property_reads::drop_read_stray_keys,
     scan::scan,
@@ -120,4 +121,5 @@ fn apply_code(clients: &mut Vec<LayeredClient>, code: &ModuleClients, module: &P
         files.project().inputs(&module.join(MAIN_RESOURCES)),
     );
     record_misnamed_classes(clients, module, files);
+    mark_missing_kafka_module(clients, &code.usage.wiring, module, files);
 }
