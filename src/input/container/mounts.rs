@@ -70,6 +70,11 @@ pub(super) fn mounted_files(
                 unread.push((target.to_owned(), !may_define(&resource)));
                 continue;
             };
+            let sub_path = sub_path(mount, container);
+            if sub_path.contains("$(") {
+                unread.push((target.to_owned(), false));
+                continue;
+            }
             // A Secret's values are encoded, or only named by an ExternalSecret.
             let is_hidden = |value: &EnvVar| {
                 value.embedded.is_none() && (is_application_file(&value.name) || !selected.is_empty())
@@ -80,9 +85,9 @@ pub(super) fn mounted_files(
                     [] => &value.name,
                     _ => text(selected.iter().find(|item| text(item, "key") == Some(&value.name))?, "path")?,
                 };
-                let path = match text(mount, "subPath").filter(|path| !path.is_empty()) {
-                    Some(only) => (only == relative).then(|| target.to_owned())?,
-                    None => format!("{}/{relative}", target.trim_end_matches('/')),
+                let path = match &*sub_path {
+                    "" => format!("{}/{relative}", target.trim_end_matches('/')),
+                    only => (only == relative).then(|| target.to_owned())?,
                 };
                 Some(MountedFile {
                     path,
@@ -93,6 +98,16 @@ pub(super) fn mounted_files(
         }
     }
     (files, unread)
+}
+
+/// Returns the part of its volume that a mount selects, with the container's literal variables filled in.
+fn sub_path(mount: &Node<'_>, container: &Node<'_>) -> String {
+    let Some(expression) = text(mount, "subPathExpr") else {
+        return text(mount, "subPath").unwrap_or_default().into();
+    };
+    let variables =
+        items(container, "env").iter().rev().filter_map(|item| text(item, "name").zip(text(item, "value")));
+    variables.fold(expression.into(), |path, (name, value)| path.replace(&format!("$({name})"), value))
 }
 
 pub(super) fn is_application_file(path: &str) -> bool {

@@ -22,6 +22,8 @@ use crate::{
     },
 };
 
+const SYSTEM_PROPERTY: &str = "System.setProperty(";
+
 /// The settings that a search looks for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum SearchScope {
@@ -77,7 +79,7 @@ fn search_part(
     }));
     if is_read_as_code
         && !is_build
-        && !["SPRING_", "MP_MESSAGING_", "CONNECT_"].iter().any(|start| text.contains(start))
+        && !["SPRING_", "MP_MESSAGING_", "CONNECT_", SYSTEM_PROPERTY].iter().any(|start| text.contains(start))
     {
         return found;
     }
@@ -109,6 +111,8 @@ fn search_part(
         !is_read_as_code
             || is_build
             || matches!(one.subject, Subject::Setting { spelling: Spelling::FrameworkVariable, .. })
+            || matches!(one.subject, Subject::Setting { spelling: Spelling::Property, .. })
+                && text[..one.span.start].trim_end_matches('"').trim_end().ends_with(SYSTEM_PROPERTY)
     };
     found.extend(settings.run().into_iter().filter(|one| is_unread(one) && !is_in_tool(one)));
     found.extend(tools);

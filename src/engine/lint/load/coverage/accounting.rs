@@ -32,7 +32,9 @@ use crate::{
         evidence::{
             Evidence, LibraryUse, Spelling, Subject, Support, guarantee_key, is_not_a_client, squash,
         },
-        layout::{Dependencies, GRADLE_SCRIPTS, POM, build_root, deployed_module, is_source_code},
+        layout::{
+            Dependencies, GRADLE_SCRIPTS, POM, build_root, deployed_module, is_module_file, is_source_code,
+        },
         overlays::{charts_around, patches_in},
         ownership::{OwnedLine, Owner, includes, service_of},
         reader::{is_read_as_code, linked_variables, modules_named_in_text_or_path},
@@ -175,6 +177,12 @@ impl<'a> Accounting<'a> {
         match &evidence.subject {
             Subject::Tool(_) | Subject::Override { .. } => UnreadClient,
             Subject::Import => Unused,
+            // The reader of source code does not know what a system property reaches.
+            Subject::Setting { spelling: Spelling::Property, .. }
+                if is_read_as_code(file_name(path)) && !is_module_file(file_name(path)) =>
+            {
+                self.record_override(evidence, searched, overrides)
+            }
             _ if searched.is_reported_whole() => Read,
             _ if searched.patches.iter().any(|patch| patch.contains(evidence.span.start)) => Read,
             Subject::Setting { spelling, .. } => self
