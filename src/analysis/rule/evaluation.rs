@@ -33,6 +33,8 @@ pub(crate) enum Proof {
 pub(crate) struct Evaluation {
     /// Each guarantee or setting that is demanded of a client.
     pub(crate) demands: Vec<(ClientKey, &'static str, Proof)>,
+    /// The origin of each requirement, with the role of a client that it applied to.
+    pub(crate) applied: Vec<(String, Role)>,
     /// The guarantees that rest on a default of a guessed release, whether or not they are demanded.
     pub(crate) assumed: Vec<(ClientKey, DeliveryGuarantee)>,
     /// The id of each client that falls short of a requirement in an excluded file, with the file's path.

@@ -124,6 +124,7 @@ fn write_format(
     if prints_summary(args, target) && !(report.files.is_empty() && report.not_checked.is_empty()) {
         let verdict = RunVerdict {
             met_as_written: result.met_as_written,
+            unapplied: &result.unapplied,
             report,
             clients: &result.clients,
             displayed: shown,

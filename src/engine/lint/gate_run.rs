@@ -18,7 +18,11 @@ use crate::{
     analysis::report::{NotChecked, Review},
     analysis::rows::ListedClient,
     analysis::rule::{Evaluation, Proof},
-    base::vfs::{Disk, FileSystem},
+    base::{
+        sort::sorted_unique,
+        vfs::{Disk, FileSystem},
+    },
+    kafka::Role,
 };
 
 /// The clients found in a run, and what a reviewer needs to know about it.
@@ -27,6 +31,8 @@ pub(crate) struct GateResult {
     pub(crate) clients: Vec<ListedClient>,
     /// The number of those clients that meet a requirement only as written.
     pub(crate) met_as_written: usize,
+    /// The origin of each requirement that applied to no client of a role for which it names a guarantee.
+    pub(crate) unapplied: Vec<(String, Role)>,
     pub(crate) review: Review,
     /// The gaps that the base revision does not have.
     pub(crate) new_gaps: Vec<NotChecked>,
@@ -85,8 +91,9 @@ impl Check {
         let comparison = self.suppress_existing_findings(&mut pass, &request, notices)?;
         let (review, new_gaps) = review(comparison, &self.baselines, &request, &mut pass);
         let met_as_written = count_met_as_written(&pass.clients, &pass.evaluations);
+        let unapplied = unapplied_requirements(&pass, &request);
         let (run, clients) = self.finish(pass, &request, notices);
-        Ok((run, GateResult { clients, met_as_written, review, new_gaps }))
+        Ok((run, GateResult { clients, met_as_written, unapplied, review, new_gaps }))
     }
 
     /// Adds the guarantees that were lost since the base revision to all other findings, old or new.
@@ -128,6 +135,36 @@ impl Check {
         pass.apply_baselines(&self.baselines, coverage, request, notices)?;
         Ok(comparison)
     }
+}
+
+fn unapplied_requirements(pass: &Pass, request: &FileRequest) -> Vec<(String, Role)> {
+    let of_files =
+        pass.run.tasks.iter().flat_map(|task| task.applied.project.requirements(task.input.shown.as_ref()));
+    let mut seen = HashSet::new();
+    let requirements = request
+        .lookup
+        .gate
+        .required
+        .clone()
+        .into_iter()
+        .chain(of_files)
+        .filter(|one| seen.insert(Arc::as_ptr(one)));
+    let applied: HashSet<_> = pass
+        .evaluations
+        .iter()
+        .flat_map(|own| &own.applied)
+        .map(|(origin, role)| (&**origin, *role))
+        .collect();
+    let mut unapplied = Vec::new();
+    for requirement in requirements {
+        // A client that was not read has a finding of its own.
+        let guarantees = requirement.guarantees.iter().filter(|guarantee| {
+            !applied.contains(&(&*requirement.origin, guarantee.role()))
+                && !pass.clients.iter().any(|row| row.role.is_none() && row.may_need(**guarantee))
+        });
+        unapplied.extend(guarantees.map(|guarantee| (requirement.origin.clone(), guarantee.role())));
+    }
+    sorted_unique(unapplied)
 }
 
 fn count_met_as_written(clients: &[ListedClient], evaluations: &[Evaluation]) -> usize {

@@ -37,6 +37,8 @@ pub(crate) struct RunVerdict<'a> {
     pub(crate) displayed: Vec<&'a Finding>,
     /// The number of clients that meet a requirement only as written.
     pub(crate) met_as_written: usize,
+    /// The origin and the role of each requirement that applied to no client of that role.
+    pub(crate) unapplied: &'a [(String, Role)],
     /// Whether an error prevented part of the check.
     pub(crate) is_incomplete: bool,
     /// Whether the output is verbose, in which case earlier notes already list everything that was not
@@ -73,6 +75,7 @@ impl RunVerdict<'_> {
                     pluralize(self.met_as_written, "client")
                 )
             }),
+            self.describe_unapplied(),
             unknown_role_note(self.report).map(|text| format!("The {text}.")),
             (known > 0).then(|| format!("{} not shown.", pluralize_with_verb(known, "existing finding"))),
             (excepted > 0).then(|| {
@@ -82,6 +85,13 @@ impl RunVerdict<'_> {
             self.is_incomplete.then(|| "The check is incomplete because of errors.".into()),
         ];
         sentences.into_iter().flatten().collect()
+    }
+
+    fn describe_unapplied(&self) -> Option<String> {
+        let sentences = self.unapplied.iter().map(|(origin, role)| {
+            format!("The requirement of {} applied to no {}.", escaped(origin), role.name())
+        });
+        sentences.reduce(|all, next| format!("{all} {next}"))
     }
 
     fn format_result(&self, clients: &[&ListedClient], has_known: bool) -> String {

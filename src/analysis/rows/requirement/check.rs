@@ -112,6 +112,7 @@ fn check_part(
             .filter(|condition| condition.concerns(config, &client.effective) && !is_undecidable(condition))
         {
             let check = DemandCheck { requirement, condition, own };
+            evaluation.applied.push((requirement.origin.clone(), client.effective.role));
             match check.judge(proved, written) {
                 Ok(proof) => evaluation.demands.push((part.key(Some(client)), condition.demand(), proof)),
                 Err(unmet) => {

@@ -72,7 +72,7 @@ impl Compliance {
     pub(crate) fn new(evaluations: Vec<Evaluation>, report: &Report) -> Self {
         let mut clients = HashMap::<ClientKey, Standing>::new();
         let mut excluded_files = HashMap::<_, Vec<_>>::new();
-        for Evaluation { demands, assumed, excluded } in evaluations {
+        for Evaluation { demands, assumed, excluded, .. } in evaluations {
             for (id, path) in excluded {
                 excluded_files.entry(id).or_default().push(path);
             }
