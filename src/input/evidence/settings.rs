@@ -29,6 +29,9 @@ const BROKER_ADDRESSES: [&str; 3] = ["brokers", "brokerlist", "bootstrap"];
 /// The endings of names that are Kafka's addresses only directly after the word Kafka.
 const ADDRESSES: &str =
     "address addresses addr addrs broker brokerurl endpoint host hosts server servers uri url urls";
+/// The words for a client's role that may stand between Kafka and an address.
+const CLIENT_WORDS: &str =
+    "client consumer listener producer publisher reader receiver sender subscriber writer";
 /// The words that may directly precede a producer's `retries`. Elsewhere it is usually the application's own option.
 const BEFORE_RETRIES: &str = "config configuration kafka override producer properties props";
 /// The endings of the names that are evidence, apart from settings and addresses.
@@ -271,11 +274,25 @@ impl SettingSearch<'_> {
         if ends_with(&"bootstrapserver") {
             return self.names_kafka || name.after.contains(":909");
         }
+        if let Some(word) = word_before_address(name.text) {
+            return is_listed(word, CLIENT_WORDS)
+                || self.outline.value(name).is_some_and(|value| value.contains(":9092"));
+        }
         KAFKA_ADDRESSES.iter().any(ends_with)
             || self.mentions_kafka
                 && (BROKER_ADDRESSES.iter().any(ends_with) && path.contains("kafka")
                     || ADDRESSES.split(' ').any(follows_kafka))
     }
+}
+
+/// Returns the word between Kafka and the address in a name such as `kafka.publisher.host` or `KAFKA_SENDER_URL`.
+pub(crate) fn word_before_address(name: &str) -> Option<&str> {
+    let mut words = name.rsplit(['.', '_', '-']);
+    let [last, word, first] = [words.next()?, words.next()?, words.next()?];
+    (first.eq_ignore_ascii_case("kafka")
+        && is_listed(last, ADDRESSES)
+        && !is_listed(word, "bootstrap broker kafka"))
+    .then_some(word)
 }
 
 fn last_word(key: &str) -> &str {

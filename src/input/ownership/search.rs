@@ -14,8 +14,8 @@ use crate::{
         assembly::{Files, IndexedTexts, InputKind},
         client::FileSpan,
         evidence::{
-            Assignment, Evidence, SETTERS, SearchScope, find_assignments, is_documentation, is_searched,
-            is_worth_searching, search, squash,
+            Assignment, Evidence, SETTERS, SearchScope, Subject, find_assignments, is_documentation,
+            is_searched, is_worth_searching, search, squash, word_before_address,
         },
         layout::{Walk, is_module_file, is_source_code, is_test_code, search_root, source_root, split_words},
         overlays::{find_overrides, touched_names},
@@ -43,6 +43,12 @@ pub(crate) fn evidence_in(source: &Source, files: &Files) -> Arc<Vec<Evidence>> 
             SearchScope::Whole
         };
         let mut found = search(source, &slash_path(relative), scope, &keys);
+        if !files.project().inputs(&path).contains(InputKind::AddressesOfRoles) {
+            found.retain(|one| {
+                !matches!(one.subject, Subject::Address(_))
+                    || word_before_address(&source.text(one.span)).is_none()
+            });
+        }
         find_overrides(source, &mut found, files);
         found
     })
