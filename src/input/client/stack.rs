@@ -107,6 +107,8 @@ pub(crate) struct LayeredClient {
     pub(crate) is_test: bool,
     /// Whether the service never creates this client. Rules check its settings, but it has no guarantees.
     pub(crate) is_unused: bool,
+    /// Whether code is known to send with this default producer of Spring Boot, even if no line configures it.
+    pub(crate) is_used_to_send: bool,
     /// Whether the client is known to have started, because it was read from a log.
     pub(crate) has_started: bool,
     pub(crate) caveats: Vec<Caveat>,
@@ -184,6 +186,7 @@ impl LayeredClient {
             is_unclaimed_section: false,
             is_test: false,
             is_unused: false,
+            is_used_to_send: false,
             has_started: false,
             serves_no_listener: false,
             reads_only_external_topics: false,
