@@ -17,6 +17,7 @@ mod key_names;
 mod mirror_maker;
 mod names;
 mod patterns;
+mod poll_interval;
 pub(super) mod problems;
 mod registry;
 pub(super) mod security;

@@ -48,7 +48,9 @@ fn is_about_a_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
 /// may set it.
 pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let Some(client) = input.document.client() else { return false };
-    if PolicyFlag::UnparsedSetting.applies_to(finding) {
+    // A poll interval that is too short for any session is reported without the session's key.
+    let needs_no_other_key = finding.rule == "poll-interval-below-session" && finding.keys.len() == 1;
+    if needs_no_other_key || PolicyFlag::UnparsedSetting.applies_to(finding) {
         return false;
     }
     if (client.lacks_application_files || client.assumes_no_other_settings)

@@ -1,0 +1,30 @@
+//! Compares a consumer's poll interval with its session timeout.
+
+use crate::{
+    analysis::rule::{
+        client_context::ClientContext,
+        definition::{Argument, KeyRef, Variant},
+        edition::Edition,
+        report::ClientProblem,
+    },
+    kafka::key::{MAX_POLL_INTERVAL_MS, SESSION_TIMEOUT_MS},
+};
+
+pub(super) fn check_against_session(cx: &ClientContext<'_>) -> Option<ClientProblem> {
+    let (file, interval, session) =
+        (cx.own.file, cx.number(MAX_POLL_INTERVAL_MS)?, cx.number(SESSION_TIMEOUT_MS));
+    let is_open = file.document.client().is_some_and(|client| client.is_open() && !client.lacks_only_module);
+    let minimum =
+        cx.value(KeyRef::DefaultBroker("group.min.session.timeout.ms")).and_then(|value| value.as_number());
+    if let Some(minimum) = minimum.filter(|minimum| interval < *minimum && file.edition >= Edition::V2027_1)
+        && (session.is_none() || is_open && session > Some(interval))
+    {
+        return Some(
+            ClientProblem::new([MAX_POLL_INTERVAL_MS])
+                .variant(Variant::Unknown)
+                .arg(Argument::Limit, minimum),
+        );
+    }
+    (interval < session?)
+        .then(|| ClientProblem::new([MAX_POLL_INTERVAL_MS, SESSION_TIMEOUT_MS]).variant(Variant::Default))
+}
