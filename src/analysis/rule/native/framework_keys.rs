@@ -10,7 +10,8 @@ use crate::{
     analysis::{
         finding::Outcome,
         rule::{
-            definition::{Argument, FileRule},
+            definition::{Argument, FileRule, Variant},
+            edition::Edition,
             file_context::FileContext,
             nearest,
         },
@@ -103,6 +104,12 @@ pub(super) fn check_prefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>, nam
 fn check_unprefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>) {
     let (name, role) = (entry.key, cx.file.role);
     let is_read = |key: KeyId| Client::ALL.into_iter().any(|client| key.is_known_to(client));
+    if role == Role::Streams && is_unprefixed_topic_key(cx, name) {
+        cx.report_at(FileRule::TopicKeyInClient, entry)
+            .variant(Variant::Prefix)
+            .arg(Argument::Meant, format!("topic.{name}"));
+        return;
+    }
     let listed = foreign::correct_known_typo(name);
     let is_typo = Foreign::named(name).is_some_and(|foreign| foreign.whose == KeyOwner::Typo);
     if !is_typo && diagnose_unknown_name(cx, entry, name, is_read) {
@@ -128,6 +135,13 @@ fn check_unprefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>) {
     } else {
         report_typo(cx, entry, name, intended, worker_keys());
     }
+}
+
+/// Whether Streams would give a key to its internal topics if it had the prefix `topic.`.
+fn is_unprefixed_topic_key(cx: &FileContext<'_>, name: &str) -> bool {
+    cx.file.edition >= Edition::V2027_1
+        && Foreign::named(name).is_some_and(|foreign| foreign.whose == KeyOwner::Topic)
+        && !matches!(name, "num.partitions" | "replication.factor")
 }
 
 fn worker_keys() -> impl Iterator<Item = &'static str> {
