@@ -24,6 +24,9 @@ fn collect_variables<'a>(name: &str, node: &'a Node<'_>, parts: &mut Vec<Part<'a
     let image = image_reference(node);
     for member in node.members().iter().filter(|member| !member.value.is_alias) {
         let (Content::Map(_) | Content::List(_)) = &*member.value.content else { continue };
+        if names_keys_of_resources(&member.name) {
+            continue;
+        }
         if member.name == OVERRIDES {
             parts.extend(read_overrides(if image.is_empty() { name } else { &image }, &member.value));
             continue;
@@ -39,6 +42,13 @@ fn collect_variables<'a>(name: &str, node: &'a Node<'_>, parts: &mut Vec<Part<'a
     for item in node.items().iter().filter(|item| !item.is_alias) {
         collect_variables(name, item, parts);
     }
+}
+
+/// Whether a map, such as `envFromConfigMapKeys`, gives each variable the key of a ConfigMap or Secret instead of a value.
+fn names_keys_of_resources(name: &str) -> bool {
+    let name = name.to_ascii_lowercase();
+    let has = |words: &[&str]| words.iter().any(|word| name.contains(word));
+    has(&["configmap", "secret"]) && has(&["from", "key", "ref"])
 }
 
 /// Reads variables of the form `NAME: value` or `NAME=value`, or Kubernetes `name` and `value` pairs.
