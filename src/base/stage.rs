@@ -27,7 +27,6 @@ pub(crate) fn names_early_stage(name: &str) -> bool {
 }
 
 /// Whether a path names a stage before production, and does not name production as well.
-#[cfg(feature = "system")]
 pub(crate) fn is_only_before_production(path: &str) -> bool {
     names_early_stage(path) && !path.split('/').any(|name| means_production(name) == Some(true))
 }

@@ -84,6 +84,7 @@ const CLIENT_POLICY: &[(Reason, Action)] = &[
     (reasons::unread_config_may_set_intended_key, Action::Cap(Severity::Warning)),
     (reasons::start_script_may_read_the_variable, Action::Cap(Severity::Info)),
     (reasons::another_file_disables_the_feature, Action::Cap(Severity::Info)),
+    (reasons::no_login_is_lost, Action::Cap(Severity::Info)),
     (reasons::value_is_a_fallback, Action::Cap(Severity::Warning)),
     (reasons::mixes_fallback_and_branch_values, Action::Cap(Severity::Info)),
 ];

@@ -14,8 +14,10 @@ use crate::{
         native::intended_key,
     },
     base::spelling,
+    base::stage::{is_only_before_production, names_early_stage},
     input::client::{BranchVariation, Explicit, Inference, OtherReader},
     input::document::{ClientKind, Document, Entry, Host, UNKNOWN},
+    input::{evidence::mentions, layout::is_source_code},
     kafka::{Client, KeyId, Role, family::lookup, is_secret_key, java_trim, key},
     model::effective::is_placeholder_of,
     model::resolve::are_exclusive,
@@ -394,6 +396,22 @@ pub(super) fn another_file_disables_the_feature(input: &RuleInput<'_>, finding: 
             switch.source().name() == document.source().name()
                 && entries(finding, document).any(|unused| unused.source().name() != switch.source().name())
         })
+}
+
+/// Whether unused SASL settings are for a stage before production, or have no login that the client could lose.
+pub(super) fn no_login_is_lost(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    if finding.rule != "sasl-settings-unread" {
+        return false;
+    }
+    let (document, path) = (input.document, input.document.source().name());
+    let is_login = |entry: Entry<'_>| match entry.known_value() {
+        Some(text) if entry.key.ends_with("jaas.config") => text.contains("Module") || text.contains("${"),
+        _ => !mentions(entry.key, "mechanism securityprotocol servicename"),
+    };
+    let profiles = document.client().map_or(&[][..], |client| &client.profiles.active);
+    !profiles.is_empty() && profiles.iter().all(|name| names_early_stage(name))
+        || !is_source_code(path) && !path.starts_with('/') && is_only_before_production(path)
+        || !entries(finding, document).any(is_login)
 }
 
 /// Whether the finding involves a fallback value in code, which applies only if nothing else supplies the
