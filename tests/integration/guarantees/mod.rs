@@ -2,6 +2,7 @@
 
 mod base_revision;
 mod blame;
+mod blind_passes;
 mod build_releases;
 mod caveats;
 mod changes;
