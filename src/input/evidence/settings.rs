@@ -42,6 +42,7 @@ const OTHER_LIBRARIES: &str =
     "akkahttp amqp cassandra connectionpool datastax httpclient mongo pekkohttp rabbit redis";
 const FRAMEWORKS: [&str; 6] = ["spring", "mpmessaging", "quarkus", "micronaut", "camel", "connect"];
 
+#[expect(clippy::struct_excessive_bools, reason = "separate facts about a file, not states")]
 pub(super) struct SettingSearch<'a> {
     pub(super) outline: &'a Outline<'a>,
     pub(super) path: &'a str,

@@ -7,7 +7,7 @@ use std::{
 };
 
 use crate::{
-    analysis::rows::ListedClient,
+    analysis::rows::{ListedClient, deciding_lines::SettingLine},
     base::{sort::group_by_key, stage::names_early_stage},
     input::client::{EvidenceLevel, FileSpan},
     kafka::DeliveryGuarantee,
@@ -31,7 +31,7 @@ impl<'a> LineUsers<'a> {
     pub(super) fn new(rows: [&'a [ListedClient]; 2], pairs: &[[&'a ListedClient; 2]]) -> Self {
         let [before, now] = rows.map(|rows| -> Users<'a> {
             let lines = rows.iter().filter(|row| !row.is_redundant).flat_map(|row| {
-                let places = row.lines.settings.iter().flat_map(|line| line.places());
+                let places = row.lines.settings.iter().flat_map(SettingLine::places);
                 places.map(move |at| ((at.source.name(), at.line()), row))
             });
             group_by_key(lines).into_iter().collect()

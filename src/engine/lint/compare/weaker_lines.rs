@@ -63,7 +63,7 @@ pub(super) fn weaker_lines<'a>(
             (Some("acks=0"), "acks=1") => {}
             (Some("acks=1"), "acks=0") => add(new, true, format!("line {line} lowers acks from 1 to 0")),
             (_, setting) => {
-                add(new, false, format!("line {line} sets {setting}, which can take `{name}` away"))
+                add(new, false, format!("line {line} sets {setting}, which can take `{name}` away"));
             }
         }
     }
