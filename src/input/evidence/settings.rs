@@ -209,7 +209,11 @@ impl SettingSearch<'_> {
         let is_in_kafka_file = self.is_kafka_code && setting.key != "retries"
             || mentions(file_name, "kafka producer consumer") && !mentions(file_name, "sql");
         let is_possible = match setting.key {
-            _ if mentions(path, DATABASES) && setting.is_common || is_not_a_client(path, "") => false,
+            _ if (mentions(path, DATABASES) || setting.prefix == "db.") && setting.is_common
+                || is_not_a_client(path, "") =>
+            {
+                false
+            }
             _ if mentions(path, OTHER_LIBRARIES) && !is_in_kafka && !has_role && name.text != setting.key => {
                 false
             }

@@ -21,10 +21,7 @@ mod view;
 use self::{file_name::FileName, tally::Tally, verdict::InferredKind};
 use crate::{
     base::version::Family,
-    input::{
-        client::Inference,
-        document::{ClientKind, Document},
-    },
+    input::document::{ClientKind, Document},
     kafka::Role,
 };
 
@@ -163,7 +160,7 @@ fn classify_assembled_client(document: &Document) -> Option<Classification> {
     };
     let seen = (0..document.entries().len()).map(|entry| VisibleEntry { entry, prefix: 0 }).collect();
     let views = vec![View { role, seen }];
-    let is_prefixed = is_under_prefix(document);
+    let is_prefixed = tally::is_section(document);
     Some(Classification {
         kind: Kind::Role(role),
         because,
@@ -254,13 +251,8 @@ fn build_classification(
 ) -> Classification {
     let is_scala = kind.is_client() && clients::is_scala(tally);
     let views = view::build_views(document, tally, kind);
-    let is_prefixed = !tally.prefix().is_empty() || is_under_prefix(document);
+    let is_prefixed = tally.is_under_prefix();
     Classification { kind, because, views, is_doubtful: false, is_scala, is_prefixed, parts: Vec::new() }
-}
-
-/// Whether a part has the keys under one prefix of its file.
-fn is_under_prefix(part: &Document) -> bool {
-    part.client().is_some_and(|client| client.inference == Some(Inference::CustomPrefix))
 }
 
 #[cfg(test)]

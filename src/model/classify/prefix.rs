@@ -1,6 +1,6 @@
 //! Detects the application-defined prefixes on client keys, such as `atlas.kafka.` before `group.id`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
 use super::kind::Kind;
 use crate::{
@@ -37,7 +37,8 @@ pub(super) fn common_prefix(document: &Document) -> Option<&str> {
 }
 
 /// Returns the prefixes that may configure a client. `whole` is the kind of the file if it is read as one.
-pub(super) fn client_prefixes(document: &Document, whole: Kind, is_plain: bool) -> BTreeSet<&str> {
+pub(super) fn client_prefixes(document: &Document, whole: Kind, is_prefixed: bool) -> BTreeSet<&str> {
+    let is_plain = whole.is_client() && !is_prefixed;
     let keys = document.entries().filter_map(|entry| Some((PrefixedKey::of(entry.key)?, entry)));
     // Confluent's interceptors carry no records of the application, and other libraries have `request.required.acks`.
     let keys: Vec<_> = keys.filter(|(own, _)| !mentions(own.prefix, "confluent rdkafka required")).collect();
@@ -46,9 +47,15 @@ pub(super) fn client_prefixes(document: &Document, whole: Kind, is_plain: bool) 
     let has_address =
         |prefix: &str| prefix.match_indices('.').any(|(dot, _)| found.contains(&prefix[..=dot]));
     let is_kafka_file = whole != Kind::NotKafka;
+    let sizes: HashMap<_, _> =
+        group_by_key(keys.iter().map(|(own, _)| (own.prefix, ()))).into_iter().collect();
     let others = keys.iter().filter(|(own, entry)| {
+        // If one prefix covers the file, a lone `hook.group.id` below it may be the application's own key.
+        let names_role = own.client.is_some()
+            || (own.key == key::GROUP_ID || own.key.name().ends_with("serializer"))
+                && (!is_prefixed || sizes[own.prefix].len() > 1);
         own.is_delivery_setting(*entry, is_kafka_file)
-            || own.client.is_some() && has_address(own.prefix)
+            || names_role && has_address(own.prefix)
             || own.prefix == "kafka." && is_kafka_file && !is_plain
     });
     let others: BTreeSet<_> = others.map(|(own, _)| own.prefix).collect();

@@ -15,7 +15,7 @@ use crate::{
         client::{ClientLayer, Inference, LayerSetting, LayeredClient, PrefixedInsertion, attach},
         document::{Document, Entry, Gap, Syntax},
     },
-    kafka::{KeyId, key},
+    kafka::{Client, KeyId, key},
 };
 
 /// Each prefix costs a pass over the file, so a file with more is not split.
@@ -38,7 +38,7 @@ pub(crate) fn split_by_prefix(document: &Document, whole: Kind, is_prefixed: boo
         return None;
     }
     let is_plain = whole.is_client() && !is_prefixed;
-    let mut prefixes = client_prefixes(document, whole, is_plain);
+    let mut prefixes = client_prefixes(document, whole, is_prefixed);
     prefixes.extend(is_prefixed.then(|| common_prefix(document)).flatten());
     if prefixes.len() <= usize::from(is_prefixed) || prefixes.len() > MAX_PREFIXES {
         return None;
@@ -55,7 +55,9 @@ pub(crate) fn split_by_prefix(document: &Document, whole: Kind, is_prefixed: boo
     for entry in document.entries() {
         // A longer prefix sorts after its parents.
         let owner = sections.iter_mut().rfind(|section| entry.key.starts_with(section.tally.prefix()));
-        owner.into_iter().for_each(|section| section.entries.push(entry));
+        if let Some(section) = owner {
+            section.entries.push(entry);
+        }
     }
     let (read, unread): (Vec<_>, Vec<_>) = sections.iter().partition(|section| section.kind.is_client());
     let gaps = unread.iter().filter_map(|section| {
@@ -102,6 +104,7 @@ impl<'a> Section<'a> {
         client.metadata.is_completed = client.is_unused;
         if !prefix.is_empty() {
             client.name = Some(prefix.trim_end_matches('.').into());
+            client.site = self.entries.first().map(Entry::span);
             client.inference = Some(Inference::CustomPrefix);
             // Without a key of either role, only the prefix can name it.
             client.role = self
@@ -118,10 +121,12 @@ impl<'a> Section<'a> {
         for view in &self.views {
             let own: HashSet<_> = view.settings(document).map(|(name, _)| name).collect();
             let client = view.role.client().filter(|client| self.tally.uses_prefix_for(*client));
+            // A prefix without a role of its own gets none from its parent.
+            let suits = |key: KeyId| self.kind != Kind::Client || key.is_known_to(Client::Admin);
             let offered = client_view(document, &parent.tally, view.role, true);
             let shared = offered
                 .settings(document)
-                .filter(|(name, _)| KeyId::named(name).is_some() && !own.contains(name));
+                .filter(|(name, _)| KeyId::named(name).is_some_and(suits) && !own.contains(name));
             settings.extend(shared.map(|(name, entry)| {
                 let name = format!("{}{name}", client.map_or("", |client| client.prefix()));
                 LayerSetting::from_entry(name, entry.value.into(), entry)
@@ -130,15 +135,19 @@ impl<'a> Section<'a> {
         ClientLayer::new(settings)
     }
 
-    /// Whether the section has nothing but keys for the clients under longer prefixes.
+    /// Whether the section has nothing but keys for the clients under other prefixes.
     fn only_supplies(&self, all: &[&Self], document: &Document) -> bool {
         let children = all.iter().filter(|other| self.is_parent_of(other));
         let roles: Vec<_> = children.flat_map(|child| &child.views).map(|view| view.role).collect();
         let has_own_client = |view: &View| {
             let mut keys = view.settings(document).filter_map(|(name, _)| KeyId::named(name));
-            self.kind != Kind::Client && !roles.contains(&view.role)
+            // One child does not show that keys such as a serializer are only there to be shared.
+            self.kind != Kind::Client && roles.iter().filter(|role| **role == view.role).count() < 2
                 || keys.any(|key| key == key::GROUP_ID || key != key::RETRIES && decides_guarantee(key))
         };
-        !roles.is_empty() && !self.views.iter().any(has_own_client)
+        let is_named_as_shared = ["common.", "default.", "defaults.", "shared."]
+            .iter()
+            .any(|end| self.tally.prefix().ends_with(end));
+        (!roles.is_empty() || is_named_as_shared) && !self.views.iter().any(has_own_client)
     }
 }

@@ -8,7 +8,10 @@ use super::{
     marks,
 };
 use crate::{
-    input::document::{Document, Entry},
+    input::{
+        client::Inference,
+        document::{Document, Entry},
+    },
     kafka::{Client, KeyId, key},
 };
 
@@ -94,10 +97,16 @@ impl<'a> Tally<'a> {
     }
 
     /// Whether the file configures `client` through prefixed keys. If it also has unprefixed keys for that
-    /// client, the prefix is treated as a mistake, unless another client's prefix is used too.
+    /// client, the prefix is treated as a mistake, unless another client's prefix is used too, or the
+    /// keys are under an application's prefix.
     pub(super) fn uses_prefix_for(&self, client: Client) -> bool {
         let prefixes = Client::ALL.into_iter().filter(|&client| self.has(client_prefix_mark(client))).count();
-        self.has(client_prefix_mark(client)) && (prefixes > 1 || self.evidence_score(client) == 0)
+        self.has(client_prefix_mark(client))
+            && (prefixes > 1 || self.evidence_score(client) == 0 || self.is_under_prefix())
+    }
+
+    pub(super) fn is_under_prefix(&self) -> bool {
+        !self.prefix.is_empty() || is_section(self.document)
     }
 
     /// Whether the word `kafka` appears anywhere in the file.
@@ -127,6 +136,11 @@ impl<'a> Tally<'a> {
     pub(super) fn has_evidence_for(&self, client: Client) -> bool {
         self.evidence_score(client) > 0 || self.uses_prefix_for(client)
     }
+}
+
+/// Whether a part has the keys under one prefix of its file.
+pub(super) fn is_section(part: &Document) -> bool {
+    part.client().is_some_and(|client| client.inference == Some(Inference::CustomPrefix))
 }
 
 /// Returns the key without stray quotes or invisible characters such as a byte order mark. A client would not

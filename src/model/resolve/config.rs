@@ -225,7 +225,7 @@ impl<'a> ClientConfig<'a> {
             }
         }
         let own = document.client().into_iter().flat_map(|client| &client.caveats);
-        let of_fragment = self.fragment.map(|fragment| fragment.caveats(&resolved.effective));
+        let of_fragment = self.fragment.map(|fragment| fragment.caveats(document, &resolved.effective));
         let overrides = document
             .client()
             .filter(|_| self.scope != AnswerScope::WithoutOverrides)

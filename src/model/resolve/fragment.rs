@@ -50,7 +50,7 @@ impl Fragment {
     }
 
     /// Returns a caveat for each guarantee that holds only if the client gets these settings and no others.
-    pub(super) fn caveats(self, effective: &Effective<'_>) -> Vec<Caveat> {
+    pub(super) fn caveats(self, document: &Document, effective: &Effective<'_>) -> Vec<Caveat> {
         let mut open = effective.clone();
         let replaceable = effective.settings.iter().filter(|one| self != Self::Section || one.by.is_none());
         open.overridable.extend(replaceable.cloned());
@@ -67,6 +67,9 @@ impl Fragment {
                 Self::Defaults => "the file holds defaults that other files may replace".into(),
                 Self::Section => format!("{key} is not set in this section, and the application may add it"),
             };
+            let is_prefixed =
+                document.client().is_some_and(|client| client.inference == Some(Inference::CustomPrefix));
+            let key = if is_prefixed { document.name_of(key) } else { key.into() };
             Caveat {
                 remedy: value
                     .filter(|_| self == Self::Section)

@@ -143,6 +143,42 @@ fn a_parent_gets_no_finding_about_defaults() {
 }
 
 #[test]
+fn a_prefix_that_shows_its_role_is_a_client() {
+    let serializer = "value.serializer=org.apache.kafka.common.serialization.StringSerializer";
+    for (lines, expected) in [
+        ("kafka.a.acks=all\nkafka.b.group.id=b".into(), &["kafka.a producer true", "kafka.b consumer"][..]),
+        (
+            format!("kafka.a.acks=all\nkafka.b.retries=0\nkafka.b.{serializer}"),
+            &["kafka.a producer true", "kafka.b producer null"],
+        ),
+        (format!("kafka.{serializer}\nkafka.a.acks=all"), &["kafka producer null", "kafka.a producer true"]),
+        (
+            "kafka.common.bootstrap.servers=k:1\nkafka.producer.acks=all\ndb.isolation.level=READ_COMMITTED"
+                .into(),
+            &["kafka producer true"],
+        ),
+        ("kafka.linger.ms=5\nkafka.producer.acks=1".into(), &["- producer false"]),
+    ] {
+        assert_eq!(
+            rows(&project(FILE, &format!("kafka.{ADDRESS}\n{lines}\n")), "acks-all"),
+            expected,
+            "{lines}"
+        );
+    }
+}
+
+#[test]
+fn a_requirement_names_the_key_with_its_prefix() {
+    let text = "kafka.bootstrap.servers=k:9092\nkafka.a.enable.idempotence=true\nkafka.b.acks=all\n";
+    let finding = &project(FILE, text).json("check --require idempotent")["findings"][0];
+    assert_eq!(finding["line"], 3);
+    assert!(
+        finding["help"].as_str().unwrap().starts_with("set kafka.b.enable.idempotence=true"),
+        "{finding}"
+    );
+}
+
+#[test]
 fn a_frozen_preset_reads_one_prefix() {
     let project = project(FILE, "a.bootstrap.servers=k:1\na.acks=1\nb.bootstrap.servers=k:1\nb.acks=1\n");
     project.run_line("check").assert_status(1);
