@@ -30,12 +30,17 @@ pub(super) fn mark_missing_kafka_module(
         return;
     }
     let reason = format!("Spring Boot 4 creates this client only with {STARTER}, which is not a dependency");
-    let caveats = DeliveryGuarantee::ALL
-        .map(|guarantee| Caveat { effect: CaveatEffect::Decides, ..Caveat::new(guarantee, &*reason, None) });
+    let caveats = DeliveryGuarantee::ALL.map(|guarantee| Caveat {
+        effect: CaveatEffect::Decides,
+        remedy: Some(format!("{STARTER} as a dependency")),
+        ..Caveat::new(guarantee, &*reason, None)
+    });
     for client in clients.iter_mut().filter(|client| Host::Spring.is_source_of(&client.metadata)) {
         client.caveats.extend(caveats.clone());
-        let gap =
-            Gap { has_row: false, ..Gap::new("framework-client", "clients that may not exist", &*reason) };
+        let gap = Gap {
+            has_row: false,
+            ..Gap::new("framework-client", "clients that need spring-boot-starter-kafka", &*reason)
+        };
         client.gaps.extend(client.site.map(|site| gap.at(site)));
     }
 }
