@@ -58,7 +58,7 @@ proptest! {
         let (role, keys) = if is_producer { ("Producer", &SETTINGS[..3]) } else { ("Consumer", &SETTINGS[3..]) };
         let [before, after] = [0, 1].map(|side| {
             let settings = keys.iter().zip(choices).map(|((key, values), (value, layers))| (*key, values[value], layers[side]));
-            layered(role, &Vec::from_iter(settings))
+            layered(role, &settings.collect::<Vec<_>>())
         });
         let config = format!("client = '{release}'\n");
         let base = [("ackward.toml", &*config), POM, (FILE, &before[0]), (CODE, &before[1])];

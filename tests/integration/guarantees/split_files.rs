@@ -53,7 +53,8 @@ proptest! {
         let copies = copies.iter().map(|(path, text)| (&**path, &**text));
         let base = [CLIENT, ("pom.xml", "<project/>"), (path, &*producer("kafka", level, padding))];
         let base: Vec<_> = base.into_iter().filter(|(name, _)| *name != "pom.xml" || path.starts_with("src")).collect();
-        let run = staged(&base, &Vec::from_iter(copies.chain([(path, DELETED)]))).run_line(HOOK);
+        let change: Vec<_> = copies.chain([(path, DELETED)]).collect();
+        let run = staged(&base, &change).run_line(HOOK);
         prop_assert_eq!(run.status, i32::from(is_weaker), "{}{}", run.out, run.err);
     }
 }
