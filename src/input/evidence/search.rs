@@ -32,7 +32,6 @@ pub(crate) enum SearchScope {
     BesideCodeReader,
     Whole,
     /// In code that mentions Kafka, a common word such as `acks` counts too. This is enough for a notice.
-    #[cfg_attr(not(feature = "system"), expect(dead_code, reason = "only a comparison gives notices"))]
     Lenient,
 }
 
