@@ -2,7 +2,7 @@ name: Release
 
 # A tag v1.2.3 builds binaries and wheels for every platform, and publishes them on GitHub with checksums and a bill
 # of materials. Without a tag everything is built, nothing published. Attestations and PyPI need set-up, so each runs
-# only if its repository variable is `true`: see docs/installation.md.
+# only if its repository variable is `true`: see CONTRIBUTING.md.
 on:
   push:
     tags: ['v*']
@@ -16,7 +16,6 @@ concurrency:
 
 env:
   CARGO_TERM_COLOR: always
-  MATURIN: maturin[zig]==1.16.0
 
 jobs:
   version:
@@ -52,55 +51,34 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { target: x86_64-unknown-linux-gnu, runner: ubuntu-24.04, wheel: --zig --compatibility manylinux2014 }
-          - { target: aarch64-unknown-linux-gnu, runner: ubuntu-24.04-arm, wheel: --zig --compatibility manylinux2014 }
-          - { target: x86_64-unknown-linux-musl, runner: ubuntu-24.04, wheel: --zig --compatibility musllinux_1_2 }
-          - { target: aarch64-unknown-linux-musl, runner: ubuntu-24.04-arm, wheel: --zig --compatibility musllinux_1_2 }
-          - { target: x86_64-apple-darwin, runner: macos-15, wheel: '' }
-          - { target: aarch64-apple-darwin, runner: macos-15, wheel: '' }
-          - { target: x86_64-pc-windows-msvc, runner: windows-2025, wheel: '' }
-          - { target: aarch64-pc-windows-msvc, runner: windows-2025, wheel: '' }
+          - { target: x86_64-unknown-linux-gnu, runner: ubuntu-24.04 }
+          - { target: aarch64-unknown-linux-gnu, runner: ubuntu-24.04-arm }
+          - { target: x86_64-unknown-linux-musl, runner: ubuntu-24.04 }
+          - { target: aarch64-unknown-linux-musl, runner: ubuntu-24.04-arm }
+          - { target: x86_64-apple-darwin, runner: macos-15 }
+          - { target: aarch64-apple-darwin, runner: macos-15 }
+          - { target: x86_64-pc-windows-msvc, runner: windows-2025 }
+          - { target: aarch64-pc-windows-msvc, runner: windows-2025 }
     defaults:
       run:
         shell: bash
     env:
       TARGET: ${{ matrix.target }}
-      WHEEL: ${{ matrix.wheel }}
     steps:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           persist-credentials: false
-      - name: Build the wheel
-        run: |
-          rustup target add "$TARGET"
-          read -ra wheel <<< "$WHEEL"
-          build=(pipx run --spec "$MATURIN" maturin build --profile dist --locked --target "$TARGET" --out wheels "${wheel[@]}")
-          case $TARGET in
-            *-linux-gnu) .ci/optimize_binary.py "${build[@]}" ;;
-            *) "${build[@]}" ;;
-          esac
-      - name: Take the binary out of the wheel, so that both are the same
-        run: |
-          name=ackward-$TARGET
-          mkdir -p "packages/$name"
-          python3 -m zipfile -e wheels/*.whl unpacked
-          cp unpacked/*.data/scripts/ackward* "packages/$name/"
-          chmod +x "packages/$name"/ackward*
-          cp README.md LICENSE-* "packages/$name/"
-          case $TARGET in
-            *windows*) (cd packages && 7z a "$name.zip" "$name") ;;
-            *) tar -C packages -czf "packages/$name.tar.gz" "$name" ;;
-          esac
-          rm -r "packages/$name"
+      - name: Build the wheel and the archive
+        run: .ci/build-release "$TARGET" files
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: package-${{ matrix.target }}
-          path: packages/*
+          path: files/ackward-${{ matrix.target }}.*
           if-no-files-found: error
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: wheel-${{ matrix.target }}
-          path: wheels/*
+          path: files/*.whl
           if-no-files-found: error
 
   source:
@@ -113,7 +91,7 @@ jobs:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           persist-credentials: false
-      - run: pipx run --spec "$MATURIN" maturin sdist --out wheels
+      - run: pipx run --spec maturin==1.16.0 maturin sdist --out wheels
       - name: CycloneDX of everything that is compiled in
         run: |
           cargo install --locked cargo-cyclonedx@0.5.9
@@ -133,7 +111,7 @@ jobs:
 
   github:
     name: Publish on GitHub
-    # A target that fails to build is left out. The workflow still fails, so that it is noticed.
+    # A target that fails to build is left out, unless it is x86-64 Linux with glibc. The workflow still fails, so that it is noticed.
     if: github.ref_type == 'tag' && !cancelled() && needs.source.result == 'success'
     needs: [build, source]
     runs-on: ubuntu-24.04
@@ -148,8 +126,8 @@ jobs:
           pattern: '{package,wheel}-*'
           path: files
           merge-multiple: true
-      - name: Require at least one binary
-        run: ls files/*.whl
+      - name: Require the archive for x86-64 Linux
+        run: ls files/ackward-x86_64-unknown-linux-gnu.tar.gz
       - name: Checksums
         run: cd files && sha256sum -- * > SHA256SUMS && cat SHA256SUMS
       - uses: actions/attest@59d89421af93a897026c735860bf21b6eb4f7b26 # v4.1.0
@@ -177,6 +155,6 @@ jobs:
           pattern: wheel-*
           path: wheels
           merge-multiple: true
-      - name: Require at least one binary
-        run: ls wheels/*.whl
+      - name: Require the wheel for x86-64 Linux
+        run: ls wheels/*manylinux*x86_64.whl
       - run: pipx run --spec uv==0.9.5 uv publish --trusted-publishing always wheels/*

@@ -127,7 +127,6 @@ class Hosted(Sandbox):
             f"""[ "$1 $2 $3 $4 $5" = 'install --locked --path . --root' ] && [ -f Cargo.lock ] || exit 9
             echo >> "{self.root}/builds" && mkdir "$6/bin" && cp "{self.root}/built" "$6/bin/ackward" """,
         )
-        self.stub("7z", 'exec python3 -m zipfile -c "$2" "$3"')
         self.platform("Linux", "x86_64")
 
     def platform(self, system: str, processor: str, has_glibc: bool = True) -> None:
@@ -141,12 +140,10 @@ class Hosted(Sandbox):
     def publish(self, target: str = TARGET, program: str | None = None) -> None:
         """Packs a wheel's binary with the steps of release.yml."""
         job = Path(tempfile.mkdtemp(dir=self.root))
-        for name in ["README.md", "LICENSE-MIT", "wheels/ackward.whl"]:
-            write(job / name, "")
-        with zipfile.ZipFile(job / "wheels/ackward.whl", "w") as wheel:
+        with zipfile.ZipFile(job / "ackward.whl", "w") as wheel:
             wheel.writestr("ackward.data/scripts/ackward" + ".exe" * ("windows" in target), program or binary(target))
-        self.shell(release_step("build", "Take the binary"), job, {"TARGET": target})
-        self.shell(f"mv packages files\n{release_step('github', 'Checksums')}", job)
+        self.shell(f'"{TOP}/.ci/build-release" {target} files ackward.whl', job)
+        self.shell(release_step("github", "Checksums"), job)
         shutil.copytree(job / "files", self.release, dirs_exist_ok=True)
 
     def corrupt(self) -> None:
