@@ -33,6 +33,7 @@ fn a_released_preset_never_changes() {
         ("2026.4", 0xe557_d5bd_9be4_8b5a),
         ("2026.5", 0xafd9_12e9_d23c_7077),
         ("2026.6", 0x27f0_2587_32fc_497b),
+        ("2027.1", 0x27f0_2587_32fc_497b),
     ] {
         let mut hash = Sha256::new();
         for (id, severity) in Preset::named(name).unwrap().rules() {
