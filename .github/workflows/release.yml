@@ -38,7 +38,6 @@ jobs:
             exit 1
           fi
       - name: Check that every preset is frozen
-        if: github.ref_type == 'tag'
         run: 'cargo test --locked --test integration presets:: -- --include-ignored'
 
   build:
@@ -70,6 +69,12 @@ jobs:
           persist-credentials: false
       - name: Build the wheel and the archive
         run: .ci/build-release "$TARGET" files
+      # The other runners also build for a processor that they cannot run.
+      - name: Run the archive's binary
+        if: runner.os == 'Linux'
+        run: |
+          tar -xzf "files/ackward-$TARGET.tar.gz"
+          "ackward-$TARGET/ackward" check fixtures/shop --fail-on never
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: package-${{ matrix.target }}
@@ -82,7 +87,7 @@ jobs:
           if-no-files-found: error
 
   source:
-    name: Source, and the bill of materials
+    name: Source, the install script and the bill of materials
     needs: version
     runs-on: ubuntu-24.04
     permissions:
@@ -97,7 +102,7 @@ jobs:
           cargo install --locked cargo-cyclonedx@0.5.9
           cargo cyclonedx --format json --spec-version 1.5
           mkdir -p packages
-          cp ackward.cdx.json packages/
+          cp ackward.cdx.json install.sh packages/
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: package-sbom
@@ -141,10 +146,11 @@ jobs:
           TAG: ${{ github.ref_name }}
         run: gh release create "$TAG" --repo "$REPOSITORY" --verify-tag --title "$TAG" --notes "See CHANGELOG.md" files/*
 
+  # An upload to PyPI cannot be repeated, so it comes last.
   pypi:
     name: Publish on PyPI
-    if: github.ref_type == 'tag' && !cancelled() && needs.source.result == 'success' && vars.RELEASE_PYPI == 'true'
-    needs: [build, source]
+    if: needs.github.result == 'success' && !cancelled() && vars.RELEASE_PYPI == 'true'
+    needs: github
     runs-on: ubuntu-24.04
     environment: pypi
     permissions:
@@ -155,6 +161,4 @@ jobs:
           pattern: wheel-*
           path: wheels
           merge-multiple: true
-      - name: Require the wheel for x86-64 Linux
-        run: ls wheels/*manylinux*x86_64.whl
       - run: pipx run --spec uv==0.9.5 uv publish --trusted-publishing always wheels/*
