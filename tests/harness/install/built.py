@@ -16,6 +16,7 @@ class BuiltFiles(Hosted):
     def setUp(self):
         super().setUp()
         shutil.copytree(FILES, self.root / "files")
+        shutil.copy(TOP / "install.sh", self.root / "files")
         self.shell(release_step("github", "Checksums"), self.root)
         shutil.copytree(self.root / "files", self.release)
         self.bin = self.root / "bin"
@@ -26,9 +27,10 @@ class BuiltFiles(Hosted):
         self.expect(self.attempt("command -v cargo || command -v rustc || command -v ackward"), 1)
 
     def install_archive(self, target):
-        shutil.copy(TOP / "install.sh", self.root)
-        url = f"{self.url}/releases/download"
-        self.shell(f"sh install.sh --base-url {url} --version {VERSION} --target {target} --dir bin", self.root)
+        """Runs the first commands of the installation page."""
+        commands = re.search(r"```sh\n(.*?)\n```", (TOP / "docs/installation.md").read_text(), re.DOTALL)[1]
+        variables = {"RELEASES": f"{self.url}/releases/download", "VERSION": VERSION}
+        self.shell(f"{commands} --target {target} --dir bin", self.root, variables)
 
     def follow_quickstart(self, name, start):
         """Writes each file and runs each command of the quickstart, and then tries the hook."""
@@ -76,6 +78,10 @@ class BuiltFiles(Hosted):
         self.install_archive(TARGET)
         symbols = self.shell("objdump -T bin/ackward", self.root)
         self.assertLessEqual(max(int(minor) for minor in re.findall(r"GLIBC_2\.(\d+)", symbols)), promised)
+
+    def test_the_workflow_runs_the_binary(self):
+        (self.root / "fixtures").symlink_to(TOP / "fixtures")
+        self.shell(release_step("build", "Run the archive"), self.root, {"TARGET": TARGET})
 
     def test_a_release_needs_the_archive_for_linux(self):
         step = release_step("github", "Require")
