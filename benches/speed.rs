@@ -2,7 +2,7 @@
 //!
 //! `cargo bench --profile dist --bench speed -- [BINARY…] [DIRECTORY…]`
 //!
-//! Each binary gets a column; the default is this build, and `.ci/optimize_binary.py` builds the released one. The
+//! Each binary gets a column; the default is this build, and `.ci/build-release` builds the released one. The
 //! directories are checked one by one, and their times are summed. They need `rg`.
 #![allow(clippy::unwrap_used, clippy::print_stdout, reason = "a benchmark prints, and may panic")]
 
