@@ -20,13 +20,19 @@ use crate::{
 /// The indices of two rows, and how they were paired.
 type Pair = ([usize; 2], PairedBy);
 
-/// Returns each old row with each current row that takes its place. `before` must use the current paths.
-/// Tests are paired only with tests.
+/// How the clients of an earlier revision correspond to those of a later one.
+pub(super) struct Pairing<'a> {
+    /// Each old row with each current row that takes its place.
+    pub(super) pairs: Vec<[&'a ListedClient; 2]>,
+    pub(super) splits: Splits<'a>,
+}
+
+/// Pairs the rows of two revisions. `before` must use the current paths. Tests are paired only with tests.
 pub(super) fn pair_revisions<'a>(
     before: &'a [ListedClient],
     now: &'a [ListedClient],
     renames: &BTreeMap<String, String>,
-) -> Vec<[&'a ListedClient; 2]> {
+) -> Pairing<'a> {
     let splits = Splits::between(before, now);
     let pair = |is_test: bool| {
         let mut sides: [Vec<_>; 2] = [before, now]
@@ -61,7 +67,7 @@ pub(super) fn pair_revisions<'a>(
             [outside_development(as_deployed(old, new, &sides[0]), new, &sides[0]), new]
         })
     };
-    pair(false).chain(pair(true)).collect()
+    Pairing { pairs: pair(false).chain(pair(true)).collect(), splits }
 }
 
 /// Returns the old row to compare `new` with, which is normally `old`.

@@ -10,7 +10,7 @@ use super::{
     blame::report_changes,
     changed_files::changed_files,
     changed_lines::ChangedLines,
-    client_pairs::pair_revisions,
+    client_pairs::{Pairing, pair_revisions},
     guarantee_changes::{ChangedClient, compare, newly_listed_clients},
     line_users::LineUsers,
     loss_report::LossReport,
@@ -21,7 +21,6 @@ use super::{
     opt_outs::remove_opt_outs,
     replica_changes::lowered_replicas,
     review::Comparison,
-    split_files::Splits,
     weaker_lines::{WeakerLine, weaker_lines},
     window_changes::UncheckedWindow,
 };
@@ -51,17 +50,20 @@ pub(crate) fn apply(
         accept_unchanged(&commit, pass, notices);
         return Ok(Comparison::default());
     };
-    let pairs = pair_revisions(&old.pass.clients, &pass.clients, &old.renames);
-    remove_opt_outs(&pairs, &pass.subjects, &mut pass.run.report.findings);
-    let is_old = find_old(&old, pass, &BTreeMap::new(), &pairs);
+    let pairing = pair_revisions(&old.pass.clients, &pass.clients, &old.renames);
+    let Pairing { pairs, splits } = &pairing;
+    remove_opt_outs(pairs, &pass.subjects, &mut pass.run.report.findings);
+    let is_old = find_old(&old, pass, &BTreeMap::new(), &pairing);
     suppress_old_findings(&old, &is_old, &mut pass.run, notices);
-    let mut removed = check_removed_applications(&history, &old, &pairs, request, notices)?;
+    let mut removed = check_removed_applications(&history, &old, pairs, request, notices)?;
     let uncompared = UncomparedRenders::find(&history, &old, pass);
-    let mut changed = compare(&pairs, &[], &[]);
-    let mut bases = Vec::new();
+    let mut changed = compare(pairs, &[], &[]);
+    let mut other_parent = None;
+    let theirs;
+    let mut bases = vec![(&old, &pairing)];
     // A merge commit does not introduce the changes that its other parent made since the merge base.
     if let Some(parent) = (revision == "HEAD").then(|| history.git.merge_head()).flatten() {
-        let mut merged = history.check(&parent, &pass.run, notices)?;
+        let merged = other_parent.insert(history.check(&parent, &pass.run, notices)?);
         // Unrelated histories have no merge base.
         let fork = history
             .git
@@ -71,35 +73,34 @@ pub(crate) fn apply(
             .transpose()?;
         let mut inherited = Vec::new();
         if let Some(fork) = &fork {
-            inherited = pair_revisions(&fork.pass.clients, &merged.pass.clients, &fork.renames);
-            let is_inherited = find_old(fork, &merged.pass, &merged.renames, &inherited);
+            let since_fork = pair_revisions(&fork.pass.clients, &merged.pass.clients, &fork.renames);
+            let is_inherited = find_old(fork, &merged.pass, &merged.renames, &since_fork);
             Baseline::suppress(&mut merged.pass.run.report, &is_inherited);
+            inherited = since_fork.pairs;
         }
-        let theirs = pair_revisions(&merged.pass.clients, &pass.clients, &merged.renames);
-        let is_theirs = find_old(&merged, pass, &BTreeMap::new(), &theirs);
-        suppress_old_findings(&merged, &is_theirs, &mut pass.run, notices);
-        changed = compare(&pairs, &theirs, &inherited);
+        theirs = pair_revisions(&merged.pass.clients, &pass.clients, &merged.renames);
+        let is_theirs = find_old(merged, pass, &BTreeMap::new(), &theirs);
+        suppress_old_findings(merged, &is_theirs, &mut pass.run, notices);
+        changed = compare(pairs, &theirs.pairs, &inherited);
         removed.retain(|client| {
             merged.pass.clients.iter().any(|row| row.id() == client.before.id())
                 || fork
                     .as_ref()
                     .is_none_or(|fork| fork.pass.clients.iter().all(|row| row.id() != client.before.id()))
         });
-        bases.push(merged);
+        bases.push((merged, &theirs));
     }
-    let splits = Splits::between(&old.pass.clients, &pass.clients);
     changed.retain(|ChangedClient { now, .. }| {
         now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))
             && !splits.is_early_copy(now)
     });
-    let (compared, weak_values) = (compared_lines(&pairs), std::mem::take(&mut pass.weak_values));
-    let files: Vec<_> =
-        [&old].into_iter().chain(&bases).map(|base| OldFiles::new(base, history.git.top().into())).collect();
+    let (compared, weak_values) = (compared_lines(pairs), std::mem::take(&mut pass.weak_values));
+    let files: Vec<_> = bases.iter().map(|(base, _)| OldFiles::new(base, history.git.top().into())).collect();
     let lines = ChangedLines { bases: &files, lookup: &request.lookup };
-    let mut first = newly_listed_clients(&pairs, [&old.pass.clients, &pass.clients], &lines);
-    defer_to_observed_peers(&mut changed, &pairs);
-    defer_to_observed_peers(&mut first, &pairs);
-    let weaker = weaker_since_all([&old].into_iter().chain(&bases).zip(&files), request, &pass.clients);
+    let mut first = newly_listed_clients(pairs, [&old.pass.clients, &pass.clients], &lines);
+    defer_to_observed_peers(&mut changed, pairs);
+    defer_to_observed_peers(&mut first, pairs);
+    let weaker = weaker_since_all(&bases, &files, request, &pass.clients);
     let successors = || pairs.iter().filter(|[_, now]| !splits.is_early_copy(now));
     let windows: Vec<_> = successors()
         .filter_map(|pair| UncheckedWindow::between(*pair, [&old.pass.fits, &pass.fits]))
@@ -117,20 +118,19 @@ pub(crate) fn apply(
     }
     report.add_weaker_lines(weaker);
     let notices = report.finish(&files[0]);
-    bases.push(old);
-    Ok(Comparison { changed, notices, bases })
+    Ok(Comparison { changed, notices, bases: other_parent.into_iter().chain([old]).collect() })
 }
 
-/// Returns the lines that are weaker than in each of `bases`.
-fn weaker_since_all<'a>(
-    bases: impl Iterator<Item = (&'a BasePass, &'a OldFiles<'a>)>,
+/// Returns the lines that are weaker than in each of `bases`. `old_files` has the files of each base.
+fn weaker_since_all(
+    bases: &[(&BasePass, &Pairing<'_>)],
+    old_files: &[OldFiles<'_>],
     request: &FileRequest,
     now: &[ListedClient],
 ) -> BTreeSet<WeakerLine> {
-    let each = bases.map(|(base, old)| {
+    let each = bases.iter().zip(old_files).map(|((base, pairing), old)| {
         let files = changed_files(base, old, request);
-        let before = &base.pass.clients;
-        let users = || LineUsers::new([before, now], &pair_revisions(before, now, &base.renames));
+        let users = || LineUsers::new([&base.pass.clients, now], &pairing.pairs);
         let mut lines = weaker_lines(&files, users);
         lines.extend(lowered_replicas(&files));
         lines
@@ -176,7 +176,7 @@ fn check_removed_applications(
         return Ok(Vec::new());
     }
     let served = history.check_with(&empty_files)?;
-    let mut pairs = pair_revisions(&old.pass.clients, &served.clients, &old.renames);
+    let mut pairs = pair_revisions(&old.pass.clients, &served.clients, &old.renames).pairs;
     pairs.retain(|[before, _]| removed.contains_key(&before.identity.service));
     Ok(compare(&pairs, &[], &[]).into_iter().map(ChangedClient::into_removed).collect())
 }

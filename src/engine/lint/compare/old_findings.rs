@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use super::{base_pass::BasePass, observed_peers::is_only_a_layer, split_files::Splits};
+use super::{base_pass::BasePass, client_pairs::Pairing, observed_peers::is_only_a_layer};
 use crate::{
     analysis::{
         finding::{Finding, Outcome, Severity},
@@ -22,13 +22,12 @@ use crate::{
 
 /// Returns, for each finding of `now`, whether `old` has it too.
 ///
-/// `renames` maps the files of `now` to their current paths. `pairs` lists the clients of `old` with the
-/// corresponding clients of `now`.
+/// `renames` maps the files of `now` to their current paths.
 pub(super) fn find_old(
     old: &BasePass,
     now: &Pass,
     renames: &BTreeMap<String, String>,
-    pairs: &[[&ListedClient; 2]],
+    pairing: &Pairing<'_>,
 ) -> Vec<bool> {
     let matches = match_in_place(
         (&old.pass.run.report, &old.root, &old.renames),
@@ -37,7 +36,7 @@ pub(super) fn find_old(
     if matches.iter().all(Option::is_some) {
         return vec![true; matches.len()];
     }
-    let mut moved = MovedFindings::new(&old.pass, &matches.iter().flatten().copied().collect(), now, pairs);
+    let mut moved = MovedFindings::new(&old.pass, &matches.iter().flatten().copied().collect(), now, pairing);
     let by_file = old.pass.run.report.findings.iter().map(|one| (path_of(one, &old.pass), one));
     let by_file: HashMap<_, _> = group_by_key(by_file).into_iter().collect();
     let findings = now.run.report.findings.iter().zip(matches);
@@ -128,11 +127,11 @@ struct MovedFindings<'a> {
 }
 
 impl<'a> MovedFindings<'a> {
-    fn new(old: &'a Pass, matched: &HashSet<usize>, now: &'a Pass, pairs: &[[&'a ListedClient; 2]]) -> Self {
+    fn new(old: &'a Pass, matched: &HashSet<usize>, now: &'a Pass, pairing: &Pairing<'a>) -> Self {
+        let Pairing { pairs, splits } = pairing;
         let mut moved = Self::default();
         moved.predecessors.extend(now.clients.iter().map(|row| (&*row.identity, Vec::new())));
         moved.layers.extend(now.clients.iter().filter(|row| is_only_a_layer(row)).map(|row| &*row.identity));
-        let splits = Splits::between(&old.clients, &now.clients);
         moved.copies.extend(now.clients.iter().filter(|row| splits.is_copy(row)).map(|row| &*row.identity));
         for &[old, new] in pairs {
             moved
