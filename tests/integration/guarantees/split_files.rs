@@ -19,12 +19,13 @@ const LAYOUTS: [[&str; 2]; 9] = [
 /// The stages, with whether each is production.
 const STAGES: [(&str, bool); 5] =
     [("dev", false), ("staging", false), ("prod", true), ("prod-eu", true), ("production", true)];
-/// Delivery settings, from the strongest to the weakest.
-const LEVELS: [&str; 4] = [
+/// Delivery settings, from the strongest to the weakest. The last one disables idempotence without saying so.
+const LEVELS: [&str; 5] = [
     "acks=all\ntransactional.id=orders\n",
     "acks=all\n",
     "acks=all\nenable.idempotence=false\n",
     "acks=1\nenable.idempotence=false\n",
+    "acks=1\n",
 ];
 
 fn producer(cluster: &str, level: usize, padding: usize) -> String {
@@ -66,6 +67,31 @@ fn each_copy_keeps_the_old_findings() {
     let base = [CLIENT, ("producer.properties", weak)];
     assert_eq!(outcome(&base, &[copies[0], copies[1], ("producer.properties", DELETED)]), "");
     assert!(outcome(&base, &copies[1..]).starts_with("idempotence-silently-off"));
+}
+
+#[test]
+fn a_copy_for_development_may_be_weaker_but_not_invalid() {
+    let strong = "bootstrap.servers=k:9092\nacks=all\n";
+    let split = |dev: &str| {
+        let dev = format!("bootstrap.servers=k:9092\n{dev}\n");
+        let copies = [("dev/producer.properties", &*dev), ("prod/producer.properties", strong)];
+        let base = [CLIENT, ("producer.properties", strong)];
+        staged(&base, &[copies[0], copies[1], ("producer.properties", DELETED)])
+    };
+    for (dev, rule, severity) in [
+        ("acks=1", "idempotence-silently-off", "info"),
+        ("max.in.flight.requests.per.connection=6", "idempotence-silently-off-by-in-flight", "info"),
+        ("linger.ms=soon", "value-not-a-number", "error"),
+    ] {
+        let project = split(dev);
+        let report = project.json(HOOK);
+        let finding = report["findings"].as_array().unwrap().iter().find(|one| one["rule"] == rule);
+        assert_eq!(finding.unwrap()["severity"], severity, "{dev}");
+        assert_eq!(project.run_line(HOOK).status, i32::from(severity != "info"), "{dev}");
+    }
+    let required = split("acks=1").run_line(&format!("{HOOK} --require acks-all"));
+    assert_eq!(required.status, 1);
+    assert!(required.out.contains("requirement-not-met"), "{}", required.out);
 }
 
 #[test]

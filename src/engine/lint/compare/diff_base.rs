@@ -90,6 +90,7 @@ pub(crate) fn apply(
         });
         bases.push((merged, &theirs));
     }
+    splits.excuse_early_copies(&pass.subjects, &mut pass.run.report);
     changed.retain(|ChangedClient { now, .. }| {
         now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))
             && !splits.is_early_copy(now)

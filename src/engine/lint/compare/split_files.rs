@@ -3,11 +3,16 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::{
-    analysis::rows::ListedClient,
+    analysis::{
+        finding::{FileId, Outcome, Severity},
+        report::Report,
+        rows::ListedClient,
+    },
     base::{
         sort::group_by_key,
         stage::{is_only_before_production, is_stage, without_stages},
     },
+    engine::lint::pass::subjects::Subjects,
     kafka::key,
 };
 
@@ -33,7 +38,23 @@ impl<'a> Splits<'a> {
 
     /// Whether a row is a copy for a stage before production, which need not keep any guarantee.
     pub(super) fn is_early_copy(&self, row: &ListedClient) -> bool {
-        self.is_copy(row) && is_only_before_production(&row.path)
+        is_defined_by_file(row) && self.is_early_file(&row.path)
+    }
+
+    fn is_early_file(&self, path: &str) -> bool {
+        self.0.contains_key(path) && is_only_before_production(path)
+    }
+
+    /// Makes an info of each finding that only says that a copy for a stage before production has a weaker guarantee.
+    /// A requirement still applies to such a copy, and so do the rules for other mistakes.
+    pub(super) fn excuse_early_copies(&self, subjects: &HashMap<FileId, Subjects>, report: &mut Report) {
+        for finding in report.findings.iter_mut().filter(|one| one.outcome == Outcome::WeakerGuarantee) {
+            let subject = subjects.get(&finding.file).and_then(|all| all.get(finding));
+            let is_required = subject.is_none_or(|subject| subject.mistake.is_about_requirement());
+            if !is_required && self.is_early_file(report.files[finding.file.0].source().name()) {
+                finding.severity = Severity::Info;
+            }
+        }
     }
 
     /// Returns each old row with a row of the file in which to look for it. The rows of a split file are repeated for
