@@ -2,7 +2,7 @@
 
 use proptest::{prelude::*, test_runner::RngSeed};
 
-use super::blame::{CLIENT, DELETED, HOOK, outcome, staged};
+use super::blame::{CLIENT, DELETED, HOOK, java, outcome, staged};
 
 /// The path of a file, and that of its copy for the stage `@`.
 const LAYOUTS: [[&str; 2]; 9] = [
@@ -92,6 +92,62 @@ fn a_copy_for_development_may_be_weaker_but_not_invalid() {
     let required = split("acks=1").run_line(&format!("{HOOK} --require acks-all"));
     assert_eq!(required.status, 1);
     assert!(required.out.contains("requirement-not-met"), "{}", required.out);
+}
+
+#[test]
+fn a_line_that_the_production_copy_lacks_is_quoted_there() {
+    let kept = "bootstrap.servers=k:9092\napplication.id=totals\n";
+    let old = format!("{kept}processing.guarantee=exactly_once_v2\n");
+    let after = [
+        ("streams-dev.properties", &*old),
+        ("streams-prod.properties", kept),
+        ("streams.properties", DELETED),
+    ];
+    let base = [CLIENT, ("streams.properties", &*old)];
+    assert_eq!(outcome(&base, &after), "guarantee-lost streams-prod.properties:2");
+    let run = staged(&base, &after).run_line(HOOK);
+    assert!(run.out.contains("`processing.guarantee=exactly_once_v2`"), "{}", run.out);
+}
+
+#[test]
+fn a_default_may_be_removed_from_the_production_copy() {
+    let text = |acks| format!("bootstrap.servers=k:9092\nlinger.ms=5\n{acks}");
+    let after = [
+        ("dev/producer.properties", &*text("acks=1\n")),
+        ("prod/producer.properties", &*text("")),
+        ("producer.properties", DELETED),
+    ];
+    assert_eq!(outcome(&[CLIENT, ("producer.properties", &text("acks=all\n"))], &after), "");
+}
+
+/// Splits a file that code loads with `open`, which then chooses a copy at run time. Returns the hook's outcome.
+fn split_loaded(open: &str, [path, pattern]: [&str; 2], [old, dev, prod]: [&str; 3]) -> String {
+    let code = |path: &str| {
+        let path =
+            path.trim_start_matches("src/main/resources").replace('@', "\" + System.getenv(\"STAGE\") + \"");
+        java(&format!("p.load({open}(\"{path}\"));"))
+    };
+    let [old, dev, prod] =
+        [old, dev, prod].map(|lines| format!("bootstrap.servers=k:9092\nlinger.ms=5\n{lines}"));
+    let source = "src/main/java/A.java";
+    outcome(
+        &[CLIENT, ("pom.xml", "<project/>"), (source, &code(path)), (path, &old)],
+        &[
+            (source, &code(pattern)),
+            (&pattern.replace('@', "dev"), &dev),
+            (&pattern.replace('@', "prod"), &prod),
+            (path, DELETED),
+        ],
+    )
+}
+
+#[test]
+fn a_line_that_is_removed_from_a_loaded_copy_gets_a_notice() {
+    let paths = ["config/producer.properties", "config/@/producer.properties"];
+    let split = |texts| split_loaded("new java.io.FileInputStream", paths, texts);
+    let strong = "transactional.id=orders\n";
+    assert_eq!(split([strong, strong, ""]), "weaker-line");
+    assert_eq!(split([strong, "", strong]), "");
 }
 
 #[test]

@@ -35,7 +35,10 @@ pub(super) fn changed_files(base: &BasePass, old: &OldFiles<'_>, request: &FileR
         Some(Source::new(&input.shown, bytes))
     };
     let before = base.request.inputs.iter().filter_map(|input| read(input, &base.request.lookup));
-    let mut before: BTreeMap<_, _> = before.map(|source| (old.current_path(source.name()), source)).collect();
+    let by_current_path = before.flat_map(|source| {
+        old.current_paths(source.name()).into_iter().map(move |path| (path, source.clone()))
+    });
+    let mut before: BTreeMap<_, _> = by_current_path.collect();
     let now = request.inputs.iter().filter_map(|input| {
         let now = read(input, &request.lookup)?;
         Some(ChangedFile { old: before.remove(&old.path(&input.shown)), now: Some(now) })

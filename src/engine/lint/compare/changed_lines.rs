@@ -42,18 +42,20 @@ impl ChangedLines<'_> {
         let old = lines(&at.source);
         let own = &old[at.line() - 1..last_line(at)];
         let count = |lines: &[Vec<u8>]| lines.windows(own.len()).filter(|window| *window == own).count();
-        self.current(at).is_none_or(|now| count(&lines(&now)) < count(&old))
+        self.current(at).any(|now| now.is_none_or(|now| count(&lines(&now)) < count(&old)))
     }
 
     /// Returns the current file of a deleted line, and the number of the line that took its place.
     pub(super) fn successor(&self, at: &FileSpan) -> Option<(Source, usize)> {
-        let now = self.current(at)?;
-        missing_from(&now, at).map(|line| (now, line))
+        self.current(at).flatten().find_map(|now| missing_from(&now, at).map(|line| (now, line)))
     }
 
-    fn current(&self, at: &FileSpan) -> Option<Source> {
-        let (path, files) = (self.bases[0].current_path(at.source.name()), &*self.lookup.file_system);
-        Some(Source::new(display_path_in(files, &path, &self.lookup.here), files.read(&path).ok()?))
+    /// Returns each file that took the place of an old line's file, or `None` for a deleted one.
+    fn current(&self, at: &FileSpan) -> impl Iterator<Item = Option<Source>> {
+        let files = &*self.lookup.file_system;
+        self.bases[0].current_paths(at.source.name()).into_iter().map(move |path| {
+            Some(Source::new(display_path_in(files, &path, &self.lookup.here), files.read(&path).ok()?))
+        })
     }
 }
 

@@ -24,7 +24,7 @@ type Pair = ([usize; 2], PairedBy);
 pub(super) struct Pairing<'a> {
     /// Each old row with each current row that takes its place.
     pub(super) pairs: Vec<[&'a ListedClient; 2]>,
-    pub(super) splits: Splits<'a>,
+    pub(super) splits: Splits,
 }
 
 /// Pairs the rows of two revisions. `before` must use the current paths. Tests are paired only with tests.

@@ -96,7 +96,10 @@ pub(crate) fn apply(
             && !splits.is_early_copy(now)
     });
     let (compared, weak_values) = (compared_lines(pairs), std::mem::take(&mut pass.weak_values));
-    let files: Vec<_> = bases.iter().map(|(base, _)| OldFiles::new(base, history.git.top().into())).collect();
+    let files: Vec<_> = bases
+        .iter()
+        .map(|(base, own)| OldFiles::new(base, own.splits.clone(), history.git.top().into()))
+        .collect();
     let lines = ChangedLines { bases: &files, lookup: &request.lookup };
     let mut first = newly_listed_clients(pairs, [&old.pass.clients, &pass.clients], &lines);
     defer_to_observed_peers(&mut changed, pairs);
@@ -131,7 +134,7 @@ fn weaker_since_all(
 ) -> BTreeSet<WeakerLine> {
     let each = bases.iter().zip(old_files).map(|((base, pairing), old)| {
         let files = changed_files(base, old, request);
-        let users = || LineUsers::new([&base.pass.clients, now], &pairing.pairs);
+        let users = || LineUsers::new([&base.pass.clients, now], pairing);
         let mut lines = weaker_lines(&files, users);
         lines.extend(lowered_replicas(&files));
         lines

@@ -6,6 +6,7 @@ use std::{
     ptr,
 };
 
+use super::{client_pairs::Pairing, split_files::Splits};
 use crate::{
     analysis::rows::{ListedClient, deciding_lines::SettingLine},
     base::{sort::group_by_key, stage::names_early_stage},
@@ -23,12 +24,13 @@ pub(super) struct LineUsers<'a> {
     unread: HashSet<&'a str>,
     /// The rows of the other revision that each row is paired with.
     partners: HashMap<*const ListedClient, Vec<&'a ListedClient>>,
+    splits: &'a Splits,
     /// Whether all clients of the services in a file or below a directory have a guarantee as written.
     holds_below: HashMap<(&'a Path, DeliveryGuarantee), bool>,
 }
 
 impl<'a> LineUsers<'a> {
-    pub(super) fn new(rows: [&'a [ListedClient]; 2], pairs: &[[&'a ListedClient; 2]]) -> Self {
+    pub(super) fn new(rows: [&'a [ListedClient]; 2], Pairing { pairs, splits }: &'a Pairing<'a>) -> Self {
         let [before, now] = rows.map(|rows| -> Users<'a> {
             let lines = rows.iter().filter(|row| !row.is_redundant).flat_map(|row| {
                 let places = row.lines.settings.iter().flat_map(SettingLine::places);
@@ -51,7 +53,14 @@ impl<'a> LineUsers<'a> {
             }
         }
         let unread = rows[0].iter().filter(|row| row.role.is_none()).map(|row| &*row.path).collect();
-        Self { before, now, unread, partners: group_by_key(partners).into_iter().collect(), holds_below }
+        Self {
+            before,
+            now,
+            unread,
+            partners: group_by_key(partners).into_iter().collect(),
+            splits,
+            holds_below,
+        }
     }
 
     /// Whether a new line is only for stages before production, or repairs clients that did not start.
@@ -75,8 +84,10 @@ impl<'a> LineUsers<'a> {
                 [] if matches!(old.evidence, EvidenceLevel::Inferred(_)) => nearest == Some(true),
                 // The file may be renamed together with its client's ids.
                 [] if old.former_path.is_some() && old.call.is_none() => false,
+                // Each copy of a split file answers for its own lines.
                 partners => partners
                     .iter()
+                    .filter(|now| now.path == path || !self.splits.is_copy(now))
                     .all(|now| if now.is_redundant { nearest != Some(false) } else { keeps(now, guarantee) }),
             }
         })

@@ -2,22 +2,32 @@
 
 use std::{collections::HashMap, path::PathBuf};
 
-use super::base_pass::BasePass;
+use super::{base_pass::BasePass, split_files::Splits};
 use crate::{
     analysis::report::ReportedFile,
-    base::source::{Source, normalize_path},
+    base::{
+        sort::sorted_unique,
+        source::{Source, normalize_path},
+        stage::is_only_before_production,
+    },
 };
 
 pub(super) struct OldFiles<'a> {
     base: &'a BasePass,
     /// The old path of each renamed file, by its current one. Both are relative to the repository's root.
     old_paths: HashMap<&'a str, &'a str>,
+    splits: Splits,
     top: PathBuf,
 }
 
 impl<'a> OldFiles<'a> {
-    pub(super) fn new(base: &'a BasePass, top: PathBuf) -> Self {
-        Self { base, old_paths: base.renames.iter().map(|(old, new)| (&**new, &**old)).collect(), top }
+    pub(super) fn new(base: &'a BasePass, splits: Splits, top: PathBuf) -> Self {
+        Self {
+            base,
+            old_paths: base.renames.iter().map(|(old, new)| (&**new, &**old)).collect(),
+            splits,
+            top,
+        }
     }
 
     /// Returns the absolute path of a file that a report calls `name`.
@@ -25,19 +35,26 @@ impl<'a> OldFiles<'a> {
         normalize_path(self.base.request.lookup.here.join(name))
     }
 
-    /// Returns the old text of a file, also if it was renamed. Its name is then the old one.
+    /// Returns the old text of a file, also if it was renamed or split. Its name is then the old one.
     pub(super) fn source(&self, name: &str) -> Option<Source> {
-        let (name, path) = match self.old_paths.get(&*self.base.root.relative_path(name)) {
-            Some(old) => (*old, self.top.join(old)),
-            None => (name, self.path(name)),
+        let renamed = self.old_paths.get(&*self.base.root.relative_path(name));
+        let (name, path) = match (self.splits.original_of(name), renamed) {
+            (Some(old), _) => (old, self.path(old)),
+            (None, Some(old)) => (*old, self.top.join(old)),
+            (None, None) => (name, self.path(name)),
         };
         Some(Source::new(name, self.base.request.lookup.file_system.read(&path).ok()?))
     }
 
-    /// Returns the current path of a file that the base revision's report calls `name`.
-    pub(super) fn current_path(&self, name: &str) -> PathBuf {
+    /// Returns the current path of a file that the base revision's report calls `name`. If the file was split, returns
+    /// its successors for production, whichever copy git takes for the renamed file.
+    pub(super) fn current_paths(&self, name: &str) -> Vec<PathBuf> {
         let renamed = self.base.renames.get(&self.base.root.relative_path(name));
-        renamed.map_or_else(|| self.path(name), |new| self.top.join(new))
+        let Some(copies) = self.splits.production_copies_of(name) else {
+            return vec![renamed.map_or_else(|| self.path(name), |new| self.top.join(new))];
+        };
+        let moved = renamed.filter(|new| !is_only_before_production(new)).map(|new| self.top.join(new));
+        sorted_unique(copies.iter().map(|copy| self.path(copy)).chain(moved))
     }
 
     /// Returns the files that the base revision's check reported.

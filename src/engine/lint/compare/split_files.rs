@@ -9,18 +9,24 @@ use crate::{
         rows::ListedClient,
     },
     base::{
-        sort::group_by_key,
+        sort::{group_by_key, sorted_unique},
         stage::{is_only_before_production, is_stage, without_stages},
     },
     engine::lint::pass::subjects::Subjects,
     kafka::key,
 };
 
-/// The old file of each copy for a stage. Both are named by the `path` of their rows.
-pub(super) struct Splits<'a>(HashMap<&'a str, &'a str>);
+/// The files that a change replaces with copies for stages. Files are named as in the reports.
+#[derive(Clone)]
+pub(super) struct Splits {
+    /// The old path of each copy's file.
+    originals: HashMap<String, String>,
+    /// The sorted copies that may run in production, by the old path of their file.
+    production_copies: HashMap<String, Vec<String>>,
+}
 
-impl<'a> Splits<'a> {
-    pub(super) fn between(before: &'a [ListedClient], now: &'a [ListedClient]) -> Self {
+impl Splits {
+    pub(super) fn between(before: &[ListedClient], now: &[ListedClient]) -> Self {
         let old_paths: HashSet<_> = before.iter().map(original_path).collect();
         let paths: HashSet<_> = now.iter().map(|row| &*row.path).collect();
         let mut gone = Originals::default();
@@ -29,11 +35,24 @@ impl<'a> Splits<'a> {
             gone.add(row);
         }
         let added = now.iter().filter(|row| is_defined_by_file(row) && !old_paths.contains(&*row.path));
-        Self(added.filter_map(|row| Some((&*row.path, &*gone.of_copy(row)?.path))).collect())
+        let originals: HashMap<_, String> = added
+            .filter_map(|row| Some((row.path.clone(), original_path(gone.of_copy(row)?).into())))
+            .collect();
+        let copies = originals.iter().filter(|(path, _)| !is_only_before_production(path));
+        let copies = sorted_unique(copies.map(|(path, old)| (old.clone(), path.clone())));
+        Self { production_copies: group_by_key(copies).into_iter().collect(), originals }
+    }
+
+    pub(super) fn original_of(&self, copy: &str) -> Option<&str> {
+        self.originals.get(copy).map(String::as_str)
+    }
+
+    pub(super) fn production_copies_of(&self, original: &str) -> Option<&[String]> {
+        self.production_copies.get(original).map(Vec::as_slice)
     }
 
     pub(super) fn is_copy(&self, row: &ListedClient) -> bool {
-        is_defined_by_file(row) && self.0.contains_key(&*row.path)
+        is_defined_by_file(row) && self.originals.contains_key(&row.path)
     }
 
     /// Whether a row is a copy for a stage before production, which need not keep any guarantee.
@@ -42,7 +61,7 @@ impl<'a> Splits<'a> {
     }
 
     fn is_early_file(&self, path: &str) -> bool {
-        self.0.contains_key(path) && is_only_before_production(path)
+        self.originals.contains_key(path) && is_only_before_production(path)
     }
 
     /// Makes an info of each finding that only says that a copy for a stage before production has a weaker guarantee.
@@ -59,14 +78,19 @@ impl<'a> Splits<'a> {
 
     /// Returns each old row with a row of the file in which to look for it. The rows of a split file are repeated for
     /// each copy, as if the file had been renamed to all of them.
-    pub(super) fn places(&self, [before, now]: &[Vec<&'a ListedClient>; 2]) -> Vec<[&'a ListedClient; 2]> {
+    pub(super) fn places<'a>(
+        &self,
+        [before, now]: &[Vec<&'a ListedClient>; 2],
+    ) -> Vec<[&'a ListedClient; 2]> {
         let mut seen = HashSet::new();
         let copies = now.iter().filter(|row| self.is_copy(row) && seen.insert(&row.path));
         let copies: HashMap<_, _> =
-            group_by_key(copies.map(|row| (self.0[&*row.path], *row))).into_iter().collect();
+            group_by_key(copies.map(|row| (&*self.originals[&row.path], *row))).into_iter().collect();
         let places = before.iter().flat_map(|&old| {
-            let own =
-                copies.get(&*old.path).filter(|_| is_defined_by_file(old)).map_or(&[][..], Vec::as_slice);
+            let own = copies
+                .get(original_path(old))
+                .filter(|_| is_defined_by_file(old))
+                .map_or(&[][..], Vec::as_slice);
             let has_other_successor = own.is_empty() || old.former_path.is_some() && !self.is_copy(old);
             own.iter().copied().chain(has_other_successor.then_some(old)).map(move |place| [old, place])
         });
@@ -148,7 +172,7 @@ fn is_defined_by_file(row: &ListedClient) -> bool {
         && row.identity.rendered.is_none()
 }
 
-fn original_path(row: &ListedClient) -> &str {
+pub(super) fn original_path(row: &ListedClient) -> &str {
     row.former_path.as_ref().unwrap_or(&row.path)
 }
 

@@ -1,6 +1,6 @@
 //! Decides whether a change made a guarantee worse. It blocks only if the cause can be shown.
 
-use super::{changed_lines::ChangedLines, guarantee_changes::ChangedClient};
+use super::{changed_lines::ChangedLines, guarantee_changes::ChangedClient, split_files::original_path};
 use crate::{
     analysis::rows::{
         ListedGuarantee,
@@ -96,12 +96,15 @@ impl<'a> CellChange<'a> {
     /// Returns the file and the key of each old and current line that may decide the guarantee.
     pub(super) fn places(&self) -> impl Iterator<Item = (&'a str, &'static str)> {
         let keys = self.guarantee.keys().iter().map(|key| key.name()).chain([STREAMS_SWITCH]);
-        let sides = [&self.client.before.lines, &self.client.now.lines];
+        let ChangedClient { before, now, .. } = self.client;
+        let (sides, old_path) = ([&before.lines, &now.lines], original_path(before));
         keys.flat_map(move |key| {
             let settings =
                 sides.into_iter().flat_map(|lines| &lines.settings).filter(move |line| line.key == key);
             let weak = sides[1].weak.iter().map(|line| &line.at);
-            settings.flat_map(SettingLine::places).chain(weak).map(move |at| (at.source.name(), key))
+            let files = settings.flat_map(SettingLine::places).chain(weak).map(|at| at.source.name());
+            // A line of a renamed or split file is missing from the file that took its place.
+            files.flat_map(move |name| [(name, key), (if name == old_path { &*now.path } else { name }, key)])
         })
     }
 
