@@ -151,6 +151,16 @@ fn a_line_that_is_removed_from_a_loaded_copy_gets_a_notice() {
 }
 
 #[test]
+fn code_that_chooses_a_copy_loses_nothing_to_the_one_for_development() {
+    for pattern in ["src/main/resources/producer-@.properties", "src/main/resources/@/producer.properties"] {
+        let paths = ["src/main/resources/producer.properties", pattern];
+        let split = |texts| split_loaded("A.class.getResourceAsStream", paths, texts);
+        assert_eq!(split(["acks=all\n", "acks=1\n", "acks=all\n"]), "guarantee-in-doubt", "{pattern}");
+        assert!(split(["acks=all\n", "acks=all\n", "acks=1\n"]).starts_with("guarantee-lost"), "{pattern}");
+    }
+}
+
+#[test]
 fn a_new_service_does_not_inherit_the_guarantees_of_a_file_with_its_name() {
     let old = "# The consumer that writes invoices.\nbootstrap.servers=k:9092\ngroup.id=billing\n\
                enable.auto.commit=false\nauto.offset.reset=earliest\n";

@@ -16,7 +16,7 @@ pub(super) struct OldFiles<'a> {
     base: &'a BasePass,
     /// The old path of each renamed file, by its current one. Both are relative to the repository's root.
     old_paths: HashMap<&'a str, &'a str>,
-    splits: Splits,
+    pub(super) splits: Splits,
     top: PathBuf,
 }
 

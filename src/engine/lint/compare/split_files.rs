@@ -60,7 +60,7 @@ impl Splits {
         is_defined_by_file(row) && self.is_early_file(&row.path)
     }
 
-    fn is_early_file(&self, path: &str) -> bool {
+    pub(super) fn is_early_file(&self, path: &str) -> bool {
         self.originals.contains_key(path) && is_only_before_production(path)
     }
 

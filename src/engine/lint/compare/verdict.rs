@@ -140,7 +140,8 @@ impl<'a> CellChange<'a> {
     }
 
     fn added_weak_line(&self) -> Option<&'a WeakLine> {
-        let added = self.client.further_weak_lines(self.guarantee);
+        let mut added = self.client.further_weak_lines(self.guarantee);
+        added.retain(|line| !self.lines.is_in_early_copy(&line.at));
         // An override's value may be on another line. An old override starts to count once the client reads its name.
         let counts = |line: &WeakLine| {
             self.lines.is_edited(&line.at.source)
