@@ -156,7 +156,8 @@ fn code_that_chooses_a_copy_loses_nothing_to_the_one_for_development() {
         let paths = ["src/main/resources/producer.properties", pattern];
         let split = |texts| split_loaded("A.class.getResourceAsStream", paths, texts);
         assert_eq!(split(["acks=all\n", "acks=1\n", "acks=all\n"]), "guarantee-in-doubt", "{pattern}");
-        assert!(split(["acks=all\n", "acks=all\n", "acks=1\n"]).starts_with("guarantee-lost"), "{pattern}");
+        let weaker = split(["acks=all\n", "acks=all\n", "acks=1\n"]);
+        assert_eq!(weaker.matches("guarantee-lost").count(), 1, "{pattern}: {weaker}");
     }
 }
 

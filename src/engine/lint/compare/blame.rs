@@ -55,7 +55,8 @@ struct Loss<'a> {
 /// The cause that the losses of one finding or notice share.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Cause<'a> {
-    Line(&'a str, Span),
+    /// The start of a current setting. Its end differs between the rows that read it and those that may load it.
+    Line(&'a str, usize),
     DeletedLine(&'a str, Span),
     /// A reason without a line, in the file of its clients.
     Reason(&'a str, String),
@@ -218,7 +219,7 @@ impl<'a> Loss<'a> {
         }
         let line = self.changed_supplier(report).or_else(|| self.line());
         if let Some((path, span)) = line.filter(|(_, span)| !span.is_empty()) {
-            return Cause::Line(path, span);
+            return Cause::Line(path, span.start);
         }
         let release = describe_release_change(self.change.client);
         match self.change.removed_line() {
