@@ -162,6 +162,19 @@ fn code_that_chooses_a_copy_loses_nothing_to_the_one_for_development() {
 }
 
 #[test]
+fn a_file_that_is_not_read_can_be_split_too() {
+    let text = |acks| format!("KAFKA_BOOTSTRAP_SERVERS=k:9092\n{acks}");
+    let [strong, weak, unset] = ["KAFKA_PRODUCER_ACKS=all\n", "KAFKA_PRODUCER_ACKS=1\n", ""].map(text);
+    let split = |dev, prod| {
+        let after = [(".env.development", dev), (".env.production", prod), (".env", DELETED)];
+        outcome(&[CLIENT, (".env", &strong)], &after)
+    };
+    assert_eq!(split(&*weak, &*strong), "");
+    assert_eq!(split(&strong, &weak), "guarantee-lost .env.production:2");
+    assert_eq!(split(&strong, &unset), "weaker-line");
+}
+
+#[test]
 fn a_new_service_does_not_inherit_the_guarantees_of_a_file_with_its_name() {
     let old = "# The consumer that writes invoices.\nbootstrap.servers=k:9092\ngroup.id=billing\n\
                enable.auto.commit=false\nauto.offset.reset=earliest\n";

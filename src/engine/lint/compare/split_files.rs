@@ -1,6 +1,10 @@
 //! Finds the files that a change splits by stage, and tells a file's successor from a new file of the same name.
 
-use std::collections::{HashMap, HashSet};
+use std::{
+    collections::{HashMap, HashSet},
+    ffi::OsStr,
+    path::Path,
+};
 
 use crate::{
     analysis::{
@@ -13,6 +17,7 @@ use crate::{
         stage::{is_only_before_production, is_stage, without_stages},
     },
     engine::lint::pass::subjects::Subjects,
+    input::layout::is_source_code,
     kafka::key,
 };
 
@@ -30,11 +35,10 @@ impl Splits {
         let old_paths: HashSet<_> = before.iter().map(original_path).collect();
         let paths: HashSet<_> = now.iter().map(|row| &*row.path).collect();
         let mut gone = Originals::default();
-        for row in before.iter().filter(|row| is_defined_by_file(row) && !paths.contains(original_path(row)))
-        {
+        for row in before.iter().filter(|row| stands_for_file(row) && !paths.contains(original_path(row))) {
             gone.add(row);
         }
-        let added = now.iter().filter(|row| is_defined_by_file(row) && !old_paths.contains(&*row.path));
+        let added = now.iter().filter(|row| stands_for_file(row) && !old_paths.contains(&*row.path));
         let originals: HashMap<_, String> = added
             .filter_map(|row| Some((row.path.clone(), original_path(gone.of_copy(row)?).into())))
             .collect();
@@ -128,6 +132,8 @@ impl<'a> Originals<'a> {
         if let Some(old) = self.by_path.get(&words).into_iter().flatten().find(is_candidate) {
             return Some(old);
         }
+        // Only its path shows where a file that is not read comes from.
+        copy.role?;
         let (directory, name) = split_path(&copy.path);
         let is_named_after_stage = name.split(['-', '_', '.']).next().is_some_and(is_stage);
         let hints = words.iter().map(String::as_str).chain(is_named_after_stage.then_some(directory));
@@ -162,10 +168,15 @@ fn may_be_same(old: &ListedClient, new: &ListedClient) -> bool {
         || old.distinctive_settings.iter().any(|one| new.distinctive_settings.contains(one))
 }
 
-/// Whether a row is known by its file. Code, profiles, containers of a module and rendered environments have their own
-/// ways to be followed.
+/// Whether a row is a client that was read, and is known by its file.
 fn is_defined_by_file(row: &ListedClient) -> bool {
-    row.role.is_some()
+    row.role.is_some() && stands_for_file(row)
+}
+
+/// Whether a row, read or not, is known by its file. Code, profiles, containers of a module and rendered environments
+/// have their own ways to be followed.
+fn stands_for_file(row: &ListedClient) -> bool {
+    (row.role.is_some() || !is_source_code(&row.path))
         && row.call.is_none()
         && row.profile.is_empty()
         && !row.is_deployment
@@ -178,8 +189,9 @@ pub(super) fn original_path(row: &ListedClient) -> &str {
 
 /// Returns the words of a path without its extension and its stages, and the number of those stages.
 fn path_words(path: &str) -> (Vec<String>, usize) {
-    let extension = std::path::Path::new(path).extension().map_or(0, std::ffi::OsStr::len);
-    without_stages(&path[..path.len() - extension])
+    // The end of `.env.production` is no extension.
+    let extension = Path::new(path).extension().and_then(OsStr::to_str).filter(|end| !is_stage(end));
+    without_stages(&path[..path.len() - extension.map_or(0, str::len)])
 }
 
 /// Returns the directory of a path, with its slash, and the name of its file.
