@@ -203,3 +203,16 @@ fn a_similar_file_with_another_group_is_a_new_client() {
     let after = [("clicks/consumer.properties", &*text("clicks")), ("billing/consumer.properties", DELETED)];
     assert_eq!(outcome(&[CLIENT, ("billing/consumer.properties", &old)], &after), "weaker-line");
 }
+
+#[test]
+fn a_similar_file_with_another_id_does_not_block() {
+    let header = "# A header that all files have.\n".repeat(9);
+    let text = |id, lines| format!("{header}bootstrap.servers=k:9092\nclient.id={id}\n{lines}");
+    let base = [CLIENT, ("orders/producer.properties", &*text("orders", "acks=all\n"))];
+    let weak = text("metrics", "acks=1\nenable.idempotence=false\n");
+    let moved = ["metrics/producer.properties"];
+    for paths in [&moved[..], &["metrics/dev/producer.properties", "metrics/prod/producer.properties"]] {
+        let after = paths.iter().map(|path| (*path, &*weak)).chain([("orders/producer.properties", DELETED)]);
+        assert_eq!(outcome(&base, &after.collect::<Vec<_>>()), "weaker-line, weaker-line", "{paths:?}");
+    }
+}

@@ -5,7 +5,7 @@ use std::{
     ptr,
 };
 
-use super::changed_lines::ChangedLines;
+use super::{changed_lines::ChangedLines, split_files::share_only_a_name};
 use crate::{
     analysis::rows::{
         ListedClient, ListedGuarantee,
@@ -204,7 +204,8 @@ pub(super) fn newly_listed_clients(
         }
         let address = row.lines.setting(key::BOOTSTRAP_SERVERS.name());
         if address.is_some_and(|line| line.at.source.name() == row.path && !lines.is_new(&line.at)) {
-            return true;
+            // Git may take a new service's file for the renamed file of a deleted one.
+            return !before.iter().any(|old| old.path == row.path && share_only_a_name(old, row));
         }
         before.iter().any(|old| {
             old.identity.service == row.identity.service && (row.application.is_some() || old.role.is_none())

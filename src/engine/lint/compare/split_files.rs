@@ -129,7 +129,11 @@ impl<'a> Originals<'a> {
         let (words, stages @ 1..) = path_words(&copy.path) else { return None };
         let is_candidate =
             |old: &&&ListedClient| old.role == copy.role && path_words(original_path(old)).1 < stages;
-        if let Some(old) = self.by_path.get(&words).into_iter().flatten().find(is_candidate) {
+        // Git also takes a similar file of another service for a renamed one.
+        let is_own = |old: &&&ListedClient| {
+            path_words(original_path(old)).0 == words || share_an_id(old, copy) != Some(false)
+        };
+        if let Some(old) = self.by_path.get(&words).into_iter().flatten().filter(is_own).find(is_candidate) {
             return Some(old);
         }
         // Only its path shows where a file that is not read comes from.
@@ -154,11 +158,15 @@ pub(super) fn share_only_a_name(old: &ListedClient, new: &ListedClient) -> bool 
         && !may_be_same(old, new)
 }
 
+/// Whether two rows share an id, apart from its stage. `None` if one of them has no id.
+fn share_an_id(old: &ListedClient, new: &ListedClient) -> Option<bool> {
+    let is_shared = |id: &String| new.own_ids.iter().any(|own| without_stages(own).0 == without_stages(id).0);
+    (!old.own_ids.is_empty() && !new.own_ids.is_empty()).then(|| old.own_ids.iter().any(is_shared))
+}
+
 fn may_be_same(old: &ListedClient, new: &ListedClient) -> bool {
-    if !old.own_ids.is_empty() && !new.own_ids.is_empty() {
-        let is_shared =
-            |id: &String| new.own_ids.iter().any(|own| without_stages(own).0 == without_stages(id).0);
-        return old.own_ids.iter().any(is_shared);
+    if let Some(is_shared) = share_an_id(old, new) {
+        return is_shared;
     }
     let [old_address, address] = [old, new].map(|row| {
         row.lines.setting(key::BOOTSTRAP_SERVERS.name()).map(|line| line.at.source.text(line.at.span))
