@@ -175,6 +175,25 @@ fn a_file_that_is_not_read_can_be_split_too() {
 }
 
 #[test]
+fn a_copy_beside_that_for_development_is_for_production() {
+    let text = |group, lines| format!("bootstrap.servers=k:9092\ngroup.id={group}\n{lines}");
+    let old = text("billing", "enable.auto.commit=false\n");
+    for [path, pattern] in [
+        ["consumer.properties", "@/consumer.properties"],
+        ["local-search/consumer.properties", "local-search/consumer-@.properties"],
+    ] {
+        let split = |other: &str| {
+            let [dev, live] = ["dev", "live"].map(|stage| pattern.replace('@', stage));
+            let after = [(&*dev, &*old), (&live, other), (path, DELETED)];
+            outcome(&[CLIENT, (path, &old)], &after)
+        };
+        assert_eq!(split(&old), "", "{pattern}");
+        assert!(split(&text("billing", "")).starts_with("guarantee-lost"), "{pattern}");
+        assert_eq!(split(&text("clicks", "")), "", "{pattern}");
+    }
+}
+
+#[test]
 fn a_new_service_does_not_inherit_the_guarantees_of_a_file_with_its_name() {
     let old = "# The consumer that writes invoices.\nbootstrap.servers=k:9092\ngroup.id=billing\n\
                enable.auto.commit=false\nauto.offset.reset=earliest\n";

@@ -39,10 +39,12 @@ impl Splits {
             gone.add(row);
         }
         let added = now.iter().filter(|row| stands_for_file(row) && !old_paths.contains(&*row.path));
-        let originals: HashMap<_, String> = added
-            .filter_map(|row| Some((row.path.clone(), original_path(gone.of_copy(row)?).into())))
-            .collect();
-        let copies = originals.iter().filter(|(path, _)| !is_only_before_production(path));
+        let mut found: Vec<_> = added.map(|row| (row, gone.of_copy(row))).collect();
+        add_siblings(&mut found);
+        let found =
+            found.into_iter().filter_map(|(row, old)| Some((row.path.clone(), original_path(old?).into())));
+        let originals: HashMap<_, String> = found.collect();
+        let copies = originals.iter().filter(|(path, old)| !adds_early_stage(old, path));
         let copies = sorted_unique(copies.map(|(path, old)| (old.clone(), path.clone())));
         Self { production_copies: group_by_key(copies).into_iter().collect(), originals }
     }
@@ -65,7 +67,7 @@ impl Splits {
     }
 
     pub(super) fn is_early_file(&self, path: &str) -> bool {
-        self.originals.contains_key(path) && is_only_before_production(path)
+        self.original_of(path).is_some_and(|old| adds_early_stage(old, path))
     }
 
     /// Makes an info of each finding that only says that a copy for a stage before production has a weaker guarantee.
@@ -148,6 +150,35 @@ impl<'a> Originals<'a> {
         };
         related.filter(is_candidate).max_by_key(shared_words).copied()
     }
+}
+
+/// Gives a new row the original of a copy whose path differs only in the stage. That finds the copies for stages with
+/// unusual names, such as `live/producer.properties` beside `dev/producer.properties`.
+fn add_siblings(added: &mut [(&ListedClient, Option<&ListedClient>)]) {
+    let mut by_layout = HashMap::new();
+    for (copy, old) in added.iter().filter_map(|(row, old)| Some((*row, (*old)?))) {
+        let stages = around_words(&copy.path).filter(|(word, _)| is_stage(word));
+        by_layout.extend(stages.map(|(_, rest)| ((rest, copy.role), old)));
+    }
+    for (row, original) in added.iter_mut().filter(|(_, old)| old.is_none()) {
+        let mut related = around_words(&row.path).filter_map(|(_, rest)| by_layout.get(&(rest, row.role)));
+        *original = related.find(|old| share_an_id(old, row) != Some(false)).copied();
+    }
+}
+
+/// Whether a copy is for a stage before production. A word that the old path had too, as in `local-search/`, is no stage.
+fn adds_early_stage(original: &str, copy: &str) -> bool {
+    is_only_before_production(copy) && path_words(copy).1 > path_words(original).1
+}
+
+/// Returns each word of a path, with the text before it and after it.
+fn around_words(path: &str) -> impl Iterator<Item = (&str, [&str; 2])> {
+    let mut start = 0;
+    path.split(['/', '-', '_', '.']).map(move |word| {
+        let rest = [&path[..start], &path[start + word.len()..]];
+        start += word.len() + 1;
+        (word, rest)
+    })
 }
 
 /// Whether two rows of different services have nothing in common but the name of their files.
