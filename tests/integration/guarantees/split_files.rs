@@ -194,6 +194,23 @@ fn a_copy_beside_that_for_development_is_for_production() {
 }
 
 #[test]
+fn a_file_beside_the_copy_for_production_is_a_new_client() {
+    let strong = "bootstrap.servers=k:9092\nacks=all\n";
+    let weak = "bootstrap.servers=m:9092\nacks=1\nenable.idempotence=false\n";
+    for (other, expected) in
+        [("metrics/producer.properties", "weaker-line, weaker-line"), ("example/producer.properties", "")]
+    {
+        let after = [
+            ("dev/producer.properties", strong),
+            ("prod/producer.properties", strong),
+            (other, weak),
+            ("producer.properties", DELETED),
+        ];
+        assert_eq!(outcome(&[CLIENT, ("producer.properties", strong)], &after), expected, "{other}");
+    }
+}
+
+#[test]
 fn a_new_service_does_not_inherit_the_guarantees_of_a_file_with_its_name() {
     let old = "# The consumer that writes invoices.\nbootstrap.servers=k:9092\ngroup.id=billing\n\
                enable.auto.commit=false\nauto.offset.reset=earliest\n";

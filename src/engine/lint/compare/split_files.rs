@@ -153,10 +153,15 @@ impl<'a> Originals<'a> {
 }
 
 /// Gives a new row the original of a copy whose path differs only in the stage. That finds the copies for stages with
-/// unusual names, such as `live/producer.properties` beside `dev/producer.properties`.
+/// unusual names, such as `live/producer.properties` beside `dev/producer.properties`. If a file already has a copy for
+/// production, another name more likely stands for a new service or an example.
 fn add_siblings(added: &mut [(&ListedClient, Option<&ListedClient>)]) {
+    let copies = added.iter().filter_map(|(row, old)| Some((*row, (*old)?)));
+    let in_production =
+        copies.clone().filter(|(copy, old)| !adds_early_stage(original_path(old), &copy.path));
+    let in_production: HashSet<_> = in_production.map(|(_, old)| original_path(old)).collect();
     let mut by_layout = HashMap::new();
-    for (copy, old) in added.iter().filter_map(|(row, old)| Some((*row, (*old)?))) {
+    for (copy, old) in copies.filter(|(_, old)| !in_production.contains(original_path(old))) {
         let stages = around_words(&copy.path).filter(|(word, _)| is_stage(word));
         by_layout.extend(stages.map(|(_, rest)| ((rest, copy.role), old)));
     }
