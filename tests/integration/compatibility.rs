@@ -17,7 +17,7 @@ const BASELINE: &str = "ackward-baseline.json";
 
 /// The commit hash of each past ackward release, paired with the fixture findings that the release did not
 /// report.
-const RELEASES: [(&str, &[&str]); 7] = [
+const RELEASES: [(&str, &[&str]); 8] = [
     (
         "f210034",
         &[
@@ -31,6 +31,7 @@ const RELEASES: [(&str, &[&str]); 7] = [
     ("a7bde36", &[]),
     ("3645176", &[]),
     ("c1330e0", &[]),
+    ("710fb30", &[]),
 ];
 
 /// Gives the containers that run the module `orders` an unrelated image. From preset 2026.4 they
@@ -114,7 +115,7 @@ fn every_command_finds_the_recorded_clients_under_every_preset() {
         // From version 0.4.0, two containers are environments of their module, which older presets do not link.
         let linked = ["/required/compose.yaml", "/required/k8s/orders.yaml"];
         let is_unlinked = |row: &str| {
-            ["a7bde36", "3645176", "c1330e0"].contains(&commit)
+            ["a7bde36", "3645176", "c1330e0", "710fb30"].contains(&commit)
                 && preset.name < "2026.4"
                 && linked.iter().any(|part| row.contains(part))
         };
@@ -224,9 +225,13 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
     ];
     // A file with only an address has a row only if it is named.
     let command = "guarantees 3.9.1/required 3.9.1/required/plain/kafka.properties 3.1.0";
-    for (commit, released_preset) in
-        [("c000bdc", "2026.3"), ("a7bde36", "2026.4"), ("3645176", "2026.5"), ("c1330e0", "2026.6")]
-    {
+    for (commit, released_preset) in [
+        ("c000bdc", "2026.3"),
+        ("a7bde36", "2026.4"),
+        ("3645176", "2026.5"),
+        ("c1330e0", "2026.6"),
+        ("710fb30", "2027.1"),
+    ] {
         let project = unpack_fixture_project(commit, "project.json");
         let released = |name| {
             fixture(commit, name).replace(REWORDED[0], REWORDED[1]).replace(OVERRIDDEN[0], OVERRIDDEN[1])
@@ -259,7 +264,9 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
 
 #[test]
 fn a_released_pipeline_gives_the_same_window() {
-    for (commit, pipeline) in [("a7bde36", "ledger"), ("3645176", "payments"), ("c1330e0", "payments")] {
+    for (commit, pipeline) in
+        [("a7bde36", "ledger"), ("3645176", "payments"), ("c1330e0", "payments"), ("710fb30", "payments")]
+    {
         let released = serde_json::from_str(&fixture(commit, "txn-window.json")).unwrap();
         let project = unpack_fixture_project(commit, "project.json");
         assert_extends(
