@@ -10,4 +10,5 @@ pub(crate) enum Edition {
     V2026_5,
     V2026_6,
     V2027_1,
+    V2027_2,
 }

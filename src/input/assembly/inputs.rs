@@ -48,6 +48,10 @@ pub(crate) enum InputKind {
     SeveralPrefixes,
     /// A broker's address under a name such as `kafka.publisher.host`.
     AddressesOfRoles,
+    /// A host with a broker's port, under any name that mentions Kafka.
+    AddressesByPort,
+    /// Prefixed keys in another spelling, and the prefixes that are not read beside a file's client.
+    EveryPrefix,
 }
 
 /// A set of enabled input kinds. All are enabled by default.

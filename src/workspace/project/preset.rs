@@ -47,6 +47,7 @@ impl Preset {
         Self { name: "2026.6", edition: Edition::V2026_6, frozen: Some(include_str!("presets/2026.6.txt")) };
     const V2027_1: Self =
         Self { name: "2027.1", edition: Edition::V2027_1, frozen: Some(include_str!("presets/2027.1.txt")) };
+    const V2027_2: Self = Self { name: "2027.2", edition: Edition::V2027_2, ..Self::V2027_1 };
 
     /// Every preset, oldest first.
     pub const ALL: &'static [Self] = &[
@@ -57,11 +58,12 @@ impl Preset {
         Self::V2026_5,
         Self::V2026_6,
         Self::V2027_1,
+        Self::V2027_2,
     ];
 
     /// The preset used if a project does not specify one. It changes only with a major version (before 1.0,
     /// with a minor version).
-    pub const DEFAULT: &'static Self = &Self::V2027_1;
+    pub const DEFAULT: &'static Self = &Self::V2027_2;
 
     /// Whether the preset is unreleased and still gains every stable rule.
     pub const fn is_open(&self) -> bool {
@@ -82,7 +84,8 @@ impl Preset {
             Edition::V2026_4 => InputKinds::before(InputKind::StagelessEnvironments),
             Edition::V2026_5 => InputKinds::before(InputKind::StraySettings),
             Edition::V2026_6 => InputKinds::before(InputKind::TransactionPrefix),
-            Edition::V2027_1 => InputKinds::default(),
+            Edition::V2027_1 => InputKinds::before(InputKind::AddressesByPort),
+            Edition::V2027_2 => InputKinds::default(),
         }
     }
 
