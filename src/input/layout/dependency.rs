@@ -50,6 +50,7 @@ const WELL_KNOWN: &[&str] = &[
     "org.testcontainers",
     "org.webjars",
     "redis.clients",
+    "tools.jackson",
 ];
 
 /// A dependency of production code.

@@ -41,6 +41,7 @@ fn spring_boot_4_has_no_default_client_without_its_kafka_module() {
                    java.util.Map.of(\"bootstrap.servers\", \"k:9092\"), a, b); }";
     for (boot, library, members, is_missing) in [
         ("4.0.2", "org.slf4j:slf4j-api", "", true),
+        ("4.0.2", "tools.jackson.core:jackson-databind", "", true),
         ("3.5.6", "org.slf4j:slf4j-api", "", false),
         ("4.0.2", "org.springframework.boot:spring-boot-starter-kafka", "", false),
         ("4.0.2", "org.springframework.boot:spring-boot-starter-classic", "", false),
