@@ -60,8 +60,9 @@ impl SettingSearch<'_> {
     pub(super) fn run(&self) -> Vec<Evidence> {
         let (mut found, mut last_section) = (Vec::new(), None::<(_, Arc<Section>)>);
         let mut groups_with_address = HashSet::new();
-        let is_candidate = |name: &str| self.may_be_evidence(name);
         for (index, line) in self.outline.lines.iter().enumerate() {
+            let has_port = self.names_kafka && line.code.contains(":909");
+            let is_candidate = |name: &str| self.may_be_evidence(name) || has_port && mentions(name, "kafka");
             for_each_name(line.code, index, is_candidate, |name, offset| {
                 let usage = LazyCell::new(|| self.outline.usage(name));
                 let Some((subject, role, needs_address)) = self.classify(name, || usage.value()) else {
@@ -78,7 +79,7 @@ impl SettingSearch<'_> {
                 last_section.take_if(|(last, _)| *last != id);
                 let (_, section) =
                     last_section.get_or_insert_with(|| (id, self.outline.section(index).into()));
-                let is_address = matches!(subject, Subject::Address(_));
+                let is_address = matches!(subject, Subject::Address { .. });
                 if is_address && (!self.finds_addresses || is_not_a_client(&section.title, self.path)) {
                     return;
                 }
@@ -167,12 +168,15 @@ impl SettingSearch<'_> {
             let is_address = topic.starts_with(|first: char| first.is_ascii_digit() || first == '/');
             return (!is_address).then_some((Subject::Endpoint, None, false));
         }
-        (self.is_address(name, &path)
-            && self.outline.value(name).is_some_and(may_be_address)
-            && !is_not_a_client(&path, ""))
-        .then(|| {
+        let is_named = self.is_address(name, &path);
+        if !is_named && !mentions(name.text, "kafka") {
+            return None;
+        }
+        let value = self.outline.value(name)?;
+        let is_address = if is_named { may_be_address(value) } else { is_broker_host(value) };
+        (is_address && !is_not_a_client(&path, "")).then(|| {
             let role = role_named_last(&path, &["producer", "output", "sink"], &["consumer", "input"]);
-            (Subject::Address(spelling()), role, false)
+            (Subject::Address { spelling: spelling(), is_named }, role, false)
         })
     }
 
@@ -317,6 +321,15 @@ fn may_be_address(value: &str) -> bool {
         && !is_listed(first, "true false")
         && !first.contains("type=")
         && !first.starts_with("name=")
+}
+
+/// Whether a value starts with a host and one of Kafka's usual ports. A broker's listeners and voters have other forms.
+fn is_broker_host(value: &str) -> bool {
+    let first = value.split([' ', ',', '"', '\'']).next().unwrap_or_default();
+    let Some((host, "9092" | "9093")) = first.split_once(':') else { return false };
+    // `9092:9092` publishes a port.
+    host.contains(|next: char| !next.is_ascii_digit())
+        && host.chars().all(|next| next.is_ascii_alphanumeric() || "-_.".contains(next))
 }
 
 fn spelling(name: &str, path: &str) -> Spelling {

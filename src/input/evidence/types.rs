@@ -42,7 +42,11 @@ pub(crate) enum Subject {
         weakening: Option<Weakening>,
     },
     /// The address of a broker.
-    Address(Spelling),
+    Address {
+        spelling: Spelling,
+        /// Whether the name says that it is an address. Otherwise only the port does.
+        is_named: bool,
+    },
     ConnectorClass,
     /// A binding of Spring Cloud Stream, whose binder may or may not be Kafka's.
     Binding,

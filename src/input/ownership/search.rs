@@ -43,12 +43,14 @@ pub(crate) fn evidence_in(source: &Source, files: &Files) -> Arc<Vec<Evidence>> 
             SearchScope::Whole
         };
         let mut found = search(source, &slash_path(relative), scope, &keys);
-        if !files.project().inputs(&path).contains(InputKind::AddressesOfRoles) {
-            found.retain(|one| {
-                !matches!(one.subject, Subject::Address(_))
-                    || word_before_address(&source.text(one.span)).is_none()
-            });
-        }
+        let inputs = files.project().inputs(&path);
+        found.retain(|one| match one.subject {
+            Subject::Address { is_named: false, .. } => inputs.contains(InputKind::AddressesByPort),
+            Subject::Address { .. } if !inputs.contains(InputKind::AddressesOfRoles) => {
+                word_before_address(&source.text(one.span)).is_none()
+            }
+            _ => true,
+        });
         find_overrides(source, &mut found, files);
         found
     })

@@ -192,3 +192,21 @@ fn unused_sasl_settings_fail_only_if_production_loses_a_login() {
         run.assert_status(status);
     }
 }
+
+#[test]
+fn a_host_with_a_brokers_port_is_an_address_under_any_name_with_kafka() {
+    for (line, preset, status) in [
+        ("KAFKA_LETTERS_BINDER_BROKER: 'bus.example.test:9093'", "2027.2", 1),
+        ("KAFKA_TARGET: a:9092,b:9092", "2027.2", 1),
+        ("KAFKA_TARGET: a:9092", "2027.1", 0),
+        ("KAFKA_METRICS: prometheus:9090", "2027.2", 0),
+        ("KAFKA_PORTS: 9092:9092", "2027.2", 0),
+    ] {
+        let values = format!("app:\n  image: example/mailer:1\n  env:\n    {line}\n");
+        let project = Project::repository(&[
+            ("ackward.toml", &format!("preset = '{preset}'")),
+            ("mailer/values.yaml", &values),
+        ]);
+        assert_eq!(project.run_line(REQUIRE).status, status, "{line} under {preset}");
+    }
+}

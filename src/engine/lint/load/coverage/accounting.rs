@@ -188,7 +188,7 @@ impl<'a> Accounting<'a> {
             Subject::Setting { spelling, .. } => self
                 .read_setting(evidence, *spelling, line, searched)
                 .unwrap_or_else(|| self.record_override(evidence, searched, overrides)),
-            Subject::Address(spelling) => self.address(evidence, *spelling, line, searched),
+            Subject::Address { spelling, .. } => self.address(evidence, *spelling, line, searched),
             Subject::ConnectorClass | Subject::Endpoint if self.is_used(line, searched) => Read,
             Subject::ConnectorClass if file.has_clients() && file.document.has_parse_error() => Read,
             Subject::Binding | Subject::Functions => self.binding(evidence, searched),
@@ -498,8 +498,8 @@ fn round_of(evidence: &Evidence) -> u8 {
     match &evidence.subject {
         Subject::Use(used) if used.library.is_some_and(|library| library.support == Support::Read) => 2,
         Subject::Setting { .. } => 1,
-        Subject::Address(_) if evidence.section.is_container => 3,
-        Subject::Address(_) => ADDRESSES_ROUND,
+        Subject::Address { .. } if evidence.section.is_container => 3,
+        Subject::Address { .. } => ADDRESSES_ROUND,
         Subject::Dependency(_) => LAST_ROUND,
         Subject::Functions => 3,
         _ => 0,

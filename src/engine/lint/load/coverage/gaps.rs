@@ -166,7 +166,7 @@ fn is_client_library(used: &LibraryUse) -> bool {
 fn rank(evidence: &Evidence) -> u8 {
     match &evidence.subject {
         Subject::Use(used) => u8::from(!used.is_called),
-        Subject::Address(_) => 1,
+        Subject::Address { .. } => 1,
         _ => 0,
     }
 }
@@ -340,7 +340,7 @@ fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
                 format!("{key} is set, but no client is known to receive it{help}"),
             )
         }
-        (Subject::Address(spelling), _) => {
+        (Subject::Address { spelling, .. }, _) => {
             let subject = if is_container { "a container" } else { "the file" };
             let reason = format!("{subject} has a broker's address, but no client is known to use it");
             if is_resource() || !matches!(spelling, Spelling::Variable | Spelling::FrameworkVariable) {
