@@ -3,6 +3,7 @@
 use super::required_edit::assignment;
 use crate::{
     analysis::rule::PROCESSING_GUARANTEE,
+    analysis::rule::display::display_key,
     base::stage::names_early_stage,
     input::{
         client::{CaveatEffect, FileSpan, LayeredClient},
@@ -33,6 +34,8 @@ pub(crate) struct SettingLine {
     /// The constant, property or variable that supplies the value.
     pub(crate) via: Option<FileSpan>,
     pub(crate) is_known: bool,
+    /// The setting as a message may quote it.
+    pub(crate) quote: String,
     /// The line with the value that gives a guarantee, such as `acks=all`, if one value always does.
     pub(crate) remedy: Option<String>,
 }
@@ -101,6 +104,17 @@ impl DecidingLines {
     }
 }
 
+/// Returns an entry's key, with its value only if that is a number or one of Kafka's words. Any other text may be a secret.
+fn quote(key: &str, entry: Entry<'_>) -> String {
+    const WORDS: &str = "all exactly_once exactly_once_beta exactly_once_v2 false read_committed true";
+    let (name, value) = (display_key(entry.raw_key()), entry.value.trim());
+    let is_number = key != key::TRANSACTIONAL_ID.name() && value.parse::<i32>().is_ok();
+    if is_number || WORDS.split(' ').any(|word| word.eq_ignore_ascii_case(value)) {
+        return format!("{name}={value}");
+    }
+    name
+}
+
 fn strong_value(key: KeyId) -> Option<&'static str> {
     let mut remedies = DeliveryGuarantee::ALL.into_iter().flat_map(DeliveryGuarantee::remedies);
     // Without idempotence, only one request in flight keeps the order.
@@ -126,7 +140,14 @@ impl WeakLine {
 impl SettingLine {
     fn new(key: &'static str, entry: Entry<'_>, is_known: bool) -> Option<Self> {
         let via = entry.setting().and_then(|setting| setting.location()?.via.clone());
-        (!entry.span().is_empty()).then(|| Self { key, at: entry.into(), via, is_known, remedy: None })
+        (!entry.span().is_empty()).then(|| Self {
+            key,
+            at: entry.into(),
+            via,
+            is_known,
+            quote: quote(key, entry),
+            remedy: None,
+        })
     }
 
     pub(crate) fn places(&self) -> impl Iterator<Item = &FileSpan> {

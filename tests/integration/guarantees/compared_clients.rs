@@ -112,7 +112,7 @@ fn a_deleted_line_is_quoted_and_no_other_is_underlined() {
             "producer.properties",
             "bootstrap.servers=k:9092\nlinger.ms=5\n",
             "bootstrap.servers=k:9092\ntransactional.id=orders-1\nlinger.ms=5\n",
-            "transactional.id=orders-1",
+            "transactional.id",
         ),
         (
             SPRING,
@@ -120,12 +120,7 @@ fn a_deleted_line_is_quoted_and_no_other_is_underlined() {
             "spring.kafka.consumer.isolation-level=read_committed\nserver.port=80\nspring.kafka.consumer.group-id=a\n",
             "spring.kafka.consumer.isolation-level=read_committed",
         ),
-        (
-            CODE,
-            &java(""),
-            &java("p.put(\"transactional.id\", \"orders-1\");"),
-            "\"transactional.id\", \"orders-1\"",
-        ),
+        (CODE, &java(""), &java("p.put(\"transactional.id\", \"orders-1\");"), "transactional.id"),
     ] {
         let run = staged(&[CLIENT, (path, whole)], &[(path, rest)]).run_line(HOOK);
         run.assert_status(1);

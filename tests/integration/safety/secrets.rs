@@ -185,6 +185,36 @@ fn no_output_contains_a_planted_secret() {
     assert!(leaks.is_empty(), "{}", leaks.join("\n"));
 }
 
+#[test]
+fn no_output_quotes_a_secret_from_a_deleted_line() {
+    let (project, mut planter) = (Project::new(), Planter { seed: 1, draws: 0, planted: Vec::new() });
+    planter.write_fixtures(&project, 1);
+    for (index, line) in SECRET_LINES.iter().enumerate() {
+        let path = format!("joined/{index}/producer.properties");
+        let text = format!("bootstrap.servers=k:9092\nlinger.ms=5\ntransactional.id=orders\\\n{line}\n");
+        project.write(&path, planter.plant_secrets(&path, text));
+    }
+    project.write("ackward.toml", "client = '2.8.2'");
+    project.commit();
+    for (_, path) in &planter.planted {
+        let is_deleted = |line: &str| {
+            [SECRET_PREFIX, "transactional", "acks", "isolation"].iter().any(|word| line.contains(word))
+        };
+        project.write(
+            path,
+            project.read(path).split_inclusive('\n').filter(|line| !is_deleted(line)).collect::<String>(),
+        );
+    }
+    let formats = Format::ALL.map(|format| format!("--format {format}=out/{format}")).join(" ");
+    let run = project.run_line(&format!("check --diff-base HEAD -v {formats}")).completed();
+    assert_eq!(project.read("out/concise").matches("deletes `transactional.id`").count(), SECRET_LINES.len());
+    for output in
+        Format::ALL.map(|format| project.read(&format!("out/{format}"))).into_iter().chain([run.out, run.err])
+    {
+        assert_eq!(output.lines().find(|line| line.contains(SECRET_PREFIX)), None);
+    }
+}
+
 /// Returns every message that the language server sends for `paths`, one per line. For variant 0, also
 /// requests hover and completion at each secret.
 #[cfg(feature = "lsp")]

@@ -37,8 +37,6 @@ use crate::{
 
 /// The maximum number of further services that a message names.
 const MAX_SERVICES: usize = 5;
-/// The maximum length of a deleted setting that a message quotes, in bytes.
-const MAX_QUOTE: usize = 120;
 
 /// The result of a verdict: a finding, or a notice of this kind.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -163,11 +161,7 @@ impl<'a> Loss<'a> {
     /// Quotes the setting that the change deleted, for the end of a message.
     fn describe_deletion(&self) -> String {
         let deleted = self.change.deleted_line().filter(|_| !matches!(self.verdict, Verdict::WeakLine(_)));
-        let Some(SettingLine { key, at, is_known, .. }) = deleted else { return String::new() };
-        // An expression or a long entry may hold more than the setting.
-        let text = at.source.text(at.span).split_whitespace().collect::<Vec<_>>().join(" ");
-        let quoted = if *is_known && text.len() <= MAX_QUOTE && !text.contains('$') { &*text } else { key };
-        format!("; this change deletes `{quoted}`")
+        deleted.map(|line| format!("; this change deletes `{}`", line.quote)).unwrap_or_default()
     }
 
     /// Returns the current line that is responsible.
