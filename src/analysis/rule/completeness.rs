@@ -1,9 +1,9 @@
 //! Estimates how much of a client's configuration a file holds.
 
 use crate::{
-    input::document::{Document, Entry},
+    input::document::Document,
     kafka::{KeyId, key, prefix::PrefixKind},
-    model::effective::is_placeholder_of,
+    model::resolve::is_blank_template,
 };
 
 /// How much of a client's configuration a file holds.
@@ -23,26 +23,12 @@ pub(super) enum Completeness {
 impl Completeness {
     /// Estimates the completeness of a document from its entries. `keys` has the client key of each entry.
     pub(super) fn of(document: &Document, keys: &[Option<KeyId>]) -> Self {
-        let is_blank = |entry: &Entry<'_>| entry.trimmed().is_empty();
-        let known = || document.entries().zip(keys).filter_map(|(entry, key)| Some((entry, (*key)?)));
-        let has = |candidates: &[KeyId], blank: bool| {
-            known().any(|(entry, key)| candidates.contains(&key) && is_blank(&entry) == blank)
-        };
-        if has(&[key::BOOTSTRAP_SERVERS, key::BOOTSTRAP_CONTROLLERS], false) {
+        let entries = document.entries().zip(keys.iter().copied());
+        let is_address = |key| matches!(key, Some(key::BOOTSTRAP_SERVERS | key::BOOTSTRAP_CONTROLLERS));
+        if entries.clone().any(|(entry, key)| is_address(key) && !entry.trimmed().is_empty()) {
             return Self::Fragment;
         }
-        // This key is also empty in finished files.
-        let is_left_empty = |entry: &Entry<'_>| {
-            is_blank(entry) && entry.key != key::SSL_ENDPOINT_IDENTIFICATION_ALGORITHM.name()
-        };
-        let serde =
-            [key::KEY_SERIALIZER, key::VALUE_SERIALIZER, key::KEY_DESERIALIZER, key::VALUE_DESERIALIZER];
-        let is_template = || {
-            !has(&serde, false)
-                || document.entries().filter(is_left_empty).count() > 1
-                || known().any(|(entry, key)| is_placeholder_of(key, entry.value))
-        };
-        if has(&[key::BOOTSTRAP_SERVERS], true) && is_template() { Self::Template } else { Self::Snippet }
+        if is_blank_template(&entries) { Self::Template } else { Self::Snippet }
     }
 
     /// Whether the file is a snippet or a template, and so needs settings from another source.

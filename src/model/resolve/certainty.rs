@@ -1,7 +1,7 @@
 //! Marks values, guarantees and start-up failures as uncertain if unread settings or a missing transactional
 //! id could change them.
 
-use super::{client::ResolvedClient, template::Template};
+use super::template::Template;
 use crate::{
     base::sort::sorted_unique,
     base::version::Family,
@@ -9,7 +9,7 @@ use crate::{
         client::{self, Explicit, LayeredClient, UnreadSource},
         document::Document,
     },
-    kafka::{KeyId, Role, Value, family::keys::sarama, is_secret_key, key},
+    kafka::{KeyId, Role, Value, family::keys::sarama, key},
     model::effective::{Acknowledged, Certainty, Effective, Guarantees, Reason, Refusal, SetBy, Setting},
 };
 
@@ -84,22 +84,6 @@ pub(super) fn keep_common_guarantees(effective: &mut Effective<'_>, other: &Effe
     }
     own.acknowledged_by.take_if(|by| *by == Acknowledged::All && other.acknowledged_by != Some(*by));
     own.reads.take_if(|reads| other.reads != Some(*reads));
-}
-
-/// Marks the failures of an empty address or secret as uncertain if the value is a placeholder's default, as in
-/// `${BROKERS:}`. The deployment is expected to supply it.
-pub(super) fn apply_deployed_values(client: &mut ResolvedClient<'_>) {
-    let is_left_to_deployment = |key: &KeyId| {
-        let entry = client.entry(*key).filter(|entry| entry.value.trim().is_empty());
-        let provenance = entry.and_then(|entry| entry.setting()?.provenance.as_ref());
-        (*key == key::BOOTSTRAP_SERVERS || is_secret_key(key.name()))
-            && provenance.is_some_and(|provenance| provenance.uses_default)
-    };
-    let keys = client.effective.refusals.iter().filter_map(|refusal| refusal.key);
-    let supplied: Vec<KeyId> = keys.filter(is_left_to_deployment).collect();
-    for refusal in &mut client.effective.refusals {
-        refusal.certain &= refusal.key.is_none_or(|key| !supplied.contains(&key));
-    }
 }
 
 /// Marks the results in `effective` as uncertain if unread configuration or template logic could change them.

@@ -1,7 +1,7 @@
 //! The configuration of a client or a framework, which can be resolved on any release.
 
 use super::{
-    caveats,
+    blanks, caveats,
     certainty::{self, AnswerScope},
     client::ResolvedClient,
     fragment::{Fragment, is_complete},
@@ -194,7 +194,7 @@ impl<'a> ClientConfig<'a> {
 
     fn mark_uncertain_values(&self, resolved: &mut ResolvedClient<'_>) {
         let document = resolved.document;
-        certainty::apply_deployed_values(resolved);
+        blanks::apply_deployed_values(resolved, self.complete);
         if resolved.effective.value(key::TRANSACTIONAL_ID) == Some(&Value::Unknown)
             && let Some(entry) = resolved.entry(key::TRANSACTIONAL_ID)
             && let Some(id) = entry.setting().filter(|id| id.may_be_absent)

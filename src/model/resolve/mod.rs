@@ -8,6 +8,7 @@
 //! Commands read only the result. They never inspect open layers themselves, so they cannot disagree about a
 //! guarantee. `ClientConfig::as_written` gives the second answer, in which outside sources set nothing.
 
+mod blanks;
 mod caveats;
 mod certainty;
 mod client;
@@ -21,6 +22,7 @@ mod settings;
 mod startup;
 mod template;
 
+pub(crate) use blanks::{is_blank_template, is_intentionally_blank, uses_default};
 pub(crate) use client::{OverriddenValue, ResolvedClient, overridden_values};
 pub use client_ref::ClientRef;
 pub use config::ClientConfig;

@@ -2,6 +2,7 @@
 #![allow(clippy::format_collect, reason = "generating the files is not measured")]
 
 mod baseline;
+mod blank_values;
 mod build_files;
 mod check;
 mod configuration;

@@ -18,9 +18,9 @@ use crate::{
     input::client::{BranchVariation, Explicit, Inference, OtherReader},
     input::document::{ClientKind, Document, Entry, Host, UNKNOWN},
     input::{evidence::mentions, layout::is_source_code},
-    kafka::{Client, KeyId, Role, family::lookup, is_secret_key, java_trim, key},
+    kafka::{Client, KeyId, Role, family::lookup, java_trim, key},
     model::effective::is_placeholder_of,
-    model::resolve::are_exclusive,
+    model::resolve::{are_exclusive, is_intentionally_blank, uses_default},
 };
 
 /// Whether the finding is a run-time problem in a framework-created client. Such a client may never send or
@@ -111,32 +111,17 @@ pub(super) fn is_scheme_in_localhost_fallback(input: &RuleInput<'_>, finding: &F
         && entries(finding, input.document).next().is_some_and(|entry| {
             let is_fallback =
                 entry.setting().is_some_and(|setting| setting.variation == Some(BranchVariation::Fallback));
-            (is_fallback || uses_default(entry, input.document))
-                && entry.value.split("://").skip(1).all(is_local)
+            (is_fallback || uses_default(entry)) && entry.value.split("://").skip(1).all(is_local)
         })
 }
 
 pub(super) fn value_is_intentionally_blank(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    // Applications leave these to the environment variables of a deployment.
-    let is_for_deployment =
-        |key| input.is_application() && matches!(key, "bootstrap.servers" | "group.id" | "security.protocol");
-    // `${JAAS_CONFIG:}` keeps credentials out of the file.
-    let is_secret_placeholder = |entry: Entry<'_>| {
-        input.is_application() && is_secret_key(entry.key) && uses_default(entry, input.document)
-    };
-    let has_many_empty_values = || {
-        let mut empty = input.document.entries().filter(|entry| java_trim(entry.value).is_empty());
-        input.completeness != Completeness::Complete && empty.nth(3).is_some()
-    };
     let entry = finding
         .span
         .and_then(|span| input.document.entry_at(span.start).filter(|entry| entry.span() == span));
-    entry.is_some_and(|entry| {
-        java_trim(entry.value).is_empty()
-            && (input.completeness == Completeness::Template
-                || has_many_empty_values()
-                || is_for_deployment(entry.key)
-                || is_secret_placeholder(entry))
+    entry.is_some_and(|entry| match input.completeness {
+        Completeness::Template => entry.trimmed().is_empty(),
+        other => is_intentionally_blank(entry, other == Completeness::Complete),
     })
 }
 
@@ -220,17 +205,8 @@ pub(super) fn environment_may_override(input: &RuleInput<'_>, finding: &Finding)
     let is_property = |entry: Entry<'_>| entry.setting().is_some_and(|setting| setting.provenance.is_some());
     (input.is_application() || entries(finding, document).any(is_property))
         && (PolicyFlag::ExpectedWithAddresses.applies_to(finding)
-            || entries(finding, document).any(|entry| uses_default(entry, document))
+            || entries(finding, document).any(uses_default)
             || points_at_overridable_property(finding, document))
-}
-
-/// Whether a value is the default of a placeholder.
-fn uses_default(entry: Entry<'_>, document: &Document) -> bool {
-    match entry.setting().and_then(|setting| setting.provenance.as_ref()) {
-        // A container's variable may have had a default too.
-        Some(provenance) if !provenance.referenced.is_empty() => provenance.uses_default,
-        _ => document.text(entry.value_span).contains("${"),
-    }
 }
 
 /// Whether the finding points at a property outside the client's settings that a placeholder or an import
