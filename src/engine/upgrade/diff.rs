@@ -84,6 +84,7 @@ impl Diff {
         let mut sides = [left, right];
         let mut listed = Vec::new();
         for (index, (side, release)) in sides.iter_mut().zip(&self.releases).enumerate() {
+            release.as_deref().map(ReleaseSpec::expect_known).transpose()?;
             let clients = release.as_deref().map(ReleaseSpec::parse).transpose()?;
             clients.iter().flat_map(|clients| &clients.notes).for_each(|note| notices.note(note));
             side.is_pinned = clients.is_some();

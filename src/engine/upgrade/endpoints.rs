@@ -20,6 +20,7 @@ pub(super) struct UpgradeEndpoints {
 impl UpgradeEndpoints {
     /// Parses the target release, if one was specified.
     pub(super) fn for_target(release: Option<&str>, notices: &mut dyn Notices) -> Result<Self, Error> {
+        release.map(ReleaseSpec::expect_known).transpose()?;
         let to = release.map(ReleaseSpec::parse).transpose()?;
         to.iter().flat_map(|to| &to.notes).for_each(|note| notices.note(note));
         Ok(Self {

@@ -125,8 +125,12 @@ impl RunVerdict<'_> {
             .files
             .iter()
             .filter(|file| file.role == Kind::Client.name() && paths.contains(file.source().name()));
-        let assumed =
-            describe_releases(rows.map(|client| client.releases).chain(files.map(|file| file.clients)))?;
+        let assumed = describe_releases(
+            rows.clone().map(|client| client.releases).chain(files.map(|file| file.clients)),
+        )?;
+        if rows.into_iter().all(|client| client.is_release_newer) {
+            return Some(format!("Assumed {assumed}, the newest known release."));
+        }
         Some(format!("Assumed {assumed}; set it with --client or in ackward.toml."))
     }
 

@@ -119,11 +119,13 @@ fn assumed_releases(report: &ClientReport) -> Option<String> {
         .shown()
         .map(|row| &row.client)
         .filter(|client| client.is_release_assumed && !client.releases.is_empty());
-    let releases = sorted_unique(assumed.map(|client| client.releases.format_with_library()));
+    let assumed: Vec<_> = assumed.collect();
+    let advice =
+        if assumed.iter().all(|client| client.is_release_newer) { "" } else { "; set it with --client" };
+    let releases = sorted_unique(assumed.iter().map(|client| client.releases.format_with_library()));
     let has_mark = report.shown().any(|row| !row.standing.assumed.is_empty());
     let legend = if has_mark { ", which yes* depends on" } else { "" };
-    (!releases.is_empty())
-        .then(|| format!("Assumed {}{legend}; set it with --client.", releases.join(" and ")))
+    (!releases.is_empty()).then(|| format!("Assumed {}{legend}{advice}.", releases.join(" and ")))
 }
 
 /// Explains the written answers, and names their outside sources.

@@ -41,7 +41,7 @@ pub struct Selection {
 /// The facts from a file's build that change how the rules treat the file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct BuildFacts {
-    /// Whether the build uses a newer release of kafka-clients than the rules know.
+    /// Whether the build or the settings name a newer release of kafka-clients than the rules know.
     pub(crate) is_release_newer: bool,
     /// Whether a Gradle `Test` task runs the file's source set.
     pub(crate) is_run_by_test_task: bool,

@@ -20,6 +20,7 @@ mod groups;
 mod ignored;
 mod input;
 mod neighbours;
+mod newer_releases;
 mod not_checked;
 mod other_linters;
 mod pins;

@@ -141,8 +141,7 @@ impl DemandCheck<'_> {
                 return Ok(Proof::Assumed);
             }
             if own.is_release_newer {
-                let because =
-                    format!("{name} is not set, and the defaults of the build's newer release are unknown");
+                let because = format!("{name} is not set, and the defaults of the newer release are unknown");
                 return Err(unproved(Variant::Newer, because));
             }
             return Err(unproved(

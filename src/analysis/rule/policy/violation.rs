@@ -84,7 +84,7 @@ impl Violation {
                 };
             }
             DowngradeReason::NewerRelease => {
-                finding.message = format!("{} (unless the build's newer release has it)", finding.message);
+                finding.message = format!("{} (unless the newer release has it)", finding.message);
                 finding.fix = None;
             }
             DowngradeReason::SetInCode { key, path } => {

@@ -5,6 +5,7 @@
 
 use crate::{
     base::version::{Family, VersionSet},
+    engine::lint::request::release_spec::ReleaseSpec,
     engine::lint::request::{applied::ReleaseOrigin, lookup::Lookup, task::Task},
     input::assembly::{Files, InputKind},
     input::client::{ClientLibrary, Inference, LayeredClient, ReleaseSource, attach},
@@ -45,6 +46,9 @@ pub(super) fn assign_families(
             DeclaredReleases { releases: requested.of_family(client.library.family()), because },
             detect,
         );
+        if ReleaseSpec::is_newer_than_tables(&spec.value, client.library.family()) {
+            client.release_source = ReleaseSource::Newer;
+        }
     };
     // In source code, the import determines the family.
     if document.non_java_clients().next().is_some() {

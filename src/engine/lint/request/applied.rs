@@ -142,16 +142,20 @@ impl FileSettings {
         };
         part.client_kind() != Some(ClientKind::Broker)
             && (part.non_java_clients().any(is_guess)
+                || self.is_release_newer(part)
                 || matches!(self.releases_for(part).from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear))
     }
 
-    /// Whether the build names a release for this part of a file that is newer than all known releases.
+    /// Whether the release of this part of a file is newer than all known releases.
     pub(crate) fn is_release_newer(&self, part: &Document) -> bool {
         match part.non_java_clients().next() {
             Some(client) => client.release_source == ReleaseSource::Newer,
             None => {
-                self.releases_for(part).from == ReleaseOrigin::Unclear
-                    && self.selection.build.is_release_newer
+                self.selection.build.is_release_newer
+                    && matches!(
+                        self.releases_for(part).from,
+                        ReleaseOrigin::Settings | ReleaseOrigin::Unclear
+                    )
             }
         }
     }

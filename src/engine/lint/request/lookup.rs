@@ -270,10 +270,15 @@ impl Lookup {
         });
         let mut selection = Selection::of(&settings);
         selection.build.is_run_by_test_task = self.is_run_by_test_task(&normalize_path(self.here.join(path)));
-        selection.build.is_release_newer = client_from == ReleaseOrigin::Unclear
-            && self
+        selection.build.is_release_newer = match client_from {
+            ReleaseOrigin::Settings => {
+                ReleaseSpec::is_newer_than_tables(&settings.client.value, Family::Java)
+            }
+            ReleaseOrigin::Unclear => self
                 .detect_build(&self.here.join(path), &project)
-                .is_some_and(|build| build.is_newer_than_tables());
+                .is_some_and(|build| build.is_newer_than_tables()),
+            _ => false,
+        };
         Ok(FileSettings {
             clients: clients.set,
             partial: clients.partial,
@@ -309,6 +314,10 @@ impl Lookup {
             let because = match &spec.by {
                 SettingSource::Flag(flag) => format!("{flag} {}", spec.value.trim()),
                 by => by.to_string(),
+            };
+            let because = match ReleaseSpec::expect_known(&spec.value) {
+                Ok(()) => because,
+                Err(_) => format!("{because}: {}", clients.notes.join("; ")),
             };
             let set = clients.set.of_family(Family::Java);
             if !set.is_empty() {

@@ -6,6 +6,7 @@ use super::patches::Patches;
 use crate::{
     base::version::{Family, Version, VersionSet},
     engine::lint::Error,
+    kafka::apache_release_for_platform,
     workspace::build_files::{DeclaredRelease, Detected, vendor_release},
 };
 
@@ -48,10 +49,23 @@ impl ReleaseSpec {
         Ok(clients)
     }
 
-    /// Fails unless `spec` selects exactly one release.
+    /// Fails unless `spec` selects exactly one known release.
     pub fn expect_one(spec: &str) -> Result<(), Error> {
+        Self::expect_known(spec)?;
         let is_one = Self::parse(spec)?.set.len() == 1;
         if is_one { Ok(()) } else { Err(Error::SeveralReleases(spec.into())) }
+    }
+
+    /// Fails if `spec` names a release after the newest known one. A comparison would claim that it changes nothing.
+    pub(crate) fn expect_known(spec: &str) -> Result<(), Error> {
+        future_releases(spec)
+            .next()
+            .map_or(Ok(()), |version| Err(Error::UnknownRelease { text: version.to_string(), version }))
+    }
+
+    /// Whether `spec` names a feature release of `family` whose keys and defaults are not known yet.
+    pub(crate) fn is_newer_than_tables(spec: &str, family: Family) -> bool {
+        future_releases(spec).any(|version| version.family() == family && version.is_newer_than_tables())
     }
 
     /// Selects exactly these releases, with no notes.
@@ -102,14 +116,14 @@ impl ReleaseSpec {
         }
         let Some((first, last)) = item.split_once("..") else {
             let item = &*self.without_vendor_suffix(item);
-            let releases = matching_releases(item)?;
+            let releases = matching_or_newest(item)?;
             let newest = releases.newest().ok_or_else(|| Error::NotARelease(item.into()))?;
             self.note_resolved_version(item, newest, releases);
             return Ok(VersionSet::one(newest));
         };
         // An open end extends to the oldest or newest known release.
         let end = |text: &str| {
-            if text.is_empty() { Ok(VersionSet::all_of(family)) } else { matching_releases(text) }
+            if text.is_empty() { Ok(VersionSet::all_of(family)) } else { matching_or_newest(text) }
         };
         let from = end(first)?.iter().next().unwrap_or(Version::OLDEST);
         // The second end may omit the family.
@@ -138,7 +152,9 @@ impl ReleaseSpec {
         if typed.ends_with("latest") || typed == newest.to_string() {
             return;
         }
-        if newest.family() != Family::Java {
+        if future_release(typed).is_some() {
+            self.notes.push(format!("{typed} is newer than any known release, so {newest} is assumed"));
+        } else if newest.family() != Family::Java {
             self.notes.push(format!("{typed} read as {newest}, the nearest measured release"));
         } else if releases.len() > 1 {
             self.notes.push(format!("{typed} read as {newest}, the newest of {releases}"));
@@ -152,6 +168,28 @@ impl ReleaseSpec {
 /// Parses a single Java release. A partial version resolves to its newest patch.
 pub(super) fn parse_release(text: &str) -> Result<Version, Error> {
     matching_releases(text)?.of_family(Family::Java).newest().ok_or_else(|| Error::NotARelease(text.into()))
+}
+
+/// Like [`matching_releases`], but the newest known release stands in for a later one.
+fn matching_or_newest(text: &str) -> Result<VersionSet, Error> {
+    let newest = future_release(text).map(|version| VersionSet::one(Version::newest_of(version.family())));
+    newest.map_or_else(|| matching_releases(text), Ok)
+}
+
+fn future_releases(spec: &str) -> impl Iterator<Item = Version> {
+    let items = spec.split(',').flat_map(|item| item.split("..")).map(str::trim);
+    items
+        .filter_map(|item| future_release(vendor_release(item).as_ref().map_or(item, |(release, _)| release)))
+}
+
+/// Parses a release that comes after the newest known one, unless it looks like a version of Confluent Platform.
+fn future_release(text: &str) -> Option<Version> {
+    let version = Version::parse_qualified(text)?;
+    let newest = Version::newest_of(version.family());
+    // Confluent's major version is several ahead of Apache's.
+    let is_platform =
+        || apache_release_for_platform(text).is_some() || version.numbers()[0] > newest.numbers()[0] + 1;
+    (version > newest && !is_platform() && matching_releases(text).is_err()).then_some(version)
 }
 
 /// Returns the known releases that match `text`: one for a full version, or all with that prefix for a

@@ -150,7 +150,8 @@ impl Context {
         let (target, options) = (self.target(task, file, releases), self.options(task));
         let mut violations = check_file(&target, &options);
         let from = task.applied.client_from;
-        let is_newer = from == ReleaseOrigin::Unclear && task.applied.selection.build.is_release_newer;
+        let is_newer = matches!(from, ReleaseOrigin::Settings | ReleaseOrigin::Unclear)
+            && task.applied.selection.build.is_release_newer;
         guessed_release::downgrade_for_newer_release(file.document, is_newer, &mut violations);
         // Skip this for a release that is newer than all known ones: older releases do not show what it accepts.
         if !is_newer && matches!(from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear) {

@@ -331,6 +331,7 @@ fn list_parts(file: &LoadedFile, context: &Context, is_listed: impl Fn(usize) ->
         for client in &mut clients {
             let (applied, part) = (&file.task.applied, &file.parts()[client.part]);
             client.is_release_assumed = applied.is_release_guessed(part);
+            client.is_release_newer = applied.is_release_newer(part);
             client.declared.is_complete = applied.complete && part.client().is_some();
             // Without this rule, saved windows are not looked up.
             client.needs_window &=
