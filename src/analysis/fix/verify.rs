@@ -27,6 +27,8 @@ pub(crate) enum SideEffect {
     Reference(usize),
     #[error("not changed: the fixes would cause the error `{0}`")]
     NewError(&'static str),
+    #[error("not changed: the fix would not end the finding `{0}`")]
+    FindingRemains(&'static str),
     #[error("not changed: the comment would become part of a value")]
     CommentInValue,
     #[error("not changed: the comment would make settings unreadable")]

@@ -94,8 +94,9 @@ fn problem_details(
     let suggestion = entry
         .filter(|_| !effective.version.family().is_go())
         .and_then(|entry| suggest_value(problem, definition, entry.value, effective.version));
-    // An edit keeps the quotes of a Python string, and those are the mistake.
-    let is_editable = |entry: &Entry<'_>| !entry.value.starts_with('"');
+    // An edit keeps the quotes of a Python string, so it can neither remove them nor write `None`.
+    let is_editable =
+        |entry: &Entry<'_>| !entry.value.starts_with('"') && suggestion.as_deref() != Some("None");
     let change =
         entry.filter(is_editable).zip(suggestion.as_ref()).and_then(|(entry, value)| entry.with_value(value));
     Details {

@@ -259,3 +259,11 @@ fn a_key_is_not_renamed_if_its_value_would_change_meaning() {
     run_check(&project, &["--role", "producer", "--fix", "--unsafe-fixes", "a.properties"]);
     assert_eq!(read_latin1(&project, "a.properties"), foreign);
 }
+
+#[test]
+fn an_edit_that_leaves_its_finding_is_not_written() {
+    let code = "from kafka import KafkaProducer\nKafkaProducer(bootstrap_servers='k:9092', compression_type='none')\n";
+    let project = Project::with(&[("requirements.txt", "kafka-python==2.2.15"), ("send.py", code)]);
+    project.run_line("check --fix --unsafe-fixes").assert_status(1);
+    assert_eq!(project.read("send.py"), code);
+}

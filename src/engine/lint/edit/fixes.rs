@@ -10,6 +10,7 @@ use crate::{
     analysis::finding::{FileId, Finding},
     analysis::fix::{self, FixLevel, SideEffect},
     analysis::report::{Report, SecretsCache},
+    analysis::rule::{Rule, definition::FileRule},
     base::sort::{group_by_key, sorted_unique},
     base::source::Source,
     engine::lint::{
@@ -39,8 +40,8 @@ type Changes = BTreeMap<String, FileChange>;
 /// The fixes to skip, as `(file name, rule id)` pairs.
 type Skipped<'a> = BTreeSet<(&'a str, &'a str)>;
 
-/// Applies fixes to the requested files in memory, skipping those that would cause a new error. Returns the
-/// changed files.
+/// Applies fixes to the requested files in memory, skipping those that would cause a new error or leave their own
+/// finding. Returns the changed files.
 pub(crate) fn apply(
     first: &Pass,
     level: FixLevel,
@@ -48,24 +49,23 @@ pub(crate) fn apply(
     context: &Context,
     notices: &mut dyn Notices,
 ) -> Result<Vec<FileChange>, Error> {
-    let new_error = |changes: &Changes, name: &str| match changes.get(name)?.rejected? {
-        SideEffect::NewError(rule) => Some(rule),
+    let objection = |changes: &Changes, name: &str| match changes.get(name)?.rejected? {
+        SideEffect::NewError(rule) => Some(format!("that would cause the error `{rule}`")),
+        SideEffect::FindingRemains(_) => Some("the edit would not end the finding".to_owned()),
         _ => None,
     };
     let mut changes = apply_until_stable(first, level, &Skipped::new(), request, context)?;
     let report = &first.run.report;
     let fixes = report.findings.iter().flat_map(|finding| edit_targets(finding, report));
-    let suspects: Skipped<'_> = fixes.filter(|(name, _)| new_error(&changes, name).is_some()).collect();
+    let suspects: Skipped<'_> = fixes.filter(|(name, _)| objection(&changes, name).is_some()).collect();
     let mut skipped = suspects.clone();
-    // In files with a new error, re-enable the fixes one rule at a time to find the cause.
+    // In those files, re-enable the fixes one rule at a time to find the cause.
     for rule in suspects.iter().map(|(_, rule)| *rule).collect::<BTreeSet<_>>() {
         skipped.retain(|(_, other)| *other != rule);
         let trial = apply_until_stable(first, level, &skipped, request, context)?;
         for &(name, _) in suspects.iter().filter(|(_, other)| *other == rule) {
-            if let Some(error) = new_error(&trial, name) {
-                notices.warning(&format!(
-                    "{name}: `{rule}` is not fixed, because that would cause the error `{error}`"
-                ));
+            if let Some(reason) = objection(&trial, name) {
+                notices.warning(&format!("{name}: `{rule}` is not fixed, because {reason}"));
                 skipped.insert((name, rule));
             }
         }
@@ -100,6 +100,8 @@ fn apply_until_stable(
 ) -> Result<Changes, Error> {
     let mut changes = Changes::new();
     let mut applied = apply_round(first, level, skipped, &mut changes);
+    let attempted: Vec<_> =
+        fixable_findings(first, level, skipped).into_iter().flat_map(|(_, all)| all).collect();
     // A later round may fix an error that an earlier one caused, so only a file's last check counts.
     let mut caused = HashMap::new();
     for _ in 0..MAX_ROUNDS {
@@ -119,13 +121,18 @@ fn apply_until_stable(
             }
         }
         let errors = new_errors(&first.run.report, &pass.run.report);
+        let remaining = remaining_findings(&attempted, &first.run.report, &pass.run.report);
         for name in pass.run.report.files.iter().map(|file| file.source().name()) {
-            caused.insert(name.to_owned(), errors.get(name).copied());
+            let error = errors.get(name).copied().map(SideEffect::NewError);
+            caused.insert(
+                name.to_owned(),
+                error.or(remaining.get(name).copied().map(SideEffect::FindingRemains)),
+            );
         }
         applied = apply_round(&pass, level, skipped, &mut changes);
     }
     for (name, change) in &mut changes {
-        change.rejected = change.rejected.or(caused.remove(name).flatten().map(SideEffect::NewError));
+        change.rejected = change.rejected.or(caused.remove(name).flatten());
     }
     for (name, mut rules) in applied {
         rules.sort_unstable();
@@ -135,6 +142,30 @@ fn apply_until_stable(
         }
     }
     Ok(changes)
+}
+
+/// Returns, by edited file, the rule of an `attempted` fix whose finding is as frequent `after` the edits as `before`.
+fn remaining_findings<'a>(
+    attempted: &'a [Finding],
+    before: &'a Report,
+    after: &'a Report,
+) -> HashMap<&'a str, &'static str> {
+    let key = |finding: &'a Finding, report: &'a Report| {
+        (report.file(finding.file).source().name(), finding.rule, &finding.keys)
+    };
+    let mut ended = HashMap::<_, isize>::new();
+    for (report, step) in [(before, 1), (after, -1)] {
+        for finding in &report.findings {
+            *ended.entry(key(finding, report)).or_default() += step;
+        }
+    }
+    // The best available timeout is worth writing, although it lacks the headroom.
+    let window = Rule::of(FileRule::TransactionTimeoutDoesNotFit).id;
+    let remaining =
+        attempted.iter().filter(|finding| finding.rule != window && ended[&key(finding, before)] <= 0);
+    remaining
+        .flat_map(|finding| edit_targets(finding, before).map(|(name, _)| (name, finding.rule)))
+        .collect()
 }
 
 /// Applies the fixes of one pass. Returns the rules that changed each file.
