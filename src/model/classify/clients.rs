@@ -7,7 +7,7 @@ use super::{
     tally::{Tally, client_prefix_mark},
     verdict::{InferredKind, format_reason},
 };
-use crate::kafka::{Client, DeliveryUse, Role};
+use crate::kafka::{Client, DeliveryUse, Role, key};
 
 pub(super) fn infer_client(tally: &Tally<'_>, name: &FileName) -> InferredKind {
     let prefixed: Vec<KeyMark> = Client::ALL
@@ -27,16 +27,28 @@ pub(super) fn infer_client(tally: &Tally<'_>, name: &FileName) -> InferredKind {
             "is a consumer setting",
         )
     };
+    let is_stray_auto_commit = || name.client() == Some(Client::Producer) && has_only_auto_commit(tally);
     match (tally.evidence_score(Client::Producer), tally.evidence_score(Client::Consumer)) {
         (0, 0) => infer_from_common_keys(tally, name),
         (_, 0) => (Kind::Role(Role::Producer), producer()),
+        (0, _) if is_stray_auto_commit() && !tally.is_under_prefix() => infer_from_common_keys(tally, name),
         (0, _) => (Kind::Role(consumer_role(tally, name)), consumer()),
-        _ if has_only_strays(tally, name, Client::Producer) => (Kind::Role(Role::Producer), producer()),
+        _ if is_stray_auto_commit() || has_only_strays(tally, name, Client::Producer) => {
+            (Kind::Role(Role::Producer), producer())
+        }
         _ if has_only_strays(tally, name, Client::Consumer) => {
             (Kind::Role(consumer_role(tally, name)), consumer())
         }
         _ => (Kind::Role(Role::Shared), format!("{}, {}", producer(), consumer())),
     }
+}
+
+/// Whether nothing but `enable.auto.commit` suggests a consumer.
+pub(super) fn has_only_auto_commit(tally: &Tally<'_>) -> bool {
+    let has = |key| tally.client_keys().any(|own| own == key);
+    has(key::ENABLE_AUTO_COMMIT)
+        && !tally.uses_prefix_for(Client::Consumer)
+        && tally.evidence_score(Client::Consumer) == 1 + u32::from(has(key::AUTO_COMMIT_INTERVAL_MS))
 }
 
 /// Whether the file's name and its serializers or deserializers agree on `own`, and the keys of the other role are left over.
@@ -50,7 +62,10 @@ fn has_only_strays(tally: &Tally<'_>, name: &FileName, own: Client) -> bool {
         && tally.has(own_serde)
         && !tally.has(other_serde)
         && tally.evidence_score(other) <= MAX_STRAYS
-        && tally.client_keys().all(|key| key.is_known_to(own) || !DeliveryUse::Decisive.includes(key.name()))
+        && tally.client_keys().all(|key| match key {
+            key::ENABLE_AUTO_COMMIT if !tally.has(KeyMark::GroupId) => true,
+            _ => key.is_known_to(own) || !DeliveryUse::Decisive.includes(key.name()),
+        })
 }
 
 /// Whether the file configures a Scala client, which used different key names. Such a file has no Java

@@ -145,6 +145,12 @@ pub(crate) fn classify_as_java_client(document: &Document) -> Classification {
     inferred_classification(document, &tally, &name, clients::infer_client(&tally, &name))
 }
 
+/// Whether nothing but `enable.auto.commit` suggests that a file has a consumer.
+#[cfg(feature = "tree-sitter")]
+pub(crate) fn has_only_auto_commit(document: &Document) -> bool {
+    clients::has_only_auto_commit(&Tally::of(document))
+}
+
 /// Classifies a client whose role was determined by the input reader. The client receives every entry
 /// unchanged.
 fn classify_assembled_client(document: &Document) -> Option<Classification> {

@@ -190,6 +190,8 @@ impl Inventory {
             .into_iter()
             .filter(|one| !matches!(one, Ok(Some(file)) if hidden.contains(&*file.input.shown)));
         inventory.account_for_evidence(searched, &elsewhere, request, notices)?;
+        #[cfg(feature = "tree-sitter")]
+        super::stray_keys::remove_stray_consumers(&mut inventory.files, &inventory.cache);
         inventory.mark_affected(&bases);
         super::real_clients::link_real_clients(&mut inventory.files, &inventory.cache);
         inventory.links = links::resolve(&links, &mut inventory.files, &inventory.by_name);

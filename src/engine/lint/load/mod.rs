@@ -20,4 +20,6 @@ pub(super) mod services;
 #[cfg(feature = "tree-sitter")]
 pub(super) mod settings_files;
 pub(super) mod skipped;
+#[cfg(feature = "tree-sitter")]
+mod stray_keys;
 pub(super) mod unread;
