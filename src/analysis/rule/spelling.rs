@@ -16,6 +16,7 @@ use crate::{
     input::document::{Document, Entry},
     kafka::KeyId,
     model::effective::SetBy,
+    model::resolve::section_prefix,
 };
 
 /// Rewrites the keys in a client finding's help and fix title to the file's spelling. Keys that are not set
@@ -25,7 +26,12 @@ pub(super) fn respell_for_client(rendered: &mut Rendered, cx: &ClientContext<'_>
     if cx.own.effective.version.family() != Family::Java {
         return respell_for_family(rendered, cx);
     }
-    let prefix = anchor.and_then(|key| cx.key_name(key)?.strip_suffix(key.key()?.name())).unwrap_or_default();
+    let prefix = anchor
+        .and_then(|key| cx.key_name(key)?.strip_suffix(key.key()?.name()))
+        .filter(|prefix| !prefix.is_empty());
+    let prefix = prefix
+        .or_else(|| cx.inner.is_none().then(|| section_prefix(document, cx.own.effective)))
+        .unwrap_or_default();
     respell(rendered, |name| match KeyId::named(name).and_then(|key| cx.own.effective.setting(key)) {
         Some(setting) => Some(match setting.by {
             Some(SetBy::Entry(index)) => document.entry(index).raw_key().to_owned(),

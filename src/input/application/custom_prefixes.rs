@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
-    input::client::LayerValue,
+    input::client::{LayerValue, to_dotted_key},
     input::config_source::{ClientDraft, Environment, PropertyDefinition, is_for_other_role},
     input::container::has_unit,
     input::document::{ClientKind, Host, Syntax},
@@ -119,16 +119,6 @@ fn split_prefix_and_key(name: &str) -> Option<(&str, KeyId)> {
         };
         Some((prefix.strip_suffix(".properties").unwrap_or(prefix), key))
     })
-}
-
-/// Converts a name in camel, kebab or snake case to Kafka's dotted form.
-fn to_dotted_key(name: &str) -> String {
-    let mut dotted = String::with_capacity(name.len() + 4);
-    for (before, char) in std::iter::once('.').chain(name.chars()).zip(name.chars()) {
-        dotted.extend((char.is_ascii_uppercase() && before.is_ascii_lowercase()).then_some('.'));
-        dotted.push(if matches!(char, '-' | '_') { '.' } else { char.to_ascii_lowercase() });
-    }
-    dotted
 }
 
 /// Returns the role that a block's prefix mentions last, if any.

@@ -16,6 +16,7 @@ mod library;
 mod line_override;
 mod listeners;
 mod offset_link;
+mod own_names;
 mod problem;
 mod profiles;
 mod setting;
@@ -36,6 +37,7 @@ pub(crate) use library::{ClientLibrary, Registry, ReleaseSource};
 pub(crate) use line_override::Override;
 pub(crate) use listeners::Listener;
 pub(crate) use offset_link::{OffsetLink, OffsetRoute};
+pub(crate) use own_names::{OwnNames, split_own_name, to_dotted_key};
 pub(crate) use problem::Problem;
 pub(crate) use setting::{
     BranchVariation, Editable, Explicit, LayerOrigin, LayerSetting, LayerValue, OtherReader, Provenance,

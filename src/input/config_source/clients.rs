@@ -14,7 +14,7 @@ use super::{
 use crate::{
     base::source::Source,
     input::client::{
-        ClientLayer, FileSpan, Inference, LayerOrigin, LayerSetting, LayeredClient, UnreadSource,
+        ClientLayer, FileSpan, Inference, LayerOrigin, LayerSetting, LayeredClient, OwnNames, UnreadSource,
     },
     input::document::{ClientKind, Host, Limit, Syntax},
     kafka::DeliveryUse,
@@ -322,8 +322,8 @@ fn finish_client(
     client.replicas = client.replicas.or(draft.replicas);
     client.depends_on.extend(draft.depends_on);
     if draft.framework == Host::Application {
-        (client.inference, client.insertion, client.metadata.is_completed) =
-            (Some(Inference::CustomMap), None, true);
+        (client.inference, client.metadata.is_completed) = (Some(Inference::CustomMap), true);
+        client.insertion = Some(Arc::new(OwnNames::of(client.settings(), draft.map.join(".") + ".")));
     }
     client.name = client.nested_name(draft.name);
     client.problems.extend(draft.problems);

@@ -4,10 +4,10 @@ use super::{certainty::certain_guarantees, template::is_templated};
 use crate::{
     base::version::VersionSet,
     input::{
-        client::{Caveat, Inference},
+        client::{Caveat, CaveatEffect, Inference},
         document::{ClientKind, Document, Host},
     },
-    kafka::DeliveryGuarantee,
+    kafka::{DeliveryGuarantee, KeyId},
     model::{classify::Classification, effective::Effective},
 };
 
@@ -23,6 +23,14 @@ pub(crate) fn is_complete(document: &Document, declared: bool) -> bool {
     declared && !is_completed_elsewhere() || document.client().is_some_and(|client| client.is_complete)
 }
 
+/// Returns the longest prefix that is removed from a client's entries, such as `kafka.producer.`.
+pub(crate) fn section_prefix<'a>(document: &'a Document, client: &Effective<'_>) -> &'a str {
+    let prefixes = client.settings.iter().filter_map(|setting| {
+        document.entries_from(setting.entry()?).next()?.key.strip_suffix(setting.definition.key.name())
+    });
+    prefixes.max_by_key(|prefix| prefix.len()).unwrap_or_default()
+}
+
 /// The reason why a group of settings is not known to be all that a real client gets.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Fragment {
@@ -32,6 +40,8 @@ pub(super) enum Fragment {
     Defaults,
     /// Only the application can pass the map or section on, and it may add any key.
     Section,
+    /// The file has a role and keys, but none of them is Kafka's.
+    Unread,
 }
 
 impl Fragment {
@@ -43,6 +53,7 @@ impl Fragment {
         match client.and_then(|client| client.inference) {
             _ if classification.is_scala => Some(Self::Scala),
             _ if complete => None,
+            _ if client.is_none() && has_only_own_keys(document, classification) => Some(Self::Unread),
             Some(Inference::DefaultsFile) => Some(Self::Defaults),
             Some(Inference::CustomMap) => Some(Self::Section),
             _ => is_section.then_some(Self::Section),
@@ -56,7 +67,9 @@ impl Fragment {
         open.overridable.extend(replaceable.cloned());
         open.guarantees = certain_guarantees(&open);
         let lost = DeliveryGuarantee::for_role(effective.role).filter(|guarantee| {
-            guarantee.is_provided_by(effective) == Some(true) && guarantee.is_provided_by(&open) != Some(true)
+            self == Self::Unread
+                || guarantee.is_provided_by(effective) == Some(true)
+                    && guarantee.is_provided_by(&open) != Some(true)
         });
         let caveat = |guarantee: DeliveryGuarantee| {
             let key = guarantee.keys()[0];
@@ -65,19 +78,32 @@ impl Fragment {
             let reason = match self {
                 Self::Scala => "the file is for the Scala clients".into(),
                 Self::Defaults => "the file holds defaults that other files may replace".into(),
+                Self::Unread => "none of the file's keys was read".into(),
                 Self::Section => format!("{key} is not set in this section, and the application may add it"),
             };
-            let is_prefixed =
-                document.client().is_some_and(|client| client.inference == Some(Inference::CustomPrefix));
-            let key = if is_prefixed { document.name_of(key) } else { key.into() };
+            let is_prefixed = Host::of(document) == Some(Host::Application)
+                || document.client().is_none_or(|client| client.inference == Some(Inference::CustomPrefix));
+            let key = if is_prefixed {
+                document.name_of(&format!("{}{key}", section_prefix(document, effective)))
+            } else {
+                key.into()
+            };
             Caveat {
                 remedy: value
                     .filter(|_| self == Self::Section)
                     .map(|value| format!("{key}={value} in this section")),
+                effect: if self == Self::Unread { CaveatEffect::Decides } else { CaveatEffect::MayRemove },
                 releases: VersionSet::one(effective.version),
                 ..Caveat::new(guarantee, reason, None)
             }
         };
         lost.map(caveat).collect()
     }
+}
+
+fn has_only_own_keys(document: &Document, classification: &Classification) -> bool {
+    let mut settings = classification.views.iter().flat_map(|view| view.settings(document));
+    classification.kind.is_client()
+        && document.entries().len() > 0
+        && settings.all(|(name, _)| KeyId::named(name).is_none())
 }

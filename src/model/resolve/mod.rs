@@ -28,7 +28,7 @@ pub use client_ref::ClientRef;
 pub use config::ClientConfig;
 pub(crate) use counterparts::take_known_matches;
 pub(crate) use counterparts::{PairedBy, PairingKey, pair_clients};
-pub(crate) use fragment::is_complete;
+pub(crate) use fragment::{is_complete, section_prefix};
 pub(crate) use guarantee::GuaranteeStatus;
 pub(crate) use pairing::Closeness;
 pub(crate) use settings::ClientSettings;
