@@ -31,7 +31,7 @@ pub use role::Role;
 pub use secret::{
     HIDDEN, is_common_word, is_secret_key, key_with_trailing_text, redacted, secret_in_key, secret_parts,
 };
-pub(crate) use secret::{is_public_setting, looks_like_name};
+pub(crate) use secret::{is_known_setting, is_public_setting, looks_like_name};
 pub use value::{Value, ValueError};
 pub use vendors::{Handler, VendorClass};
 

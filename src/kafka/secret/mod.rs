@@ -10,7 +10,7 @@ mod value;
 
 use std::sync::LazyLock;
 
-pub(crate) use self::public::{is_public_setting, looks_like_name};
+pub(crate) use self::public::{is_known_setting, is_public_setting, looks_like_name};
 pub use self::value::{redacted, secret_parts};
 use super::{Client, KeyId};
 

@@ -48,6 +48,11 @@ pub(crate) fn is_public_setting(key: &str, value: &str) -> bool {
     key.len() <= MAX_KEY_BYTES && (value.trim().is_empty() || has_public_name(key)) && !is_secret_key(key)
 }
 
+/// Whether Kafka or a product around it defines a setting of exactly this name.
+pub(crate) fn is_known_setting(name: &str) -> bool {
+    NAMES.binary_search(&name).is_ok()
+}
+
 fn is_sensitive(name: &str) -> bool {
     let is_password =
         |id: KeyId| Client::ALL.iter().flat_map(|client| id.definitions(*client)).any(Definition::is_secret);

@@ -2,13 +2,16 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use super::kind::Kind;
+use super::{file_name::FileName, kind::Kind};
 use crate::{
     base::sort::group_by_key,
     input::{
+        client::split_own_name,
         document::{Document, Entry},
         evidence::mentions,
     },
+    kafka::is_known_setting,
+    kafka::prefix::PrefixKind,
     kafka::{Client, DeliveryUse, KeyId, key},
 };
 
@@ -36,12 +39,15 @@ pub(super) fn common_prefix(document: &Document) -> Option<&str> {
     (keys.len() > 1 && count_within(prefix) * 4 >= count_within("") * 3).then_some(*prefix)
 }
 
-/// Returns the prefixes that may configure a client. `whole` is the kind of the file if it is read as one.
-pub(super) fn client_prefixes(document: &Document, whole: Kind, is_prefixed: bool) -> BTreeSet<&str> {
-    let is_plain = whole.is_client() && !is_prefixed;
-    let keys = document.entries().filter_map(|entry| Some((PrefixedKey::of(entry.key)?, entry)));
-    // Confluent's interceptors carry no records of the application, and other libraries have `request.required.acks`.
-    let keys: Vec<_> = keys.filter(|(own, _)| !mentions(own.prefix, "confluent rdkafka required")).collect();
+/// Returns the prefixes that may configure a client. `whole` is the kind of the file if it is read as one, and `is_plain`
+/// says whether its bare keys form a client.
+pub(super) fn client_prefixes(
+    document: &Document,
+    whole: Kind,
+    is_prefixed: bool,
+    is_plain: bool,
+) -> BTreeSet<&str> {
+    let keys: Vec<_> = prefixed_keys(document).collect();
     let addresses = keys.iter().filter(|(own, _)| own.key == key::BOOTSTRAP_SERVERS);
     let mut found: BTreeSet<_> = addresses.map(|(own, _)| own.prefix).collect();
     let has_address =
@@ -54,7 +60,7 @@ pub(super) fn client_prefixes(document: &Document, whole: Kind, is_prefixed: boo
         let names_role = own.client.is_some()
             || (own.key == key::GROUP_ID || own.key.name().ends_with("serializer"))
                 && (!is_prefixed || sizes[own.prefix].len() > 1);
-        own.is_delivery_setting(*entry, is_kafka_file)
+        is_delivery_setting(own.key, *entry, is_kafka_file)
             || names_role && has_address(own.prefix)
             || own.prefix == "kafka." && is_kafka_file && !is_plain
     });
@@ -67,6 +73,74 @@ pub(super) fn client_prefixes(document: &Document, whole: Kind, is_prefixed: boo
         found.extend(others);
     }
     found
+}
+
+/// Whether the keys without a prefix are a client of their own, even beside a prefixed one.
+pub(super) fn bare_keys_form_client(document: &Document) -> bool {
+    if document
+        .entries()
+        .any(|entry| shows_client(PrefixKind::Plain.split(entry.key).map_or(entry.key, |(_, name)| name)))
+    {
+        return true;
+    }
+    let Some(role) = FileName::of(document.file_name()).client() else { return false };
+    !prefixed_keys(document).any(|(own, entry)| {
+        own.key == key::BOOTSTRAP_SERVERS
+            && FileName::of(entry.key).client().is_none_or(|named| named == role)
+    })
+}
+
+/// Whether a key is one that an application would not have for itself.
+pub(super) fn shows_client(name: &str) -> bool {
+    match KeyId::named(name) {
+        Some(key::BOOTSTRAP_SERVERS | key::GROUP_ID) => true,
+        Some(key::RETRIES) => false,
+        Some(key) => decides_guarantee(key) || name.ends_with("serializer"),
+        None => name == "metadata.broker.list",
+    }
+}
+
+/// Whether the part of a name before a client's key may be an application's prefix.
+fn may_have_own_prefix(name: &str) -> bool {
+    // Spring's keys are listed without `spring.kafka.`, so they look like an application's.
+    let starts_with_role = PrefixKind::Plain.split(name).is_some() || name.starts_with("streams.");
+    if is_known_setting(name) && !starts_with_role {
+        return false;
+    }
+    // Confluent's interceptors carry no records of the application, and other libraries have `request.required.acks`.
+    !name.contains("confluent.monitoring.interceptor.")
+        && !name.contains("request.required.")
+        && !name.split('.').any(|segment| matches!(segment, "rdkafka" | "librdkafka"))
+}
+
+/// Whether a prefix says that its keys are for the clients under other prefixes.
+pub(super) fn is_named_as_shared(prefix: &str) -> bool {
+    ["common.", "default.", "defaults.", "shared."].iter().any(|end| prefix.ends_with(end))
+}
+
+/// Whether a prefixed `key` decides a guarantee, and is not another library's key of the same name.
+pub(super) fn is_delivery_setting(key: KeyId, entry: Entry<'_>, is_kafka_file: bool) -> bool {
+    let names_kafka = || mentions(entry.key, "kafka producer consumer");
+    match key {
+        key::RETRIES => entry.key.ends_with("producer.retries"),
+        key::ISOLATION_LEVEL => names_kafka() || is_kafka_file && entry.value.starts_with("read_"),
+        key => decides_guarantee(key) && (is_kafka_file || names_kafka()),
+    }
+}
+
+/// Returns each entry that has a client's key in any spelling under an application's prefix, with the two parts.
+pub(super) fn prefixed_names(document: &Document) -> impl Iterator<Item = (Entry<'_>, &str, KeyId)> {
+    let is_framework = |segment| matches!(segment, "camel" | "micronaut" | "mp" | "quarkus" | "spring");
+    document.entries().filter(|entry| KeyId::named(entry.key).is_none()).filter_map(move |entry| {
+        let (prefix, key) = split_own_name(entry.key)?;
+        (may_have_own_prefix(entry.key) && !prefix.split('.').any(is_framework))
+            .then_some((entry, prefix, key))
+    })
+}
+
+fn prefixed_keys(document: &Document) -> impl Iterator<Item = (PrefixedKey<'_>, Entry<'_>)> {
+    let keys = document.entries().filter_map(|entry| Some((PrefixedKey::of(entry.key)?, entry)));
+    keys.filter(|(_, entry)| may_have_own_prefix(entry.key))
 }
 
 /// Whether a key, with or without a prefix, decides a guarantee.
@@ -85,16 +159,6 @@ impl<'a> PrefixedKey<'a> {
         };
         let (prefix, client) = Client::ALL.into_iter().find_map(strip).unwrap_or((before, None));
         (!prefix.is_empty()).then_some(Self { prefix, client, key })
-    }
-
-    /// Whether the key decides a guarantee, and is not another library's key of the same name.
-    fn is_delivery_setting(&self, entry: Entry<'_>, is_kafka_file: bool) -> bool {
-        let names_kafka = mentions(entry.key, "kafka producer consumer");
-        match self.key {
-            key::RETRIES => entry.key.ends_with("producer.retries"),
-            key::ISOLATION_LEVEL => names_kafka || is_kafka_file && entry.value.starts_with("read_"),
-            key => decides_guarantee(key) && (names_kafka || is_kafka_file),
-        }
     }
 }
 

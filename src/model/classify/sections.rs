@@ -6,13 +6,18 @@ use super::{
     decide::infer_prefixed_kind,
     file_name::FileName,
     kind::{Dialect, Kind},
-    prefix::{client_prefixes, common_prefix, decides_guarantee},
+    mark::KeyMark,
+    prefix::{
+        bare_keys_form_client, client_prefixes, common_prefix, decides_guarantee, is_delivery_setting,
+        is_named_as_shared, prefixed_names, shows_client,
+    },
     tally::Tally,
     view::{View, build_views, client_view},
 };
 use crate::{
     input::{
-        client::{ClientLayer, Inference, LayerSetting, LayeredClient, PrefixedInsertion, attach},
+        assembly::{InputKind, InputKinds},
+        client::{ClientLayer, Inference, LayerSetting, LayeredClient, OwnNames, PrefixedInsertion, attach},
         document::{Document, Entry, Gap, Syntax},
     },
     kafka::{Client, KeyId, key},
@@ -30,23 +35,34 @@ struct Section<'a> {
 }
 
 /// Returns the document with a part for each prefix, or `None` if reading it as a `whole` covers all of its clients.
-pub(crate) fn split_by_prefix(document: &Document, whole: Kind, is_prefixed: bool) -> Option<Document> {
+pub(crate) fn split_by_prefix(
+    file: &Document,
+    whole: Kind,
+    is_prefixed: bool,
+    inputs: InputKinds,
+) -> Option<Document> {
     let is_open = whole.is_client()
         || whole == Kind::Dialect(Dialect::Prefixed)
-        || whole == Kind::NotKafka && FileName::of(document.file_name()).is_java_properties();
-    if !is_open || document.syntax() != Syntax::Properties || !document.parts().is_empty() {
+        || whole == Kind::NotKafka && FileName::of(file.file_name()).is_java_properties();
+    if !is_open || file.syntax() != Syntax::Properties || !file.parts().is_empty() {
         return None;
     }
-    let is_plain = whole.is_client() && !is_prefixed;
-    let mut prefixes = client_prefixes(document, whole, is_prefixed);
+    let reads_all = inputs.contains(InputKind::EveryPrefix);
+    let respelled = reads_all.then(|| with_dotted_keys(file, whole)).flatten();
+    let document = respelled.as_ref().map_or(file, |file| &file.parts()[0]);
+    let has_bare_keys = whole.is_client() && !is_prefixed;
+    let is_plain = has_bare_keys && bare_keys_form_client(document);
+    let mut prefixes = client_prefixes(document, whole, is_prefixed, is_plain);
     prefixes.extend(is_prefixed.then(|| common_prefix(document)).flatten());
-    if prefixes.len() <= usize::from(is_prefixed) || prefixes.len() > MAX_PREFIXES {
+    if prefixes.len() <= usize::from(is_prefixed && respelled.is_none()) || prefixes.len() > MAX_PREFIXES {
         return None;
     }
     let mut sections: Vec<_> = prefixes.into_iter().map(|prefix| Section::new(document, prefix)).collect();
     // Addresses alone say too little, and a file in which no client is read already has a gap.
     let adds_nothing = |section: &Section<'_>| {
-        section.kind == Kind::Client || !whole.is_client() && !section.kind.is_client()
+        let replaces_bare_keys =
+            reads_all && has_bare_keys && !is_plain && section.tally.has(KeyMark::Bootstrap);
+        section.kind == Kind::Client && !replaces_bare_keys || !whole.is_client() && !section.kind.is_client()
     };
     if sections.iter().all(adds_nothing) {
         return None;
@@ -70,8 +86,40 @@ pub(crate) fn split_by_prefix(document: &Document, whole: Kind, is_prefixed: boo
                 .at(section.entries.first()?.key_span),
         )
     });
-    let clients = read.iter().map(|section| section.client(document, &read)).collect();
-    Some(attach(document.copy().with_gaps(gaps), clients))
+    let clients = read.iter().map(|section| section.client(file, document, &read)).collect();
+    Some(attach(file.copy().with_gaps(gaps), clients))
+}
+
+/// Returns the file with one part, in which prefixed keys such as `orders.kafka.isolation-level` have Kafka's spelling.
+/// Returns `None` unless one of their prefixes has a delivery setting.
+fn with_dotted_keys(file: &Document, whole: Kind) -> Option<Document> {
+    // Other values may have units that the application converts.
+    let respelled = || {
+        prefixed_names(file)
+            .filter(|(entry, _, key)| !entry.key.ends_with(key.name()) && shows_client(key.name()))
+    };
+    let prefixes: HashSet<_> = respelled().map(|(_, prefix, _)| prefix).collect();
+    prefixed_names(file).find(|(entry, prefix, key)| {
+        prefixes.contains(prefix) && is_delivery_setting(*key, *entry, whole != Kind::NotKafka)
+    })?;
+    let mut layer = ClientLayer::of(file);
+    for (entry, prefix, key) in respelled() {
+        let value = match key {
+            key::ISOLATION_LEVEL => entry.value.to_lowercase().replace("read-", "read_"),
+            _ => entry.value.into(),
+        };
+        layer.settings[entry.index] =
+            LayerSetting::from_entry(format!("{prefix}{}", key.name()), value.as_str().into(), entry);
+    }
+    Some(attach(file.copy(), vec![LayeredClient::new(file.source(), vec![layer])]))
+}
+
+/// Returns the setting of an entry under another key.
+fn renamed(entry: Entry<'_>, key: String) -> LayerSetting {
+    match entry.setting() {
+        Some(setting) => LayerSetting { key, ..setting.clone() },
+        None => LayerSetting::from_entry(key, entry.value.into(), entry),
+    }
 }
 
 impl<'a> Section<'a> {
@@ -87,19 +135,19 @@ impl<'a> Section<'a> {
         other.tally.prefix().strip_prefix(self.tally.prefix()).is_some_and(|rest| !rest.is_empty())
     }
 
-    fn client(&self, document: &Document, all: &[&Self]) -> LayeredClient {
+    fn client(&self, file: &Document, document: &Document, all: &[&Self]) -> LayeredClient {
         let prefix = self.tally.prefix();
-        let own = self
-            .entries
-            .iter()
-            .map(|entry| LayerSetting::from_entry(&entry.key[prefix.len()..], entry.value.into(), *entry));
+        let own = self.entries.iter().map(|entry| renamed(*entry, entry.key[prefix.len()..].into()));
         let own = ClientLayer { reports_duplicates: true, ..ClientLayer::new(own) };
         let parents = all.iter().filter(|other| other.is_parent_of(self));
         let layers = parents.map(|parent| self.inherited_from(parent, document)).chain([own]).collect();
         let mut client = LayeredClient::new(document.source(), layers);
         client.metadata.name = document.file_name().into();
-        client.insertion =
-            Some(Arc::new(PrefixedInsertion { document: document.shared_copy(), prefix: prefix.into() }));
+        client.insertion = Some(if self.entries.iter().all(|entry| entry.raw_key() == entry.key) {
+            Arc::new(PrefixedInsertion { document: file.shared_copy(), prefix: prefix.into() })
+        } else {
+            Arc::new(OwnNames::of(client.settings(), prefix.into()))
+        });
         client.is_unused = self.only_supplies(all, document);
         client.metadata.is_completed = client.is_unused;
         if !prefix.is_empty() {
@@ -129,7 +177,7 @@ impl<'a> Section<'a> {
                 .filter(|(name, _)| KeyId::named(name).is_some_and(suits) && !own.contains(name));
             settings.extend(shared.map(|(name, entry)| {
                 let name = format!("{}{name}", client.map_or("", |client| client.prefix()));
-                LayerSetting::from_entry(name, entry.value.into(), entry)
+                renamed(entry, name)
             }));
         }
         ClientLayer::new(settings)
@@ -145,9 +193,7 @@ impl<'a> Section<'a> {
             self.kind != Kind::Client && roles.iter().filter(|role| **role == view.role).count() < 2
                 || keys.any(|key| key == key::GROUP_ID || key != key::RETRIES && decides_guarantee(key))
         };
-        let is_named_as_shared = ["common.", "default.", "defaults.", "shared."]
-            .iter()
-            .any(|end| self.tally.prefix().ends_with(end));
-        (!roles.is_empty() || is_named_as_shared) && !self.views.iter().any(has_own_client)
+        (!roles.is_empty() || is_named_as_shared(self.tally.prefix()))
+            && !self.views.iter().any(has_own_client)
     }
 }

@@ -6,6 +6,7 @@ use super::{
     file_name::FileName,
     mark::{KeyMark, MARK_COUNT},
     marks,
+    prefix::shows_client,
 };
 use crate::{
     input::{
@@ -96,13 +97,20 @@ impl<'a> Tally<'a> {
         }
     }
 
-    /// Whether the file configures `client` through prefixed keys. If it also has unprefixed keys for that
+    /// Whether the file configures `client` through prefixed keys. If its unprefixed keys form that
     /// client, the prefix is treated as a mistake, unless another client's prefix is used too, or the
     /// keys are under an application's prefix.
     pub(super) fn uses_prefix_for(&self, client: Client) -> bool {
         let prefixes = Client::ALL.into_iter().filter(|&client| self.has(client_prefix_mark(client))).count();
+        let has_bare_client = || {
+            FileName::of(self.document.file_name()).client() == Some(client)
+                || self.document.entries().any(|entry| shows_client(entry.key))
+        };
         self.has(client_prefix_mark(client))
-            && (prefixes > 1 || self.evidence_score(client) == 0 || self.is_under_prefix())
+            && (prefixes > 1
+                || self.evidence_score(client) == 0
+                || self.is_under_prefix()
+                || !has_bare_client())
     }
 
     pub(super) fn is_under_prefix(&self) -> bool {

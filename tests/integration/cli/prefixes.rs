@@ -229,3 +229,60 @@ fn a_stray_key_counts_for_the_code_that_loads_its_file() {
     assert!(rows(&project, "").iter().any(|row| row.ends_with(" producer")));
     assert!(!project.run_line("check -v").out.contains("max.block.ms is a setting of"));
 }
+
+#[test]
+fn bare_keys_beside_a_prefix_must_show_a_client() {
+    let prefixed = "tides.consumer.bootstrap.servers=k:9092\ntides.consumer.enable.auto.commit=false";
+    for (name, line, count) in [
+        ("consumer.properties", "session.timeout.ms=20000", 1),
+        (FILE, "retries=0\nbatch.size=5", 1),
+        ("producer.properties", "batch.size=5", 2),
+        (FILE, "acks=all", 2),
+        (FILE, "group.id=a", 2),
+    ] {
+        let project = project(name, &format!("{prefixed}\n{line}\n"));
+        assert_eq!(rows(&project, "").len(), count, "{name}: {line}");
+    }
+}
+
+#[test]
+fn a_prefix_is_ignored_only_beside_a_bare_client() {
+    for (name, rule) in
+        [("producer.properties", "prefixed-key-ignored:2"), ("app.properties", "idempotence-silently-off:2")]
+    {
+        for prefix in ["kafka.", "producer."] {
+            let run =
+                project(name, &format!("linger.ms=5\n{prefix}acks=1\n")).run_line("check --format json");
+            assert_eq!(run.findings(), [rule], "{name}: {prefix}");
+        }
+    }
+}
+
+#[test]
+fn a_key_that_kafka_defines_has_no_prefix() {
+    for key in ["share.isolation.level", "default.interactive.query.isolation.level"] {
+        let project = project(FILE, &format!("{ADDRESS}\ngroup.id=a\n{key}=read_committed\n"));
+        assert_eq!(rows(&project, "read-committed"), ["- consumer false"], "{key}");
+    }
+}
+
+#[test]
+fn auto_commit_is_no_consumer_in_a_producers_file() {
+    let loader = "import org.apache.kafka.clients.producer.*;\nclass A { Object open() throws Exception { var p = new java.util.Properties();\n\
+                  p.load(A.class.getResourceAsStream(\"/kafka.properties\")); return new KafkaProducer<>(p, a, b); } }\n";
+    for (name, line, code, has_consumer) in [
+        ("producer.properties", "", "", false),
+        ("producer.properties", "group.id=a", "", true),
+        (FILE, "", "", true),
+        (FILE, "", loader, false),
+        (FILE, "group.id=a", loader, true),
+    ] {
+        let project = project(
+            &format!("src/main/resources/{name}"),
+            &format!("{ADDRESS}\nacks=all\nenable.auto.commit=false\n{line}"),
+        );
+        project.write("pom.xml", "<project/>");
+        project.write("src/main/java/A.java", code);
+        assert_eq!(rows(&project, "").contains(&"- consumer".into()), has_consumer, "{name}: {line} {code}");
+    }
+}

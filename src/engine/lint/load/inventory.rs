@@ -399,10 +399,11 @@ impl Inventory {
         let assigned = (!is_layer)
             .then(|| families::assign_families(&document, &task, &request.lookup, &self.cache))
             .flatten();
-        let reads_prefixes = task.applied.settings.preset.value.inputs().contains(InputKind::SeveralPrefixes);
+        let inputs = task.applied.settings.preset.value.inputs();
         let assigned = assigned.or_else(|| {
-            (reads_prefixes && !is_layer)
-                .then(|| split_by_prefix(&document, classification.kind, classification.is_prefixed))?
+            (inputs.contains(InputKind::SeveralPrefixes) && !is_layer).then(|| {
+                split_by_prefix(&document, classification.kind, classification.is_prefixed, inputs)
+            })?
         });
         if assigned.is_some()
             || task.applied.role.is_some()

@@ -221,6 +221,12 @@ impl<'a> Accounting<'a> {
         if spelling == Spelling::Other && self.listed.uses(source, line).is_some() {
             return Some(Unused);
         }
+        // Beside prefixed clients, a bare `retries` is the application's own.
+        if source.text(evidence.span) == "retries"
+            && file.classification.parts.iter().any(|part| part.is_prefixed)
+        {
+            return Some(Unused);
+        }
         self.is_unused_by_framework(evidence, spelling, searched).then_some(Unused)
     }
 
