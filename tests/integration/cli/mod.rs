@@ -25,6 +25,7 @@ mod not_checked;
 mod other_linters;
 mod pins;
 mod plain_files;
+mod prefix_spellings;
 mod prefixed;
 mod prefixes;
 mod readme;

@@ -27,18 +27,24 @@ pub(super) const MIN_ISR_CAPPED_SINCE: Version = release!("3.7.0");
 pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let client = cx.own.effective;
     let setting = client.setting(key::ENABLE_AUTO_COMMIT)?;
-    // An application with a prefix of its own, such as Druid, may manage offsets without a group.
+    let is_prefixed = cx.own.file.is_prefixed();
     let awaits_group = setting.by.is_none()
         && cx.own.file.completeness != Completeness::Complete
         && cx.inner.is_none()
-        && !cx.own.file.is_prefixed();
+        && (!is_prefixed || cx.own.file.edition >= Edition::V2027_2);
     let commits = client.guarantees.auto_commit.unwrap_or(setting.value == Value::Boolean(true));
     // If the application stores offsets itself, librdkafka only commits processed records.
     let stores =
         client.value(property::ENABLE_AUTO_OFFSET_STORE).is_none_or(|stores| *stores == Value::Boolean(true));
     let variant = if commits { Variant::Default } else { Variant::NoGroup };
-    ((commits || awaits_group) && stores)
-        .then(|| ClientProblem::new([key::ENABLE_AUTO_COMMIT, key::ISOLATION_LEVEL]).variant(variant))
+    ((commits || awaits_group) && stores).then(|| {
+        // An application with a prefix of its own, such as Druid, may manage offsets without a group.
+        ClientProblem::new([key::ENABLE_AUTO_COMMIT, key::ISOLATION_LEVEL]).variant(variant).grade_if(
+            is_prefixed && !commits,
+            Severity::Info,
+            Outcome::WeakerGuarantee,
+        )
+    })
 }
 
 /// Reports a consumer whose code commits offsets, although auto-commit can come first.

@@ -54,6 +54,7 @@ const FILE_POLICY: &[(Reason, Action)] = &[
     (reasons::code_may_set_the_sasl_mechanism, Action::Cap(Severity::Warning)),
     (reasons::key_exists_in_another_release, Action::Cap(Severity::Warning)),
     (reasons::application_may_alias_the_key, Action::Cap(Severity::Info)),
+    (reasons::application_translates_the_section, Action::Cap(Severity::Info)),
     (reasons::application_may_translate_the_value, Action::Cap(Severity::Info)),
     (reasons::is_scheme_in_localhost_fallback, Action::Cap(Severity::Info)),
     (reasons::value_is_intentionally_blank, Action::Drop),
@@ -197,6 +198,8 @@ fn finalize_finding(
         EvidenceLevel::Inferred(Inference::OpenLayer) => PolicyFlag::SingleCause
             .applies_to(&finding)
             .then(|| "settings that were not read may override this".to_owned()),
+        // One role would hide the file's other client.
+        EvidenceLevel::Inferred(_) if input.role == Role::Shared && !input.is_undecided => None,
         EvidenceLevel::Inferred(_) if is_limited => {
             let role = finding.roles.first().unwrap_or(&input.role);
             let role = if *role == Role::Shared { "producer or consumer" } else { role.name() };

@@ -79,6 +79,17 @@ pub(super) fn application_may_alias_the_key(input: &RuleInput<'_>, finding: &Fin
         && absent_keys(finding, input.document).any(has_alias)
 }
 
+/// Whether one of the main checks misses a key in a section that code must pass on key by key, as it does with
+/// `group-id`. That code may set the key itself, or read it under a name of its own.
+pub(super) fn application_translates_the_section(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    let is_respelled = |entry: Entry<'_>| !entry.raw_key().ends_with(entry.key);
+    PolicyFlag::Essential.applies_to(finding)
+        && input.completeness != Completeness::Complete
+        && (Host::of(input.document) == Some(Host::Application) && input.document.has_external_settings()
+            || input.is_prefixed() && input.document.entries().any(is_respelled))
+        && depends_on_absent_key(finding, |key| input.sets_key(key))
+}
+
 /// Whether an application-defined property has a value, such as `EVERY_REPLICA`, that code probably
 /// translates. Likely typos are excluded.
 pub(super) fn application_may_translate_the_value(input: &RuleInput<'_>, finding: &Finding) -> bool {
@@ -151,7 +162,10 @@ pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Fin
         && input.document.client().is_some_and(|client| client.is_used_to_send);
     let is_expected_here = PolicyFlag::Essential.applies_to(finding) && (input.is_in_use() || sends)
         || PolicyFlag::ExpectedWithAddresses.applies_to(finding) && input.has_bootstrap_servers();
-    (!is_expected_here || input.document.has_external_settings())
+    // An application's own section gets an info instead.
+    let is_reported_section =
+        input.edition >= Edition::V2027_2 && application_translates_the_section(input, finding);
+    (!is_expected_here || input.document.has_external_settings() && !is_reported_section)
         && depends_on_absent_key(finding, |key| input.sets_key(key))
 }
 
