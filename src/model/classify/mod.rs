@@ -15,6 +15,7 @@ mod prefix;
 mod sections;
 mod tally;
 mod tools;
+mod unread_prefixes;
 mod verdict;
 mod view;
 
@@ -29,6 +30,7 @@ use crate::{
 pub use crate::compat::renamed::classify::*;
 pub use kind::{Dialect, Kind};
 pub(crate) use sections::split_by_prefix;
+pub(crate) use unread_prefixes::PrefixedKeys;
 pub use view::{View, VisibleEntry};
 
 /// The kind of a file, the reason for it, and the entries that each of its clients reads.

@@ -34,6 +34,7 @@ mod secrets;
 mod split_settings;
 mod suggestions;
 mod tree;
+mod unread_prefixes;
 mod upgrade;
 mod verdict;
 

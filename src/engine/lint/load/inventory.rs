@@ -236,6 +236,7 @@ impl Inventory {
             foreign.into_iter().filter_map(|(source, one)| Some((self.index_of(&source)?, one))).collect();
         let gaps = coverage::add_gaps(&mut self.files, &mut overrides, foreign, request, &self.cache);
         overrides.apply(&mut self.files, &gaps);
+        super::prefix_gaps::add_prefix_gaps(&mut self.files);
         for file in self.files.split_off(first) {
             let name = file.document.source().name();
             if !file.has_clients()

@@ -11,6 +11,7 @@ mod outside_sources;
 pub(super) mod overridden;
 mod overrides;
 mod oversized;
+mod prefix_gaps;
 pub(super) mod reading;
 mod real_clients;
 pub(super) mod redundant_rows;

@@ -62,7 +62,7 @@ pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
     let belongs_to_listed_client = |gap: &Gap| {
         let is_in_code = crate::input::reader::is_source_code(file.document.source().file_name());
         gap.title != Gap::SHIPPERS
-            && ![Gap::TOOL, Gap::GITOPS, Gap::UNCLAIMED_VARIABLE].contains(&gap.kind)
+            && ![Gap::TOOL, Gap::GITOPS, Gap::UNCLAIMED_VARIABLE, Gap::UNREAD_PREFIX].contains(&gap.kind)
             && file.is_checked()
             && open().any(|client| !is_in_code || client.site == gap.span)
     };

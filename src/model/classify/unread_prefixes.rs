@@ -1,0 +1,108 @@
+//! Finds the prefixes that look like a client, but that no client of their file reads.
+
+use super::{
+    file_name::FileName,
+    prefix::{is_delivery_setting, is_named_as_shared, prefixed_names},
+};
+use crate::{
+    base::{sort::group_by_key, version::Version},
+    input::{
+        document::{Document, Entry, Gap},
+        evidence::mentions,
+    },
+    kafka::{Client, KeyId, key},
+};
+
+/// The client keys directly under one prefix.
+pub(crate) struct PrefixedKeys<'a> {
+    prefix: &'a str,
+    keys: Vec<(KeyId, Entry<'a>)>,
+}
+
+impl<'a> PrefixedKeys<'a> {
+    /// Returns the prefixes of a file, in the order of their first lines.
+    pub(crate) fn all(file: &'a Document) -> Vec<Self> {
+        let groups = group_by_key(prefixed_names(file).map(|(entry, prefix, key)| (prefix, (key, entry))));
+        let mut all: Vec<_> = groups.into_iter().map(|(prefix, keys)| Self { prefix, keys }).collect();
+        all.sort_by_key(|own| own.keys[0].1.index);
+        all
+    }
+
+    /// Returns one gap for each role that an unread prefix of `file` suggests.
+    pub(crate) fn gaps(all: &[Self], file: &Document, is_read: impl Fn(Entry<'_>) -> bool) -> Vec<Gap> {
+        let (read, unread): (Vec<_>, Vec<_>) =
+            all.iter().partition(|own| own.keys.iter().any(|(_, entry)| is_read(*entry)));
+        let groups = all.iter().filter(|own| own.has(key::GROUP_ID)).count()
+            + usize::from(file.last(key::GROUP_ID.name()).is_some());
+        let is_group_of_read_consumer = |own: &Self| {
+            let is_bare_consumer = |entry: Entry<'_>| {
+                KeyId::named(entry.key).is_some_and(|key| is_only_for(Client::Consumer, key))
+                    && is_read(entry)
+            };
+            groups == 1
+                && (file.entries().any(is_bare_consumer)
+                    || read.iter().any(|other| own.may_supply_consumer(other)))
+        };
+        let gap = |client| {
+            let own = unread.iter().find(|own| {
+                own.shows_role(client)
+                    || client == Client::Consumer && own.has_kafka_group() && !is_group_of_read_consumer(own)
+            })?;
+            Some(own.gap(client))
+        };
+        [Client::Producer, Client::Consumer].into_iter().filter_map(gap).collect()
+    }
+
+    fn has(&self, key: KeyId) -> bool {
+        self.keys.iter().any(|(own, _)| *own == key)
+    }
+
+    fn shows_role(&self, client: Client) -> bool {
+        let serdes = match client {
+            Client::Producer => [key::KEY_SERIALIZER, key::VALUE_SERIALIZER],
+            _ => [key::KEY_DESERIALIZER, key::VALUE_DESERIALIZER],
+        };
+        if serdes.into_iter().all(|key| self.has(key)) {
+            return true;
+        }
+        let is_specific = |key: KeyId| key != key::GROUP_ID && is_only_for(client, key);
+        let (has_address, has_group) =
+            (self.has(key::BOOTSTRAP_SERVERS), self.has(key::GROUP_ID) && client == Client::Consumer);
+        if has_address && has_group
+            || (has_address || has_group) && self.keys.iter().any(|(key, _)| is_specific(*key))
+        {
+            return true;
+        }
+        let is_named = FileName::of(self.prefix).client() == Some(client);
+        let mut own = self.keys.iter().filter(|(key, _)| key.definition(client, Version::NEWEST).is_some());
+        own.any(|(key, entry)| is_named || is_delivery_setting(*key, *entry, true))
+    }
+
+    fn has_kafka_group(&self) -> bool {
+        self.has(key::GROUP_ID) && mentions(self.prefix, "kafka")
+    }
+
+    /// Whether `other` is a consumer that may get these keys. `kafka.refunds.` has a name of its own, so it does not
+    /// supply `kafka.orders.`.
+    fn may_supply_consumer(&self, other: &Self) -> bool {
+        let is_related = other.prefix.starts_with(self.prefix) || self.prefix.starts_with(other.prefix);
+        (is_related || self.prefix == "kafka." || is_named_as_shared(self.prefix))
+            && other.keys.iter().any(|(key, _)| is_only_for(Client::Consumer, *key))
+    }
+
+    fn gap(&self, client: Client) -> Gap {
+        let reason = format!(
+            "the keys under {} may configure another {}, but are not read",
+            self.prefix.escape_debug(),
+            client.name()
+        );
+        Gap {
+            role: Some(client.into()),
+            ..Gap::new(Gap::UNREAD_PREFIX, "prefixed configuration", reason).at(self.keys[0].1.key_span)
+        }
+    }
+}
+
+fn is_only_for(client: Client, key: KeyId) -> bool {
+    Client::ALL.into_iter().all(|other| key.is_known_to(other) == (other == client))
+}
