@@ -12,6 +12,8 @@ mod client_pairs;
 pub(super) mod diff_base;
 mod gate_notices;
 mod guarantee_changes;
+#[cfg(test)]
+mod hook_grid;
 mod line_users;
 mod loss_comments;
 mod loss_report;

@@ -1,0 +1,75 @@
+//! Runs the hook on each layout of `fixtures/hook/layouts.txt` with each edit, and writes the results to `grid.txt`
+//! beside it.
+
+use std::{fmt::Write as _, fs, path::Path, process::Command};
+
+use crate::{
+    analysis::finding::Severity,
+    base::sort::sorted_unique,
+    engine::lint::{Check, GateOptions, NoNotices, Scope},
+};
+
+const COMMITTED: &str = "enable.auto.commit=false\nisolation.level=read_committed\n";
+/// The name of each edit, and a file's settings without it and with it.
+const EDITS: [[&str; 3]; 4] = [
+    ["unchanged", "acks=all\n", "acks=all\n"],
+    ["old finding", "acks=1\n", "acks=1\n"],
+    ["acks=1 added", "linger.ms=5\n", "linger.ms=5\nacks=1\n"],
+    ["read_committed removed", COMMITTED, "enable.auto.commit=false\n"],
+];
+
+fn git(root: &Path, arguments: &str) {
+    let mut command = Command::new("git");
+    // The user's settings, or a hook that runs the tests, must not affect this repository.
+    command.env_clear().envs(std::env::vars_os().filter(|(name, _)| name.eq_ignore_ascii_case("PATH")));
+    command.env("GIT_CONFIG_NOSYSTEM", "1").args([
+        "-c",
+        "user.name=test",
+        "-c",
+        "user.email=test@example.test",
+    ]);
+    assert!(command.args(arguments.split(' ')).current_dir(root).status().unwrap().success());
+}
+
+fn stage(root: &Path, paths: &str, id: &str, [plain, edited]: [&str; 2]) {
+    for path in paths.split(' ') {
+        let (path, settings) = path.strip_prefix('*').map_or((path, plain), |path| (path, edited));
+        fs::create_dir_all(root.join(path).parent().unwrap()).unwrap();
+        fs::write(root.join(path), format!("bootstrap.servers=kafka:9092\n{id}{settings}")).unwrap();
+    }
+    fs::write(root.join("ackward.toml"), "client = '3.9.1'\n").unwrap();
+    git(root, "add .");
+}
+
+fn run_hook(scope: Scope) -> String {
+    let check = Check { scope, diff_base: Some("HEAD".into()), ..Check::default() };
+    let gate = GateOptions { tracked_only: true, finds_deciding_lines: true, ..GateOptions::default() };
+    let (run, result) = check.run_with_gate_options(gate, &mut NoNotices).unwrap();
+    let rules = run.report.findings.iter().filter(|one| one.severity > Severity::Info).map(|one| one.rule);
+    let names = sorted_unique(rules.chain(result.review.notices.iter().map(|notice| notice.kind)));
+    format!("exit {} {}", u8::from(run.fails()), names.join(", ")).trim_end().into()
+}
+
+#[test]
+fn splits_merges_and_moves_have_the_recorded_results() {
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/hook");
+    let layouts = fs::read_to_string(directory.join("layouts.txt")).unwrap();
+    let mut grid = String::new();
+    for (before, after) in layouts.lines().filter_map(|line| line.split_once(" -> ")) {
+        writeln!(grid, "{before} -> {after}").unwrap();
+        for (ids, id) in [("one id", "client.id=shop\n"), ("no id", "")] {
+            for [edit, plain, edited] in EDITS {
+                let root = tempfile::tempdir().unwrap();
+                let here = root.path().canonicalize().unwrap();
+                git(&here, "init -q");
+                stage(&here, before, id, [plain, edited]);
+                git(&here, "commit -qm base");
+                git(&here, "rm -qr .");
+                stage(&here, after, id, [plain, edited]);
+                let scope = Scope { here, paths: vec![".".into()], ..Scope::default() };
+                writeln!(grid, "  {ids:7} {edit:23} {}", run_hook(scope)).unwrap();
+            }
+        }
+    }
+    snapbox::assert_data_eq!(grid, snapbox::Data::read_from(&directory.join("grid.txt"), None).raw());
+}
