@@ -4,6 +4,47 @@ const PRODUCTION: [&str; 3] = ["prd", "prod", "production"];
 const BEFORE_PRODUCTION: [&str; 11] =
     ["dev", "development", "local", "preprod", "qa", "sandbox", "stage", "staging", "stg", "test", "uat"];
 
+/// The stage that a name or a path stands for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Stage {
+    Production,
+    BeforeProduction,
+    /// No stage is named, so the settings may run in production.
+    Unnamed,
+}
+
+impl Stage {
+    /// Classifies a name that is exactly that of a stage. Requirements use this, so that a guess excuses nothing.
+    pub(crate) fn of_exact_name(name: &str) -> Self {
+        if is_production(name) {
+            return Self::Production;
+        }
+        if BEFORE_PRODUCTION.contains(&name) { Self::BeforeProduction } else { Self::Unnamed }
+    }
+
+    /// Classifies a name or a path by its words, as in `deploy/orders-dev.json`. A stage before production wins.
+    pub(crate) fn of_any_word(name: &str) -> Self {
+        let mut words = name.split(|next: char| !next.is_ascii_alphabetic()).map(str::to_ascii_lowercase);
+        if words.any(|word| BEFORE_PRODUCTION.contains(&&*word)) || means_production(name) == Some(false) {
+            return Self::BeforeProduction;
+        }
+        if names_production(name) { Self::Production } else { Self::Unnamed }
+    }
+
+    /// Like [`Self::of_any_word`], but production wins, as in `prod/local/`.
+    pub(crate) fn preferring_production(name: &str) -> Self {
+        if names_production(name) { Self::Production } else { Self::of_any_word(name) }
+    }
+
+    pub(crate) fn is_early(self) -> bool {
+        self == Self::BeforeProduction
+    }
+}
+
+fn names_production(path: &str) -> bool {
+    path.split('/').any(|name| means_production(name) == Some(true))
+}
+
 /// Returns the usual names of all stages.
 pub(crate) fn stages() -> impl Iterator<Item = &'static str> {
     BEFORE_PRODUCTION.into_iter().chain(PRODUCTION)
@@ -12,23 +53,6 @@ pub(crate) fn stages() -> impl Iterator<Item = &'static str> {
 /// Whether `name` is one of the usual names of production.
 pub(crate) fn is_production(name: &str) -> bool {
     PRODUCTION.contains(&name)
-}
-
-/// Whether `name` is one of the usual names of a stage for development or testing.
-pub(crate) fn is_before_production(name: &str) -> bool {
-    BEFORE_PRODUCTION.contains(&name)
-}
-
-/// Whether any word of a name or a path is a stage before production, as in `deploy/orders-dev.json`.
-pub(crate) fn names_early_stage(name: &str) -> bool {
-    let words = name.split(|next: char| !next.is_ascii_alphabetic());
-    words.map(str::to_ascii_lowercase).any(|word| is_before_production(&word))
-        || means_production(name) == Some(false)
-}
-
-/// Whether a path names a stage before production, and does not name production as well.
-pub(crate) fn is_only_before_production(path: &str) -> bool {
-    names_early_stage(path) && !path.split('/').any(|name| means_production(name) == Some(true))
 }
 
 /// Returns the words of a name or a path that are no stage, in lower case, and the number of those that are.
@@ -42,11 +66,11 @@ pub(crate) fn without_stages(name: &str) -> (Vec<String>, usize) {
 
 /// Whether settings that move from `old` to `new` are no longer confined to a stage before production.
 pub(crate) fn leaves_development(old: &str, new: &str) -> bool {
-    names_early_stage(old) && !names_early_stage(new)
+    Stage::of_any_word(old).is_early() && !Stage::of_any_word(new).is_early()
 }
 
 pub(crate) fn is_stage(name: &str) -> bool {
-    is_production(name) || is_before_production(name)
+    Stage::of_exact_name(name) != Stage::Unnamed
 }
 
 /// Whether a name stands for production: true for `prod-eu`, `prd2` and `produs`, false for `non-prod` and `preprod`.

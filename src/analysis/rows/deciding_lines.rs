@@ -4,7 +4,7 @@ use super::required_edit::assignment;
 use crate::{
     analysis::rule::PROCESSING_GUARANTEE,
     analysis::rule::display::display_key,
-    base::stage::names_early_stage,
+    base::stage::Stage,
     input::{
         client::{CaveatEffect, FileSpan, LayeredClient},
         document::Entry,
@@ -125,7 +125,7 @@ fn strong_value(key: KeyId) -> Option<&'static str> {
 impl WeakLine {
     /// Whether this is an override in a file that is named after a stage before production.
     pub(crate) fn is_for_development(&self) -> bool {
-        self.is_override && names_early_stage(self.at.source.name())
+        self.is_override && Stage::of_any_word(self.at.source.name()).is_early()
     }
 
     /// Whether `other` weakens nothing beyond this line.

@@ -22,7 +22,7 @@ use crate::input::{
 };
 use crate::{
     base::source::Source,
-    base::stage::names_early_stage,
+    base::stage::Stage,
     input::layout::{MAIN_RESOURCES, MAIN_SOURCES},
 };
 
@@ -230,7 +230,7 @@ fn in_container(
         (None, Some(names))
             if variable.is_some()
                 || link.may_lack_image_profiles
-                || names.split(',').any(names_early_stage) =>
+                || names.split(',').any(|name| Stage::of_any_word(name).is_early()) =>
         {
             vec![None, Some(names)]
         }

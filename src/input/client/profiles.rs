@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::base::stage::is_before_production;
+use crate::base::stage::Stage;
 
 /// The profiles of a client's application. Empty for a client without an application framework.
 #[derive(Clone, Default)]
@@ -36,7 +36,7 @@ impl Profiles {
             || self.with_client.contains(name);
         let is_other_stage = is_in_container
             && self.active.len() == self.known.len()
-            && self.active.iter().all(|own| is_before_production(own))
+            && self.active.iter().all(|own| Stage::of_exact_name(own).is_early())
             && !self.active.is_empty();
         let is_base =
             matches!(label, None | Some("default")) && !self.known.contains(name) && !is_other_stage;

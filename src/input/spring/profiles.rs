@@ -8,7 +8,7 @@ use super::{
     sources::APPLICATION_JSON,
 };
 use crate::{
-    base::stage::is_before_production,
+    base::stage::Stage,
     base::version::{VersionSet, releases},
     input::client::{LayerValue, Problem},
     input::config_source::{Environment, LaunchContext, PROFILE_SETS, Property, profile_of, split_list},
@@ -220,7 +220,7 @@ impl ProfileActivator<'_> {
 
 /// Whether a profile for development or testing overrides a delivery setting of the base configuration.
 fn hides_production_setting(environment: &Environment) -> bool {
-    environment.profiles.iter().any(|name| is_before_production(name))
+    environment.profiles.iter().any(|name| Stage::of_exact_name(name).is_early())
         && ["spring.kafka", "spring.cloud.stream.kafka"]
             .iter()
             .flat_map(|prefix| environment.definitions_under(prefix))

@@ -14,7 +14,7 @@ use crate::{
         required_value::ValueConstraint,
         shortfall::Shortfall,
     },
-    base::stage::{is_before_production, is_production, means_production},
+    base::stage::{Stage, is_production, means_production},
     input::{
         config_source::is_application_file,
         document::{Document, Gap, ServiceName},
@@ -180,7 +180,7 @@ impl Requirement {
 /// a stage before production, or it names a stage while its chart or base has another environment called `name`.
 fn selects_rendered(name: &String, document: &Document) -> Option<bool> {
     let environment = document.identity().rendered.as_ref()?;
-    let is_early = is_before_production(&environment.name);
+    let is_early = Stage::of_exact_name(&environment.name).is_early();
     let rules_out_production = is_production(name) && means_production(&environment.name) == Some(false);
     let is_name = |word: &str| {
         let stem = word.trim_end_matches(|c: char| c.is_ascii_digit()).to_ascii_lowercase();
@@ -197,6 +197,6 @@ fn selects_rendered(name: &String, document: &Document) -> Option<bool> {
     });
     let is_other = environment.alternatives.contains(name) && !environment.may_be_any_stage
         || rules_out_production
-        || is_early && !is_before_production(name);
+        || is_early && !Stage::of_exact_name(name).is_early();
     (is_other && !has_profile).then_some(false)
 }

@@ -14,7 +14,7 @@ use crate::{
         native::intended_key,
     },
     base::spelling,
-    base::stage::{is_only_before_production, names_early_stage},
+    base::stage::Stage,
     input::client::{BranchVariation, Explicit, Inference, OtherReader},
     input::document::{ClientKind, Document, Entry, Host, UNKNOWN},
     input::{evidence::mentions, layout::is_source_code},
@@ -399,8 +399,8 @@ pub(super) fn no_login_is_lost(input: &RuleInput<'_>, finding: &Finding) -> bool
         _ => !mentions(entry.key, "mechanism securityprotocol servicename"),
     };
     let profiles = document.client().map_or(&[][..], |client| &client.profiles.active);
-    !profiles.is_empty() && profiles.iter().all(|name| names_early_stage(name))
-        || !is_source_code(path) && !path.starts_with('/') && is_only_before_production(path)
+    !profiles.is_empty() && profiles.iter().all(|name| Stage::of_any_word(name).is_early())
+        || !is_source_code(path) && !path.starts_with('/') && Stage::preferring_production(path).is_early()
         || !entries(finding, document).any(is_login)
 }
 

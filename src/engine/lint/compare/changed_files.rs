@@ -7,7 +7,7 @@ use std::{
 
 use super::{base_pass::BasePass, old_files::OldFiles};
 use crate::{
-    base::{source::Source, stage::is_only_before_production},
+    base::{source::Source, stage::Stage},
     engine::lint::request::{file_request::FileRequest, files::Input, lookup::Lookup},
     input::{
         assembly::ProjectInfo as _,
@@ -61,6 +61,6 @@ fn is_for_production(path: &str) -> bool {
         path.split_once("src/").filter(|_| is_source_code(path)).map_or(path, |(above, _)| above);
     !is_documentation(path.as_ref())
         && !path.rsplit('/').take(1).flat_map(split_words).any(|word| matches!(word, "spec" | "test"))
-        && !is_only_before_production(outside_packages)
+        && !Stage::preferring_production(outside_packages).is_early()
         && !split_words(outside_packages).any(|word| EXAMPLES.contains(&word))
 }

@@ -7,7 +7,7 @@ use crate::{
     analysis::rows::ListedClient,
     base::{
         sort::{group_by_key, sorted_unique},
-        stage::names_early_stage,
+        stage::Stage,
     },
     input::{
         client::{EvidenceLevel, Listener},
@@ -92,7 +92,8 @@ fn outside_development<'a>(
     new: &ListedClient,
     before: &[&'a ListedClient],
 ) -> &'a ListedClient {
-    let is_early = |row: &ListedClient| row.environments.iter().all(|name| names_early_stage(name));
+    let is_early =
+        |row: &ListedClient| row.environments.iter().all(|name| Stage::of_any_word(name).is_early());
     if !is_early(old) || is_early(new) {
         return old;
     }

@@ -9,7 +9,7 @@ use std::{
 use super::{client_pairs::Pairing, split_files::Splits};
 use crate::{
     analysis::rows::{ListedClient, deciding_lines::SettingLine},
-    base::{sort::group_by_key, stage::names_early_stage},
+    base::{sort::group_by_key, stage::Stage},
     input::client::{EvidenceLevel, FileSpan},
     kafka::DeliveryGuarantee,
 };
@@ -103,5 +103,5 @@ fn keeps(row: &ListedClient, guarantee: DeliveryGuarantee) -> bool {
 }
 
 fn is_early(row: &ListedClient) -> bool {
-    !row.environments.is_empty() && row.environments.iter().all(|name| names_early_stage(name))
+    !row.environments.is_empty() && row.environments.iter().all(|name| Stage::of_any_word(name).is_early())
 }

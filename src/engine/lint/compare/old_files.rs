@@ -8,7 +8,7 @@ use crate::{
     base::{
         sort::sorted_unique,
         source::{Source, normalize_path},
-        stage::is_only_before_production,
+        stage::Stage,
     },
 };
 
@@ -53,7 +53,8 @@ impl<'a> OldFiles<'a> {
         let Some(copies) = self.splits.production_copies_of(name) else {
             return vec![renamed.map_or_else(|| self.path(name), |new| self.top.join(new))];
         };
-        let moved = renamed.filter(|new| !is_only_before_production(new)).map(|new| self.top.join(new));
+        let moved =
+            renamed.filter(|new| !Stage::preferring_production(new).is_early()).map(|new| self.top.join(new));
         sorted_unique(copies.iter().map(|copy| self.path(copy)).chain(moved))
     }
 

@@ -14,7 +14,7 @@ use crate::{
     },
     base::{
         sort::{group_by_key, sorted_unique},
-        stage::{is_only_before_production, is_stage, without_stages},
+        stage::{Stage, is_stage, without_stages},
     },
     engine::lint::pass::subjects::Subjects,
     input::layout::is_source_code,
@@ -173,7 +173,7 @@ fn add_siblings(added: &mut [(&ListedClient, Option<&ListedClient>)]) {
 
 /// Whether a copy is for a stage before production. A word that the old path had too, as in `local-search/`, is no stage.
 fn adds_early_stage(original: &str, copy: &str) -> bool {
-    is_only_before_production(copy) && path_words(copy).1 > path_words(original).1
+    Stage::preferring_production(copy).is_early() && path_words(copy).1 > path_words(original).1
 }
 
 /// Returns each word of a path, with the text before it and after it.
