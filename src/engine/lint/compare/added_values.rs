@@ -69,7 +69,7 @@ pub(super) fn report_added_values(
         return;
     }
     let rows = OldRows::new(before, &bases[0]);
-    let values = values.iter().filter(|value| !bases[0].splits.is_early_file(&value.file));
+    let values = values.iter().filter(|value| !bases[0].splits.may_be_weaker(&value.file));
     for (name, values) in group_by_key(values.map(|value| (&*value.file, value))) {
         let Some((_, source)) = report.peek(name).filter(|_| report.includes(name, Edition::V2026_4)) else {
             continue;

@@ -37,11 +37,6 @@ impl ChangedLines<'_> {
             .all(|base| base.source(name).is_some_and(|old| leaves_development(old.name(), name)))
     }
 
-    /// Whether a current line is in a split file's copy for a stage before production.
-    pub(super) fn is_in_early_copy(&self, at: &FileSpan) -> bool {
-        self.bases[0].splits.is_early_file(at.source.name())
-    }
-
     /// Whether an old line was edited or deleted, and not just moved within its file.
     pub(super) fn is_gone(&self, at: &FileSpan) -> bool {
         let old = lines(&at.source);

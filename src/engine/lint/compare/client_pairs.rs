@@ -27,6 +27,15 @@ pub(super) struct Pairing<'a> {
     pub(super) splits: Splits,
 }
 
+impl<'a> Pairing<'a> {
+    /// Returns the pairs whose current row must keep the guarantees of the old one.
+    pub(super) fn binding_pairs(&self) -> Vec<[&'a ListedClient; 2]> {
+        let is_excused =
+            |row: &ListedClient| self.splits.is_copy(row) && self.splits.may_be_weaker(&row.path);
+        self.pairs.iter().copied().filter(|[_, now]| !is_excused(now)).collect()
+    }
+}
+
 /// Pairs the rows of two revisions. `before` must use the current paths. Tests are paired only with tests.
 pub(super) fn pair_revisions<'a>(
     before: &'a [ListedClient],

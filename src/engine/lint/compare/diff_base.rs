@@ -57,7 +57,8 @@ pub(crate) fn apply(
     suppress_old_findings(&old, &is_old, &mut pass.run, notices);
     let mut removed = check_removed_applications(&history, &old, pairs, request, notices)?;
     let uncompared = UncomparedRenders::find(&history, &old, pass);
-    let mut changed = compare(pairs, &[], &[]);
+    let binding = pairing.binding_pairs();
+    let mut changed = compare(&binding, &[], &[]);
     let mut other_parent = None;
     let theirs;
     let mut bases = vec![(&old, &pairing)];
@@ -81,7 +82,7 @@ pub(crate) fn apply(
         theirs = pair_revisions(&merged.pass.clients, &pass.clients, &merged.renames);
         let is_theirs = find_old(merged, pass, &BTreeMap::new(), &theirs);
         suppress_old_findings(merged, &is_theirs, &mut pass.run, notices);
-        changed = compare(pairs, &theirs.pairs, &inherited);
+        changed = compare(&binding, &theirs.pairs, &inherited);
         removed.retain(|client| {
             merged.pass.clients.iter().any(|row| row.id() == client.before.id())
                 || fork
@@ -93,7 +94,6 @@ pub(crate) fn apply(
     splits.excuse_early_copies(&pass.subjects, &mut pass.run.report);
     changed.retain(|ChangedClient { now, .. }| {
         now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))
-            && !splits.is_early_copy(now)
     });
     let (compared, weak_values) = (compared_lines(pairs), std::mem::take(&mut pass.weak_values));
     let files: Vec<_> = bases
@@ -105,11 +105,11 @@ pub(crate) fn apply(
     defer_to_observed_peers(&mut changed, pairs);
     defer_to_observed_peers(&mut first, pairs);
     let weaker = weaker_since_all(&bases, &files, request, &pass.clients);
-    let successors = || pairs.iter().filter(|[_, now]| !splits.is_early_copy(now));
-    let windows: Vec<_> = successors()
+    let windows: Vec<_> = binding
+        .iter()
         .filter_map(|pair| UncheckedWindow::between(*pair, [&old.pass.fits, &pass.fits]))
         .collect();
-    let resets: BTreeSet<_> = successors().filter_map(|pair| OffsetReset::between(*pair, &lines)).collect();
+    let resets: BTreeSet<_> = binding.iter().filter_map(|pair| OffsetReset::between(*pair, &lines)).collect();
     uncompared.report(request, pass, notices);
     let mut report = LossReport::new(pass);
     report_changes(changed.iter().chain(&removed).chain(&first), &lines, &mut report);

@@ -1,11 +1,14 @@
 //! Runs the hook on each layout of `fixtures/hook/layouts.txt` with each edit, and writes the results to `grid.txt`
 //! beside it.
 
-use std::{fmt::Write as _, fs, path::Path, process::Command};
+use std::{fmt::Write as _, fs, path::Path, process::Command, sync::Arc};
 
+use super::{base_pass::History, client_pairs::pair_revisions};
 use crate::{
     analysis::finding::Severity,
     base::sort::sorted_unique,
+    base::vfs::Disk,
+    engine::lint::request::file_request::FileRequest,
     engine::lint::{Check, GateOptions, NoNotices, Scope},
 };
 
@@ -41,6 +44,20 @@ fn stage(root: &Path, paths: &str, id: &str, [plain, edited]: [&str; 2]) {
     git(root, "add .");
 }
 
+/// Returns a line for each file that succeeds another.
+fn successions(scope: Scope) -> Vec<String> {
+    let check = Check { scope, ..Check::default() };
+    let mut request = FileRequest::new(Arc::new(Disk), &check.scope, &mut NoNotices).unwrap();
+    request.lookup.gate.lists_clients = true;
+    let (pass, _) = check.check_and_fix(&mut request, &mut NoNotices).unwrap();
+    let history = History::open(&check.scope, &check.brokers, &request).unwrap();
+    let old = history.check(&history.git.base("HEAD").unwrap(), &pass.run, &mut NoNotices).unwrap();
+    let all = pair_revisions(&old.pass.clients, &pass.clients, &old.renames).splits.successors;
+    let each = all.iter().flat_map(|(path, own)| own.iter().map(move |own| (path, own)));
+    each.map(|(path, own)| format!("{path} succeeds {}: {:?}, {:?}", own.original, own.reason, own.stage))
+        .collect()
+}
+
 fn run_hook(scope: Scope) -> String {
     let check = Check { scope, diff_base: Some("HEAD".into()), ..Check::default() };
     let gate = GateOptions { tracked_only: true, finds_deciding_lines: true, ..GateOptions::default() };
@@ -66,8 +83,11 @@ fn splits_merges_and_moves_have_the_recorded_results() {
                 git(&here, "commit -qm base");
                 git(&here, "rm -qr .");
                 stage(&here, after, id, [plain, edited]);
-                let scope = Scope { here, paths: vec![".".into()], ..Scope::default() };
-                writeln!(grid, "  {ids:7} {edit:23} {}", run_hook(scope)).unwrap();
+                let scope = || Scope { here: here.clone(), paths: vec![".".into()], ..Scope::default() };
+                for line in (edit == EDITS[0][0]).then(|| successions(scope())).into_iter().flatten() {
+                    writeln!(grid, "  {ids:7} {line}").unwrap();
+                }
+                writeln!(grid, "  {ids:7} {edit:23} {}", run_hook(scope())).unwrap();
             }
         }
     }

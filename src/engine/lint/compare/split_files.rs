@@ -1,7 +1,7 @@
-//! Finds the files that a change splits by stage, and tells a file's successor from a new file of the same name.
+//! Finds the new files that succeed deleted ones, and tells a file's successor from a new file of the same name.
 
 use std::{
-    collections::{HashMap, HashSet},
+    collections::{BTreeMap, HashMap, HashSet},
     ffi::OsStr,
     path::Path,
 };
@@ -13,7 +13,7 @@ use crate::{
         rows::ListedClient,
     },
     base::{
-        sort::{group_by_key, sorted_unique},
+        sort::group_by_key,
         stage::{Stage, is_stage, without_stages},
     },
     engine::lint::pass::subjects::Subjects,
@@ -21,12 +21,36 @@ use crate::{
     kafka::key,
 };
 
-/// The files that a change replaces with copies for stages. Files are named as in the reports.
+/// The evidence that a new file continues a deleted one.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Reason {
+    /// The paths are equal, apart from a further stage.
+    PathWithStage,
+    /// The new path has the old name or directory and a further stage, and the settings are alike.
+    NameWithStage,
+    /// The path differs in one word from that of a copy for a stage before production.
+    BesideEarlyCopy,
+}
+
+/// How a new file succeeds a deleted one.
 #[derive(Clone)]
+pub(super) struct Successor {
+    pub(super) original: String,
+    /// Only a successor for a stage before production may be weaker.
+    pub(super) stage: Stage,
+    #[cfg_attr(not(test), expect(dead_code, reason = "the grid shows it"))]
+    pub(super) reason: Reason,
+}
+
+/// The old row that a new one continues.
+type Origin<'a> = (&'a ListedClient, Reason);
+
+/// The files that a change splits, merges or moves. Files are named as in the reports.
+#[derive(Clone, Default)]
 pub(super) struct Splits {
-    /// The old path of each copy's file.
-    originals: HashMap<String, String>,
-    /// The sorted copies that may run in production, by the old path of their file.
+    /// The successions of each new file.
+    pub(super) successors: BTreeMap<String, Vec<Successor>>,
+    /// The copies that may run in production, by the old path of their file.
     production_copies: HashMap<String, Vec<String>>,
 }
 
@@ -41,16 +65,26 @@ impl Splits {
         let added = now.iter().filter(|row| stands_for_file(row) && !old_paths.contains(&*row.path));
         let mut found: Vec<_> = added.map(|row| (row, gone.of_copy(row))).collect();
         add_siblings(&mut found);
-        let found =
-            found.into_iter().filter_map(|(row, old)| Some((row.path.clone(), original_path(old?).into())));
-        let originals: HashMap<_, String> = found.collect();
-        let copies = originals.iter().filter(|(path, old)| !adds_early_stage(old, path));
-        let copies = sorted_unique(copies.map(|(path, old)| (old.clone(), path.clone())));
-        Self { production_copies: group_by_key(copies).into_iter().collect(), originals }
+        let mut splits = Self::default();
+        for (row, (old, reason)) in found.into_iter().filter_map(|(row, origin)| Some((row, origin?))) {
+            let original = original_path(old);
+            splits.add(
+                &row.path,
+                Successor { original: original.into(), stage: stage_of_copy(original, &row.path), reason },
+            );
+        }
+        splits
+    }
+
+    fn add(&mut self, path: &str, successor: Successor) {
+        if !successor.stage.is_early() {
+            self.production_copies.entry(successor.original.clone()).or_default().push(path.into());
+        }
+        self.successors.entry(path.into()).or_default().push(successor);
     }
 
     pub(super) fn original_of(&self, copy: &str) -> Option<&str> {
-        self.originals.get(copy).map(String::as_str)
+        Some(&self.successors.get(copy)?.last()?.original)
     }
 
     pub(super) fn production_copies_of(&self, original: &str) -> Option<&[String]> {
@@ -58,16 +92,12 @@ impl Splits {
     }
 
     pub(super) fn is_copy(&self, row: &ListedClient) -> bool {
-        is_defined_by_file(row) && self.originals.contains_key(&row.path)
+        is_defined_by_file(row) && self.successors.contains_key(&row.path)
     }
 
-    /// Whether a row is a copy for a stage before production, which need not keep any guarantee.
-    pub(super) fn is_early_copy(&self, row: &ListedClient) -> bool {
-        is_defined_by_file(row) && self.is_early_file(&row.path)
-    }
-
-    pub(super) fn is_early_file(&self, path: &str) -> bool {
-        self.original_of(path).is_some_and(|old| adds_early_stage(old, path))
+    /// Whether a file is a copy for a stage before production, which need not keep any guarantee.
+    pub(super) fn may_be_weaker(&self, path: &str) -> bool {
+        self.successors.get(path).is_some_and(|all| all.iter().all(|own| own.stage.is_early()))
     }
 
     /// Makes an info of each finding that only says that a copy for a stage before production has a weaker guarantee.
@@ -76,7 +106,7 @@ impl Splits {
         for finding in report.findings.iter_mut().filter(|one| one.outcome == Outcome::WeakerGuarantee) {
             let subject = subjects.get(&finding.file).and_then(|all| all.get(finding));
             let is_required = subject.is_none_or(|subject| subject.mistake.is_about_requirement());
-            if !is_required && self.is_early_file(report.files[finding.file.0].source().name()) {
+            if !is_required && self.may_be_weaker(report.files[finding.file.0].source().name()) {
                 finding.severity = Severity::Info;
             }
         }
@@ -91,7 +121,9 @@ impl Splits {
         let mut seen = HashSet::new();
         let copies = now.iter().filter(|row| self.is_copy(row) && seen.insert(&row.path));
         let copies: HashMap<_, _> =
-            group_by_key(copies.map(|row| (&*self.originals[&row.path], *row))).into_iter().collect();
+            group_by_key(copies.filter_map(|row| Some((self.original_of(&row.path)?, *row))))
+                .into_iter()
+                .collect();
         let places = before.iter().flat_map(|&old| {
             let own = copies
                 .get(original_path(old))
@@ -127,7 +159,7 @@ impl<'a> Originals<'a> {
     }
 
     /// Returns the row of the file that a new file is a copy of. The new path must name a further stage.
-    fn of_copy(&self, copy: &ListedClient) -> Option<&'a ListedClient> {
+    fn of_copy(&self, copy: &ListedClient) -> Option<Origin<'a>> {
         let (words, stages @ 1..) = path_words(&copy.path) else { return None };
         let is_candidate =
             |old: &&&ListedClient| old.role == copy.role && path_words(original_path(old)).1 < stages;
@@ -136,7 +168,7 @@ impl<'a> Originals<'a> {
             path_words(original_path(old)).0 == words || share_an_id(old, copy) != Some(false)
         };
         if let Some(old) = self.by_path.get(&words).into_iter().flatten().filter(is_own).find(is_candidate) {
-            return Some(old);
+            return Some((old, Reason::PathWithStage));
         }
         // Only its path shows where a file that is not read comes from.
         copy.role?;
@@ -148,17 +180,17 @@ impl<'a> Originals<'a> {
         let shared_words = |old: &&&ListedClient| {
             path_words(original_path(old)).0.iter().filter(|word| words.contains(word)).count()
         };
-        related.filter(is_candidate).max_by_key(shared_words).copied()
+        related.filter(is_candidate).max_by_key(shared_words).map(|old| (*old, Reason::NameWithStage))
     }
 }
 
 /// Gives a new row the original of a copy whose path differs only in the stage. That finds the copies for stages with
 /// unusual names, such as `live/producer.properties` beside `dev/producer.properties`. If a file already has a copy for
 /// production, another name more likely stands for a new service or an example.
-fn add_siblings(added: &mut [(&ListedClient, Option<&ListedClient>)]) {
-    let copies = added.iter().filter_map(|(row, old)| Some((*row, (*old)?)));
+fn add_siblings(added: &mut [(&ListedClient, Option<Origin<'_>>)]) {
+    let copies = added.iter().filter_map(|(row, old)| Some((*row, (*old)?.0)));
     let in_production =
-        copies.clone().filter(|(copy, old)| !adds_early_stage(original_path(old), &copy.path));
+        copies.clone().filter(|(copy, old)| !stage_of_copy(original_path(old), &copy.path).is_early());
     let in_production: HashSet<_> = in_production.map(|(_, old)| original_path(old)).collect();
     let mut by_layout = HashMap::new();
     for (copy, old) in copies.filter(|(_, old)| !in_production.contains(original_path(old))) {
@@ -167,13 +199,19 @@ fn add_siblings(added: &mut [(&ListedClient, Option<&ListedClient>)]) {
     }
     for (row, original) in added.iter_mut().filter(|(_, old)| old.is_none()) {
         let mut related = around_words(&row.path).filter_map(|(_, rest)| by_layout.get(&(rest, row.role)));
-        *original = related.find(|old| share_an_id(old, row) != Some(false)).copied();
+        *original = related
+            .find(|old| share_an_id(old, row) != Some(false))
+            .map(|old| (*old, Reason::BesideEarlyCopy));
     }
 }
 
-/// Whether a copy is for a stage before production. A word that the old path had too, as in `local-search/`, is no stage.
-fn adds_early_stage(original: &str, copy: &str) -> bool {
-    Stage::preferring_production(copy).is_early() && path_words(copy).1 > path_words(original).1
+/// Returns the stage of a copy. A word that the old path had too, as in `local-search/`, is no stage.
+fn stage_of_copy(original: &str, copy: &str) -> Stage {
+    if path_words(copy).1 > path_words(original).1 {
+        Stage::preferring_production(copy)
+    } else {
+        Stage::Unnamed
+    }
 }
 
 /// Returns each word of a path, with the text before it and after it.

@@ -141,7 +141,7 @@ impl<'a> CellChange<'a> {
 
     fn added_weak_line(&self) -> Option<&'a WeakLine> {
         let mut added = self.client.further_weak_lines(self.guarantee);
-        added.retain(|line| !self.lines.is_in_early_copy(&line.at));
+        added.retain(|line| !self.lines.bases[0].splits.may_be_weaker(line.at.source.name()));
         // An override's value may be on another line. An old override starts to count once the client reads its name.
         let counts = |line: &WeakLine| {
             self.lines.is_edited(&line.at.source)
