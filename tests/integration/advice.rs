@@ -1,8 +1,10 @@
 //! Advice describes the configuration at hand: the hook's comments, the output of `--fix`, baselines and `explain`.
 
-use crate::project::{Project, Run};
+use crate::{
+    hook::HOOK,
+    project::{Project, Run},
+};
 
-const HOOK: &str = "check --tracked --diff-base HEAD --quiet";
 const CONSUMER: &str = "bootstrap.servers=k:9092\ngroup.id=g\nisolation.level=read_committed\n";
 
 /// Commits `before` as a file, and runs the hook on `after`.
@@ -10,7 +12,7 @@ fn hook(name: &str, before: &str, after: &str) -> Run {
     let project = Project::with(&[("ackward.toml", "client = '3.9.1'"), (name, before)]);
     project.commit();
     project.write(name, after);
-    project.run_line(HOOK)
+    project.run_line(&format!("{HOOK} --quiet"))
 }
 
 fn unwrapped(text: &str) -> String {

@@ -22,6 +22,7 @@ mod families;
 mod formats;
 mod gate;
 mod guarantees;
+mod hook;
 mod layers;
 mod layout;
 mod library;

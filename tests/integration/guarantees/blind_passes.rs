@@ -1,6 +1,6 @@
 //! A requirement does not pass on a client that does not exist or is overridden, and a pass says what it saw.
 
-use super::blame::{CLIENT, HOOK, outcome, staged};
+use crate::hook::{CLIENT, HOOK, outcome, staged};
 use crate::project::Project;
 
 const SETTINGS: (&str, &str) =

@@ -1,15 +1,11 @@
 //! Tests of the `guarantees` command, of requirements, and of guarantees lost since the diff base.
 
-mod base_revision;
-mod blame;
 mod blind_passes;
 mod build_releases;
 mod caveats;
-mod changes;
 mod channels;
 mod chart_values;
 mod code_values;
-mod compared_clients;
 mod constructions;
 mod coverage;
 mod environments;
@@ -17,10 +13,8 @@ mod exceptions;
 mod file_values;
 mod fragments;
 mod help;
-mod hook_property;
 mod inventory;
 mod libraries;
-mod losses;
 mod micronaut;
 mod one_finding;
 mod outside_sources;
@@ -32,26 +26,22 @@ mod report_page;
 mod required_scope;
 mod required_values;
 mod requirements;
-mod review;
 mod services;
-mod split_files;
 mod surplus_rows;
 mod unknown_cells;
-mod weaker_lines;
 mod wrappers;
 mod written_answers;
-mod written_losses;
 
 use crate::project::Project;
 
-const PRODUCER: &str = "bootstrap.servers=kafka:9092\nlinger.ms=5\n";
+pub(crate) const PRODUCER: &str = "bootstrap.servers=kafka:9092\nlinger.ms=5\n";
 
-const JAVA: &str = "import java.util.*;\nimport org.apache.kafka.clients.producer.KafkaProducer;\nclass A {\n\
+pub(crate) const JAVA: &str = "import java.util.*;\nimport org.apache.kafka.clients.producer.KafkaProducer;\nclass A {\n\
                     Object create(Map<String, Object> extra, Codec codec) {\nProperties p = new Properties(); \
                     p.put(\"bootstrap.servers\", \"k:1\");\n\
                     BODY\nreturn new KafkaProducer<>(p, codec, codec); } }\n";
 
-const TEMPLATE: &str = "kind: ConfigMap\ndata:\n{{- if .Values.x }}\n{{ include \"a\" . }}: {{ x }}\n  \
+pub(crate) const TEMPLATE: &str = "kind: ConfigMap\ndata:\n{{- if .Values.x }}\n{{ include \"a\" . }}: {{ x }}\n  \
                         bootstrap.servers: {{ .Values.b }}\n  acks: [\n{{- end }}\n";
 
 /// Returns the status of the guarantees in `names` for each client, such as `unknown/no, yes/no` for two
@@ -69,7 +59,7 @@ fn guarantee_cells(project: &Project, flags: &str, names: &[&str]) -> String {
     rows.join(", ")
 }
 
-fn pom(release: &str) -> String {
+pub(crate) fn pom(release: &str) -> String {
     format!(
         "<project><dependencies><dependency><groupId>org.apache.kafka</groupId>\
          <artifactId>kafka-clients</artifactId><version>{release}</version></dependency></dependencies></project>\n"
@@ -77,7 +67,7 @@ fn pom(release: &str) -> String {
 }
 
 /// Creates the service `orders` on a release of Spring Boot. Unless `members` is empty, it has a class with them.
-fn spring_service(boot: &str, properties: &str, members: &str) -> Project {
+pub(crate) fn spring_service(boot: &str, properties: &str, members: &str) -> Project {
     let pom = format!(
         "<project><parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId>\
          <version>{boot}</version></parent><artifactId>orders</artifactId></project>\n"
@@ -94,7 +84,7 @@ fn spring_service(boot: &str, properties: &str, members: &str) -> Project {
 
 /// Returns an `application.yml` that sets `acks` to `base` and overrides it for each
 /// `(profile expression, acks)` pair.
-fn application_yml(base: &str, profiles: &[(&str, &str)]) -> String {
+pub(crate) fn application_yml(base: &str, profiles: &[(&str, &str)]) -> String {
     let document = |(profile, acks): &(&str, &str)| {
         format!("---\nspring.config.activate.on-profile: {profile}\nspring.kafka.producer.acks: \"{acks}\"\n")
     };
@@ -104,7 +94,7 @@ fn application_yml(base: &str, profiles: &[(&str, &str)]) -> String {
 }
 
 /// Returns the findings whose rule id starts with `prefix`, each as `severity rule path:line`.
-fn findings(project: &Project, flags: &str, prefix: &str) -> Vec<String> {
+pub(crate) fn findings(project: &Project, flags: &str, prefix: &str) -> Vec<String> {
     let report = project.json(&format!("check {flags}"));
     let findings = report["findings"].as_array().unwrap().iter();
     let matching = findings.filter(|finding| finding["rule"].as_str().unwrap().starts_with(prefix));

@@ -3,10 +3,9 @@
 use serde_json::Value;
 
 use super::{LEDGER_PIPELINE, RESTART_AFTER_3_MIN, flink_job, ledger, ledger_producer};
-use crate::project::Project;
+use crate::{hook::HOOK, project::Project};
 
 const RULE: &str = "transaction-timeout-does-not-fit";
-const HOOK: &str = "check --tracked --diff-base HEAD";
 const STREAMS: &str =
     "application.id=a\nbootstrap.servers=kafka:9092\nprocessing.guarantee=exactly_once_v2\n";
 const BROKER: &str = "process.roles=broker\nnode.id=1\n";

@@ -1,6 +1,6 @@
 //! A reviewer sees a weakened gate, new exceptions and new gaps, and nothing that is old.
 
-use super::PRODUCER;
+use crate::guarantees::PRODUCER;
 use crate::project::{Project, Run};
 
 const REQUIRE: &str = "[[require]]\nguarantees = ['idempotent']\n";

@@ -2,10 +2,10 @@
 
 use std::fs;
 
-use super::spring_service;
+use super::HOOK;
+use crate::guarantees::spring_service;
 use crate::project::{Project, Run};
 
-const HOOK: &str = "check --tracked --diff-base HEAD";
 const PROPERTIES: &str = "src/main/resources/application.properties";
 const VAULT: &str = "spring.config.import=vault://\n";
 const STRONG: &str = "spring.kafka.producer.acks=all\nspring.kafka.consumer.isolation-level=read_committed\n";
@@ -32,7 +32,7 @@ fn losses(project: &Project, changes: &[(&str, &str)]) -> Vec<String> {
         }
     }
     project.git(&["add", "--all"]);
-    let found = super::findings(project, "--tracked --diff-base HEAD", "guarantee-lost");
+    let found = crate::guarantees::findings(project, "--tracked --diff-base HEAD", "guarantee-lost");
     found.iter().map(|finding| finding.rsplit(' ').next().unwrap().to_owned()).collect()
 }
 
@@ -158,7 +158,7 @@ fn the_comment_in_the_help_excuses_only_its_own_change() {
         }
     }
     assert_eq!(
-        super::findings(&project, "--diff-base HEAD", "suppression-"),
+        crate::guarantees::findings(&project, "--diff-base HEAD", "suppression-"),
         ["info suppression-unused Dockerfile:1"]
     );
     assert_eq!(

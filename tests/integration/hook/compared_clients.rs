@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use proptest::{prelude::*, test_runner::RngSeed};
 
-use super::blame::{CLIENT, HOOK, outcome, staged};
+use super::{CLIENT, HOOK, outcome, staged};
 
 const POM: (&str, &str) = ("pom.xml", "<project><artifactId>orders</artifactId></project>\n");
 const FILE: &str = "src/main/resources/client.properties";

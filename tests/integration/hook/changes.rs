@@ -1,6 +1,6 @@
 //! Changes that lose a guarantee, or move a known finding to other clients.
 
-use super::{JAVA, PRODUCER, application_yml, findings, pom};
+use crate::guarantees::{JAVA, PRODUCER, application_yml, findings, pom};
 use crate::project::Project;
 
 /// Creates a repository with the `before` files committed and the `after` files as uncommitted changes.

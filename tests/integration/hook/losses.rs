@@ -1,6 +1,6 @@
 //! How `--diff-base` follows clients and their findings through moves, deployments and merges.
 
-use super::{JAVA, pom};
+use crate::guarantees::{JAVA, pom};
 use crate::project::Project;
 
 const APPLICATION: &str = "pay/src/main/resources/application.properties";

@@ -2,7 +2,7 @@
 
 use proptest::{prelude::*, test_runner::RngSeed};
 
-use super::blame::{CLIENT, DELETED, HOOK, java, outcome, staged};
+use super::{CLIENT, DELETED, HOOK, java, outcome, staged};
 
 /// The path of a file, and that of its copy for the stage `@`.
 const LAYOUTS: [[&str; 2]; 9] = [

@@ -1,13 +1,17 @@
 //! How `--diff-base` reads its base: paths, links, filters, submodules and partial checkouts.
 
-use super::{JAVA, pom};
+use super::HOOK;
+use crate::guarantees::{JAVA, pom};
 use crate::project::{Project, Run};
 
 const FILE: &str = "pay/producer.properties";
 const STRONG: &str = "bootstrap.servers=k:1\nacks=all\n";
 const OFF: &str = "bootstrap.servers=k:1\nacks=all\nenable.idempotence=false\n";
 const FLAWED: &str = "bootstrap.servers=k:1\nacks=1\n";
-const HOOK: &[&str] = &["check", "--tracked", "--diff-base", "HEAD", "--format", "json"];
+
+fn hook_as_json() -> Vec<&'static str> {
+    HOOK.split(' ').chain(["--format", "json"]).collect()
+}
 
 fn committed(text: &str) -> Project {
     let project = Project::with(&[(FILE, text), ("pom.xml", &pom("3.9.1")), ("docs/README.md", "Text.\n")]);
@@ -20,7 +24,7 @@ fn git(project: &Project, commands: &str) {
 }
 
 fn hook(project: &Project, directory: &str, paths: &[&str]) -> Run {
-    Run::of(project.command(HOOK).args(paths).current_dir(project.path().join(directory)), b"")
+    Run::of(project.command(&hook_as_json()).args(paths).current_dir(project.path().join(directory)), b"")
 }
 
 #[track_caller]
@@ -60,7 +64,7 @@ fn links_lead_to_the_old_content() {
 fn files_that_no_commit_has_are_new() {
     let (project, outside) = (committed(STRONG), Project::with(&[(FILE, FLAWED)]));
     project.write("new/producer.properties", FLAWED);
-    assert_passes(&project.run(HOOK));
+    assert_passes(&project.run(&hook_as_json()));
     project.run_line("check --diff-base HEAD").assert_status(1);
     for path in ["new", outside.path().to_str().unwrap()] {
         assert_eq!(hook(&project, "", &[path]).status, 1, "{path}");
@@ -73,7 +77,7 @@ fn a_renamed_file_that_git_ignores_keeps_its_findings() {
     project.write(".gitignore", "pay\n");
     project.commit();
     git(&project, "mv pay books");
-    assert_passes(&project.run(HOOK));
+    assert_passes(&project.run(&hook_as_json()));
 }
 
 #[test]
@@ -86,13 +90,13 @@ fn the_base_is_read_through_its_filter() {
     project.write(FILE, FLAWED);
     project.commit();
     project.write(FILE, format!("{FLAWED}linger.ms=7\n"));
-    assert_passes(&project.run(HOOK));
+    assert_passes(&project.run(&hook_as_json()));
     project.write(FILE, STRONG);
     project.commit();
     project.write(FILE, OFF);
-    assert_loses(&project.run(HOOK));
+    assert_loses(&project.run(&hook_as_json()));
     git(&project, "config filter.mask.smudge false");
-    project.run(HOOK).assert_status(2);
+    project.run(&hook_as_json()).assert_status(2);
 }
 
 #[test]
@@ -113,7 +117,7 @@ fn the_base_is_read_with_its_own_attributes() {
             git(&project, if moves { "mv pay books; add ." } else { "add ." });
             let index = || std::fs::read(project.path().join(".git/index")).unwrap();
             let staged = index();
-            let run = project.run(HOOK);
+            let run = project.run(&hook_as_json());
             if old == new {
                 assert_passes(&run);
             } else {
@@ -135,14 +139,14 @@ fn with_submodule(text: &str) -> Project {
 fn a_moved_submodule_is_compared_with_its_old_place() {
     let project = with_submodule(FLAWED);
     git(&project, "mv lib moved");
-    assert_passes(&project.run(HOOK));
+    assert_passes(&project.run(&hook_as_json()));
     assert_passes(&hook(&project, "", &["moved"]));
     git(&project, "clone -q moved second; add second");
-    project.run(HOOK).assert_status(1);
+    project.run(&hook_as_json()).assert_status(1);
     let project = with_submodule(STRONG);
     project.write("lib/producer.properties", OFF);
     git(&project, "mv lib moved; -C moved commit -qam two; add moved");
-    assert_loses(&project.run(HOOK));
+    assert_loses(&project.run(&hook_as_json()));
 }
 
 #[test]
@@ -173,7 +177,7 @@ fn edits_that_git_does_not_watch_count_only_without_tracked() {
         let project = committed(STRONG);
         project.git(&["update-index", flag, FILE]);
         project.write(FILE, OFF);
-        assert_passes(&project.run(HOOK));
+        assert_passes(&project.run(&hook_as_json()));
         assert_loses(&project.run_line("check --diff-base HEAD --format json"));
     }
 }
@@ -187,7 +191,7 @@ fn a_submodule_counts_at_its_staged_commit_also_in_a_linked_work_tree() {
     git(&project, "worktree add -q linked; clone -q lib linked/lib");
     let directory = project.path().join(".git/worktrees/linked");
     let run = || {
-        let mut command = project.command(HOOK);
+        let mut command = project.command(&hook_as_json());
         command.env("GIT_DIR", &directory).env("GIT_INDEX_FILE", directory.join("index"));
         Run::of(command.current_dir(project.path().join("linked")), b"")
     };
@@ -208,7 +212,7 @@ fn a_sparse_checkout_lacks_the_same_files_on_both_sides() {
     project.commit();
     git(&project, "sparse-checkout set --cone pay");
     project.write(FILE, format!("{STRONG}linger.ms=7\n"));
-    assert_passes(&project.run(HOOK));
+    assert_passes(&project.run(&hook_as_json()));
 }
 
 #[test]
@@ -226,7 +230,7 @@ fn a_saved_window_outside_a_sparse_checkout_is_left_out() {
     for (directory, has_gap) in [("pay", false), ("orders", true)] {
         git(&project, &format!("sparse-checkout set --cone {directory}"));
         project.write(FILE, format!("{STRONG}linger.ms=7\n"));
-        assert_passes(&project.run(HOOK));
+        assert_passes(&project.run(&hook_as_json()));
         let gaps = project.json("check")["not_checked"].to_string();
         assert_eq!(
             gaps.contains("cluster/server.properties, which is outside the sparse checkout"),
@@ -261,7 +265,7 @@ fn a_blobless_clone_fetches_the_base_or_fails() {
 #[test]
 fn skipping_the_base_gives_the_result_of_a_full_comparison() {
     let project = committed(FLAWED);
-    project.write("chart/templates/map.yaml", super::TEMPLATE);
+    project.write("chart/templates/map.yaml", crate::guarantees::TEMPLATE);
     project.commit();
     project.write("docs/README.md", "Other text.\n");
     let run = || {

@@ -1,55 +1,12 @@
 //! The hook blocks only what it can show, with one finding at the line that changed.
 
+use super::{CLIENT, HOOK, edit, java, outcome, staged};
 use crate::project::{Project, Run};
 
-pub(super) const HOOK: &str = "check --tracked --diff-base HEAD";
-pub(super) const CLIENT: (&str, &str) = ("ackward.toml", "client = '3.9.1'\n");
-/// Stands for the text of a file that the change deletes.
-pub(super) const DELETED: &str = "\0";
 const SPRING: &str = "src/main/resources/application.properties";
 const PRODUCER: &str = "bootstrap.servers=k:9092\nlinger.ms=5\n";
 const CONSUMER: &str = "spring.kafka.consumer.group-id=a\n";
 const COMMITTED: &str = "spring.kafka.consumer.isolation-level=read_committed\n";
-
-pub(super) fn staged(before: &[(&str, &str)], after: &[(&str, &str)]) -> Project {
-    let project = Project::with(before);
-    project.commit();
-    for (path, text) in after {
-        if *text == DELETED {
-            project.git(&["rm", "-q", path]);
-        } else {
-            project.write(path, text);
-        }
-    }
-    project.git(&["add", "."]);
-    project
-}
-
-/// Returns the hook's warnings and errors as `rule file:line`, and then the kinds of its notices.
-pub(super) fn outcome(before: &[(&str, &str)], after: &[(&str, &str)]) -> String {
-    let report = staged(before, after).json(HOOK);
-    let findings =
-        report["findings"].as_array().unwrap().iter().filter(|one| one["severity"] != "info").map(|one| {
-            format!(
-                "{} {}:{}",
-                one["rule"],
-                one["path"].as_str().unwrap().rsplit('/').next().unwrap(),
-                one["line"]
-            )
-        });
-    let notices = report["notices"].as_array().into_iter().flatten().map(|one| one["kind"].to_string());
-    findings.chain(notices).collect::<Vec<_>>().join(", ").replace('"', "")
-}
-
-pub(super) fn edit(path: &str, before: &str, after: &str) -> String {
-    outcome(&[CLIENT, (path, before)], &[(path, after)])
-}
-
-pub(super) fn java(statements: &str) -> String {
-    format!(
-        "import org.apache.kafka.clients.producer.*;\nclass A {{ Object open() {{ var p = new java.util.Properties();\np.put(\"bootstrap.servers\", \"k:1\");\n{statements}\nreturn new KafkaProducer<>(p, a, b); }} }}\n"
-    )
-}
 
 #[test]
 fn a_startup_error_is_the_only_finding_unless_it_is_ignored() {

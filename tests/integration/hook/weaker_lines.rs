@@ -1,6 +1,6 @@
 //! A weaker line gets a notice if nothing else reports it, whatever is known about its clients.
 
-use super::blame::{CLIENT, DELETED, HOOK, edit, java, outcome, staged};
+use super::{CLIENT, DELETED, HOOK, edit, java, outcome, staged};
 
 const NOTICE: &str = "weaker-line";
 const CODE: &str = "src/main/java/example/A.java";

@@ -23,10 +23,9 @@ use self::{
     render::files,
     shrink::shrink,
 };
-use crate::{project::Project, sample::sample_size};
+use crate::{hook::HOOK, project::Project, sample::sample_size};
 
 const CASES: usize = 6 * Edit::ALL.len();
-const HOOK: &str = "check --tracked --diff-base HEAD";
 
 /// Commits the first revision and stages the second.
 fn stage(revisions: &[Repository; 2]) -> Project {

@@ -1,0 +1,59 @@
+//! Tests of `--diff-base`, as the pre-commit hook runs it.
+
+mod base_revision;
+mod blame;
+mod changes;
+mod compared_clients;
+mod losses;
+mod property;
+mod review;
+mod split_files;
+mod weaker_lines;
+mod written_losses;
+
+use crate::project::Project;
+
+pub(crate) const HOOK: &str = "check --tracked --diff-base HEAD";
+pub(crate) const CLIENT: (&str, &str) = ("ackward.toml", "client = '3.9.1'\n");
+/// Stands for the text of a file that the change deletes.
+pub(crate) const DELETED: &str = "\0";
+
+pub(crate) fn staged(before: &[(&str, &str)], after: &[(&str, &str)]) -> Project {
+    let project = Project::with(before);
+    project.commit();
+    for (path, text) in after {
+        if *text == DELETED {
+            project.git(&["rm", "-q", path]);
+        } else {
+            project.write(path, text);
+        }
+    }
+    project.git(&["add", "."]);
+    project
+}
+
+/// Returns the hook's warnings and errors as `rule file:line`, and then the kinds of its notices.
+pub(crate) fn outcome(before: &[(&str, &str)], after: &[(&str, &str)]) -> String {
+    let report = staged(before, after).json(HOOK);
+    let findings =
+        report["findings"].as_array().unwrap().iter().filter(|one| one["severity"] != "info").map(|one| {
+            format!(
+                "{} {}:{}",
+                one["rule"],
+                one["path"].as_str().unwrap().rsplit('/').next().unwrap(),
+                one["line"]
+            )
+        });
+    let notices = report["notices"].as_array().into_iter().flatten().map(|one| one["kind"].to_string());
+    findings.chain(notices).collect::<Vec<_>>().join(", ").replace('"', "")
+}
+
+pub(crate) fn edit(path: &str, before: &str, after: &str) -> String {
+    outcome(&[CLIENT, (path, before)], &[(path, after)])
+}
+
+pub(crate) fn java(statements: &str) -> String {
+    format!(
+        "import org.apache.kafka.clients.producer.*;\nclass A {{ Object open() {{ var p = new java.util.Properties();\np.put(\"bootstrap.servers\", \"k:1\");\n{statements}\nreturn new KafkaProducer<>(p, a, b); }} }}\n"
+    )
+}
