@@ -117,8 +117,8 @@ pub(super) const FRAMEWORK_CLIENTS: &[Tool] = &[
 
 /// Parts of the names of admin tools, monitors and a broker's own connections, without separators.
 const NOT_CLIENTS: &str = "advertised akhq burrow cmak conduktor controlcenter createtopic cruisecontrol healthcheck \
-    initkafka kafdrop kafkaadmin kafkaclusters kafkaexporter kafkainit kafkamanager kafkametrics kafkamonitor \
-    kafkasetup kafkastore kafkatopics kafkaui karapace kminion kowl lagexporter metricsreporter monitoringinterceptor \
+    initkafka kafdrop kafkaadmin kafkaclusters kafkaconnectstr kafkaexporter kafkainit kafkamanager kafkametrics \
+    kafkamonitor kafkasetup kafkastore kafkatopics kafkaui karapace kminion kowl lagexporter metricsreporter monitoringinterceptor \
     offsetscommit provisioning redpandaconsole redpandadata/console schemaregistry waitfor";
 /// The kinds of resource that run no client, even if they name a broker.
 const KINDS_WITHOUT_CLIENTS: &str = "ExternalSecret Kafka KafkaTopic KafkaUser ScaledJob ScaledObject SchemaRegistry \
