@@ -24,8 +24,7 @@ impl Stage {
 
     /// Classifies a name or a path by its words, as in `deploy/orders-dev.json`. A stage before production wins.
     pub(crate) fn of_any_word(name: &str) -> Self {
-        let mut words = name.split(|next: char| !next.is_ascii_alphabetic()).map(str::to_ascii_lowercase);
-        if words.any(|word| BEFORE_PRODUCTION.contains(&&*word)) || means_production(name) == Some(false) {
+        if count_early_stages(name) > 0 {
             return Self::BeforeProduction;
         }
         if names_production(name) { Self::Production } else { Self::Unnamed }
@@ -39,6 +38,21 @@ impl Stage {
     pub(crate) fn is_early(self) -> bool {
         self == Self::BeforeProduction
     }
+}
+
+/// Splits a name or a path into words in lower case.
+fn words(name: &str) -> impl Iterator<Item = String> {
+    name.split(|next: char| !next.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_lowercase)
+}
+
+/// Whether a word is a stage before production, which may be numbered, as in `qa1`.
+fn is_early_word(word: &str) -> bool {
+    word.split(|next: char| next.is_ascii_digit()).any(|part| BEFORE_PRODUCTION.contains(&part))
+}
+
+fn count_early_stages(name: &str) -> usize {
+    let negations = name.split('/').filter(|part| means_production(part) == Some(false));
+    words(name).filter(|word| is_early_word(word)).count().max(negations.count())
 }
 
 fn names_production(path: &str) -> bool {
@@ -58,9 +72,8 @@ pub(crate) fn is_production(name: &str) -> bool {
 /// Returns the words of a name or a path that are no stage, in lower case, and the number of those that are.
 #[cfg(feature = "system")]
 pub(crate) fn without_stages(name: &str) -> (Vec<String>, usize) {
-    let words = name.split(|next: char| !next.is_alphanumeric()).filter(|word| !word.is_empty());
     let (stages, others): (Vec<_>, Vec<_>) =
-        words.map(str::to_lowercase).partition(|word| is_stage(word) || means_production(word).is_some());
+        words(name).partition(|word| is_early_word(word) || means_production(word).is_some());
     (others, stages.len())
 }
 

@@ -73,7 +73,7 @@ impl Splits {
                 Successor { original: original.into(), stage: stage_of_copy(original, &row.path), reason },
             );
         }
-        splits
+        (splits, pairs)
     }
 
     fn add(&mut self, path: &str, successor: Successor) {
@@ -194,7 +194,7 @@ fn add_siblings(added: &mut [(&ListedClient, Option<Origin<'_>>)]) {
     let in_production: HashSet<_> = in_production.map(|(_, old)| original_path(old)).collect();
     let mut by_layout = HashMap::new();
     for (copy, old) in copies.filter(|(_, old)| !in_production.contains(original_path(old))) {
-        let stages = around_words(&copy.path).filter(|(word, _)| is_stage(word));
+        let stages = around_words(&copy.path).filter(|(word, _)| without_stages(word).1 > 0);
         by_layout.extend(stages.map(|(_, rest)| ((rest, copy.role), old)));
     }
     for (row, original) in added.iter_mut().filter(|(_, old)| old.is_none()) {
