@@ -35,6 +35,17 @@ impl Stage {
         if names_production(name) { Self::Production } else { Self::of_any_word(name) }
     }
 
+    /// Returns a classifier for the copies of one file. At least one of `paths` must be for production, so a word that
+    /// they all have, as in `usr/local/`, is no stage.
+    #[cfg(feature = "system")]
+    pub(crate) fn among<'a>(paths: impl Iterator<Item = &'a str>) -> impl Fn(&str) -> Self {
+        let fewest = paths.map(count_early_stages).min();
+        move |path| match Self::preferring_production(path) {
+            Self::BeforeProduction if Some(count_early_stages(path)) <= fewest => Self::Unnamed,
+            stage => stage,
+        }
+    }
+
     pub(crate) fn is_early(self) -> bool {
         self == Self::BeforeProduction
     }

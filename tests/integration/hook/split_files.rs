@@ -48,7 +48,8 @@ proptest! {
         padding in prop::sample::select(&[0, 4][..]),
     ) {
         let copies = stages.iter().zip(levels);
-        let is_weaker = copies.clone().any(|((_, is_production), own)| *is_production && own > level);
+        let has_production = stages.iter().any(|(_, is_production)| *is_production);
+        let is_weaker = copies.clone().any(|((_, is_production), own)| (*is_production || !has_production) && own > level);
         let copies: Vec<_> =
             copies.map(|((stage, _), own)| (pattern.replace('@', stage), producer(stage, own, padding))).collect();
         let copies = copies.iter().map(|(path, text)| (&**path, &**text));

@@ -4,6 +4,7 @@ use std::{
     collections::{BTreeMap, HashMap, HashSet},
     ffi::OsStr,
     path::Path,
+    ptr,
 };
 
 use crate::{
@@ -57,21 +58,30 @@ pub(super) struct Splits {
 impl Splits {
     pub(super) fn between(before: &[ListedClient], now: &[ListedClient]) -> Self {
         let old_paths: HashSet<_> = before.iter().map(original_path).collect();
-        let paths: HashSet<_> = now.iter().map(|row| &*row.path).collect();
+        let paths: HashMap<_, _> = now.iter().map(|row| (&*row.path, row)).collect();
         let mut gone = Originals::default();
-        for row in before.iter().filter(|row| stands_for_file(row) && !paths.contains(original_path(row))) {
+        for row in before.iter().filter(|row| stands_for_file(row) && !paths.contains_key(original_path(row)))
+        {
             gone.add(row);
         }
         let added = now.iter().filter(|row| stands_for_file(row) && !old_paths.contains(&*row.path));
         let mut found: Vec<_> = added.map(|row| (row, gone.of_copy(row))).collect();
         add_siblings(&mut found);
         let mut splits = Self::default();
-        for (row, (old, reason)) in found.into_iter().filter_map(|(row, origin)| Some((row, origin?))) {
-            let original = original_path(old);
-            splits.add(
-                &row.path,
-                Successor { original: original.into(), stage: stage_of_copy(original, &row.path), reason },
-            );
+        let links = found.iter().filter_map(|&(row, origin)| Some((row, origin?)));
+        let links = links.map(|(row, (old, reason))| (ptr::from_ref(old), ([old, row], reason)));
+        for (_, copies) in group_by_key(links) {
+            let old = copies[0].0[0];
+            // Git may see a further successor, whose path names no stage.
+            let moved = paths.get(&*old.path).filter(|row| !share_only_a_name(old, row));
+            let siblings = copies.iter().map(|([_, row], _)| row).chain(moved);
+            let stage = Stage::among(siblings.map(|row| &*row.path));
+            for &([_, row], reason) in &copies {
+                splits.add(
+                    &row.path,
+                    Successor { original: original_path(old).into(), stage: stage(&row.path), reason },
+                );
+            }
         }
         (splits, pairs)
     }
@@ -190,7 +200,7 @@ impl<'a> Originals<'a> {
 fn add_siblings(added: &mut [(&ListedClient, Option<Origin<'_>>)]) {
     let copies = added.iter().filter_map(|(row, old)| Some((*row, (*old)?.0)));
     let in_production =
-        copies.clone().filter(|(copy, old)| !stage_of_copy(original_path(old), &copy.path).is_early());
+        copies.clone().filter(|(copy, _)| !Stage::preferring_production(&copy.path).is_early());
     let in_production: HashSet<_> = in_production.map(|(_, old)| original_path(old)).collect();
     let mut by_layout = HashMap::new();
     for (copy, old) in copies.filter(|(_, old)| !in_production.contains(original_path(old))) {
@@ -202,15 +212,6 @@ fn add_siblings(added: &mut [(&ListedClient, Option<Origin<'_>>)]) {
         *original = related
             .find(|old| share_an_id(old, row) != Some(false))
             .map(|old| (*old, Reason::BesideEarlyCopy));
-    }
-}
-
-/// Returns the stage of a copy. A word that the old path had too, as in `local-search/`, is no stage.
-fn stage_of_copy(original: &str, copy: &str) -> Stage {
-    if path_words(copy).1 > path_words(original).1 {
-        Stage::preferring_production(copy)
-    } else {
-        Stage::Unnamed
     }
 }
 
