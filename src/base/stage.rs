@@ -52,7 +52,7 @@ impl Stage {
 }
 
 /// Splits a name or a path into words in lower case.
-fn words(name: &str) -> impl Iterator<Item = String> {
+pub(crate) fn words(name: &str) -> impl Iterator<Item = String> {
     name.split(|next: char| !next.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_lowercase)
 }
 

@@ -4,7 +4,10 @@ use std::{hash::BuildHasher, sync::Arc};
 
 use foldhash::quality::FixedState;
 
-use super::{deciding_lines::DecidingLines, listed_guarantee::ListedGuarantee};
+use super::{
+    deciding_lines::{DecidingLines, id_entries},
+    listed_guarantee::ListedGuarantee,
+};
 use crate::{
     analysis::rule::{
         declared_facts::DeclaredFacts, evaluation::ClientKey, input::RuleInput, options::Options, policy,
@@ -118,7 +121,6 @@ pub(crate) struct PlaceholderDefault {
 
 /// Parts of the keys that describe a cluster or a data format rather than one client.
 const COMMON_KEYS: [&str; 6] = ["bootstrap", "sasl.", "schema.", "security.", "serializer", "ssl."];
-const ID_KEYS: [&str; 4] = ["application.id", "client.id", "group.id", "transactional.id"];
 
 /// The reason reported for a file whose keys are valid for every kind of client.
 pub(super) const UNKNOWN_ROLE: &str = "its role is unknown";
@@ -185,6 +187,16 @@ impl ListedClient {
     /// Returns the client's id, which is the same in all of its environments.
     pub(crate) fn id(&self) -> String {
         self.identity.id(self.role.or(self.unread_role), self.inner.clone())
+    }
+
+    /// Returns the path that the client's file has in its own revision.
+    pub(crate) fn original_path(&self) -> &str {
+        self.former_path.as_ref().unwrap_or(&self.path)
+    }
+
+    /// Whether no code, framework or container is known to build the client.
+    pub(crate) const fn is_of_plain_file(&self) -> bool {
+        self.call.is_none() && self.application.is_none() && self.workload.is_none()
     }
 
     /// Whether the client is known only from a container's variables, without the module that it runs.
@@ -409,8 +421,8 @@ impl<'a> ResolvablePart<'a> {
                     entry.span().is_empty() || COMMON_KEYS.iter().any(|part| entry.key.contains(part));
                 new.distinctive_settings.extend((!is_common).then_some(hash));
             }
-            let ids = ID_KEYS.iter().filter_map(|key| document.last(key)?.known_value());
-            new.own_ids = ids.map(str::to_owned).collect();
+            new.own_ids =
+                id_entries(client).filter_map(|entry| Some(entry.known_value()?.trim().into())).collect();
             new.keys.push(self.key(Some(client)));
             new.placeholder_defaults = placeholder_defaults(document);
             new.declared = DeclaredFacts::of(document);

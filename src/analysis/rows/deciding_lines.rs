@@ -104,6 +104,13 @@ impl DecidingLines {
     }
 }
 
+/// Returns the entries with the ids by which brokers know a client.
+pub(super) fn id_entries<'a>(client: &'a ResolvedClient<'_>) -> impl Iterator<Item = Entry<'a>> {
+    ["application.id", "client.id", "group.id", "transactional.id"].into_iter().filter_map(|name| {
+        KeyId::named(name).and_then(|key| client.entry(key)).or_else(|| client.document.last(name))
+    })
+}
+
 /// Returns an entry's key, with its value only if that is a number or one of Kafka's words. Any other text may be a secret.
 fn quote(key: &str, entry: Entry<'_>) -> String {
     const WORDS: &str = "all exactly_once exactly_once_beta exactly_once_v2 false read_committed true";

@@ -7,6 +7,7 @@ mod compared_clients;
 mod losses;
 mod property;
 mod review;
+mod shared_ids;
 mod split_files;
 mod weaker_lines;
 mod written_losses;

@@ -42,11 +42,12 @@ pub(super) fn pair_revisions<'a>(
     now: &'a [ListedClient],
     renames: &BTreeMap<String, String>,
 ) -> Pairing<'a> {
-    let splits = Splits::between(before, now);
+    let (splits, by_id) = Splits::between(before, now);
     let pair = |is_test: bool| {
         let mut sides: [Vec<_>; 2] = [before, now]
             .map(|rows| rows.iter().filter(|row| (row.evidence == EvidenceLevel::Test) == is_test).collect());
         remove_abandoned_files(&mut sides);
+        sides[1].retain(|row| !splits.has_shared_id(row));
         let (old_rows, old_keys): (_, Vec<_>) =
             splits.places(&sides).into_iter().map(|[old, place]| (old, key_in_place(old, place))).unzip();
         sides[0] = old_rows;
@@ -76,7 +77,7 @@ pub(super) fn pair_revisions<'a>(
             [outside_development(as_deployed(old, new, &sides[0]), new, &sides[0]), new]
         })
     };
-    Pairing { pairs: pair(false).chain(pair(true)).collect(), splits }
+    Pairing { pairs: pair(false).chain(pair(true)).chain(by_id).collect(), splits }
 }
 
 /// Returns the old row to compare `new` with, which is normally `old`.

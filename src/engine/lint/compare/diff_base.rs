@@ -96,10 +96,8 @@ pub(crate) fn apply(
         now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))
     });
     let (compared, weak_values) = (compared_lines(pairs), std::mem::take(&mut pass.weak_values));
-    let files: Vec<_> = bases
-        .iter()
-        .map(|(base, own)| OldFiles::new(base, own.splits.clone(), history.git.top().into()))
-        .collect();
+    let files: Vec<_> =
+        bases.iter().map(|(base, own)| OldFiles::new(base, &own.splits, history.git.top().into())).collect();
     let lines = ChangedLines { bases: &files, lookup: &request.lookup };
     let mut first = newly_listed_clients(pairs, [&old.pass.clients, &pass.clients], &lines);
     defer_to_observed_peers(&mut changed, pairs);

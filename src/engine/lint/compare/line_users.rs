@@ -24,7 +24,7 @@ pub(super) struct LineUsers<'a> {
     unread: HashSet<&'a str>,
     /// The rows of the other revision that each row is paired with.
     partners: HashMap<*const ListedClient, Vec<&'a ListedClient>>,
-    splits: &'a Splits,
+    splits: &'a Splits<'a>,
     /// Whether all clients of the services in a file or below a directory have a guarantee as written.
     holds_below: HashMap<(&'a Path, DeliveryGuarantee), bool>,
 }

@@ -24,6 +24,7 @@ mod old_findings;
 mod opt_outs;
 mod replica_changes;
 pub(super) mod review;
+mod shared_ids;
 mod split_files;
 mod verdict;
 mod weaker_lines;

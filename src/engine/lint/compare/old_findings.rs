@@ -29,10 +29,15 @@ pub(super) fn find_old(
     renames: &BTreeMap<String, String>,
     pairing: &Pairing<'_>,
 ) -> Vec<bool> {
-    let matches = match_in_place(
+    let mut matches = match_in_place(
         (&old.pass.run.report, &old.root, &old.renames),
         (&now.run.report, &old.root, renames),
     );
+    let retired = old.pass.clients.iter().filter(|row| pairing.splits.is_retired(row));
+    let retired: HashSet<_> = retired.map(ListedClient::original_path).collect();
+    for matched in &mut matches {
+        matched.take_if(|index| retired.contains(path_of(&old.pass.run.report.findings[*index], &old.pass)));
+    }
     if matches.iter().all(Option::is_some) {
         return vec![true; matches.len()];
     }

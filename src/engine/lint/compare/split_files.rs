@@ -7,6 +7,7 @@ use std::{
     ptr,
 };
 
+use super::shared_ids::{RowPairs, SharedIds};
 use crate::{
     analysis::{
         finding::{FileId, Outcome, Severity},
@@ -25,6 +26,8 @@ use crate::{
 /// The evidence that a new file continues a deleted one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Reason {
+    /// Its client has the same role and id.
+    SameId,
     /// The paths are equal, apart from a further stage.
     PathWithStage,
     /// The new path has the old name or directory and a further stage, and the settings are alike.
@@ -39,7 +42,6 @@ pub(super) struct Successor {
     pub(super) original: String,
     /// Only a successor for a stage before production may be weaker.
     pub(super) stage: Stage,
-    #[cfg_attr(not(test), expect(dead_code, reason = "the grid shows it"))]
     pub(super) reason: Reason,
 }
 
@@ -49,6 +51,7 @@ type Origin<'a> = (&'a ListedClient, Reason);
 /// The files that a change splits, merges or moves. Files are named as in the reports.
 #[derive(Clone, Default)]
 pub(super) struct Splits {
+    ids: SharedIds,
     /// The successions of each new file.
     pub(super) successors: BTreeMap<String, Vec<Successor>>,
     /// The copies that may run in production, by the old path of their file.
@@ -56,31 +59,36 @@ pub(super) struct Splits {
 }
 
 impl Splits {
-    pub(super) fn between(before: &[ListedClient], now: &[ListedClient]) -> Self {
-        let old_paths: HashSet<_> = before.iter().map(original_path).collect();
+    /// Returns the successions, and the pairs of rows that share an id.
+    pub(super) fn between<'a>(before: &'a [ListedClient], now: &'a [ListedClient]) -> (Self, RowPairs<'a>) {
+        let old_paths: HashSet<_> = before.iter().map(ListedClient::original_path).collect();
         let paths: HashMap<_, _> = now.iter().map(|row| (&*row.path, row)).collect();
-        let mut gone = Originals::default();
-        for row in before.iter().filter(|row| stands_for_file(row) && !paths.contains_key(original_path(row)))
-        {
-            gone.add(row);
-        }
+        let deleted =
+            before.iter().filter(|row| stands_for_file(row) && !paths.contains_key(row.original_path()));
         let added = now.iter().filter(|row| stands_for_file(row) && !old_paths.contains(&*row.path));
-        let mut found: Vec<_> = added.map(|row| (row, gone.of_copy(row))).collect();
+        let (ids, pairs) =
+            SharedIds::between([&Vec::from_iter(deleted.clone()), &Vec::from_iter(added.clone())]);
+        let mut gone = Originals::default();
+        deleted.for_each(|row| gone.add(row));
+        let others = added.filter(|row| !ids.members.contains(&ptr::from_ref(row)));
+        let by_id = pairs.iter().map(|&[old, row]| (row, Some((old, Reason::SameId))));
+        let mut found: Vec<_> = others.map(|row| (row, gone.of_copy(row))).chain(by_id).collect();
         add_siblings(&mut found);
-        let mut splits = Self::default();
+        let mut splits = Self { ids, ..Self::default() };
         let links = found.iter().filter_map(|&(row, origin)| Some((row, origin?)));
         let links = links.map(|(row, (old, reason))| (ptr::from_ref(old), ([old, row], reason)));
         for (_, copies) in group_by_key(links) {
             let old = copies[0].0[0];
             // Git may see a further successor, whose path names no stage.
-            let moved = paths.get(&*old.path).filter(|row| !share_only_a_name(old, row));
+            let moved = paths
+                .get(&*old.path)
+                .filter(|row| !splits.has_shared_id(row) && !share_only_a_name(old, row));
             let siblings = copies.iter().map(|([_, row], _)| row).chain(moved);
             let stage = Stage::among(siblings.map(|row| &*row.path));
-            for &([_, row], reason) in &copies {
-                splits.add(
-                    &row.path,
-                    Successor { original: original_path(old).into(), stage: stage(&row.path), reason },
-                );
+            for &(pair @ [_, row], reason) in &copies {
+                let stays_early = pair.iter().all(|row| splits.ids.early.contains(&ptr::from_ref(row)));
+                let stage = if stays_early { Stage::BeforeProduction } else { stage(&row.path) };
+                splits.add(&row.path, Successor { original: old.original_path().into(), stage, reason });
             }
         }
         (splits, pairs)
@@ -95,6 +103,17 @@ impl Splits {
 
     pub(super) fn original_of(&self, copy: &str) -> Option<&str> {
         Some(&self.successors.get(copy)?.last()?.original)
+    }
+
+    pub(super) fn has_shared_id(&self, row: &ListedClient) -> bool {
+        self.ids.members.contains(&ptr::from_ref(row))
+    }
+
+    /// Whether an old row was for a stage before production, and git wrongly takes another row's successor for its file.
+    pub(super) fn is_retired(&self, old: &ListedClient) -> bool {
+        let is_of_others = |all: &Vec<Successor>| all.iter().all(|own| own.original != old.original_path());
+        self.ids.early.contains(&ptr::from_ref(old))
+            && self.successors.get(&old.path).is_some_and(is_of_others)
     }
 
     pub(super) fn production_copies_of(&self, original: &str) -> Option<&[String]> {
@@ -136,11 +155,17 @@ impl Splits {
                 .collect();
         let places = before.iter().flat_map(|&old| {
             let own = copies
-                .get(original_path(old))
+                .get(old.original_path())
                 .filter(|_| is_defined_by_file(old))
                 .map_or(&[][..], Vec::as_slice);
-            let has_other_successor = own.is_empty() || old.former_path.is_some() && !self.is_copy(old);
-            own.iter().copied().chain(has_other_successor.then_some(old)).map(move |place| [old, place])
+            // A row with a shared id already has its pairs in the files with that id.
+            let is_paired = self.has_shared_id(old);
+            let has_other_successor =
+                own.is_empty() && !is_paired || old.former_path.is_some() && !self.is_copy(old);
+            let own = own.iter().copied().filter(move |copy| {
+                !is_paired || self.successors[&copy.path].iter().all(|link| link.reason != Reason::SameId)
+            });
+            own.chain(has_other_successor.then_some(old)).map(move |place| [old, place])
         });
         places.collect()
     }
@@ -156,7 +181,7 @@ struct Originals<'a> {
 
 impl<'a> Originals<'a> {
     fn add(&mut self, row: &'a ListedClient) {
-        let (original, (current, stages)) = (original_path(row), path_words(&row.path));
+        let (original, (current, stages)) = (row.original_path(), path_words(&row.path));
         self.by_path.entry(path_words(original).0).or_default().insert(0, row);
         // Git takes one copy for the renamed file. If that one names no stage, the file only moved.
         if row.former_path.is_none() || stages > 0 {
@@ -172,10 +197,10 @@ impl<'a> Originals<'a> {
     fn of_copy(&self, copy: &ListedClient) -> Option<Origin<'a>> {
         let (words, stages @ 1..) = path_words(&copy.path) else { return None };
         let is_candidate =
-            |old: &&&ListedClient| old.role == copy.role && path_words(original_path(old)).1 < stages;
+            |old: &&&ListedClient| old.role == copy.role && path_words(old.original_path()).1 < stages;
         // Git also takes a similar file of another service for a renamed one.
         let is_own = |old: &&&ListedClient| {
-            path_words(original_path(old)).0 == words || share_an_id(old, copy) != Some(false)
+            path_words(old.original_path()).0 == words || share_an_id(old, copy) != Some(false)
         };
         if let Some(old) = self.by_path.get(&words).into_iter().flatten().filter(is_own).find(is_candidate) {
             return Some((old, Reason::PathWithStage));
@@ -188,7 +213,7 @@ impl<'a> Originals<'a> {
         let related =
             hints.filter_map(|hint| self.by_hint.get(hint)).flatten().filter(|old| may_be_same(old, copy));
         let shared_words = |old: &&&ListedClient| {
-            path_words(original_path(old)).0.iter().filter(|word| words.contains(word)).count()
+            path_words(old.original_path()).0.iter().filter(|word| words.contains(word)).count()
         };
         related.filter(is_candidate).max_by_key(shared_words).map(|old| (*old, Reason::NameWithStage))
     }
@@ -201,9 +226,9 @@ fn add_siblings(added: &mut [(&ListedClient, Option<Origin<'_>>)]) {
     let copies = added.iter().filter_map(|(row, old)| Some((*row, (*old)?.0)));
     let in_production =
         copies.clone().filter(|(copy, _)| !Stage::preferring_production(&copy.path).is_early());
-    let in_production: HashSet<_> = in_production.map(|(_, old)| original_path(old)).collect();
+    let in_production: HashSet<_> = in_production.map(|(_, old)| old.original_path()).collect();
     let mut by_layout = HashMap::new();
-    for (copy, old) in copies.filter(|(_, old)| !in_production.contains(original_path(old))) {
+    for (copy, old) in copies.filter(|(_, old)| !in_production.contains(old.original_path())) {
         let stages = around_words(&copy.path).filter(|(word, _)| without_stages(word).1 > 0);
         by_layout.extend(stages.map(|(_, rest)| ((rest, copy.role), old)));
     }
@@ -229,7 +254,7 @@ fn around_words(path: &str) -> impl Iterator<Item = (&str, [&str; 2])> {
 pub(super) fn share_only_a_name(old: &ListedClient, new: &ListedClient) -> bool {
     is_defined_by_file(old)
         && is_defined_by_file(new)
-        && path_words(original_path(old)).0 != path_words(&new.path).0
+        && path_words(old.original_path()).0 != path_words(&new.path).0
         && !may_be_same(old, new)
 }
 
@@ -264,10 +289,6 @@ fn stands_for_file(row: &ListedClient) -> bool {
         && row.profile.is_empty()
         && !row.is_deployment
         && row.identity.rendered.is_none()
-}
-
-pub(super) fn original_path(row: &ListedClient) -> &str {
-    row.former_path.as_ref().unwrap_or(&row.path)
 }
 
 /// Returns the words of a path without its extension and its stages, and the number of those stages.

@@ -1,6 +1,6 @@
 //! Decides whether a change made a guarantee worse. It blocks only if the cause can be shown.
 
-use super::{changed_lines::ChangedLines, guarantee_changes::ChangedClient, split_files::original_path};
+use super::{changed_lines::ChangedLines, guarantee_changes::ChangedClient};
 use crate::{
     analysis::rows::{
         ListedGuarantee,
@@ -97,7 +97,7 @@ impl<'a> CellChange<'a> {
     pub(super) fn places(&self) -> impl Iterator<Item = (&'a str, &'static str)> {
         let keys = self.guarantee.keys().iter().map(|key| key.name()).chain([STREAMS_SWITCH]);
         let ChangedClient { before, now, .. } = self.client;
-        let (sides, old_path) = ([&before.lines, &now.lines], original_path(before));
+        let (sides, old_path) = ([&before.lines, &now.lines], before.original_path());
         keys.flat_map(move |key| {
             let settings =
                 sides.into_iter().flat_map(|lines| &lines.settings).filter(move |line| line.key == key);
