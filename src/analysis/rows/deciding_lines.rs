@@ -6,7 +6,7 @@ use crate::{
     analysis::rule::display::display_key,
     base::stage::Stage,
     input::{
-        client::{CaveatEffect, FileSpan, LayeredClient},
+        client::{CaveatEffect, FileSpan, LayeredClient, split_own_name},
         document::Entry,
     },
     kafka::{DeliveryGuarantee, KeyId, Value, key},
@@ -24,6 +24,8 @@ pub(crate) struct DecidingLines {
     pub(crate) weak: Vec<WeakLine>,
     /// Whether the project shows which clients the service creates, so that a new row is a new client.
     pub(crate) has_code: bool,
+    /// The longest prefix of the client's ids.
+    pub(crate) prefix: String,
 }
 
 #[derive(Clone, Debug)]
@@ -92,9 +94,11 @@ impl DecidingLines {
                 Some(WeakLine { guarantee, reason, at: line.at.clone(), is_override: true })
             })
         });
+        let prefixes = id_entries(client).filter_map(|entry| Some(split_own_name(entry.raw_key())?.0));
         Self {
             settings: own.chain(switch).collect(),
             weak: caveats.chain(overrides).collect(),
+            prefix: prefixes.max_by_key(|prefix| prefix.len()).unwrap_or_default().into(),
             has_code: layered.is_some_and(LayeredClient::has_code),
         }
     }

@@ -6,7 +6,7 @@ use proptest::{
     test_runner::RngSeed,
 };
 
-use super::{CLIENT, DELETED, HOOK, staged};
+use super::{CLIENT, DELETED, HOOK, edit, staged};
 use crate::{project::Run, sample::sample_size};
 
 /// Names for `@` in a path, with whether each may be production.
@@ -83,5 +83,24 @@ proptest! {
         let [from, to] = [0, 1].map(|side| format!("{}/{pattern}", names[side]));
         let run = replace([(&from, &files), (&to, &files)], levels);
         prop_assert_eq!(run.status, 0, "{}{}", run.out, run.err);
+    }
+}
+
+#[test]
+fn a_client_is_new_if_its_prefix_and_its_id_both_change() {
+    let file = |name, group| {
+        format!(
+            "kafka.bootstrap.servers=k:9092\nkafka.orders.producer.acks=all\nkafka.{name}.consumer.group.id={group}\n"
+        )
+    };
+    let old = file("billing", "billing") + "kafka.billing.consumer.enable.auto.commit=false\n";
+    for (name, group, blocks) in
+        [("charts", "charts", false), ("billing", "charts", true), ("charts", "billing", true)]
+    {
+        assert_eq!(
+            edit("app.properties", &old, &file(name, group)).contains("guarantee-lost"),
+            blocks,
+            "{name} {group}"
+        );
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use super::split_files::{Splits, share_only_a_name};
+use super::split_files::{Splits, is_other_section, share_only_a_name};
 use crate::{
     analysis::rows::ListedClient,
     base::{
@@ -55,6 +55,7 @@ pub(super) fn pair_revisions<'a>(
         let mut pairs = pair_clients([&old_keys, &keys]);
         pairs.retain(|&([old, new], by)| {
             by != PairedBy::Surplus
+                && !is_other_section(sides[0][old], sides[1][new])
                 && (old_keys[old].service == keys[new].service
                     || !share_only_a_name(sides[0][old], sides[1][new]))
         });

@@ -258,6 +258,14 @@ pub(super) fn share_only_a_name(old: &ListedClient, new: &ListedClient) -> bool 
         && !may_be_same(old, new)
 }
 
+/// Whether two rows of properties files differ in their prefix and in their ids.
+pub(super) fn is_other_section(old: &ListedClient, new: &ListedClient) -> bool {
+    old.is_of_plain_file()
+        && new.is_of_plain_file()
+        && old.lines.prefix != new.lines.prefix
+        && share_an_id(old, new) == Some(false)
+}
+
 /// Whether two rows share an id, apart from its stage. `None` if one of them has no id.
 fn share_an_id(old: &ListedClient, new: &ListedClient) -> Option<bool> {
     let is_shared = |id: &String| new.own_ids.iter().any(|own| without_stages(own).0 == without_stages(id).0);
