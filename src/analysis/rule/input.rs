@@ -11,6 +11,7 @@ use super::{
 };
 use crate::{
     analysis::finding::{FileId, Finding},
+    base::stage::Stage,
     base::version::{Family, Version, VersionSet, releases},
     input::document::{ClientKind, Document, Entry},
     kafka::{Client, Default, KEY_COUNT, KeyId, Role, java_trim, key},
@@ -36,6 +37,7 @@ pub(in crate::analysis) struct RuleInput<'a> {
     /// Whether the user specified the file's role; see [`CheckTarget`].
     pub(super) is_role_given: bool,
     pub(super) is_test: bool,
+    pub(super) stage: Stage,
     pub(super) edition: Edition,
     /// The file's role, or `Shared` if it configures several clients.
     pub(super) role: Role,
@@ -104,6 +106,7 @@ impl<'a> RuleInput<'a> {
             is_release_given: !options.as_named,
             is_role_given: target.is_role_given,
             is_test: target.is_test,
+            stage: target.stage,
             edition: target.edition,
             role,
             is_undecided: file.classification.kind == Kind::Client,

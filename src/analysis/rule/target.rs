@@ -3,6 +3,7 @@
 use super::{edition::Edition, options::Options};
 use crate::{
     analysis::finding::FileId,
+    base::stage::Stage,
     base::version::{Family, VersionSet},
     input::document::Document,
     model::classify::Classification,
@@ -47,6 +48,8 @@ pub(crate) struct CheckTarget<'a> {
     pub(crate) is_role_given: bool,
     /// Whether the file is in a directory of tests.
     pub(crate) is_test: bool,
+    /// The stage that the file's path in its repository names.
+    pub(crate) stage: Stage,
     /// The file's preset. Library functions without a preset parameter use `2026.3`.
     pub(crate) edition: Edition,
 }
@@ -59,6 +62,7 @@ impl<'a> CheckTarget<'a> {
             releases,
             is_role_given: true,
             is_test: false,
+            stage: Stage::Unnamed,
             edition: Edition::V2026_3,
         }
     }

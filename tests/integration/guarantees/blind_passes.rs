@@ -210,3 +210,19 @@ fn a_host_with_a_brokers_port_is_an_address_under_any_name_with_kafka() {
         assert_eq!(project.run_line(REQUIRE).status, status, "{line} under {preset}");
     }
 }
+
+#[test]
+fn a_directory_above_the_repository_is_no_stage() {
+    let text = "bootstrap.servers=k:9092\nacks=all\nsecurity.protocol=SSL\nsasl.mechanism=PLAIN\n\
+                sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required;\n";
+    let project = Project::with(&[
+        ("dev/shop/.git/HEAD", ""),
+        ("dev/shop/producer.properties", text),
+        ("dev/shop/qa/producer.properties", text),
+    ]);
+    let severities = super::findings(&project, "dev/shop", "sasl-settings-unread");
+    assert_eq!(
+        severities.iter().map(|line| line.split(' ').next().unwrap()).collect::<Vec<_>>(),
+        ["warning", "info"]
+    );
+}

@@ -4,7 +4,8 @@ use std::{path::Path, sync::Arc};
 
 use super::{applied::FileSettings, files::Input, release_spec::ReleaseSpec};
 use crate::{
-    base::source::normalize_path,
+    base::source::{normalize_path, slash_path},
+    base::stage::Stage,
     base::version::{Family, VersionSet},
     input::document::Document,
     input::layout::is_test_path,
@@ -64,6 +65,13 @@ impl Task {
         let path = normalize_path(self.input.path(working_dir));
         self.applied.selection.build.is_run_by_test_task
             || path.strip_prefix(self.applied.project.root(working_dir)).is_ok_and(is_test_path)
+    }
+
+    /// Returns the stage that the file's path names. Directories above its repository do not count.
+    pub(crate) fn stage(&self, working_dir: &Path) -> Stage {
+        let path = normalize_path(self.input.path(working_dir));
+        let below = path.strip_prefix(self.applied.project.root(working_dir));
+        below.map_or(Stage::Unnamed, |below| Stage::preferring_production(&slash_path(below)))
     }
 
     /// Returns the releases of any family that a flag or `ackward.toml` specifies.
