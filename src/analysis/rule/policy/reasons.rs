@@ -399,7 +399,7 @@ pub(super) fn no_login_is_lost(input: &RuleInput<'_>, finding: &Finding) -> bool
         _ => !mentions(entry.key, "mechanism securityprotocol servicename"),
     };
     let profiles = document.client().map_or(&[][..], |client| &client.profiles.active);
-    !profiles.is_empty() && profiles.iter().all(|name| Stage::of_any_word(name).is_early())
+    !profiles.is_empty() && profiles.iter().all(|name| Stage::preferring_production(name).is_early())
         || !is_source_code(path) && input.stage.is_early()
         || !entries(finding, document).any(is_login)
 }
