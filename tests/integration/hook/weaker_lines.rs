@@ -188,3 +188,12 @@ fn a_removal_gets_a_notice_in_any_file_whose_client_is_not_known() {
 fn raising_a_variable_for_acks_passes() {
     assert_eq!(edit(".env", "KAFKA_ACKS=0\n", "KAFKA_ACKS=1\n"), "");
 }
+
+#[test]
+fn production_wins_over_a_word_in_the_name_of_a_file() {
+    for (path, expected) in
+        [("topic-spec.yaml", NOTICE), ("prod/test-results.yaml", NOTICE), ("test-results.yaml", "")]
+    {
+        assert_eq!(edit(path, TOPIC, &TOPIC.replace("replicas: 3", "replicas: 2")), expected, "{path}");
+    }
+}

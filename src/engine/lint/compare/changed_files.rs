@@ -59,8 +59,10 @@ fn is_for_production(path: &str) -> bool {
     // A package may be called `example` or `dev`.
     let outside_packages =
         path.split_once("src/").filter(|_| is_source_code(path)).map_or(path, |(above, _)| above);
+    let is_test_code = is_source_code(path)
+        && path.rsplit('/').take(1).flat_map(split_words).any(|word| matches!(word, "spec" | "test"));
     !is_documentation(path.as_ref())
-        && !path.rsplit('/').take(1).flat_map(split_words).any(|word| matches!(word, "spec" | "test"))
+        && !is_test_code
         && !Stage::preferring_production(outside_packages).is_early()
         && !split_words(outside_packages).any(|word| EXAMPLES.contains(&word))
 }
