@@ -18,6 +18,7 @@ use crate::{
         source::Span,
         version::{Version, VersionSet},
     },
+    input::layout::is_source_code,
     input::{
         client::{ConstructionCall, EvidenceLevel, LayeredClient, Listener},
         document::{ClientIdentity, Document},
@@ -192,6 +193,11 @@ impl ListedClient {
     /// Returns the path that the client's file has in its own revision.
     pub(crate) fn original_path(&self) -> &str {
         self.former_path.as_ref().unwrap_or(&self.path)
+    }
+
+    /// Whether source code that was not followed may give the client a guarantee.
+    pub(crate) fn is_left_to_code(&self, guarantee: DeliveryGuarantee) -> bool {
+        self.lines.left_to_code.contains(&guarantee) || self.role.is_none() && is_source_code(&self.path)
     }
 
     /// Whether no code, framework or container is known to build the client.
@@ -426,7 +432,7 @@ impl<'a> ResolvablePart<'a> {
             new.keys.push(self.key(Some(client)));
             new.placeholder_defaults = placeholder_defaults(document);
             new.declared = DeclaredFacts::of(document);
-            new.lines = DecidingLines::of(client);
+            new.lines = DecidingLines::of(client, written.as_ref());
             new.settings_hash = Some(sum);
             new.failing_on = release_if_failing(client);
             let reset = |client: &ResolvedClient<'_>| {

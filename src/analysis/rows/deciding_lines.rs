@@ -4,7 +4,9 @@ use super::required_edit::assignment;
 use crate::{
     analysis::rule::PROCESSING_GUARANTEE,
     analysis::rule::display::display_key,
+    base::source::Source,
     base::stage::Stage,
+    input::layout::is_source_code,
     input::{
         client::{CaveatEffect, FileSpan, LayeredClient, split_own_name},
         document::Entry,
@@ -24,6 +26,8 @@ pub(crate) struct DecidingLines {
     pub(crate) weak: Vec<WeakLine>,
     /// Whether the project shows which clients the service creates, so that a new row is a new client.
     pub(crate) has_code: bool,
+    /// The guarantees for which source code may supply a value that was not read.
+    pub(crate) left_to_code: Vec<DeliveryGuarantee>,
     /// The longest prefix of the client's ids.
     pub(crate) prefix: String,
 }
@@ -51,7 +55,8 @@ pub(crate) struct WeakLine {
 }
 
 impl DecidingLines {
-    pub(super) fn of(client: &ResolvedClient<'_>) -> Self {
+    /// Collects the lines of `client`. `written` is the same client without its outside sources.
+    pub(super) fn of(client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) -> Self {
         let (effective, layered) = (&client.effective, client.document.client());
         let keys = DeliveryGuarantee::for_role(effective.role).flat_map(DeliveryGuarantee::keys);
         let own = keys
@@ -99,6 +104,14 @@ impl DecidingLines {
             settings: own.chain(switch).collect(),
             weak: caveats.chain(overrides).collect(),
             prefix: prefixes.max_by_key(|prefix| prefix.len()).unwrap_or_default().into(),
+            left_to_code: DeliveryGuarantee::for_role(effective.role)
+                .filter(|own| {
+                    written.map_or_else(
+                        || is_left_to_code(*own, client),
+                        |written| is_left_to_code(*own, written),
+                    )
+                })
+                .collect(),
             has_code: layered.is_some_and(LayeredClient::has_code),
         }
     }
@@ -106,6 +119,24 @@ impl DecidingLines {
     pub(crate) fn setting(&self, key: &str) -> Option<&SettingLine> {
         self.settings.iter().filter(|line| line.key == key).min_by_key(|line| line.is_known)
     }
+}
+
+/// Whether a library, a caller or a map that code builds at run time may decide a guarantee.
+fn is_left_to_code(guarantee: DeliveryGuarantee, client: &ResolvedClient<'_>) -> bool {
+    let Some(layered) = client.document.client() else { return false };
+    let is_code = |source: &Source| is_source_code(source.file_name());
+    let is_unknown = |key: &&KeyId| client.effective.value(**key) == Some(&Value::Unknown);
+    if let Some(entry) = guarantee.keys().iter().filter(is_unknown).find_map(|key| client.entry(*key)) {
+        return is_code(entry.source());
+    }
+    if let Some(caveat) = client.effective.deciding_caveat(guarantee) {
+        return caveat.at.is_none() && is_code(&layered.file);
+    }
+    layered.layers.iter().any(|layer| {
+        client.is_limited_by(layer)
+            && guarantee.keys().iter().any(|key| layer.is_open_for(key.name()))
+            && is_code(layer.opened_at.as_ref().map_or(&layered.file, |at| &at.source))
+    })
 }
 
 /// Returns the entries with the ids by which brokers know a client.

@@ -4,6 +4,7 @@ mod base_revision;
 mod blame;
 mod changes;
 mod compared_clients;
+mod doubt;
 mod losses;
 mod property;
 mod review;

@@ -121,6 +121,11 @@ impl<'a> Loss<'a> {
         Some(match self.verdict {
             Verdict::FailsToStart | Verdict::DidNotRun | Verdict::NoLoss => return None,
             Verdict::InferredLineRemoved => doubt,
+            Verdict::LineRemoved
+                if includes(Edition::V2027_2) && change.client.now.is_left_to_code(change.guarantee) =>
+            {
+                doubt
+            }
             _ if !includes(Edition::V2026_4) && proved[0] != Some(true) => doubt,
             Verdict::OutsideSource if includes(Edition::V2026_5) => Consequence::Notice("outside-source"),
             Verdict::Doubt if includes(Edition::V2026_6) || change.client.was_replaced => doubt,
