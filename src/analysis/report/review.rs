@@ -27,9 +27,22 @@ pub(crate) struct GateNotice {
     pub(crate) kind: &'static str,
     pub(crate) path: String,
     pub(crate) message: String,
+    /// Whether only JSON and `--verbose` show it, because no line of the change is its cause.
+    pub(crate) is_hidden: bool,
+}
+
+impl Review {
+    pub(crate) fn shown_notices(&self) -> impl Iterator<Item = &GateNotice> {
+        self.notices.iter().filter(|notice| !notice.is_hidden)
+    }
 }
 
 impl GateNotice {
+    #[cfg(feature = "system")]
+    pub(crate) fn new(kind: &'static str, path: &str, message: String) -> Self {
+        Self { kind, path: path.into(), message, is_hidden: false }
+    }
+
     /// Returns the category in words, such as `gate weakened`.
     pub(crate) fn title(&self) -> String {
         self.kind.replace('-', " ")

@@ -26,6 +26,8 @@ pub(crate) struct DecidingLines {
     pub(crate) weak: Vec<WeakLine>,
     /// Whether the project shows which clients the service creates, so that a new row is a new client.
     pub(crate) has_code: bool,
+    /// Whether the framework lacks something that it needs to create the client.
+    pub(crate) may_not_be_created: bool,
     /// The guarantees for which source code may supply a value that was not read.
     pub(crate) left_to_code: Vec<DeliveryGuarantee>,
     /// The longest prefix of the client's ids.
@@ -112,6 +114,9 @@ impl DecidingLines {
                     )
                 })
                 .collect(),
+            may_not_be_created: effective.caveats.iter().any(|caveat| {
+                caveat.effect == CaveatEffect::Decides && caveat.at.is_none() && caveat.remedy.is_some()
+            }),
             has_code: layered.is_some_and(LayeredClient::has_code),
         }
     }

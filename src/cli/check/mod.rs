@@ -83,6 +83,9 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
         terminal.warning(&warning);
     }
     result.review.lists_exceptions = args.show_suppressed;
+    for notice in &mut result.review.notices {
+        notice.is_hidden &= !args.verbose;
+    }
     output::write(args, &targets, &mut run, &result, terminal)?;
     let status = match run {
         _ if run.incomplete => Status::Failed,

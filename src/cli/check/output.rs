@@ -38,7 +38,7 @@ pub(super) fn write(
         terminal.out().write_all(piped.source().bytes())?;
     }
     let (style, plain) = (terminal.look, TextStyle { color: false, ..terminal.look });
-    for notice in &result.review.notices {
+    for notice in result.review.shown_notices() {
         terminal.notice(&format!("{}: {}: {}", notice.path, notice.title(), notice.message));
     }
     // People are told only about the gaps that a change adds.

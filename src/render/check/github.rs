@@ -13,7 +13,7 @@ use crate::{
 /// Writes `::warning file=…,line=…,title=…::message` for each finding, and a notice for anything that was not
 /// checked. The review's notices come first, because GitHub shows only ten.
 pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    for notice in &review.notices {
+    for notice in review.shown_notices() {
         let path = escape_property(&path_from_root(report, &notice.path));
         writeln!(out, "::notice file={path},title={}::{}", notice.title(), escape_data(&notice.message))?;
     }

@@ -42,8 +42,8 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
     let findings: Vec<_> = truncate_repeats(findings, |finding| finding).collect();
     write_table(["Where", "Severity", "Finding"], findings.iter().map(|item| rows.finding(item)), out)?;
 
-    let notices = review.notices.iter().map(|one| [file(&one.path), one.title(), prose(&one.message)]);
-    write_table(["Where", "Notice", "Details"], notices, out)?;
+    let notices = review.shown_notices().map(|one| [file(&one.path), one.title(), prose(&one.message)]);
+    write_table(["Where", "Notice", "Details"], notices.collect::<Vec<_>>().into_iter(), out)?;
 
     let (title, exceptions) = if review.lists_exceptions {
         ("Exception", group_by_place(&review.exceptions))
@@ -62,7 +62,7 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
 
 fn heading(report: &Report, review: &Review) -> String {
     let mut parts = vec![format_counts(report.findings.iter())];
-    parts.extend(sorted_unique(review.notices.iter().map(GateNotice::title)));
+    parts.extend(sorted_unique(review.shown_notices().map(GateNotice::title)));
     let exceptions = group_by_place(&review.new_exceptions).len();
     parts.extend((exceptions > 0).then(|| pluralize(exceptions, "new exception")));
     parts.retain(|part| !part.is_empty());

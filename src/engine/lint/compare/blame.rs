@@ -11,6 +11,7 @@ use super::{
 use crate::{
     analysis::{
         finding::{FileId, Finding},
+        report::GateNotice,
         rows::{
             ListedGuarantee,
             deciding_lines::{STREAMS_SWITCH, SettingLine},
@@ -94,7 +95,10 @@ pub(super) fn report_changes<'a>(
         }
         all.extend(losses.into_iter().filter_map(|loss| {
             let consequence = loss.consequence(report);
-            if consequence.is_some() || has_startup_error {
+            if consequence == Some(Consequence::Blocks)
+                || consequence.is_some() && loss.has_cause()
+                || has_startup_error
+            {
                 report.account_for(loss.change.places());
             }
             let consequence = consequence?;
@@ -102,11 +106,13 @@ pub(super) fn report_changes<'a>(
         }));
     }
     for ((consequence, _), mut losses) in group_by_key(all) {
-        losses.sort_by_key(|loss| !loss.is_certain());
+        losses.sort_by_key(|loss| (!loss.is_certain(), !loss.has_cause()));
         match consequence {
             Consequence::Blocks => add_finding(&losses, report),
             Consequence::Notice(kind) => {
-                report.notice(kind, &losses[0].change.client.now.path, describe_doubt(&losses));
+                let notice =
+                    GateNotice::new(kind, &losses[0].change.client.now.path, describe_doubt(&losses));
+                report.notices.push(GateNotice { is_hidden: !losses[0].has_cause(), ..notice });
             }
         }
     }
@@ -138,6 +144,10 @@ impl<'a> Loss<'a> {
             }
             _ => Consequence::Blocks,
         })
+    }
+
+    fn has_cause(&self) -> bool {
+        !matches!(self.verdict, Verdict::Doubt) || self.change.is_doubt_worth_showing()
     }
 
     const fn is_certain(&self) -> bool {

@@ -133,6 +133,6 @@ pub(super) fn summarize(
             0 => String::new(),
             count => format!(" and {}", pluralize(count, "more file")),
         };
-        GateNotice { kind, path, message: format!("{text} for {}{others}", files[0]) }
+        GateNotice::new(kind, &path, format!("{text} for {}{others}", files[0]))
     })
 }

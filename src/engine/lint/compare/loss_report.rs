@@ -45,7 +45,7 @@ pub(super) struct LossReport<'a> {
     pass: &'a mut Pass,
     ids: HashMap<String, FileId>,
     findings: Vec<Finding>,
-    notices: Vec<GateNotice>,
+    pub(super) notices: Vec<GateNotice>,
     /// The file and line of each finding.
     lines: HashSet<(FileId, usize)>,
     /// The file and key of each setting that a loss or a doubt is about.
@@ -189,7 +189,7 @@ impl<'a> LossReport<'a> {
     }
 
     pub(super) fn notice(&mut self, kind: &'static str, path: &str, message: String) {
-        self.notices.push(GateNotice { kind, path: path.into(), message });
+        self.notices.push(GateNotice::new(kind, path, message));
     }
 
     pub(super) fn account_for<'p>(&mut self, settings: impl Iterator<Item = (&'p str, &'static str)>) {
@@ -269,9 +269,9 @@ impl<'a> LossReport<'a> {
                     .map(|span| unneeded_comment(id, *span)),
             );
             let disabled = findings.extract_if(.., |finding| !selection.is_selected(finding));
-            self.notices.extend(disabled.filter(|finding| finding.rule == GUARANTEE_LOST).map(|finding| {
-                GateNotice { kind: GUARANTEE_LOST, path: task.input.shown.clone(), message: finding.message }
-            }));
+            let notice =
+                |loss: &Finding| GateNotice::new(GUARANTEE_LOST, &task.input.shown, loss.message.clone());
+            self.notices.extend(disabled.filter(|one| one.rule == GUARANTEE_LOST).map(|one| notice(&one)));
             if findings.is_empty() {
                 continue;
             }

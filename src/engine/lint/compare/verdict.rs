@@ -108,6 +108,18 @@ impl<'a> CellChange<'a> {
         })
     }
 
+    /// Whether a deciding line was removed or got an unknown value, or the client may no longer run.
+    pub(super) fn is_doubt_worth_showing(&self) -> bool {
+        let now = &self.client.now;
+        let mut deciding = self.guarantee.keys().iter().filter_map(|key| now.lines.setting(key.name()));
+        let is_overridden = self.answers(ListedGuarantee::as_written)[1] != self.own_answers()[1];
+        self.removed_line().or_else(|| self.deleted_line()).is_some()
+            || deciding.any(|line| !line.is_known && line.places().any(|at| self.lines.is_new(at)))
+            || is_overridden
+            || now.lines.may_not_be_created
+            || !now.failing_on.is_empty()
+    }
+
     fn failed_before(&self) -> bool {
         self.old.is_some() && self.client.before.never_starts()
     }
