@@ -197,3 +197,9 @@ fn production_wins_over_a_word_in_the_name_of_a_file() {
         assert_eq!(edit(path, TOPIC, &TOPIC.replace("replicas: 3", "replicas: 2")), expected, "{path}");
     }
 }
+
+#[test]
+fn a_loss_that_another_rules_comment_excuses_is_a_notice() {
+    let weak = "bootstrap.servers=k:9092\n# ackward: ignore[idempotence-silently-off] one broker\nacks=1\n";
+    assert_eq!(edit("producer.properties", "bootstrap.servers=k:9092\nacks=all\n", weak), "guarantee-lost");
+}

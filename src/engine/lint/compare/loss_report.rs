@@ -246,7 +246,7 @@ impl<'a> LossReport<'a> {
     }
 
     /// Moves the findings to the report. From preset 2026.5, a comment excuses them only if the change adds or edits it.
-    /// Returns the notices, with one for each loss whose rule is disabled.
+    /// Returns the notices, with one for each loss that is disabled, or that another rule's comment excuses.
     pub(super) fn finish(mut self, old: &OldFiles<'_>) -> Vec<GateNotice> {
         let run = &mut self.pass.run;
         let mut by_file: HashMap<_, _> =
@@ -285,7 +285,11 @@ impl<'a> LossReport<'a> {
             for finding in reported.into_iter().filter(|one| seen.insert((one.span, one.message.clone()))) {
                 let has_line = run.report.shortfall(&finding).is_some_and(|facts| facts.is_set);
                 match accepted.iter().find(|one| has_same_cause(&one.finding, &finding, has_line)) {
-                    Some(comment) => run.report.suppressed.push(Suppressed { finding, ..comment.clone() }),
+                    Some(comment) => {
+                        // The comment may be copied from a file for development.
+                        self.notices.push(notice(&finding));
+                        run.report.suppressed.push(Suppressed { finding, ..comment.clone() });
+                    }
                     None => run.report.findings.push(finding),
                 }
             }
