@@ -13,6 +13,8 @@
 
 mod assignments;
 mod comments;
+#[cfg(feature = "system")]
+mod constants;
 mod dependencies;
 mod imports;
 mod libraries;
@@ -46,4 +48,4 @@ pub(crate) use self::{
     weak::{Weakening, literal},
 };
 #[cfg(feature = "system")]
-pub(crate) use weak::{strong_value, written_number};
+pub(crate) use weak::{guarantee_of_constant, strong_value, written_number};

@@ -203,3 +203,17 @@ fn a_loss_that_another_rules_comment_excuses_is_a_notice() {
     let weak = "bootstrap.servers=k:9092\n# ackward: ignore[idempotence-silently-off] one broker\nacks=1\n";
     assert_eq!(edit("producer.properties", "bootstrap.servers=k:9092\nacks=all\n", weak), "guarantee-lost");
 }
+
+#[test]
+fn a_removed_constant_counts_unless_its_key_is_written_again() {
+    let code = |line: &str| {
+        format!(
+            "import org.apache.kafka.clients.producer.*;\nclass A {{ void fill(Acme p) {{\n{line}\n}} }}\n"
+        )
+    };
+    let line = "p.putIfAbsent(ProducerConfig.ACKS_CONFIG, USUAL_ACKS);";
+    assert_eq!(edit(CODE, &code(line), &code("")), NOTICE);
+    for value in ["Acme.OTHER", "acks()", "\"all\""] {
+        assert_eq!(edit(CODE, &code(line), &code(&line.replace("USUAL_ACKS", value))), "", "{value}");
+    }
+}

@@ -7,7 +7,7 @@ use crate::{
     base::source::Source,
     input::{
         client::FileSpan,
-        evidence::{SearchScope, Subject, search, strong_value},
+        evidence::{SearchScope, Subject, search, strong_value, written_keys},
     },
     kafka::DeliveryGuarantee,
     model::resolve::take_known_matches,
@@ -24,14 +24,22 @@ pub(super) struct WeakerLine {
     pub(super) message: String,
 }
 
-/// A weak or a strong value in a changed file.
+#[derive(PartialEq, Eq)]
+enum Kind {
+    Weak,
+    Strong,
+    /// A named constant, which may be strong.
+    Constant,
+}
+
+/// A delivery value in a changed file.
 struct Value {
     file: usize,
     key: &'static str,
     /// The setting in Kafka's spelling. It is no secret.
     setting: String,
     guarantee: DeliveryGuarantee,
-    is_weak: bool,
+    kind: Kind,
     at: FileSpan,
     /// The keys above the value, and its line.
     context: [String; 2],
@@ -41,23 +49,23 @@ pub(super) fn weaker_lines<'a>(
     files: &[ChangedFile],
     clients: impl FnOnce() -> LineUsers<'a>,
 ) -> BTreeSet<WeakerLine> {
-    let values = |side: fn(&ChangedFile) -> &Option<Source>| -> Vec<_> {
-        files
+    let mut keys = [HashMap::new(), HashMap::new()];
+    let all: [Vec<_>; 2] = [0, 1].map(|side| {
+        let sources = files
             .iter()
-            .enumerate()
-            .filter_map(|(index, file)| Some(values_in(index, side(file).as_ref()?)))
-            .flatten()
-            .collect()
-    };
-    let all = [values(|file| &file.old), values(|file| &file.now)];
-    let [removed, added] = differences(&all);
+            .zip(0..)
+            .filter_map(|(file, index)| Some((index, [&file.old, &file.now][side].as_ref()?)));
+        sources.flat_map(|(index, source)| values_in(index, source, &mut keys[side])).collect()
+    });
+    let [mut removed, added] = differences(&all);
+    removed.retain(|old| old.kind != Kind::Constant || keys[1].get(old.key) < keys[0].get(old.key));
     let (clients, mut found) = (std::cell::LazyCell::new(clients), BTreeSet::new());
     let replaced: HashMap<_, _> = removed.iter().map(|old| ((old.file, old.key), &*old.setting)).collect();
     let mut add = |value: &Value, is_lowered, message| {
         let path = files[value.file].now.as_ref().map(|now| now.name().to_owned());
         found.extend(path.map(|path| WeakerLine { path, key: value.key, is_lowered, message }));
     };
-    for new in added.iter().filter(|new| new.is_weak && !clients.excuse_addition(&new.at)) {
+    for new in added.iter().filter(|new| new.kind == Kind::Weak && !clients.excuse_addition(&new.at)) {
         let (line, name) = (new.at.line(), new.guarantee.name());
         match (replaced.get(&(new.file, new.key)).copied(), &*new.setting) {
             (Some("acks=0"), "acks=1") => {}
@@ -68,8 +76,9 @@ pub(super) fn weaker_lines<'a>(
         }
     }
     let weakened: HashSet<_> =
-        added.iter().filter(|new| new.is_weak).map(|new| (new.file, new.key)).collect();
-    for old in removed.iter().filter(|old| !old.is_weak && !weakened.contains(&(old.file, old.key))) {
+        added.iter().filter(|new| new.kind == Kind::Weak).map(|new| (new.file, new.key)).collect();
+    for old in removed.iter().filter(|old| old.kind != Kind::Weak && !weakened.contains(&(old.file, old.key)))
+    {
         let Some(now) = &files[old.file].now else { continue };
         if !clients.excuse_removal(&old.at, old.guarantee, now.name()) {
             let (setting, name) = (&old.setting, old.guarantee.name());
@@ -79,30 +88,39 @@ pub(super) fn weaker_lines<'a>(
     found
 }
 
-fn values_in(file: usize, source: &Source) -> Vec<Value> {
-    let values =
-        search(source, source.name(), SearchScope::Lenient, &[]).into_iter().filter_map(|evidence| {
-            let Subject::Setting { key, value, weakening, .. } = evidence.subject else { return None };
-            let (is_weak, (guarantee, setting)) = match weakening {
-                Some(weak) => (true, (weak.guarantee, weak.setting)),
-                None => (
-                    false,
-                    strong_value(key, &value).map(|(guarantee, setting)| (guarantee, setting.into()))?,
-                ),
-            };
-            let line = source.text(source.whole_line(evidence.span.start)).trim().to_owned();
-            let at = FileSpan { source: source.clone(), span: evidence.span };
-            Some(Value {
+/// Returns the weak values, strong values and constants of a file, and counts each of its delivery settings in `keys`.
+fn values_in(file: usize, source: &Source, keys: &mut HashMap<&'static str, usize>) -> Vec<Value> {
+    let mut values = Vec::new();
+    for evidence in search(source, source.name(), SearchScope::Lenient, &[]) {
+        let Subject::Setting { key, value, weakening, .. } = evidence.subject else { continue };
+        let (kind, guarantee, setting) = match (weakening, strong_value(key, &value)) {
+            (Some(weak), _) => (Kind::Weak, weak.guarantee, weak.setting),
+            (_, Some((guarantee, setting))) => (Kind::Strong, guarantee, setting.into()),
+            _ => continue,
+        };
+        let line = source.text(source.whole_line(evidence.span.start)).trim().to_owned();
+        let at = FileSpan { source: source.clone(), span: evidence.span };
+        let context = [evidence.section.title.clone(), line];
+        values.push(Value { file, key, setting, guarantee, kind, at, context });
+    }
+    for (key, span, guarantee) in written_keys(source) {
+        *keys.entry(key).or_default() += 1;
+        if let Some(guarantee) =
+            guarantee.filter(|_| values.iter().all(|own| own.at.span.start != span.start))
+        {
+            let (at, context) = (FileSpan { source: source.clone(), span }, Default::default());
+            values.push(Value {
                 file,
                 key,
-                setting,
+                setting: key.into(),
                 guarantee,
-                is_weak,
+                kind: Kind::Constant,
                 at,
-                context: [evidence.section.title.clone(), line],
-            })
-        });
-    values.collect()
+                context,
+            });
+        }
+    }
+    values
 }
 
 /// Returns the values that a change removes and those that it adds. A value that moves or is respelt is in neither.

@@ -1,0 +1,47 @@
+//! Finds the delivery settings whose value is a named constant, which the search takes for no value.
+
+use super::{
+    comments::without_comments,
+    names::guarantee_key,
+    occurrence::for_each_name,
+    outline::Outline,
+    weak::{Weakening, strong_value},
+};
+use crate::{
+    base::source::{Source, Span},
+    input::layout::is_source_code,
+    kafka::DeliveryGuarantee,
+};
+
+/// Returns each delivery key that a file writes. One that Kafka code sets to a constant has the guarantee that it decides.
+pub(crate) fn written_keys(source: &Source) -> Vec<(&'static str, Span, Option<DeliveryGuarantee>)> {
+    let is_kafka_code = is_source_code(source.file_name()) && source.contains_any(&["afka"]);
+    let (text, mut found) = (without_comments(source.file_name(), source.bytes()), Vec::new());
+    for (index, line) in Outline::new(&text).lines.iter().enumerate() {
+        for_each_name(
+            line.code,
+            index,
+            |name| guarantee_key(name).is_some(),
+            |name, offset| {
+                let value =
+                    name.after.trim_start_matches(['"', '\'', ']', ' ']).strip_prefix([',', '=', ':']);
+                let Some((key, value)) = guarantee_key(name.text).zip(value) else { return };
+                let guarantee = guarantee_of_constant(key, value.trim_start()).filter(|_| is_kafka_code);
+                found.push((key, Span::at(line.span.start + offset), guarantee));
+            },
+        );
+    }
+    found
+}
+
+fn guarantee_of_constant(key: &'static str, text: &str) -> Option<DeliveryGuarantee> {
+    let name = text.split([',', ')', ';', ' ', '}']).next()?.rsplit('.').next()?;
+    let is_constant = name.starts_with(char::is_uppercase)
+        && name.chars().all(|next| matches!(next, 'A'..='Z' | '0'..='9' | '_'));
+    if !is_constant || Weakening::of(key, text).is_some() {
+        return None;
+    }
+    ["all", "true", "false", "read_committed", "exactly_once"]
+        .into_iter()
+        .find_map(|word| Some(strong_value(key, word)?.0))
+}
