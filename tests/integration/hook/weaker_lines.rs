@@ -217,3 +217,9 @@ fn a_removed_constant_counts_unless_its_key_is_written_again() {
         assert_eq!(edit(CODE, &code(line), &code(&line.replace("USUAL_ACKS", value))), "", "{value}");
     }
 }
+
+#[test]
+fn the_last_consumer_key_of_a_mixed_file_gets_a_notice() {
+    let kept = "bootstrap.servers=k:9092\nacks=all\n";
+    assert_eq!(edit("common.properties", &format!("{kept}enable.auto.commit=false\n"), kept), NOTICE);
+}

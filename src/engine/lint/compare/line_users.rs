@@ -84,6 +84,8 @@ impl<'a> LineUsers<'a> {
                 [] if matches!(old.evidence, EvidenceLevel::Inferred(_)) => nearest == Some(true),
                 // The file may be renamed together with its client's ids.
                 [] if old.former_path.is_some() && old.call.is_none() => false,
+                // A shared file has no row for a role without its last key, but other files may load it.
+                [] if old.is_of_plain_file() => false,
                 // Each copy of a split file answers for its own lines.
                 partners => partners
                     .iter()
