@@ -223,3 +223,21 @@ fn the_last_consumer_key_of_a_mixed_file_gets_a_notice() {
     let kept = "bootstrap.servers=k:9092\nacks=all\n";
     assert_eq!(edit("common.properties", &format!("{kept}enable.auto.commit=false\n"), kept), NOTICE);
 }
+
+#[test]
+fn a_split_without_ids_names_the_copy_that_lacks_a_line() {
+    let weak = "bootstrap.servers=k:9092\nenable.auto.commit=false\n";
+    let strong = format!("{weak}isolation.level=read_committed\n");
+    let after = [
+        ("consumer.properties", DELETED),
+        ("a/consumer.properties", &*strong),
+        ("b/consumer.properties", weak),
+    ];
+    let run = staged(&[CLIENT, ("consumer.properties", &strong)], &after).run_line(HOOK);
+    assert_eq!(run.status, 0);
+    assert!(
+        run.err.contains("b/consumer.properties: weaker line: it lacks isolation.level=read_committed"),
+        "{}",
+        run.err
+    );
+}

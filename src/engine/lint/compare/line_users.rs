@@ -6,7 +6,10 @@ use std::{
     ptr,
 };
 
-use super::{client_pairs::Pairing, split_files::Splits};
+use super::{
+    client_pairs::Pairing,
+    split_files::{Splits, share_an_id},
+};
 use crate::{
     analysis::rows::{ListedClient, deciding_lines::SettingLine},
     base::{sort::group_by_key, stage::Stage},
@@ -24,7 +27,9 @@ pub(super) struct LineUsers<'a> {
     unread: HashSet<&'a str>,
     /// The rows of the other revision that each row is paired with.
     partners: HashMap<*const ListedClient, Vec<&'a ListedClient>>,
-    splits: &'a Splits<'a>,
+    splits: &'a Splits,
+    /// The current clients of plain files: those that have an old row, and the others.
+    plain: (Vec<&'a ListedClient>, Vec<&'a ListedClient>),
     /// Whether all clients of the services in a file or below a directory have a guarantee as written.
     holds_below: HashMap<(&'a Path, DeliveryGuarantee), bool>,
 }
@@ -53,14 +58,20 @@ impl<'a> LineUsers<'a> {
             }
         }
         let unread = rows[0].iter().filter(|row| row.role.is_none()).map(|row| &*row.path).collect();
-        Self {
-            before,
-            now,
-            unread,
-            partners: group_by_key(partners).into_iter().collect(),
-            splits,
-            holds_below,
-        }
+        let partners: HashMap<_, _> = group_by_key(partners).into_iter().collect();
+        let plain = rows[1].iter().filter(|row| row.is_of_plain_file() && !row.is_redundant);
+        let plain = plain.partition(|row| partners.contains_key(&ptr::from_ref(*row)));
+        Self { before, now, unread, partners, splits, plain, holds_below }
+    }
+
+    /// Returns the files whose new client lacks the guarantee of an old line, and may continue the client of that line.
+    pub(super) fn weaker_new_files(&self, at: &FileSpan, guarantee: DeliveryGuarantee) -> Vec<&'a str> {
+        let users = self.before.get(&(at.source.name(), at.line())).map_or(&[][..], Vec::as_slice);
+        let may_be_merged = users.iter().any(|old| self.partners(old).is_empty());
+        let candidates = self.plain.0.iter().take_while(|_| may_be_merged).chain(&self.plain.1);
+        let weaker = candidates.filter(|new| new.cell(guarantee).is_some() && !keeps(new, guarantee));
+        let related = weaker.filter(|new| users.iter().any(|old| share_an_id(old, new) != Some(false)));
+        related.map(|new| &*new.path).collect()
     }
 
     /// Whether a new line is only for stages before production, or repairs clients that did not start.

@@ -267,7 +267,7 @@ pub(super) fn is_other_section(old: &ListedClient, new: &ListedClient) -> bool {
 }
 
 /// Whether two rows share an id, apart from its stage. `None` if one of them has no id.
-fn share_an_id(old: &ListedClient, new: &ListedClient) -> Option<bool> {
+pub(super) fn share_an_id(old: &ListedClient, new: &ListedClient) -> Option<bool> {
     let is_shared = |id: &String| new.own_ids.iter().any(|own| without_stages(own).0 == without_stages(id).0);
     (!old.own_ids.is_empty() && !new.own_ids.is_empty()).then(|| old.own_ids.iter().any(is_shared))
 }

@@ -75,7 +75,7 @@ pub(super) fn weaker_lines<'a>(
             }
         }
     }
-    let weakened: HashSet<_> =
+    let mut weakened: HashSet<_> =
         added.iter().filter(|new| new.kind == Kind::Weak).map(|new| (new.file, new.key)).collect();
     for old in removed.iter().filter(|old| old.kind != Kind::Weak && !weakened.contains(&(old.file, old.key)))
     {
@@ -83,6 +83,22 @@ pub(super) fn weaker_lines<'a>(
         if !clients.excuse_removal(&old.at, old.guarantee, now.name()) {
             let (setting, name) = (&old.setting, old.guarantee.name());
             add(old, false, format!("{setting} is removed, and `{name}` is not known to hold without it"));
+        }
+    }
+    let keeps_its_path =
+        |file: &ChangedFile| file.old.as_ref().map(Source::name) == file.now.as_ref().map(Source::name);
+    let new_files = files.iter().zip(0..).filter(|(file, _)| !keeps_its_path(file));
+    let new_files: HashMap<_, _> =
+        new_files.filter_map(|(file, index)| Some((file.now.as_ref()?.name(), index))).collect();
+    let is_deleted = |old: &&Value| !keeps_its_path(&files[old.file]);
+    for Value { file, at, guarantee, key, setting, .. } in
+        all[0].iter().filter(|old| old.kind == Kind::Strong).filter(is_deleted)
+    {
+        for path in clients.weaker_new_files(at, *guarantee) {
+            if new_files.get(path).is_some_and(|new| new != file && weakened.insert((*new, key))) {
+                let message = format!("it lacks {setting}, which the deleted {} had", at.source.name());
+                found.insert(WeakerLine { path: path.into(), key, is_lowered: false, message });
+            }
         }
     }
     found
