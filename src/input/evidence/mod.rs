@@ -7,6 +7,7 @@
 //! |---|---|
 //! | `settings` | delivery settings, broker addresses, connector classes and bindings |
 //! | `assignments` | the lines that set a name which its caller gives |
+//! | `replicas` | the replication settings of topics and clusters |
 //! | `signatures` | the clients of the known `tools`, such as log shippers |
 //! | `uses` | code that uses a client from another package, with `imports` and `libraries` |
 //! | `dependencies` | Kafka libraries in build files |
@@ -22,6 +23,8 @@ mod local_values;
 mod names;
 mod occurrence;
 mod outline;
+#[cfg(feature = "system")]
+pub(crate) mod replicas;
 mod scope;
 mod search;
 mod settings;
@@ -48,4 +51,4 @@ pub(crate) use self::{
     weak::{Weakening, literal},
 };
 #[cfg(feature = "system")]
-pub(crate) use weak::{guarantee_of_constant, strong_value, written_number};
+pub(crate) use {constants::written_keys, weak::strong_value};

@@ -241,3 +241,27 @@ fn a_split_without_ids_names_the_copy_that_lacks_a_line() {
         run.err
     );
 }
+
+#[test]
+fn each_topic_of_a_file_is_compared_and_named() {
+    for (path, start, minimum) in [
+        ("topics.properties", "topic.@.partitions=6\n", "topic.@.min.insync.replicas=#\n"),
+        ("topics.yaml", "@:\n  partitions: 6\n", "  config:\n    min.insync.replicas: #\n"),
+        ("topics.sh", "\nkafka-topics.sh --create --topic @", " --config min.insync.replicas=#"),
+        ("topics.yaml", "- name: @\n", "  minInsyncReplicas: #\n"),
+    ] {
+        let topic = |name, value| format!("{start}{minimum}").replace('@', name).replace('#', value);
+        let before = topic("logs", "1") + &topic("orders", "2");
+        for (orders, is_weaker) in
+            [(topic("orders", "1"), true), (start.replace('@', "orders"), true), (String::new(), false)]
+        {
+            let run = staged(&[(path, &before)], &[(path, &(orders + &topic("logs", "1")))]).run_line(HOOK);
+            assert_eq!(
+                [run.err.contains("weaker line"), run.err.contains("(orders)")],
+                [is_weaker; 2],
+                "{before}{}",
+                run.err
+            );
+        }
+    }
+}

@@ -3,90 +3,53 @@
 use std::collections::BTreeMap;
 
 use super::{changed_files::ChangedFile, weaker_lines::WeakerLine};
-use crate::{
-    base::source::Source,
-    input::{
-        evidence::{Assignment, find_assignments, mentions, written_number},
-        layout::is_source_code,
-    },
-};
-
-const MINIMUM: &str = "min.insync.replicas";
-const DEFAULT_FACTOR: &str = "default.replication.factor";
-const TOPIC_REPLICAS: &str = "replicas";
-
-/// The lowest value of a setting, or `None` if one is not a number, and its line.
-type Lowest = (Option<i64>, usize);
-/// The settings of a file, by the line that names their topic or cluster and by their key.
-type Settings = BTreeMap<(String, &'static str), Lowest>;
+use crate::input::evidence::replicas::{MINIMUM, Owner, ReplicaSettings, TOPIC_REPLICAS};
 
 pub(super) fn lowered_replicas(files: &[ChangedFile]) -> Vec<WeakerLine> {
-    let read = |source: &Option<Source>| source.as_ref().map(settings_in).unwrap_or_default();
-    let settings: Vec<_> = files.iter().map(|file| [read(&file.old), read(&file.now)]).collect();
-    let added = settings.iter().flat_map(|[old, new]| new.iter().filter(|(id, _)| !old.contains_key(*id)));
-    let added: BTreeMap<_, _> = added.map(|(id, (value, _))| (id, *value)).collect();
-    let mut found = Vec::new();
-    for (file, [old, new]) in files.iter().zip(&settings) {
+    let files = files.iter().filter(|file| file.old.iter().chain(&file.now).any(ReplicaSettings::may_be_in));
+    let sides = files.clone().map(|file| [&file.old, &file.now]);
+    let settings: Vec<_> = sides
+        .map(|sides| sides.map(|own| own.as_ref().map(ReplicaSettings::of).unwrap_or_default()))
+        .collect();
+    let added = settings
+        .iter()
+        .flat_map(|[old, new]| new.values.iter().filter(|(id, _)| !old.values.contains_key(*id)));
+    // A cluster's setting may move below other keys.
+    let added = added.flat_map(|((own, key), (value, _))| {
+        [&own.path[..], &[]].map(|path| ((&own.name, path, key), *value))
+    });
+    let (added, mut found): (BTreeMap<_, _>, _) = (added.collect(), Vec::new());
+    for (file, [old, new]) in files.zip(&settings) {
         let Some(now) = &file.now else { continue };
-        let mut add = |key, change: String| {
-            let message = format!("{change}, so fewer replicas may have a record that acks=all confirms");
-            found.push(WeakerLine { path: now.name().into(), key, is_lowered: true, message });
+        let mut add = |(Owner { name, path }, key): &(Owner, _), change: String| {
+            let owner = if name.is_empty() { path.join(".") } else { name.clone() };
+            let owner = if owner.is_empty() { owner } else { format!(" ({owner})") };
+            let message =
+                format!("{change}{owner}, so fewer replicas may have a record that acks=all confirms");
+            found.push(WeakerLine { path: now.name().into(), key: *key, is_lowered: true, message });
         };
-        for (id @ (owner, key), (before, _)) in old {
+        for (id @ (owner, key), (before, _)) in &old.values {
             let Some(before @ 2..) = *before else { continue };
-            let has_moved = || added.get(id).is_some_and(|value| value.is_none_or(|value| value >= before));
-            match new.get(id) {
+            let moved = added.get(&(&owner.name, &owner.path[..], key));
+            let has_moved = moved.is_some_and(|value| value.is_none_or(|value| value >= before));
+            match new.values.get(id) {
                 Some(&(Some(value), line)) if value < before => {
-                    add(key, format!("line {line} lowers {key} from {before} to {value}"));
+                    add(id, format!("line {line} lowers {key} from {before} to {value}"));
                 }
                 // A topic without `replicas` gets the cluster's default, which is not known.
-                None if *key != TOPIC_REPLICAS && has_line(now, owner) && !has_moved() => {
-                    add(key, format!("{key}={before} is removed"));
+                None if *key != TOPIC_REPLICAS && new.has_owner(owner) && !has_moved => {
+                    add(id, format!("{key}={before} is removed"));
                 }
                 _ => {}
             }
         }
         // A topic's own minimum replaces that of its cluster.
-        for (id @ (owner, key), (value, line)) in new {
-            let is_old_topic = old.contains_key(&(owner.clone(), TOPIC_REPLICAS));
-            if (*key, *value) == (MINIMUM, Some(1)) && is_old_topic && !old.contains_key(id) {
-                add(key, format!("line {line} gives a topic {key}=1"));
+        for (id @ (owner, key), (value, line)) in &new.values {
+            let is_old_topic = old.values.contains_key(&(owner.clone(), TOPIC_REPLICAS));
+            if (*key, *value) == (MINIMUM, Some(1)) && is_old_topic && !old.values.contains_key(id) {
+                add(id, format!("line {line} gives a topic {key}=1"));
             }
         }
     }
     found
-}
-
-fn settings_in(source: &Source) -> Settings {
-    let mut settings = Settings::new();
-    if is_source_code(source.file_name()) || !source.contains_any(&["eplica", "EPLICA"]) {
-        return settings;
-    }
-    for key in [MINIMUM, DEFAULT_FACTOR, TOPIC_REPLICAS] {
-        let is_of_topic = |line: &Assignment| {
-            !line.has_prefix && line.section.title.lines().any(|own| own == "kind: KafkaTopic")
-        };
-        for line in
-            find_assignments(source, key).iter().filter(|line| key != TOPIC_REPLICAS || is_of_topic(line))
-        {
-            let own = (written_number(&line.value), line.at.line());
-            settings
-                .entry((owner(line).into(), key))
-                .and_modify(|lowest| *lowest = own.min(*lowest))
-                .or_insert(own);
-        }
-    }
-    settings
-}
-
-/// Returns the line that names the resource or list item around a setting. It is empty if the file is the only owner.
-fn owner(setting: &Assignment) -> &str {
-    let mut names =
-        setting.section.title.lines().filter(|line| line.trim_start_matches('"').starts_with("name"));
-    names.find(|line| !mentions(line, "insyncreplicas replicationfactor")).unwrap_or_default().trim()
-}
-
-fn has_line(source: &Source, text: &str) -> bool {
-    text.is_empty()
-        || String::from_utf8_lossy(source.bytes()).lines().any(|line| line.trim_end().ends_with(text))
 }
