@@ -522,3 +522,13 @@ fn raising_a_weak_acks_passes() {
     let [none, leader] = [0, 1].map(|acks| java(&format!("p.put(\"acks\", \"{acks}\"); // 0, 1 or all")));
     assert_eq!(edit("A.java", &none, &leader), "");
 }
+
+#[test]
+fn trimming_a_value_keeps_its_finding_old() {
+    let [before, after] = ["1 ", "1"].map(|acks| format!("{PRODUCER}acks={acks}\n"));
+    assert_eq!(edit("producer.properties", &before, &after), "");
+    let project = Project::with(&[CLIENT, ("producer.properties", &before)]);
+    project.run_line("check --write-baseline b.json");
+    project.write("producer.properties", after);
+    assert_eq!(project.run_line("check --baseline b.json").status, 0);
+}

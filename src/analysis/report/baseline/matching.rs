@@ -134,5 +134,6 @@ fn is_unchanged(
 /// Whether `stored` equals `value`, or ends with the digest that is recorded for a redacted or truncated
 /// value.
 fn matches_stored_value(stored: &str, key: &str, value: &str) -> bool {
-    stored == value || stored.rsplit_once(' ').is_some_and(|(_, trace)| trace == short_digest(key, value))
+    stored.trim() == value.trim()
+        || stored.rsplit_once(' ').is_some_and(|(_, trace)| trace == short_digest(key, value))
 }

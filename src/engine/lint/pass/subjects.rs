@@ -106,5 +106,5 @@ impl Subjects {
 fn setting<'a>(raw_key: &str, client: &'a Document, flagged: Option<Entry<'a>>) -> (String, Option<&'a str>) {
     let entry = client.last_by_raw_key(raw_key).or(flagged.filter(|entry| entry.raw_key() == raw_key));
     let key = entry.map_or(raw_key, |entry| entry.key).replace(['.', '-', '_'], "").to_lowercase();
-    (key, entry.filter(|entry| !entry.span().is_empty()).map(|entry| entry.value))
+    (key, entry.filter(|entry| !entry.span().is_empty()).map(|entry| entry.value.trim()))
 }
