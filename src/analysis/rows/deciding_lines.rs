@@ -12,7 +12,7 @@ use crate::{
         document::Entry,
     },
     kafka::{DeliveryGuarantee, KeyId, Value, key},
-    model::resolve::ResolvedClient,
+    model::resolve::{ResolvedClient, section_prefix},
 };
 
 /// The key with which Streams sets several of its clients' keys.
@@ -26,6 +26,8 @@ pub(crate) struct DecidingLines {
     pub(crate) weak: Vec<WeakLine>,
     /// Whether the project shows which clients the service creates, so that a new row is a new client.
     pub(crate) has_code: bool,
+    /// Each delivery setting with its strong value, as a file without code must write it.
+    pub(crate) remedies: Vec<(&'static str, String)>,
     /// Whether the framework lacks something that it needs to create the client.
     pub(crate) may_not_be_created: bool,
     /// The guarantees for which source code may supply a value that was not read.
@@ -61,6 +63,22 @@ impl DecidingLines {
     pub(super) fn of(client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) -> Self {
         let (effective, layered) = (&client.effective, client.document.client());
         let keys = DeliveryGuarantee::for_role(effective.role).flat_map(DeliveryGuarantee::keys);
+        let prefix = section_prefix(client.document, effective);
+        let is_plain = client.inner.is_none() && layered.is_none_or(|own| own.call.is_none());
+        let remedies = DeliveryGuarantee::for_role(effective.role)
+            .map(|own| &own.keys()[0])
+            .filter(|_| is_plain)
+            .filter_map(|key| {
+                Some((
+                    key.name(),
+                    assignment(
+                        client.document,
+                        None,
+                        &format!("{prefix}{}", key.name()),
+                        strong_value(*key)?,
+                    ),
+                ))
+            });
         let own = keys
             .chain(&[key::AUTO_OFFSET_RESET, key::BOOTSTRAP_SERVERS, key::TRANSACTION_TIMEOUT_MS])
             .filter_map(|key| {
@@ -117,6 +135,7 @@ impl DecidingLines {
             may_not_be_created: effective.caveats.iter().any(|caveat| {
                 caveat.effect == CaveatEffect::Decides && caveat.at.is_none() && caveat.remedy.is_some()
             }),
+            remedies: remedies.collect(),
             has_code: layered.is_some_and(LayeredClient::has_code),
         }
     }

@@ -532,3 +532,18 @@ fn trimming_a_value_keeps_its_finding_old() {
     project.write("producer.properties", after);
     assert_eq!(project.run_line("check --baseline b.json").status, 0);
 }
+
+#[test]
+fn a_help_names_the_key_as_the_current_file_writes_it() {
+    let file = |prefix| {
+        format!("{prefix}bootstrap.servers=k:9092\n{prefix}group.id=a\n{prefix}enable.auto.commit=false\n")
+    };
+    for [old, new] in [["kafka.consumer.", ""], ["", "kafka.consumer."]] {
+        let before = format!("{}{old}isolation.level=read_committed\n", file(old));
+        let report =
+            staged(&[CLIENT, ("consumer.properties", &before)], &[("consumer.properties", &file(new))])
+                .json(HOOK);
+        let help = report["findings"][0]["help"].as_str().unwrap();
+        assert!(help.starts_with(&format!("set {new}isolation.level=read_committed")), "{help}");
+    }
+}

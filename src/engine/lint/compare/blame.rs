@@ -208,9 +208,11 @@ impl<'a> Loss<'a> {
         let current = self.cell().and_then(|cell| self.change.current_line(cell));
         let removed = self.change.removed_line();
         match (current.filter(|line| removed.is_none() || lines.is_new(&line.at)), removed) {
-            (Some(SettingLine { remedy: Some(line), .. }), _)
-            | (None, Some(SettingLine { remedy: Some(line), .. })) => {
-                format!("set {line}")
+            (Some(SettingLine { remedy: Some(line), .. }), _) => format!("set {line}"),
+            (None, Some(SettingLine { remedy: Some(line), key, .. })) => {
+                let is_respelled = now.is_of_plain_file() && before.lines.remedies != now.lines.remedies;
+                let current = now.lines.remedies.iter().find(|(own, _)| is_respelled && own == key);
+                format!("set {}", current.map_or(line, |(_, line)| line))
             }
             (Some(line), _) if lines.is_new(&line.at) => UNDO_LINE.into(),
             (_, Some(_)) => "restore the deleted setting".into(),
