@@ -73,7 +73,10 @@ impl<'a> DeliveryName<'a> {
             || ["required", "producer", "kafka"].iter().any(|word| strip_ending(prefix, word).is_some());
         let is_common = match ending {
             "autocommit" => strip_ending(prefix, "enable").is_none(),
-            _ => is_listed(ending, "acks idempotent isolationlevel maxinflight overridepolicy retries"),
+            _ => {
+                ending.starts_with("maxinflight")
+                    || is_listed(ending, "acks idempotent isolationlevel overridepolicy retries")
+            }
         };
         (key != "acks" || starts_word).then_some(Self { key, prefix, is_common })
     }

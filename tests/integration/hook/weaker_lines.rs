@@ -265,3 +265,15 @@ fn each_topic_of_a_file_is_compared_and_named() {
         }
     }
 }
+
+#[test]
+fn a_shortened_name_needs_kafka_or_a_producer_in_its_own_path() {
+    for (block, blocks) in [("store", false), ("producer", true)] {
+        let text =
+            |line| format!("kafka {{\n  bootstrap.servers = k\n}}\n{block} {{\n  hosts = a\n{line}}}\n");
+        assert_eq!(
+            edit("app.tpl", &text(""), &text("  max.inflight.requests = 64\n")).contains("guarantee-lost"),
+            blocks
+        );
+    }
+}
