@@ -151,6 +151,18 @@ def wrapper_charts(n: int) -> Files:
         ('helm/prod/s{}/Chart.yaml', chart), ('helm/prod/s{}/values.yaml', values), ('helm/common/s{}.yaml', values))}
 
 
+def topics(n: int, config: str = '  min.insync.replicas: 2\n') -> Files:
+    return {'topics.yaml': ''.join(f'- name: t{i}\n  partitions: 6\n{config}' for i in range(n))}
+
+
+def prefixes(n: int, acks: str = 'all') -> Files:
+    return {'app.properties': ''.join(f'p{i}.kafka.bootstrap.servers=k:9092\np{i}.kafka.acks={acks}\n' for i in range(n))}
+
+
+def blank_lines(n: int, last: str = 'enable.auto.commit=false\n') -> Files:
+    return {'consumer.properties': 'bootstrap.servers=k:9092\ngroup.id=a\n' + '\n' * n + last}
+
+
 ONE = {'conf/p0-producer.properties': 'bootstrap.servers=kafka:9092\nclient.id=x\nacks=all\n'}
 SHAPES = {
     'services': Shape(100, modules, CHECK),
@@ -184,6 +196,9 @@ SHAPES = {
     'services-with-overlays': Shape(100, service_overlays, CHECK),
     'maven-modules': Shape(100, multi_module, CHECK),
     'gradle-modules': Shape(100, gradle, CHECK),
+    'topics-hook': Shape(500, topics, HOOK, lambda n: topics(n, '')),
+    'prefixes-hook': Shape(25, prefixes, HOOK, lambda n: prefixes(n, '1')),
+    'blank-lines-hook': Shape(99_900, blank_lines, HOOK, lambda n: blank_lines(n, '')),
     'connectors': Shape(200, connectors, CHECK),
 }
 

@@ -1,5 +1,7 @@
 //! Source text, release numbers and other types that every module uses.
 
+#[cfg(feature = "system")]
+pub(crate) mod line_diff;
 pub(crate) mod placeholder;
 pub(crate) mod sort;
 pub mod source;

@@ -1,7 +1,10 @@
 //! `--diff-base REV`: reports only findings that are new or worse since the merge base. Each revision is
 //! checked with its own configuration and build files.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use super::{
     added_values::{compared_lines, report_added_values},
@@ -96,9 +99,11 @@ pub(crate) fn apply(
         now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))
     });
     let (compared, weak_values) = (compared_lines(pairs), std::mem::take(&mut pass.weak_values));
-    let files: Vec<_> =
-        bases.iter().map(|(base, own)| OldFiles::new(base, &own.splits, history.git.top().into())).collect();
-    let lines = ChangedLines { bases: &files, lookup: &request.lookup };
+    let files: Vec<_> = bases
+        .iter()
+        .map(|(base, own)| OldFiles::new(base, own.splits.clone(), history.git.top().into()))
+        .collect();
+    let lines = ChangedLines { bases: &files, lookup: &request.lookup, diffs: RefCell::default() };
     let mut first = newly_listed_clients(pairs, [&old.pass.clients, &pass.clients], &lines);
     defer_to_observed_peers(&mut changed, pairs);
     defer_to_observed_peers(&mut first, pairs);
