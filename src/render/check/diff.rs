@@ -8,10 +8,7 @@ use std::{
 };
 
 use anstyle::{AnsiColor, Style};
-use similar::{
-    ChangeTag,
-    algorithms::{Capture, Compact, Replace, myers},
-};
+use similar::{Algorithm, ChangeTag, capture_diff_slices};
 
 use crate::{
     analysis::report::Redaction,
@@ -95,10 +92,7 @@ impl Patch {
         let [before, after]: [Vec<&[u8]>; 2] =
             [0, 1].map(|side| spans[side].iter().map(|line| &bytes[side][line.start..line.end]).collect());
         let mut rows: Vec<DiffLine> = Vec::new();
-        // `capture_diff_slices` would compile all of the library's algorithms.
-        let mut ops = Compact::new(Replace::new(Capture::new()), &before, &after);
-        let Ok(()) = myers::diff(&mut ops, &before, 0..before.len(), &after, 0..after.len());
-        for op in ops.into_inner().into_inner().into_ops() {
+        for op in capture_diff_slices(Algorithm::Myers, &before, &after) {
             for tag in op.iter_changes(&before, &after).map(|change| change.tag()) {
                 let position = rows.last().map_or([0, 0], DiffLine::next_position);
                 let side = usize::from(tag == ChangeTag::Insert);
