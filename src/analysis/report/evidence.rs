@@ -20,11 +20,15 @@ use crate::{
     input::{client::EvidenceLevel, document::Document},
 };
 
-/// A finding's rule, span and message.
-type FindingKey = (&'static str, Option<Span>, String);
+/// Identifies a finding within its file, in the tables that hold facts about it. A finding whose rule, span or message is
+/// edited afterwards loses those facts.
+#[derive(PartialEq, Eq, Hash)]
+pub(crate) struct FindingKey(&'static str, Option<Span>, String);
 
-fn key_of(finding: &Finding) -> FindingKey {
-    (finding.rule, finding.span, finding.message.clone())
+impl FindingKey {
+    pub(crate) fn of(finding: &Finding) -> Self {
+        Self(finding.rule, finding.span, finding.message.clone())
+    }
 }
 
 /// A side table with the private data of one file's findings.
@@ -41,21 +45,21 @@ pub(crate) struct FindingFacts {
 impl FindingFacts {
     pub(crate) fn insert(&mut self, finding: &Finding, evidence: EvidenceLevel, reach: Reach) {
         if evidence != EvidenceLevel::Observed || reach != Reach::default() {
-            self.evidence.insert(key_of(finding), (evidence, reach));
+            self.evidence.insert(FindingKey::of(finding), (evidence, reach));
         }
     }
 
     pub(crate) fn insert_shortfall(&self, finding: &Finding, mut shortfall: Shortfall) {
         if let Ok(mut shortfalls) = self.shortfalls.lock() {
-            if let Some(equal) = shortfalls.get(&key_of(finding)) {
+            if let Some(equal) = shortfalls.get(&FindingKey::of(finding)) {
                 shortfall.clients.extend_from_slice(&equal.clients);
             }
-            shortfalls.insert(key_of(finding), Arc::new(shortfall));
+            shortfalls.insert(FindingKey::of(finding), Arc::new(shortfall));
         }
     }
 
     fn shortfall(&self, finding: &Finding) -> Option<Arc<Shortfall>> {
-        self.shortfalls.lock().ok().filter(|all| !all.is_empty())?.get(&key_of(finding)).cloned()
+        self.shortfalls.lock().ok().filter(|all| !all.is_empty())?.get(&FindingKey::of(finding)).cloned()
     }
 
     /// Returns the guarantees and settings that the finding of a requirement is about.
@@ -144,6 +148,6 @@ impl Report {
 
     fn evidence_and_scope(&self, finding: &Finding) -> Option<&(EvidenceLevel, Reach)> {
         let table = self.file(finding.file).document.backing::<FindingFacts>()?;
-        table.evidence.get(&key_of(finding))
+        table.evidence.get(&FindingKey::of(finding))
     }
 }

@@ -14,7 +14,7 @@ mod secrets;
 use std::{collections::HashMap, path::PathBuf, sync::Arc};
 
 pub(crate) use self::{
-    evidence::FindingFacts,
+    evidence::{FindingFacts, FindingKey},
     reach::{Causes, Reach},
 };
 pub use baseline::{Baseline, BaselineError, BaselineRoot, DEFAULT_FILE, Known};

@@ -7,11 +7,10 @@ use foldhash::quality::FixedState;
 use crate::{
     analysis::{
         finding::Finding,
-        report::Causes,
+        report::{Causes, FindingKey},
         rule::{rule, shortfall::Shortfall},
     },
     base::sort::sorted_unique,
-    base::source::Span,
     engine::lint::load::loaded::{ClientId, LoadedFile},
     input::document::{ClientIdentity, Document, Entry},
 };
@@ -54,7 +53,7 @@ pub(crate) struct Subject {
 /// The subjects of one file's findings.
 #[derive(Default)]
 pub(crate) struct Subjects {
-    by_finding: HashMap<(&'static str, Option<Span>, String), Subject>,
+    by_finding: HashMap<FindingKey, Subject>,
     /// The digest of each value, by its address and length. A value that spans many lines can have a finding
     /// on each, so copying or hashing it for every finding would take quadratic time.
     digests: HashMap<(usize, usize), u64>,
@@ -75,29 +74,25 @@ impl Subjects {
         let part = |id: &ClientId| &files[id.file].parts()[id.part];
         let unread = unread.iter().find(|(gap, _)| finding.keys.is_empty() && gap.span == finding.span);
         let first = unread.map_or(part(&client).identity(), |(_, identity)| identity);
-        let subject = self
-            .by_finding
-            .entry((finding.rule, finding.span, finding.message.clone()))
-            .or_insert_with(|| {
-                let flagged =
-                    finding.span.and_then(|span| files[finding.file.0].document.entry_at(span.start));
-                let mut digest = |value: &str| {
-                    let known = self.digests.entry((value.as_ptr().addr(), value.len()));
-                    *known.or_insert_with(|| FixedState::default().hash_one(value))
-                };
-                let settings = finding.keys.iter().map(|key| setting(key, part(&client), flagged));
-                let settings = sorted_unique(settings.map(|(key, value)| (key, value.map(&mut digest))));
-                let demand = shortfall.and_then(|own| Some(own.requirement.as_ref()?.condition.clone()));
-                Subject {
-                    mistake: Mistake { rule: finding.rule, demand, settings, causes: causes.clone() },
-                    clients: Vec::new(),
-                }
-            });
+        let subject = self.by_finding.entry(FindingKey::of(finding)).or_insert_with(|| {
+            let flagged = finding.span.and_then(|span| files[finding.file.0].document.entry_at(span.start));
+            let mut digest = |value: &str| {
+                let known = self.digests.entry((value.as_ptr().addr(), value.len()));
+                *known.or_insert_with(|| FixedState::default().hash_one(value))
+            };
+            let settings = finding.keys.iter().map(|key| setting(key, part(&client), flagged));
+            let settings = sorted_unique(settings.map(|(key, value)| (key, value.map(&mut digest))));
+            let demand = shortfall.and_then(|own| Some(own.requirement.as_ref()?.condition.clone()));
+            Subject {
+                mistake: Mistake { rule: finding.rule, demand, settings, causes: causes.clone() },
+                clients: Vec::new(),
+            }
+        });
         subject.clients.extend(others.iter().map(|id| part(id).identity()).chain([first]).cloned());
     }
 
     pub(crate) fn get(&self, finding: &Finding) -> Option<&Subject> {
-        self.by_finding.get(&(finding.rule, finding.span, finding.message.clone()))
+        self.by_finding.get(&FindingKey::of(finding))
     }
 }
 
