@@ -294,7 +294,7 @@ impl Assessment<'_, '_> {
     }
 
     fn add(&mut self, status: GuaranteeStatus, exposure: Exposure, effect: &str) {
-        let GuaranteeStatus { key, entry, mut because, holds } = status;
+        let GuaranteeStatus { key, entry, mut because, holds, .. } = status;
         let (document, effective) = (self.client.document, &self.client.effective);
         if let Some(setting) = effective.setting(key).filter(|setting| setting.by.is_some()) {
             let (name, value) = (key.name(), setting.display_value());

@@ -63,8 +63,17 @@ pub(crate) struct GuaranteeStatus {
     pub(crate) key: KeyId,
     /// The index of the entry that sets `key`, if a file does.
     pub(crate) entry: Option<usize>,
+    /// The value of `key`, unless something other than that setting decides.
+    pub(crate) value: Option<String>,
     /// A short explanation without secrets, such as `acks=1`.
     pub(crate) because: String,
+}
+
+impl GuaranteeStatus {
+    /// Returns the deciding setting, under the Java client's key.
+    pub(crate) fn setting(&self) -> Option<(KeyId, &str)> {
+        Some((self.key.java_or_self(), self.value.as_deref()?))
+    }
 }
 
 impl ResolvedClient<'_> {
@@ -100,10 +109,10 @@ impl ResolvedClient<'_> {
         }
         if let Some(caveat) = client.deciding_caveat(guarantee) {
             let because = caveat.reason.clone() + &caveat.at.as_ref().map(reference_to).unwrap_or_default();
-            return GuaranteeStatus { entry: None, because, ..status };
+            return GuaranteeStatus { entry: None, value: None, because, ..status };
         }
         match library_limitation(guarantee, client).filter(|_| deciding.is_none() && holds != Some(true)) {
-            Some(because) => GuaranteeStatus { because: because.into(), ..status },
+            Some(because) => GuaranteeStatus { value: None, because: because.into(), ..status },
             None => status,
         }
     }
@@ -151,7 +160,7 @@ impl ResolvedClient<'_> {
         let fails = holds == Some(true) && self.effective.construction().verdict == StartupVerdict::Refuses;
         let syntax_error = parse_failure(self.document).map(|_| "the file has a syntax error");
         if let Some(because) = syntax_error.or(fails.then_some("the client fails to start")) {
-            return GuaranteeStatus { holds: None, key, entry: None, because: because.into() };
+            return GuaranteeStatus { holds: None, key, entry: None, value: None, because: because.into() };
         }
         let mut because = setting.map_or_else(
             || format!("this release has no {}", key.name()),
@@ -169,7 +178,8 @@ impl ResolvedClient<'_> {
         because.extend(
             entry.and_then(|at| self.document.entries_from(at).next()?.setting()?.declaration_note()),
         );
-        GuaranteeStatus { holds, key: setting.map_or(key, |setting| setting.definition.key), entry, because }
+        let key = setting.map_or(key, |setting| setting.definition.key);
+        GuaranteeStatus { holds, key, entry, value: setting.map(Setting::display_value), because }
     }
 }
 

@@ -269,8 +269,7 @@ fn client_state(client: &ListedClient) -> Option<(u8, String)> {
     if client.role != Some(Role::Producer) {
         let cell = client.cell(ManualCommit).filter(|cell| cell.as_written().answer.holds == Some(false))?;
         // A framework can also commit early without auto-commit, by acknowledging records on receipt.
-        let is_automatic =
-            cell.answer.holds.is_some() && cell.answer.because.starts_with("enable.auto.commit");
+        let is_automatic = cell.answer.holds.is_some() && cell.answer.setting().is_some();
         return if is_automatic { Some((3, "auto-commit".into())) } else { state(3, ManualCommit) };
     }
     let acks = client.cell(AcksAll)?;

@@ -127,7 +127,7 @@ impl DemandCheck<'_> {
         let unproved = |variant, because| Unmet {
             is_written: false,
             variant,
-            status: GuaranteeStatus { holds: None, because, ..status },
+            status: GuaranteeStatus { holds: None, value: None, because, ..status },
         };
         if status.holds != Some(true) {
             return Err(Unmet { is_written: false, variant: self.variant(client, &status), status });
@@ -191,7 +191,7 @@ impl DemandCheck<'_> {
             return vec![self.finding(unmet, subject, part)];
         }
         let findings = overrides.into_iter().map(|line| {
-            let status = GuaranteeStatus { because: line.reason.clone(), ..unmet.status };
+            let status = GuaranteeStatus { because: line.reason.clone(), value: None, ..unmet.status };
             let (finding, facts) =
                 self.finding(Unmet { status, variant: Variant::Override, ..unmet }, subject, part);
             let place =
@@ -208,7 +208,7 @@ impl DemandCheck<'_> {
         part: &ResolvablePart<'_>,
     ) -> (Finding, Shortfall) {
         let Self { requirement, condition, .. } = *self;
-        let Unmet { status: GuaranteeStatus { holds, key, entry, because }, variant, .. } = unmet;
+        let Unmet { status: GuaranteeStatus { holds, key, entry, because, .. }, variant, .. } = unmet;
         let (file, role, caveat) = (part.input.id, client.effective.role, self.caveat(client));
         let name = if matches!(condition, RequiredCondition::Processing(_)) {
             PROCESSING_GUARANTEE

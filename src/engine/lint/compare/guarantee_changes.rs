@@ -88,7 +88,8 @@ impl ChangedClient {
     pub(super) fn other_weak_value(&self, guarantee: DeliveryGuarantee) -> Option<&ListedGuarantee> {
         let [old, now] = [&self.before, &self.now].map(|row| row.cell(guarantee)?.weak_value());
         now.filter(|weak| {
-            self.may_have_held(guarantee) && old.is_none_or(|old| old.answer.because != weak.answer.because)
+            self.may_have_held(guarantee)
+                && old.is_none_or(|old| old.answer.setting() != weak.answer.setting())
         })
     }
 
@@ -106,13 +107,13 @@ impl ChangedClient {
 }
 
 /// Returns all that a comparison of one guarantee depends on.
-fn state(row: &ListedClient, guarantee: DeliveryGuarantee) -> impl PartialEq + use<> {
+fn state(row: &ListedClient, guarantee: DeliveryGuarantee) -> impl PartialEq {
     let cell = row.cell(guarantee);
     let own = cell.and_then(|cell| cell.without_overrides().answer.holds);
     let value = cell
         .and_then(ListedGuarantee::weak_value)
         .filter(|_| own.is_none())
-        .map(|weak| weak.answer.because.clone());
+        .map(|weak| weak.answer.setting());
     let lines = row
         .lines
         .weak

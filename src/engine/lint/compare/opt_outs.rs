@@ -40,7 +40,7 @@ pub(super) fn remove_opt_outs(
 /// Whether following one of the `alternatives` may leave a client with less than it had `before`.
 fn would_be_a_loss(alternatives: &str, finding: &Finding, [before, now]: [&ListedClient; 2]) -> bool {
     if alternatives.contains(OPT_OUT) {
-        let is_of_idempotence = alternatives.to_lowercase().contains("idempot");
+        let is_of_idempotence = finding.rule.starts_with("idempoten");
         let given_up =
             if is_of_idempotence { DeliveryGuarantee::Idempotent } else { DeliveryGuarantee::AcksAll };
         return before.has_guarantee_as_written(given_up) != Some(false);
