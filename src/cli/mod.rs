@@ -42,6 +42,7 @@ pub use terminal::Terminal;
 pub fn main(args: impl IntoIterator<Item = OsString>) -> ExitCode {
     let args = Vec::from_iter(args);
     let warnings = ineffective::in_arguments(&args);
+    let arguments = args.iter().skip(1).map(|word| word.to_string_lossy().into_owned()).collect();
     let cli = match Cli::read(args) {
         Ok(cli) => cli,
         // `--help` and `--version` also arrive here. They print to standard output and succeed.
@@ -51,6 +52,7 @@ pub fn main(args: impl IntoIterator<Item = OsString>) -> ExitCode {
         }
     };
     let mut terminal = Terminal::new(stream_color_choice(cli.color), suggest_subcommand);
+    terminal.arguments = arguments;
     for warning in &warnings {
         terminal.warning(warning);
     }

@@ -31,6 +31,8 @@ pub struct Terminal {
     pub quiet: bool,
     /// Whether standard output supports hyperlinks.
     pub links: bool,
+    /// The arguments of the command, for advice that repeats it.
+    pub(crate) arguments: Vec<String>,
     /// The notes that are printed last, when the terminal is dropped.
     closing_notes: Vec<String>,
     err_color: bool,
@@ -59,6 +61,7 @@ impl Terminal {
             out: Box::new(BufWriter::with_capacity(1 << 16, IgnoreBrokenPipe(io::stdout()))),
             err: Box::new(IgnoreBrokenPipe(io::stderr())),
             report_file: None,
+            arguments: Vec::new(),
             closing_notes: Vec::new(),
             suggest_subcommand,
         }

@@ -1,5 +1,6 @@
 //! `ackward check`: reports problems in configuration files.
 
+mod acceptance;
 mod args;
 mod baseline;
 mod broker;

@@ -2,11 +2,12 @@
 
 use std::io::{self, Write};
 
-use super::{CheckArgs, FormatSpec};
+use super::{CheckArgs, FormatSpec, acceptance::how_to_accept};
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::report::Report,
     base::sort::group_by_key,
+    base::source::escaped,
     base::text::shell_word,
     cli::{CliError, Terminal, terminal::write_to_file},
     engine::lint::files::InputSource,
@@ -77,6 +78,14 @@ pub(super) fn write(
                 pluralize(omitted, "finding")
             ));
         }
+    }
+    let is_text = |target: &FormatSpec| target.file.is_none() && target.format == Format::Text;
+    if targets.iter().any(is_text)
+        && !args.mend.diff
+        && run.piped.is_none()
+        && let Some(line) = how_to_accept(args, &terminal.arguments, run)
+    {
+        writeln!(terminal.out(), "{}", escaped(&line))?;
     }
     Ok(())
 }

@@ -80,9 +80,9 @@ impl Check {
         let (mut pass, context) = self.check_and_fix(&mut request, notices)?;
         if let Some(reason) = &self.add_suppressions {
             let check = |request: &FileRequest| {
-                self.with_lost_guarantees(Pass::new(request, &context, &mut NoNotices)?, request)
+                self.findings_to_accept(Pass::new(request, &context, &mut NoNotices)?, request)
             };
-            let first = self.with_lost_guarantees(pass, &request)?;
+            let first = self.findings_to_accept(pass, &request)?;
             let changed = suppressions::add_suppressions(first, reason, &request, check, notices)?;
             request.lookup = request.lookup.with_overlay(changed.iter());
             pass = Pass::new(&request, &context, notices)?;
@@ -96,19 +96,13 @@ impl Check {
         Ok((run, GateResult { clients, met_as_written, unapplied, review, new_gaps }))
     }
 
-    /// Adds the guarantees that were lost since the base revision to all other findings, old or new.
-    fn with_lost_guarantees(&self, mut pass: Pass, request: &FileRequest) -> Result<Pass, Error> {
+    /// With a base revision, keeps only the findings that block the change, lost guarantees included.
+    fn findings_to_accept(&self, mut pass: Pass, request: &FileRequest) -> Result<Pass, Error> {
         if let Some(revision) = &self.diff_base {
-            let others = pass.run.report.findings.clone();
             diff_base::apply(revision, &self.scope, &self.brokers, request, &mut pass, &mut NoNotices)?;
-            let is_new_gap = |finding: &crate::analysis::finding::Finding| {
-                finding.rule == "not-checked" && !others.contains(finding)
-            };
-            pass.run
-                .report
-                .findings
-                .retain(|finding| finding.rule == "guarantee-lost" || is_new_gap(finding));
-            pass.run.report.findings.extend(others);
+            let all = std::mem::take(&mut pass.run.report.findings);
+            pass.run.report.findings =
+                all.into_iter().filter(|finding| pass.run.is_failed_by(finding)).collect();
         }
         Ok(pass)
     }

@@ -547,3 +547,20 @@ fn a_help_names_the_key_as_the_current_file_writes_it() {
         assert!(help.starts_with(&format!("set {new}isolation.level=read_committed")), "{help}");
     }
 }
+
+#[test]
+fn the_closing_line_accepts_only_what_blocks() {
+    let old = "bootstrap.servers=k:9092\ngroup.id=a\nisolation.level=read_committed\n";
+    let new = format!("{old}max.poll.interval.ms=20000\nclient.id=a\nclient.id=a\n");
+    let project = staged(&[CLIENT, ("consumer.properties", old)], &[("consumer.properties", &new)]);
+    let run = project.run_line(&format!("{HOOK} --quiet"));
+    let (_, command) = run.out.lines().last().unwrap().split_once(": ackward ").unwrap();
+    project.run_line(&command.replace('"', ""));
+    assert_eq!(project.read("consumer.properties").matches("ackward: ignore").count(), 1);
+    assert_eq!([run.status, project.run_line(HOOK).status], [1, 0]);
+
+    let weak = format!("{PRODUCER}enable.idempotence=false\n");
+    let run = staged(&[CLIENT, ("producer.properties", PRODUCER)], &[("producer.properties", &weak)])
+        .run_line(HOOK);
+    assert!(run.out.contains("ignore[") && !run.out.contains("--add-suppressions"), "{}", run.out);
+}
