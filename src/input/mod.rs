@@ -26,5 +26,6 @@ pub mod quarkus;
 pub mod reader;
 pub(crate) mod script;
 pub mod spring;
+pub(crate) mod stack;
 pub(crate) mod vendored;
 pub mod yaml;

@@ -202,7 +202,8 @@ impl Config {
 }
 
 /// The top-level keys that are parsed separately, because [`Config`] has no fields for them.
-const GATE_KEYS: [&str; 5] = ["baseline", "config-server", "fail-on-unchecked", "require", "service"];
+const GATE_KEYS: [&str; 6] =
+    ["baseline", "config-server", "fail-on-unchecked", "properties", "require", "service"];
 
 /// Deserialises part of an `ackward.toml`: all of it for the type that has the [`GATE_KEYS`] if `gate_keys` is
 /// true, or else the keys that [`Config`] has.

@@ -144,7 +144,7 @@ impl Assignment {
             | (["root"], "true")
             | (["fail-on"], "error" | "never") => Some(DeclarationKind::Exception),
             (
-                ["client" | "role" | "config-server", ..]
+                ["client" | "role" | "config-server" | "properties", ..]
                 | ["service", "env" | "images" | "values", ..]
                 | ["pipeline", "client" | "broker-version" | "broker-set" | "transaction", ..],
                 _,

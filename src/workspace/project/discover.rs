@@ -111,6 +111,7 @@ impl Projects {
             // so they ignore the error.
             project.layers[0].enclosing =
                 enclosing.filter(|found| found.is_ok() || project.has_strict_preset()).transpose()?;
+            project.reject_nested_blocks()?;
             return Ok(Arc::new(project));
         }
         match directory.parent() {

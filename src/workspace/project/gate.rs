@@ -1,5 +1,5 @@
 //! Parses the `ackward.toml` keys that define when a run passes: `[[require]]`, `fail-on-unchecked` and
-//! `baseline`, and the `[[service]]` and `[config-server]` blocks.
+//! `baseline`, and the `[[service]]`, `[[properties]]` and `[config-server]` blocks.
 //!
 //! They are read separately because all fields of [`Config`](super::Config) are public, so adding one would
 //! be a breaking change.
@@ -18,6 +18,7 @@ use super::{
     config::{Spanned, read_table},
     error::ProjectError,
     nearest,
+    properties::Properties,
 };
 use crate::{
     analysis::rows::Requirement,
@@ -44,6 +45,8 @@ pub(super) struct Gate {
     pub(super) require: Vec<Spanned<Require>>,
     /// The names, images and variables of services. The first block that matches a file applies.
     pub(super) service: Vec<NamedService>,
+    /// How plain properties files are loaded. A file that no block matches is read alone.
+    pub(super) properties: Vec<Spanned<Properties>>,
     /// The files of the project that a Spring Cloud Config server serves.
     pub(super) config_server: Option<ServedDirectory>,
     #[schemars(skip)]

@@ -21,6 +21,8 @@ use crate::{
     base::source::{Source, normalize_path},
     base::vfs::{FileSystem, read_unrestricted},
     input::assembly::{ConfigServer, DeclaredService},
+    input::layout::is_test_path,
+    input::stack::PropertiesBlock,
     kafka::{KeyId, key},
     workspace::git::{display_path_in, repository_root_in},
 };
@@ -77,6 +79,7 @@ pub struct Layer {
     /// The compiled `paths` and the contents of each `[[service]]` block. They never change, and the wrapper
     /// keeps the public types that contain a layer unwind safe.
     pub(super) services: AssertUnwindSafe<Vec<(Globs, Arc<DeclaredService>)>>,
+    pub(super) properties: Vec<Arc<PropertiesBlock>>,
     config_server: Option<Arc<ConfigServer>>,
     fail_on_unchecked: Option<bool>,
     /// The `id` of each `[[pipeline]]`, in order.
@@ -176,6 +179,17 @@ impl Project {
         project.enclosing_layers().find_map(|(_, layer)| layer.config_server.as_ref())
     }
 
+    /// Returns the `[[properties]]` blocks of this project and of the enclosing ones.
+    pub(crate) fn properties_blocks(&self) -> impl Iterator<Item = &Arc<PropertiesBlock>> {
+        self.enclosing_layers().flat_map(|(_, layer)| &layer.properties)
+    }
+
+    /// Whether an absolute path below `root` belongs to tests. A declared environment may be called `test`.
+    pub(crate) fn is_test_file(&self, file: &Path, root: &Path) -> bool {
+        file.strip_prefix(root).is_ok_and(is_test_path)
+            && !self.properties_blocks().any(|block| block.names_environment(file))
+    }
+
     pub(crate) fn has_requirements(&self) -> bool {
         self.layers.iter().any(Layer::has_requirements)
     }
@@ -236,7 +250,13 @@ impl Layer {
         let requirements: Vec<(_, Arc<Requirement>)> = requirements.collect::<Result<_, ProjectError>>()?;
         let required = requirements.iter().flat_map(|(_, one)| &one.settings).map(|(key, _)| *key);
         let has_window = config.pipelines.iter().any(|pipeline| pipeline.value.transaction.is_some());
+        let properties = gate.properties.iter().map(|block| {
+            let root =
+                Some(repository_root_in(file_system, &directory)).filter(|root| root.parent().is_some());
+            block.validate(&source, &directory, root.unwrap_or(&directory))
+        });
         Ok(Self {
+            properties: properties.collect::<Result<_, _>>()?,
             checked_keys: required.chain(has_window.then_some(key::TRANSACTION_TIMEOUT_MS)).collect(),
             services: AssertUnwindSafe(services),
             requirements,

@@ -13,6 +13,7 @@ mod layers;
 pub mod nearest;
 pub mod pipeline;
 pub mod preset;
+mod properties;
 mod requirements;
 pub mod selection;
 pub mod settings;

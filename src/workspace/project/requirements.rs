@@ -4,6 +4,7 @@ use std::{collections::HashSet, path::Path, sync::Arc};
 
 use super::{
     config::FailOn,
+    error::ProjectError,
     layers::{Layer, Project},
     preset::Edition,
     selection::Selection,
@@ -131,6 +132,24 @@ impl Project {
                 outer.severity.get(rule.id).cloned().or(restored).map(|level| (rule.id.into(), level)),
             );
         }
+    }
+
+    /// Fails if a `[[properties]]` block could weaken an inherited requirement, for example by naming another service.
+    pub(super) fn reject_nested_blocks(&self) -> Result<(), ProjectError> {
+        let Some(outer) = self.binding_ancestors().filter(|outer| outer.has_requirements()).last() else {
+            return Ok(());
+        };
+        let mut blocks = self.layers.iter().flat_map(|layer| &layer.properties);
+        blocks.find(|block| outer.properties_blocks().all(|known| known.origin != block.origin)).map_or(
+            Ok(()),
+            |block| {
+                let message = format!(
+                    "[[properties]] could weaken an inherited requirement; move it to {}",
+                    outer.layers[0].shown
+                );
+                Err(ProjectError { place: block.origin.clone(), message })
+            },
+        )
     }
 
     /// Returns the configuration files whose requirements apply in this project.

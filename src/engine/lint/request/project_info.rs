@@ -18,7 +18,6 @@ use crate::{
     input::assembly::{ConfigServer, DeclaredService, Files, FrameworkVersion, InputKinds, ProjectInfo},
     input::client::FileSpan,
     input::document::DeclaredReleases,
-    input::layout::is_test_path,
     input::overlays::varying_mention,
     workspace::build_files::Detector,
 };
@@ -144,9 +143,11 @@ impl ProjectInfo for Lookup {
 
     fn is_excluded_or_test(&self, file: &Path) -> bool {
         let directory = file.parent().unwrap_or(file);
-        self.root(directory).is_some_and(|root| file.strip_prefix(root).is_ok_and(is_test_path))
-            || self.is_run_by_test_task(file)
-            || self.project(directory).is_ok_and(|project| project.exclusion(file).is_some())
+        self.is_run_by_test_task(file)
+            || self.project(directory).is_ok_and(|project| {
+                self.root(directory).is_some_and(|root| project.is_test_file(file, &root))
+                    || project.exclusion(file).is_some()
+            })
     }
 }
 

@@ -8,7 +8,6 @@ use crate::{
     base::stage::Stage,
     base::version::{Family, VersionSet},
     input::document::Document,
-    input::layout::is_test_path,
     model::classify::{self, Classification, Kind},
     model::family::is_librdkafka_by_keys_alone,
     workspace::project::{SettingSource, preset::Edition},
@@ -64,7 +63,7 @@ impl Task {
     pub(crate) fn is_test(&self, working_dir: &Path) -> bool {
         let path = normalize_path(self.input.path(working_dir));
         self.applied.selection.build.is_run_by_test_task
-            || path.strip_prefix(self.applied.project.root(working_dir)).is_ok_and(is_test_path)
+            || self.applied.project.is_test_file(&path, self.applied.project.root(working_dir))
     }
 
     /// Returns the stage that the file's path names. Directories above its repository do not count.

@@ -1,0 +1,41 @@
+//! One validated `[[properties]]` block.
+
+use std::path::Path;
+
+use super::pattern::{ENV, NAME, Pattern, SERVICE};
+
+#[derive(Debug)]
+pub(crate) struct PropertiesBlock {
+    /// The file and line of the block.
+    pub(crate) origin: String,
+    /// The files in the order of loading.
+    pub(crate) patterns: Vec<Pattern>,
+    /// The prefixes of each client, in the order of loading. Empty if ackward guesses them.
+    pub(crate) prefixes: Vec<Vec<String>>,
+}
+
+impl PropertiesBlock {
+    pub(crate) fn matches(&self, path: &Path) -> bool {
+        self.patterns.iter().any(|pattern| pattern.captures(path).is_some())
+    }
+
+    /// Whether a path may be that of one environment's file.
+    pub(crate) fn names_environment(&self, path: &Path) -> bool {
+        self.patterns.iter().any(|pattern| pattern.has(ENV) && pattern.captures(path).is_some())
+    }
+
+    /// Whether a client whose last own file is `path` loads `other` too.
+    pub(crate) fn loads_with(&self, path: &Path, other: &Path) -> bool {
+        let mut readings = self.patterns.iter().filter_map(|pattern| pattern.captures(path));
+        readings.any(|values| self.patterns.iter().any(|pattern| pattern.fill(&values) == other))
+    }
+
+    /// Whether the files of a pattern belong to single clients. Other files are shared.
+    pub(super) fn is_own(&self, index: usize) -> bool {
+        let is_used = |placeholder: &usize| self.patterns.iter().any(|pattern| pattern.has(*placeholder));
+        match [SERVICE, NAME].into_iter().find(is_used) {
+            Some(placeholder) => self.patterns[index].has(placeholder),
+            None => self.patterns[index + 1..].iter().all(|pattern| pattern.has(ENV)),
+        }
+    }
+}

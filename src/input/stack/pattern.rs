@@ -1,0 +1,101 @@
+//! A path with the placeholders `{service}`, `{name}` and `{env}`.
+
+use std::path::{Path, PathBuf};
+
+use crate::base::{
+    source::{normalize_path, slash_path},
+    vfs::{FileKind, FileSystem},
+};
+
+const PLACEHOLDERS: [&str; 3] = ["{service}", "{name}", "{env}"];
+pub(super) const SERVICE: usize = 0;
+pub(super) const NAME: usize = 1;
+pub(super) const ENV: usize = 2;
+
+/// The text that each placeholder matched, if the pattern has it.
+pub(super) type Captures = [Option<String>; 3];
+
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Pattern {
+    /// The directory above the first placeholder.
+    pub(crate) base: PathBuf,
+    rest: String,
+}
+
+impl Pattern {
+    /// Parses a pattern that is relative to `directory`.
+    pub(crate) fn new(text: &str, directory: &Path) -> Result<Self, String> {
+        if literal_text(text).contains(['{', '}', '*']) {
+            return Err(format!(
+                "`{text}` may have no wildcard, and no placeholder but {{service}}, {{env}} and {{name}}"
+            ));
+        }
+        let literal = text.split('{').next().unwrap_or_default();
+        let (base, rest) = text.split_at(literal.rfind('/').map_or(0, |slash| slash + 1));
+        if rest.split('/').any(|name| matches!(name, "" | "." | "..")) || text.starts_with('/') {
+            return Err(format!("`{text}` is not the relative path of a file"));
+        }
+        Ok(Self { base: normalize_path(directory.join(base)), rest: rest.into() })
+    }
+
+    pub(super) fn has(&self, placeholder: usize) -> bool {
+        self.rest.contains(PLACEHOLDERS[placeholder])
+    }
+
+    pub(super) fn captures(&self, path: &Path) -> Option<Captures> {
+        capture(&self.rest, &slash_path(path.strip_prefix(&self.base).ok()?), &Captures::default())
+    }
+
+    /// Returns the path for these values, with `*` for a missing one.
+    pub(super) fn fill(&self, values: &Captures) -> PathBuf {
+        let values = PLACEHOLDERS.iter().zip(values);
+        self.base.join(values.fold(self.rest.clone(), |text, (name, value)| {
+            text.replace(name, value.as_deref().unwrap_or("*"))
+        }))
+    }
+
+    /// Returns the numbers of directories and of characters that are written out.
+    pub(super) fn literal_counts(&self) -> (usize, usize) {
+        let directories = self.rest.rsplit('/').skip(1).filter(|name| !name.contains('{')).count();
+        (
+            self.base.components().count() + directories,
+            self.base.as_os_str().len() + literal_text(&self.rest).len(),
+        )
+    }
+
+    /// Returns the files whose names each match. It lists only the directories that can hold one.
+    pub(super) fn find(&self, files: &dyn FileSystem) -> Vec<PathBuf> {
+        let mut found = vec![self.base.clone()];
+        for name in self.rest.split('/') {
+            let entries = found.iter().flat_map(|directory| files.list(directory).unwrap_or_default());
+            found = entries
+                .filter(|entry| capture(name, entry.name(), &Captures::default()).is_some())
+                .map(|entry| entry.path)
+                .collect();
+        }
+        found.retain(|path| files.kind(path) == Some(FileKind::File));
+        found
+    }
+}
+
+fn literal_text(pattern: &str) -> String {
+    PLACEHOLDERS.iter().fold(pattern.into(), |text, name| text.replace(name, ""))
+}
+
+/// Matches a whole text. An earlier placeholder takes the longer match, and a repeated one must have the same value.
+fn capture(pattern: &str, text: &str, known: &Captures) -> Option<Captures> {
+    let Some(start) = pattern.find('{') else { return (pattern == text).then(|| known.clone()) };
+    let text = text.strip_prefix(&pattern[..start])?;
+    let (index, rest) = (0_usize..)
+        .zip(PLACEHOLDERS)
+        .find_map(|(index, name)| Some((index, pattern[start..].strip_prefix(name)?)))?;
+    let splits =
+        (1..=text.find('/').unwrap_or(text.len())).rev().filter_map(|end| text.split_at_checked(end));
+    splits.filter(|(value, _)| known[index].as_ref().is_none_or(|own: &String| own == value)).find_map(
+        |(value, text)| {
+            let mut known = known.clone();
+            known[index] = Some(value.into());
+            capture(rest, text, &known)
+        },
+    )
+}

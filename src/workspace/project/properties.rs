@@ -1,0 +1,76 @@
+//! Parses the `[[properties]]` blocks of `ackward.toml`.
+
+use std::{path::Path, sync::Arc};
+
+use schemars::JsonSchema;
+use serde::Deserialize;
+
+use super::{config::Spanned, error::ProjectError};
+use crate::{
+    base::source::Source,
+    input::stack::{Pattern, PropertiesBlock},
+};
+
+/// The properties files that clients load, and the prefixes of their keys.
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Properties {
+    /// The paths in the order of loading, relative to this file. Later files win. A path may have `{service}`, `{env}`
+    /// and `{name}`.
+    files: Spanned<Vec<Spanned<String>>>,
+    /// The prefix of each client, or a list of its prefixes in the order of loading. `""` stands for the bare keys.
+    prefixes: Option<Spanned<Vec<Prefixes>>>,
+}
+
+/// The prefixes of one client.
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(untagged, expecting = "expected a prefix or a list of prefixes")]
+enum Prefixes {
+    One(String),
+    Stacked(Vec<String>),
+}
+
+impl Spanned<Properties> {
+    /// Validates a block of `source`, which is in `directory`. Its files must be below `root`.
+    pub(super) fn validate(
+        &self,
+        source: &Source,
+        directory: &Path,
+        root: &Path,
+    ) -> Result<Arc<PropertiesBlock>, ProjectError> {
+        let Properties { files, prefixes } = &self.value;
+        if files.value.is_empty() {
+            return Err(ProjectError::at(
+                source,
+                files.span().start,
+                "`files` needs at least one path".into(),
+            ));
+        }
+        let patterns = files.value.iter().map(|text| {
+            let error = |message| ProjectError::at(source, text.span().start, message);
+            let pattern = Some(Pattern::new(&text.value, directory).map_err(error)?);
+            pattern
+                .filter(|own| own.base.starts_with(root))
+                .ok_or_else(|| error(format!("`{}` is outside the project", text.value)))
+        });
+        let lists = prefixes.iter().flat_map(|all| &all.value).map(|one| match one {
+            Prefixes::One(prefix) => vec![prefix.clone()],
+            Prefixes::Stacked(prefixes) => prefixes.clone(),
+        });
+        let lists: Vec<_> = lists.collect();
+        let is_invalid = |own: &Vec<String>| {
+            own.is_empty() || own.iter().any(|prefix| prefix.ends_with(char::is_alphanumeric))
+        };
+        if let Some(at) = prefixes.as_ref().filter(|_| lists.is_empty() || lists.iter().any(is_invalid)) {
+            let message =
+                "each list needs at least one prefix, which ends with its separator, as in `kafka.`";
+            return Err(ProjectError::at(source, at.span().start, message.into()));
+        }
+        let origin = format!("{}:{}", source.name(), source.line_at(self.span().start));
+        Ok(Arc::new(PropertiesBlock {
+            origin,
+            patterns: patterns.collect::<Result<_, _>>()?,
+            prefixes: lists,
+        }))
+    }
+}
