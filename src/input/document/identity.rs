@@ -2,7 +2,11 @@
 
 use std::sync::Arc;
 
-use crate::{base::text::join_and, kafka::Role};
+use crate::{
+    base::stage::{Stage, is_production, means_production},
+    base::text::join_and,
+    kafka::Role,
+};
 
 /// Identifies a container that runs a module. The id includes the manifest, because the manifests of two stages often
 /// use the same workload name.
@@ -29,6 +33,31 @@ pub(crate) struct RenderedEnvironment {
     /// Whether the name is no stage, such as `common` or `eu`, so that it may be a part of any stage.
     pub(crate) may_be_any_stage: bool,
     pub(crate) has_failed: bool,
+}
+
+impl RenderedEnvironment {
+    /// Whether `name`, an entry of `profiles`, selects the environment. Returns `None` if its name does not decide this.
+    ///
+    /// `prod` also selects `prd`, `prod2`, `prod-eu` and `prod/eu`. An environment is ruled out in only two cases: it is
+    /// a stage before production, or it names a stage while one of its alternatives is called `name`.
+    pub(crate) fn is_selected_by(&self, name: &str) -> Option<bool> {
+        let is_early = Stage::of_exact_name(&self.name).is_early();
+        let rules_out_production = is_production(name) && means_production(&self.name) == Some(false);
+        let is_name = |word: &str| {
+            let stem = word.trim_end_matches(|c: char| c.is_ascii_digit()).to_ascii_lowercase();
+            word == name || stem == name || is_production(name) && means_production(word) == Some(true)
+        };
+        let words = self.name.split(['-', '_', '.']).chain([&*self.name]);
+        // `prod/dev` is not production.
+        let directories = self.path.split('/').filter(|_| !(is_early && is_production(name)));
+        if !rules_out_production && words.chain(directories).any(is_name) {
+            return Some(true);
+        }
+        let is_other = self.alternatives.iter().any(|other| other == name) && !self.may_be_any_stage
+            || rules_out_production
+            || is_early && !Stage::of_exact_name(name).is_early();
+        is_other.then_some(false)
+    }
 }
 
 /// Formats names as in `environments dev and prod`.

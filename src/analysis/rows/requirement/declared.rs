@@ -14,7 +14,6 @@ use crate::{
         required_value::ValueConstraint,
         shortfall::Shortfall,
     },
-    base::stage::{Stage, is_production, means_production},
     input::{
         config_source::is_application_file,
         document::{Document, Gap, ServiceName},
@@ -175,28 +174,14 @@ impl Requirement {
 
 /// Whether `name`, an entry of `profiles`, selects a rendered client. Returns `None` if the client's environment does
 /// not decide this.
-///
-/// `prod` also selects `prd`, `prod2`, `prod-eu` and `prod/eu`. An environment is ruled out in only two cases: it is
-/// a stage before production, or it names a stage while its chart or base has another environment called `name`.
 fn selects_rendered(name: &String, document: &Document) -> Option<bool> {
-    let environment = document.identity().rendered.as_ref()?;
-    let is_early = Stage::of_exact_name(&environment.name).is_early();
-    let rules_out_production = is_production(name) && means_production(&environment.name) == Some(false);
-    let is_name = |word: &str| {
-        let stem = word.trim_end_matches(|c: char| c.is_ascii_digit()).to_ascii_lowercase();
-        word == name || stem == *name || is_production(name) && means_production(word) == Some(true)
-    };
-    let words = environment.name.split(['-', '_', '.']).chain([&*environment.name]);
-    // `prod/dev` is not production.
-    let directories = environment.path.split('/').filter(|_| !(is_early && is_production(name)));
-    if !rules_out_production && words.chain(directories).any(is_name) {
-        return Some(true);
-    }
     let has_profile = document.client().is_some_and(|client| {
         client.profiles.active.contains(name) && !client.profiles.unmentioned.contains(name)
     });
-    let is_other = environment.alternatives.contains(name) && !environment.may_be_any_stage
-        || rules_out_production
-        || is_early && !Stage::of_exact_name(name).is_early();
-    (is_other && !has_profile).then_some(false)
+    document
+        .identity()
+        .rendered
+        .as_ref()?
+        .is_selected_by(name)
+        .filter(|is_selected| *is_selected || !has_profile)
 }
