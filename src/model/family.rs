@@ -83,6 +83,7 @@ impl FamilyHints<'_> {
     fn clients_in_flat_document(&self, document: &Document) -> Vec<LayeredClient> {
         let is_plain = document.parts().is_empty()
             && document.client_kind().is_none()
+            && document.declared().is_none()
             && document.client().is_none_or(LayeredClient::is_plain);
         match is_plain.then(|| self.detect_library(document)).flatten() {
             None => Vec::new(),

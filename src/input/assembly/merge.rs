@@ -19,7 +19,16 @@ pub(crate) struct AssembledFile {
 
 /// Merges the assemblers' results by file.
 pub(crate) fn merge(assemblies: Vec<Assembly>, files: &Files) -> BTreeMap<PathBuf, AssembledFile> {
-    let mut merged: BTreeMap<PathBuf, AssembledFile> = BTreeMap::new();
+    let mut merged = BTreeMap::new();
+    merge_into(&mut merged, assemblies, files);
+    merged
+}
+
+pub(crate) fn merge_into(
+    merged: &mut BTreeMap<PathBuf, AssembledFile>,
+    assemblies: Vec<Assembly>,
+    files: &Files,
+) {
     for assembly in assemblies {
         for document in assembly.claimed {
             let claimed = &mut merged.entry(files.path(document.source())).or_default().claimed;
@@ -35,7 +44,6 @@ pub(crate) fn merge(assemblies: Vec<Assembly>, files: &Files) -> BTreeMap<PathBu
             merged.entry(files.path(&source)).or_default().gaps.push(gap);
         }
     }
-    merged
 }
 
 impl AssembledFile {

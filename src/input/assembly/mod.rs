@@ -15,7 +15,7 @@ pub(crate) use declared::{ConfigServer, DeclaredService};
 pub(crate) use files::WrittenDefault;
 pub(crate) use files::{Files, FrameworkVersion, NoProject, ProjectInfo};
 pub(crate) use inputs::{InputKind, InputKinds};
-pub(crate) use merge::{AssembledFile, merge};
+pub(crate) use merge::{AssembledFile, merge, merge_into};
 
 /// Extensions of programming languages, whether or not they have a reader.
 pub(crate) const SOURCE_CODE: &[&str] = &[

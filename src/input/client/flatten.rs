@@ -24,6 +24,11 @@ pub(crate) fn attach(document: Document, clients: Vec<LayeredClient>) -> Documen
     document.with_parts(parts).with_source_map(map)
 }
 
+/// Returns the part of a client that is listed under `file`, so that it can be read like one file.
+pub(crate) fn flatten_alone(file: &Document, client: LayeredClient) -> Document {
+    attach(file.shared_copy().copy(), vec![client]).into_parts().remove(0)
+}
+
 fn flatten(
     client: LayeredClient,
     file: &Document,

@@ -8,6 +8,7 @@ use std::{
 };
 
 use super::{
+    declared::{DeclaredClient, describe_declared_environments},
     library::ClientLibrary,
     setting::{LayerSetting, LayerValue, SettingLocation},
     stack::LayeredClient,
@@ -48,8 +49,10 @@ impl Document {
     /// `channel orders, profile prod`.
     pub(crate) fn label(&self) -> Option<String> {
         let name = self.client().and_then(|client| client.name.clone());
-        let parts: Vec<String> =
-            name.into_iter().chain(self.profile(None).map(|name| format!("profile {name}"))).collect();
+        let environments =
+            self.declared().and_then(|own| describe_declared_environments(&own.environment_names()));
+        let profile = self.profile(None).map(|name| format!("profile {name}"));
+        let parts: Vec<String> = name.into_iter().chain(profile).chain(environments).collect();
         (!parts.is_empty()).then(|| parts.join(", "))
     }
 
@@ -62,6 +65,15 @@ impl Document {
     /// Returns the client that this part was flattened from.
     pub(crate) fn client(&self) -> Option<&LayeredClient> {
         self.backing::<FlattenedClient>().map(|flattened| &flattened.client)
+    }
+
+    pub(crate) fn declared(&self) -> Option<&DeclaredClient> {
+        self.client()?.declared.as_deref()
+    }
+
+    /// Whether this is a file, or a part that stands for all lines of some plain properties files.
+    pub(crate) fn is_whole_file(&self) -> bool {
+        !self.is_part() || self.client().is_some_and(|client| client.has_whole_files)
     }
 
     /// Returns the family of the client that this part configures.

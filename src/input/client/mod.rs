@@ -5,6 +5,7 @@
 
 mod call;
 mod caveat;
+mod declared;
 mod evidence;
 mod file_span;
 mod flatten;
@@ -27,9 +28,10 @@ mod workload;
 
 pub(crate) use call::ConstructionCall;
 pub(crate) use caveat::{Caveat, CaveatEffect};
+pub(crate) use declared::{DeclaredClient, describe_declared_environments};
 pub(crate) use evidence::{EvidenceLevel, Inference};
 pub(crate) use file_span::FileSpan;
-pub(crate) use flatten::attach;
+pub(crate) use flatten::{attach, flatten_alone};
 pub(crate) use insertion::{Insertion, PrefixedInsertion};
 pub(crate) use late_commit::LateCommit;
 pub(crate) use layer::ClientLayer;

@@ -161,6 +161,16 @@ impl LayerSetting {
         }
     }
 
+    /// Points a setting that was taken from a flattened client at the line of its own file.
+    pub(crate) fn locate_in_own_file(&mut self) {
+        while let Some(at) = self.location()
+            && let Some(own) = at.entry().setting().and_then(Self::location)
+        {
+            let editable = Editable { removal: own.editable.removal, ..at.editable };
+            self.origin = LayerOrigin::File(SettingLocation { editable, ..own.clone() });
+        }
+    }
+
     /// Limits the setting to `releases`.
     pub(crate) fn with_releases(self, releases: VersionSet) -> Self {
         Self { releases: Some(releases), ..self }

@@ -5,8 +5,9 @@ use std::{path::PathBuf, sync::Arc};
 use super::{
     call::ConstructionCall,
     caveat::Caveat,
+    declared::DeclaredClient,
     evidence::Inference,
-    insertion::Insertion,
+    insertion::{Insertion, PrefixedInsertion},
     late_commit::LateCommit,
     layer::ClientLayer,
     library::{ClientLibrary, ReleaseSource},
@@ -65,6 +66,9 @@ pub(crate) struct LayeredClient {
     pub(crate) served_name: Option<String>,
     /// The files that a config server also sends to other services.
     pub(crate) shared_files: Vec<Source>,
+    pub(crate) declared: Option<Arc<DeclaredClient>>,
+    /// Whether the layers are plain properties files, which rules read as they read one such file.
+    pub(crate) has_whole_files: bool,
     pub(crate) profiles: Profiles,
     /// The Compose service or workload whose variables the client gets.
     pub(crate) environment: Option<Workload>,
@@ -167,6 +171,8 @@ impl LayeredClient {
             application: None,
             served_name: None,
             shared_files: Vec::new(),
+            declared: None,
+            has_whole_files: false,
             profiles: Profiles::default(),
             environment: None,
             deployed_module: None,
@@ -205,6 +211,15 @@ impl LayeredClient {
             uses_application: false,
             sink: None,
         }
+    }
+
+    /// Creates a client that loads plain properties files. New keys go in `file`.
+    pub(crate) fn of_files(file: &Document, layers: Vec<ClientLayer>) -> Self {
+        let mut client = Self { has_whole_files: true, ..Self::new(file.source(), layers) };
+        client.metadata.name = file.file_name().into();
+        client.insertion =
+            Some(Arc::new(PrefixedInsertion { document: file.shared_copy(), prefix: String::new() }));
+        client
     }
 
     /// Sets the client's library. For a library other than the Java client, also selects its newest release.

@@ -20,7 +20,8 @@ pub(crate) struct ContainerId {
     pub(crate) manifest: String,
 }
 
-/// A chart with one set of values, or an overlay, under `--render`.
+/// A chart with one set of values, or an overlay, under `--render`. An `{env}` of `[[properties]]` is selected in
+/// the same way.
 #[derive(Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct RenderedEnvironment {
     /// Tells apart the environments of a run. It is never shown.
@@ -77,6 +78,8 @@ pub(crate) struct ClientIdentity {
     pub(crate) location: String,
     /// Whether the service has a name other than its path.
     pub(crate) is_service_named: bool,
+    /// Whether a `[[properties]]` block gives the client its service and its environments.
+    pub(crate) is_declared: bool,
     /// The client's bean, binding, channel, function or variable.
     pub(crate) name: Option<String>,
     /// The kind of messaging endpoint that `name` identifies, if it is one.

@@ -8,6 +8,8 @@ use super::pattern::{ENV, NAME, Pattern, SERVICE};
 pub(crate) struct PropertiesBlock {
     /// The file and line of the block.
     pub(crate) origin: String,
+    /// The offset of the block, which tells apart several on one line.
+    pub(crate) offset: usize,
     /// The files in the order of loading.
     pub(crate) patterns: Vec<Pattern>,
     /// The prefixes of each client, in the order of loading. Empty if ackward guesses them.

@@ -6,6 +6,7 @@
 
 mod clients;
 mod decide;
+mod declared;
 mod file_name;
 mod kind;
 mod mark;
@@ -28,6 +29,7 @@ use crate::{
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::classify::*;
+pub(crate) use declared::{clients_of_prefixes, read_for_role, role_of_own_lines};
 pub use kind::{Dialect, Kind};
 pub(crate) use sections::split_by_prefix;
 pub(crate) use unread_prefixes::PrefixedKeys;
@@ -116,6 +118,9 @@ impl Classification {
 pub fn classify(document: &Document) -> Classification {
     if let Some(classification) = classify_assembled_client(document) {
         return classification;
+    }
+    if let Some(role) = document.declared().and_then(|client| client.role) {
+        return classify_as(document, role, "its own files show this role");
     }
     if let Some(decoded) = document.decoded_as_utf16() {
         let found = classify(decoded);

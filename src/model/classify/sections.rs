@@ -92,7 +92,7 @@ pub(crate) fn split_by_prefix(
 
 /// Returns the file with one part, in which prefixed keys such as `orders.kafka.isolation-level` have Kafka's spelling.
 /// Returns `None` unless one of their prefixes has a delivery setting.
-fn with_dotted_keys(file: &Document, whole: Kind) -> Option<Document> {
+pub(super) fn with_dotted_keys(file: &Document, whole: Kind) -> Option<Document> {
     // Other values may have units that the application converts.
     let respelled = || {
         prefixed_names(file)
@@ -115,7 +115,7 @@ fn with_dotted_keys(file: &Document, whole: Kind) -> Option<Document> {
 }
 
 /// Returns the setting of an entry under another key.
-fn renamed(entry: Entry<'_>, key: String) -> LayerSetting {
+pub(super) fn renamed(entry: Entry<'_>, key: String) -> LayerSetting {
     match entry.setting() {
         Some(setting) => LayerSetting { key, ..setting.clone() },
         None => LayerSetting::from_entry(key, entry.value.into(), entry),

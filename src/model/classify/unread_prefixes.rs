@@ -2,7 +2,7 @@
 
 use super::{
     file_name::FileName,
-    prefix::{is_delivery_setting, is_named_as_shared, prefixed_names},
+    prefix::{is_delivery_setting, is_named_as_shared, prefixed_names, shows_client},
 };
 use crate::{
     base::{sort::group_by_key, version::Version},
@@ -51,6 +51,20 @@ impl<'a> PrefixedKeys<'a> {
             Some(own.gap(client))
         };
         [Client::Producer, Client::Consumer].into_iter().filter_map(gap).collect()
+    }
+
+    /// Returns a gap for the first address, or bare key of a client, that the declared prefixes leave out.
+    pub(crate) fn unlisted(file: &Document, is_read: impl Fn(Entry<'_>) -> bool) -> Option<Gap> {
+        let addresses =
+            prefixed_names(file).filter(|(.., key)| *key == key::BOOTSTRAP_SERVERS).map(|(entry, ..)| entry);
+        let entry = file
+            .entries()
+            .filter(|entry| shows_client(entry.key))
+            .chain(addresses)
+            .find(|entry| !is_read(*entry))?;
+        let reason =
+            format!("{} is under none of the prefixes of its [[properties]] block", entry.key.escape_debug());
+        Some(Gap::new(Gap::UNREAD_PREFIX, "prefixed configuration", reason).at(entry.key_span))
     }
 
     fn has(&self, key: KeyId) -> bool {

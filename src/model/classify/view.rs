@@ -55,7 +55,11 @@ pub(super) fn build_views(document: &Document, tally: &Tally<'_>, kind: Kind) ->
                 roles.into_iter().filter(|&(client, _)| tally.has_evidence_for(client)).collect();
             // If the file was declared shared but has no role-specific keys, assume a producer and a
             // consumer.
-            let present = if present.is_empty() { &roles[..2] } else { &present[..] };
+            let present = if present.is_empty() || present.len() < 2 && document.declared().is_some() {
+                &roles[..2]
+            } else {
+                &present[..]
+            };
             present.iter().map(|&(_, role)| client_view(document, tally, role, true)).collect()
         }
         Kind::Role(role) if role.client().is_some() => vec![client_view(document, tally, role, false)],
@@ -101,6 +105,6 @@ pub(super) fn client_view(document: &Document, tally: &Tally<'_>, role: Role, sh
 }
 
 /// Whether the key is defined for other clients but not for this one.
-fn belongs_to_other_client(key: &str, client: Client) -> bool {
+pub(super) fn belongs_to_other_client(key: &str, client: Client) -> bool {
     KeyId::named(key).is_some_and(|id| !id.is_known_to(client))
 }

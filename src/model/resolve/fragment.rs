@@ -53,7 +53,11 @@ impl Fragment {
         match client.and_then(|client| client.inference) {
             _ if classification.is_scala => Some(Self::Scala),
             _ if complete => None,
-            _ if client.is_none() && has_only_own_keys(document, classification) => Some(Self::Unread),
+            _ if client.is_none_or(|own| own.has_whole_files)
+                && has_only_own_keys(document, classification) =>
+            {
+                Some(Self::Unread)
+            }
             Some(Inference::DefaultsFile) => Some(Self::Defaults),
             Some(Inference::CustomMap) => Some(Self::Section),
             _ => is_section.then_some(Self::Section),
@@ -82,7 +86,9 @@ impl Fragment {
                 Self::Section => format!("{key} is not set in this section, and the application may add it"),
             };
             let is_prefixed = Host::of(document) == Some(Host::Application)
-                || document.client().is_none_or(|client| client.inference == Some(Inference::CustomPrefix));
+                || document.client().is_none_or(|client| {
+                    client.has_whole_files || client.inference == Some(Inference::CustomPrefix)
+                });
             let key = if is_prefixed {
                 document.name_of(&format!("{}{key}", section_prefix(document, effective)))
             } else {

@@ -208,7 +208,7 @@ pub(super) fn uncertainty_note(client: &ClientOfFile<'_>) -> Option<String> {
 /// Returns the longest key prefix that the application is assumed to strip. Applies only to plain files, for
 /// which no framework is known to strip it.
 fn assumed_prefix<'a>(client: &ClientOfFile<'a>) -> Option<&'a str> {
-    let run = client.runs.last().filter(|_| client.inner.is_none() && !client.document.is_part())?;
+    let run = client.runs.last().filter(|_| client.inner.is_none() && client.document.is_whole_file())?;
     let prefixes = run.effective.settings.iter().filter_map(|setting| {
         client.document.entry(setting.entry()?).key.strip_suffix(setting.definition.key.name())
     });

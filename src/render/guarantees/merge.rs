@@ -42,9 +42,11 @@ fn merge_deployments(rows: &mut Vec<ListedClient>) {
     }
 }
 
-/// Merges the rendered environments in which a client has equal guarantees.
+/// Merges the rendered or declared environments in which a client has equal guarantees.
 fn merge_rendered(rows: &mut Vec<ListedClient>) {
-    let rendered = rows.extract_if(.., |row| row.identity.rendered.is_some()).map(|row| (row.id(), row));
+    let rendered = rows
+        .extract_if(.., |row| row.identity.rendered.is_some() || row.identity.is_declared)
+        .map(|row| (row.id(), row));
     for (_, mut environments) in group_by_key(rendered) {
         environments.sort_by(|a, b| a.environments.cmp(&b.environments));
         let first = rows.len();
@@ -78,6 +80,7 @@ fn is_same_row(a: &ListedClient, b: &ListedClient) -> bool {
     let is_same_place = (&a.path, a.span) == (&b.path, b.span);
     (are_profiles && a.application == b.application || is_same_place)
         && (&a.identity.service, &a.name) == (&b.identity.service, &b.name)
+        && !a.identity.is_declared
         && a.identity.rendered.is_none()
         && b.identity.rendered.is_none()
         && has_same_cells(a, b)

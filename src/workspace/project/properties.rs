@@ -69,6 +69,7 @@ impl Spanned<Properties> {
         let origin = format!("{}:{}", source.name(), source.line_at(self.span().start));
         Ok(Arc::new(PropertiesBlock {
             origin,
+            offset: self.span().start,
             patterns: patterns.collect::<Result<_, _>>()?,
             prefixes: lists,
         }))

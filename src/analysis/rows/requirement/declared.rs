@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use super::condition::RequiredCondition;
-use crate::model::effective::Effective;
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
     analysis::rule::{
@@ -20,6 +19,7 @@ use crate::{
     },
     kafka::{DeliveryGuarantee, KeyId, Role},
 };
+use crate::{input::client::LayeredClient, model::effective::Effective};
 
 /// The guarantees and settings that a project requires of a set of clients.
 #[derive(Clone, Debug, Default)]
@@ -96,6 +96,7 @@ impl Requirement {
     pub(super) fn covers(&self, document: &Document) -> bool {
         let label = document.profile(None);
         let is_active = |name: &String| match document.client() {
+            Some(LayeredClient { declared: Some(declared), .. }) => declared.is_selected_by(name),
             Some(client) => client.profiles.include(name, label, client.environment.is_some()),
             None => label.is_none_or(|names| names.split(',').any(|own| own == name)),
         };

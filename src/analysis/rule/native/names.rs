@@ -182,7 +182,7 @@ fn check_unknown_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, cli
     } else if let Some(key) = nearest::closest_key(name, is_read) {
         report_misnamed_key(cx, FileRule::MisspeltKey, entry, releases_with_key(key, clients), Some(key));
     } else if let Some(key) = key_after_client_prefix(name).filter(|key| is_read(*key))
-        && !file.document.is_part()
+        && file.document.is_whole_file()
         && !file.is_prefixed()
     {
         let severity =

@@ -2,7 +2,7 @@
 //! configuration uses it.
 
 use std::{
-    collections::{BTreeSet, HashMap},
+    collections::{BTreeSet, HashMap, HashSet},
     mem::take,
     path::{Path, PathBuf},
     sync::Arc,
@@ -10,7 +10,9 @@ use std::{
 
 use super::{
     assemble::{Assemblies, AssemblyUnit, assemble, assembly_units_for},
-    coverage, families, links,
+    coverage,
+    declared::assemble_declared,
+    families, links,
     loaded::{ClientId, Interest, LoadedFile},
     overrides::find_named_overrides,
     oversized::enforce_limits,
@@ -52,6 +54,8 @@ pub(crate) struct Inventory {
     pub(crate) errors: Vec<(Input, Error)>,
     pub(crate) cache: Files,
     by_name: HashMap<String, usize>,
+    /// The names of the files that declared clients load.
+    declared: HashSet<String>,
     pub(crate) renders: Arc<Renders>,
     /// Under `--render`, the index of each file by its path.
     pub(crate) render_inputs: HashMap<PathBuf, usize>,
@@ -125,6 +129,7 @@ impl Inventory {
             errors: Vec::new(),
             cache,
             by_name: HashMap::new(),
+            declared: HashSet::new(),
             renders: Arc::clone(&request.lookup.renders),
             render_inputs: HashMap::new(),
         };
@@ -140,7 +145,9 @@ impl Inventory {
         let mut units: Vec<AssemblyUnit> = opened.iter_mut().flat_map(|file| take(&mut file.units)).collect();
         units.extend(partners.iter().flat_map(|path| assembly_units_for(path, cache)));
         let paths = opened.iter().map(|file| &file.path).chain(partners).map(PathBuf::as_path);
-        let Assemblies { by_file: mut assembled, links, profiles } = assemble(units, paths, cache);
+        let mut found = assemble(units, paths.clone(), cache);
+        inventory.declared = assemble_declared(paths, &mut found, &request.lookup, cache, notices)?;
+        let Assemblies { by_file: mut assembled, links, profiles } = found;
         request.lookup.warn_of_unknown_profiles(&profiles, notices);
         let linked = links.iter().flat_map(|link| [&link.connector.source, &link.worker.source]);
         let contributors = assembled.values().flat_map(AssembledFile::sources).chain(linked);
@@ -416,6 +423,7 @@ impl Inventory {
         self.by_name.insert(document.source().name().into(), self.files.len());
         let mut file =
             LoadedFile { interest, is_claimed, ..LoadedFile::new_requested(task, document, classification) };
+        file.is_declared = self.declared.contains(file.document.source().name());
         file.affected.fill(interest == Interest::Requested);
         self.files.push(file);
         Ok(())

@@ -18,6 +18,7 @@ use crate::{
 };
 
 /// A parsed file that was either requested or configures the same client as a requested file.
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct LoadedFile {
     pub(crate) task: Arc<Task>,
     /// The parsed file, whose parts are the clients listed under it.
@@ -26,6 +27,8 @@ pub(crate) struct LoadedFile {
     pub(crate) interest: Interest,
     /// Whether an assembler uses the file's settings, so that the file is not a standalone client.
     pub(crate) is_claimed: bool,
+    /// Whether a client of a `[[properties]]` block loads the file.
+    pub(crate) is_declared: bool,
     /// For each client, whether a requested file affects it.
     pub(crate) affected: Vec<bool>,
     /// The modules that the file's unclaimed settings name. Their requirements apply to its gaps.
@@ -72,6 +75,7 @@ impl LoadedFile {
             classification,
             interest: Interest::Requested,
             is_claimed: false,
+            is_declared: false,
             affected,
             named_modules: Vec::new(),
             is_mention: false,

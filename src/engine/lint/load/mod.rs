@@ -2,6 +2,7 @@
 
 mod assemble;
 pub(super) mod coverage;
+mod declared;
 mod families;
 pub(super) mod inventory;
 pub(super) mod links;

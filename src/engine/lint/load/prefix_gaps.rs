@@ -42,6 +42,7 @@ pub(super) fn add_prefix_gaps(files: &mut [LoadedFile]) {
 /// Whether a properties file has clients, and only its keys say which. A framework shows which clients it creates.
 fn may_hide_clients(file: &LoadedFile) -> bool {
     file.document.syntax() == Syntax::Properties
+        && !file.is_declared
         && file.is_checked()
         && file.classification.kind.is_client()
         && file.classification.kind.role().is_some()

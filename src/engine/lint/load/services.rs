@@ -59,11 +59,8 @@ pub(super) fn identify(files: &[LoadedFile], renders: &Renders, cache: &Files) {
             }
             // The location of a framework's client differs between profiles and containers.
             let span = gap.as_ref().map_or_else(|| first_span(part), |gap| gap.span);
-            let place = (call.is_some() || active_profiles(part).is_empty()).then_some((
-                &file.task.input.shown,
-                span,
-                call,
-            ));
+            let place = (call.is_some() || active_profiles(part).is_empty() && part.declared().is_none())
+                .then_some((&file.task.input.shown, span, call));
             // Each render has its own copy of a manifest, but not of the code.
             let render = identity.rendered.as_ref().filter(|_| call.is_none()).map(|own| own.id.clone());
             for role in roles {
@@ -156,6 +153,17 @@ fn locate(
     file: &LoadedFile,
     files: &Files,
 ) -> ClientIdentity {
+    if let Some(declared) = part.parts_or_self()[0].declared() {
+        let names = declared.name.iter().chain(part.client().and_then(|client| client.name.as_ref()));
+        return ClientIdentity {
+            service: declared.service.clone(),
+            is_service_named: declared.is_service_named,
+            is_declared: true,
+            name: names.cloned().reduce(|file, prefix| format!("{file}.{prefix}")),
+            environments: declared.environment_names(),
+            ..ClientIdentity::default()
+        };
+    }
     let (path, project) = (files.path(file.document.source()), &file.task.applied.project);
     let directory = path.parent().unwrap_or(&path);
     // Outside a repository, the search for modules ends at the working directory.
@@ -230,6 +238,7 @@ fn locate(
         short_service: None,
         location,
         is_service_named,
+        is_declared: false,
         name,
         endpoint: client.and_then(LayeredClient::endpoint),
         numbers: Vec::new(),

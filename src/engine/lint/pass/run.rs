@@ -354,7 +354,7 @@ impl Pass {
                 file.classification.kind,
                 Kind::Dialect(Dialect::Spring | Dialect::Quarkus | Dialect::Camel)
             );
-        if is_unused || file.classification.is_checked() && !file.has_clients() {
+        if is_unused || file.is_declared || file.classification.is_checked() && !file.has_clients() {
             self.skipped.not_checked.extend(gaps);
         } else {
             self.skipped.add(&file.task, file.classification.clone(), gaps);

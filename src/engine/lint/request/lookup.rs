@@ -49,7 +49,7 @@ pub struct Lookup {
     /// The rendered files in `file_system`.
     pub(crate) renders: Arc<super::rendering::renders::Renders>,
     /// For a base revision, the lookup of the current one.
-    successor: Option<Arc<Self>>,
+    pub(crate) successor: Option<Arc<Self>>,
     projects: Arc<Projects>,
     pub(super) detector: Arc<Mutex<Detector>>,
     /// The cached settings of the most recent directory, if they are the same for all its files.
@@ -433,7 +433,7 @@ impl Lookup {
         detector.detect(&normalize_path(file.parent().unwrap_or(&self.here)), &project.top)
     }
 
-    pub(super) fn notify_once(&self, text: &str, emit: impl FnOnce(&str)) {
+    pub(crate) fn notify_once(&self, text: &str, emit: impl FnOnce(&str)) {
         if self.emitted_notices.lock().unwrap_or_else(PoisonError::into_inner).insert(text.to_owned()) {
             emit(text);
         }

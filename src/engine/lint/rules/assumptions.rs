@@ -67,7 +67,7 @@ impl<'a> Assumptions<'a> {
         let finding = &violation.finding;
         let file = &self.inventory.files[finding.file.0];
         let kind = file.classification.kind;
-        let is_fragment = file.document.parts().is_empty() && !file.task.applied.complete;
+        let is_fragment = file.parts()[0].is_whole_file() && !file.task.applied.complete;
         let is_loaded_by_code = kind.is_client() || kind.role() == Some(Role::Streams);
         let reads_code = file.task.applied.settings.preset.value.inputs().contains(InputKind::SourceCode);
         if finding.severity == Severity::Info || !(is_fragment && is_loaded_by_code && reads_code) {

@@ -125,7 +125,8 @@ fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context
             let rendered =
                 identities.chain([part.identity()]).filter_map(|identity| identity.rendered.as_ref());
             // A requirement selects the environment `prod-eu` by any of its words.
-            let names = rendered.flat_map(|environment| &environment.alternatives);
+            let declared = part.declared().and_then(|client| client.environments.first());
+            let names = rendered.chain(declared).flat_map(|environment| &environment.alternatives);
             let words = names.flat_map(|name| name.split(['-', '_', '.']).chain([name.as_str()]));
             profiles.entry(service.full).or_default().extend(mentioned.map(String::as_str).chain(words));
             for path in selecting_paths(file, part, inventory, lookup) {

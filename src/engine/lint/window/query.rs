@@ -103,7 +103,9 @@ impl Query {
         }
         // Flink generates the transactional id, so the file of its producer has none.
         let may_be_flink = |owner: &Participant| {
-            owner.role == Role::Producer && owner.document.client().is_none() && !owner.is_transactional()
+            owner.role == Role::Producer
+                && owner.document.client().is_none_or(|own| own.has_whole_files)
+                && !owner.is_transactional()
         };
         if solution.lowers_timeout()
             && self.request.driver.is_none()

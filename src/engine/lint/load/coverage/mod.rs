@@ -24,7 +24,12 @@ use super::{
 use crate::{
     base::source::Span,
     engine::lint::{parallel, request::file_request::FileRequest},
-    input::{assembly::Files, document::Gap, evidence::Evidence, ownership::evidence_in},
+    input::{
+        assembly::Files,
+        document::{Document, Gap},
+        evidence::Evidence,
+        ownership::evidence_in,
+    },
     model::classify::Kind,
 };
 
@@ -38,7 +43,8 @@ pub(super) fn add_gaps(
     cache: &Files,
 ) -> HashMap<(String, usize), Span> {
     let is_searched = |file: &LoadedFile| {
-        let is_plain_client = file.has_clients() && file.document.parts().is_empty();
+        let is_plain_client =
+            file.is_declared || file.has_clients() && file.parts().iter().all(Document::is_whole_file);
         file.interest == Interest::Requested
             && !is_plain_client
             && file.document.gaps().iter().all(|gap| gap.kind != Gap::LIMIT)

@@ -1,0 +1,262 @@
+//! Builds the layers of one declared client in each of its environments.
+
+use std::{
+    collections::{BTreeMap, BTreeSet, HashSet},
+    path::Path,
+    sync::Arc,
+};
+
+use crate::{
+    base::{
+        sort::sorted_unique,
+        source::{file_name, slash_path},
+    },
+    engine::lint::{
+        Error, NoNotices,
+        load::families::assign_families,
+        request::{
+            files::{named_input, read_error},
+            lookup::Lookup,
+            task::Task,
+        },
+    },
+    input::{
+        assembly::{Assembly, Files},
+        client::{
+            ClientLayer, DeclaredClient, LayerOrigin, LayerSetting, LayeredClient, flatten_alone,
+            split_own_name,
+        },
+        document::{Document, Entry, Gap, Syntax},
+        stack::{ClientFiles, PropertiesBlock, Stack},
+    },
+    kafka::{KeyId, Role, is_known_setting},
+    model::classify::{
+        Kind, PrefixedKeys, classify, clients_of_prefixes, read_for_role, role_of_own_lines, split_by_prefix,
+    },
+};
+
+/// The parsed files of a client.
+type Documents<'a> = BTreeMap<&'a Path, Arc<Document>>;
+
+pub(super) struct ClientBuilder<'a> {
+    pub(super) block: &'a PropertiesBlock,
+    pub(super) lookup: &'a Lookup,
+    pub(super) files: &'a Files,
+}
+
+impl ClientBuilder<'_> {
+    pub(super) fn assemble(&self, client: &ClientFiles) -> Result<Assembly, Error> {
+        let (mut assembly, mut documents) = (Assembly::default(), Documents::new());
+        for (path, _) in client.stacks.iter().flat_map(|stack| &stack.files) {
+            let unreadable = |error: Arc<_>| read_error(&named_input(path, &self.lookup.here), &error);
+            documents.insert(path, self.files.document(path).map_err(unreadable)?);
+        }
+        let own = sorted_unique(client.stacks.iter().flat_map(Stack::own_files));
+        let is_plain = |file: &Arc<Document>| file.syntax() == Syntax::Properties && file.parts().is_empty();
+        let Some(first) = own.first().filter(|_| documents.values().all(is_plain)) else {
+            return Ok(assembly);
+        };
+        let mut lines = LayeredClient::of_files(
+            &documents[first],
+            own.iter().map(|path| ClientLayer::of(&documents[path])).collect(),
+        );
+        lines.metadata.name.insert_str(0, &format!("{} ", client.name.as_deref().unwrap_or_default()));
+        let lines = flatten_alone(&documents[first], lines);
+        let role = role_of_own_lines(&lines);
+        let is_kafka_key =
+            |entry: Entry<'_>| is_known_setting(entry.key) || split_own_name(entry.key).is_some();
+        if role == Some(Role::Broker)
+            || role.is_none() && !lines.entries().any(is_kafka_key) && self.block.prefixes.is_empty()
+        {
+            return Ok(assembly);
+        }
+        for stack in &client.stacks {
+            self.add_stack(client, stack, role, &documents, &mut assembly)?;
+        }
+        Ok(assembly)
+    }
+
+    fn add_stack(
+        &self,
+        client: &ClientFiles,
+        stack: &Stack,
+        role: Option<Role>,
+        documents: &Documents<'_>,
+        assembly: &mut Assembly,
+    ) -> Result<(), Error> {
+        let Some(last) = stack.own_files().next_back() else { return Ok(()) };
+        let (file, input) = (&documents[last], named_input(last, &self.lookup.here));
+        let task = Task { applied: self.lookup.settings_for(&input, &mut NoNotices)?, input };
+        let role = task
+            .applied
+            .role
+            .as_ref()
+            .map(|(role, _)| *role)
+            .or(role)
+            .filter(|_| self.block.prefixes.is_empty());
+        let layers = stack.files.iter().map(|(path, is_own)| {
+            let mut layer = ClientLayer::of(&documents[&**path]);
+            if !is_own {
+                read_for_role(&mut layer, role);
+            }
+            layer
+        });
+        let mut whole = LayeredClient::of_files(file, layers.collect());
+        protect_overrides(&mut whole.layers);
+        let whole = flatten_alone(file, whole);
+        let mut declared = self.describe(client, stack, &task, documents);
+        let (mut clients, mut gaps) = self.split(&whole, &task, role, &mut declared);
+        if clients.is_empty() && gaps.is_empty() {
+            return Ok(());
+        }
+        assembly.claimed.extend(stack.files.iter().map(|(path, _)| Arc::clone(&documents[&**path])));
+        if declared.environments.is_empty() {
+            return Ok(());
+        }
+        for client in &mut clients {
+            client
+                .layers
+                .iter_mut()
+                .flat_map(|layer| &mut layer.settings)
+                .for_each(LayerSetting::locate_in_own_file);
+            protect_overrides(&mut client.layers);
+            client.site.take_if(|site| whole.locate(*site).1 != *site);
+            client.depends_on.extend(declared.files.iter().map(|(source, _)| source.clone()));
+            client.declared = Some(Arc::new(declared.clone()));
+        }
+        gaps.extend(self.unread_prefixes(&whole, &clients));
+        // A shared file may have a prefix for the other role.
+        let is_own = |name: &str| declared.own_files().any(|own| own.name() == name);
+        let suits =
+            |other: Option<Role>| role.and_then(Role::client).is_none() || other.is_none() || other == role;
+        gaps.retain(|gap| suits(gap.role) || gap.span.is_none_or(|span| is_own(whole.locate(span).0.name())));
+        clients.retain(|client| {
+            client.has_whole_files
+                || client.settings().filter_map(LayerSetting::location).any(|at| is_own(at.source().name()))
+                || classify(&flatten_alone(file, client.clone())).roles().into_iter().map(Some).any(suits)
+        });
+        for mut gap in gaps {
+            gap.span.take_if(|span| whole.locate(*span).1 != *span);
+            assembly.gaps.push((file.source().clone(), gap));
+        }
+        assembly.clients.extend(clients);
+        Ok(())
+    }
+
+    /// Returns the clients that one file with all lines would have, and its gaps.
+    fn split(
+        &self,
+        whole: &Document,
+        task: &Task,
+        role: Option<Role>,
+        declared: &mut DeclaredClient,
+    ) -> (Vec<LayeredClient>, Vec<Gap>) {
+        if !self.block.prefixes.is_empty() {
+            return (clients_of_prefixes(whole, &self.block.prefixes), Vec::new());
+        }
+        let (found, inputs) = (classify(whole), task.applied.settings.preset.value.inputs());
+        let split = assign_families(whole, task, self.lookup, self.files)
+            .or_else(|| split_by_prefix(whole, found.kind, found.is_prefixed, inputs));
+        if let Some(split) = split {
+            return (split.parts().iter().filter_map(Document::client).cloned().collect(), split.gaps());
+        }
+        match found.kind {
+            Kind::Dialect(dialect) => {
+                (Vec::new(), vec![Gap::new(dialect.name(), dialect.title(), found.because)])
+            }
+            Kind::NotKafka if role.is_none() => Default::default(),
+            kind => {
+                declared.role = role.filter(|role| kind.role() != Some(*role));
+                (Vec::from_iter(whole.client().cloned()), Vec::new())
+            }
+        }
+    }
+
+    fn unread_prefixes(&self, whole: &Document, clients: &[LayeredClient]) -> Vec<Gap> {
+        let (prefixes, has_list) = (PrefixedKeys::all(whole), !self.block.prefixes.is_empty());
+        if prefixes.is_empty() && !has_list {
+            return Vec::new();
+        }
+        let mut read = HashSet::new();
+        for client in clients {
+            let part = flatten_alone(whole, client.clone());
+            let found = classify(&part);
+            let seen = found.views.iter().flat_map(|view| view.settings(&part));
+            // A framework has prefixes of its own.
+            let seen = seen.filter(|(name, _)| KeyId::named(name).is_some() || !found.kind.is_client());
+            let direct = client
+                .settings()
+                .filter(|own| KeyId::named(&own.key).is_some())
+                .filter_map(LayerSetting::location);
+            read.extend(
+                seen.map(|(_, entry)| entry.raw_key().to_owned()).chain(direct.map(|at| at.raw_key.clone())),
+            );
+        }
+        let is_read = |entry: Entry<'_>| read.contains(entry.raw_key());
+        let gaps = PrefixedKeys::gaps(&prefixes, whole, is_read);
+        if gaps.is_empty() && has_list {
+            Vec::from_iter(PrefixedKeys::unlisted(whole, is_read))
+        } else {
+            gaps
+        }
+    }
+
+    fn describe(
+        &self,
+        client: &ClientFiles,
+        stack: &Stack,
+        task: &Task,
+        documents: &Documents<'_>,
+    ) -> DeclaredClient {
+        let (project, last) = (&task.applied.project, task.input.path(&self.lookup.here));
+        let service = project.service_name(&last).map(str::to_owned).or_else(|| client.service.clone());
+        let path = slash_path(
+            client.template.strip_prefix(project.root(&self.lookup.here)).unwrap_or(&client.template),
+        );
+        let stem =
+            file_name(&client.template).trim_end_matches(".properties").trim_matches(['*', '-', '_', '.']);
+        let mut environments = stack.environments.clone();
+        if let Some(chosen) = &self.lookup.profiles {
+            environments.retain(|own| chosen.iter().any(|name| own.is_selected_by(name) != Some(false)));
+        }
+        let others = client.stacks.iter().filter(|other| other.own_files().any(|path| path == last));
+        let varying = others.flat_map(|other| &other.files).filter(|file| !stack.files.contains(file));
+        let varying_keys: BTreeSet<_> = varying
+            .flat_map(|(path, _)| documents[&**path].entries())
+            .map(|entry| entry.key.into())
+            .collect();
+        DeclaredClient {
+            is_service_named: service.is_some(),
+            name: client
+                .name
+                .clone()
+                .or_else(|| Some(stem.into()))
+                .filter(|name| service.is_some() && !name.is_empty()),
+            service: service.unwrap_or(path),
+            environments,
+            files: stack
+                .files
+                .iter()
+                .map(|(path, is_own)| (documents[&**path].source().clone(), *is_own))
+                .collect(),
+            varying_keys,
+            role: None,
+        }
+    }
+}
+
+/// Forbids removing a line that overrides an earlier layer, because that would bring the earlier value back. A line with
+/// a malformed escape is never overridden, because its file does not load.
+fn protect_overrides(layers: &mut [ClientLayer]) {
+    let (mut earlier, mut malformed) = (HashSet::new(), HashSet::new());
+    for layer in layers {
+        layer.settings.retain(|setting| !malformed.contains(&setting.key));
+        for LayerSetting { key, origin, .. } in &mut layer.settings {
+            if let LayerOrigin::File(at) = origin {
+                at.editable.removal &= !earlier.contains(key);
+                malformed.extend(at.entry().is_malformed.then(|| key.clone()));
+            }
+        }
+        earlier.extend(layer.settings.iter().map(|setting| setting.key.clone()));
+    }
+}

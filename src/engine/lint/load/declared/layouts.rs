@@ -1,0 +1,98 @@
+//! Selects the blocks and the clients that the requested files concern.
+
+use std::{
+    collections::{BTreeMap, BTreeSet, HashSet},
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::clients::ClientBuilder;
+use crate::{
+    engine::lint::{Error, Notices, load::assemble::Assemblies, parallel, request::lookup::Lookup},
+    input::{
+        assembly::{AssembledFile, Files, merge_into},
+        stack::{Layout, PropertiesBlock, Stack},
+    },
+    workspace::project::ProjectError,
+};
+
+/// Adds the declared clients that load one of `paths`, or that lie beside one. Returns the names of their files.
+pub(crate) fn assemble_declared<'a>(
+    paths: impl Iterator<Item = &'a Path> + Clone,
+    found: &mut Assemblies,
+    lookup: &Lookup,
+    files: &Files,
+    notices: &mut dyn Notices,
+) -> Result<HashSet<String>, Error> {
+    let mut directories: Vec<_> = paths.clone().filter_map(Path::parent).collect();
+    directories.dedup_by_key(|directory| directory.as_os_str());
+    let own = blocks_of(&directories, lookup);
+    let later = lookup.successor.as_deref().map(|now| blocks_of(&directories, now)).unwrap_or_default();
+    if own.is_empty() && later.is_empty() {
+        return Ok(HashSet::new());
+    }
+    let (paths, mut assemblies): (HashSet<_>, _) = (paths.collect(), Vec::new());
+    // A base revision also uses the current blocks for the files that its own do not match, so declaring blocks nothing.
+    for (block, is_later) in
+        own.iter().map(|block| (block, false)).chain(later.iter().map(|block| (block, true)))
+    {
+        let mut layout = match Layout::of(block, &*lookup.file_system) {
+            Ok(layout) => layout,
+            Err(_) if lookup.successor.is_some() => continue,
+            Err(path) => {
+                let message = format!("{} matches two patterns equally well", files.name(&path));
+                return Err(ProjectError { place: block.origin.clone(), message }.into());
+            }
+        };
+        if layout.is_empty() {
+            lookup.notify_once(&format!("{}: [[properties]] matches no file", block.origin), |text| {
+                notices.warning(text)
+            });
+        }
+        if let Some(now) = lookup.successor.as_ref().and_then(|now| Layout::of(block, &*now.file_system).ok())
+        {
+            layout.anticipate(&now.environments().cloned().collect());
+        }
+        found.profiles.extend(layout.environments().cloned());
+        let mut clients = layout.clients();
+        for client in clients.iter_mut().filter(|_| is_later) {
+            client
+                .stacks
+                .retain(|stack| stack.own_files().any(|path| own.iter().all(|block| !block.matches(path))));
+        }
+        let stacks = clients.iter().flat_map(|client| &client.stacks);
+        let requested = stacks.filter(|stack| stack.files.iter().any(|(path, _)| paths.contains(&**path)));
+        let near =
+            requested.flat_map(Stack::own_files).filter_map(Path::parent).chain(directories.iter().copied());
+        let near: BTreeSet<PathBuf> = near.map(Path::to_owned).collect();
+        clients.retain(|client| {
+            client
+                .stacks
+                .iter()
+                .flat_map(Stack::own_files)
+                .filter_map(Path::parent)
+                .any(|own| near.contains(own))
+        });
+        let is_of_framework = |path: &Path| found.by_file.get(path).is_some_and(AssembledFile::is_claimed);
+        clients.retain(|client| !client.stacks.iter().flat_map(Stack::own_files).any(is_of_framework));
+        let builder = ClientBuilder { block, lookup, files };
+        assemblies.extend(parallel::map(clients, |client| builder.assemble(&client)));
+    }
+    let assemblies: Vec<_> = assemblies.into_iter().collect::<Result<_, _>>()?;
+    let names =
+        assemblies.iter().flat_map(|one| &one.claimed).map(|file| file.source().name().to_owned()).collect();
+    merge_into(&mut found.by_file, assemblies, files);
+    Ok(names)
+}
+
+fn blocks_of(directories: &[&Path], lookup: &Lookup) -> Vec<Arc<PropertiesBlock>> {
+    let mut blocks = BTreeMap::new();
+    for project in directories.iter().filter_map(|directory| lookup.project(directory).ok()) {
+        blocks.extend(
+            project
+                .properties_blocks()
+                .map(|block| ((block.origin.clone(), block.offset), Arc::clone(block))),
+        );
+    }
+    blocks.into_values().collect()
+}

@@ -1,0 +1,44 @@
+//! The facts about a client that a `[[properties]]` block declares.
+
+use std::{collections::BTreeSet, sync::Arc};
+
+use crate::{
+    base::source::Source,
+    input::document::{RenderedEnvironment, describe_environments},
+    kafka::Role,
+};
+
+#[derive(Clone)]
+pub(crate) struct DeclaredClient {
+    /// The value of `{service}`, or else the path of the first own file.
+    pub(crate) service: String,
+    pub(crate) is_service_named: bool,
+    pub(crate) name: Option<String>,
+    /// The environments in which the client loads the same files.
+    pub(crate) environments: Vec<Arc<RenderedEnvironment>>,
+    /// The files in the order of loading, each with whether it is the client's own.
+    pub(crate) files: Vec<(Source, bool)>,
+    /// The keys of the files that only some of the environments with the same last own file load.
+    pub(crate) varying_keys: BTreeSet<String>,
+    /// The role of the own files, if all files together suggest another.
+    pub(crate) role: Option<Role>,
+}
+
+impl DeclaredClient {
+    pub(crate) fn environment_names(&self) -> Vec<String> {
+        self.environments.iter().map(|own| own.name.clone()).collect()
+    }
+
+    pub(crate) fn own_files(&self) -> impl Iterator<Item = &Source> {
+        self.files.iter().filter(|(_, is_own)| *is_own).map(|(source, _)| source)
+    }
+
+    pub(crate) fn is_selected_by(&self, profile: &str) -> bool {
+        self.environments.iter().any(|own| own.is_selected_by(profile) != Some(false))
+    }
+}
+
+/// Names environments for a message, unless there is only the default one.
+pub(crate) fn describe_declared_environments(names: &[String]) -> Option<String> {
+    (names != ["default"]).then(|| describe_environments(names))
+}

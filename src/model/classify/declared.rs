@@ -1,0 +1,83 @@
+//! Gives the clients of a `[[properties]]` block their roles, and the keys under their prefixes.
+
+use std::{collections::HashSet, sync::Arc};
+
+use super::{
+    clients::infer_client,
+    decide::infer_kind,
+    file_name::FileName,
+    kind::Kind,
+    prefix::{common_prefix, prefixed_names},
+    sections::{renamed, with_dotted_keys},
+    tally::Tally,
+    view::belongs_to_other_client,
+};
+use crate::{
+    input::{
+        client::{ClientLayer, LayeredClient, OtherReader, OwnNames, PrefixedInsertion, flatten_alone},
+        document::Document,
+    },
+    kafka::{KeyId, Role},
+};
+
+/// Returns the role that a client's own keys or its name show. They are known to be Kafka's, so one key is enough.
+pub(crate) fn role_of_own_lines(own: &Document) -> Option<Role> {
+    let tally = Tally::of(own);
+    infer_kind(own, &tally).0.role().or_else(|| {
+        let prefix = common_prefix(own).filter(|_| tally.has_no_client_keys());
+        let tally = prefix.map_or(tally, |prefix| Tally::with_prefix(prefix, own));
+        infer_client(&tally, &FileName::of(own.file_name())).0.role()
+    })
+}
+
+/// Leaves out the keys of a shared layer that are for another role.
+pub(crate) fn read_for_role(layer: &mut ClientLayer, role: Option<Role>) {
+    if let Some(client) = role.and_then(Role::client) {
+        layer.settings.retain(|setting| !belongs_to_other_client(&setting.key, client));
+    }
+    for setting in layer.settings.iter_mut().filter(|setting| KeyId::named(&setting.key).is_none()) {
+        setting.other_reader = Some(OtherReader::Client);
+    }
+}
+
+/// Returns a client for each of the `lists` of prefixes whose last prefix has a key in `file`.
+pub(crate) fn clients_of_prefixes(file: &Document, lists: &[Vec<String>]) -> Vec<LayeredClient> {
+    let respelled = with_dotted_keys(file, Kind::Client);
+    let document = respelled.as_ref().map_or(file, |file| &file.parts()[0]);
+    let prefixed: HashSet<_> = prefixed_names(document).map(|(entry, ..)| entry.index).collect();
+    let owner =
+        |key: &str| lists.iter().flatten().filter(|own| key.starts_with(*own)).max_by_key(|own| own.len());
+    let owners: Vec<_> = document
+        .entries()
+        .map(|entry| owner(entry.key).filter(|own| !own.is_empty() || !prefixed.contains(&entry.index)))
+        .collect();
+    let layer = |prefix: &String| {
+        let entries = document.entries().filter(|entry| owners[entry.index] == Some(prefix));
+        let settings = entries.map(|entry| renamed(entry, entry.key[prefix.len()..].into()));
+        ClientLayer { reports_duplicates: true, ..ClientLayer::new(settings) }
+    };
+    let client = |list: &Vec<String>| {
+        let (prefix, shared) = list.split_last()?;
+        let mut client = LayeredClient::new(file.source(), vec![layer(prefix)]);
+        client.settings().next()?;
+        client.metadata.name =
+            if FileName::of(prefix).client().is_some() { prefix } else { file.file_name() }.into();
+        let role = role_of_own_lines(&flatten_alone(file, client.clone()));
+        let mut layers: Vec<_> = shared.iter().map(layer).collect();
+        for layer in &mut layers {
+            read_for_role(layer, role);
+        }
+        client.layers.splice(..0, layers);
+        client.role = role.filter(|role| *role != Role::Shared);
+        client.name = (!prefix.is_empty()).then(|| prefix.trim_end_matches('.').into());
+        let is_verbatim =
+            client.settings().all(|own| own.location().is_some_and(|at| at.raw_key.ends_with(&own.key)));
+        client.insertion = Some(if is_verbatim {
+            Arc::new(PrefixedInsertion { document: file.shared_copy(), prefix: prefix.clone() })
+        } else {
+            Arc::new(OwnNames::of(client.settings(), prefix.clone()))
+        });
+        Some(client)
+    };
+    lists.iter().filter_map(client).collect()
+}
