@@ -28,6 +28,9 @@ pub(crate) struct Reach {
     /// The rendered environments that the finding is limited to.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     environments: BTreeSet<String>,
+    /// The declared clients that the finding is limited to, each with its service and one environment.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    declared: BTreeSet<String>,
     /// Digests of the rendered settings, which the finding's file may not contain.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     rendered_values: BTreeSet<String>,
@@ -66,6 +69,15 @@ impl Reach {
             let Some(client) = document.client() else { continue };
             reach.profiles.extend(client.profiles.active.iter().cloned());
             reach.except_profiles.extend(client.profiles.known.iter().cloned());
+            if let Some(own) = &client.declared {
+                let name = own
+                    .name
+                    .as_ref()
+                    .map_or_else(|| own.service.clone(), |name| format!("{}/{name}", own.service));
+                reach.declared.extend(
+                    own.environments.iter().map(|environment| format!("{name} in {}", environment.name)),
+                );
+            }
             reach.functions.extend(creating_function(document).map(Into::into));
         }
         reach.except_profiles.retain(|name| !needs_profile && !reach.profiles.contains(name));
@@ -117,6 +129,7 @@ impl Reach {
             || current.environments.is_subset(&self.environments)
                 && current.rendered_values.is_subset(&self.rendered_values);
         covers_environments
+            && (self.declared.is_empty() || current.declared.is_subset(&self.declared))
             && covers_profiles
             && self.causes.covers(&current.causes)
             && (is_removed || !self.functions.is_disjoint(&current.functions))

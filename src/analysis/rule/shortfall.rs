@@ -104,13 +104,15 @@ impl Shortfall {
     }
 
     /// Adds the service, the profile and the rendered environments to the name of the client.
-    pub(crate) fn qualify_client(&mut self, part: &Document, environments: &[String]) {
+    pub(crate) fn qualify_client(&mut self, part: &Document, environments: &[String], scope: Option<String>) {
         self.environments = environments.into();
         let environments = (!environments.is_empty()).then(|| describe_environments(environments));
         let profile = part.profile(None).map(|profile| format!("profile {profile}"));
         let label =
             profile.into_iter().chain(environments).reduce(|profile, names| format!("{profile}, {names}"));
-        if let (Some(unmet), Some(names)) = (&mut self.requirement, part.identity().qualify(label)) {
+        if let (Some(unmet), Some(names)) =
+            (&mut self.requirement, scope.or_else(|| part.identity().qualify(label)))
+        {
             unmet.client = format!("{} ({names})", unmet.client);
         }
     }

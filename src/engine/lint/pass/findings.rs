@@ -453,6 +453,8 @@ fn apply_file_settings(
             if shortfall.is_none() && finding.related.iter().any(|other| other.file != finding.file) {
                 finding.message.extend(services::served_suffix(&file.document, clients.clone()));
             }
+            let scope = super::declared_scope::describe(clients.clone(), file.document.source().name());
+            finding.message.extend(scope.as_ref().map(|scope| format!(" ({scope})")));
             let gaps = patch_gaps.iter().filter(|gap| finding.keys.is_empty() && gap.span == finding.span);
             let unproved = clients.clone().filter(|_| finding.rule == "requirement-not-proved");
             let patches =
@@ -462,7 +464,7 @@ fn apply_file_settings(
             subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
             if let Some(mut shortfall) = shortfall {
                 shortfall.is_strict = applied.project.has_strict_requirements();
-                shortfall.qualify_client(&files[client.file].parts()[client.part], &environments);
+                shortfall.qualify_client(&files[client.file].parts()[client.part], &environments, scope);
                 table.insert_shortfall(&finding, *shortfall);
             }
             let part = &files[client.file].parts()[client.part];

@@ -1,5 +1,6 @@
 //! Step 5: runs the earlier steps once, and merges their findings into a report.
 
+mod declared_scope;
 pub(super) mod findings;
 pub(super) mod fixed_file;
 mod harmful_fixes;

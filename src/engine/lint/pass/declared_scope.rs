@@ -1,0 +1,31 @@
+//! Names the declared services and environments that one finding stands for.
+
+use crate::{
+    base::{sort::sorted_unique, text::join_and},
+    input::{client::describe_declared_environments, document::Document},
+};
+
+const MAX_SERVICES: usize = 5;
+
+/// Returns a text such as `services billing and orders, environment prod`. A service that is only a path is named if
+/// the finding is in a shared `file`.
+pub(super) fn describe<'a>(clients: impl Iterator<Item = &'a Document>, file: &str) -> Option<String> {
+    let clients: Vec<_> = clients.filter_map(Document::declared).collect();
+    clients.first()?;
+    let named =
+        clients.iter().filter(|own| own.is_service_named || own.own_files().all(|own| own.name() != file));
+    let mut services = sorted_unique(named.map(|own| own.service.clone()));
+    if services.len() > MAX_SERVICES {
+        let rest = services.split_off(MAX_SERVICES).len();
+        services.push(format!("{rest} more"));
+    }
+    let noun = if services.len() > 1 { "services" } else { "service" };
+    let services = (!services.is_empty()).then(|| format!("{noun} {}", join_and(&services)));
+    let environments = describe_declared_environments(&sorted_unique(
+        clients.iter().flat_map(|own| own.environment_names()),
+    ));
+    services
+        .into_iter()
+        .chain(environments)
+        .reduce(|services, environments| format!("{services}, {environments}"))
+}
