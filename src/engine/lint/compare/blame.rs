@@ -29,7 +29,7 @@ use crate::{
         text::{join_and, pluralize},
     },
     input::{
-        client::FileSpan,
+        client::{FileSpan, describe_declared_environments},
         document::{Gap, describe_environments},
     },
     kafka::{DeliveryGuarantee, Role},
@@ -392,7 +392,9 @@ fn describe_client(ChangedClient { before, now, .. }: &ChangedClient) -> String 
         .rendered
         .as_ref()
         .map(|_| describe_environments(&sorted_unique(now.environments.clone())));
-    let environment = rendered.or_else(|| container.map(|id| id.environment.clone())).or(profile);
+    let declared = describe_declared_environments(&now.environments).filter(|_| now.identity.is_declared);
+    let environment =
+        rendered.or(declared).or_else(|| container.map(|id| id.environment.clone())).or(profile);
     let environment =
         environment.filter(|name| title.iter().flat_map(|title| title.split(", ")).all(|part| part != name));
     let names =

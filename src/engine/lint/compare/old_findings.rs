@@ -190,7 +190,7 @@ impl<'a> MovedFindings<'a> {
             let service = self.services.get(&*client.service).copied().unwrap_or(&client.service);
             !service.is_empty() && had(Owner::Service(service, &client.environments))
         });
-        let is_split = clients.iter().any(|client| self.copies.contains(&**client));
+        let is_split = clients.iter().any(|client| client.is_declared || self.copies.contains(&**client));
         if !is_old || mistake.is_omission() || is_split {
             return is_old;
         }

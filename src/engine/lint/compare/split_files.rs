@@ -258,11 +258,12 @@ pub(super) fn share_only_a_name(old: &ListedClient, new: &ListedClient) -> bool 
         && !may_be_same(old, new)
 }
 
-/// Whether two rows of properties files differ in their prefix and in their ids.
+/// Whether two rows of properties files differ in their prefix or declared name, and in their ids.
 pub(super) fn is_other_section(old: &ListedClient, new: &ListedClient) -> bool {
+    let is_other_file = old.identity.is_declared && new.identity.is_declared && old.id() != new.id();
     old.is_of_plain_file()
         && new.is_of_plain_file()
-        && old.lines.prefix != new.lines.prefix
+        && (old.lines.prefix != new.lines.prefix || is_other_file)
         && share_an_id(old, new) == Some(false)
 }
 
@@ -289,12 +290,13 @@ fn is_defined_by_file(row: &ListedClient) -> bool {
     row.role.is_some() && stands_for_file(row)
 }
 
-/// Whether a row, read or not, is known by its file. Code, profiles, containers of a module and rendered environments
-/// have their own ways to be followed.
+/// Whether a row, read or not, is known by its file. Code, profiles, containers of a module and rendered or
+/// declared environments have their own ways to be followed.
 fn stands_for_file(row: &ListedClient) -> bool {
     (row.role.is_some() || !is_source_code(&row.path))
         && row.call.is_none()
         && row.profile.is_empty()
+        && !row.identity.is_declared
         && !row.is_deployment
         && row.identity.rendered.is_none()
 }

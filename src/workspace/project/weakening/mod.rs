@@ -14,6 +14,7 @@ use crate::{
     base::text::{and_more, join_and},
     base::version::Family,
     input::document::ServiceName,
+    input::stack::PropertiesBlock,
     kafka::{DeliveryGuarantee, Role},
 };
 
@@ -63,6 +64,14 @@ impl GovernedFile<'_> {
         }
         if before.project.fails_on_unchecked() && !self.project.fails_on_unchecked() {
             found.push("`fail-on-unchecked` is no longer set".into());
+        }
+        let is_kept = |old: &PropertiesBlock| {
+            self.project
+                .properties_blocks()
+                .any(|new| (&new.patterns, &new.prefixes) == (&old.patterns, &old.prefixes))
+        };
+        if before.project.properties_blocks().any(|old| old.matches(before.path) && !is_kept(old)) {
+            found.push("a [[properties]] block is removed or edited".into());
         }
         if old.complete.value && !new.complete.value {
             found.push("`complete` is no longer set".into());
