@@ -79,7 +79,7 @@ pub struct Layer {
     /// The compiled `paths` and the contents of each `[[service]]` block. They never change, and the wrapper
     /// keeps the public types that contain a layer unwind safe.
     pub(super) services: AssertUnwindSafe<Vec<(Globs, Arc<DeclaredService>)>>,
-    pub(super) properties: Vec<Arc<PropertiesBlock>>,
+    pub(crate) properties: Vec<Arc<PropertiesBlock>>,
     config_server: Option<Arc<ConfigServer>>,
     fail_on_unchecked: Option<bool>,
     /// The `id` of each `[[pipeline]]`, in order.

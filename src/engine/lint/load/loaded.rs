@@ -120,6 +120,12 @@ impl LoadedFile {
         self.classification.kind.role().filter(|_| self.document.parts().is_empty() && self.is_checked())
     }
 
+    /// Returns the role of a checked part that stands for whole plain files.
+    pub(crate) fn plain_role(&self, part: usize) -> Option<Role> {
+        let classification = self.classification.parts.get(part).unwrap_or(&self.classification);
+        classification.kind.role().filter(|_| self.parts()[part].is_whole_file() && self.is_checked())
+    }
+
     /// Returns the directory part of the display path.
     pub(crate) fn directory(&self) -> &Path {
         Path::new(self.task.input.shown.rfind('/').map_or("", |end| &self.task.input.shown[..=end]))

@@ -11,6 +11,7 @@ use crate::{
     analysis::rule::BrokerFacts,
     base::source::normalize_path,
     engine::lint::Error,
+    input::stack::PropertiesBlock,
     workspace::project::{Pipeline, Spanned},
 };
 
@@ -24,6 +25,8 @@ pub struct Pipelines {
 struct ResolvedPipeline {
     /// The paths of the pipeline's client files.
     members: Vec<PathBuf>,
+    /// The `[[properties]]` blocks that match a member.
+    blocks: Vec<Arc<PropertiesBlock>>,
     facts: Option<BrokerFacts>,
     is_broker_requested: bool,
 }
@@ -55,7 +58,17 @@ impl Pipelines {
                     .collect();
                 let brokers = pipeline_brokers(pipeline, &layer.folder);
                 let is_broker_requested = brokers.file.as_ref().is_some_and(|file| requested.contains(file));
-                if !is_broker_requested && !members.iter().any(|member| requested.contains(member)) {
+                let blocks = layer
+                    .properties
+                    .iter()
+                    .filter(|block| members.iter().any(|member| block.matches(member)));
+                let blocks: Vec<_> = blocks.cloned().collect();
+                let may_load_requested =
+                    blocks.iter().any(|block| requested.iter().any(|path| block.matches(path)));
+                if !is_broker_requested
+                    && !may_load_requested
+                    && !members.iter().any(|member| requested.contains(member))
+                {
                     continue;
                 }
                 if file_outside_checkout(&pipeline.value, &layer.folder, lookup).is_some() {
@@ -70,7 +83,7 @@ impl Pipelines {
                 let origin = format!("{}:{}", layer.shown, layer.line(pipeline));
                 let facts =
                     brokers.load_facts(&origin, lookup).map_err(|error| invalid(error.to_string()))?;
-                all.push(ResolvedPipeline { members, facts, is_broker_requested });
+                all.push(ResolvedPipeline { members, blocks, facts, is_broker_requested });
             }
         }
         Ok(Self { all })
@@ -85,7 +98,12 @@ impl Pipelines {
         self.all
             .iter()
             .rev()
-            .filter(|pipeline| pipeline.members.contains(&file))
+            .filter(|pipeline| {
+                pipeline.facts.is_some()
+                    && pipeline.members.iter().any(|member| {
+                        *member == file || pipeline.blocks.iter().any(|block| block.loads_with(&file, member))
+                    })
+            })
             .find_map(|pipeline| pipeline.facts.as_ref())
     }
 

@@ -82,13 +82,10 @@ impl DeployedClients {
         };
         let workers: HashMap<ClientId, ClientId> = links.iter().rev().copied().collect();
         let mut nearby = HashMap::<ClientId, Vec<&Document>>::new();
-        let with_role = |members: &[usize], role| -> Vec<ClientId> {
-            members
-                .iter()
-                .filter(|file| files[**file].standalone_role() == Some(role))
-                .map(|&file| ClientId { file, part: 0 })
-                .collect()
+        let with_role = |members: &[ClientId], role| -> Vec<ClientId> {
+            members.iter().copied().filter(|id| files[id.file].plain_role(id.part) == Some(role)).collect()
         };
+        let named: &Vec<_> = &named.iter().map(|&file| ClientId { file, part: 0 }).collect();
         let broker = with_role(named, Role::Broker).first().map(|id| document(*id));
         let (services, named_consumers, mut neighbours) =
             (ServiceClients::of(files), with_role(named, Role::Consumer), HashMap::new());

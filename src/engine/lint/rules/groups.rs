@@ -5,23 +5,21 @@
 
 use std::{collections::HashMap, path::PathBuf};
 
-use super::{context::Context, siblings::Siblings};
+use super::{context::Context, members::Member, siblings::Siblings};
 use crate::{
     analysis::rule::{
         BrokerFacts, File, Options, Violation, check_against_broker, check_application, check_group,
     },
     base::sort::group_by_key,
-    engine::lint::{
-        load::loaded::{ClientId, LoadedFile},
-        request::pipelines::absolute_path,
-    },
+    base::source::normalize_path,
+    engine::lint::load::loaded::{ClientId, LoadedFile},
     kafka::Role,
 };
 
 /// A group of related clients that cross-client rules check together.
 pub(crate) enum ClientGroup<'a> {
-    /// Whole files, with the broker settings of their pipeline, if any.
-    Files(Vec<usize>, Option<&'a BrokerFacts>),
+    /// Whole files and declared clients, with the broker settings of their pipeline, if any.
+    Files(Vec<ClientId>, Option<&'a BrokerFacts>),
     /// Clients of one application and profile.
     Application(Vec<ClientId>),
     /// A connector and its worker.
@@ -39,29 +37,37 @@ impl<'a> ClientGroup<'a> {
         let mut groups: Vec<Self> = multi_file_applications(files).map(Self::Application).collect();
         let links = links.iter().filter(|(connector, _)| files[connector.file].is_checked());
         groups.extend(links.map(|link| Self::Link((*link).into())));
+        let ids = |members: Vec<Member<'_>>| members.iter().map(|member| member.id).collect();
         for siblings in Siblings::all(files) {
             let related = siblings.pairs().into_iter().chain([siblings.with_role(Role::Streams)]);
-            groups.extend(related.map(|members| Self::Files(members, None)));
+            groups.extend(related.map(|members| Self::Files(ids(members), None)));
             groups.extend(siblings.producers_with_brokers().into_iter().map(Self::Cluster));
         }
         if context.pipelines.groups().next().is_some() {
-            let by_path: HashMap<PathBuf, usize> = checked_files(files)
-                .map(|(index, file)| (absolute_path(&file.task.input, &context.here), index))
-                .collect();
-            groups.extend(context.pipelines.groups().map(|(paths, facts)| {
-                let mut members: Vec<usize> =
-                    paths.iter().filter_map(|path| by_path.get(path).copied()).collect();
-                members.sort_by_key(|index| &files[*index].task.input.shown);
-                members.dedup();
-                Self::Files(members, facts)
-            }));
+            let members = Member::by_name(files)
+                .into_iter()
+                .map(|(name, own)| (normalize_path(context.here.join(name)), own));
+            let by_path: HashMap<PathBuf, _> = group_by_key(members).into_iter().collect();
+            for (paths, facts) in context.pipelines.groups() {
+                let mut members: Vec<_> =
+                    paths.iter().filter_map(|path| by_path.get(path)).flatten().copied().collect();
+                members.sort_by_key(|member| &member.file.task.input.shown);
+                groups.extend(
+                    Member::by_environment(members)
+                        .into_iter()
+                        .map(|members| Self::Files(ids(members), facts)),
+                );
+            }
         }
         groups.retain(|group| !matches!(group, Self::Files(members, _) if members.len() < 2));
         groups
     }
 
     pub(crate) fn clients(&self, files: &[LoadedFile]) -> Vec<ClientId> {
-        let parts = |&file: &usize| (0..files[file].parts().len()).map(move |part| ClientId { file, part });
+        let parts = |&id: &ClientId| {
+            let count = member_input(id, files).document.parts_or_self().len();
+            (id.part..id.part + count).map(move |part| ClientId { part, ..id })
+        };
         match self {
             Self::Files(members, _) => members.iter().flat_map(parts).collect(),
             Self::Application(clients) => clients.clone(),
@@ -72,7 +78,7 @@ impl<'a> ClientGroup<'a> {
     /// Runs the cross-client rules on the group. [`Violation::client`] is an index into [`Self::clients`].
     pub(crate) fn check(&self, files: &[LoadedFile], context: &Context) -> Vec<Violation> {
         let members: Vec<File<'_>> = match self {
-            Self::Files(members, _) => members.iter().map(|index| files[*index].rule_input(*index)).collect(),
+            Self::Files(members, _) => members.iter().map(|id| member_input(*id, files)).collect(),
             _ => self.clients(files).into_iter().map(|id| files[id.file].client(id)).collect(),
         };
         let mut options: Options = context.options(&files[members[0].id.0].task);
@@ -90,6 +96,16 @@ impl<'a> ClientGroup<'a> {
             Self::Cluster(_) => check_against_broker(&targets[0], targets[1].file.document, &options),
             _ => check_group(&targets, &options),
         }
+    }
+}
+
+/// Returns the client that a member stands for, or else its file with all parts.
+fn member_input(id: ClientId, files: &[LoadedFile]) -> File<'_> {
+    let file = &files[id.file];
+    if file.is_declared || file.plain_role(id.part).is_some() {
+        file.client(id)
+    } else {
+        file.rule_input(id.file)
     }
 }
 

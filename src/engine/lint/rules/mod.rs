@@ -9,6 +9,7 @@ pub(super) mod gate;
 pub(super) mod groups;
 mod guessed_release;
 mod local_tool;
+mod members;
 mod nested_settings;
 pub(super) mod offset_pairs;
 pub(super) mod only_broker;

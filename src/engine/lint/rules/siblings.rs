@@ -6,7 +6,7 @@ use std::{path::Path, sync::LazyLock};
 use aho_corasick::AhoCorasick;
 use foldhash::HashSet;
 
-use super::context::Context;
+use super::{context::Context, members::Member};
 use crate::{
     analysis::rule::Edition,
     base::sort::group_by_key,
@@ -26,81 +26,75 @@ use crate::{
     kafka::{BrokerSetting, Role, java_trim, key},
 };
 
-/// The checked files of one directory.
+/// The checked files of one directory, with its declared clients in one environment.
 pub(crate) struct Siblings<'a> {
-    files: &'a [LoadedFile],
-    /// Indices into `files`, sorted by name.
-    members: Vec<usize>,
+    directory: &'a str,
+    members: Vec<Member<'a>>,
 }
 
 impl<'a> Siblings<'a> {
     pub(crate) fn all(files: &'a [LoadedFile]) -> impl Iterator<Item = Self> {
-        let mut sorted: Vec<usize> = (0..files.len()).filter(|index| files[*index].is_checked()).collect();
-        sorted.sort_by_key(|index| &files[*index].task.input.shown);
+        let members = Member::by_name(files).into_iter();
         let directories =
-            group_by_key(sorted.into_iter().map(|index| (files[index].directory().as_os_str(), index)));
-        directories.into_iter().map(move |(_, members)| Self { files, members })
-    }
-
-    fn first(&self) -> &'a LoadedFile {
-        &self.files[self.members[0]]
+            group_by_key(members.map(|(name, own)| (name.rfind('/').map_or("", |end| &name[..=end]), own)));
+        directories.into_iter().flat_map(|(directory, members)| {
+            Member::by_environment(members).into_iter().map(move |members| Self { directory, members })
+        })
     }
 
     /// Whether the preset also pairs files by name and reads plain broker files.
     fn has_extended_pairing(&self) -> bool {
-        self.first().task.applied.settings.preset.value.includes(Edition::V2026_4)
+        self.members[0].task.applied.settings.preset.value.includes(Edition::V2026_4)
     }
 
-    fn filter_members(&self, test: impl Fn(&LoadedFile) -> bool) -> Vec<usize> {
-        self.members.iter().copied().filter(|index| test(&self.files[*index])).collect()
+    fn filter_members(&self, test: impl Fn(Member<'a>) -> bool) -> Vec<Member<'a>> {
+        self.members.iter().copied().filter(|member| test(*member)).collect()
     }
 
-    pub(super) fn with_role(&self, role: Role) -> Vec<usize> {
-        self.filter_members(|file| file.standalone_role() == Some(role))
+    pub(super) fn with_role(&self, role: Role) -> Vec<Member<'a>> {
+        self.filter_members(|file| file.role() == Some(role))
     }
 
     /// Pairs producers and consumers that have the same bootstrap servers.
     ///
     /// Their file names must differ only in the role, as in `orders-producer` and `orders-consumer`. The names do not
     /// matter if the directory has only one producer and one consumer.
-    pub(crate) fn pairs(&self) -> Vec<Vec<usize>> {
-        if self.first().uses_legacy_pairing() {
+    pub(super) fn pairs(&self) -> Vec<Vec<Member<'a>>> {
+        if self.members[0].uses_legacy_pairing() {
             return vec![self.filter_members(|file| file.task.input.named)];
         }
         let named = self
             .filter_members(|file| self.has_extended_pairing() && is_producer_or_consumer(file))
             .into_iter()
-            .filter_map(|index| {
-                let file = &self.files[index];
-                Some(((mask_role(file.document.source().file_name())?, bootstrap_servers(file)?), index))
-            });
+            .filter_map(|file| Some(((mask_role(file.name())?, bootstrap_servers(file)?), file)));
         let mut pairs: Vec<_> =
             group_by_key(named).into_iter().map(|(_, pair)| pair).filter(|pair| pair.len() > 1).collect();
         if let (&[producer], &[consumer]) =
             (&self.with_role(Role::Producer)[..], &self.with_role(Role::Consumer)[..])
-            && bootstrap_servers(&self.files[producer])
-                .is_some_and(|servers| Some(servers) == bootstrap_servers(&self.files[consumer]))
+            && bootstrap_servers(producer).is_some_and(|servers| Some(servers) == bootstrap_servers(consumer))
         {
-            pairs.retain(|pair| !(pair.contains(&producer) && pair.contains(&consumer)));
+            pairs.retain(|pair| {
+                ![producer, consumer].iter().all(|own| pair.iter().any(|one| one.id == own.id))
+            });
             pairs.push(vec![producer, consumer]);
         }
         pairs
     }
 
     fn brokers(&self) -> Vec<(ClientId, &'a Document)> {
-        let parts = self.members.iter().flat_map(|&file| {
-            let parts = self.files[file].parts().iter().enumerate();
-            parts.map(move |(part, document)| (ClientId { file, part }, document))
+        let parts = self.members.iter().flat_map(|&Member { id, file }| {
+            file.parts()
+                .iter()
+                .enumerate()
+                .map(move |(part, document)| (Member { id: ClientId { part, ..id }, file }, document))
         });
-        let is_broker = |(id, document): &(ClientId, &Document)| {
+        let is_broker = |(member, document): &(Member<'_>, &Document)| {
             let is_controller =
                 || document.last("process.roles").is_some_and(|roles| java_trim(roles.value) == "controller");
             document.client_kind() == Some(ClientKind::Broker)
-                || self.has_extended_pairing()
-                    && self.files[id.file].standalone_role() == Some(Role::Broker)
-                    && !is_controller()
+                || self.has_extended_pairing() && member.role() == Some(Role::Broker) && !is_controller()
         };
-        parts.filter(is_broker).collect()
+        parts.filter(is_broker).map(|(member, document)| (member.id, document)).collect()
     }
 
     /// Pairs each producer with a broker that it probably uses. Such a broker advertises the producer's bootstrap
@@ -111,7 +105,7 @@ impl<'a> Siblings<'a> {
         for (broker, document) in &brokers {
             let advertised = advertised_addresses(document);
             let is_advertised = |address: &&str| advertised.contains(address);
-            let uses = |file: &LoadedFile| {
+            let uses = |file: Member<'_>| {
                 if self.has_extended_pairing() {
                     bootstrap_servers(file).is_some_and(|servers| servers.iter().any(is_advertised))
                         || brokers.len() == 1 && advertised.is_empty() && !document.is_part()
@@ -122,16 +116,16 @@ impl<'a> Siblings<'a> {
                 }
             };
             let producers = self.filter_members(|file| self.has_producer(file) && uses(file));
-            found.extend(producers.into_iter().map(|file| [ClientId { file, part: 0 }, *broker]));
+            found.extend(producers.into_iter().map(|file| [file.id, *broker]));
         }
         found
     }
 
-    fn has_producer(&self, file: &LoadedFile) -> bool {
-        file.standalone_role() == Some(Role::Producer)
+    fn has_producer(&self, file: Member<'_>) -> bool {
+        file.role() == Some(Role::Producer)
             || self.has_extended_pairing()
                 && is_producer_or_consumer(file)
-                && file.classification.roles().contains(&Role::Producer)
+                && file.client(file.id).classification.roles().contains(&Role::Producer)
     }
 }
 
@@ -148,15 +142,15 @@ pub(crate) fn unpaired_producer_notes(
         Siblings::all(files).filter(|siblings| siblings.members.len() > 1 && siblings.has_extended_pairing())
     {
         let (consumers, brokers) = (siblings.with_role(Role::Consumer), siblings.brokers());
-        let paired: HashSet<usize> = siblings.pairs().into_iter().flatten().collect();
-        let with_broker: HashSet<usize> =
-            siblings.producers_with_brokers().iter().map(|[producer, _]| producer.file).collect();
-        for index in siblings
+        let paired: HashSet<_> = siblings.pairs().into_iter().flatten().map(|own| own.id).collect();
+        let with_broker: HashSet<_> =
+            siblings.producers_with_brokers().iter().map(|[producer, _]| *producer).collect();
+        for file in siblings
             .filter_members(|file| file.interest == Interest::Requested && siblings.has_producer(file))
         {
-            let (file, input) = (&files[index], &files[index].task.input);
+            let input = &file.file.task.input;
             if !consumers.is_empty()
-                && !paired.contains(&index)
+                && !paired.contains(&file.id)
                 && is_transactional(file)
                 && !in_pipeline.contains(&absolute_path(input, &context.here))
             {
@@ -165,12 +159,14 @@ pub(crate) fn unpaired_producer_notes(
             // Broker options from the user replace the broker file, but a release alone provides no settings.
             let given =
                 context.facts.as_ref().or_else(|| context.pipelines.broker_facts(input, &context.here));
-            if given.map_or(!with_broker.contains(&index), |facts| facts.settings.is_empty()) {
+            if given.map_or(!with_broker.contains(&file.id), |facts| facts.settings.is_empty()) {
                 without_broker
                     .extend(brokers.first().map(|(_, broker)| (&input.shown, broker.source().name())));
             }
         }
     }
+    without_consumer.dedup();
+    without_broker.dedup();
     let consumer_note = without_consumer.split_first().filter(|_| detail == Detail::Full).map(|(first, rest)| {
         format!(
             "no consumer has the name and the brokers of the transactional producer {first}{}; to pair one, name both in a [[pipeline]] in ackward.toml",
@@ -227,20 +223,21 @@ struct SiblingSearch {
 
 impl SiblingSearch {
     fn new(siblings: &Siblings<'_>) -> Option<Self> {
-        let members = siblings.members.iter().map(|index| &siblings.files[*index]);
+        let members = siblings.members.iter().copied();
         // Standard input without a file name is not in any directory.
         let requested = members.clone().filter(|file| {
-            file.interest == Interest::Requested && reader::is_candidate(file.document.source().file_name())
+            (file.interest == Interest::Requested || file.is_declared && file.affected[file.id.part])
+                && reader::is_candidate(file.document.source().file_name())
         });
-        let with_partner = requested.clone().filter(|file| may_have_partner(file));
+        let with_partner = requested.clone().filter(|file| may_have_partner(*file));
         let search = Self {
-            directory: siblings.first().directory().into(),
-            roles: members.filter_map(LoadedFile::standalone_role).collect(),
-            partners: with_partner.map(|file| mask_role(file.document.source().file_name())).collect(),
+            directory: Path::new(siblings.directory).into(),
+            roles: members.filter_map(Member::role).collect(),
+            partners: with_partner.map(|file| mask_role(file.name())).collect(),
             wants_brokers: siblings.has_extended_pairing()
                 && requested.clone().any(|file| siblings.has_producer(file)),
             wants_all: siblings.has_extended_pairing()
-                && requested.clone().any(|file| file.standalone_role() == Some(Role::Broker)),
+                && requested.clone().any(|file| file.role() == Some(Role::Broker)),
         };
         (search.wants_all || search.wants_brokers || !search.partners.is_empty()).then_some(search)
     }
@@ -266,8 +263,8 @@ static BROKER_WORDS: LazyLock<AhoCorasick> = LazyLock::new(|| {
         .expect("a few short words fit")
 });
 
-fn may_have_partner(file: &LoadedFile) -> bool {
-    let could_pair = match file.standalone_role() {
+fn may_have_partner(file: Member<'_>) -> bool {
+    let could_pair = match file.role() {
         Some(Role::Streams) => true,
         Some(Role::Consumer | Role::Shared) => !file.uses_legacy_pairing(),
         // Rules compare only transactional producers with their consumers.
@@ -279,12 +276,12 @@ fn may_have_partner(file: &LoadedFile) -> bool {
 
 /// Whether a standalone file configures a producer, a consumer or both. Mixed files are included, because one
 /// stray key is enough to classify a file as both.
-fn is_producer_or_consumer(file: &LoadedFile) -> bool {
-    matches!(file.standalone_role(), Some(Role::Producer | Role::Consumer | Role::Shared))
+fn is_producer_or_consumer(file: Member<'_>) -> bool {
+    matches!(file.role(), Some(Role::Producer | Role::Consumer | Role::Shared))
 }
 
-fn is_transactional(file: &LoadedFile) -> bool {
-    setting_value(file, key::TRANSACTIONAL_ID.name()).is_some()
+fn is_transactional(file: Member<'_>) -> bool {
+    file.value(key::TRANSACTIONAL_ID.name()).is_some()
 }
 
 /// Masks the role in a file name, so that `orders-producer` and `orders-consumer` compare equal. `None` if
@@ -306,15 +303,10 @@ fn advertised_addresses(broker: &Document) -> Vec<&str> {
 }
 
 /// Returns the sorted bootstrap servers of a standalone configuration file.
-fn bootstrap_servers(file: &LoadedFile) -> Option<Vec<&str>> {
-    let value = setting_value(file, key::BOOTSTRAP_SERVERS.name())?;
+fn bootstrap_servers(file: Member<'_>) -> Option<Vec<&str>> {
+    let value = file.value(key::BOOTSTRAP_SERVERS.name())?;
     let mut addresses: Vec<&str> =
         value.split(',').map(java_trim).filter(|address| !address.is_empty()).collect();
     addresses.sort_unstable();
     Some(addresses).filter(|addresses| !addresses.is_empty())
-}
-
-fn setting_value<'a>(file: &'a LoadedFile, name: &str) -> Option<&'a str> {
-    let settings = file.classification.views.first()?.settings(&file.document);
-    settings.filter(|(key, _)| *key == name).last().map(|(_, entry)| entry.value)
 }

@@ -1,0 +1,85 @@
+//! The files and declared clients that may be checked together.
+
+use std::{
+    collections::{BTreeMap, HashSet},
+    ops::Deref,
+};
+
+use crate::{
+    engine::lint::load::loaded::{ClientId, LoadedFile},
+    input::client::DeclaredClient,
+    kafka::Role,
+};
+
+/// A checked file, or one of the declared clients that are listed under it.
+#[derive(Clone, Copy)]
+pub(super) struct Member<'a> {
+    pub(super) id: ClientId,
+    pub(super) file: &'a LoadedFile,
+}
+
+impl Deref for Member<'_> {
+    type Target = LoadedFile;
+
+    fn deref(&self) -> &LoadedFile {
+        self.file
+    }
+}
+
+impl<'a> Member<'a> {
+    /// Returns each member under the name of its file, or of each of its own files, sorted by that name.
+    pub(super) fn by_name(files: &'a [LoadedFile]) -> Vec<(&'a str, Self)> {
+        let mut all = Vec::new();
+        for (index, file) in files.iter().enumerate().filter(|(_, file)| file.is_checked()) {
+            for part in 0..if file.is_declared { file.parts().len() } else { 1 } {
+                let member = Self { id: ClientId { file: index, part }, file };
+                match member.declared() {
+                    Some(declared) => all.extend(declared.own_files().map(|own| (own.name(), member))),
+                    None => all.push((&*file.task.input.shown, member)),
+                }
+            }
+        }
+        all.sort_by_key(|(name, _)| *name);
+        all
+    }
+
+    /// Returns the members that run in each environment. One without environments runs in all.
+    pub(super) fn by_environment(members: Vec<Self>) -> Vec<Vec<Self>> {
+        let (mut groups, mut general) = (BTreeMap::<_, Vec<_>>::new(), Vec::new());
+        let mut seen = HashSet::new();
+        for member in members.into_iter().filter(|member| seen.insert(member.id)) {
+            match member.declared().filter(|own| own.environments[0].alternatives != ["default"]) {
+                Some(own) => {
+                    own.environments.iter().for_each(|one| groups.entry(&one.name).or_default().push(member))
+                }
+                None => general.push(member),
+            }
+        }
+        if groups.is_empty() {
+            return vec![general];
+        }
+        groups.into_values().map(|own| [own, general.clone()].concat()).collect()
+    }
+
+    fn declared(self) -> Option<&'a DeclaredClient> {
+        self.file.parts()[self.id.part].declared()
+    }
+
+    pub(super) fn role(self) -> Option<Role> {
+        self.plain_role(self.id.part)
+    }
+
+    /// Returns the name of the file, or of a declared client's first own file.
+    pub(super) fn name(self) -> &'a str {
+        self.declared()
+            .and_then(|own| own.own_files().next())
+            .unwrap_or(self.file.document.source())
+            .file_name()
+    }
+
+    pub(super) fn value(self, name: &str) -> Option<&'a str> {
+        let client = self.file.client(self.id);
+        let settings = client.classification.views.first()?.settings(client.document);
+        settings.filter(|(key, _)| *key == name).last().map(|(_, entry)| entry.value)
+    }
+}
