@@ -90,12 +90,24 @@ struct PinInsertion<'a> {
 
 impl PinInsertion<'_> {
     fn is_present_in(&self, file: &Document) -> bool {
-        self.part.find(file).is_some_and(|part| part.last(&self.key).is_some())
+        self.target(file).is_some_and(|(part, key)| part.last(&key).is_some())
+    }
+
+    /// Returns the document that takes the pin, and its key there. For a declared client, that is its last own file.
+    fn target<'d>(&self, file: &'d Document) -> Option<(&'d Document, String)> {
+        let client = self.part.document;
+        match client.declared() {
+            Some(declared) if declared.may_disturb_others(&self.key) => None,
+            None if !client.is_whole_file() || !client.is_part() => {
+                Some((self.part.find(file)?, self.key.clone()))
+            }
+            _ => Some((file, client.name_of(&self.key))),
+        }
     }
 
     fn to_change(&self, file: &Document) -> Option<Change> {
-        let Self { part, key, value, reason } = self;
-        part.find(file)?.with_entry(None, NewEntry { key, value, because: reason })
+        let (part, key) = self.target(file)?;
+        part.with_entry(None, NewEntry { key: &key, value: &self.value, because: &self.reason })
     }
 }
 

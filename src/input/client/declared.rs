@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, sync::Arc};
 use crate::{
     base::source::Source,
     input::document::{RenderedEnvironment, describe_environments},
-    kafka::Role,
+    kafka::{DeliveryUse, Role},
 };
 
 #[derive(Clone)]
@@ -18,7 +18,9 @@ pub(crate) struct DeclaredClient {
     pub(crate) environments: Vec<Arc<RenderedEnvironment>>,
     /// The files in the order of loading, each with whether it is the client's own.
     pub(crate) files: Vec<(Source, bool)>,
-    /// The keys of the files that only some of the environments with the same last own file load.
+    /// Whether further environments load its last own file.
+    pub(crate) shares_last_file: bool,
+    /// The keys of the files that only those environments load.
     pub(crate) varying_keys: BTreeSet<String>,
     /// The role of the own files, if all files together suggest another.
     pub(crate) role: Option<Role>,
@@ -31,6 +33,12 @@ impl DeclaredClient {
 
     pub(crate) fn own_files(&self) -> impl Iterator<Item = &Source> {
         self.files.iter().filter(|(_, is_own)| *is_own).map(|(source, _)| source)
+    }
+
+    /// Whether a new line in the last own file may override or contradict what another environment sets.
+    pub(crate) fn may_disturb_others(&self, key: &str) -> bool {
+        let is_decisive = |name: &str| DeliveryUse::Decisive.keys().any(|key| name.ends_with(key));
+        self.varying_keys.iter().any(|name| name.ends_with(key) || is_decisive(name) && is_decisive(key))
     }
 
     pub(crate) fn is_selected_by(&self, profile: &str) -> bool {

@@ -396,9 +396,26 @@ impl ClientViolation {
     }
 
     /// Marks a fix as unsafe if it edits a setting shared with clients in another file that do not have this
-    /// finding.
+    /// finding. For a declared client, so is any edit of a shared file.
     fn mark_fix_unsafe_if_shared(&mut self, files: &[LoadedFile], dependents: &HashMap<usize, Vec<usize>>) {
         let Some(fix) = self.violation.finding.fix.as_mut().filter(|fix| fix.safe) else { return };
+        if let Some(declared) = files[self.client.file].parts()[self.client.part].declared() {
+            fix.safe = fix.edits.iter().all(|edit| {
+                let is_own =
+                    declared.own_files().any(|own| own.name() == files[edit.file.0].document.source().name());
+                let readers = dependents.get(&edit.file.0).into_iter().flatten().chain([&edit.file.0]);
+                let mut clients = readers.flat_map(|&file| {
+                    (0..files[file].document.parts().len()).map(move |part| ClientId { file, part })
+                });
+                is_own
+                    && clients.all(|id| {
+                        id == self.client
+                            || self.also_in.contains(&id)
+                            || declared.files.len() == 1 && id.file == self.client.file
+                    })
+            });
+            return;
+        }
         let reaches = |edit: &Edit, other: &LoadedFile| {
             let source = files[edit.file.0].document.source();
             let span = other.document.source_map().and_then(|map| map.global_span(source, edit.span));

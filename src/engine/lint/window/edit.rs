@@ -143,6 +143,9 @@ impl<'a> TimeoutWriter<'a> {
         if is_for_connector && self.timeout_of(owner) > Some(self.timeout.get()) {
             return Ok(Err("the edit would shorten the timeout of all connectors of this worker".into()));
         }
+        if let Some(reason) = self.declared_obstacle(owner) {
+            return Ok(Err(reason));
+        }
         let mut reason =
             "no edit is known to take effect and to change nothing else; set it yourself".to_owned();
         for (source, change) in self.possible_edits(owner) {
@@ -205,6 +208,18 @@ impl<'a> TimeoutWriter<'a> {
         Ok(Err(reason))
     }
 
+    /// Returns the reason why a declared client's timeout cannot go in its last own file.
+    fn declared_obstacle(&self, owner: &Participant) -> Option<String> {
+        let (declared, entry) = (owner.document.declared()?, owner.timeout_entry(self.release));
+        let mut later =
+            declared.files.iter().rev().take_while(|(_, is_own)| !is_own).map(|(file, _)| file.name());
+        if let Some(name) = later.find(|name| entry.is_some_and(|entry| entry.source().name() == *name)) {
+            return Some(format!("the shared file {name} is loaded later, and would override it"));
+        }
+        (self.sizer.lookup.profiles.is_some() && declared.shares_last_file)
+            .then(|| "the edit would also change the other environments".into())
+    }
+
     /// Reloads the clients of the owner's file with `edits` and `changed` applied.
     fn load(&self, edits: &TimeoutEdits, changed: Option<&Source>) -> Result<Vec<Participant>, SizingError> {
         let mut texts: HashMap<&str, &Source> =
@@ -258,6 +273,10 @@ impl<'a> TimeoutWriter<'a> {
         let (document, value) = (&*owner.document, self.timeout.get().to_string());
         let Some(key) = owner.new_timeout_key(self.release) else { return Vec::new() };
         let entry = owner.timeout_entry(self.release);
+        // A declared client overrides a line of another file.
+        let entry = entry.filter(|entry| {
+            document.declared().is_none() || entry.source().name() == document.source().name()
+        });
         let replaced = entry.and_then(|entry| entry.with_value(&value));
         let is_new = entry.is_none_or(|entry| entry.raw_key() != document.name_of(&key));
         let added = document.with_entry(None, NewEntry::new(&key, &value)).filter(|_| is_new);

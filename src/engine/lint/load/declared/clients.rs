@@ -220,6 +220,8 @@ impl ClientBuilder<'_> {
             environments.retain(|own| chosen.iter().any(|name| own.is_selected_by(name) != Some(false)));
         }
         let others = client.stacks.iter().filter(|other| other.own_files().any(|path| path == last));
+        let shares_last_file =
+            others.clone().map(|other| other.environments.len()).sum::<usize>() > environments.len();
         let varying = others.flat_map(|other| &other.files).filter(|file| !stack.files.contains(file));
         let varying_keys: BTreeSet<_> = varying
             .flat_map(|(path, _)| documents[&**path].entries())
@@ -239,6 +241,7 @@ impl ClientBuilder<'_> {
                 .iter()
                 .map(|(path, is_own)| (documents[&**path].source().clone(), *is_own))
                 .collect(),
+            shares_last_file,
             varying_keys,
             role: None,
         }
