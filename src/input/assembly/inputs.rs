@@ -52,6 +52,8 @@ pub(crate) enum InputKind {
     AddressesByPort,
     /// Prefixed keys in another spelling, and the prefixes that are not read beside a file's client.
     EveryPrefix,
+    /// A line such as `include=common.properties`, as an outside source.
+    Includes,
 }
 
 /// A set of enabled input kinds. All are enabled by default.

@@ -420,6 +420,15 @@ impl Inventory {
             document = assigned.map_or(document, Arc::new);
             classification = task.classify(&document);
         }
+        let may_include = inputs.contains(InputKind::Includes)
+            && !is_layer
+            && classification.is_checked()
+            && classification.kind.role() != Some(Role::Broker);
+        if let Some(opened) =
+            may_include.then(|| super::includes::open_includes(&document, &self.cache)).flatten()
+        {
+            (classification, document) = (task.classify(&opened), Arc::new(opened));
+        }
         self.by_name.insert(document.source().name().into(), self.files.len());
         let mut file =
             LoadedFile { interest, is_claimed, ..LoadedFile::new_requested(task, document, classification) };

@@ -4,6 +4,7 @@ mod assemble;
 pub(super) mod coverage;
 mod declared;
 mod families;
+mod includes;
 pub(super) mod inventory;
 pub(super) mod links;
 pub(super) mod loaded;

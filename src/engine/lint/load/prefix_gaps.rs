@@ -19,7 +19,8 @@ pub(super) fn add_prefix_gaps(files: &mut [LoadedFile]) {
         files.iter().enumerate().filter(|(_, file)| may_hide_clients(file)).filter_map(|(index, file)| {
             let document = &*file.document;
             let prefixes = Some(PrefixedKeys::all(document)).filter(|all| !all.is_empty())?;
-            let own = file.classification.views.iter().flat_map(|view| view.settings(document));
+            let whole = file.classification.zip_parts(document).filter(|(part, _)| part.is_whole_file());
+            let own = whole.flat_map(|(part, found)| found.views.iter().flat_map(|view| view.settings(part)));
             let own = own.filter(|(name, _)| KeyId::named(name).is_some()).map(|(_, entry)| entry.line);
             let reported = document
                 .gaps()

@@ -1,0 +1,56 @@
+//! Treats a file that `include=` names as an outside source, because only some loaders follow that line.
+
+use crate::{
+    base::source::normalize_path,
+    input::{
+        assembly::Files,
+        client::{ClientLayer, LayeredClient, UnreadSource, attach},
+        document::{Document, Syntax},
+    },
+};
+
+/// Returns the document with an open layer on each client that includes a file without being declared to load it.
+pub(super) fn open_includes(document: &Document, files: &Files) -> Option<Document> {
+    let is_plain = |part: &Document| {
+        !part.is_part()
+            || part.client().is_some_and(|own| !own.has_code() && part.source_kind(None).is_none())
+    };
+    let parts = document.parts_or_self();
+    if document.syntax() != Syntax::Properties || !parts.iter().all(is_plain) {
+        return None;
+    }
+    let layers: Vec<_> = parts.iter().map(|part| unread_include(part, document, files)).collect();
+    layers.iter().flatten().next()?;
+    let clients = parts.iter().zip(layers).map(|(part, layer)| {
+        let mut client = part
+            .client()
+            .cloned()
+            .unwrap_or_else(|| LayeredClient::of_files(document, vec![ClientLayer::of(document)]));
+        // Loaders differ in whether the included file or the including one wins.
+        client.layers.extend(layer);
+        client
+    });
+    Some(attach(document.copy().with_each_part(|_| Vec::new()), clients.collect()))
+}
+
+fn unread_include(part: &Document, file: &Document, files: &Files) -> Option<ClientLayer> {
+    let declared = part.declared().into_iter().flat_map(|own| &own.files);
+    let paths: Vec<_> = declared.map(|(source, _)| files.path(source)).collect();
+    let loaded: Vec<_> = paths.iter().filter_map(|path| files.document(path).ok()).collect();
+    let mut lines = loaded
+        .iter()
+        .flat_map(|own| own.entries())
+        .chain(file.entries())
+        .filter(|entry| entry.key == "include");
+    let line = lines.find(|entry| {
+        let mut names = entry.value.split(',').map(str::trim).filter(|name| name.ends_with(".properties"));
+        names.any(|name| {
+            let beside = normalize_path(files.path(entry.source()).with_file_name("").join(name));
+            paths
+                .iter()
+                .all(|path| *path != beside && (!path.ends_with(name) || *path == files.path(entry.source())))
+        })
+    })?;
+    let source = UnreadSource::outside("the file that `include` names is not declared in [[properties]]");
+    Some(ClientLayer { opened_at: Some(line.into()), ..ClientLayer::open(source) })
+}
