@@ -106,7 +106,7 @@ impl<'a> PrefixedKeys<'a> {
 
     fn gap(&self, client: Client) -> Gap {
         let reason = format!(
-            "the keys under {} may configure another {}, but are not read",
+            "the keys under {} may configure another {}, but are not read; declare the prefixes with [[properties]]",
             self.prefix.escape_debug(),
             client.name()
         );

@@ -60,7 +60,10 @@ pub fn text(summary: &RepositorySummary) -> String {
          # Guarantees that clients must have. `ackward guarantees` shows those that they have now.\n\
          #[[require]]\n\
          #paths = [\"**\"]\n\
-         #guarantees = [\"idempotent\", \"manual-commit\"]\n\n",
+         #guarantees = [\"idempotent\", \"manual-commit\"]\n\n\
+         # The properties files that each client loads, in order. Otherwise each file is read alone.\n\
+         #[[properties]]\n\
+         #files = [\"common.properties\", \"{{service}}/{{name}}.properties\", \"{{service}}/{{env}}/{{name}}.properties\"]\n\n",
         Preset::DEFAULT.name
     );
     write_override_example(&mut text, summary);

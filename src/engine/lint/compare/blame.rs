@@ -46,6 +46,9 @@ enum Consequence {
     Notice(&'static str),
 }
 
+/// Finds the properties file to which the change adds a setting.
+type FileGaining<'a> = &'a dyn Fn(&str) -> Option<String>;
+
 struct Loss<'a> {
     change: CellChange<'a>,
     verdict: Verdict<'a>,
@@ -66,6 +69,7 @@ enum Cause<'a> {
 pub(super) fn report_changes<'a>(
     changed: impl Iterator<Item = &'a ChangedClient>,
     lines: &'a ChangedLines<'a>,
+    file_gaining: FileGaining<'_>,
     report: &mut LossReport<'_>,
 ) {
     let mut all = Vec::new();
@@ -108,7 +112,7 @@ pub(super) fn report_changes<'a>(
     for ((consequence, _), mut losses) in group_by_key(all) {
         losses.sort_by_key(|loss| (!loss.is_certain(), !loss.has_cause()));
         match consequence {
-            Consequence::Blocks => add_finding(&losses, report),
+            Consequence::Blocks => add_finding(&losses, file_gaining, report),
             Consequence::Notice(kind) => {
                 let notice =
                     GateNotice::new(kind, &losses[0].change.client.now.path, describe_doubt(&losses));
@@ -271,7 +275,7 @@ impl<'a> Loss<'a> {
     }
 }
 
-fn add_finding(losses: &[Loss<'_>], report: &mut LossReport<'_>) {
+fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut LossReport<'_>) {
     let first = &losses[0];
     let (client @ ChangedClient { before, now, .. }, cell) = (first.change.client, first.cell());
     let Some((file, span)) = first.place(report) else { return };
@@ -305,7 +309,14 @@ fn add_finding(losses: &[Loss<'_>], report: &mut LossReport<'_>) {
     if now.identity.rendered.is_some() {
         shortfall.environments = sorted_unique(now.environments.clone());
     }
-    let remedy = first.remedy(report);
+    let mut remedy = first.remedy(report);
+    let deleted = first.change.deleted_line().filter(|_| now.is_of_plain_file() && !now.identity.is_declared);
+    if let Some(other) = deleted.and_then(|line| file_gaining(&line.quote)).filter(|other| *other != now.path)
+    {
+        remedy = format!(
+            "{remedy}; if this client loads {other} too, declare that with [[properties]] in ackward.toml"
+        );
+    }
     report.add(finding, &remedy, shortfall);
 }
 

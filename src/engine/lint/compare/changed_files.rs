@@ -1,7 +1,7 @@
 //! Lists the files that a change edits, adds or deletes, as far as they can matter in production.
 
 use std::{
-    collections::{BTreeMap, HashSet},
+    collections::{BTreeMap, HashMap, HashSet},
     path::Path,
 };
 
@@ -13,6 +13,7 @@ use crate::{
         assembly::ProjectInfo as _,
         evidence::{is_documentation, is_searched},
         layout::{is_source_code, split_words},
+        reader,
     },
 };
 
@@ -52,6 +53,22 @@ pub(super) fn changed_files(base: &BasePass, old: &OldFiles<'_>, request: &FileR
             .any(|source| is_searched(source.file_name()) && !source.bytes().contains(&0))
     });
     files
+}
+
+/// Returns the settings that properties files gain, as `key=value`, each with the name of one such file.
+pub(super) fn gained_settings(files: &[ChangedFile]) -> HashMap<String, String> {
+    let settings = |source: &Option<Source>| -> HashSet<_> {
+        let file = source.clone().filter(|own| own.name().ends_with(".properties")).map(reader::parse);
+        file.iter()
+            .flat_map(|file| file.entries().map(|entry| format!("{}={}", entry.key, entry.trimmed())))
+            .collect()
+    };
+    let gained = files.iter().flat_map(|file| {
+        (&settings(&file.now) - &settings(&file.old))
+            .into_iter()
+            .filter_map(|line| Some((line, file.now.as_ref()?.name().into())))
+    });
+    gained.collect()
 }
 
 /// Whether a path in the repository is not that of documentation, an example or a stage before production.

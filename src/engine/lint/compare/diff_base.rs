@@ -2,7 +2,7 @@
 //! checked with its own configuration and build files.
 
 use std::{
-    cell::RefCell,
+    cell::{LazyCell, RefCell},
     collections::{BTreeMap, BTreeSet},
 };
 
@@ -11,7 +11,7 @@ use super::{
     base_pass::{BasePass, History},
     base_renders::UncomparedRenders,
     blame::report_changes,
-    changed_files::changed_files,
+    changed_files::{changed_files, gained_settings},
     changed_lines::ChangedLines,
     client_pairs::{Pairing, pair_revisions},
     guarantee_changes::{ChangedClient, compare, newly_listed_clients},
@@ -115,7 +115,14 @@ pub(crate) fn apply(
     let resets: BTreeSet<_> = binding.iter().filter_map(|pair| OffsetReset::between(*pair, &lines)).collect();
     uncompared.report(request, pass, notices);
     let mut report = LossReport::new(pass);
-    report_changes(changed.iter().chain(&removed).chain(&first), &lines, &mut report);
+    let gained = LazyCell::new(|| gained_settings(&changed_files(&old, &files[0], request)));
+    report_changes(
+        changed.iter().chain(&removed).chain(&first),
+        &lines,
+        &|setting| gained.get(setting).cloned(),
+        &mut report,
+    );
+    drop(gained);
     report_added_values(&weak_values, &old.pass.clients, &compared, &files, &mut report);
     for window in windows {
         window.report(&mut report);
