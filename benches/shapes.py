@@ -163,6 +163,12 @@ def blank_lines(n: int, last: str = 'enable.auto.commit=false\n') -> Files:
     return {'consumer.properties': 'bootstrap.servers=k:9092\ngroup.id=a\n' + '\n' * n + last}
 
 
+def declared(n: int) -> Files:
+    block = "[[properties]]\nfiles = ['common.properties', '{service}/{name}.properties', '{service}/{env}/{name}.properties']\n"
+    own = {f's{i}/{env}producer.properties': f'client.id=s{i}\n' for i in range(n) for env in ('', 'dev/', 'prod/')}
+    return own | {'ackward.toml': TOML + block, 'common.properties': 'bootstrap.servers=k:9092\nacks=all\n'}
+
+
 ONE = {'conf/p0-producer.properties': 'bootstrap.servers=kafka:9092\nclient.id=x\nacks=all\n'}
 SHAPES = {
     'services': Shape(100, modules, CHECK),
@@ -199,6 +205,8 @@ SHAPES = {
     'topics-hook': Shape(500, topics, HOOK, lambda n: topics(n, '')),
     'prefixes-hook': Shape(25, prefixes, HOOK, lambda n: prefixes(n, '1')),
     'blank-lines-hook': Shape(99_900, blank_lines, HOOK, lambda n: blank_lines(n, '')),
+    'declared': Shape(100, declared, CHECK),
+    'declared-hook': Shape(100, declared, HOOK, lambda n: {'common.properties': 'bootstrap.servers=k:9092\nacks=1\n'}),
     'connectors': Shape(200, connectors, CHECK),
 }
 
@@ -213,21 +221,21 @@ def write(root: str, files: Files) -> None:
             path.unlink()
 
 
-def measure(binary: str, shape: Shape, size: int) -> float:
-    """Returns the CPU seconds of one run on a new repository."""
+def measure(binary: str, shape: Shape, size: int) -> tuple[float, int]:
+    """Returns the CPU seconds and the peak memory of one run on a new repository."""
     with tempfile.TemporaryDirectory() as root:
         def git(*arguments: str) -> None:
             settings = ['-c', 'user.name=a', '-c', 'user.email=a@example.test', '-c', 'gc.auto=0']
             subprocess.run(['git', *settings, *arguments], cwd=root, check=True, capture_output=True)
 
-        def run() -> float:
+        def run() -> tuple[float, int]:
             child = subprocess.Popen([binary, *shape.arguments], cwd=root, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
             _, status, usage = os.wait4(child.pid, 0)
             if os.waitstatus_to_exitcode(status) not in (0, 1):
                 sys.exit(f'ackward {" ".join(shape.arguments)} failed')
-            return usage.ru_utime + usage.ru_stime
+            return usage.ru_utime + usage.ru_stime, usage.ru_maxrss
 
-        write(root, shape.files(size) | {'ackward.toml': TOML})
+        write(root, {'ackward.toml': TOML} | shape.files(size))
         git('init', '-q')
         git('add', '-A')
         git('commit', '-qm', 'a')
@@ -245,12 +253,12 @@ def main() -> None:
     too_slow = []
     for name in names or SHAPES:
         shape = SHAPES[name]
-        small, large = (measure(os.path.abspath(binary), shape, shape.size * factor) for factor in (1, 10))
-        print(f'{name:28} {shape.size:5}: {small:.2f} s, {shape.size * 10:5}: {large:.2f} s, x{large / small:.1f}', flush=True)
-        if large > MAX_GROWTH * small:
+        (small, low), (large, high) = (measure(os.path.abspath(binary), shape, shape.size * factor) for factor in (1, 10))
+        print(f'{name:28} {shape.size:5}: {small:.2f} s, {shape.size * 10:5}: {large:.2f} s, x{large / small:.1f}, memory x{high / low:.1f}', flush=True)
+        if large > MAX_GROWTH * small or high > MAX_GROWTH * low:
             too_slow.append(name)
     if too_slow:
-        sys.exit(f'more than {MAX_GROWTH} times the CPU: {", ".join(too_slow)}')
+        sys.exit(f'more than {MAX_GROWTH} times the CPU or memory: {", ".join(too_slow)}')
 
 
 if __name__ == '__main__':

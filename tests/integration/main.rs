@@ -14,6 +14,7 @@ mod cli;
 mod compatibility;
 mod config_repositories;
 mod containers;
+mod declared;
 mod diagnose;
 mod edits;
 mod evidence;

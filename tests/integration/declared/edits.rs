@@ -1,0 +1,56 @@
+//! Edits go in a declared client's last own file.
+
+use super::{COMMON, CONFIG, ORDERS, OWN, PROD, STRONG};
+use crate::project::Project;
+
+const WINDOW: &str =
+    "txn-window orders --commit-interval 10s --commit-latency 5s --restart 15s --visibility 5m --fix";
+
+#[test]
+fn editing_a_shared_line_is_unsafe() {
+    let project = Project::repository(&[
+        CONFIG,
+        (COMMON, "bootstrap.servers=k:9092\nacks=\"all\"\n"),
+        (ORDERS, "linger.ms=\"5\"\n"),
+    ]);
+    project.run_line("check --fix").assert_status(1);
+    assert_eq!(project.read(ORDERS), OWN);
+    project.run_line("check --fix --unsafe-fixes").assert_status(0);
+    assert_eq!(project.read(COMMON), STRONG);
+}
+
+#[test]
+fn a_timeout_overrides_a_shared_one_unless_that_is_loaded_later() {
+    let files = [
+        CONFIG,
+        (COMMON, "bootstrap.servers=k:9092\ntransaction.timeout.ms=5000\n"),
+        (ORDERS, "transactional.id=a\n"),
+        (PROD, OWN),
+    ];
+    let project = Project::repository(&files);
+    project.run_line(WINDOW).assert_status(0);
+    assert!(project.read(PROD).contains("transaction.timeout.ms=60000"));
+    assert_eq!([project.read(COMMON), project.read(ORDERS)], [files[1].1, files[2].1]);
+
+    project.write(
+        "ackward.toml",
+        format!("[[properties]]\nfiles = ['{{service}}/producer.properties', '{COMMON}']\n"),
+    );
+    assert!(project.run_line(WINDOW).err.contains("is loaded later"));
+    assert_eq!([project.read(COMMON), project.read(ORDERS)], [files[1].1, files[2].1]);
+}
+
+#[test]
+fn a_pin_does_not_contradict_another_environment() {
+    let common = (COMMON, "bootstrap.servers=k:9092\n");
+    for (dev, is_pinned) in [(OWN, true), ("transactional.id=a\n", false)] {
+        let project =
+            Project::repository(&[CONFIG, common, (ORDERS, OWN), ("orders/dev/producer.properties", dev)]);
+        project.run_line("upgrade --from 2.8.2 --to 3.9.1 --pin --write");
+        assert_eq!(
+            (project.read(ORDERS).contains("acks=1"), &*project.read(COMMON)),
+            (is_pinned, common.1),
+            "{dev}"
+        );
+    }
+}

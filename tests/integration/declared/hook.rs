@@ -1,0 +1,64 @@
+//! The hook and baselines compare each declared service and environment.
+
+use super::{BILLING, COMMON, CONFIG, ORDERS, OWN, PROD, STRONG, WEAK};
+use crate::{
+    hook::{CLIENT, DELETED, HOOK, outcome, staged},
+    project::Project,
+};
+
+const OFF: &str = "enable.idempotence=false\n";
+
+#[test]
+fn a_weaker_shared_line_is_one_loss() {
+    let base = [CONFIG, (COMMON, STRONG), (ORDERS, OWN), (PROD, OWN), (BILLING, OWN)];
+    assert_eq!(
+        outcome(&base, &[(COMMON, &format!("{STRONG}{OFF}"))]),
+        "guarantee-lost producer.properties:3"
+    );
+}
+
+#[test]
+fn a_line_may_move_to_a_shared_file_once_that_is_declared() {
+    let (common, own) = ("common/consumer.properties", "a/consumer.properties");
+    let base =
+        [CLIENT, (common, "bootstrap.servers=k:9092\n"), (own, "group.id=a\nenable.auto.commit=false\n")];
+    let moved =
+        [(common, "bootstrap.servers=k:9092\nenable.auto.commit=false\n"), (own, "group.id=a\n"), CONFIG];
+    assert!(staged(&base, &moved[..2]).run_line(HOOK).out.contains("[[properties]]"));
+    assert_eq!(outcome(&base, &moved), "");
+    assert_eq!(outcome(&[CONFIG, (COMMON, STRONG), (ORDERS, STRONG)], &[CLIENT]), "gate-weakened");
+}
+
+#[test]
+fn a_new_environment_is_compared_with_the_files_that_would_apply_there() {
+    let path = |name| PROD.replace("prod/", name);
+    for (old, new, text, blocks) in [
+        (None, "eu/", OFF, true),
+        (None, "eu/", OWN, false),
+        (Some("dev/"), "eu/", OFF, true),
+        (Some("europe/"), "eu/", OFF, false),
+        (Some("europe/"), "eu/", "acks=1\n", false),
+    ] {
+        let (old, new) = (old.map(path), path(new));
+        let base = [CONFIG, (COMMON, STRONG), (ORDERS, OWN), (PROD, OWN)]
+            .into_iter()
+            .chain(old.as_deref().map(|old| (old, text)));
+        let change = old.as_deref().map(|old| (old, DELETED)).into_iter().chain([(&*new, text)]);
+        staged(&base.collect::<Vec<_>>(), &change.collect::<Vec<_>>())
+            .run_line(HOOK)
+            .assert_status(i32::from(blocks));
+    }
+}
+
+#[test]
+fn a_mistake_is_new_in_each_further_service() {
+    let base = [CONFIG, (COMMON, WEAK), (ORDERS, OWN)];
+    assert_eq!(outcome(&base, &[(PROD, OWN)]), "");
+    assert_eq!(outcome(&base, &[(ORDERS, DELETED), (BILLING, OWN)]), "");
+    assert_eq!(outcome(&base, &[(BILLING, OWN)]), "idempotence-silently-off producer.properties:2");
+    let project = Project::repository(&base);
+    project.run_line("check --write-baseline b.json");
+    project.run_line("check --baseline b.json").assert_status(0);
+    project.write(BILLING, OWN);
+    project.run_line("check --baseline b.json").assert_status(1);
+}

@@ -1,0 +1,168 @@
+//! Which files form which clients, and what is reported about them.
+
+use super::{BILLING, COMMON, CONFIG, ORDERS, OWN, PROD, STRONG, WEAK, rows};
+use crate::project::Project;
+
+fn declaring(block: &str, files: &[(&str, &str)]) -> Project {
+    let project = Project::repository(files);
+    project.write("ackward.toml", format!("client = '3.9.1'\n[[properties]]\n{block}\n"));
+    project
+}
+
+#[test]
+fn a_shared_line_is_one_finding_that_names_its_services() {
+    let project = Project::repository(&[
+        CONFIG,
+        (COMMON, WEAK),
+        (ORDERS, OWN),
+        (BILLING, ""),
+        ("orders/log4j.properties", "a=b\n"),
+    ]);
+    assert_eq!(
+        rows(&project),
+        ["billing/producer/producer [default] false", "orders/producer/producer [default] false"]
+    );
+    for path in [".", COMMON] {
+        let out = project.run(&[path, "--format", "concise"]).out;
+        assert!(
+            out.starts_with(COMMON)
+                && out.ends_with("(services billing and orders)\n")
+                && out.lines().count() == 1,
+            "{out}"
+        );
+    }
+    assert!(project.run(&["effective", ORDERS]).out.contains("common/producer.properties:2"));
+    project.write(COMMON, WEAK.replace("acks", "# ackward: ignore[idempotence-silently-off] metrics\nacks"));
+    project.run_line("check").assert_status(0);
+}
+
+#[test]
+fn an_environment_needs_the_same_client_without_it() {
+    let block = "files = ['{name}.properties', '{name}-{env}.properties']";
+    let project = declaring(
+        block,
+        &[("order-producer.properties", STRONG), ("order-producer-test.properties", "acks=1\n")],
+    );
+    assert_eq!(
+        rows(&project),
+        [
+            "order-producer.properties/producer [default] true",
+            "order-producer.properties/producer [test] false"
+        ]
+    );
+}
+
+#[test]
+fn profiles_select_environments_and_a_declared_test_is_one() {
+    for (profile, status) in [("prod", 0), ("test", 1)] {
+        let block = format!(
+            "files = ['{{env}}/{{service}}.properties']\n[[require]]\nservices = ['orders']\nprofiles = ['{profile}']\nguarantees = ['acks-all']"
+        );
+        let project = declaring(
+            &block,
+            &[
+                ("prod-eu/orders.properties", STRONG),
+                ("test/orders.properties", &format!("{WEAK}enable.idempotence=false\n")),
+            ],
+        );
+        project.run_line("check").assert_status(status);
+        project.run_line(&format!("check --require acks-all --profile {profile}")).assert_status(status);
+    }
+}
+
+#[test]
+fn a_shared_file_may_have_keys_for_both_roles() {
+    let common = ("common.properties", "bootstrap.servers=k:9092\nacks=all\nenable.auto.commit=false\n");
+    let project = declaring(
+        "files = ['common.properties', '{service}/kafka.properties']",
+        &[common, ("a/kafka.properties", OWN), ("b/kafka.properties", "group.id=b\n")],
+    );
+    assert_eq!(rows(&project), ["a/producer/kafka [default] true", "b/consumer/kafka [default] null"]);
+    project.run_line("check --fail-on info --fail-on-unchecked --require manual-commit").assert_status(0);
+}
+
+#[test]
+fn prefixes_replace_the_guess_and_an_unlisted_one_is_a_gap() {
+    let text = "retries=0\nbus.all.bootstrap.servers=k:9092\nbus.out.linger.ms=5\n";
+    let project = declaring(
+        "files = ['relay.properties']\nprefixes = [['bus.all.', 'bus.out.']]",
+        &[("relay.properties", text)],
+    );
+    project.run_line("check --fail-on info --fail-on-unchecked --require idempotent").assert_status(0);
+    for line in ["audit.producer.linger.ms=1", "audit.bootstrap.servers=m:9092", "acks=all"] {
+        project.write("relay.properties", format!("{text}{line}\n"));
+        let run = project.run_line("check --require idempotent");
+        assert!(run.status == 1 && run.out.contains("[[properties]]"), "{line}: {}", run.out);
+    }
+}
+
+#[test]
+fn a_client_is_checked_against_its_consumer_and_its_broker() {
+    let broker = "broker.id=1\nlog.dirs=/d\nlisteners=PLAINTEXT://k:9092\ntransaction.max.timeout.ms=1000\n";
+    let (consumer, id) = ("bootstrap.servers=k:9092\ngroup.id=a\n", "transactional.id=a\n");
+    let pipeline = format!(
+        "[[pipeline]]\nname = 'a'\nproducer = '{ORDERS}'\nconsumer = 'other/consumer.properties'\nbroker = 'other/server.properties'\n"
+    );
+    for (directory, more) in [("orders", ""), ("other", &*pipeline)] {
+        let rules = |config: &str, files: &[(&str, &str)]| {
+            let project = Project::repository(files);
+            project.write("ackward.toml", format!("{config}{more}"));
+            project.write(&format!("{directory}/consumer.properties"), consumer);
+            project.write(&format!("{directory}/server.properties"), broker);
+            let report = project.json(&format!("check {}", files[0].0));
+            report["findings"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .map(|one| one["rule"].to_string())
+                .collect::<std::collections::BTreeSet<_>>()
+        };
+        let single = rules("client = '3.9.1'\n", &[(ORDERS, &format!("{STRONG}{id}"))]);
+        assert!(single.len() > 1, "{single:?}");
+        assert_eq!(rules(CONFIG.1, &[(COMMON, STRONG), (ORDERS, OWN), (PROD, id)]), single, "{directory}");
+    }
+}
+
+#[test]
+fn a_client_of_librdkafka_is_stacked_too() {
+    let project = Project::repository(&[
+        CONFIG,
+        (COMMON, WEAK),
+        (ORDERS, "queue.buffering.max.kbytes=5000\nenable.idempotence=true\n"),
+    ]);
+    assert_eq!(project.json("guarantees")["clients"][0]["library"], "librdkafka");
+    assert_eq!(project.json("check")["findings"][0]["path"], COMMON);
+}
+
+#[test]
+fn an_included_file_is_an_outside_source_until_it_is_declared() {
+    let own = (ORDERS, "include=../common/producer.properties\nlinger.ms=5\n");
+    for (config, flag, status) in [
+        ("client = '3.9.1'", "", 1),
+        ("client = '3.9.1'", " --as-written", 0),
+        ("client = '3.9.1'\npreset = '2027.1'", "", 0),
+        (CONFIG.1, "", 0),
+    ] {
+        let project = Project::repository(&[("ackward.toml", config), (COMMON, STRONG), own]);
+        project.run_line(&format!("orders --require idempotent{flag}")).assert_status(status);
+    }
+}
+
+#[test]
+fn an_invalid_block_is_refused_at_its_line() {
+    for (block, status, message) in [
+        ("files = ['{servce}.properties']", 2, "ackward.toml:3:10"),
+        ("files = []", 2, "at least one path"),
+        ("files = ['../a.properties']", 2, "outside the project"),
+        ("files = ['a.properties']\nprefixes = [[]]", 2, "ackward.toml:4"),
+        ("files = ['{name}.properties', '{service}.properties']", 2, "a.properties matches two patterns"),
+        ("files = ['b.properties']", 0, "matches no file"),
+    ] {
+        let run = declaring(block, &[("a.properties", STRONG)]).run_line("check");
+        assert!(run.status == status && run.err.contains(message), "{block}: {}", run.err);
+    }
+    let root = ("ackward.toml", "[[require]]\nguarantees = ['acks-all']\n");
+    let run =
+        Project::repository(&[root, ("orders/ackward.toml", CONFIG.1), (ORDERS, STRONG)]).run_line("check");
+    assert!(run.status == 2 && run.err.contains("move it to ackward.toml"), "{}", run.err);
+}
