@@ -1,4 +1,4 @@
-//! Follows `docs/quickstart.md`, with the files and commands of its code blocks.
+//! Follows the quickstart and the guide for plain files, with the files and commands of their code blocks.
 
 use std::fs;
 
@@ -31,10 +31,10 @@ fn assert_status(project: &Project, command: &str, status: i32) {
 }
 
 /// Runs each `sh` block, and appends every other block to the file that its first line names.
-fn follow_page() -> Project {
+fn follow(page: &str) -> Project {
     let project = Project::new();
     project.git(&["init", "-q", "-b", "main"]);
-    let page = PAGE.replace("\r\n", "\n");
+    let page = page.replace("\r\n", "\n");
     for block in page.split("```").skip(1).step_by(2) {
         let (language, text) = block.split_once('\n').unwrap();
         if language == "sh" {
@@ -53,7 +53,7 @@ fn follow_page() -> Project {
 
 #[test]
 fn the_commands_fix_ignore_and_size() {
-    let project = follow_page();
+    let project = follow(PAGE);
     for (name, expected) in [
         (PRODUCER_FILE, "\nacks=all\n"),
         (PRODUCER_FILE, "\ntransaction.timeout.ms=450000\n"),
@@ -68,7 +68,7 @@ fn the_commands_fix_ignore_and_size() {
 
 #[test]
 fn the_hook_passes_the_first_commit_and_blocks_weaker_settings() {
-    let project = follow_page();
+    let project = follow(PAGE);
     let config = project.read(".pre-commit-config.yaml");
     let entry = config.lines().find_map(|line| line.trim().strip_prefix("entry: ")).unwrap();
     project.git(&["add", "."]);
@@ -81,4 +81,19 @@ fn the_hook_passes_the_first_commit_and_blocks_weaker_settings() {
         project.git(&["add", "."]);
         assert_status(&project, entry, 1);
     }
+}
+
+#[test]
+fn the_guide_for_plain_files_blocks_a_shared_line() {
+    let guide = include_str!("../../docs/check-a-config-repository.md");
+    let project = follow(guide.split("## Start with the hook").next().unwrap());
+    project.commit();
+    let path = "common/producer.properties";
+    project.write(path, project.read(path).replace("acks=all", "acks=1"));
+    let run = project.run_line(&format!("{} --format concise", crate::hook::HOOK));
+    assert!(
+        run.status == 1 && run.out.contains("services billing and orders") && run.out.lines().count() == 1,
+        "{}",
+        run.out
+    );
 }

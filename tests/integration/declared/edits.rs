@@ -10,10 +10,11 @@ const WINDOW: &str =
 fn editing_a_shared_line_is_unsafe() {
     let project = Project::repository(&[
         CONFIG,
-        (COMMON, "bootstrap.servers=k:9092\nacks=\"all\"\n"),
-        (ORDERS, "linger.ms=\"5\"\n"),
+        (COMMON, "bootstrap.servers=k:9092\nacks=all\nacks=all\n"),
+        (ORDERS, &OWN.repeat(2)),
     ]);
-    project.run_line("check --fix").assert_status(1);
+    project.run_line("check --fix");
+    assert_ne!(project.read(COMMON), STRONG);
     assert_eq!(project.read(ORDERS), OWN);
     project.run_line("check --fix --unsafe-fixes").assert_status(0);
     assert_eq!(project.read(COMMON), STRONG);
@@ -46,7 +47,7 @@ fn a_pin_does_not_contradict_another_environment() {
     for (dev, is_pinned) in [(OWN, true), ("transactional.id=a\n", false)] {
         let project =
             Project::repository(&[CONFIG, common, (ORDERS, OWN), ("orders/dev/producer.properties", dev)]);
-        project.run_line("upgrade --from 2.8.2 --to 3.9.1 --pin --write");
+        project.run_line("upgrade --from 2.8.2 --to 3.9.1 --pin --fix");
         assert_eq!(
             (project.read(ORDERS).contains("acks=1"), &*project.read(COMMON)),
             (is_pinned, common.1),

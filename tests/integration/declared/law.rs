@@ -75,11 +75,10 @@ fn collect_fields(value: &Value, names: &str, found: &mut Vec<String>) {
     let own: Vec<_> =
         names.split(' ').filter_map(|name| Some(format!("{name}={}", value.get(name)?))).collect();
     found.extend((!own.is_empty()).then(|| own.join(" ")));
-    for inner in value
-        .as_array()
-        .into_iter()
-        .flatten()
-        .chain(value.as_object().into_iter().flat_map(|own| own.values()))
+    for inner in
+        value.as_array().into_iter().flatten().chain(value.as_object().into_iter().flat_map(|own| {
+            own.iter().filter(|(name, _)| !name.starts_with("overrid")).map(|(_, inner)| inner)
+        }))
     {
         collect_fields(inner, names, found);
     }

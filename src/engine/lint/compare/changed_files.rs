@@ -60,7 +60,7 @@ pub(super) fn gained_settings(files: &[ChangedFile]) -> HashMap<String, String> 
     let settings = |source: &Option<Source>| -> HashSet<_> {
         let file = source.clone().filter(|own| own.name().ends_with(".properties")).map(reader::parse);
         file.iter()
-            .flat_map(|file| file.entries().map(|entry| format!("{}={}", entry.key, entry.trimmed())))
+            .flat_map(|file| file.entries().map(|entry| format!("{}={}", entry.key, entry.value.trim())))
             .collect()
     };
     let gained = files.iter().flat_map(|file| {
