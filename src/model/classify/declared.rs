@@ -26,8 +26,26 @@ pub(crate) fn role_of_own_lines(own: &Document) -> Option<Role> {
     infer_kind(own, &tally).0.role().or_else(|| {
         let prefix = common_prefix(own).filter(|_| tally.has_no_client_keys());
         let tally = prefix.map_or(tally, |prefix| Tally::with_prefix(prefix, own));
-        infer_client(&tally, &FileName::of(own.file_name())).0.role()
+        infer_client(&tally, &FileName::of(own.file_name())).0.role().or_else(|| role_of_prefixes(own))
     })
+}
+
+/// Returns the role that all prefixes name, as `kafka.consumer.` does.
+fn role_of_prefixes(own: &Document) -> Option<Role> {
+    let mut named = prefixed_names(own).map(|(_, prefix, _)| FileName::of(prefix).client());
+    let first = named.next()?.filter(|first| named.all(|other| other == Some(*first)))?;
+    [Role::Producer, Role::Consumer].into_iter().find(|role| role.client() == Some(first))
+}
+
+/// Whether a client's own lines may tune the inner clients of a framework that its shared files configure.
+pub(crate) fn may_tune_framework(own: &Document) -> bool {
+    let (name, prefixes) = (FileName::of(own.file_name()), ["producer.", "consumer.", "main.consumer."]);
+    if name.client().is_some() {
+        return false;
+    }
+    name.has_any_word(&["stream", "streams", "connect", "worker"])
+        || own.last("application.id").is_some()
+        || own.entries().any(|entry| prefixes.iter().any(|prefix| entry.key.starts_with(prefix)))
 }
 
 /// Leaves out the keys of a shared layer that are for another role.

@@ -166,3 +166,24 @@ fn an_invalid_block_is_refused_at_its_line() {
         Project::repository(&[root, ("orders/ackward.toml", CONFIG.1), (ORDERS, STRONG)]).run_line("check");
     assert!(run.status == 2 && run.err.contains("move it to ackward.toml"), "{}", run.err);
 }
+
+#[test]
+fn own_lines_that_tune_streams_do_not_make_it_a_plain_client() {
+    let shared = "bootstrap.servers=k:9092\nprocessing.guarantee=exactly_once_v2\n";
+    for own in ["", "producer.linger.ms=5", "max.poll.records=5"] {
+        let own = format!("application.id=a\n{own}\n");
+        let project = Project::with(&[CONFIG, ("common/app.properties", shared), ("a/app.properties", &own)]);
+        project.run_line("txn-window a --commit-latency 2s --restart 10s --fix").assert_status(0);
+        assert!(project.read("a/app.properties").contains("producer.transaction.timeout.ms=25000"));
+        assert_eq!(rows(&project).len(), 2, "{own}");
+    }
+}
+
+#[test]
+fn a_shared_prefix_gives_a_consumer_no_producer() {
+    let shared =
+        "kafka.bootstrap.servers=k:9092\nkafka.producer.acks=all\nkafka.consumer.enable.auto.commit=false\n";
+    let own = ("a/app.properties", "kafka.consumer.group.id=a\n");
+    let rows = rows(&Project::with(&[CONFIG, ("common/app.properties", shared), own]));
+    assert!(rows.len() == 1 && rows[0].contains("consumer"), "{rows:?}");
+}

@@ -31,7 +31,8 @@ use crate::{
     },
     kafka::{KeyId, Role, is_known_setting},
     model::classify::{
-        Kind, PrefixedKeys, classify, clients_of_prefixes, read_for_role, role_of_own_lines, split_by_prefix,
+        Kind, PrefixedKeys, classify, clients_of_prefixes, may_tune_framework, read_for_role,
+        role_of_own_lines, split_by_prefix,
     },
 };
 
@@ -62,7 +63,8 @@ impl ClientBuilder<'_> {
         );
         lines.metadata.name.insert_str(0, &format!("{} ", client.name.as_deref().unwrap_or_default()));
         let lines = flatten_alone(&documents[first], lines);
-        let role = role_of_own_lines(&lines);
+        let framework = may_tune_framework(&lines).then(|| framework_of(&documents[first], &documents));
+        let role = framework.flatten().or_else(|| role_of_own_lines(&lines));
         let is_kafka_key =
             |entry: Entry<'_>| is_known_setting(entry.key) || split_own_name(entry.key).is_some();
         if role == Some(Role::Broker)
@@ -246,6 +248,13 @@ impl ClientBuilder<'_> {
             role: None,
         }
     }
+}
+
+/// Returns the framework, such as Streams, that all of a client's files configure together.
+fn framework_of(own: &Document, documents: &Documents<'_>) -> Option<Role> {
+    let all = LayeredClient::of_files(own, documents.values().map(|file| ClientLayer::of(file)).collect());
+    let kind = classify(&flatten_alone(own, all)).kind;
+    kind.role().filter(|_| !kind.is_client())
 }
 
 /// Forbids removing a line that overrides an earlier layer, because that would bring the earlier value back. A line with
