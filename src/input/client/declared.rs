@@ -20,8 +20,8 @@ pub(crate) struct DeclaredClient {
     pub(crate) files: Vec<(Source, bool)>,
     /// Whether further environments load its last own file.
     pub(crate) shares_last_file: bool,
-    /// The keys of the files that only those environments load.
-    pub(crate) varying_keys: BTreeSet<String>,
+    /// The keys of the files that only those environments load, each with whether the last own file overrides it.
+    pub(crate) varying_keys: BTreeSet<(String, bool)>,
     /// The role of the own files, if all files together suggest another.
     pub(crate) role: Option<Role>,
 }
@@ -38,7 +38,9 @@ impl DeclaredClient {
     /// Whether a new line in the last own file may override or contradict what another environment sets.
     pub(crate) fn may_disturb_others(&self, key: &str) -> bool {
         let is_decisive = |name: &str| DeliveryUse::Decisive.keys().any(|key| name.ends_with(key));
-        self.varying_keys.iter().any(|name| name.ends_with(key) || is_decisive(name) && is_decisive(key))
+        self.varying_keys.iter().any(|(name, is_earlier)| {
+            *is_earlier && name.ends_with(key) || is_decisive(name) && is_decisive(key)
+        })
     }
 
     pub(crate) fn is_selected_by(&self, profile: &str) -> bool {

@@ -224,11 +224,16 @@ impl ClientBuilder<'_> {
         let others = client.stacks.iter().filter(|other| other.own_files().any(|path| path == last));
         let shares_last_file =
             others.clone().map(|other| other.environments.len()).sum::<usize>() > environments.len();
-        let varying = others.flat_map(|other| &other.files).filter(|file| !stack.files.contains(file));
-        let varying_keys: BTreeSet<_> = varying
-            .flat_map(|(path, _)| documents[&**path].entries())
-            .map(|entry| entry.key.into())
-            .collect();
+        let mut varying_keys = BTreeSet::new();
+        for other in others {
+            let position = other.files.iter().position(|(path, _)| *path == last);
+            for (index, (path, _)) in
+                other.files.iter().enumerate().filter(|(_, file)| !stack.files.contains(file))
+            {
+                let keys = documents[&**path].entries().map(|entry| entry.key.to_owned());
+                varying_keys.extend(keys.map(|key| (key, Some(index) < position)));
+            }
+        }
         DeclaredClient {
             is_service_named: service.is_some(),
             name: client
