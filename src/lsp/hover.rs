@@ -147,7 +147,12 @@ impl HoverContent<'_> {
         } else {
             format!(" in {}", source.file_name())
         };
-        let label = config.document.label().map(|label| format!(" ({label})")).unwrap_or_default();
+        let label = if config.document.declared().is_some() {
+            config.document.title()
+        } else {
+            config.document.label()
+        };
+        let label = label.map(|label| format!(" ({label})")).unwrap_or_default();
         for HoverValue { info, client, value, origin } in resolved {
             let definition = format!("{}: {}", markup.code(info.name), markup.text(&info.summary()));
             merge_line(&mut self.definitions, definition, release);

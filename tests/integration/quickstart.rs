@@ -92,7 +92,11 @@ fn the_guide_for_plain_files_blocks_a_shared_line() {
     project.write(path, project.read(path).replace("acks=all", "acks=1"));
     let run = project.run_line(&format!("{} --format concise", crate::hook::HOOK));
     assert!(
-        run.status == 1 && run.out.contains("services billing and orders") && run.out.lines().count() == 1,
+        run.status == 1
+            && run
+                .out
+                .contains("service billing, environments dev and prod; service orders, environment prod")
+            && run.out.lines().count() == 1,
         "{}",
         run.out
     );

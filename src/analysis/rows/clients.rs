@@ -20,7 +20,7 @@ use crate::{
     },
     input::layout::is_source_code,
     input::{
-        client::{ConstructionCall, EvidenceLevel, LayeredClient, Listener},
+        client::{ConstructionCall, EvidenceLevel, LayeredClient, Listener, describe_declared_environments},
         document::{ClientIdentity, Document},
     },
     kafka::{DeliveryGuarantee, Role, Value, key},
@@ -230,6 +230,13 @@ impl ListedClient {
     pub(crate) fn title(&self) -> Option<String> {
         let profile = (!self.profile.is_empty()).then(|| format!("profile {}", self.profile));
         self.identity.qualify(self.name.iter().cloned().chain(profile).reduce(join_names))
+    }
+
+    /// Returns the title, followed by the environments of a declared client.
+    pub(crate) fn title_with_environments(&self) -> Option<String> {
+        let declared =
+            describe_declared_environments(&self.environments).filter(|_| self.identity.is_declared);
+        self.title().into_iter().chain(declared).reduce(join_names)
     }
 
     /// Returns `fails to start`, followed by the releases unless it applies to all. `None` if the client may start.

@@ -133,7 +133,7 @@ impl Sizing {
             let clients = clients?;
             let has_several = clients.len() > 1;
             for SizedClient { listed, mut queries, .. } in clients {
-                let title = listed.title().unwrap_or_else(|| listed.location());
+                let title = listed.title_with_environments().unwrap_or_else(|| listed.location());
                 for query in queries.iter_mut().filter(|_| has_several) {
                     query.request.pipeline = Some(format!("{} ({title})", located.name));
                 }

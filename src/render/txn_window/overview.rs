@@ -19,7 +19,9 @@ use crate::{
 
 /// Formats a client's location, followed by its service, name and profile.
 pub(crate) fn title(client: &ListedClient) -> String {
-    client.title().map_or_else(|| client.location(), |title| format!("{} ({title})", client.location()))
+    client
+        .title_with_environments()
+        .map_or_else(|| client.location(), |title| format!("{} ({title})", client.location()))
 }
 
 pub(crate) fn write_text(

@@ -403,7 +403,11 @@ fn describe_client(ChangedClient { before, now, .. }: &ChangedClient) -> String 
         .rendered
         .as_ref()
         .map(|_| describe_environments(&sorted_unique(now.environments.clone())));
-    let declared = describe_declared_environments(&now.environments).filter(|_| now.identity.is_declared);
+    let mut common = now.environments.clone();
+    common.retain(|name| before.environments.contains(name));
+    let declared =
+        describe_declared_environments(if common.is_empty() { &now.environments } else { &common })
+            .filter(|_| now.identity.is_declared);
     let environment =
         rendered.or(declared).or_else(|| container.map(|id| id.environment.clone())).or(profile);
     let environment =

@@ -351,7 +351,13 @@ fn merge_duplicates(mut all: Vec<ClientViolation>, files: &[LoadedFile]) -> Vec<
         let Finding { rule, span, message, .. } = &found.violation.finding;
         match positions.entry((*rule, *span, message.clone())) {
             Entry::Occupied(first) if found.is_duplicate_of(&merged[*first.get()]) => {
-                merged[*first.get()].merge(&found);
+                let first = &mut merged[*first.get()];
+                // The services that load a shared line may use different releases.
+                if files[found.client.file].parts()[found.client.part].declared().is_some() {
+                    let finding = &mut first.violation.finding;
+                    finding.clients = finding.clients.union(found.violation.finding.clients);
+                }
+                first.merge(&found);
             }
             entry => {
                 entry.or_insert(merged.len());
