@@ -22,6 +22,7 @@ use crate::{
         suppress::silence,
     },
     base::source::{normalize_path, slash_path},
+    base::stage::is_production,
     engine::lint::{
         Error, NoNotices,
         load::{
@@ -128,6 +129,9 @@ fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context
             let declared = part.declared().and_then(|client| client.environments.first());
             let names = rendered.chain(declared).flat_map(|environment| &environment.alternatives);
             let words = names.flat_map(|name| name.split(['-', '_', '.']).chain([name.as_str()]));
+            let has_production =
+                declared.is_some_and(|own| own.alternatives.iter().any(|name| is_production(name)));
+            let words = words.chain(["prod", "production"].into_iter().filter(|_| has_production));
             profiles.entry(service.full).or_default().extend(mentioned.map(String::as_str).chain(words));
             for path in selecting_paths(file, part, inventory, lookup) {
                 let project = path.parent().and_then(|directory| lookup.project(directory).ok());
