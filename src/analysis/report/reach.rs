@@ -104,6 +104,11 @@ impl Reach {
         Self { causes, ..self }
     }
 
+    /// Returns the declared clients that the scope is limited to.
+    pub(super) const fn declared(&self) -> &BTreeSet<String> {
+        &self.declared
+    }
+
     /// Returns the profiles that the scope is limited to.
     pub(super) fn profiles(&self) -> impl Iterator<Item = &str> {
         self.profiles.iter().map(String::as_str)

@@ -62,3 +62,14 @@ fn a_mistake_is_new_in_each_further_service() {
     project.write(BILLING, OWN);
     project.run_line("check --baseline b.json").assert_status(1);
 }
+
+#[test]
+fn a_baseline_keeps_the_entry_of_a_finding_that_spread() {
+    let project = Project::with(&[CONFIG, (COMMON, WEAK), (ORDERS, OWN)]);
+    project.run_line("--write-baseline").completed();
+    let written = project.read("ackward-baseline.json");
+    project.write(BILLING, OWN);
+    project.run_line("--baseline ackward-baseline.json").assert_status(1);
+    project.run_line("--baseline ackward-baseline.json --write-baseline").completed();
+    assert_eq!(project.read("ackward-baseline.json"), written);
+}

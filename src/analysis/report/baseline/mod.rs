@@ -6,7 +6,7 @@ mod entry;
 mod matching;
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, HashSet},
     io::{self, Write},
 };
 
@@ -150,7 +150,21 @@ impl Baseline {
         ran: impl Fn(&str) -> bool,
     ) -> BaselineMatch {
         let mut unmatched = self.entries.clone();
-        let covered = matching::match_findings(&mut unmatched, report, base, &baseline_entries(report, base));
+        let current = baseline_entries(report, base);
+        let covered = matching::match_findings(&mut unmatched, report, base, &current);
+        // A finding that spread to another declared client is reported, but its old clients still need their entry.
+        let reported = current.iter().zip(&covered).filter(|(_, is_covered)| !**is_covered);
+        let spread: HashSet<_> = reported
+            .flat_map(|(now, _)| {
+                now.reach.declared().iter().map(|client| (&now.path, &now.rule, &now.keys, client))
+            })
+            .collect();
+        unmatched.retain(|old, _| {
+            !old.reach
+                .declared()
+                .iter()
+                .any(|client| spread.contains(&(&old.path, &old.rule, &old.keys, client)))
+        });
         let checked = base.checked_paths(report);
         let is_stale = |known: &Known| {
             if checked.contains(&known.path) { ran(&known.rule) } else { !base.file_exists(known) }
