@@ -5,6 +5,7 @@ use super::{
     inputs::{InputName, KEY_LIMIT},
     millis::Millis,
     note::Note,
+    pause::PauseLimits,
     sources::Origin,
 };
 
@@ -64,6 +65,7 @@ pub(crate) struct Solution {
     pub(crate) obstacle: Option<String>,
     /// The lowest and the highest timeout around the advice that the project and the client allow.
     pub(crate) allowed: [Millis; 2],
+    pub(crate) pause_limits: Option<PauseLimits>,
 }
 
 impl Solution {
@@ -75,6 +77,7 @@ impl Solution {
             breaks_requirement: false,
             obstacle: None,
             allowed: [Millis::ZERO, KEY_LIMIT],
+            pause_limits: None,
         }
     }
 

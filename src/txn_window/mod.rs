@@ -19,6 +19,7 @@ pub mod latencies;
 pub(crate) mod measurements;
 pub mod millis;
 pub mod note;
+pub(crate) mod pause;
 pub mod poll;
 pub mod quantity;
 pub mod remedy;

@@ -79,6 +79,17 @@ impl Note {
         }
     }
 
+    /// Returns the lines of a help that lists settings to paste.
+    pub(crate) fn listed_help(&self) -> Option<std::str::Lines<'_>> {
+        self.help.as_deref().filter(|help| self.rule.is_none() && help.ends_with('\n')).map(str::lines)
+    }
+
+    /// Formats the location, the message and the help as a single line.
+    pub(crate) fn line_with_help(&self) -> String {
+        let help = self.help_without_timeout().into_iter().flat_map(str::lines);
+        help.fold(self.line(), |text, line| format!("{text}; {line}"))
+    }
+
     /// Formats the location and the message as a single line.
     #[must_use]
     pub fn line(&self) -> String {

@@ -157,7 +157,7 @@ impl Window {
 }
 
 /// Rounds up to a multiple of 30 s, or to a whole second for values below one minute.
-pub(super) fn round_up_timeout(millis: i128) -> i128 {
+pub(crate) fn round_up_timeout(millis: i128) -> i128 {
     let step = if millis < 60_000 { 1_000 } else { 30_000 };
     -(-millis).div_euclid(step) * step
 }

@@ -46,7 +46,9 @@ pub(super) fn solve_by_release(
     for query in queries {
         let mut solution = solve(query).map_err(|error| query_error(query, error))?;
         let is_same = |known: &&mut Solution| {
-            known.requested.is_same_as(&solution.requested) && known.advice == solution.advice
+            known.requested.is_same_as(&solution.requested)
+                && known.advice == solution.advice
+                && known.pause_limits == solution.pause_limits
         };
         let Some(known) = solutions.iter_mut().find(is_same) else {
             solutions.push(solution);

@@ -264,8 +264,7 @@ fn write_assumptions(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
 /// Writes the notes as a list, except for unit warnings, which appear above the summary.
 pub(super) fn write_notes(notes: &[Note], out: &mut dyn Write) -> io::Result<()> {
     for note in notes.iter().filter(|note| !note.is_unit_warning()) {
-        let help = note.help_without_timeout().into_iter().map(|help| format!("; {help}"));
-        writeln!(out, "- {}{}", escape_markdown(&note.line()), escape_markdown(&help.collect::<String>()))?;
+        writeln!(out, "- {}", escape_markdown(&note.line_with_help()))?;
     }
     Ok(())
 }

@@ -105,10 +105,7 @@ fn note_rows(answer: &Answer) -> Vec<(&'static str, String)> {
     notes.extend(messages::default_value(answer).map(Note::info));
     notes.push(Note::info(answer.restart_explanation()));
     notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
-    let row = |note: &Note| {
-        let help = note.help_without_timeout().map(|help| format!("; {help}")).unwrap_or_default();
-        (note.severity.name(), note.line() + &help)
-    };
+    let row = |note: &Note| (note.severity.name(), note.line_with_help());
     notes.iter().map(row).collect()
 }
 

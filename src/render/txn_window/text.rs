@@ -315,7 +315,9 @@ impl<'a> Page<'a> {
                 &format!("{style}{word}{style:#}: {}{rule}", escaped(&note.line())),
                 Style::new(),
             )?;
-            if let Some(help) = note.help_without_timeout() {
+            if let Some(mut lines) = note.listed_help() {
+                lines.try_for_each(|line| self.fill(MARGIN, MARGIN, &escaped(line), Style::new()))?;
+            } else if let Some(help) = note.help_without_timeout() {
                 self.fill(MARGIN, MARGIN, &format!("help: {}", escaped(help)), Style::new())?;
             }
         }

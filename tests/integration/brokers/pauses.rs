@@ -50,7 +50,7 @@ fn files(row: &Row) -> Vec<(&'static str, String)> {
     }
 }
 
-/// Runs `txn-window` on a row's settings, and returns the limit that its note names.
+/// Runs `txn-window` on a row's settings, and returns the shortest limit that its note names.
 fn named_limit(row: &Row) -> Option<&'static str> {
     let (project, files) = (Project::new(), files(row));
     for (name, text) in &files {
@@ -67,10 +67,12 @@ fn named_limit(row: &Row) -> Option<&'static str> {
         "--client 4.4.0 --for {} --commit-interval 1s --commit-latency 1s --restart {pause}ms",
         row["client"]
     );
-    let out = project.run_line(&format!("txn-window {} {inputs}", names.join(" "))).completed().out;
-    let out = out.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(out.matches(" exceeds ").count() <= 1 && !out.contains("or restart"), "{out}");
-    ["session.timeout.ms (", "delivery.timeout.ms ("].into_iter().find(|limit| out.contains(limit))
+    let report = project.json(&format!("txn-window {} {inputs}", names.join(" ")));
+    let limits = report["pause_limits"]["limits"].as_array()?;
+    let key = limits.iter().min_by_key(|limit| limit["current_ms"].as_u64())?["key"].as_str()?;
+    ["session.timeout.ms", "delivery.timeout.ms", "max.block.ms"]
+        .into_iter()
+        .find(|limit| key.ends_with(limit))
 }
 
 /// The settings do not show who is stopped or whether a record is pending, so several rows share one answer.
@@ -87,7 +89,7 @@ fn a_note_names_a_limit_exactly_if_a_transaction_with_those_settings_failed() {
             rows.iter().filter(|row| row["outcome"] != "commits").map(|row| &*row["exception"]).collect();
         let expected = match named_limit(rows[0]) {
             None => failures.is_empty(),
-            Some("session.timeout.ms (") => failures.contains(&"CommitFailedException"),
+            Some("session.timeout.ms") => failures.contains(&"CommitFailedException"),
             // The scaled pause of the consumer protocol exceeds both limits.
             Some(_) => {
                 failures.contains(&"TimeoutException")

@@ -15,6 +15,7 @@ mod hook;
 mod measurements;
 mod overview;
 mod pairing;
+mod pause_limits;
 mod promises;
 #[cfg(unix)]
 mod prompt;

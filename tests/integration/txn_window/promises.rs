@@ -29,26 +29,6 @@ fn only_flink_or_an_unknown_application_is_sized_for_a_restart() {
 }
 
 #[test]
-fn without_files_the_default_limits_on_a_pause_apply() {
-    for (driver, pause, note) in [
-        ("loop", "45s", None),
-        ("loop", "60s", Some("session.timeout.ms (45 s by default)")),
-        ("plain", "60s", None),
-        ("plain", "135s", Some("delivery.timeout.ms (120 s by default)")),
-        ("flink", "135s", None),
-    ] {
-        let run = Project::new().run_line(&format!(
-            "txn-window --for {driver} --commit-interval 1s --commit-latency 1s --restart {pause}"
-        ));
-        let out = all_text(&run);
-        assert!(
-            run.status == 0 && note.map_or(!out.contains(" exceeds "), |note| out.contains(note)),
-            "{out}"
-        );
-    }
-}
-
-#[test]
 fn a_timeout_that_does_not_fit_is_never_recommended_or_kept() {
     let inputs = "--commit-interval 90s --commit-latency 8s --restart 1m --visibility 5m";
     for flags in ["", "--format svg", "--format markdown", "--timeout 290s", "--timeout 60s"] {

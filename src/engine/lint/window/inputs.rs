@@ -73,6 +73,7 @@ impl Sizer<'_> {
             let mut query = Query {
                 participants: participants.clone(),
                 pipeline: located.config_path.is_some().then(|| Arc::clone(located)),
+                brokers: facts.clone(),
                 ..request.into()
             };
             flink::add_inputs(&mut query, &participants);

@@ -15,7 +15,6 @@ use crate::{
         reader::is_source_code,
     },
     kafka::{Role, Value, key},
-    model::effective::Effective,
     model::{
         classify::{classify, classify_as},
         resolve::{ClientConfig, Closeness, ResolvedClient},
@@ -123,8 +122,9 @@ impl Participant {
 
     /// Returns the `max.poll.interval.ms` of a consumer, or of a framework's input consumer.
     pub(crate) fn poll_interval(&self, release: Version) -> Option<Millis> {
-        let read = |consumer: &Effective<'_>| consumer.value(key::MAX_POLL_INTERVAL_MS)?.as_number();
-        self.read_as_written(release, Role::Consumer, read).map(Millis::new)
+        self.read_as_written(release, Role::Consumer, |_, consumer| {
+            consumer.effective.value(key::MAX_POLL_INTERVAL_MS)?.as_number().map(Millis::new)
+        })
     }
 
     /// Reads the client of `role` that handles the application's records, as if its outside sources set nothing.
@@ -132,7 +132,7 @@ impl Participant {
         &self,
         release: Version,
         role: Role,
-        read: impl FnOnce(&Effective<'_>) -> Option<T>,
+        read: impl FnOnce(&ClientConfig<'_>, &ResolvedClient<'_>) -> Option<T>,
     ) -> Option<T> {
         let configs = ClientConfig::all(&self.document, &classify_as(&self.document, self.role, ""), false);
         let written = configs.first()?.as_written();
@@ -140,7 +140,7 @@ impl Participant {
         let own = clients
             .iter()
             .find(|client| client.effective.role == role && client.handles_application_records())?;
-        read(&own.effective)
+        read(&configs[0], own)
     }
 
     /// Whether this is a worker whose policy forbids connectors to override the timeout.

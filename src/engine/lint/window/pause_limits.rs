@@ -1,107 +1,216 @@
-//! Finds the client's own limits on a pause, which end a transaction although the broker would keep it open.
+//! Finds the client's own limits that a pause reaches, and values that are enough.
 //!
-//! `fixtures/brokers/pauses.tsv` has the measurements, which are of the Java client.
+//! `fixtures/brokers/pauses.tsv` and `fixtures/window/advice.jsonl` have the measurements, which are of the Java client.
 
 use super::participant::{Participant, timeout_owner};
 use crate::{
+    analysis::rule::BrokerFacts,
     base::version::{Family, Version, release},
+    input::reader::is_source_code,
     kafka::{KeyId, Role, key},
     txn_window::{
-        answer::Answer, driver::Driver, inputs::InputName, millis::Millis, note::Note, request::Request,
+        answer::Answer,
+        driver::Driver,
+        inputs::{InputName, KEY_LIMIT},
+        millis::Millis,
+        pause::{PauseLimit, PauseLimits},
+        request::Request,
+        window::round_up_timeout,
     },
 };
 
 /// The first release whose transactions commit offsets as a member of the group (KIP-447).
 const FENCES_BY_GROUP: Version = release!("2.5.0");
-/// The broker's setting that replaces `session.timeout.ms` under the consumer protocol, and its default.
-const BROKER_SESSION: (&str, Millis) =
-    ("the broker's group.consumer.session.timeout.ms", Millis::seconds(45));
+/// The first release that warns if connections can close between two polls.
+const WARNS_OF_IDLE_CONNECTIONS: Version = release!("4.4.0");
+/// A limit starts to run before the pause does. A session, for example, runs from the last heartbeat.
+const MIN_MARGIN: Millis = Millis::seconds(5);
+/// The default session under the `consumer` and `streams` group protocols.
+const BROKER_SESSION: Millis = Millis::seconds(45);
+const MAX_SESSION_KEY: &str = "group.max.session.timeout.ms";
 
-struct PauseLimit {
-    name: &'static str,
-    value: Millis,
-    is_default: bool,
-    effect: &'static str,
-}
-
-/// Returns a note about the shortest limit that the pause exceeds.
-pub(super) fn exceeded_limit_note(
+pub(super) fn reached_by_pause(
     request: &Request,
     participants: &[Participant],
+    brokers: &BrokerFacts,
     answer: &Answer,
-) -> Option<Note> {
-    let driver = answer.driver.filter(|driver| ![Driver::Flink, Driver::Connect].contains(driver))?;
-    if request.client.family() != Family::Java || !answer.has_transactions {
+) -> Option<PauseLimits> {
+    if !answer.has_transactions {
         return None;
     }
-    let pause = answer.inputs.restart;
-    let limits =
-        [session_limit(request, participants, driver), delivery_limit(request, participants, driver)]
-            .into_iter()
-            .flatten();
-    let PauseLimit { name, value, is_default, effect } =
-        limits.filter(|limit| pause > limit.value).min_by_key(|limit| limit.value)?;
-    let origin = if is_default { " by default" } else { "" };
-    Some(Note::warning(format!(
-        "a pause of {pause} exceeds {name} ({value}{origin}): {effect}, whatever its timeout is; size for --restart {}, \
-         or raise that limit",
-        value.as_flag()
-    )))
+    let mut search = LimitSearch { request, participants, brokers, answer, needed: Millis::ZERO };
+    let heartbeat = search.has_session().then(|| search.setting(Role::Consumer, key::HEARTBEAT_INTERVAL_MS));
+    let margin = heartbeat.flatten().map_or(MIN_MARGIN, |interval| interval.current.max(MIN_MARGIN));
+    search.needed = Millis::from_wide(answer.inputs.restart.wide() + margin.wide());
+
+    let is_reached =
+        |limit: &PauseLimit| limit.current < search.needed && answer.inputs.restart > Millis::ZERO;
+    let (session, remark) = search.session().filter(|(limit, _)| is_reached(limit)).unzip();
+    let poll = search.poll_interval().filter(is_reached);
+    let idle = poll.as_ref().and_then(|poll| search.idle_timeout(poll.required?));
+    let mut limits = search.producer_limits();
+    limits.retain(is_reached);
+    limits.extend(session.into_iter().chain(poll));
+    let shortest = limits.iter().map(|limit| limit.current).min()?;
+    limits.extend(idle);
+    let unknown = "A consumer's session may be shorter; name the application with --for.";
+    Some(PauseLimits {
+        longest_pause: Millis::from_wide(shortest.wide() - margin.wide()).max(Millis::ZERO),
+        limits,
+        remark: remark.or_else(|| answer.driver.is_none().then(|| unknown.into())),
+    })
 }
 
-fn session_limit(request: &Request, participants: &[Participant], driver: Driver) -> Option<PauseLimit> {
-    let release = request.client;
-    let consumer = participants.iter().find(|one| matches!(one.role, Role::Consumer | Role::Streams));
-    // A Spring service without a known consumer may only send.
-    let may_only_send = consumer.is_none() && request.without_default.contains(&InputName::MaxPollInterval);
-    if driver == Driver::Plain || may_only_send || release < FENCES_BY_GROUP {
-        return None;
+struct LimitSearch<'a> {
+    request: &'a Request,
+    participants: &'a [Participant],
+    brokers: &'a BrokerFacts,
+    answer: &'a Answer,
+    /// The pause with its margin.
+    needed: Millis,
+}
+
+impl LimitSearch<'_> {
+    /// Returns the type of application, if the measurements cover it.
+    fn measured_driver(&self) -> Option<Driver> {
+        if self.request.client.family() != Family::Java {
+            return None;
+        }
+        match self.answer.driver {
+            Some(Driver::Flink | Driver::Connect) => None,
+            Some(driver) => Some(driver),
+            // Flink generates the transactional id, so a file that has one is not Flink's.
+            None => timeout_owner(self.participants)?.is_transactional().then_some(Driver::Plain),
+        }
     }
-    let effect = "the consumer leaves its group and the transaction can fail";
-    let has_consumer_protocol = consumer.and_then(|one| {
-        one.read_as_written(release, Role::Consumer, |client| {
-            Some(client.value(key::GROUP_PROTOCOL)?.as_text()?.eq_ignore_ascii_case("consumer"))
+
+    fn consumer(&self) -> Option<&Participant> {
+        let of_role = |role| self.participants.iter().find(|one| one.role == role);
+        of_role(Role::Streams).or_else(|| of_role(Role::Consumer))
+    }
+
+    fn producer_limits(&self) -> Vec<PauseLimit> {
+        let keys: &[KeyId] = match self.measured_driver() {
+            None => &[],
+            // With exactly-once, Streams has no delivery timeout unless its files set one.
+            Some(Driver::Streams) if timeout_owner(self.participants).is_none() => &[key::MAX_BLOCK_MS],
+            Some(_) => &[key::MAX_BLOCK_MS, key::DELIVERY_TIMEOUT_MS],
+        };
+        keys.iter().filter_map(|key| self.setting(Role::Producer, *key)).collect()
+    }
+
+    /// Whether the transaction depends on a consumer's membership of its group.
+    fn has_session(&self) -> bool {
+        let request = self.request;
+        if request.client < FENCES_BY_GROUP || matches!(self.measured_driver(), None | Some(Driver::Plain)) {
+            return false;
+        }
+        // A Spring service without a known consumer may only send.
+        self.consumer().is_some() || !request.without_default.contains(&InputName::MaxPollInterval)
+    }
+
+    /// Returns the session, with a sentence about raising it.
+    fn session(&self) -> Option<(PauseLimit, String)> {
+        if !self.has_session() {
+            return None;
+        }
+        let of_broker =
+            |key, current| PauseLimit { client: Role::Consumer, path: None, key, current, required: None };
+        if let Some(protocol) = self.broker_side_protocol() {
+            let key = format!("group.{protocol}.session.timeout.ms");
+            let current = self.broker_setting(&key).unwrap_or(BROKER_SESSION);
+            let remark = "No client setting changes it, and brokers allow up to 60 s by default.";
+            return Some((of_broker(key, current), remark.into()));
+        }
+        let mut session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS)?;
+        let maximum = self.broker_setting(MAX_SESSION_KEY).unwrap_or(KEY_LIMIT);
+        if maximum < self.needed {
+            let remark = format!("No accepted session.timeout.ms is enough: the maximum is {maximum}.");
+            return Some((of_broker(MAX_SESSION_KEY.into(), session.current), remark));
+        }
+        // Rounding must not take the session beyond a poll interval that stays.
+        let poll = self.poll_interval().map(|poll| poll.current).filter(|poll| *poll >= self.needed);
+        session.required = session.required.into_iter().chain([maximum]).chain(poll).min();
+        Some((session, "A longer session delays recovery from a crash.".into()))
+    }
+
+    /// Returns the group protocol, if it lets the broker set the session.
+    fn broker_side_protocol(&self) -> Option<&'static str> {
+        let consumer = self.consumer()?;
+        if consumer.role == Role::Streams {
+            let protocol = consumer.document.last(key::GROUP_PROTOCOL.name())?;
+            return protocol.value.trim().eq_ignore_ascii_case("streams").then_some("streams");
+        }
+        consumer.read_as_written(self.request.client, Role::Consumer, |_, client| {
+            let protocol = client.effective.value(key::GROUP_PROTOCOL)?.as_text()?;
+            protocol.eq_ignore_ascii_case("consumer").then_some("consumer")
         })
-    });
-    if has_consumer_protocol == Some(true) {
-        return Some(PauseLimit {
-            name: BROKER_SESSION.0,
-            value: BROKER_SESSION.1,
-            is_default: true,
-            effect,
-        });
     }
-    client_limit(consumer, Role::Consumer, key::SESSION_TIMEOUT_MS, release, effect)
+
+    fn poll_interval(&self) -> Option<PauseLimit> {
+        let (gap, key) = (self.answer.poll, key::MAX_POLL_INTERVAL_MS);
+        if gap.is_none() && self.answer.driver != Some(Driver::Streams) {
+            return None;
+        }
+        let given = gap.map(|gap| gap.allowed).or(self.request.sources.time(InputName::MaxPollInterval));
+        let written =
+            self.setting(Role::Consumer, key).or_else(|| Some(self.limit(Role::Consumer, key, given?)))?;
+        // The loop's own work also lies between two polls.
+        let with_work = gap.map(|gap| rounded(self.needed.wide() + gap.taken.wide()).max(gap.recommended));
+        let session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS).map(|session| session.current);
+        let required = written.required.max(with_work).max(session);
+        Some(PauseLimit { current: given.unwrap_or(written.current), required, ..written })
+    }
+
+    /// Returns the idle timeout, if it has to rise with the poll interval.
+    fn idle_timeout(&self, poll: Millis) -> Option<PauseLimit> {
+        if self.measured_driver().is_none() || self.request.client < WARNS_OF_IDLE_CONNECTIONS {
+            return None;
+        }
+        let idle = self.setting(Role::Consumer, key::CONNECTIONS_MAX_IDLE_MS)?;
+        (Millis::ZERO..poll)
+            .contains(&idle.current)
+            .then(|| PauseLimit { required: Some(rounded(poll.wide() + 1)), ..idle })
+    }
+
+    /// Returns a setting of the client of `role`, or the release's default if that client has no file.
+    fn setting(&self, role: Role, key: KeyId) -> Option<PauseLimit> {
+        let release = self.request.client;
+        let Some(own) =
+            (if role == Role::Producer { timeout_owner(self.participants) } else { self.consumer() })
+        else {
+            let default = key.definition(role.client()?, release)?.default.value().as_number()?;
+            return Some(self.limit(role, key, Millis::new(default)));
+        };
+        own.read_as_written(release, role, |config, client| {
+            let mut limit = self.limit(role, key, Millis::new(client.effective.value(key)?.as_number()?));
+            let entry = client.entry(key);
+            let source = entry.map_or(own.document.source(), |entry| entry.source());
+            limit.path = Some(source.name().into());
+            limit.key = match entry {
+                Some(entry) if is_source_code(source.file_name()) => entry.key.into(),
+                Some(entry) => entry.raw_key().into(),
+                None => own.document.name_of(&(config.prefix(client.inner, &[release]) + &limit.key)),
+            };
+            Some(limit)
+        })
+    }
+
+    fn limit(&self, client: Role, key: KeyId, current: Millis) -> PauseLimit {
+        let key = key.counterpart(self.request.client.family()).unwrap_or(key).name().into();
+        PauseLimit { client, path: None, key, current, required: Some(rounded(self.needed.wide())) }
+    }
+
+    fn broker_setting(&self, name: &str) -> Option<Millis> {
+        let brokers = self.brokers;
+        if let Some(fact) = brokers.settings.get(name) {
+            return fact.value.trim().parse().ok().map(Millis::new);
+        }
+        let default = || brokers.default_where_unknown(name, brokers.version.unwrap_or(Version::NEWEST));
+        brokers.value(name).or_else(default)?.as_number().map(Millis::new)
+    }
 }
 
-fn delivery_limit(request: &Request, participants: &[Participant], driver: Driver) -> Option<PauseLimit> {
-    // With exactly-once, Streams has no such limit unless its files set one.
-    if driver == Driver::Streams && timeout_owner(participants).is_none() {
-        return None;
-    }
-    let effect = "a pending send expires and the transaction fails";
-    client_limit(
-        timeout_owner(participants),
-        Role::Producer,
-        key::DELIVERY_TIMEOUT_MS,
-        request.client,
-        effect,
-    )
-}
-
-/// Returns a participant's value of `key`, or the release's default if there is no participant.
-fn client_limit(
-    participant: Option<&Participant>,
-    role: Role,
-    key: KeyId,
-    release: Version,
-    effect: &'static str,
-) -> Option<PauseLimit> {
-    let (value, is_default) = match participant {
-        Some(own) => own.read_as_written(release, role, |client| {
-            Some((client.value(key)?.as_number()?, !client.is_set(key)))
-        })?,
-        None => (key.definition(role.client()?, release)?.default.value().as_number()?, true),
-    };
-    Some(PauseLimit { name: key.name(), value: Millis::new(value), is_default, effect })
+fn rounded(millis: i128) -> Millis {
+    Millis::from_wide(round_up_timeout(millis)).min(KEY_LIMIT)
 }

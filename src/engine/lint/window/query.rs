@@ -12,16 +12,14 @@ use super::{
 use crate::txn_window::{
     advice::{Advice, Solution},
     answer::{Answer, SolveError},
-    driver::Driver,
     inputs::InputName,
     millis::Millis,
     note::Note,
-    poll::PollGap,
     quantity::Quantity,
     request::Request,
     sources::{Candidate, Origin},
 };
-use crate::{base::version::Version, input::document::Host, kafka::Role};
+use crate::{analysis::rule::BrokerFacts, base::version::Version, input::document::Host, kafka::Role};
 
 /// A solver request together with the clients and constraints that it was derived from.
 ///
@@ -37,6 +35,7 @@ pub(crate) struct Query {
     pub(crate) supplied: Vec<(InputName, Candidate)>,
     /// Minimum values of inputs, which apply even if a flag specifies less.
     pub(crate) lower_bounds: Vec<(InputName, Millis, Origin)>,
+    pub(crate) brokers: BrokerFacts,
 }
 
 impl From<Request> for Query {
@@ -47,6 +46,7 @@ impl From<Request> for Query {
             pipeline: None,
             supplied: Vec::new(),
             lower_bounds: Vec::new(),
+            brokers: BrokerFacts::default(),
         }
     }
 }
@@ -149,33 +149,20 @@ impl Query {
             requirements::constrain_advice(&mut solution, owner);
             keep_client_running(&mut solution, owner, self.request.client);
         }
+        solution.pause_limits = pause_limits::reached_by_pause(
+            &self.request,
+            &self.participants,
+            &self.brokers,
+            solution.answer(),
+        );
         let notes = [
             job_limits::lowered_timeout_warning(&solution).filter(|_| self.lowers_flink_timeout(&solution)),
             job_limits::raised_timeout_warning(&solution),
             job_limits::uncovered_backoff_warning(&solution, self.owner()),
-            pause_limits::exceeded_limit_note(&self.request, &self.participants, solution.answer()),
-            self.eviction_warning(solution.answer()),
+            solution.pause_limits.as_ref().map(|limits| limits.note(solution.answer().inputs.restart)),
         ];
         notes.iter().flatten().for_each(|note| solution.add_note(note));
         Ok(solution)
-    }
-
-    /// Returns a warning if the consumer would be evicted from its group during the longest pause.
-    fn eviction_warning(&self, answer: &Answer) -> Option<Note> {
-        let (input, release) = (InputName::MaxPollInterval, self.request.client);
-        let allowed = match answer.driver {
-            Some(Driver::Streams) => {
-                self.request.sources.time(input).or_else(|| self.owner()?.poll_interval(release))?
-            }
-            _ => answer.poll.filter(PollGap::is_within_limit)?.allowed,
-        };
-        let pause = answer.inputs.restart;
-        (pause > allowed).then(|| {
-            Note::warning(format!(
-                "a pause of {pause} exceeds max.poll.interval.ms ({allowed}): the group evicts the consumer and the \
-                 transaction fails, whatever its timeout is; raise max.poll.interval.ms too, or lower --restart"
-            ))
-        })
     }
 
     /// Returns the highest lower bound recorded for `input`, with its origin.

@@ -8,8 +8,9 @@ use schemars::{Schema, schema_for};
 
 use self::shape::{
     ActionJson, AdviceJson, Answers, AssessmentJson, ConstraintJson, CrossingJson, CrossingSideJson,
-    ExcessJson, InputLimitsJson, InputsJson, LatenciesJson, NoteJson, OriginsJson, Output, RaisedJson,
-    RemedyJson, RowJson, SharesJson, TimeoutProblemJson, TxnWindowJson, VariationJson, VariedValueJson,
+    ExcessJson, InputLimitsJson, InputsJson, LatenciesJson, NoteJson, OriginsJson, Output, PauseLimitJson,
+    PauseLimitsJson, RaisedJson, RemedyJson, RowJson, SharesJson, TimeoutProblemJson, TxnWindowJson,
+    VariationJson, VariedValueJson,
 };
 use super::messages;
 use crate::{
@@ -81,6 +82,7 @@ pub(crate) fn write_overviews(
         origins: origins_json(|input| overview.origin(input)),
         missing: overview.missing.clone(),
         advice: overview.solution.as_ref().map_or(Advice::None, |solution| solution.advice).into(),
+        pause_limits: overview.solution.as_ref().and_then(pause_limits_json),
         notes: overview
             .solution
             .as_ref()
@@ -92,6 +94,18 @@ pub(crate) fn write_overviews(
     };
     let clients = overviews.iter().map(client).collect();
     write_json(&Output::Clients(shape::ClientsJson { version: 1, clients, undecided }), out)
+}
+
+fn pause_limits_json(solution: &Solution) -> Option<PauseLimitsJson> {
+    let reached = solution.pause_limits.clone()?;
+    let limits = reached.limits.into_iter().map(|limit| PauseLimitJson {
+        client: limit.client.name(),
+        path: limit.path,
+        key: limit.key,
+        current_ms: limit.current,
+        required_ms: limit.required,
+    });
+    Some(PauseLimitsJson { longest_pause_ms: reached.longest_pause, limits: limits.collect() })
 }
 
 impl From<Advice> for AdviceJson {
@@ -136,6 +150,7 @@ impl TxnWindowJson {
             required_ms: window.required,
             recommended_ms: window.recommended,
             advice: solution.advice.into(),
+            pause_limits: pause_limits_json(solution),
             raised: solution.raised.as_ref().map(|raised| RaisedJson {
                 commit_interval_ms: raised.inputs.commit_interval,
                 restart_ms: raised.inputs.restart,

@@ -62,9 +62,34 @@ pub(super) struct TxnClientJson {
     /// The inputs still needed to compute the window.
     pub missing: Vec<InputName>,
     pub advice: AdviceJson,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pause_limits: Option<PauseLimitsJson>,
     pub notes: Vec<NoteJson>,
     /// Whether `--check` passes; false if the files show a definite problem.
     pub passes: bool,
+}
+
+/// The client's own limits that the pause reaches. Absent if it is not known to reach any.
+#[derive(Serialize, JsonSchema)]
+#[schemars(rename = "PauseLimits")]
+pub(super) struct PauseLimitsJson {
+    /// The longest pause that reaches none of them.
+    pub longest_pause_ms: Millis,
+    pub limits: Vec<PauseLimitJson>,
+}
+
+#[derive(Serialize, JsonSchema)]
+#[schemars(rename = "PauseLimit")]
+pub(super) struct PauseLimitJson {
+    /// `producer` or `consumer`.
+    pub client: &'static str,
+    /// The file that has the setting, or that takes it.
+    pub path: Option<String>,
+    /// The key as that file has to spell it.
+    pub key: String,
+    pub current_ms: Millis,
+    /// A value that is enough; null if the client can set none, and `key` is then the broker's.
+    pub required_ms: Option<Millis>,
 }
 
 /// The recommended action for the timeout.
@@ -129,6 +154,8 @@ pub(super) struct TxnWindowJson {
     pub required_ms: Millis,
     pub recommended_ms: Option<Millis>,
     pub advice: AdviceJson,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pause_limits: Option<PauseLimitsJson>,
     /// The values used for `advice` and `passes`, if an input is below a lower bound found in the files.
     pub raised: Option<RaisedJson>,
     /// The name of the timeout setting in this application.

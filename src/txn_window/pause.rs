@@ -1,0 +1,46 @@
+//! The client's own limits on a pause, which can end a transaction although the broker would keep it open.
+
+use super::{millis::Millis, note::Note};
+use crate::kafka::Role;
+
+/// The limits that a pause reaches.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct PauseLimits {
+    /// The longest pause that reaches none of them.
+    pub(crate) longest_pause: Millis,
+    pub(crate) limits: Vec<PauseLimit>,
+    /// A sentence about the consumer's session.
+    pub(crate) remark: Option<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct PauseLimit {
+    pub(crate) client: Role,
+    /// The file that has the setting, or that takes it.
+    pub(crate) path: Option<String>,
+    /// The key as that file has to spell it.
+    pub(crate) key: String,
+    pub(crate) current: Millis,
+    /// A value that is enough, or `None` if the client can set none.
+    pub(crate) required: Option<Millis>,
+}
+
+impl PauseLimits {
+    /// Returns a warning whose help has one line for each limit.
+    pub(crate) fn note(&self, pause: Millis) -> Note {
+        let (longest, can_raise) = (self.longest_pause, self.limits.iter().all(|one| one.required.is_some()));
+        let shorter = (longest > Millis::ZERO).then(|| format!("size for --restart {}", longest.as_flag()));
+        let ways: Vec<_> = shorter.into_iter().chain(can_raise.then(|| "raise them".into())).collect();
+        let message = format!(
+            "the client's limits allow a pause of at most {longest}, so one of {pause} can fail the transaction; {}",
+            ways.join(", or ")
+        );
+        let lines = self.limits.iter().map(|PauseLimit { client, key, current, required, .. }| {
+            let setting =
+                required.map_or_else(|| format!("the broker's {key}"), |value| value.format_assignment(key));
+            format!("{:<21} {setting}", format!("{client}, now {current}:"))
+        });
+        let help = lines.chain(self.remark.clone()).map(|line| line + "\n").collect();
+        Note { help: Some(help), ..Note::warning(message.trim_end_matches("; ")) }
+    }
+}

@@ -1,0 +1,116 @@
+//! The note about the client's own limits on a pause.
+
+use proptest::{option, prelude::*, sample::select, test_runner::RngSeed};
+use serde_json::Value;
+
+use crate::{project::Project, sample::sample_size};
+
+const PRODUCER: &str = "bootstrap.servers=k:9092\ntransactional.id=t\n";
+const CONSUMER: &str =
+    "bootstrap.servers=k:9092\ngroup.id=g\nenable.auto.commit=false\nisolation.level=read_committed\n";
+const STREAMS: &str = "bootstrap.servers=k:9092\napplication.id=a\nprocessing.guarantee=exactly_once_v2\n";
+const SPRING: &str = "spring.kafka.producer.transaction-id-prefix=t-\nspring.kafka.consumer.group-id=g\n";
+const COMMAND: &str = "txn-window --commit-interval 1s --commit-latency 1s";
+
+fn limits(report: &Value) -> impl Iterator<Item = &Value> {
+    report["pause_limits"]["limits"].as_array().into_iter().flatten()
+}
+
+fn line(limit: &Value) -> String {
+    format!("{}={}", limit["key"].as_str().unwrap(), limit["required_ms"])
+}
+
+#[test]
+fn the_note_lists_each_limit_that_the_pause_reaches() {
+    let project = Project::with(&[
+        ("producer.properties", PRODUCER),
+        ("consumer.properties", &format!("{CONSUMER}group.protocol=consumer")),
+        ("streams.properties", &format!("{STREAMS}group.protocol=streams\nsession.timeout.ms=240000")),
+    ]);
+    for (flags, expected) in [
+        ("40s --for loop", ""),
+        ("41s --for loop", "session.timeout.ms=46000"),
+        ("55s --for plain", ""),
+        ("60s --for plain", "max.block.ms=90000"),
+        ("180s producer.properties", "max.block.ms=210000 delivery.timeout.ms=210000"),
+        ("180s --for streams", "max.block.ms=210000 session.timeout.ms=210000"),
+        ("180s --for flink", ""),
+        ("180s", ""),
+        ("50s streams.properties", "group.streams.session.timeout.ms=null"),
+        ("50s streams.properties --broker-set group.streams.session.timeout.ms=60000", ""),
+        ("50s --for loop producer.properties consumer.properties", "group.consumer.session.timeout.ms=null"),
+        (
+            "50s --for loop --broker-set group.max.session.timeout.ms=50000",
+            "group.max.session.timeout.ms=null",
+        ),
+    ] {
+        let report = project.json(&format!("{COMMAND} --client 4.4.0 --restart {flags}"));
+        assert_eq!(limits(&report).map(line).collect::<Vec<_>>().join(" "), expected, "{flags}");
+    }
+}
+
+#[test]
+fn the_longest_note_has_eight_lines() {
+    let run = Project::new()
+        .run_line(&format!("{COMMAND} --client 4.4.0 --for loop --restart 10m --broker-max 1h"));
+    let note = &run.out[run.out.find("warning: the client's limits").unwrap()..];
+    assert_eq!(
+        note.lines().position(|line| line.contains("delays recovery from a crash")),
+        Some(7),
+        "{note}"
+    );
+}
+
+/// Returns the rule of each warning and error, and fails if any advice asks for a lower limit.
+fn serious_rules(project: &Project) -> Vec<Value> {
+    let report = project.json("check");
+    let findings = report["findings"].as_array().unwrap().iter();
+    for help in findings.clone().filter_map(|finding| finding["help"].as_str()) {
+        assert!(!["short", "lower", "or less"].iter().any(|word| help.contains(word)), "{help}");
+    }
+    findings.filter(|finding| finding["severity"] != "info").map(|finding| finding["rule"].clone()).collect()
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig {
+        cases: sample_size(6, 64), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 0, ..ProptestConfig::default()
+    })]
+
+    #[test]
+    fn pasting_the_lines_ends_the_note_and_adds_no_warning(
+        application in select(&["plain", "loop", "streams", "spring"][..]),
+        release in select(&["2.8.2", "3.9.1", "4.4.0"][..]),
+        pause in 56..800_u32,
+        headroom in 1..=2,
+        poll in option::of(60_000..500_000_u32),
+    ) {
+        let poll = |prefix| poll.map(|value| format!("{prefix}max.poll.interval.ms={value}\n")).unwrap_or_default();
+        let files = match application {
+            "plain" => vec![("producer.properties", PRODUCER.to_owned())],
+            "loop" => vec![("producer.properties", PRODUCER.to_owned()), ("consumer.properties", CONSUMER.to_owned() + &poll(""))],
+            "spring" => vec![("application.properties", SPRING.to_owned() + &poll("spring.kafka.consumer.properties."))],
+            _ if release == "2.8.2" => vec![("streams.properties", STREAMS.replace("v2", "beta") + &poll(""))],
+            _ => vec![("streams.properties", STREAMS.to_owned() + &poll("consumer."))],
+        };
+        let project = Project::with(&[("ackward.toml", &format!("client = '{release}'"))]);
+        let mut command = format!("{COMMAND} --for {application} --headroom {headroom}");
+        for (name, text) in files {
+            project.write(name, text);
+            command = format!("{command} {name}");
+        }
+        let sized = format!("{command} --restart {pause}s");
+        project.run_line(&format!("{sized} --fix")).completed();
+        let (report, before) = (project.json(&sized), serious_rules(&project));
+        let shorter = format!("{command} --restart {}ms", report["pause_limits"]["longest_pause_ms"]);
+        prop_assert_eq!(limits(&project.json(&shorter)).count(), 0);
+        for limit in limits(&report) {
+            let [path, key] = ["path", "key"].map(|name| limit[name].as_str().unwrap());
+            let text = project.read(path);
+            let kept: String = text.split_inclusive('\n').filter(|line| !line.starts_with(key)).collect();
+            project.write(path, kept + &line(limit) + "\n");
+        }
+        prop_assert_eq!(limits(&project.json(&sized)).count(), 0);
+        let after = serious_rules(&project);
+        prop_assert!(after.iter().all(|rule| before.contains(rule)), "{after:?}");
+    }
+}
