@@ -40,22 +40,44 @@ pub(crate) fn write_text(
         }
         text::write(solution, verbose, style, out)?;
     }
-    for (index, overview) in overviews.iter().filter(|one| one.solution.is_none()).enumerate() {
+    let unsolved = merge_unsolved(overviews, |overview, out| write_text_body(overview, style, out))?;
+    for (index, (body, titles)) in unsolved.iter().enumerate() {
         if index + solved.len() > 0 {
             writeln!(out)?;
         }
-        writeln!(out, "{}", escaped(&title(&overview.client)))?;
-        let mut page = Page::new(style, out);
-        page.write_unit_warnings(&overview.notes)?;
-        page.write_summary(&summary_rows(overview))?;
-        let escape = |Statement(name, figure, text)| Statement(name, figure, escaped(&text).into_owned());
-        page.write_statements(&detail_rows(overview).into_iter().map(escape).collect::<Vec<_>>())?;
-        if let Some(missing) = missing_inputs_hint(overview) {
-            page.fill("  ", "  ", &missing, Style::new().dimmed())?;
-        }
-        page.write_other_notes(&overview.notes)?;
+        titles.iter().try_for_each(|title| writeln!(out, "{}", escaped(title)))?;
+        out.write_all(body)?;
     }
     Ok(())
+}
+
+/// Renders the overviews that have no solution, and returns each distinct text with the titles of its clients.
+fn merge_unsolved(
+    overviews: &[Overview],
+    write: impl Fn(&Overview, &mut dyn Write) -> io::Result<()>,
+) -> io::Result<Vec<(Vec<u8>, Vec<String>)>> {
+    let mut distinct: Vec<(Vec<u8>, Vec<String>)> = Vec::new();
+    for overview in overviews.iter().filter(|one| one.solution.is_none()) {
+        let mut body = Vec::new();
+        write(overview, &mut body)?;
+        match distinct.iter_mut().find(|(known, _)| *known == body) {
+            Some((_, titles)) => titles.push(title(&overview.client)),
+            None => distinct.push((body, vec![title(&overview.client)])),
+        }
+    }
+    Ok(distinct)
+}
+
+fn write_text_body(overview: &Overview, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
+    let mut page = Page::new(style, out);
+    page.write_unit_warnings(&overview.notes)?;
+    page.write_summary(&summary_rows(overview))?;
+    let escape = |Statement(name, figure, text)| Statement(name, figure, escaped(&text).into_owned());
+    page.write_statements(&detail_rows(overview).into_iter().map(escape).collect::<Vec<_>>())?;
+    if let Some(missing) = missing_inputs_hint(overview) {
+        page.fill("  ", "  ", &missing, Style::new().dimmed())?;
+    }
+    page.write_other_notes(&overview.notes)
 }
 
 pub(crate) fn write_markdown(overviews: &[Overview], out: &mut dyn Write) -> io::Result<()> {
@@ -66,19 +88,23 @@ pub(crate) fn write_markdown(overviews: &[Overview], out: &mut dyn Write) -> io:
         markdown::write(&solution, out)?;
         writeln!(out)?;
     }
-    for overview in overviews.iter().filter(|one| one.solution.is_none()) {
-        writeln!(out, "## {}\n", escape_markdown(&title(&overview.client)))?;
-        write_summary(&overview.notes, &summary_rows(overview), out)?;
-        let row = |Statement(name, figure, text)| vec![name.to_owned(), figure, escape_markdown(&text)];
-        let rows: Vec<_> = detail_rows(overview).into_iter().map(row).collect();
-        write_table(&["", "value", "meaning"].map(str::to_owned), &rows, out)?;
-        if let Some(missing) = missing_inputs_hint(overview) {
-            writeln!(out, "- {missing}")?;
-        }
-        write_notes(&overview.notes, out)?;
-        writeln!(out)?;
+    for (body, titles) in merge_unsolved(overviews, write_markdown_body)? {
+        writeln!(out, "## {}\n", escape_markdown(&titles.join("; ")))?;
+        out.write_all(&body)?;
     }
     Ok(())
+}
+
+fn write_markdown_body(overview: &Overview, out: &mut dyn Write) -> io::Result<()> {
+    write_summary(&overview.notes, &summary_rows(overview), out)?;
+    let row = |Statement(name, figure, text)| vec![name.to_owned(), figure, escape_markdown(&text)];
+    let rows: Vec<_> = detail_rows(overview).into_iter().map(row).collect();
+    write_table(&["", "value", "meaning"].map(str::to_owned), &rows, out)?;
+    if let Some(missing) = missing_inputs_hint(overview) {
+        writeln!(out, "- {missing}")?;
+    }
+    write_notes(&overview.notes, out)?;
+    writeln!(out)
 }
 
 /// Returns the summary rows: the current timeout and, if enough inputs are known, the window and the critical
@@ -113,6 +139,8 @@ pub(crate) fn window_statements(overview: &Overview) -> Vec<(String, String)> {
 
 fn timeout_setting(overview: &Overview) -> String {
     let key = overview.timeout_key;
+    // A Quarkus profile spells the key with its prefix, as in `%dev.`, which the title already shows.
+    let key = key.strip_prefix('%').and_then(|rest| rest.split_once('.')).map_or(key, |(_, key)| key);
     overview.timeout.map_or_else(|| format!("{key}=?"), |timeout| timeout.format_assignment(key))
 }
 

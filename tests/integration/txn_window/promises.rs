@@ -95,6 +95,8 @@ fn profiles_with_the_same_window_share_it() {
     for format in ["text", "markdown"] {
         let out = project.run_line(&format!("txn-window . {FITTING} --format {format}")).out;
         assert!(out.matches("window: 222 s").count() == 2 && out.contains("profile dev"), "{out}");
+        let out = project.run_line(&format!("txn-window . --format {format}")).out;
+        assert!(out.matches("to complete the window").count() == 2 && out.contains("profile dev"), "{out}");
     }
 }
 
