@@ -78,7 +78,7 @@ pub(super) fn cover_project(
 ) -> Result<bool, CliError> {
     let here = || may_search_working_dir(sizing).then(|| ".".into());
     let Some(directory) = sizing.project_directory()?.or_else(here) else { return Ok(false) };
-    let Survey { clients, failures, undecided, is_complete } =
+    let Survey { clients, failures, undecided, is_complete, .. } =
         sizing.with_paths(vec![directory]).survey(&args.files.profile, &mut NoNotices)?;
     if let Some((_, error)) = failures.into_iter().next() {
         return Err(error.into());

@@ -50,7 +50,11 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
         if let Some(flag) = args.files.role_flag() {
             return Err(CliError::Unread(format!("--{flag} cannot be combined with a directory")));
         }
-        let survey = sizing.survey(profiles, terminal)?;
+        let mut survey = sizing.survey(profiles, terminal)?;
+        // A gate does not pass or fail on a client that may have no transactions.
+        if has_directory && survey.clients.is_empty() && !args.check {
+            survey.clients.append(&mut survey.possible);
+        }
         if has_directory || !survey.clients.is_empty() {
             return solve_discovered_clients(args, &sizing, survey, terminal);
         }
@@ -156,7 +160,7 @@ fn solve_discovered_clients(
     survey: Survey,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
-    let Survey { mut clients, failures, undecided, is_complete } = survey;
+    let Survey { mut clients, failures, undecided, is_complete, .. } = survey;
     let mut errors: Vec<CliError> = failures.into_iter().map(|(_, error)| error.into()).collect();
     // One client that cannot be sized does not keep the others from being saved or fixed.
     let edits_others =

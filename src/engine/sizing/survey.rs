@@ -30,6 +30,8 @@ pub(crate) struct Survey {
     pub(crate) failures: Vec<(Vec<ListedClient>, SizingError)>,
     /// The clients that could not be read fully enough to determine whether they are transactional.
     pub(crate) undecided: Vec<ListedClient>,
+    /// The undecided clients whose files mention a transactional id.
+    pub(crate) possible: Vec<SizedClient>,
     /// Whether every file could be read.
     pub(crate) is_complete: bool,
 }
@@ -90,8 +92,13 @@ impl Sizing {
         notices: &mut dyn Notices,
     ) -> Result<Survey, SizingError> {
         let Listing { producers, saved, is_complete } = Listing::of_scope(scope, brokers, notices)?;
-        let mut survey =
-            Survey { clients: Vec::new(), failures: Vec::new(), undecided: Vec::new(), is_complete };
+        let mut survey = Survey {
+            clients: Vec::new(),
+            failures: Vec::new(),
+            undecided: Vec::new(),
+            possible: Vec::new(),
+            is_complete,
+        };
         let (mut sizer, mut covered) = (self.sizer(profiles)?, HashSet::new());
         let is_selected =
             |located: &LocatedPipeline| self.pipeline.as_ref().is_none_or(|name| *name == located.name);
@@ -128,15 +135,27 @@ impl Sizing {
             if is_covered || !client.is_affected || client.listed.evidence == EvidenceLevel::Test {
                 continue;
             }
+            let mut sized = || {
+                let releases = client.listed.releases.newest().into_iter().collect();
+                let queries = sizer.queries(&no_pipeline, participants(&client), releases, Some(&client));
+                queries.map(|queries| SizedClient {
+                    listed: client.listed.clone(),
+                    id: Some(client.id),
+                    queries,
+                })
+            };
             match is_transactional(&client) {
-                Some(true) => {
-                    let releases = client.listed.releases.newest().into_iter().collect();
-                    let queries =
-                        sizer.queries(&no_pipeline, participants(&client), releases, Some(&client))?;
-                    survey.clients.push(SizedClient { listed: client.listed, id: Some(client.id), queries });
-                }
+                Some(true) => survey.clients.push(sized()?),
                 Some(false) => {}
-                None => survey.undecided.push(client.listed),
+                None => {
+                    let (listed, document) = (&client.listed, &client.config.1);
+                    let has_id = document.last("transactional.id").is_some()
+                        || document.source().contains_any(&["transactional.id", "TRANSACTIONAL_ID"]);
+                    if has_id && listed.unread.is_none() && !listed.releases.is_empty() {
+                        survey.possible.extend(sized().ok());
+                    }
+                    survey.undecided.push(client.listed);
+                }
             }
         }
         survey.clients.sort_by(|a, b| (&a.listed.path, a.listed.part).cmp(&(&b.listed.path, b.listed.part)));

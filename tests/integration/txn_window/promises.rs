@@ -228,3 +228,17 @@ fn if_no_timeout_fits_a_saved_window_the_help_is_a_command_that_works() {
     let run = project.run_line(command.strip_prefix("ackward ").unwrap());
     assert!(run.err.ends_with("`ackward` now passes\n"), "{command}: {}", run.err);
 }
+
+#[test]
+fn a_directory_finds_a_producer_that_may_be_transactional() {
+    let code = r#"import org.apache.kafka.clients.producer.KafkaProducer;
+        class A { Object open(java.util.Map<String, String> more) {
+            var settings = new java.util.Properties();
+            settings.put("bootstrap.servers", "k:9092");
+            if (Boolean.getBoolean("atomic")) { settings.put("transactional.id", "t"); }
+            settings.putAll(more);
+            return new KafkaProducer<>(settings);
+        } }"#;
+    let text = all_text(&Project::with(&[("A.java", code)]).run_line(&format!("txn-window . {FITTING}")));
+    assert!(text.contains("window: 222 s") && text.contains("may be transactional"), "{text}");
+}
