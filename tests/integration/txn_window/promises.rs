@@ -242,3 +242,26 @@ fn a_directory_finds_a_producer_that_may_be_transactional() {
     let text = all_text(&Project::with(&[("A.java", code)]).run_line(&format!("txn-window . {FITTING}")));
     assert!(text.contains("window: 222 s") && text.contains("may be transactional"), "{text}");
 }
+
+#[test]
+fn after_a_rename_the_error_offers_only_a_repair_that_works() {
+    let config = "[[pipeline]]\nname = 'p'\nproducer = 'old/eu/producer.properties'\nconsumer = 'old/eu/consumer.properties'\n\
+                  [pipeline.transaction]\ncommit-interval = '1s'\ncommit-latency = '1s'\nrestart = '5s'\n";
+    for (directories, successor) in [(["ap", "eu"], Some("eu")), (["ap", "us"], None), (["dev", "qa"], None)]
+    {
+        let project = Project::with(&[("ackward.toml", config)]);
+        for directory in directories {
+            project.write(&format!("new/{directory}/producer.properties"), PRODUCER);
+            project.write(&format!("new/{directory}/consumer.properties"), "group.id=g\n");
+        }
+        let error = project.run_line("check").err;
+        let Some(successor) = successor else {
+            assert!(error.contains("NEW_PATH") && !error.contains("new/"), "{error}");
+            continue;
+        };
+        project
+            .run_line(error.split('`').find_map(|text| text.strip_prefix("ackward ")).unwrap())
+            .assert_status(0);
+        assert_eq!(project.read("ackward.toml").matches(&format!("new/{successor}/")).count(), 2);
+    }
+}

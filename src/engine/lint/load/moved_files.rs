@@ -7,6 +7,7 @@ use crate::{
     base::{
         sort::group_by_key,
         source::{normalize_path, relative_path},
+        stage::Stage,
         text::shell_word,
     },
     engine::lint::{
@@ -60,19 +61,23 @@ impl MissingFile {
             let path = task.input.path(&lookup.here);
             let is_suitable =
                 role != Role::Producer || document.parts_or_self().iter().any(Document::has_transactional_id);
-            ([is_suitable, path.file_name() == old.file_name(), path.parent() == old.parent()], path)
+            let suffix = path.iter().rev().zip(old.iter().rev()).take_while(|(new, old)| new == old).count();
+            ((is_suitable, suffix, path.parent() == old.parent()), path)
         });
-        let ranked = ranked.filter(|([is_suitable, has_name, _], _)| *is_suitable || *has_name);
+        let is_early = |path: &Path| Stage::preferring_production(&relative_path(path, directory)).is_early();
+        let ranked = ranked
+            .filter(|((is_suitable, suffix, _), _)| *is_suitable || *suffix > 0)
+            .filter(|(_, path)| is_early(&old) || !is_early(path));
         #[cfg(feature = "system")]
         let ranked =
             ranked.filter(|(_, path)| !crate::workspace::git::existed_together(directory, &old, path));
-        let ([is_suitable, has_name, has_directory], candidates) =
+        let ((is_suitable, suffix, has_directory), candidates) =
             group_by_key(ranked).into_iter().max_by_key(|(rank, _)| *rank).unwrap_or_default();
         Self {
             role,
             written: written.into(),
             candidates,
-            are_similar: is_suitable && (has_name || has_directory),
+            are_similar: is_suitable && (suffix > 0 || has_directory),
         }
     }
 
@@ -83,21 +88,34 @@ impl MissingFile {
         directory: &Path,
         lookup: &Lookup,
     ) -> Option<String> {
-        let missing = Self::all(pipeline, directory, lookup).into_iter().next()?;
+        let all = Self::all(pipeline, directory, lookup);
+        let missing = all.first()?;
         let shown = |path: &Path| {
             display_path_in(&*lookup.file_system, &normalize_path(directory.join(path)), &lookup.here)
         };
         let (key, save) = (role_key(missing.role), format!("--pipeline {} --save", shell_word(name)));
+        let remove = "if it was deleted, remove its line or the pipeline";
         let advice = match &missing.candidates[..] {
-            [] => format!(
+            [] if all.iter().all(|file| file.candidates.is_empty()) => format!(
                 "if it moved, write `{key} = \"NEW_PATH\"`; if it was deleted, run `ackward txn-window {save}`"
             ),
-            [first, ..] => format!(
-                "if it is now {}, write `{key} = {:?}` or run `ackward txn-window {} {save}`; if it was deleted, remove its line or the pipeline",
-                shown(first),
-                relative_path(first, directory),
-                shell_word(&shown(first))
-            ),
+            [only] => {
+                // The command succeeds only if it names the successor of every missing file.
+                let words = all.iter().map(|file| match &file.candidates[..] {
+                    [only] => Some(format!("{} ", shell_word(&shown(only)))),
+                    _ => None,
+                });
+                let paths: Option<String> = words.collect();
+                let command = paths
+                    .map(|paths| format!(" or run `ackward txn-window {paths}{save}`"))
+                    .unwrap_or_default();
+                format!(
+                    "if it is now {}, write `{key} = {:?}`{command}; {remove}",
+                    shown(only),
+                    relative_path(only, directory)
+                )
+            }
+            _ => format!("if it moved, write `{key} = \"NEW_PATH\"`; {remove}"),
         };
         Some(format!("{}: no such file; {advice}", shown(&missing.written)))
     }
