@@ -1,4 +1,4 @@
-//! `--show-settings FILE`: shows the options that apply to a file and where each is set.
+//! `--show-settings FILE`: shows how a file is read, the options that apply to it, and where each is set.
 
 use std::{path::Path, sync::Arc};
 
@@ -8,13 +8,15 @@ use super::{
 };
 use crate::{
     analysis::rule::rules,
+    base::sort::sorted_unique,
     engine::lint::{
-        FileSettings, Lookup, Overrides, ReleaseOrigin, Task,
+        FileSettings, Lookup, NoNotices, Overrides, ReleaseOrigin, Task,
         files::{self, Input},
+        load_clients, why_not_found,
     },
-    input::reader,
-    kafka::Role,
-    model::classify::Kind,
+    input::{document::Document, reader},
+    kafka::{KeyId, Role},
+    model::classify::{Classification, Kind},
     render::{escaped, table},
     workspace::project::{SettingSource, Sourced},
 };
@@ -25,6 +27,7 @@ fn describe_role(
     input: Input,
     applied: &Arc<FileSettings>,
     file: &Path,
+    has_clients: bool,
 ) -> Result<(String, String), CliError> {
     if !file.is_file() {
         let setting = &applied.settings.role;
@@ -32,12 +35,54 @@ fn describe_role(
     }
     let source = files::read(&input)?;
     let found = Task { input, applied: Arc::clone(applied) }.classify(&reader::read(source));
+    if has_clients && !found.is_checked() {
+        return Ok(("a layer".into(), "the clients below read it".into()));
+    }
     let role = match found.kind {
         Kind::Dialect(dialect) => format!("{}, not checked", dialect.title()),
         kind if found.is_checked() => kind.name().to_owned(),
         kind => format!("{}, not checked", kind.name()),
     };
     Ok((role, found.because))
+}
+
+/// Returns the reason why a run over the working directory skips a file.
+fn why_skipped(task: &Task, lookup: &Lookup) -> Option<String> {
+    let path = task.input.path(&lookup.here);
+    if let Some(pattern) = task.applied.project.excluded(Path::new(&task.input.shown)) {
+        return Some(format!("{} excludes it", pattern.by));
+    }
+    let root = if path.starts_with(&lookup.here) { &lookup.here } else { path.parent()? };
+    why_not_found(&path, root, &*lookup.file_system).map(Into::into)
+}
+
+/// Returns the name, the prefixes and the layers of each client that takes settings from a file.
+fn describe_clients(input: &Input, lookup: Lookup) -> Result<Vec<[String; 3]>, CliError> {
+    let mut rows = Vec::new();
+    for (task, file) in load_clients(lookup, vec![input.clone()], &mut NoNotices)?.0 {
+        let found = task.classify(&file);
+        let parts = found.zip_parts(&file).filter(|(_, found)| found.is_checked());
+        rows.extend(parts.map(|(part, found)| describe_client(part, found)));
+    }
+    Ok(rows)
+}
+
+fn describe_client(client: &Document, found: &Classification) -> [String; 3] {
+    let title = client.title().map(|title| format!(" ({title})")).unwrap_or_default();
+    let settings = found.views.iter().flat_map(|view| view.settings(client));
+    let prefixes = settings.filter(|(name, _)| KeyId::named(name).is_some()).filter_map(|(name, entry)| {
+        let length = entry.raw_key().replace(['-', '_'], ".").to_ascii_lowercase().strip_suffix(name)?.len();
+        Some(if length == 0 { "none" } else { &entry.raw_key()[..length] })
+    });
+    let mut layers: Vec<_> = match (client.declared(), client.client()) {
+        (Some(declared), _) => declared.files.iter().map(|(source, _)| source.name()).collect(),
+        (_, Some(own)) => {
+            own.settings().filter_map(|setting| Some(setting.location()?.source().name())).collect()
+        }
+        _ => vec![client.source().name()],
+    };
+    layers.dedup();
+    [format!("{}{title}", found.kind.name()), sorted_unique(prefixes).join(", "), layers.join(", ")]
 }
 
 /// Prints the options that apply to `file`, which need not exist.
@@ -71,7 +116,20 @@ pub(super) fn run(
         _ => applied.client_because.to_string(),
     };
     row("client", applied.clients.to_string(), client_origin);
-    let (role, origin) = describe_role(input.clone(), &applied, file)?;
+    let (task, mut clients) = (Task { input: input.clone(), applied: Arc::clone(&applied) }, Vec::new());
+    if file.is_file() {
+        let reason = why_skipped(&task, &lookup);
+        row(
+            "directory run",
+            if reason.is_some() { "skips it" } else { "finds it" }.into(),
+            reason.unwrap_or_default(),
+        );
+        clients = describe_clients(&input, lookup)?;
+    }
+    let (is_test, origin) =
+        if task.is_test(&working_dir) { ("yes", "its path or build task") } else { ("no", "") };
+    row("test", is_test.into(), origin.into());
+    let (role, origin) = describe_role(input.clone(), &applied, file, !clients.is_empty())?;
     row("role", role, origin);
     let yes_or_no = |setting: &Sourced<bool>| if setting.value { "yes" } else { "no" }.to_owned();
     row("complete", yes_or_no(&settings.complete), settings.complete.by.to_string());
@@ -101,5 +159,8 @@ pub(super) fn run(
     let style = terminal.look;
     writeln!(terminal.out(), "{}", escaped(&input.shown))?;
     writeln!(terminal.out(), "{}", table(style, ["setting", "value", "from"], rows))?;
+    if !clients.is_empty() {
+        writeln!(terminal.out(), "\n{}", table(style, ["client", "prefixes", "layers, last wins"], clients))?;
+    }
     Ok(Status::Clean)
 }

@@ -60,6 +60,8 @@ pub(crate) use request::pipelines::Pipelines;
 pub use request::release_spec::ReleaseSpec;
 pub use request::scope::{Overrides, Scope};
 pub use request::task::Task;
+#[cfg(feature = "system")]
+pub(crate) use request::walk::why_not_found;
 pub use rules::context::Context;
 pub(crate) use rules::context::{ClientFindings, FileCheckResult};
 pub(crate) use rules::groups::ClientGroup;

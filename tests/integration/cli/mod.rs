@@ -28,6 +28,7 @@ mod plain_files;
 mod prefix_spellings;
 mod prefixed;
 mod prefixes;
+mod quiet_runs;
 mod readme;
 mod reasons;
 mod secrets;

@@ -15,4 +15,4 @@ pub(super) mod release_spec;
 pub(super) mod rendering;
 pub(super) mod scope;
 pub(super) mod task;
-mod walk;
+pub(super) mod walk;

@@ -46,9 +46,12 @@ pub(crate) fn walk(
         {
             return may_configure_client(entry);
         }
+        let reason = skip_reason(&entry.path, file_system);
         // Git's ignore rules tell which files in a build's output directory are generated.
-        matches!(skip_reason(&entry.path, file_system), None | Some(SkipReason::BuildOutput))
-            && !excluded.matched(&entry.path, true).is_ignore()
+        if reason.is_some_and(|reason| reason != SkipReason::BuildOutput) {
+            return false;
+        }
+        !excluded.matched(&entry.path, true).is_ignore()
     };
     let (mut tree, tracked) =
         with_tracked_files(root, file_system, || Tree::read(root, file_system, is_relevant));
@@ -88,6 +91,31 @@ pub(crate) fn walk(
     }
     found.sort_by(|a, b| a.path().as_os_str().cmp(b.path().as_os_str()));
     found
+}
+
+/// Returns the reason why a search of `root` does not find `file`, if it does not.
+#[cfg(feature = "system")]
+pub(crate) fn why_not_found(file: &Path, root: &Path, file_system: &dyn FileSystem) -> Option<&'static str> {
+    let found = walk(root, &Gitignore::empty(), file_system, &mut Listings::default());
+    if found.iter().any(|entry| matches!(entry, WalkEntry::File(path) if path == file)) {
+        return None;
+    }
+    let mut below: Vec<_> = file.ancestors().take_while(|path| *path != root).collect();
+    let (mut parent, mut rules) = (root, IgnoreRules::inherited_by(root, file_system));
+    while let Some(path) = below.pop() {
+        rules = rules.enter_directory(parent, |name| parent.join(name).exists(), file_system);
+        match skip_reason(path, file_system).filter(|_| path != file) {
+            Some(SkipReason::Tool) => return Some("its directory holds a tool's data"),
+            Some(SkipReason::CopiedSources) => return Some("a build copied it"),
+            Some(SkipReason::Vendored) => return Some("it is vendored"),
+            _ if rules.ignores(path, path != file) => {
+                return Some("an ignore file, such as .gitignore, matches it");
+            }
+            _ if path != file && path.is_symlink() => return Some("it is below a symbolic link"),
+            _ => parent = path,
+        }
+    }
+    Some("no reader takes files of this name")
 }
 
 /// Lists the files under `root` as preset 2026.1 does, skipping ignored files and all hidden files except

@@ -1,0 +1,35 @@
+//! ackward says what it read, and why it is quiet.
+
+use crate::project::{Project, Run};
+
+const WEAK: &str = "bootstrap.servers=k:9092\nacks=1\n";
+const RELEASE: (&str, &str) = ("ackward.toml", "client = '3.9.1'");
+
+fn words(run: &Run) -> String {
+    run.out.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn show_settings_says_how_a_file_is_read() {
+    let config = "exclude = ['old/**']\n[[properties]]\nfiles = ['base.properties', 'apps/{service}/{env}.properties']";
+    let project =
+        Project::repository(&[("ackward.toml", config), (".gitignore", "local/"), ("base.properties", WEAK)]);
+    for (path, text, expected) in [
+        ("local/producer.properties", WEAK, "skips it an ignore file"),
+        ("old/producer.properties", WEAK, "excludes it"),
+        ("node_modules/producer.properties", WEAK, "a tool's data"),
+        ("producer.unknown", WEAK, "no reader"),
+        ("test/producer.properties", WEAK, "finds it test yes"),
+        ("apps/a/test.properties", "linger.ms=5", "test no"),
+        (
+            "apps/a/prod.properties",
+            "linger.ms=5",
+            "(service a, environment prod) none base.properties, apps/a/prod.properties",
+        ),
+        ("app.properties", "mq.kafka.bootstrap.servers=k:9092\nmq.kafka.acks=1", "mq.kafka. app.properties"),
+    ] {
+        project.write(path, text);
+        let out = words(&Run::of(project.command(&["--show-settings", path]).env("COLUMNS", "120"), b""));
+        assert!(out.contains(expected), "{out}");
+    }
+}
