@@ -70,7 +70,8 @@ fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation>
             });
         }
         let branch = CheckTarget { file: File { classification: &classification, ..target.file }, ..*target };
-        for Violation { mut finding, evidence, client, shortfall } in check_family(&branch, options) {
+        for Violation { mut finding, evidence, client, shortfall, lowered } in check_family(&branch, options)
+        {
             let is_at_entry = finding.span.is_some_and(|span| span.start == entry.key_span.start);
             if is_at_entry
                 && PolicyFlag::SingleCause.applies_to(&finding)
@@ -83,6 +84,7 @@ fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation>
                     evidence: evidence.max(EvidenceLevel::Inferred(Inference::OpenLayer)),
                     client,
                     shortfall,
+                    lowered,
                 });
             }
         }

@@ -33,3 +33,23 @@ fn show_settings_says_how_a_file_is_read() {
         assert!(out.contains(expected), "{out}");
     }
 }
+
+#[test]
+fn verbose_output_gives_the_reason_for_a_lowered_severity() {
+    let conflict = format!("{WEAK}enable.idempotence=true");
+    for (path, text, config, reason) in [
+        ("test/producer.properties", &*conflict, "", "the file counts as a test"),
+        (
+            "producer.properties",
+            &conflict,
+            "[severity]\nidempotence-without-acks-all = 'info'",
+            "ackward.toml",
+        ),
+        ("producer.properties", "max.in.flight.requests.per.connection=9", "", "the release is assumed"),
+    ] {
+        let project = Project::with(&[(path, text), ("ackward.toml", config)]);
+        let out = words(&project.run(&[path, "-v"]));
+        assert!(out.contains(&format!("lowered because {reason}")), "{out}");
+        assert!(!project.run(&[path]).out.contains("lowered"));
+    }
+}

@@ -148,6 +148,17 @@ pub(super) fn highest_severity(evidence: EvidenceLevel, finding: &Finding) -> Se
     }
 }
 
+/// Returns the reason why evidence lowers a severity.
+pub(super) const fn describe_doubt(evidence: EvidenceLevel) -> &'static str {
+    match evidence {
+        EvidenceLevel::Test => "the file counts as a test",
+        EvidenceLevel::Inferred(Inference::OpenLayer) => "some settings were not read",
+        EvidenceLevel::Inferred(Inference::DefaultsFile) => "the file holds only defaults",
+        EvidenceLevel::Inferred(Inference::UncertainLibrary | Inference::Fork) => "the library is uncertain",
+        _ => "the client is inferred",
+    }
+}
+
 fn is_about_delivery(finding: &Finding) -> bool {
     let is_delivery_key = |name: &String| {
         let name =

@@ -18,6 +18,8 @@ mod profiles;
 mod reasons;
 mod violation;
 
+use std::collections::HashMap;
+
 pub(in crate::analysis) use self::{evidence::client_evidence_level, profiles::edited_profiles};
 pub(crate) use self::{
     keys::keys_assumed_absent,
@@ -26,6 +28,7 @@ pub(crate) use self::{
 use super::{definition::PolicyFlag, edition::Edition, input::RuleInput, options::Options};
 use crate::{
     analysis::finding::{Finding, Outcome, Severity},
+    base::source::Span,
     input::{
         client::{EvidenceLevel, Inference},
         document::Document,
@@ -36,41 +39,50 @@ use crate::{
 /// A predicate that decides whether to drop or downgrade a finding.
 type Reason = fn(&RuleInput<'_>, &Finding) -> bool;
 
+/// The reason why a finding's severity was lowered, by the finding's rule and place.
+type Lowered = HashMap<(&'static str, Option<Span>), &'static str>;
+
+/// What happens to a finding. An action that lowers its severity has the reason that `-v` prints.
 #[derive(Clone, Copy)]
 enum Action {
     Drop,
     /// Drops the finding unless the project sets a severity for its rule.
     DropByDefault,
-    Cap(Severity),
+    /// Caps the severity at warning.
+    Warning(&'static str),
+    Info(&'static str),
     /// Lowers the severity by one step.
-    Lower,
+    Lower(&'static str),
 }
 
 /// The conditions for dropping or downgrading a finding based on its file's contents, each with its action.
 const FILE_POLICY: &[(Reason, Action)] = &[
-    (reasons::framework_client_may_be_unused, Action::Cap(Severity::Warning)),
-    (reasons::is_unused_framework_setting, Action::Cap(Severity::Info)),
-    (reasons::code_may_override_shared_config, Action::Cap(Severity::Info)),
-    (reasons::code_may_set_the_sasl_mechanism, Action::Cap(Severity::Warning)),
-    (reasons::key_exists_in_another_release, Action::Cap(Severity::Warning)),
-    (reasons::application_may_alias_the_key, Action::Cap(Severity::Info)),
-    (reasons::application_translates_the_section, Action::Cap(Severity::Info)),
-    (reasons::application_may_translate_the_value, Action::Cap(Severity::Info)),
-    (reasons::is_scheme_in_localhost_fallback, Action::Cap(Severity::Info)),
+    (reasons::framework_client_may_be_unused, Action::Warning("the framework may never use this client")),
+    (reasons::is_unused_framework_setting, Action::Info("the framework does not need this setting")),
+    (reasons::code_may_override_shared_config, Action::Info("code may set the missing key")),
+    (reasons::code_may_set_the_sasl_mechanism, Action::Warning("code may set the mechanism")),
+    (reasons::key_exists_in_another_release, Action::Warning("another release has this key")),
+    (
+        reasons::application_may_alias_the_key,
+        Action::Info("the application may have its own name for the key"),
+    ),
+    (reasons::application_translates_the_section, Action::Info("code passes these settings on")),
+    (reasons::application_may_translate_the_value, Action::Info("code may translate the value")),
+    (reasons::is_scheme_in_localhost_fallback, Action::Info("the address is a local fallback")),
     (reasons::value_is_intentionally_blank, Action::Drop),
     (reasons::mixes_exclusive_branches, Action::Drop),
     (reasons::framework_runs_the_poll_loop, Action::Drop),
     (reasons::consumer_joins_no_group, Action::Drop),
     (reasons::absent_key_may_be_set_in_code, Action::DropByDefault),
     (reasons::security_may_be_set_elsewhere, Action::DropByDefault),
-    (reasons::only_some_roles_would_fail, Action::Cap(Severity::Warning)),
-    (reasons::is_scala_client_config, Action::Cap(Severity::Warning)),
-    (reasons::role_is_a_guess, Action::Lower),
-    (reasons::environment_may_override, Action::Cap(Severity::Warning)),
-    (reasons::ignored_setting_is_redundant, Action::Cap(Severity::Info)),
-    (reasons::schema_registry_url_is_unused, Action::Cap(Severity::Info)),
-    (reasons::preset_predates_the_warning, Action::Cap(Severity::Info)),
-    (reasons::release_is_part_of_a_range, Action::Cap(Severity::Info)),
+    (reasons::only_some_roles_would_fail, Action::Warning("the role is unknown")),
+    (reasons::is_scala_client_config, Action::Warning("the file is for a Scala client")),
+    (reasons::role_is_a_guess, Action::Lower("the role is a guess")),
+    (reasons::environment_may_override, Action::Warning("the environment may override it")),
+    (reasons::ignored_setting_is_redundant, Action::Info("another setting has the same effect")),
+    (reasons::schema_registry_url_is_unused, Action::Info("no serializer uses Schema Registry")),
+    (reasons::preset_predates_the_warning, Action::Info("the preset is older than the warning")),
+    (reasons::release_is_part_of_a_range, Action::Info("the release may not be in use")),
 ];
 
 /// The conditions for dropping or downgrading a finding based on its client's metadata, each with its action.
@@ -82,25 +94,27 @@ const CLIENT_POLICY: &[(Reason, Action)] = &[
     (reasons::application_reads_the_property, Action::Drop),
     (reasons::setting_may_reach_another_client, Action::Drop),
     (reasons::unread_config_may_set_absent_key, Action::Drop),
-    (reasons::unread_config_may_set_intended_key, Action::Cap(Severity::Warning)),
-    (reasons::start_script_may_read_the_variable, Action::Cap(Severity::Info)),
-    (reasons::another_file_disables_the_feature, Action::Cap(Severity::Info)),
-    (reasons::no_login_is_lost, Action::Cap(Severity::Info)),
-    (reasons::value_is_a_fallback, Action::Cap(Severity::Warning)),
-    (reasons::mixes_fallback_and_branch_values, Action::Cap(Severity::Info)),
+    (reasons::unread_config_may_set_intended_key, Action::Warning("some settings were not read")),
+    (reasons::start_script_may_read_the_variable, Action::Info("a start script may read the variable")),
+    (reasons::another_file_disables_the_feature, Action::Info("another file disables the feature")),
+    (reasons::no_login_is_lost, Action::Info("no login is lost in production")),
+    (reasons::value_is_a_fallback, Action::Warning("the value is a fallback")),
+    (reasons::mixes_fallback_and_branch_values, Action::Info("the values may not apply together")),
 ];
 
 /// Applies the policy to the findings of one client, or of one file that several clients share.
 pub(super) fn apply(mut findings: Vec<Finding>, input: &RuleInput<'_>, options: &Options) -> Vec<Violation> {
-    apply_actions(FILE_POLICY, &mut findings, input, options);
+    let mut lowered = apply_actions(FILE_POLICY, &mut findings, input, options);
     findings.iter_mut().for_each(defer_task_failure);
-    apply_actions(CLIENT_POLICY, &mut findings, input, options);
+    lowered.extend(apply_actions(CLIENT_POLICY, &mut findings, input, options));
     if !findings.is_empty() && input.document.has_parse_error() {
         findings.retain(|finding| survives_syntax_error(finding, input.document));
     }
     consequences::drop_caused_by_misnamed_keys(&mut findings, input.document);
-    let mut violations =
-        findings.into_iter().map(|finding| finalize_finding(finding, input, None, options)).collect();
+    let mut violations = findings
+        .into_iter()
+        .map(|finding| finalize_finding(finding, input, None, options, &lowered))
+        .collect();
     if input.edition >= Edition::V2026_4 {
         consequences::merge_lost_idempotence(&mut violations, options);
     }
@@ -118,13 +132,17 @@ pub(super) fn apply_to_pair(
         !reasons::pair_depends_on_overridable_default(subject, other, finding)
             || options.reports_in_snippets(finding)
     });
+    let mut lowered = Lowered::new();
     for finding in &mut findings {
         if reasons::pair_uses_different_topics(subject, other, finding) {
-            finding.severity = Severity::Info;
+            Action::Info("the clients use different topics").perform(finding, options, &mut lowered);
         }
     }
-    apply_actions(CLIENT_POLICY, &mut findings, subject, options);
-    findings.into_iter().map(|finding| finalize_finding(finding, subject, Some(other), options)).collect()
+    lowered.extend(apply_actions(CLIENT_POLICY, &mut findings, subject, options));
+    findings
+        .into_iter()
+        .map(|finding| finalize_finding(finding, subject, Some(other), options, &lowered))
+        .collect()
 }
 
 /// Applies the policy to findings from comparing a connector with its worker, or one Streams application with
@@ -135,7 +153,10 @@ pub(super) fn apply_to_deployment(
     options: &Options,
 ) -> Vec<Violation> {
     findings.iter_mut().for_each(defer_task_failure);
-    findings.into_iter().map(|finding| finalize_finding(finding, input, None, options)).collect()
+    findings
+        .into_iter()
+        .map(|finding| finalize_finding(finding, input, None, options, &Lowered::new()))
+        .collect()
 }
 
 /// Applies the policy to a requirement finding. The severity never drops below warning, because weak evidence
@@ -145,8 +166,10 @@ pub(in crate::analysis) fn apply_to_requirement(
     input: &RuleInput<'_>,
     options: &Options,
 ) -> Violation {
-    let mut violation = finalize_finding(finding, input, None, options);
+    let original = finding.severity;
+    let mut violation = finalize_finding(finding, input, None, options, &Lowered::new());
     violation.finding.severity = violation.finding.severity.max(Severity::Warning);
+    violation.lowered.take_if(|_| violation.finding.severity >= original);
     violation
 }
 
@@ -186,11 +209,14 @@ fn finalize_finding(
     input: &RuleInput<'_>,
     partner: Option<&RuleInput<'_>>,
     options: &Options,
+    lowered: &Lowered,
 ) -> Violation {
     let client_evidence = evidence::evidence_for(input, &finding);
     let evidence = partner
         .map_or(client_evidence, |partner| client_evidence.max(evidence::evidence_for(partner, &finding)));
     let highest = evidence::highest_severity(evidence, &finding);
+    let by_evidence = (finding.severity > highest).then(|| evidence::describe_doubt(evidence));
+    let lowered = by_evidence.or_else(|| lowered.get(&(finding.rule, finding.span)).copied());
     let is_limited =
         evidence != EvidenceLevel::Observed && (finding.fix.take().is_some() || finding.severity > highest);
     finding.severity = finding.severity.min(highest);
@@ -218,7 +244,7 @@ fn finalize_finding(
     if let Some((_, severity)) = options.severities.iter().rfind(|(rule, _)| rule.id == finding.rule) {
         finding.severity = *severity;
     }
-    Violation { finding, evidence, client: 0, shortfall: None }
+    Violation { finding, evidence, client: 0, shortfall: None, lowered }
 }
 
 fn apply_actions(
@@ -226,22 +252,30 @@ fn apply_actions(
     findings: &mut Vec<Finding>,
     input: &RuleInput<'_>,
     options: &Options,
-) {
+) -> Lowered {
+    let mut lowered = Lowered::new();
     findings.retain_mut(|finding| {
-        policy.iter().all(|(reason, action)| !reason(input, finding) || action.perform(finding, options))
+        policy
+            .iter()
+            .all(|(reason, action)| !reason(input, finding) || action.perform(finding, options, &mut lowered))
     });
+    lowered
 }
 
 impl Action {
     /// Applies this action to a finding, and returns whether the finding is kept.
-    fn perform(self, finding: &mut Finding, options: &Options) -> bool {
-        finding.severity = match self {
+    fn perform(self, finding: &mut Finding, options: &Options, lowered: &mut Lowered) -> bool {
+        let (highest, reason) = match self {
             Self::Drop => return false,
             Self::DropByDefault => return options.reports_in_snippets(finding),
-            Self::Cap(highest) => finding.severity.min(highest),
-            Self::Lower if finding.severity == Severity::Error => Severity::Warning,
-            Self::Lower => Severity::Info,
+            Self::Warning(reason) => (Severity::Warning, reason),
+            Self::Lower(reason) if finding.severity == Severity::Error => (Severity::Warning, reason),
+            Self::Info(reason) | Self::Lower(reason) => (Severity::Info, reason),
         };
+        if finding.severity > highest {
+            finding.severity = highest;
+            lowered.insert((finding.rule, finding.span), reason);
+        }
         true
     }
 }

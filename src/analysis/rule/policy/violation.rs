@@ -22,6 +22,8 @@ pub(crate) struct Violation {
     pub(crate) client: usize,
     /// The facts behind the finding, if it is about a requirement.
     pub(crate) shortfall: Option<Box<Shortfall>>,
+    /// The reason why the severity was lowered, if it was.
+    pub(crate) lowered: Option<&'static str>,
 }
 
 /// A reason to lower a violation's severity, based on context outside the client's settings.
@@ -48,16 +50,23 @@ impl Violation {
     /// Caps the severity according to `reason` and, for most reasons, explains it in the message or the help.
     pub(crate) fn downgrade(&mut self, reason: DowngradeReason<'_>) {
         let finding = &mut self.finding;
-        finding.severity = finding.severity.min(match reason {
-            DowngradeReason::OtherBrokers | DowngradeReason::NoErrorOn(..) => Severity::Warning,
+        let (guessed, newer) = ("the release is assumed", "the release is newer than any known one");
+        let (highest, cause) = match reason {
+            DowngradeReason::OtherBrokers => (Severity::Warning, "the client may use other brokers"),
+            DowngradeReason::NoErrorOn(..) => (Severity::Warning, guessed),
             // A key that resembles a known one is still more likely to be a mistake than new.
-            DowngradeReason::NewerRelease if PolicyFlag::MisnamedKey.applies_to(finding) => Severity::Warning,
-            DowngradeReason::NewerRelease
-            | DowngradeReason::RemovedSetting
-            | DowngradeReason::AcceptedBy(_)
-            | DowngradeReason::SetInCode { .. }
-            | DowngradeReason::ReadInCode { .. } => Severity::Info,
-        });
+            DowngradeReason::NewerRelease if PolicyFlag::MisnamedKey.applies_to(finding) => {
+                (Severity::Warning, newer)
+            }
+            DowngradeReason::NewerRelease => (Severity::Info, newer),
+            DowngradeReason::RemovedSetting | DowngradeReason::AcceptedBy(_) => (Severity::Info, guessed),
+            DowngradeReason::SetInCode { .. } | DowngradeReason::ReadInCode { .. } => {
+                (Severity::Info, "source code uses the key")
+            }
+        };
+        if finding.severity > highest {
+            (finding.severity, self.lowered) = (highest, Some(cause));
+        }
         // The edit is right only on the guessed release, and may break the client on the real one.
         if matches!(reason, DowngradeReason::AcceptedBy(_) | DowngradeReason::RemovedSetting) {
             finding.fix = None;

@@ -5,7 +5,6 @@ use std::{
     path::Path,
 };
 
-use crate::engine::lint::load::rendering::locations;
 #[cfg(feature = "tree-sitter")]
 use crate::engine::lint::load::settings_files;
 use crate::{
@@ -35,6 +34,7 @@ use crate::{
     input::document::describe_environments,
     txn_window::inputs::BROKER_MAX_KEY,
 };
+use crate::{engine::lint::Detail, engine::lint::load::rendering::locations};
 
 /// The findings in one file.
 #[derive(Default)]
@@ -139,7 +139,8 @@ pub(crate) fn collect(
                 found.violation.anchor_requirement(&files[found.client.file].parts()[found.client.part]);
             }
         }
-        let mut findings = apply_file_settings(found, index, files, context, has_all_profiles);
+        let mut findings =
+            apply_file_settings(found, index, files, context, has_all_profiles, lookup.gate.detail);
         findings.evidence.public =
             public.iter().filter(|(file, _)| file.0 == index).map(|(_, span)| *span).collect();
         if inventory.renders.file(&files[index].document).is_some() {
@@ -441,6 +442,16 @@ impl ClientViolation {
     }
 }
 
+/// Adds the reason for a lowered severity to a finding's help. The project's own severities come last, and decide.
+fn explain_severity(finding: &mut Finding, lowered: Option<&str>, file: &LoadedFile) {
+    let mut adjusted = finding.clone();
+    file.task.applied.selection.adjust(&mut adjusted);
+    let configured = (adjusted.severity < finding.severity).then_some("ackward.toml or its preset says so");
+    if let Some(reason) = configured.or(lowered).filter(|_| adjusted.severity <= finding.severity) {
+        finding.add_help(&format!("the severity is lowered because {reason}"));
+    }
+}
+
 /// Applies a file's rule selection, suppression comments and severities to the findings in it.
 fn apply_file_settings(
     found: Vec<ClientViolation>,
@@ -448,6 +459,7 @@ fn apply_file_settings(
     files: &[LoadedFile],
     context: &Context,
     has_all_profiles: bool,
+    detail: Detail,
 ) -> FileFindings {
     let file = &files[index];
     if file.interest == Interest::Excluded {
@@ -460,7 +472,7 @@ fn apply_file_settings(
     let mut patch_gaps = if found.is_empty() { Vec::new() } else { file.document.gaps() };
     patch_gaps.retain(|gap| gap.digest.is_some());
     for ClientViolation { violation, client, is_affected, also_in, problems, .. } in found {
-        let Violation { finding, evidence, shortfall, .. } = violation;
+        let Violation { finding, evidence, shortfall, lowered, .. } = violation;
         if applied.selection.is_selected(&finding) {
             let mut finding = with_profile_suffix(finding, &files[client.file].parts()[client.part]);
             let environments =
@@ -470,6 +482,9 @@ fn apply_file_settings(
                 let names = describe_environments(&environments);
                 let (start, end) = if finding.message.ends_with('?') { (" (", ")") } else { (", ", "") };
                 finding.message = format!("{}{start}in {names}{end}", finding.message);
+            }
+            if detail == Detail::Full {
+                explain_severity(&mut finding, lowered, file);
             }
             context::add_use_locations(&mut finding, &file.document);
             let clients = also_in.iter().chain([&client]).map(|id| &files[id.file].parts()[id.part]);

@@ -130,6 +130,7 @@ pub(crate) fn check_requirements_and_gaps(
         evidence: EvidenceLevel::Observed,
         client: 0,
         shortfall,
+        lowered: None,
     };
     let mut violations: Vec<Violation> = findings.into_iter().map(observed).collect();
     if by_part.iter().any(|part| !part.requirements.is_empty()) {
@@ -219,6 +220,7 @@ pub(crate) fn window_gap_violation(
         evidence: EvidenceLevel::Observed,
         client: client.part,
         shortfall: None,
+        lowered: None,
     })
 }
 

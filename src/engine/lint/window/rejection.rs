@@ -161,8 +161,13 @@ impl WindowViolation {
             clients: releases,
             ..engine_finding(FileRule::TransactionTimeoutDoesNotFit, FileId(file), span, details)
         };
-        let violation =
-            Violation { finding, evidence: client.listed.evidence, client: id.part, shortfall: None };
+        let violation = Violation {
+            finding,
+            evidence: client.listed.evidence,
+            client: id.part,
+            shortfall: None,
+            lowered: None,
+        };
         Self { client: id, violation, problems: BTreeSet::new() }
     }
 }
