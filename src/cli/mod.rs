@@ -3,6 +3,7 @@
 mod args;
 mod check;
 mod completions;
+mod debug_log;
 mod diff;
 mod effective;
 mod error;
@@ -53,6 +54,7 @@ pub fn main(args: impl IntoIterator<Item = OsString>) -> ExitCode {
     };
     let mut terminal = Terminal::new(stream_color_choice(cli.color), suggest_subcommand);
     terminal.arguments = arguments;
+    debug_log::start(&mut terminal);
     for warning in &warnings {
         terminal.warning(warning);
     }

@@ -93,6 +93,12 @@ impl OwnedLine {
     }
 
     pub(crate) fn reach(&self, module: &Path, files: &Files) -> Reach {
+        let reach = self.find_reach(module, files);
+        log::debug!("{}: reach of a line to {}: {reach:?}", self.file.display(), module.display());
+        reach
+    }
+
+    fn find_reach(&self, module: &Path, files: &Files) -> Reach {
         let is_read = self.readers == Readers::Module;
         let owners = match &*self.owner {
             Owner::OtherService if self.has_image => return Reach::OtherImage,

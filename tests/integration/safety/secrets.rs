@@ -11,7 +11,7 @@ use sha2::{Digest, Sha256};
 
 use super::{check, field_values};
 use crate::{
-    project::Project,
+    project::{Project, Run},
     sample::{one_in, sample_size},
 };
 
@@ -148,7 +148,8 @@ fn no_output_contains_a_planted_secret() {
     let formats = Format::ALL.map(|format| format!("--format {format}=out/{format}")).join(" ");
     let mut outputs = Vec::new();
     for command in [&[formats.as_str()], COMMANDS].concat() {
-        let run = project.run(&command.split(' ').chain(paths.iter().copied()).collect::<Vec<_>>());
+        let run =
+            run_with_log(&project, &command.split(' ').chain(paths.iter().copied()).collect::<Vec<_>>());
         // A named file without a client is an error for some commands, which still report the others.
         assert!(run.status < 2 || run.status == 2 && !run.out.is_empty(), "{command}: {}", run.err);
         outputs.push((command.to_owned(), run.out + &run.err));
@@ -158,7 +159,7 @@ fn no_output_contains_a_planted_secret() {
     for command in SINGLE_FILE_COMMANDS {
         let mut output = String::new();
         for path in one_in(8, paths.iter().filter(|path| path.starts_with("0/"))) {
-            let run = project.run(&command.split(' ').chain([*path]).collect::<Vec<_>>());
+            let run = run_with_log(&project, &command.split(' ').chain([*path]).collect::<Vec<_>>());
             assert!(run.status <= 2, "{command} {path}: {}", run.err);
             output += &(run.out + &run.err);
         }
@@ -332,4 +333,8 @@ fn only_the_key_determines_whether_a_value_is_redacted() {
         assert_eq!(run.out.contains(&format!("{key}={value}")), is_shown, "{}", run.out);
         assert_eq!(run.out.contains(value), is_shown, "{}", run.out);
     }
+}
+
+fn run_with_log(project: &Project, args: &[&str]) -> Run {
+    Run::of(project.command(args).env("ACKWARD_LOG", "debug"), b"")
 }

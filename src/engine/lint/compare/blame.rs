@@ -81,7 +81,14 @@ pub(super) fn report_changes<'a>(
         let losses = client.guarantees.iter().map(|&guarantee| {
             let [old, now] = [&client.before, &client.now].map(|row| row.cell(guarantee));
             let change = CellChange { client, guarantee, old, now, lines };
-            Loss { verdict: change.verdict(has_startup_error), change }
+            let (verdict, base) = (change.verdict(has_startup_error), client.before.original_path());
+            log::debug!(
+                "{}: paired with {base}: {}: {}",
+                client.now.path,
+                guarantee.name(),
+                verdict.as_ref()
+            );
+            Loss { verdict, change }
         });
         let mut losses: Vec<_> = losses.collect();
         // A weak value also rules out what was unknown, such as transactions.

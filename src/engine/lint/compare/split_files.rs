@@ -95,6 +95,12 @@ impl Splits {
     }
 
     fn add(&mut self, path: &str, successor: Successor) {
+        log::debug!(
+            "{path}: successor of {}: {:?}, {:?}",
+            successor.original,
+            successor.reason,
+            successor.stage
+        );
         if !successor.stage.is_early() {
             self.production_copies.entry(successor.original.clone()).or_default().push(path.into());
         }

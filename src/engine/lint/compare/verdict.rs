@@ -10,7 +10,7 @@ use crate::{
 };
 
 /// The effect of a change on one guarantee of one client.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, strum::AsRefStr)]
 pub(super) enum Verdict<'a> {
     /// A start-up error already fails the run.
     FailsToStart,

@@ -44,7 +44,7 @@ pub(crate) struct LoadedFile {
 }
 
 /// Which findings in a file are reported.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Interest {
     /// All findings are reported. Only requested files are edited.
     Requested,

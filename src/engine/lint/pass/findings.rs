@@ -506,11 +506,10 @@ fn apply_file_settings(
                 table.insert_shortfall(&finding, *shortfall);
             }
             let part = &files[client.file].parts()[client.part];
-            table.insert(
-                &finding,
-                evidence,
-                Reach::of(clients).with_causes(causes).in_environments(environments, &finding.keys, part),
-            );
+            let reach =
+                Reach::of(clients).with_causes(causes).in_environments(environments, &finding.keys, part);
+            log::debug!("{}: {}: {evidence:?}, {reach:?}", file.task.input.shown, finding.rule);
+            table.insert(&finding, evidence, reach);
             if is_affected || is_requested { &mut affected } else { &mut unaffected }.push(finding);
         }
     }

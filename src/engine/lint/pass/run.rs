@@ -121,6 +121,18 @@ pub(crate) struct Pass {
     errors: Vec<(Input, Error)>,
 }
 
+fn log_reading(file: &LoadedFile, context: &Context) {
+    let name = &file.task.input.shown;
+    log::debug!("{name}: {:?}, test: {}", file.interest, gate::is_test(file, context));
+    for (part, found) in file.classification.zip_parts(&file.document) {
+        log::debug!("{name}: role {}: {}", found.kind.name(), found.because);
+        if found.is_checked() {
+            let release = file.task.applied.releases_for(part);
+            log::debug!("{name}: release {}: {}", release.clients, release.because);
+        }
+    }
+}
+
 impl Pass {
     pub(crate) fn new(
         request: &FileRequest,
@@ -136,6 +148,9 @@ impl Pass {
             if context.pipelines.has_requested_broker(&absolute_path(&file.task.input, &context.here)) {
                 file.affected.fill(true);
             }
+        }
+        if log::log_enabled!(log::Level::Debug) {
+            inventory.files.iter().for_each(|file| log_reading(file, context));
         }
         let mut windows = saved.check(&inventory, request, context);
         let (mut findings, evaluations) =

@@ -101,7 +101,10 @@ impl FileRequest {
         for input in found.inputs {
             // Named files are excluded too, because hooks and editors name every file.
             match lookup.project_of(&input)?.excluded(Path::new(&input.shown)) {
-                Some(pattern) => excluded.push((input, pattern)),
+                Some(pattern) => {
+                    log::debug!("{}: skipped: {} excludes it", input.shown, pattern.by);
+                    excluded.push((input, pattern));
+                }
                 None => inputs.push(input),
             }
         }

@@ -48,7 +48,8 @@ pub(crate) fn walk(
         }
         let reason = skip_reason(&entry.path, file_system);
         // Git's ignore rules tell which files in a build's output directory are generated.
-        if reason.is_some_and(|reason| reason != SkipReason::BuildOutput) {
+        if let Some(reason) = reason.filter(|reason| *reason != SkipReason::BuildOutput) {
+            log::debug!("{}: skipped: {reason:?}", entry.path.display());
             return false;
         }
         !excluded.matched(&entry.path, true).is_ignore()
@@ -159,7 +160,14 @@ impl Tree {
             let mut kept: Vec<DirEntry> =
                 entries.iter().filter(|entry| is_relevant(entry)).cloned().collect();
             let unfiltered = kept.len();
-            kept.retain(|entry| !rules.ignores(&entry.path, entry.kind == FileKind::Directory));
+            for ignored in
+                kept.extract_if(.., |entry| rules.ignores(&entry.path, entry.kind == FileKind::Directory))
+            {
+                log::debug!(
+                    "{}: skipped unless git tracks it: an ignore file matches",
+                    ignored.path.display()
+                );
+            }
             Ok((entries, unfiltered - kept.len(), kept, rules))
         };
         let mut tree = Self::default();

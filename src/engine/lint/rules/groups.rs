@@ -81,6 +81,10 @@ impl<'a> ClientGroup<'a> {
             Self::Files(members, _) => members.iter().map(|id| member_input(*id, files)).collect(),
             _ => self.clients(files).into_iter().map(|id| files[id.file].client(id)).collect(),
         };
+        log::debug!(
+            "checked together: {:?}",
+            Vec::from_iter(members.iter().map(|one| one.document.source().name()))
+        );
         let mut options: Options = context.options(&files[members[0].id.0].task);
         if let Self::Files(_, facts) = self {
             options.facts = context.facts.as_ref().or(*facts).cloned().unwrap_or_default();
