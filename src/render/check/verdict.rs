@@ -51,7 +51,7 @@ impl RunVerdict<'_> {
     pub(crate) fn paragraphs(&self) -> Vec<String> {
         if self.report.files.is_empty() {
             // A note gives the reason.
-            return vec!["No client could be checked.".into()];
+            return ["No client could be checked.".into()].into_iter().chain(self.describe_hook()).collect();
         }
         let known =
             self.report.suppressed.iter().filter(|finding| finding.by == SuppressedBy::Baseline).count();
@@ -65,7 +65,9 @@ impl RunVerdict<'_> {
         let clients = distinct_clients(&rows);
         let excepted = count_suppressed(self.report);
         let sentences = [
+            self.has_no_client().then(|| "No client was checked.".into()),
             Some(self.format_result(&clients, known > 0)),
+            self.describe_hook(),
             (self.displayed.is_empty()
                 && self.report.findings.iter().any(|hidden| PolicyFlag::RetriesDuplicate.applies_to(hidden)))
             .then(|| "Retries can write duplicates; --require idempotent forbids that.".into()),
@@ -85,6 +87,18 @@ impl RunVerdict<'_> {
             self.is_incomplete.then(|| "The check is incomplete because of errors.".into()),
         ];
         sentences.into_iter().flatten().collect()
+    }
+
+    fn has_no_client(&self) -> bool {
+        self.report.files.iter().flat_map(|file| &file.roles).all(|role| *role == Role::Broker)
+            && self.clients.iter().all(|client| client.unread.is_some())
+    }
+
+    /// Says what still protects a repository whose clients have little more than an address.
+    fn describe_hook(&self) -> Option<String> {
+        let has_address = self.report.not_checked.iter().any(|gap| gap.because.contains("broker's address"));
+        (has_address && self.displayed.is_empty() && self.has_no_client())
+            .then(|| "The hook still blocks a weak value, such as acks=1, added beside an address.".into())
     }
 
     fn describe_unapplied(&self) -> Option<String> {

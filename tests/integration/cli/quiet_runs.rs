@@ -66,3 +66,17 @@ fn the_debug_log_names_decisions_and_changes_no_result() {
     }
     assert!(!run.err.contains("k:9092") && run.out == project.run(&hook).out);
 }
+
+#[test]
+fn the_summary_says_first_that_no_client_was_checked() {
+    let compose =
+        "services:\n  a:\n    image: a\n    environment:\n      A_KAFKA_BOOTSTRAP_SERVERS: k:9092\n";
+    let project = Project::repository(&[
+        ("compose.yaml", compose),
+        ("server.properties", "broker.id=1\nlog.dirs=/data"),
+    ]);
+    let out = project.run_line("").out;
+    assert!(out.starts_with("No client was checked.") && out.contains("hook still blocks"), "{out}");
+    project.write("compose.yaml", format!("{compose}      A_KAFKA_ACKS: 1\n"));
+    project.run_line("--diff-base HEAD").assert_status(1);
+}
