@@ -6,6 +6,7 @@ use super::{CheckArgs, FormatSpec, acceptance::how_to_accept};
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::report::Report,
+    analysis::rule::Rule,
     base::sort::group_by_key,
     base::source::escaped,
     base::text::shell_word,
@@ -142,7 +143,13 @@ fn write_format(
         };
         // After --fix or --diff, a separate note already reports the remaining fixes.
         let fixable = verdict.fix_hint().filter(|_| !args.mend.fix && !args.mend.diff);
-        for (index, paragraph) in verdict.paragraphs().into_iter().chain(fixable).enumerate() {
+        for (index, paragraph) in verdict
+            .paragraphs()
+            .into_iter()
+            .chain(exclusion_hint(args, &run.report))
+            .chain(fixable)
+            .enumerate()
+        {
             let is_one_line = index == 0 && verdict.displayed.is_empty();
             writeln!(out, "{}", if is_one_line { paragraph } else { style.fill(&paragraph, "", "  ") })?;
         }
@@ -157,6 +164,13 @@ fn write_format(
         verdict.assumed_release().map_or(Ok(()), |line| writeln!(out, "{line}"))?;
     }
     Ok(0)
+}
+
+/// Offers `exclude` once if a client fails a requirement. A comparison does not, because that would hide its change.
+fn exclusion_hint(args: &CheckArgs, report: &Report) -> Option<String> {
+    let mut failed = report.findings.iter().filter(|finding| Rule::reports_requirement(finding.rule));
+    (args.known.diff_base.is_none() && failed.any(|finding| report.shortfall(finding).is_some()))
+        .then(|| "If a file is never deployed, add it to `exclude` in ackward.toml.".into())
 }
 
 /// Whether to name `txn-window`. A hook would repeat that on every commit, and standard input has no path to name.

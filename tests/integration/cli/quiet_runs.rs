@@ -80,3 +80,16 @@ fn the_summary_says_first_that_no_client_was_checked() {
     project.write("compose.yaml", format!("{compose}      A_KAFKA_ACKS: 1\n"));
     project.run_line("--diff-base HEAD").assert_status(1);
 }
+
+#[test]
+fn a_failed_requirement_offers_exclude_once() {
+    let project = Project::with(&[
+        RELEASE,
+        ("a/producer.properties", WEAK),
+        ("b/producer.properties", WEAK),
+        ("producer.properties", "bootstrap.servers=k:9092"),
+    ]);
+    assert_eq!(project.run_line("--require idempotent").out.matches("`exclude`").count(), 1);
+    project.write("ackward.toml", "client = '3.9.1'\nexclude = ['a/**', 'b/**']");
+    project.run_line("--require idempotent").assert_status(0);
+}

@@ -154,7 +154,6 @@ pub(crate) fn check_requirements_and_gaps(
         violations
             .retain(|one| !doubts_linked_worker(one, ClientId { file: index, part: one.client }, inventory));
     }
-    super::local_tool::offer_exclude(&mut violations, &file.document);
     if is_excluded { Vec::new() } else { violations }
 }
 

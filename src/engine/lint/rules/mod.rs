@@ -8,7 +8,6 @@ pub(super) mod failed_start;
 pub(super) mod gate;
 pub(super) mod groups;
 mod guessed_release;
-mod local_tool;
 mod members;
 mod nested_settings;
 pub(super) mod offset_pairs;
