@@ -33,8 +33,8 @@ pub(super) struct Block<'a> {
 }
 
 impl<'a> Block<'a> {
-    /// Groups the report's changes into blocks. Blocks with the most clients come first, and the block
-    /// without changes last.
+    /// Groups the report's changes into blocks. Failures to start come first, then the blocks with the most
+    /// clients, and last the block without changes.
     pub(super) fn from_report(report: &'a UpgradeReport<'a>) -> Vec<Self> {
         let mut secrets = SecretsCache::new(report.files);
         // For each line, its position and the indexes of its clients.
@@ -75,11 +75,31 @@ impl<'a> Block<'a> {
                 None => blocks.push(Self { clients, lines: vec![line], is_whole_file }),
             }
         }
-        blocks.sort_by_key(|block| std::cmp::Reverse(block.clients.len()));
+        blocks.sort_by_key(|block| std::cmp::Reverse((block.has_failure(), block.clients.len())));
         if !unchanged.is_empty() {
             blocks.push(Self { clients: unchanged, lines: Vec::new(), is_whole_file: false });
         }
         blocks
+    }
+
+    fn has_failure(&self) -> bool {
+        self.lines.iter().any(|line| line.kind == "will not start")
+    }
+
+    /// Returns the closing sentence, which counts the clients that will not start or that lose a guarantee.
+    pub(super) fn verdict(blocks: &[Self], report: &UpgradeReport<'_>) -> String {
+        let failing = blocks.iter().filter(|block| block.has_failure()).flat_map(|block| &block.clients);
+        let failing: BTreeSet<_> = failing.map(|client| std::ptr::from_ref(*client).addr()).collect();
+        let (failing, others): (Vec<_>, Vec<_>) = report.clients.iter().partition(|client| {
+            client.was_refused_already() || failing.contains(&std::ptr::from_ref(*client).addr())
+        });
+        let weaker = others.iter().filter(|client| client.changes.is_worse()).count();
+        let clauses = [(failing.len(), "will not start"), (weaker, "will have a weaker guarantee")]
+            .into_iter()
+            .filter(|(count, _)| *count > 0)
+            .map(|(count, effect)| format!("{} {effect}", pluralize(count, "client")));
+        let found = clauses.reduce(|first, second| format!("{first}, and {second}"));
+        found.unwrap_or_else(|| "Found no client that fails to start or loses a guarantee".into()) + "."
     }
 
     /// Returns the prefix for a change's release number: `since` for an upgrade, or `up to` for a downgrade.

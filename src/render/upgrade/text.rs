@@ -7,7 +7,7 @@ use anstyle::Style;
 use super::{blocks::Block, messages::no_effect_note, pins, report::UpgradeReport};
 use crate::render::{TextStyle, escaped, table};
 
-/// Writes each change once, under the clients that it affects, and then the clients for which nothing changes.
+/// Writes each change once, under the clients that it affects, then the clients for which nothing changes, and a verdict.
 pub(super) fn write<'a>(
     report: &'a UpgradeReport<'a>,
     pin: bool,
@@ -54,7 +54,12 @@ pub(super) fn write<'a>(
             writeln!(out, "{gap}{}", style.fill(&format!("({note})"), " ", "  "))?;
         }
     }
-    if pin { pins::write_text(report, style, out) } else { Ok(()) }
+    if pin {
+        pins::write_text(report, style, out)?;
+    }
+    // Without any change, "nothing changes" is the verdict.
+    last_with_changes
+        .map_or(Ok(()), |_| writeln!(out, "\n{}", style.fill(&Block::verdict(&blocks, report), "", "  ")))
 }
 
 fn write_rows(block: &Block<'_>, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {

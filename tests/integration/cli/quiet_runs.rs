@@ -93,3 +93,16 @@ fn a_failed_requirement_offers_exclude_once() {
     project.write("ackward.toml", "client = '3.9.1'\nexclude = ['a/**', 'b/**']");
     project.run_line("--require idempotent").assert_status(0);
 }
+
+#[test]
+fn an_upgrade_starts_with_failures_and_ends_with_a_verdict() {
+    let failing = ("b/producer.properties", "max.in.flight.requests.per.connection=9");
+    let project = Project::with(&[RELEASE, ("a/producer.properties", "acks=all"), failing]);
+    let out = project.run_line("upgrade --to 4.0.0").out;
+    assert!(
+        out.find("will not start") < out.find("linger.ms") && out.ends_with("\n1 client will not start.\n"),
+        "{out}"
+    );
+    let out = project.run_line("upgrade a --to 2.8.2").out;
+    assert!(out.ends_with("\n1 client will have a weaker guarantee.\n"), "{out}");
+}
