@@ -106,3 +106,22 @@ fn an_upgrade_starts_with_failures_and_ends_with_a_verdict() {
     let out = project.run_line("upgrade a --to 2.8.2").out;
     assert!(out.ends_with("\n1 client will have a weaker guarantee.\n"), "{out}");
 }
+
+#[test]
+fn explain_knows_each_notice_by_its_name_and_its_id() {
+    for id in [
+        "gate-weakened",
+        "guarantee-in-doubt",
+        "guarantee-lost",
+        "offset-reset",
+        "outside-source",
+        "requirement-ignored",
+        "weaker-line",
+    ] {
+        let name = id.replace('-', " ");
+        for query in [id, &name] {
+            let out = Project::new().run(&["explain", query]).completed().out;
+            assert!(out.replace('-', " ").starts_with(&name), "{query}: {out}");
+        }
+    }
+}
