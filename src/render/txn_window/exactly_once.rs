@@ -23,7 +23,7 @@ const HINT: &str = "to use your own figures: ackward explain exactly-once --comm
 /// Writes the exactly-once help page. Without `answer`, it uses Kafka's defaults and labels them as such.
 pub fn exactly_once(answer: Option<&Answer>, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
     let subject = match answer {
-        Some(Answer { pipeline: Some(name), .. }) => name,
+        Some(Answer { pipeline: Some(name), .. }) => &format!("(pipeline {name})"),
         Some(_) => "this pipeline",
         None => "with Kafka's defaults",
     };
