@@ -6,13 +6,18 @@
 use std::collections::BTreeSet;
 
 use super::catalog::Symptom;
-use crate::{analysis::rule::Rule, input::document::Host, kafka::Role, model::resolve::ResolvedClient};
+use crate::{
+    analysis::rule::Rule,
+    input::document::Host,
+    kafka::{Role, Value, key},
+    model::resolve::ResolvedClient,
+};
 
 /// The frameworks that a tag can name, which are also categories of rules. A tag can name a client library too.
 const FRAMEWORKS: [&str; 7] =
     ["connect", "flink", "micronaut", "mirror-maker", "quarkus", "spring", "streams"];
 
-/// The library and the frameworks of one client.
+/// The library, the frameworks and the weak points of one client.
 pub(crate) type ClientTraits = BTreeSet<&'static str>;
 
 /// The kinds of client that an answer is for. The default is for every kind.
@@ -34,6 +39,21 @@ impl Audience {
         traits.extend(
             client.inner.map(|inner| if inner.of.starts_with("streams") { "streams" } else { "connect" }),
         );
+        let effective = &client.effective;
+        let conditions = [
+            ("consumer", effective.role == Role::Consumer),
+            (
+                "weak-acks",
+                effective.role == Role::Producer
+                    && !matches!(effective.value(key::ACKS).and_then(Value::as_text), Some("all" | "-1")),
+            ),
+            (
+                "few-retries",
+                effective.role == Role::Producer
+                    && effective.value(key::RETRIES).and_then(Value::as_number) < Some(i32::MAX.into()),
+            ),
+        ];
+        traits.extend(conditions.into_iter().filter_map(|(name, holds)| holds.then_some(name)));
         traits
     }
 
@@ -84,7 +104,7 @@ mod tests {
     use crate::{analysis::symptom::symptoms, base::version::Family};
 
     #[test]
-    fn every_tag_names_a_framework_or_a_library() {
+    fn every_tag_names_a_trait() {
         let texts = symptoms()
             .iter()
             .flat_map(|one| one.causes.iter().chain(&one.other_causes).chain([&one.what, &one.fix]));
@@ -94,7 +114,12 @@ mod tests {
         assert!(names.contains("spring"));
         for name in names {
             let is_library = Family::ALL.iter().any(|family| family.name() == name);
-            assert!(name == "all" || is_library || FRAMEWORKS.contains(&name), "{name}");
+            assert!(
+                ["all", "consumer", "weak-acks", "few-retries"].contains(&name)
+                    || is_library
+                    || FRAMEWORKS.contains(&name),
+                "{name}"
+            );
         }
     }
 }

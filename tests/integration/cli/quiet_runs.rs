@@ -125,3 +125,14 @@ fn explain_knows_each_notice_by_its_name_and_its_id() {
         }
     }
 }
+
+#[test]
+fn advice_on_lost_records_names_only_what_applies() {
+    let project =
+        Project::with(&[RELEASE, ("producer.properties", "bootstrap.servers=k:9092\nacks=all\nretries=0")]);
+    let out = words(&project.run_line("explain lost-records ."));
+    assert!(
+        out.contains("Raise retries") && !out.contains("Set acks") && !out.contains("Commit offsets"),
+        "{out}"
+    );
+}
