@@ -78,7 +78,8 @@ impl Check {
         request.lookup.gate.has_base = self.diff_base.is_some();
         request.lookup.gate.lists_clients |= self.diff_base.is_some();
         let (mut pass, context) = self.check_and_fix(&mut request, notices)?;
-        if let Some(reason) = &self.add_suppressions {
+        // A missing path may be the reason, written after a space instead of `=`.
+        if let Some(reason) = self.add_suppressions.as_ref().filter(|_| !request.failed) {
             let check = |request: &FileRequest| {
                 self.findings_to_accept(Pass::new(request, &context, &mut NoNotices)?, request)
             };
