@@ -2,6 +2,7 @@
 
 mod args;
 mod check;
+mod command_guard;
 mod completions;
 mod debug_log;
 mod diff;

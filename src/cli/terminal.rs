@@ -9,7 +9,7 @@ use std::{
 use anstream::{AutoStream, ColorChoice};
 use anstyle::{AnsiColor, Style};
 
-use super::{CliError, progress::DelayedProgressBar};
+use super::{CliError, command_guard::CommandGuard, progress::DelayedProgressBar};
 use crate::{
     analysis::fix::{finish_writes_on_signal, write_report},
     engine::lint::{self, Notices, Progress},
@@ -21,8 +21,8 @@ use crate::{
 /// Results go to buffered standard output, and notes, warnings and errors to standard error. Both streams
 /// ignore a broken pipe.
 pub struct Terminal {
-    out: Box<dyn Write>,
-    err: Box<dyn Write>,
+    out: CommandGuard,
+    err: CommandGuard,
     /// The file that replaces standard output, and its text so far. It is written last, so that a failed run keeps the old one.
     report_file: Option<(PathBuf, Vec<u8>)>,
     /// The colour setting and width of standard output.
@@ -58,8 +58,8 @@ impl Terminal {
             links: supports_hyperlinks::on(supports_hyperlinks::Stream::Stdout),
             err_color: colored(AutoStream::choice(&io::stderr())),
             err_width: width(&io::stderr()),
-            out: Box::new(BufWriter::with_capacity(1 << 16, IgnoreBrokenPipe(io::stdout()))),
-            err: Box::new(IgnoreBrokenPipe(io::stderr())),
+            out: CommandGuard::new(BufWriter::with_capacity(1 << 16, IgnoreBrokenPipe(io::stdout()))),
+            err: CommandGuard::new(IgnoreBrokenPipe(io::stderr())),
             report_file: None,
             arguments: Vec::new(),
             closing_notes: Vec::new(),
@@ -73,6 +73,16 @@ impl Terminal {
             Some((_, text)) => text,
             None => &mut self.out,
         }
+    }
+
+    /// Standard output for a file's contents, a patch or GitHub's own commands, which must not be changed.
+    pub(super) fn verbatim_out(&mut self) -> &mut dyn Write {
+        if self.report_file.is_some() { self.out() } else { &mut self.out.stream }
+    }
+
+    /// Standard error for GitHub's own commands.
+    pub(super) fn verbatim_err(&mut self) -> &mut dyn Write {
+        &mut self.err.stream
     }
 
     /// Sends the results to a file instead, without colours. [`Self::flush`] writes it.

@@ -42,7 +42,7 @@ pub struct UpgradeArgs {
     #[arg(long, value_name = "RELEASE")]
     to: Option<String>,
 
-    /// Read the previous release from the build files and images at the merge base with REV
+    /// Read the previous release from ackward.toml, build files and images at the merge base with REV
     #[arg(long, value_name = "REV", conflicts_with = "client")]
     from_base: Option<String>,
 
@@ -149,7 +149,7 @@ pub(super) fn run(args: &UpgradeArgs, terminal: &mut Terminal) -> Result<Status,
         false
     };
     if let Some(input) = upgrade.scope.given.first().filter(|_| args.fix && !args.diff && !piped) {
-        terminal.out().write_all(input.bytes())?;
+        terminal.verbatim_out().write_all(input.bytes())?;
         piped = true;
     }
     let (format, style) = (args.format.to_format(args.pin), terminal.look);
@@ -206,12 +206,12 @@ fn apply_edits(
         }
         if args.diff {
             let style = terminal.look;
-            if let Some(note) = write_patch(before, &after, style, terminal.out())? {
+            if let Some(note) = write_patch(before, &after, style, terminal.verbatim_out())? {
                 terminal.note(&note);
             }
         } else if prepared.is_in_memory(file) {
             piped = true;
-            terminal.out().write_all(after.source().bytes())?;
+            terminal.verbatim_out().write_all(after.source().bytes())?;
         } else {
             prepared.write(file, &after)?;
         }

@@ -54,7 +54,7 @@ pub(super) fn report_fixes(args: &FixArgs, run: &Run, terminal: &mut Terminal) -
         }
         if args.diff {
             let style = terminal.look;
-            if let Some(note) = write_patch(before, after, style, terminal.out())? {
+            if let Some(note) = write_patch(before, after, style, terminal.verbatim_out())? {
                 terminal.note(&note);
             }
         }

@@ -37,7 +37,7 @@ pub(super) fn write(
     terminal: &mut Terminal,
 ) -> Result<(), CliError> {
     if let Some(piped) = &run.piped {
-        terminal.out().write_all(piped.source().bytes())?;
+        terminal.verbatim_out().write_all(piped.source().bytes())?;
     }
     let (style, plain) = (terminal.look, TextStyle { color: false, ..terminal.look });
     for notice in result.review.shown_notices() {
@@ -70,8 +70,15 @@ pub(super) fn write(
                 write_to_file(path, true, |out| write_format(args, target, run, result, plain, out))?
             }
             None if args.mend.diff => 0,
-            None if run.piped.is_some() => write_format(args, target, run, result, plain, terminal.err())?,
-            None => write_format(args, target, run, result, style, terminal.out())?,
+            None => {
+                let (style, out) = match (run.piped.is_some(), target.format) {
+                    (true, Format::Github) => (plain, terminal.verbatim_err()),
+                    (true, _) => (plain, terminal.err()),
+                    (false, Format::Github) => (style, terminal.verbatim_out()),
+                    (false, _) => (style, terminal.out()),
+                };
+                write_format(args, target, run, result, style, out)?
+            }
         };
         if omitted > 0 {
             terminal.warning(&format!(

@@ -129,7 +129,7 @@ pub(super) fn apply_advice(
         if args.diff {
             let ([before, after], style) =
                 ([before, after].map(|source| reader::read(source.clone())), terminal.look);
-            write_patch(&before, &after, style, terminal.out())?.inspect(|note| terminal.note(note));
+            write_patch(&before, &after, style, terminal.verbatim_out())?.inspect(|note| terminal.note(note));
         } else {
             replace(&files::named_input(name.as_ref(), &sizing.here), before, after)?;
             for (line, setting) in written_lines([before, after], &timeouts, solved) {

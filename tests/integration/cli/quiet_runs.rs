@@ -143,3 +143,20 @@ fn a_missing_path_adds_no_suppressions() {
     project.run(&["producer.properties", "--add-suppressions", "a reason"]).assert_status(2);
     assert_eq!(project.read("producer.properties"), WEAK);
 }
+
+#[test]
+#[cfg(unix)]
+fn no_path_or_key_starts_a_workflow_command() {
+    let text = format!("{WEAK}\\:\\:error\\:\\:a=1\ntransactional.id=t\n");
+    let project = Project::with(&[RELEASE, ("::error::producer.properties", &text)]);
+    for command in
+        ["-v", "--format concise", "effective .", "guarantees", "txn-window .", "upgrade --to 4.0.0"]
+    {
+        let run = project.run_line(command);
+        let text = run.out + &run.err;
+        assert!(
+            text.contains("error::") && !text.lines().any(|line| line.trim().starts_with("::")),
+            "{text}"
+        );
+    }
+}
