@@ -69,11 +69,14 @@ jobs:
           persist-credentials: false
       - name: Build the wheel and the archive
         run: .ci/build-release "$TARGET" files
-      # The other runners also build for a processor that they cannot run.
+      # These two targets are built on another processor.
       - name: Run the archive's binary
-        if: runner.os == 'Linux'
+        if: matrix.target != 'x86_64-apple-darwin' && matrix.target != 'aarch64-pc-windows-msvc'
         run: |
-          tar -xzf "files/ackward-$TARGET.tar.gz"
+          case $TARGET in
+            *-windows-*) python3 -m zipfile -e "files/ackward-$TARGET.zip" . ;;
+            *) tar -xzf "files/ackward-$TARGET.tar.gz" ;;
+          esac
           "ackward-$TARGET/ackward" check fixtures/shop --fail-on never
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
