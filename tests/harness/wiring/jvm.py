@@ -5,7 +5,7 @@ import socket
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from hashlib import sha256
 from pathlib import Path
@@ -45,16 +45,26 @@ def is_listening(port: int) -> bool:
 
 
 @contextmanager
-def broker() -> Iterator[str]:
-    """Runs an empty broker on loopback and yields its address."""
+def broker(proxies: Sequence[tuple[int, int]] = ()) -> Iterator[str]:
+    """Runs an empty broker on loopback and yields its address.
+
+    Each of `proxies` adds a listener: the port that it advertises, then the one that it listens on.
+    """
     java = ["java", *FLAGS, "-Xmx512m", "-cp", classpath("broker", "broker.xml")]
     with socket.create_server((HOST, 0)) as first, socket.create_server((HOST, 0)) as second:
         port, controller = first.getsockname()[1], second.getsockname()[1]
+    ports = {"PLAINTEXT": (port, port), "CONTROLLER": (controller, controller)}
+    ports |= {f"PROXIED{number}": pair for number, pair in enumerate(proxies)}
+    advertised = ",".join(f"{name}://{HOST}:{outer}" for name, (outer, _) in ports.items())
+    listeners = ",".join(f"{name}://{HOST}:{inner}" for name, (_, inner) in ports.items())
+    protocols = ",".join(f"{name}:PLAINTEXT" for name in ports)
     with TemporaryDirectory(dir=TARGET) as directory, (TARGET / "broker" / "log").open("w") as log:
         settings = Path(directory, "server.properties")
         settings.write_text(f"""process.roles=broker,controller
 node.id=1
-listeners=PLAINTEXT://{HOST}:{port},CONTROLLER://{HOST}:{controller}
+listeners={listeners}
+advertised.listeners={advertised}
+listener.security.protocol.map={protocols}
 controller.listener.names=CONTROLLER
 controller.quorum.voters=1@{HOST}:{controller}
 log.dirs={directory}/data
