@@ -1,0 +1,64 @@
+"""Puts a network that can fail between clients and one listener of the broker."""
+
+import asyncio
+import socket
+from contextlib import suppress
+
+from jvm import HOST
+
+# Linux's smallest retransmission timeout, which doubles with each attempt.
+RETRANSMISSION_SECONDS = 0.2
+
+
+class Proxy:
+    """During an outage it closes every connection or, if `silent`, holds back what is sent, as packet loss does."""
+
+    def __init__(self, *, silent: bool) -> None:
+        self.silent = silent
+        self.down = False
+        self.writers: set[asyncio.StreamWriter] = set()
+        self.listener = socket.create_server((HOST, 0))
+        self.port: int = self.listener.getsockname()[1]
+        # Bound but not listening: the broker can take this port, and nothing else is given it meanwhile.
+        self.reservation = socket.socket()
+        self.reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        self.reservation.bind((HOST, 0))
+        self.target: int = self.reservation.getsockname()[1]
+
+    async def start(self) -> None:
+        await asyncio.start_server(self.connect, sock=self.listener)
+
+    def pause(self) -> None:
+        self.down = True
+        if not self.silent:
+            for writer in self.writers:
+                writer.transport.abort()
+
+    def resume(self) -> None:
+        self.down = False
+
+    async def connect(self, requests: asyncio.StreamReader, client: asyncio.StreamWriter) -> None:
+        with suppress(OSError, asyncio.CancelledError):
+            if self.silent or not self.down:
+                responses, broker = await asyncio.open_connection(HOST, self.target)
+                await asyncio.gather(self.carry(requests, broker), self.carry(responses, client))
+        client.close()
+
+    async def carry(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        self.writers.add(writer)
+        with suppress(OSError):
+            while (data := await reader.read(65536)) and await self.arrives(reader):
+                writer.write(data)
+                await writer.drain()
+        self.writers.remove(writer)
+        writer.close()
+
+    async def arrives(self, sender: asyncio.StreamReader) -> bool:
+        """Waits for the first retransmission after the outage; false if the sender has given up by then."""
+        delay = RETRANSMISSION_SECONDS
+        while self.down:
+            await asyncio.sleep(delay)
+            delay *= 2
+            if sender.at_eof():
+                return False
+        return True

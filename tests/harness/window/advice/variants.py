@@ -1,0 +1,110 @@
+"""Asks txn-window about each application, and follows all, some or none of its advice."""
+
+import json
+import os
+import subprocess
+import sys
+from dataclasses import dataclass
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import TypedDict
+
+ROOT = Path(__file__).resolve().parents[4]
+ACKWARD = Path(os.environ.get("ACKWARD", ROOT / "target/debug/ackward")).resolve()
+RELEASE = "4.4.0"
+PAUSE_MS = 180_000
+
+PRODUCER = """bootstrap.servers=localhost:9092
+key.serializer=org.apache.kafka.common.serialization.StringSerializer
+value.serializer=org.apache.kafka.common.serialization.StringSerializer
+transactional.id=orders
+"""
+CONSUMER = """bootstrap.servers=localhost:9092
+key.deserializer=org.apache.kafka.common.serialization.StringDeserializer
+value.deserializer=org.apache.kafka.common.serialization.StringDeserializer
+group.id=orders
+enable.auto.commit=false
+auto.offset.reset=earliest
+isolation.level=read_committed
+"""
+STREAMS = """bootstrap.servers=localhost:9092
+application.id=orders
+processing.guarantee=exactly_once_v2
+"""
+APPLICATIONS = {
+    "plain": {"producer.properties": PRODUCER},
+    "loop": {"producer.properties": PRODUCER, "consumer.properties": CONSUMER},
+    "streams": {"streams.properties": STREAMS},
+}
+
+
+class Limit(TypedDict):
+    client: str
+    path: str | None
+    key: str
+    current_ms: int
+    required_ms: int | None
+
+
+class PauseLimits(TypedDict):
+    longest_pause_ms: int
+    limits: list[Limit]
+
+
+@dataclass
+class Variant:
+    """What txn-window said about `files`, and the `applied_files` with which the application is then paused."""
+
+    application: str
+    variant: str
+    pause_ms: int
+    files: dict[str, str]
+    arguments: list[str]
+    advice: object
+    pause_limits: PauseLimits
+    applied_files: dict[str, str]
+
+
+def variants_of(application: str) -> list[Variant]:
+    files = APPLICATIONS[application]
+    arguments = [
+        "txn-window", *files, "--for", application, "--client", RELEASE, "--isolated",
+        "--commit-interval", "30s", "--commit-latency", "12s", "--restart", f"{PAUSE_MS // 1000}s", "--visibility", "480s",
+        "--fix", "--format", "json",
+    ]
+    with TemporaryDirectory() as directory:
+        write_files(Path(directory), files)
+        report = json.loads(subprocess.check_output([ACKWARD, *arguments], cwd=directory))
+        fixed = {name: Path(directory, name).read_text() for name in files}
+    if "pause_limits" not in report:
+        sys.exit(f"{ACKWARD} reports no pause_limits with --for {application}")
+    note: PauseLimits = report["pause_limits"]
+    limits = note["limits"]
+
+    def variant(name: str, applied: dict[str, str], pause_ms: int = PAUSE_MS) -> Variant:
+        return Variant(application, name, pause_ms, files, arguments, report["advice"], note, applied)
+
+    return [
+        variant("unchanged", files),
+        variant("fixed", fixed),
+        variant("no-margin", paste(fixed, [{**limit, "required_ms": PAUSE_MS} for limit in limits])),
+        variant("no-max-block", paste(fixed, [limit for limit in limits if not limit["key"].endswith("max.block.ms")])),
+        variant("advised", paste(fixed, limits)),
+        variant("shorter-pause", fixed, note["longest_pause_ms"]),
+    ]
+
+
+def write_files(directory: Path, files: dict[str, str]) -> None:
+    directory.mkdir(parents=True, exist_ok=True)
+    for name, text in files.items():
+        (directory / name).write_text(text)
+
+
+def paste(files: dict[str, str], limits: list[Limit]) -> dict[str, str]:
+    pasted = dict(files)
+    for limit in limits:
+        path = limit["path"]
+        if path is None or path not in files or limit["required_ms"] is None:
+            sys.exit(f"not a line to paste into {' or '.join(files)}: {limit}")
+        pasted[path] += f"{limit['key']}={limit['required_ms']}\n"
+    return pasted
