@@ -100,6 +100,14 @@ fn every_command_finds_the_recorded_clients_under_every_preset() {
             "both-ways-0/producer.properties\tconsumer\t3.9.1\tstarts\tenable.auto.commit=false \
              isolation.level=read_uncommitted",
         );
+        // Corrected result: an empty address counted as a failure to start, although a deployment may fill it in.
+        let blank = [
+            "without-address-0/producer.properties\tproducer\t3.9.1",
+            "list-empty-0/producer.properties\tproducer\t4.2.0",
+        ];
+        let recorded = blank
+            .iter()
+            .fold(recorded, |text, row| text.replace(&format!("{row}\trefuses"), &format!("{row}\tdepends")));
         let project = unpack_fixture_project(commit, "project.json");
         let config = project.read("ackward.toml");
         let overrides = &config[config.find("[[").unwrap()..];

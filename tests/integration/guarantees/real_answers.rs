@@ -409,7 +409,7 @@ fn only_a_scanned_factory_of_a_library_replaces_spring_boots() {
             assert!(hook().out.contains("warning[guarantee-lost]"));
             project.write(own, "");
             project.write(library, beans.replace("@Bean Cons", "@ConditionalOnBean(A.class) @Bean Cons"));
-            assert!(hook().err.contains("guarantee in doubt"));
+            assert!(project.run_line("--diff-base HEAD -v").err.contains("guarantee in doubt"));
             project.write(library, "");
             assert!(hook().out.contains(") lost `read-committed`"));
         }
