@@ -6,7 +6,7 @@ use snapbox::{Assert, IntoData, assert::Action};
 
 const HINT: &str = "`UPDATE=1 cargo test` regenerates it";
 
-fn is_updating() -> bool {
+pub(crate) fn is_updating() -> bool {
     env::var_os("UPDATE").is_some()
 }
 

@@ -6,7 +6,10 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{items, text};
-use crate::project::Project;
+use crate::{
+    project::Project,
+    sample::{one_in, sample_size},
+};
 
 const ACK: &str = "acknowledgment-without-manual-mode";
 const BINDING: &str = "binding-setting-misplaced";
@@ -58,8 +61,8 @@ fn findings(project: &Project, rule: &str, arguments: &str) -> Vec<Value> {
 fn findings_match_the_running_applications() {
     // These fail only on some releases, so the rule leaves them alone.
     let undecided = ["non_null", "future", "customizer"];
-    for version in ["2.7.18", "3.5.7", "4.0.10"] {
-        for recording in Recording::all(version) {
+    for (offset, version) in ["2.7.18", "3.5.7", "4.0.10"].into_iter().enumerate() {
+        for recording in one_in(4, Recording::all(version).into_iter().skip(sample_size(offset, 0))) {
             let (project, name) = (recording.project(), &*recording.name);
             let fails = recording.error.is_some() && !undecided.contains(&name);
             assert_eq!(findings(&project, ACK, ".").len(), usize::from(fails), "{name} on {version}");

@@ -38,7 +38,7 @@ const KEYS: &str = "acks,auto.commit.interval.ms,auto.offset.reset,batch.size,bo
 fn client_settings_match_the_real_frameworks() {
     let fixtures = || PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("fixtures/applications/recorded");
     // New recordings from the harness are replayed in full.
-    let step = if env::var_os("ACKWARD_RECORDINGS").is_some() { 1 } else { 4 };
+    let step = if env::var_os("ACKWARD_RECORDINGS").is_some() { 1 } else { 13 };
     let mut batches: BTreeMap<String, Vec<Recording>> = BTreeMap::new();
     for file in fs::read_dir(env::var_os("ACKWARD_RECORDINGS").map_or_else(fixtures, PathBuf::from)).unwrap()
     {

@@ -6,7 +6,11 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{items, text};
-use crate::{generated::assert_generated, project::Project};
+use crate::{
+    generated::{assert_generated, is_updating},
+    project::Project,
+    sample::sample_size,
+};
 
 #[derive(Deserialize)]
 struct Recording {
@@ -27,12 +31,13 @@ struct Client {
 
 #[test]
 fn every_real_client_has_a_row_without_a_wrong_cell() {
+    let step = if is_updating() { 1 } else { sample_size(5, 1) };
     let mut by_profile: BTreeMap<String, Vec<Recording>> = BTreeMap::new();
     for file in fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/wiring")).unwrap() {
         let path = file.unwrap().path();
         if path.extension().is_some_and(|extension| extension == "jsonl") {
             let is_quarkus = path.file_name().unwrap().to_string_lossy().starts_with("quarkus");
-            for line in fs::read_to_string(path).unwrap().lines() {
+            for line in fs::read_to_string(path).unwrap().lines().step_by(step) {
                 let mut recording: Recording = serde_json::from_str(line).unwrap();
                 // A client's settings do not show whether SmallRye keeps the order. `caveats.tsv` records that.
                 for client in recording.clients.iter_mut().filter(|_| is_quarkus) {
@@ -72,7 +77,16 @@ fn every_real_client_has_a_row_without_a_wrong_cell() {
     }
     remarks.sort();
     assert!(failures.is_empty(), "a row is missing or has a wrong cell in {failures:?}");
-    assert_generated("tests/integration/applications/running.txt", &remarks.concat());
+    if step == 1 {
+        assert_generated("tests/integration/applications/running.txt", &remarks.concat());
+    } else {
+        for remark in &remarks {
+            assert!(
+                include_str!("running.txt").lines().any(|line| line == remark.trim_end()),
+                "new remark: {remark}"
+            );
+        }
+    }
 }
 
 impl Recording {

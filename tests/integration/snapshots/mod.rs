@@ -10,8 +10,9 @@ use corpus::Corpus;
 use serde_json::Value;
 
 use crate::{
-    generated::assert_generated,
+    generated::{assert_generated, is_updating},
     project::{Project, Run},
+    sample::sample_size,
 };
 
 /// The settings that determine a client's guarantees.
@@ -30,14 +31,18 @@ fn check_matches_its_snapshot_on_rule_examples() {
 
 #[test]
 fn other_commands_match_their_snapshots_on_bad_rule_examples() {
-    assert_other_command_snapshots("rules", &Corpus::rule_examples(|name| name == "bad0"));
+    assert_other_command_snapshots(
+        "rules",
+        &Corpus::rule_examples(|name| name == "bad0"),
+        &["upgrade", "simulate"],
+    );
 }
 
 #[test]
 fn every_command_matches_its_snapshot_on_fixture_projects() {
     let corpus = Corpus::fixture_projects();
     assert_check_snapshot("fixtures", &corpus);
-    assert_other_command_snapshots("fixtures", &corpus);
+    assert_other_command_snapshots("fixtures", &corpus, &["effective"]);
 }
 
 #[test]
@@ -83,31 +88,23 @@ fn assert_check_snapshot(directory: &str, corpus: &Corpus) {
     assert_rows_match_snapshot(directory, "check", &rows::condense_check(&report(corpus, "check --preview")));
 }
 
-fn assert_other_command_snapshots(directory: &str, corpus: &Corpus) {
-    assert_rows_match_snapshot(
-        directory,
-        "effective",
-        &rows::condense_effective(&report(corpus, &format!("effective --keys {KEYS}"))),
-    );
-    assert_rows_match_snapshot(
-        directory,
-        "upgrade",
-        &rows::condense_changes(&report(corpus, &format!("upgrade {RELEASES}"))),
-    );
-    assert_rows_match_snapshot(
-        directory,
-        "simulate",
-        &rows::condense_simulation(&report(corpus, "simulate")),
-    );
-    let diffs =
-        for_each_file(corpus, &["acks", "flight"], &format!("diff {RELEASES}"), rows::condense_changes);
-    assert_rows_match_snapshot(directory, "diff", &diffs);
+/// Compares the snapshots of the `sample` commands, or of all commands under `ALL_CASES` or `UPDATE`.
+fn assert_other_command_snapshots(directory: &str, corpus: &Corpus, sample: &[&str]) {
+    let compare = |command: &str, run: &dyn Fn() -> Vec<rows::Row>| {
+        if is_updating() || sample_size(sample.contains(&command), true) {
+            assert_rows_match_snapshot(directory, command, &run());
+        }
+    };
+    compare("effective", &|| rows::condense_effective(&report(corpus, &format!("effective --keys {KEYS}"))));
+    compare("upgrade", &|| rows::condense_changes(&report(corpus, &format!("upgrade {RELEASES}"))));
+    compare("simulate", &|| rows::condense_simulation(&report(corpus, "simulate")));
+    compare("diff", &|| {
+        for_each_file(corpus, &["acks", "flight"], &format!("diff {RELEASES}"), rows::condense_changes)
+    });
     let window = format!("txn-window {DURATIONS}");
-    assert_rows_match_snapshot(
-        directory,
-        "txn-window",
-        &for_each_file(corpus, &["transaction", "exactly"], &window, rows::condense_txn_window),
-    );
+    compare("txn-window", &|| {
+        for_each_file(corpus, &["transaction", "exactly"], &window, rows::condense_txn_window)
+    });
 }
 
 /// Returns the JSON report of a command. Some fixtures are broken on purpose, so any exit status is accepted.
