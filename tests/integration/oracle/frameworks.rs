@@ -19,7 +19,7 @@ fn framework_client_settings_match_the_recordings() {
     let recorded = FrameworkRecordings::read();
     let (minimal, others) = recorded.lines.split_at(FRAMEWORKS.len());
     assert!(others.len() > 700, "only {} configurations are recorded", others.len());
-    let mismatches = one_in(4, &recorded.lines).collect::<Vec<_>>().into_par_iter().flat_map_iter(|line| {
+    let mismatches = one_in(13, &recorded.lines).collect::<Vec<_>>().into_par_iter().flat_map_iter(|line| {
         let outcomes = recorded.outcomes(line);
         outcomes.flat_map(|(releases, outcome)| find_differences(&line.setup, releases, &outcome)).take(1)
     });

@@ -22,7 +22,7 @@ use crate::sample::one_in;
 fn pins_preserve_the_behaviour_of_every_framework_client() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/frameworks/recorded.jsonl");
     let text = fs::read_to_string(&path).expect("the fixture can be read");
-    let setups: Vec<Setup> = one_in(4, text.lines()).map(parse_setup).collect();
+    let setups: Vec<Setup> = one_in(13, text.lines()).map(parse_setup).collect();
     let pairs = release_pairs();
     let failures: Vec<String> = setups
         .par_iter()

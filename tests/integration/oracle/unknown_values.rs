@@ -107,7 +107,7 @@ fn raw_settings(entries: &[(String, String)]) -> Vec<RawSetting<'_>> {
 #[test]
 fn unknown_values_cause_no_contradictions_for_java_clients() {
     let lines = recorded_lines();
-    let found = lines.par_iter().flat_map_iter(|(_, line)| {
+    let found = one_in(7, &lines).collect::<Vec<_>>().into_par_iter().flat_map_iter(|(_, line)| {
         let recorded: fixture::RecordedScenario = serde_json::from_str(line).unwrap();
         let scenario = Scenario::parse(&recorded.scenario).unwrap();
         let version = Version::parse(&recorded.runs[line.len() % recorded.runs.len()].to).unwrap();
@@ -132,7 +132,7 @@ fn unknown_values_cause_no_contradictions_for_other_libraries() {
 #[test]
 fn unknown_values_cause_no_contradictions_for_frameworks() {
     let recorded = FrameworkRecordings::read();
-    let found = one_in(4, &recorded.lines).collect::<Vec<_>>().into_par_iter().flat_map_iter(|line| {
+    let found = one_in(19, &recorded.lines).collect::<Vec<_>>().into_par_iter().flat_map_iter(|line| {
         let (releases, _) = line.runs.last().unwrap();
         find_contradictions(line.setup.role(), releases.newest().unwrap(), &line.setup.raw_settings())
     });

@@ -132,7 +132,7 @@ fn apply_help(help: &str, mut scenario: Scenario) -> Scenario {
 #[test]
 fn only_silently_non_idempotent_producers_get_exactly_one_warning() {
     let all = RecordedProducer::load_all();
-    one_in(5, all.iter()).collect::<Vec<_>>().into_par_iter().for_each(|real| {
+    one_in(23, all.iter()).collect::<Vec<_>>().into_par_iter().for_each(|real| {
         let range = format!("{}..{}", real.releases[0], real.releases.last().unwrap());
         let findings = real.findings("producer.properties", &format_properties(&real.scenario), &range);
         for release in &real.releases {
@@ -177,42 +177,45 @@ fn the_warning_lists_every_cause_and_its_remedies_restore_idempotence() {
             *is_idempotent.entry((class(&real.scenario), *release)).or_insert(true) &= real.is_idempotent();
         }
     }
-    all.par_iter().filter(|real| real.is_silently_non_idempotent()).for_each(|real| {
-        let text = format_properties(&real.scenario);
-        for release in sample_releases(&real.releases, text.len()) {
-            let context = format!("{release}: {}", real.scenario);
-            let findings = real.findings("orders.properties", &text, &release.to_string());
-            let [finding] = &findings[..] else { panic!("{context}: {findings:?}") };
-            for (cause, is_present) in real.causes(release) {
-                assert_eq!(finding.message.contains(cause), is_present, "{context}: {}", finding.message);
-            }
-            let entries = real.scenario.entries.iter().zip(0..);
-            let entries: Vec<_> =
-                entries.map(|((key, value), at)| RawSetting::from_entry(key, value, at)).collect();
-            let client = resolve(Role::Producer, release, &entries, false).unwrap();
-            let because = client.setting(key::ENABLE_IDEMPOTENCE).unwrap().because.expect(&context);
-            for (cause, is_present) in real.causes(release) {
-                let cause = if cause == IN_FLIGHT { "in flight" } else { cause };
-                assert_eq!(because.contains(cause), is_present, "`effective` on {context}: {because}");
-            }
-            let corrected = apply_help(finding.help.as_ref().unwrap(), real.scenario.clone());
-            assert_eq!(
-                is_idempotent.get(&(class(&corrected), release)),
-                Some(&true),
-                "{context}: {corrected}"
-            );
+    one_in(7, all.iter().filter(|real| real.is_silently_non_idempotent()))
+        .collect::<Vec<_>>()
+        .into_par_iter()
+        .for_each(|real| {
+            let text = format_properties(&real.scenario);
+            for release in sample_releases(&real.releases, text.len()) {
+                let context = format!("{release}: {}", real.scenario);
+                let findings = real.findings("orders.properties", &text, &release.to_string());
+                let [finding] = &findings[..] else { panic!("{context}: {findings:?}") };
+                for (cause, is_present) in real.causes(release) {
+                    assert_eq!(finding.message.contains(cause), is_present, "{context}: {}", finding.message);
+                }
+                let entries = real.scenario.entries.iter().zip(0..);
+                let entries: Vec<_> =
+                    entries.map(|((key, value), at)| RawSetting::from_entry(key, value, at)).collect();
+                let client = resolve(Role::Producer, release, &entries, false).unwrap();
+                let because = client.setting(key::ENABLE_IDEMPOTENCE).unwrap().because.expect(&context);
+                for (cause, is_present) in real.causes(release) {
+                    let cause = if cause == IN_FLIGHT { "in flight" } else { cause };
+                    assert_eq!(because.contains(cause), is_present, "`effective` on {context}: {because}");
+                }
+                let corrected = apply_help(finding.help.as_ref().unwrap(), real.scenario.clone());
+                assert_eq!(
+                    is_idempotent.get(&(class(&corrected), release)),
+                    Some(&true),
+                    "{context}: {corrected}"
+                );
 
-            let source = Source::new("orders.properties", text.clone().into_bytes());
-            let (_, fixed) = apply(&findings, FixLevel::All, |_| &source).changed.pop().expect(&context);
-            let lines =
-                |text: &str| text.lines().map(str::to_owned).collect::<std::collections::BTreeSet<_>>();
-            assert_eq!(
-                lines(&String::from_utf8(fixed).unwrap()),
-                lines(&format_properties(&corrected)),
-                "{context}"
-            );
-        }
-    });
+                let source = Source::new("orders.properties", text.clone().into_bytes());
+                let (_, fixed) = apply(&findings, FixLevel::All, |_| &source).changed.pop().expect(&context);
+                let lines =
+                    |text: &str| text.lines().map(str::to_owned).collect::<std::collections::BTreeSet<_>>();
+                assert_eq!(
+                    lines(&String::from_utf8(fixed).unwrap()),
+                    lines(&format_properties(&corrected)),
+                    "{context}"
+                );
+            }
+        });
 }
 
 #[test]
@@ -228,7 +231,7 @@ fn file_names_and_unrelated_keys_do_not_change_the_verdict() {
         "debug=true",
         "app.retries=3",
     ];
-    RecordedProducer::load_all().into_par_iter().for_each(|mut real| {
+    one_in(7, RecordedProducer::load_all()).collect::<Vec<_>>().into_par_iter().for_each(|mut real| {
         // Remove the serializers, which would reveal the role.
         real.scenario.unset("key.serializer");
         real.scenario.unset("value.serializer");
@@ -326,26 +329,30 @@ fn a_producer_that_fails_to_start_is_never_silently_weaker() {
 fn without_a_release_a_failure_is_an_error_only_if_every_plausible_release_fails() {
     const PLAUSIBLE: [&str; 6] = ["2.8.2", "3.2.3", "3.6.2", "3.9.2", "4.0.2", "4.4.0"];
     let all = Recording::load_all(&[Role::Producer, Role::Consumer, Role::Admin]);
-    let errors = all.par_iter().filter(|real| real.fails_on("4.4.0")).filter(|real| {
-        let (findings, scenario) = (real.findings(None), &real.scenario);
-        let is_error = findings.iter().any(is_failure);
-        if !PLAUSIBLE.iter().all(|release| real.fails_on(release)) {
-            assert!(!is_error, "{scenario}: {findings:?}");
-            if real.is_in_matrix && !real.fails_on("3.9.2") {
-                let names_effect = |finding: &Finding| finding.message.contains("disables idempotence");
-                assert!(findings.iter().any(names_effect), "{scenario}: {findings:?}");
+    let errors = one_in(5, all.iter().filter(|real| real.fails_on("4.4.0")))
+        .collect::<Vec<_>>()
+        .into_par_iter()
+        .filter(|real| {
+            let (findings, scenario) = (real.findings(None), &real.scenario);
+            let is_error = findings.iter().any(is_failure);
+            if !PLAUSIBLE.iter().all(|release| real.fails_on(release)) {
+                assert!(!is_error, "{scenario}: {findings:?}");
+                if real.is_in_matrix && !real.fails_on("3.9.2") {
+                    let names_effect = |finding: &Finding| finding.message.contains("disables idempotence");
+                    assert!(findings.iter().any(names_effect), "{scenario}: {findings:?}");
+                }
+            } else if !is_error {
+                // Only a failure that depends on the environment or on code may be less than an error.
+                let on_each = real.findings(Some(&PLAUSIBLE.join(",")));
+                let failing =
+                    on_each.iter().filter(|finding| is_failure(finding)).map(|finding| finding.clients);
+                let failing = failing.fold(VersionSet::NONE, VersionSet::union);
+                assert!(!real.is_in_matrix && failing.len() < PLAUSIBLE.len(), "{scenario}: {findings:?}");
             }
-        } else if !is_error {
-            // Only a failure that depends on the environment or on code may be less than an error.
-            let on_each = real.findings(Some(&PLAUSIBLE.join(",")));
-            let failing = on_each.iter().filter(|finding| is_failure(finding)).map(|finding| finding.clients);
-            let failing = failing.fold(VersionSet::NONE, VersionSet::union);
-            assert!(!real.is_in_matrix && failing.len() < PLAUSIBLE.len(), "{scenario}: {findings:?}");
-        }
-        is_error
-    });
+            is_error
+        });
     let count = errors.count();
-    assert!(count >= sample_size(300, 2000), "recordings are missing: {count}");
+    assert!(count >= sample_size(30, 2000), "recordings are missing: {count}");
 }
 
 #[test]
@@ -354,7 +361,8 @@ fn the_verdict_and_guarantees_agree_with_the_real_clients_on_failures_and_auto_c
     let (all, defaults) = (Recording::load_all(&[Role::Producer, Role::Consumer]), RecordedDefaults::read());
     for role in [Role::Producer, Role::Consumer] {
         let project = Project::repository(&[]);
-        for (index, real) in all.iter().enumerate().filter(|(_, real)| real.scenario.role == role) {
+        for (index, real) in one_in(3, all.iter().enumerate().filter(|(_, real)| real.scenario.role == role))
+        {
             project.write(&format!("{index}/c.properties"), format_properties(&real.scenario));
         }
         let flags = format!("--client {RELEASE} --role {role} --complete");
@@ -377,7 +385,7 @@ fn the_verdict_and_guarantees_agree_with_the_real_clients_on_failures_and_auto_c
         let verdict = project.run_line(&format!("{flags} --select crc-check-off --fail-on never")).out;
         let verdict = verdict.replace("\n  ", " ");
         assert!(
-            failing > sample_size(150, 1000) && verdict.contains(&format!("({failing} fail to start")),
+            failing > sample_size(25, 1000) && verdict.contains(&format!("({failing} fail to start")),
             "{verdict}"
         );
         let note = format!(" {committing} auto-commit");

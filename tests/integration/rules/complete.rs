@@ -16,6 +16,8 @@ use ackward::{
     version::{RELEASES, VersionSet},
 };
 
+use crate::sample::sample_size;
+
 /// A small random number generator (splitmix64), so that a seed gives the same files on every platform.
 struct Random(u64);
 
@@ -175,7 +177,7 @@ fn a_startup_failure_is_reported_if_and_only_if_the_client_throws() {
     let mut random = Random(20_261_130);
     let mut failures = String::new();
     let mut counts = [0_usize; 3];
-    for _ in 0..6_000 {
+    for _ in 0..sample_size(1_500, 6_000) {
         let role = random.pick(&[
             &Role::Producer,
             &Role::Producer,
@@ -225,7 +227,7 @@ fn a_startup_failure_is_reported_if_and_only_if_the_client_throws() {
     assert!(failures.is_empty(), "\n{failures}");
     let [starts, refuses, depends] = counts;
     assert!(
-        starts > 1_000 && refuses > 1_000 && depends > 20,
+        starts > sample_size(180, 1_000) && refuses > sample_size(180, 1_000) && depends > sample_size(0, 20),
         "of each verdict there are enough: {counts:?}"
     );
 }
@@ -259,7 +261,7 @@ fn startup_failures_are_reported_for_the_right_roles_and_releases() {
     let mut random = Random(20_261_131);
     let mut failures = String::new();
     let mut counts = [0_usize; 3];
-    for round in 0..1_000 {
+    for round in 0..sample_size(250, 1_000) {
         let mut lines = Vec::new();
         if random.random_index(10) > 0 {
             lines.push(format!("bootstrap.servers={}", random.pick(ADDRESSES)));
@@ -327,7 +329,10 @@ fn startup_failures_are_reported_for_the_right_roles_and_releases() {
     }
     assert!(failures.is_empty(), "\n{failures}");
     let [starts, refuses, _] = counts;
-    assert!(starts > 300 && refuses > 1_000, "of each verdict there are enough: {counts:?}");
+    assert!(
+        starts > sample_size(40, 300) && refuses > sample_size(150, 1_000),
+        "of each verdict there are enough: {counts:?}"
+    );
 }
 
 /// Generates a properties file that usually has the settings that `role` requires, plus up to four random

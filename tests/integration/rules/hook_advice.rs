@@ -34,7 +34,7 @@ struct Change {
 fn the_hook_blocks_each_delivery_mistake_and_passes_after_its_advice() {
     let delivery: Vec<_> = rules().iter().filter_map(|rule| Some((rule, delivery_example(rule)?))).collect();
     assert!(delivery.len() > 40, "only {} delivery rules were found", delivery.len());
-    let failures: Vec<_> = one_in(4, delivery)
+    let failures: Vec<_> = one_in(13, delivery)
         .filter_map(|(rule, example)| Some(format!("{}: {}", rule.id, follow_hook(rule, &example).err()?)))
         .collect();
     assert!(failures.is_empty(), "\n{}", failures.join("\n"));

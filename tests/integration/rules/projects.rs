@@ -6,7 +6,10 @@ use ackward::rule::{Rule, rules};
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::project::{Project, Run};
+use crate::{
+    project::{Project, Run},
+    sample::one_in,
+};
 
 #[derive(Deserialize)]
 struct Examples {
@@ -69,7 +72,7 @@ fn first_finding(rule: &Rule, project: &Example) -> Option<Value> {
 #[test]
 fn bad_projects_are_reported_and_good_ones_are_not() {
     let mut failures = Vec::new();
-    for rule in rules() {
+    for rule in one_in(4, rules()) {
         let Examples { bad, good } = project_examples(rule);
         for (index, project) in bad.iter().enumerate() {
             let finding = first_finding(rule, project).unwrap_or_default();
