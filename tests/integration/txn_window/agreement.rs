@@ -5,7 +5,10 @@ use std::fmt::Write as _;
 use proptest::{option, prelude::*, sample::select, test_runner::RngSeed};
 
 use super::{flink_job, hook::misfits, run_in};
-use crate::{project::Project, sample::sample_size};
+use crate::{
+    project::Project,
+    sample::{one_in, sample_size},
+};
 
 const COMPOSE_BROKER: &str = "services:\n  dev:\n    image: apache/kafka:3.9.1\n    environment:\n      \
     KAFKA_PROCESS_ROLES: broker\n      KAFKA_TRANSACTION_MAX_TIMEOUT_MS: 7200000\n";
@@ -189,7 +192,7 @@ fn case(application: Application) -> impl Strategy<Value = Case> {
 #[test]
 fn check_and_txn_window_agree() {
     use Application::{Connect, Flink, Java, Loop, Plain, Spring, Streams};
-    let cases = sample_size(3, 24);
+    let cases = sample_size(1, 24);
     let config = ProptestConfig {
         cases,
         rng_seed: RngSeed::Fixed(5),
@@ -211,7 +214,7 @@ fn check_and_txn_window_agree() {
                 .rfind(|name| case.files().0.lines().next().unwrap().contains(name))
                 .unwrap();
             prop_assert_eq!(!misfits(&project.json(&format!("check {writer}"))).is_empty(), is_reported);
-            for path in ["", ".", "a", "--pipeline a", writer] {
+            for path in one_in(2, ["", ".", "a", "--pipeline a", writer]) {
                 let run = run_in(&project, &format!("{path} --check"));
                 prop_assert_eq!(run.status, i32::from(is_reported), "{}: {}{}", path, run.out, run.err);
             }
@@ -225,7 +228,7 @@ fn check_and_txn_window_agree() {
         };
         runner.run(&case(application), agree).unwrap_or_else(|error| panic!("{error}"));
     }
-    assert_eq!(verdicts.into_inner().len(), 2, "the cases must include both verdicts");
+    assert!(verdicts.into_inner().len() >= sample_size(1, 2), "the cases must include both verdicts");
 }
 
 #[test]

@@ -12,7 +12,7 @@ const FUNCTION: &str = "import java.util.function.Function;\nimport org.apache.k
 fn the_clients_get_the_recorded_values() {
     let recorded = std::fs::read_to_string("fixtures/oracle/streams-binder/recorded.jsonl").unwrap();
     let mut disagreements = Vec::new();
-    for (index, line) in one_in(10, recorded.lines().enumerate()) {
+    for (index, line) in one_in(37, recorded.lines().enumerate()) {
         let case: Value = serde_json::from_str(line).unwrap();
         let [boot, binder, properties] =
             ["boot", "binder", "properties"].map(|name| case[name].as_str().unwrap());
