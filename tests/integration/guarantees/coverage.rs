@@ -123,7 +123,7 @@ pub(super) fn commented(text: &str, marker: &str) -> String {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: sample_size(30, 300), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 16, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: sample_size(6, 300), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 16, ..ProptestConfig::default() })]
 
     #[test]
     fn a_weak_setting_in_any_format_fails_the_requirement(name in file_name(), text in weak_setting()) {

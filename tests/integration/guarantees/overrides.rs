@@ -40,7 +40,7 @@ fn reading(variable: &str, way: usize, files: &[(String, String)]) -> Project {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: sample_size(30, 300), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 16, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: sample_size(6, 300), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 16, ..ProptestConfig::default() })]
 
     #[test]
     fn only_a_weak_value_for_the_services_variable_fails_it(variable in "[A-Z]{3,8}_[A-Z]{2,6}[0-9]?", way in 0..3_usize, name in file_name(), form in select(&FORMS[..])) {

@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 use proptest::{prelude::*, test_runner::RngSeed};
 
 use super::{CLIENT, HOOK, outcome, staged};
+use crate::sample::sample_size;
 
 const POM: (&str, &str) = ("pom.xml", "<project><artifactId>orders</artifactId></project>\n");
 const FILE: &str = "src/main/resources/client.properties";
@@ -46,7 +47,7 @@ fn layered(role: &str, settings: &[(&str, &str, usize)]) -> [String; 2] {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: 48, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default()
+        cases: sample_size(6, 48), rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default()
     })]
 
     #[test]

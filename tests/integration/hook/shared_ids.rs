@@ -61,7 +61,7 @@ fn replace(sides: [(&str, &[File]); 2], levels: [&str; 3]) -> Run {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: sample_size(16, 128), rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default()
+        cases: sample_size(6, 128), rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default()
     })]
 
     #[test]

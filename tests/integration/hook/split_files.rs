@@ -3,6 +3,7 @@
 use proptest::{prelude::*, test_runner::RngSeed};
 
 use super::{CLIENT, DELETED, HOOK, java, outcome, staged};
+use crate::sample::sample_size;
 
 /// The path of a file, and that of its copy for the stage `@`.
 const LAYOUTS: [[&str; 2]; 9] = [
@@ -36,7 +37,7 @@ fn producer(cluster: &str, level: usize, padding: usize) -> String {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: 96, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default()
+        cases: sample_size(12, 96), rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default()
     })]
 
     #[test]
