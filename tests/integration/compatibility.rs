@@ -11,7 +11,10 @@ use ackward::{
 };
 use serde_json::{Value, json};
 
-use crate::{project::Project, sample::one_in};
+use crate::{
+    project::Project,
+    sample::{one_in, sample_size},
+};
 
 const BASELINE: &str = "ackward-baseline.json";
 
@@ -157,7 +160,7 @@ fn every_command_finds_the_recorded_clients_under_every_preset() {
 
 #[test]
 fn commands_read_and_edit_a_directory_under_every_preset() {
-    for preset in Preset::ALL {
+    for preset in one_in(3, Preset::ALL) {
         let project = Project::with(&[
             ("ackward.toml", &format!("preset = '{}'\nclient = '3.9.1'", preset.name)),
             ("a/producer.properties", "bootstrap.servers=b:9092\n"),
@@ -233,13 +236,16 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
     ];
     // A file with only an address has a row only if it is named.
     let command = "guarantees 3.9.1/required 3.9.1/required/plain/kafka.properties 3.1.0";
-    for (commit, released_preset) in [
-        ("c000bdc", "2026.3"),
-        ("a7bde36", "2026.4"),
-        ("3645176", "2026.5"),
-        ("c1330e0", "2026.6"),
-        ("710fb30", "2027.1"),
-    ] {
+    for (commit, released_preset) in one_in(
+        4,
+        [
+            ("c000bdc", "2026.3"),
+            ("a7bde36", "2026.4"),
+            ("3645176", "2026.5"),
+            ("c1330e0", "2026.6"),
+            ("710fb30", "2027.1"),
+        ],
+    ) {
         let project = unpack_fixture_project(commit, "project.json");
         let released = |name| {
             fixture(commit, name).replace(REWORDED[0], REWORDED[1]).replace(OVERRIDDEN[0], OVERRIDDEN[1])
@@ -252,7 +258,7 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
                 .unwrap()
                 .retain(|name, _| !["decided_by", "policy_findings"].contains(&&**name));
         }
-        for preset in [released_preset, Preset::DEFAULT.name] {
+        for preset in [released_preset, Preset::DEFAULT.name].into_iter().skip(sample_size(1, 0)) {
             project.write("ackward.toml", config.replace(released_preset, preset));
             if commit == "c000bdc" && preset != released_preset {
                 unlink_containers(&project);

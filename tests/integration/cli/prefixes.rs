@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, fmt::Write as _};
 use proptest::{prelude::*, sample::select, test_runner::RngSeed};
 use serde_json::Value;
 
-use crate::project::Project;
+use crate::{project::Project, sample::sample_size};
 
 const FILE: &str = "kafka.properties";
 const ADDRESS: &str = "bootstrap.servers=k:9092";
@@ -61,7 +61,7 @@ fn rows(project: &Project, guarantee: &str) -> Vec<String> {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: 96, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default()
+        cases: sample_size(12, 96), rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default()
     })]
 
     #[test]

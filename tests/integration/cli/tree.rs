@@ -2,7 +2,7 @@
 
 use crate::{
     project::{MISSPELT, PRODUCER, Project},
-    sample::one_in,
+    sample::{one_in, sample_size},
 };
 
 #[test]
@@ -110,7 +110,7 @@ fn dot_dot_after_a_symlink_resolves_from_its_target() {
 #[test]
 fn output_is_the_same_whatever_the_number_of_threads() {
     let project = Project::new();
-    for n in 0..200 {
+    for n in 0..sample_size(42, 200) {
         project.write(
             &format!("d{}/f{n}.properties", n % 7),
             format!("{MISSPELT}client.id=c{n}\nacks={}\n", n % 3).as_bytes(),

@@ -53,8 +53,9 @@ fn replay(name: &str, count: usize, batch_size: usize) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/oracle/config-server").join(name);
     let text = fs::read_to_string(path).unwrap();
     assert_eq!(text.lines().count(), count);
+    let step = if count > 100 { 23 } else { 5 };
     let recordings: Vec<_> =
-        one_in(5, (1..).zip(text.lines().map(|line| serde_json::from_str(line).unwrap()))).collect();
+        one_in(step, (1..).zip(text.lines().map(|line| serde_json::from_str(line).unwrap()))).collect();
     let differences = recordings.chunks(batch_size).flat_map(first_differences);
     let disagreements: Vec<_> =
         differences.map(|(line, difference)| format!("{name}:{line}: {difference}")).collect();

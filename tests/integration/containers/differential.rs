@@ -19,7 +19,7 @@ use super::{
     generate::{SHELL_VARIABLE, generate_project},
     problems,
 };
-use crate::project::Project;
+use crate::{project::Project, sample::sample_size};
 
 const RECORDING: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/fixtures/compose/answers.jsonl");
 const RECORDED_SEEDS: Range<u64> = 0..600;
@@ -30,8 +30,9 @@ type ResolvedServices = Option<BTreeSet<(String, BTreeMap<String, String>)>>;
 #[test]
 fn recorded_projects_agree_with_compose() {
     let recording = fs::read_to_string(RECORDING).unwrap();
-    let answers = recording.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
-    assert_matches_compose(&write_projects(RECORDED_SEEDS), RECORDED_SEEDS, answers);
+    let (seeds, count) = sample_size((0..150, 150), (RECORDED_SEEDS, usize::MAX));
+    let answers = recording.lines().take(count).map(|line| serde_json::from_str(line).unwrap()).collect();
+    assert_matches_compose(&write_projects(seeds.clone()), seeds, answers);
 }
 
 #[test]

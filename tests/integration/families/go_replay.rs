@@ -16,7 +16,10 @@ use ackward::{
 use serde::Deserialize;
 use serde_json::json;
 
-use crate::{project::Project, sample::sample_size};
+use crate::{
+    project::Project,
+    sample::{one_in, sample_size},
+};
 
 const RECORDING: &str = include_str!("../../../fixtures/families/go.jsonl");
 const TABLES: [(&str, &str); 3] = [
@@ -236,7 +239,7 @@ fn explain_recognizes_every_recorded_error() {
         .collect();
     assert!(errors.len() > 40);
     let project = Project::repository(&[]);
-    for error in errors.values() {
+    for error in one_in(7, errors.values()) {
         assert_eq!(project.run(&["explain", error]).status, 0, "{error}");
     }
 }

@@ -12,6 +12,7 @@ use proptest::{
 use serde_json::{Value, json};
 
 use super::{Editor, editor::end_position, start_editor};
+use crate::sample::sample_size;
 
 /// Returns the relative path and contents of each file in the given subdirectories of `fixtures`.
 fn read_fixtures(directories: &[&str]) -> Vec<(String, String)> {
@@ -149,5 +150,5 @@ fn cached_analysis_equals_a_fresh_run_after_each_edit() {
 
 /// Returns the number of random cases to run. Set `LSP_CASES` for a longer run.
 fn case_count() -> usize {
-    std::env::var("LSP_CASES").map_or(120, |count| count.parse().unwrap())
+    std::env::var("LSP_CASES").map_or(sample_size(40, 120), |count| count.parse().unwrap())
 }

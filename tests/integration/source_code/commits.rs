@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
-use crate::project::Project;
+use crate::{project::Project, sample::one_in};
 
 const RULE: &str = "auto-commit-overtakes-commit";
 
@@ -24,7 +24,7 @@ fn reports_loss(project: &Project) -> bool {
 
 #[test]
 fn exactly_the_consumers_that_lost_records_are_reported() {
-    for line in include_str!("../../../fixtures/wiring/commits/poll-loops.jsonl").lines() {
+    for line in one_in(3, include_str!("../../../fixtures/wiring/commits/poll-loops.jsonl").lines()) {
         let Recording { name, processed, committed, files } = serde_json::from_str(line).unwrap();
         let files: Vec<_> = files.iter().map(|(path, text)| (&**path, &**text)).collect();
         assert_eq!(reports_loss(&Project::with(&files)), committed > processed, "{name}");
