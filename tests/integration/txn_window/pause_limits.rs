@@ -61,6 +61,32 @@ fn the_longest_note_has_eight_lines() {
     );
 }
 
+#[test]
+fn the_advice_is_the_one_that_saved_real_transactions() {
+    let mut saved = 0;
+    for line in std::fs::read_to_string("fixtures/window/advice.jsonl").unwrap().lines() {
+        let (recorded, project): (Value, _) = (serde_json::from_str(line).unwrap(), Project::new());
+        let trials = recorded["trials"].as_array().unwrap();
+        let committed = trials.iter().filter(|trial| trial["committed"] == true).count();
+        match recorded["variant"].as_str().unwrap() {
+            "advised" | "shorter-pause" => assert_eq!(committed, trials.len(), "{line}"),
+            "unchanged" => assert_eq!(committed, 0, "{line}"),
+            _ => continue,
+        }
+        saved += committed;
+        for (name, text) in recorded["files"].as_object().unwrap() {
+            project.write(name, text.as_str().unwrap());
+        }
+        let arguments: Vec<_> =
+            recorded["arguments"].as_array().unwrap().iter().filter_map(Value::as_str).collect();
+        let report = project.run(&arguments).json();
+        for field in ["advice", "pause_limits"] {
+            assert_eq!(report[field], recorded[field], "{arguments:?}");
+        }
+    }
+    assert_eq!(saved, 54);
+}
+
 /// Returns the rule of each warning and error, and fails if any advice asks for a lower limit.
 fn serious_rules(project: &Project) -> Vec<Value> {
     let report = project.json("check");
