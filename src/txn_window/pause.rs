@@ -25,6 +25,19 @@ pub(crate) struct PauseLimit {
     pub(crate) required: Option<Millis>,
 }
 
+impl PauseLimit {
+    fn line(&self) -> String {
+        let Self { client, path, key, current, required } = self;
+        let extension = path.as_deref().and_then(|path| path.rsplit('.').next());
+        let setting = match (required, extension) {
+            (None, _) => format!("the broker's {key}"),
+            (Some(value), Some("yaml" | "yml")) => format!("{key}: {}", value.get()),
+            (Some(value), _) => value.format_assignment(key),
+        };
+        format!("{:<21} {setting}", format!("{client}, now {current}:"))
+    }
+}
+
 impl PauseLimits {
     /// Returns a warning whose help has one line for each limit.
     pub(crate) fn note(&self, pause: Millis) -> Note {
@@ -35,12 +48,13 @@ impl PauseLimits {
             "the client's limits allow a pause of at most {longest}, so one of {pause} can fail the transaction; {}",
             ways.join(", or ")
         );
-        let lines = self.limits.iter().map(|PauseLimit { client, key, current, required, .. }| {
-            let setting =
-                required.map_or_else(|| format!("the broker's {key}"), |value| value.format_assignment(key));
-            format!("{:<21} {setting}", format!("{client}, now {current}:"))
-        });
-        let help = lines.chain(self.remark.clone()).map(|line| line + "\n").collect();
+        let help = self
+            .limits
+            .iter()
+            .map(PauseLimit::line)
+            .chain(self.remark.clone())
+            .map(|line| line + "\n")
+            .collect();
         Note { help: Some(help), ..Note::warning(message.trim_end_matches("; ")) }
     }
 }

@@ -50,6 +50,22 @@ fn the_note_lists_each_limit_that_the_pause_reaches() {
 }
 
 #[test]
+fn a_line_has_the_spelling_of_its_file() {
+    let prefixed = "kafka.producer.bootstrap.servers=k:9092\nkafka.producer.transactional.id=t\n";
+    for (name, text, line) in [
+        ("app.properties", prefixed, " kafka.producer.max.block.ms=210000\n"),
+        (
+            "application.yml",
+            &SPRING.replace('=', ": "),
+            " spring.kafka.producer.properties.max.block.ms: 210000\n",
+        ),
+    ] {
+        let out = Project::with(&[(name, text)]).run_line(&format!("{COMMAND} --restart 180s {name}")).out;
+        assert!(out.contains(line), "{out}");
+    }
+}
+
+#[test]
 fn the_longest_note_has_eight_lines() {
     let run = Project::new()
         .run_line(&format!("{COMMAND} --client 4.4.0 --for loop --restart 10m --broker-max 1h"));

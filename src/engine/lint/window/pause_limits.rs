@@ -80,7 +80,11 @@ impl LimitSearch<'_> {
             Some(Driver::Flink | Driver::Connect) => None,
             Some(driver) => Some(driver),
             // Flink generates the transactional id, so a file that has one is not Flink's.
-            None => timeout_owner(self.participants)?.is_transactional().then_some(Driver::Plain),
+            None => timeout_owner(self.participants)?.read_as_written(
+                self.request.client,
+                Role::Producer,
+                |_, client| client.entry(key::TRANSACTIONAL_ID).map(|_| Driver::Plain),
+            ),
         }
     }
 
