@@ -153,7 +153,10 @@ pub(crate) fn verdict(overview: &Overview) -> &'static str {
 }
 
 fn detail_rows(overview: &Overview) -> Vec<Statement> {
-    let origin = |input| overview.origin(input).map(ToString::to_string).unwrap_or_default();
+    // The title names the client's file, and repeating it would keep equal overviews apart.
+    let own_file = format!(": not set in {}", overview.client.path);
+    let origin =
+        |input| overview.origin(input).map(|own| own.to_string().replace(&own_file, "")).unwrap_or_default();
     let Some((timeout, stall)) = overview.timeout.zip(overview.stall) else {
         return vec![Statement("timeout", "unknown".into(), "the files do not determine it".into())];
     };
