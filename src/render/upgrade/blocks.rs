@@ -90,14 +90,19 @@ impl<'a> Block<'a> {
     pub(super) fn verdict(blocks: &[Self], report: &UpgradeReport<'_>) -> String {
         let failing = blocks.iter().filter(|block| block.has_failure()).flat_map(|block| &block.clients);
         let failing: BTreeSet<_> = failing.map(|client| std::ptr::from_ref(*client).addr()).collect();
-        let (failing, others): (Vec<_>, Vec<_>) = report.clients.iter().partition(|client| {
-            client.was_refused_already() || failing.contains(&std::ptr::from_ref(*client).addr())
-        });
+        let (broken, working): (Vec<_>, Vec<_>) =
+            report.clients.iter().partition(|client| client.was_refused_already());
+        let (failing, others): (Vec<_>, Vec<_>) =
+            working.into_iter().partition(|client| failing.contains(&std::ptr::from_ref(*client).addr()));
         let weaker = others.iter().filter(|client| client.changes.is_worse()).count();
-        let clauses = [(failing.len(), "will not start"), (weaker, "will have a weaker guarantee")]
-            .into_iter()
-            .filter(|(count, _)| *count > 0)
-            .map(|(count, effect)| format!("{} {effect}", pluralize(count, "client")));
+        let clauses = [
+            (failing.len(), "will not start"),
+            (weaker, "will have a weaker guarantee"),
+            (broken.len(), "cannot start on either release"),
+        ]
+        .into_iter()
+        .filter(|(count, _)| *count > 0)
+        .map(|(count, effect)| format!("{} {effect}", pluralize(count, "client")));
         let found = clauses.reduce(|first, second| format!("{first}, and {second}"));
         found.unwrap_or_else(|| "Found no client that fails to start or loses a guarantee".into()) + "."
     }
