@@ -96,9 +96,9 @@ impl RunVerdict<'_> {
 
     /// Says what still protects a repository whose clients have little more than an address.
     fn describe_hook(&self) -> Option<String> {
-        let has_address = self.report.not_checked.iter().any(|gap| gap.because.contains("broker's address"));
-        (has_address && self.displayed.is_empty() && self.has_no_client())
-            .then(|| "The hook still blocks a weak value, such as acks=1, added beside an address.".into())
+        let has_unread = !self.clients.is_empty() && !self.is_incomplete;
+        (has_unread && self.displayed.is_empty() && self.has_no_client())
+            .then(|| "With --diff-base, the hook still blocks an added weak value, such as acks=1.".into())
     }
 
     fn describe_unapplied(&self) -> Option<String> {

@@ -77,6 +77,7 @@ fn the_summary_says_first_that_no_client_was_checked() {
     ]);
     let out = project.run_line("").out;
     assert!(out.starts_with("No client was checked.") && out.contains("hook still blocks"), "{out}");
+    project.commit();
     project.write("compose.yaml", format!("{compose}      A_KAFKA_ACKS: 1\n"));
     project.run_line("--diff-base HEAD").assert_status(1);
 }
