@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     analysis::rule::rules,
-    base::sort::sorted_unique,
+    base::{sort::sorted_unique, source::file_name},
     engine::lint::{
         FileSettings, Lookup, NoNotices, Overrides, ReleaseOrigin, Task,
         files::{self, Input},
@@ -57,7 +57,7 @@ fn why_skipped(task: &Task, lookup: &Lookup) -> Option<String> {
 }
 
 /// Returns the name, the prefixes and the layers of each client that takes settings from a file.
-fn describe_clients(input: &Input, lookup: Lookup) -> Result<Vec<[String; 3]>, CliError> {
+fn describe_clients(input: &Input, lookup: Lookup) -> Result<Vec<String>, CliError> {
     let mut rows = Vec::new();
     for (task, file) in load_clients(lookup, vec![input.clone()], &mut NoNotices)?.0 {
         let found = task.classify(&file);
@@ -67,7 +67,7 @@ fn describe_clients(input: &Input, lookup: Lookup) -> Result<Vec<[String; 3]>, C
     Ok(rows)
 }
 
-fn describe_client(client: &Document, found: &Classification) -> [String; 3] {
+fn describe_client(client: &Document, found: &Classification) -> String {
     let title = client.title().map(|title| format!(" ({title})")).unwrap_or_default();
     let settings = found.views.iter().flat_map(|view| view.settings(client));
     let prefixes = settings.filter(|(name, _)| KeyId::named(name).is_some()).filter_map(|(name, entry)| {
@@ -82,7 +82,15 @@ fn describe_client(client: &Document, found: &Classification) -> [String; 3] {
         _ => vec![client.source().name()],
     };
     layers.dedup();
-    [format!("{}{title}", found.kind.name()), sorted_unique(prefixes).join(", "), layers.join(", ")]
+    let roles = match found.kind {
+        Kind::Role(Role::Shared) => "producer and consumer",
+        kind => kind.name(),
+    };
+    let lists = [("prefixes", sorted_unique(prefixes)), ("layers", layers)];
+    let lists = lists.into_iter().filter(|(_, items)| !items.is_empty());
+    lists.fold(format!("{roles}{}", escaped(&title)), |text, (name, items)| {
+        format!("{text}\n  {name}: {}", escaped(&items.join(", ")))
+    })
 }
 
 /// Prints the options that apply to `file`, which need not exist.
@@ -118,13 +126,15 @@ pub(super) fn run(
     row("client", applied.clients.to_string(), client_origin);
     let (task, mut clients) = (Task { input: input.clone(), applied: Arc::clone(&applied) }, Vec::new());
     if file.is_file() {
-        let reason = why_skipped(&task, &lookup);
-        row(
-            "directory run",
-            if reason.is_some() { "skips it" } else { "finds it" }.into(),
-            reason.unwrap_or_default(),
-        );
+        let (action, reason) = match why_skipped(&task, &lookup) {
+            Some(reason) => ("skips it", reason),
+            None if reader::is_candidate(file_name(file)) => ("finds it", String::new()),
+            None => ("only searches it", "no reader takes files of this name".into()),
+        };
+        row("directory run", action.into(), reason);
         clients = describe_clients(&input, lookup)?;
+    } else {
+        row("file", "not found".into(), String::new());
     }
     let (is_test, origin) =
         if task.is_test(&working_dir) { ("yes", "its path or build task") } else { ("no", "") };
@@ -159,8 +169,6 @@ pub(super) fn run(
     let style = terminal.look;
     writeln!(terminal.out(), "{}", escaped(&input.shown))?;
     writeln!(terminal.out(), "{}", table(style, ["setting", "value", "from"], rows))?;
-    if !clients.is_empty() {
-        writeln!(terminal.out(), "\n{}", table(style, ["client", "prefixes", "layers, last wins"], clients))?;
-    }
+    clients.iter().try_for_each(|client| writeln!(terminal.out(), "\n{client}"))?;
     Ok(Status::Clean)
 }

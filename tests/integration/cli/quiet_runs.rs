@@ -24,9 +24,13 @@ fn show_settings_says_how_a_file_is_read() {
         (
             "apps/a/prod.properties",
             "linger.ms=5",
-            "(service a, environment prod) none base.properties, apps/a/prod.properties",
+            "(service a, environment prod) prefixes: none layers: base.properties, apps/a/prod.properties",
         ),
-        ("app.properties", "mq.kafka.bootstrap.servers=k:9092\nmq.kafka.acks=1", "mq.kafka. app.properties"),
+        (
+            "app.properties",
+            "mq.kafka.bootstrap.servers=k:9092\nmq.kafka.acks=1",
+            "mq.kafka. layers: app.properties",
+        ),
     ] {
         project.write(path, text);
         let out = words(&Run::of(project.command(&["--show-settings", path]).env("COLUMNS", "120"), b""));
