@@ -63,9 +63,10 @@ fn the_debug_log_names_decisions_and_changes_no_result() {
     let files =
         [RELEASE, (".gitignore", "local/"), ("local/a.properties", ""), ("producer.properties", "acks=all")];
     let (project, hook) = (Project::repository(&files), ["--diff-base", "HEAD"]);
+    project.commit();
     project.write("producer.properties", WEAK);
     let run = Run::of(project.command(&hook).env("ACKWARD_LOG", "debug"), b"");
-    for decision in ["local: skipped", "role producer", "release 3.9.1", "acks-all: Lost", "Reach"] {
+    for decision in ["local: skipped", "role producer", "release 3.9.1", "acks-all: Lost", "Observed"] {
         assert!(run.err.contains(decision), "{decision}: {}", run.err);
     }
     assert!(!run.err.contains("k:9092") && run.out == project.run(&hook).out);

@@ -508,7 +508,7 @@ fn apply_file_settings(
             let part = &files[client.file].parts()[client.part];
             let reach =
                 Reach::of(clients).with_causes(causes).in_environments(environments, &finding.keys, part);
-            log::debug!("{}: {}: {evidence:?}, {reach:?}", file.task.input.shown, finding.rule);
+            log::debug!("{}: {}: {evidence:?}", file.task.input.shown, finding.rule);
             table.insert(&finding, evidence, reach);
             if is_affected || is_requested { &mut affected } else { &mut unaffected }.push(finding);
         }
