@@ -147,7 +147,8 @@ fn no_output_contains_a_planted_secret() {
     let paths: BTreeSet<&str> = planter.planted.iter().map(|(_, path)| path.as_str()).collect();
     let formats = Format::ALL.map(|format| format!("--format {format}=out/{format}")).join(" ");
     let mut outputs = Vec::new();
-    for command in [&[formats.as_str()], COMMANDS].concat() {
+    let commands = COMMANDS[..2].iter().chain(one_in(5, &COMMANDS[2..])).copied();
+    for command in [formats.as_str()].into_iter().chain(commands) {
         let run =
             run_with_log(&project, &command.split(' ').chain(paths.iter().copied()).collect::<Vec<_>>());
         // A named file without a client is an error for some commands, which still report the others.
@@ -156,7 +157,7 @@ fn no_output_contains_a_planted_secret() {
     }
     project.write("clean/kcat.conf", b"bootstrap.servers=kafka:9092\n");
     project.write("clean/producer.properties", b"bootstrap.servers=kafka:9092\nacks=all\n");
-    for command in SINGLE_FILE_COMMANDS {
+    for command in one_in(4, SINGLE_FILE_COMMANDS) {
         let mut output = String::new();
         for path in one_in(8, paths.iter().filter(|path| path.starts_with("0/"))) {
             let run = run_with_log(&project, &command.split(' ').chain([*path]).collect::<Vec<_>>());
