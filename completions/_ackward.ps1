@@ -191,7 +191,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--stdin-filename', '--stdin-filename', [CompletionResultType]::ParameterName, 'File name for standard input; without a PATH, read standard input')
             [CompletionResult]::new('--config', '--config', [CompletionResultType]::ParameterName, 'Use this configuration file instead of the nearest ackward.toml')
             [CompletionResult]::new('--to', '--to', [CompletionResultType]::ParameterName, 'The target release [default: the newest known; with --from-base, the current one]')
-            [CompletionResult]::new('--from-base', '--from-base', [CompletionResultType]::ParameterName, 'Read the previous release from the build files and images at the merge base with REV')
+            [CompletionResult]::new('--from-base', '--from-base', [CompletionResultType]::ParameterName, 'Read the previous release from ackward.toml, build files and images at the merge base with REV')
             [CompletionResult]::new('--want', '--want', [CompletionResultType]::ParameterName, 'Add to the report the earliest release that gives a guarantee, e.g. idempotent, acks-all or acknowledged_by=leader')
             [CompletionResult]::new('--format', '--format', [CompletionResultType]::ParameterName, 'Output format')
             [CompletionResult]::new('--broker', '--broker', [CompletionResultType]::ParameterName, 'Broker configuration; - reads the output of kafka-configs.sh --describe --all from standard input')

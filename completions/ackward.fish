@@ -2260,7 +2260,7 @@ franz-go-1.18.1\t''
 franz-go-1.20.0\t''
 franz-go-1.21.4\t''
 franz-go-1.22.4\t''"
-complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l from-base -d 'Read the previous release from the build files and images at the merge base with REV' -r
+complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l from-base -d 'Read the previous release from ackward.toml, build files and images at the merge base with REV' -r
 complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l want -d 'Add to the report the earliest release that gives a guarantee, e.g. idempotent, acks-all or acknowledged_by=leader' -r
 complete -c ackward -n "__fish_ackward_using_subcommand upgrade" -l format -d 'Output format' -r -f -a "text\t''
 markdown\t''
