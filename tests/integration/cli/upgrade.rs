@@ -71,6 +71,8 @@ retry.backoff.max.ms=100
  cannot pin         because
  partitioner.class  4.4.0 rejects it when it is set explicitly
 
+1 client will not start.
+
 "#]],
     );
 }
@@ -430,6 +432,8 @@ refused.properties: a producer
                 use digits only, within the allowed range, without a unit,
                 exponent or separator
 
+1 client cannot start on either release.
+
 "#]],
     );
 }
@@ -519,6 +523,8 @@ p.properties: a producer, from kafka-clients 3.9.2 to 4.0.0
                  versions (KIP-896)
  java            needs Java 11 or newer                             since 4.0.0
                  older JVMs cannot load its classes
+
+1 client will not start.
 
 "#]],
     );
@@ -631,6 +637,14 @@ fn each_change_is_printed_once_for_modules_on_different_releases() {
     assert_snapshot(
         project.run_line("upgrade --to 4.0.0").out,
         snapbox::str![[r#"
+on kafka-clients 3.9.1, moving to 4.0.0:
+c/p.properties: a producer
+
+ will not start  max.in.flight.requests.per.connection=10 exceeds   since 4.0.0
+                 the limit of 5 for idempotence: the producer
+                 fails to start (ConfigException) (line 4)
+                 lower it to 5 or less
+
 on kafka-clients 3.6.2 and 3.9.1, moving to 4.0.0:
 all 5 producers
 
@@ -657,14 +671,6 @@ b/p.properties: a producer
  changes  retry.backoff.max.ms 100 → 1000      since 3.7.0
           the maximum backoff between retries
 
-on kafka-clients 3.9.1, moving to 4.0.0:
-c/p.properties: a producer
-
- will not start  max.in.flight.requests.per.connection=10 exceeds   since 4.0.0
-                 the limit of 5 for idempotence: the producer
-                 fails to start (ConfigException) (line 4)
-                 lower it to 5 or less
-
  (also changes for some clients: enable.metrics.push, but metrics are sent only
   if the broker requests them)
 
@@ -672,6 +678,8 @@ on kafka-clients 4.0.0, moving to 4.0.0:
 f/p.properties: a producer
 
  nothing changes
+
+1 client will not start.
 
 "#]],
     );
