@@ -98,7 +98,7 @@ impl RunVerdict<'_> {
     fn describe_hook(&self) -> Option<String> {
         let has_unread = !self.clients.is_empty() && !self.is_incomplete;
         (has_unread && self.displayed.is_empty() && self.has_no_client())
-            .then(|| "With --diff-base, the hook still blocks an added weak value, such as acks=1.".into())
+            .then(|| "With --diff-base, the hook still blocks a weak value added to a settings file.".into())
     }
 
     fn describe_unapplied(&self) -> Option<String> {
