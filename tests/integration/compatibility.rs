@@ -209,6 +209,12 @@ fn assert_extends(now: &Value, released: &Value, path: &str) {
                 assert_extends(now.get(name).expect(&path), value, &path);
             }
         }
+        // Corrected result: a pause beyond the client's own limits used to get no note.
+        Value::Array(_) if path.ends_with(".notes") => {
+            let mut notes = now.as_array().unwrap().clone();
+            notes.retain(|note| !note["message"].as_str().unwrap().starts_with("the client's limits"));
+            assert_extends(&notes.into(), released, &format!("{path}[..]"));
+        }
         Value::Array(items) => {
             assert_eq!(now.as_array().map(Vec::len), Some(items.len()), "{path}");
             for (index, item) in items.iter().enumerate() {

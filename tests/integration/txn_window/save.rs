@@ -167,7 +167,8 @@ fn saving_says_whether_the_window_can_be_checked() {
     let project = ledger(450_000);
     let run = run_in(&project, "--restart 190s --save");
     assert!(
-        run.err.contains("`ackward` does not pass yet") && !run.out.contains("warning"),
+        run.err.contains("`ackward` does not pass yet")
+            && !run.out.replace("warning: the client's limits", "").contains("warning"),
         "{}{}",
         run.out,
         run.err
