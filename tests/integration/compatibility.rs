@@ -210,7 +210,7 @@ fn assert_extends(now: &Value, released: &Value, path: &str) {
             }
         }
         // Corrected result: a pause beyond the client's own limits used to get no note.
-        Value::Array(_) if path.ends_with(".notes") => {
+        Value::Array(_) if path.ends_with("notes") => {
             let mut notes = now.as_array().unwrap().clone();
             notes.retain(|note| !note["message"].as_str().unwrap().starts_with("the client's limits"));
             assert_extends(&notes.into(), released, &format!("{path}[..]"));

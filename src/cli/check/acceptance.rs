@@ -36,7 +36,7 @@ pub(super) fn how_to_accept(args: &CheckArgs, typed: &[String], run: &Run) -> Op
     }
     // A hook hides its command, and `--fix` cannot be combined with the flag.
     let kept = typed.iter().filter(|word| !matches!(&***word, "--fix" | "--unsafe-fixes"));
-    let mut words: Vec<_> = kept.map(|word| shell_word(word).to_string()).collect();
+    let mut words: Vec<_> = kept.map(|word| shell_word(word)).collect();
     let end = words.iter().position(|word| word == "--").unwrap_or(words.len());
     words.insert(end, "--add-suppressions=\"REASON\"".into());
     Some(format!("If this is intended, run this and stage its comments: ackward {}", words.join(" ")))

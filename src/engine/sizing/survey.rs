@@ -135,7 +135,7 @@ impl Sizing {
             if is_covered || !client.is_affected || client.listed.evidence == EvidenceLevel::Test {
                 continue;
             }
-            let mut sized = || {
+            let mut with_queries = || {
                 let releases = client.listed.releases.newest().into_iter().collect();
                 let queries = sizer.queries(&no_pipeline, participants(&client), releases, Some(&client));
                 queries.map(|queries| SizedClient {
@@ -145,14 +145,14 @@ impl Sizing {
                 })
             };
             match is_transactional(&client) {
-                Some(true) => survey.clients.push(sized()?),
+                Some(true) => survey.clients.push(with_queries()?),
                 Some(false) => {}
                 None => {
                     let (listed, document) = (&client.listed, &client.config.1);
                     let has_id = document.last("transactional.id").is_some()
                         || document.source().contains_any(&["transactional.id", "TRANSACTIONAL_ID"]);
                     if has_id && listed.unread.is_none() && !listed.releases.is_empty() {
-                        survey.possible.extend(sized().ok());
+                        survey.possible.extend(with_queries().ok());
                     }
                     survey.undecided.push(client.listed);
                 }

@@ -88,7 +88,7 @@ pub(super) fn report_changes<'a>(
                 guarantee.name(),
                 verdict.as_ref()
             );
-            Loss { verdict, change }
+            Loss { change, verdict }
         });
         let mut losses: Vec<_> = losses.collect();
         // A weak value also rules out what was unknown, such as transactions.

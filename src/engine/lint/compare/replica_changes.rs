@@ -21,12 +21,12 @@ pub(super) fn lowered_replicas(files: &[ChangedFile]) -> Vec<WeakerLine> {
     let (added, mut found): (BTreeMap<_, _>, _) = (added.collect(), Vec::new());
     for (file, [old, new]) in files.zip(&settings) {
         let Some(now) = &file.now else { continue };
-        let mut add = |(Owner { name, path }, key): &(Owner, _), change: String| {
+        let mut add = |(Owner { name, path }, key): &(Owner, &'static str), change: String| {
             let owner = if name.is_empty() { path.join(".") } else { name.clone() };
             let owner = if owner.is_empty() { owner } else { format!(" ({owner})") };
             let message =
                 format!("{change}{owner}, so fewer replicas may have a record that acks=all confirms");
-            found.push(WeakerLine { path: now.name().into(), key: *key, is_lowered: true, message });
+            found.push(WeakerLine { path: now.name().into(), key, is_lowered: true, message });
         };
         for (id @ (owner, key), (before, _)) in &old.values {
             let Some(before @ 2..) = *before else { continue };

@@ -67,7 +67,7 @@ impl Splits {
             before.iter().filter(|row| stands_for_file(row) && !paths.contains_key(row.original_path()));
         let added = now.iter().filter(|row| stands_for_file(row) && !old_paths.contains(&*row.path));
         let (ids, pairs) =
-            SharedIds::between([&Vec::from_iter(deleted.clone()), &Vec::from_iter(added.clone())]);
+            SharedIds::between([&deleted.clone().collect::<Vec<_>>(), &added.clone().collect::<Vec<_>>()]);
         let mut gone = Originals::default();
         deleted.for_each(|row| gone.add(row));
         let others = added.filter(|row| !ids.members.contains(&ptr::from_ref(row)));

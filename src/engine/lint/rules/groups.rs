@@ -83,7 +83,7 @@ impl<'a> ClientGroup<'a> {
         };
         log::debug!(
             "checked together: {:?}",
-            Vec::from_iter(members.iter().map(|one| one.document.source().name()))
+            members.iter().map(|one| one.document.source().name()).collect::<Vec<_>>()
         );
         let mut options: Options = context.options(&files[members[0].id.0].task);
         if let Self::Files(_, facts) = self {

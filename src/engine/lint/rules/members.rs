@@ -50,7 +50,7 @@ impl<'a> Member<'a> {
         for member in members.into_iter().filter(|member| seen.insert(member.id)) {
             match member.declared().filter(|own| own.environments[0].alternatives != ["default"]) {
                 Some(own) => {
-                    own.environments.iter().for_each(|one| groups.entry(&one.name).or_default().push(member))
+                    own.environments.iter().for_each(|one| groups.entry(&one.name).or_default().push(member));
                 }
                 None => general.push(member),
             }

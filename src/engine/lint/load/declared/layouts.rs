@@ -46,7 +46,7 @@ pub(crate) fn assemble_declared<'a>(
         };
         if layout.is_empty() {
             lookup.notify_once(&format!("{}: [[properties]] matches no file", block.origin), |text| {
-                notices.warning(text)
+                notices.warning(text);
             });
         }
         if let Some(now) = lookup.successor.as_ref().and_then(|now| Layout::of(block, &*now.file_system).ok())
