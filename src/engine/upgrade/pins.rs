@@ -201,11 +201,17 @@ fn find_conflict(
     let is_open = |client_ref: &ClientRef<'_>| {
         client_ref.document.client().is_some_and(|client| client.may_override(key))
     };
-    // A profile that sets exactly the same property name overrides the pin.
+    // A profile or a later declared file that sets exactly the same property name overrides the pin.
     let overrides_pin = |other: &Document| {
-        client_ref.document.profile(None).is_none()
-            && other.profile(None).is_some()
-            && other.last(key).is_some_and(|entry| entry.raw_key() == client_ref.document.name_of(key))
+        let own = client_ref.document;
+        let Some(entry) = other.last(key).filter(|entry| entry.raw_key() == own.name_of(key)) else {
+            return false;
+        };
+        let files =
+            other.declared().into_iter().flat_map(|client| &client.files).map(|(file, _)| file.name());
+        let mut later = files.skip_while(|name| *name != own.source().name()).skip(1);
+        later.any(|name| name == entry.source().name())
+            || own.profile(None).is_none() && other.profile(None).is_some()
     };
     // The pin goes into the same application files that a client read only from container variables lacks.
     let lacks_only_files = |other: &Document| {

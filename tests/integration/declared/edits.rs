@@ -55,3 +55,12 @@ fn a_pin_does_not_contradict_another_environment() {
         );
     }
 }
+
+#[test]
+fn a_pin_goes_below_an_environment_that_overrides_it() {
+    let dev = ("billing/dev/producer.properties", OWN);
+    let project =
+        Project::with(&[CONFIG, (COMMON, STRONG), (ORDERS, "client.id=a\n"), (PROD, "linger.ms=20\n"), dev]);
+    project.run_line("upgrade orders --to 4.1.0 --pin --fix").completed();
+    assert!(project.read(ORDERS).contains("linger.ms=0") && !project.read(PROD).contains("linger.ms=0"));
+}
