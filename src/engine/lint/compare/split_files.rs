@@ -143,6 +143,7 @@ impl Splits {
             let is_required = subject.is_none_or(|subject| subject.mistake.is_about_requirement());
             if !is_required && self.may_be_weaker(report.files[finding.file.0].source().name()) {
                 finding.severity = Severity::Info;
+                finding.add_help("this is only an info because the copy is for a stage before production");
             }
         }
     }
