@@ -14,7 +14,10 @@ use super::{
 };
 use crate::{
     input::{
-        client::{ClientLayer, LayeredClient, OtherReader, OwnNames, PrefixedInsertion, flatten_alone},
+        client::{
+            ClientLayer, LayeredClient, OtherReader, OwnNames, PrefixedInsertion, flatten_alone,
+            split_own_name,
+        },
         document::Document,
     },
     kafka::{KeyId, Role},
@@ -53,7 +56,13 @@ pub(crate) fn read_for_role(layer: &mut ClientLayer, role: Option<Role>) {
     if let Some(client) = role.and_then(Role::client) {
         layer.settings.retain(|setting| !belongs_to_other_client(&setting.key, client));
     }
-    for setting in layer.settings.iter_mut().filter(|setting| KeyId::named(&setting.key).is_none()) {
+    let is_prefixed_for_role = |name: &str| {
+        split_own_name(name).zip(role.and_then(Role::client)).is_some_and(|((prefix, key), client)| {
+            key.is_known_to(client) && FileName::of(prefix).client().is_none_or(|named| named == client)
+        })
+    };
+    let is_own = |name: &str| KeyId::named(name).is_some() || is_prefixed_for_role(name);
+    for setting in layer.settings.iter_mut().filter(|setting| !is_own(&setting.key)) {
         setting.other_reader = Some(OtherReader::Client);
     }
 }
