@@ -11,7 +11,7 @@ use crate::{
     base::source::Source,
     base::version::Version,
     engine::lint::{Error, Lookup, NoNotices, files, load_clients},
-    input::client::{FileSpan, LayeredClient},
+    input::client::{FileSpan, LayerSetting, LayeredClient},
     input::document::{Document, Entry},
     model::classify::{Classification, classify},
     model::resolve::{ClientConfig, ClientRef},
@@ -81,6 +81,9 @@ pub(super) fn is_removable(entry: Entry<'_>, peers: &[ClientRef<'_>], from: Vers
 
 /// Whether the entry may override a value in a lower layer, which removing it would expose.
 fn may_shadow_a_value(entry: Entry<'_>) -> bool {
+    if entry.setting().and_then(LayerSetting::location).is_some_and(|at| at.overridden.is_some()) {
+        return true;
+    }
     entry.document().client().is_some_and(|client| {
         client.is_open() || client.settings().filter(|other| other.key == entry.key).count() > 1
     })

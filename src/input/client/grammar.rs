@@ -199,7 +199,10 @@ impl Grammar for LayeredGrammar {
     }
 
     fn without(&self, entry: Entry<'_>) -> Option<Change> {
-        let at = self.flattened.location(entry.index).filter(|at| at.editable.removal)?;
+        let at = self
+            .flattened
+            .location(entry.index)
+            .filter(|at| at.editable.removal && at.overridden.is_none())?;
         self.to_global_change(at.source(), at.entry().removal_edit()?)
     }
 

@@ -114,6 +114,8 @@ pub(crate) struct SettingLocation {
     pub(crate) value_span: Span,
     /// The definition that the value was taken from: a placeholder's source or a constant.
     pub(crate) via: Option<FileSpan>,
+    /// The line of an earlier declared file or prefix that would apply without this one.
+    pub(crate) overridden: Option<Arc<FileSpan>>,
     pub(crate) editable: Editable,
 }
 
@@ -166,8 +168,7 @@ impl LayerSetting {
         while let Some(at) = self.location()
             && let Some(own) = at.entry().setting().and_then(Self::location)
         {
-            let editable = Editable { removal: own.editable.removal, ..at.editable };
-            self.origin = LayerOrigin::File(SettingLocation { editable, ..own.clone() });
+            self.origin = LayerOrigin::File(SettingLocation { editable: at.editable, ..own.clone() });
         }
     }
 
@@ -237,6 +238,7 @@ impl SettingLocation {
             raw_key: entry.raw_key().into(),
             value_span: entry.value_span,
             via: None,
+            overridden: None,
             editable,
         }
     }

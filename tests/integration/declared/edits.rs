@@ -1,6 +1,6 @@
 //! Edits go in a declared client's last own file.
 
-use super::{COMMON, CONFIG, ORDERS, OWN, PROD, STRONG};
+use super::{COMMON, CONFIG, ORDERS, OWN, PROD, STRONG, WEAK};
 use crate::project::Project;
 
 const WINDOW: &str =
@@ -63,4 +63,27 @@ fn a_pin_goes_below_an_environment_that_overrides_it() {
         Project::with(&[CONFIG, (COMMON, STRONG), (ORDERS, "client.id=a\n"), (PROD, "linger.ms=20\n"), dev]);
     project.run_line("upgrade orders --to 4.1.0 --pin --fix").completed();
     assert!(project.read(ORDERS).contains("linger.ms=0") && !project.read(PROD).contains("linger.ms=0"));
+}
+
+#[test]
+fn advice_to_remove_a_line_names_the_line_that_would_apply_again() {
+    for prefix in ["", "app.kafka."] {
+        let common = format!("{prefix}bootstrap.servers=k:9092\n{prefix}acks=1\n{prefix}retries=0\n");
+        let own = format!("{prefix}acks=all\n{prefix}retries=0\n");
+        let project = Project::with(&[CONFIG, (COMMON, &common), (ORDERS, &own)]);
+        let help = project.json("check")["findings"][0]["help"].to_string();
+        assert!(
+            help.contains(&format!("removing {prefix}retries restores the value at {COMMON}:3")),
+            "{help}"
+        );
+        project.run_line("check --fix --unsafe-fixes").assert_status(1);
+        assert_eq!(project.read(ORDERS), own);
+    }
+}
+
+#[test]
+fn a_duplicate_of_an_overriding_line_is_removed() {
+    let project = Project::with(&[CONFIG, (COMMON, WEAK), (ORDERS, "acks=all\nacks=all\n")]);
+    project.run_line("check --fix").assert_status(0);
+    assert_eq!(project.read(ORDERS), "acks=all\n");
 }

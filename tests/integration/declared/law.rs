@@ -72,8 +72,15 @@ fn clients() -> impl Strategy<Value = (Client, &'static str)> {
 }
 
 fn collect_fields(value: &Value, names: &str, found: &mut Vec<String>) {
+    // A help may end with the place of an overridden line.
+    let text = |field: &Value| {
+        field
+            .as_str()
+            .and_then(|text| text.split("; removing ").next())
+            .map_or_else(|| field.to_string(), str::to_owned)
+    };
     let own: Vec<_> =
-        names.split(' ').filter_map(|name| Some(format!("{name}={}", value.get(name)?))).collect();
+        names.split(' ').filter_map(|name| Some(format!("{name}={}", text(value.get(name)?)))).collect();
     found.extend((!own.is_empty()).then(|| own.join(" ")));
     for inner in
         value.as_array().into_iter().flatten().chain(value.as_object().into_iter().flat_map(|own| {

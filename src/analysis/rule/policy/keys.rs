@@ -5,6 +5,7 @@ use crate::{
     analysis::rule::{
         completeness::unprefixed_key,
         definition::{KeyRef, NativeRule, PolicyFlag, rule},
+        display::display_key,
     },
     base::version::Version,
     input::document::{Document, Entry},
@@ -19,6 +20,21 @@ pub(super) fn entry<'a>(document: &'a Document, key: &str) -> Option<Entry<'a>> 
 /// Returns the entries of `document` that set the finding's keys.
 pub(super) fn entries<'a>(finding: &'a Finding, document: &'a Document) -> impl Iterator<Item = Entry<'a>> {
     finding.keys.iter().filter_map(|key| entry(document, key))
+}
+
+/// Returns a warning for a help that suggests removing a line, if an earlier file's value would then apply.
+pub(super) fn describe_restored_line(finding: &Finding, document: &Document) -> Option<String> {
+    // No fix removes such a line, so the help of a finding with a fix is about something else, such as quotes.
+    if document.declared().is_none() || finding.fix.is_some() {
+        return None;
+    }
+    let (_, removed) = finding.help.as_deref()?.split_once("remove ")?;
+    let is_named =
+        |entry: &Entry<'_>| unprefixed_key(entry.key).is_some_and(|key| removed.starts_with(key.name()));
+    let entry = entries(finding, document).find(is_named).or_else(|| entries(finding, document).next())?;
+    let earlier = entry.setting()?.location()?.overridden.as_ref()?;
+    let key = display_key(entry.raw_key());
+    Some(format!("removing {key} restores the value at {}:{}", earlier.source.name(), earlier.line()))
 }
 
 /// Returns the finding's Kafka keys that are not set in `document`.

@@ -42,7 +42,7 @@ type Reason = fn(&RuleInput<'_>, &Finding) -> bool;
 /// The reason why a finding's severity was lowered, by the finding's rule and place.
 type Lowered = HashMap<(&'static str, Option<Span>), &'static str>;
 
-/// What happens to a finding. An action that lowers its severity has the reason that `-v` prints.
+/// The policy's action on a finding. One that lowers the severity has the reason that `-v` prints.
 #[derive(Clone, Copy)]
 enum Action {
     Drop,
@@ -217,6 +217,7 @@ fn finalize_finding(
     let highest = evidence::highest_severity(evidence, &finding);
     let by_evidence = (finding.severity > highest).then(|| evidence::describe_doubt(evidence));
     let lowered = by_evidence.or_else(|| lowered.get(&(finding.rule, finding.span)).copied());
+    let restored = keys::describe_restored_line(&finding, input.document);
     let is_limited =
         evidence != EvidenceLevel::Observed && (finding.fix.take().is_some() || finding.severity > highest);
     finding.severity = finding.severity.min(highest);
@@ -233,7 +234,7 @@ fn finalize_finding(
         }
         _ => None,
     };
-    if let Some(advice) = advice {
+    for advice in advice.into_iter().chain(restored) {
         finding.add_help(&advice);
     }
     evidence::add_module_condition(&mut finding, input);

@@ -1,7 +1,7 @@
 //! Builds the layers of one declared client in each of its environments.
 
 use std::{
-    collections::{BTreeMap, BTreeSet, HashSet},
+    collections::{BTreeMap, BTreeSet, HashMap, HashSet},
     path::Path,
     sync::Arc,
 };
@@ -104,7 +104,7 @@ impl ClientBuilder<'_> {
             layer
         });
         let mut whole = LayeredClient::of_files(file, layers.collect());
-        protect_overrides(&mut whole.layers);
+        link_overrides(&mut whole.layers);
         let whole = flatten_alone(file, whole);
         let mut declared = self.describe(client, stack, &task, documents);
         let (mut clients, mut gaps) = self.split(&whole, &task, role, &mut declared);
@@ -121,7 +121,7 @@ impl ClientBuilder<'_> {
                 .iter_mut()
                 .flat_map(|layer| &mut layer.settings)
                 .for_each(LayerSetting::locate_in_own_file);
-            protect_overrides(&mut client.layers);
+            link_overrides(&mut client.layers);
             client.site.take_if(|site| whole.locate(*site).1 != *site);
             client.depends_on.extend(declared.files.iter().map(|(source, _)| source.clone()));
             client.declared = Some(Arc::new(declared.clone()));
@@ -262,18 +262,19 @@ fn framework_of(own: &Document, documents: &Documents<'_>) -> Option<Role> {
     kind.role().filter(|_| !kind.is_client())
 }
 
-/// Forbids removing a line that overrides an earlier layer, because that would bring the earlier value back. A line with
-/// a malformed escape is never overridden, because its file does not load.
-fn protect_overrides(layers: &mut [ClientLayer]) {
-    let (mut earlier, mut malformed) = (HashSet::new(), HashSet::new());
+/// Links each line to the one that it overrides in an earlier layer, because removing it would bring that value back. A
+/// line with a malformed escape is never overridden, because its file does not load.
+fn link_overrides(layers: &mut [ClientLayer]) {
+    let mut earlier: HashMap<&str, Entry<'_>> = HashMap::new();
     for layer in layers {
-        layer.settings.retain(|setting| !malformed.contains(&setting.key));
-        for LayerSetting { key, origin, .. } in &mut layer.settings {
-            if let LayerOrigin::File(at) = origin {
-                at.editable.removal &= !earlier.contains(key);
-                malformed.extend(at.entry().is_malformed.then(|| key.clone()));
+        layer.settings.retain(|own| earlier.get(&*own.key).is_none_or(|entry| !entry.is_malformed));
+        // Of duplicates, only the last one has to stay.
+        for LayerSetting { key, origin, .. } in layer.settings.iter_mut().rev() {
+            if let (LayerOrigin::File(at), Some(entry)) = (origin, earlier.remove(key.as_str())) {
+                at.overridden.get_or_insert_with(|| Arc::new(entry.into()));
             }
         }
-        earlier.extend(layer.settings.iter().map(|setting| setting.key.clone()));
+        let entries = layer.settings.iter().filter_map(|own| Some((&*own.key, own.location()?.entry())));
+        earlier.extend(entries.clone().chain(entries.filter(|(_, entry)| entry.is_malformed)));
     }
 }
