@@ -25,6 +25,8 @@ pub(crate) struct Shortfall {
     pub(crate) is_from_worker: bool,
     /// The rendered environments that the finding's message names, sorted.
     pub(crate) environments: Vec<String>,
+    /// The declared services and environments that the finding's message names.
+    pub(crate) scope: Option<String>,
     /// Whether a file sets `key`, so that the finding points at it.
     pub(crate) is_set: bool,
     /// Whether the cause is a caveat, so that the value of `key` does not explain the finding.
@@ -106,6 +108,7 @@ impl Shortfall {
     /// Adds the service, the profile and the rendered environments to the name of the client.
     pub(crate) fn qualify_client(&mut self, part: &Document, environments: &[String], scope: Option<String>) {
         self.environments = environments.into();
+        self.scope.clone_from(&scope);
         let environments = (!environments.is_empty()).then(|| describe_environments(environments));
         let profile = part.profile(None).map(|profile| format!("profile {profile}"));
         let label =

@@ -323,11 +323,13 @@ impl Mistake<'_> {
         };
         let mut message = clauses.join("; ");
         for rule in self.rules.iter().filter(adds_facts) {
-            // The merged message names the same environments only once.
+            // The merged message names the same services and environments only once.
             let environments = report.environments(rule);
             let is_repeated = self.shortfalls.iter().any(|(_, facts)| facts.environments == environments);
             let suffix = format!(", in {}", describe_environments(&environments));
             let added = rule.message.strip_suffix(&suffix).filter(|_| is_repeated).unwrap_or(&rule.message);
+            let mut scopes = self.shortfalls.iter().filter_map(|(_, facts)| facts.scope.as_ref());
+            let added = scopes.find_map(|scope| added.strip_suffix(&format!(" ({scope})"))).unwrap_or(added);
             // Write `acks=1 disables …` instead of `acks=1; acks=1 disables …`.
             message = match added.split_once(' ') {
                 Some((word, rest)) if message.ends_with(&format!(": {word}")) => format!("{message} {rest}"),

@@ -73,3 +73,12 @@ fn a_baseline_keeps_the_entry_of_a_finding_that_spread() {
     project.run_line("--baseline ackward-baseline.json --write-baseline").completed();
     assert_eq!(project.read("ackward-baseline.json"), written);
 }
+
+#[test]
+fn an_unmet_requirement_names_its_services_once() {
+    let config = format!("{}[[require]]\nguarantees = ['idempotent']\n", CONFIG.1);
+    let project = Project::with(&[(CONFIG.0, &config), (COMMON, WEAK), (ORDERS, OWN), (BILLING, OWN)]);
+    let out = project.run_line("--format concise").out;
+    assert!(out.contains("silently disables"), "{out}");
+    assert_eq!(out.matches("services billing and orders").count(), 1, "{out}");
+}
