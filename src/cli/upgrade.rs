@@ -143,6 +143,9 @@ pub(super) fn run(args: &UpgradeArgs, terminal: &mut Terminal) -> Result<Status,
             terminal.warning(&conflict);
         }
     }
+    if args.pin && args.diff {
+        report.omitted_pins().for_each(|note| terminal.note(&escaped(&note)));
+    }
     let mut piped = if args.fix || args.diff {
         apply_edits(args, &upgrade, &prepared, &report.clients, terminal)?
     } else {

@@ -66,6 +66,20 @@ impl PinGroup {
     }
 }
 
+impl UpgradeReport<'_> {
+    /// Returns a note for each group of files whose diff leaves a change unpinned.
+    pub(crate) fn omitted_pins(&self) -> impl Iterator<Item = String> {
+        PinGroup::from_report(self).into_iter().filter_map(
+            |PinGroup { files, mut by_hand, unpinnable, .. }| {
+                by_hand.extend(unpinnable.into_iter().map(|[name, _]| name));
+                let (files, names) = (join_and(&files), join_and(&by_hand));
+                (!by_hand.is_empty())
+                    .then(|| format!("{files}: the diff does not pin {names}; omit --diff for details"))
+            },
+        )
+    }
+}
+
 /// Writes the settings to pin as human-readable text.
 pub(super) fn write_text(
     report: &UpgradeReport<'_>,

@@ -47,6 +47,8 @@ fn a_pin_does_not_contradict_another_environment() {
     for (dev, is_pinned) in [(OWN, true), ("transactional.id=a\n", false)] {
         let project =
             Project::repository(&[CONFIG, common, (ORDERS, OWN), ("orders/dev/producer.properties", dev)]);
+        let notes = project.run_line("upgrade --from 2.8.2 --to 3.9.1 --pin --diff").err;
+        assert_eq!(notes.contains("the diff does not pin acks"), !is_pinned, "{notes}");
         project.run_line("upgrade --from 2.8.2 --to 3.9.1 --pin --fix");
         assert_eq!(
             (project.read(ORDERS).contains("acks=1"), &*project.read(COMMON)),
