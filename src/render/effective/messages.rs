@@ -10,7 +10,7 @@ use crate::{
     input::client,
     kafka::{Default, Definition, Role, Value, key},
     model::effective::{Certainty, Effective, Setting, StartupVerdict, ValueOrigin},
-    model::resolve::overridden_values,
+    model::resolve::{overridden_values, section_prefix},
     render::{escaped, key_filter::KeyFilter},
 };
 
@@ -209,10 +209,7 @@ pub(super) fn uncertainty_note(client: &ClientOfFile<'_>) -> Option<String> {
 /// which no framework is known to strip it.
 fn assumed_prefix<'a>(client: &ClientOfFile<'a>) -> Option<&'a str> {
     let run = client.runs.last().filter(|_| client.inner.is_none() && client.document.is_whole_file())?;
-    let prefixes = run.effective.settings.iter().filter_map(|setting| {
-        client.document.entry(setting.entry()?).key.strip_suffix(setting.definition.key.name())
-    });
-    prefixes.filter(|prefix| !prefix.is_empty()).max_by_key(|prefix| prefix.len())
+    Some(section_prefix(client.document, &run.effective)).filter(|prefix| !prefix.is_empty())
 }
 
 #[cfg(feature = "lsp")]
