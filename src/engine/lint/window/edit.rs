@@ -8,21 +8,23 @@ use std::{
     sync::Arc,
 };
 
-use super::{error::SizingError, participant::Participant, query::Query, sizer::Sizer};
+use super::{
+    code_edits::{indentation, insert_builder_call, insert_similar_line, replace_arithmetic},
+    error::SizingError,
+    participant::Participant,
+    query::Query,
+    sizer::Sizer,
+};
 use crate::{
     analysis::{
         finding::{Edit, FileId},
         fix::{SideEffect, apply_edits, verify},
     },
-    base::{
-        source::{Source, Span},
-        version::Version,
-    },
+    base::{source::Source, version::Version},
     engine::lint::NoNotices,
     input::{
-        client::{ExactlyOnceSink, FileSpan},
         config_source::profiles_at,
-        document::{Change, Document, Entry, NewEntry},
+        document::{Change, NewEntry},
         reader,
     },
     kafka::{Role, Value, key},
@@ -325,66 +327,4 @@ fn apply(source: &Source, change: Change) -> Option<Result<Source, SideEffect>> 
     let changed = Source::new(source.name(), apply_edits(source, std::slice::from_ref(&edit))?);
     let [before, after] = [source, &changed].map(|source| reader::read(source.clone()));
     Some(verify(&before, &after, &[&edit], &[]).map(|()| changed))
-}
-
-/// Returns the text from the start of the line up to `offset`, and the line's start offset.
-fn line_before(source: &Source, offset: usize) -> Option<(&str, usize)> {
-    let start = memchr::memrchr(b'\n', &source.bytes()[..offset]).map_or(0, |end| end + 1);
-    Some((source.borrowed_text(Span::new(start, offset))?, start))
-}
-
-fn indentation(entry: Entry<'_>) -> usize {
-    let (source, span) = entry.document().locate(entry.key_span);
-    let before = line_before(source, span.start).filter(|_| reader::is_source_code(source.file_name()));
-    before.map_or(usize::MAX, |(text, _)| text.len() - text.trim_start().len())
-}
-
-/// Adds `setProperty` to the builder of a Flink sink, before the call that selects exactly-once.
-fn insert_builder_call(sink: &Document, key: &str, value: &str) -> Option<(Source, Change)> {
-    let FileSpan { source, span } = &ExactlyOnceSink::of(sink)?.guarantee;
-    let receiver = line_before(source, span.start)?.0.strip_suffix('.')?;
-    let indent = if receiver.trim().is_empty() { format!("\n{receiver}") } else { String::new() };
-    let text = format!("setProperty(\"{key}\", \"{value}\"){indent}.");
-    Some((source.clone(), Change { span: Span::at(span.start), text }))
-}
-
-/// Returns an edit that inserts a line setting `key` next to `entry`, copying its style:
-/// `props.put(key, value);` or `key: value,`.
-fn insert_similar_line(entry: Entry<'_>, key: &str, value: &str) -> Option<(Source, Change)> {
-    let (source, key_span) = entry.document().locate(entry.key_span);
-    let (_, value_span) = entry.document().locate(entry.value_span);
-    let (before, start) = line_before(source, key_span.start)?;
-    let between = source.borrowed_text(Span::new(key_span.end, value_span.start.max(key_span.end)))?;
-    let after = source.bytes().get(value_span.end..)?.split(|byte| *byte == b'\n').next()?;
-    let after = std::str::from_utf8(after).ok()?.trim_end();
-    let is_receiver = |text: &str| text.chars().all(|c| c.is_alphanumeric() || "._".contains(c));
-    let receiver = |open| before.trim_start().strip_suffix(open).is_some_and(is_receiver);
-    let is_call = receiver("put(") || receiver("setProperty(");
-    let next_line = source.whole_line(key_span.start).end;
-    let is_continued = [&b"."[..], b"else"]
-        .iter()
-        .any(|word| source.bytes()[next_line..].trim_ascii_start().starts_with(word));
-    let (end, offset) = match (between.trim(), after) {
-        (",", ");" | ")") if is_call && before.trim_start().starts_with('.') => (")", start),
-        (",", ");" | ")") if is_call && !is_continued => (after, next_line),
-        ("] =", "") if receiver("[") => (after, next_line),
-        (":" | "to" | "->", "," | "") if before.trim().is_empty() => (",", start),
-        _ => return None,
-    };
-    let text = format!("{before}\"{key}\"{between}\"{value}\"{end}\n");
-    source.bytes()[..offset]
-        .ends_with(b"\n")
-        .then(|| (source.clone(), Change { span: Span::at(offset), text }))
-}
-
-/// Replaces a value in code that consists only of literals, such as `10 * 60 * 1000 + ""`.
-fn replace_arithmetic(entry: Entry<'_>, value: &str) -> Option<(Source, Change)> {
-    let (source, span) = entry.document().locate(entry.value_span);
-    let expression = source.borrowed_text(span).filter(|_| reader::is_source_code(source.file_name()))?;
-    let numbers = ["String.valueOf", "Integer.toString", ".toString", "\"\""]
-        .iter()
-        .fold(expression.to_owned(), |rest, word| rest.replace(word, ""));
-    let text = if numbers == expression { value.to_owned() } else { format!("\"{value}\"") };
-    let is_arithmetic = numbers.chars().all(|c| c.is_ascii_digit() || " *+()_L".contains(c));
-    is_arithmetic.then(|| (source.clone(), Change { span, text }))
 }

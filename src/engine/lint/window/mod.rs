@@ -3,6 +3,7 @@
 mod broker_maximum;
 pub(crate) mod brokers;
 mod check;
+mod code_edits;
 mod consumer;
 mod edit;
 mod error;
