@@ -79,7 +79,8 @@ impl Note {
         }
     }
 
-    /// Returns the lines of a help that lists settings to paste.
+    /// Returns the lines of a help that lists settings to paste. A final line break marks such a help, because a new
+    /// field would break the programs that build a `Note`.
     pub(crate) fn listed_help(&self) -> Option<std::str::Lines<'_>> {
         self.help.as_deref().filter(|help| self.rule.is_none() && help.ends_with('\n')).map(str::lines)
     }

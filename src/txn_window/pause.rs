@@ -23,18 +23,17 @@ pub(crate) struct PauseLimit {
     pub(crate) current: Millis,
     /// A value that is enough, or `None` if the client can set none.
     pub(crate) required: Option<Millis>,
+    /// The line to paste, with [`Self::VALUE`] in place of the required value, or else the reason why there is none.
+    pub(crate) template: String,
 }
 
 impl PauseLimit {
+    pub(crate) const VALUE: &str = "{value}";
+
     fn line(&self) -> String {
-        let Self { client, path, key, current, required } = self;
-        let extension = path.as_deref().and_then(|path| path.rsplit('.').next());
-        let setting = match (required, extension) {
-            (None, _) => format!("the broker's {key}"),
-            (Some(value), Some("yaml" | "yml")) => format!("{key}: {}", value.get()),
-            (Some(value), _) => value.format_assignment(key),
-        };
-        format!("{:<21} {setting}", format!("{client}, now {current}:"))
+        let Self { client, current, required, template, .. } = self;
+        let value = required.map(|value| value.get().to_string()).unwrap_or_default();
+        format!("{:<21} {}", format!("{client}, now {current}:"), template.replace(Self::VALUE, &value))
     }
 }
 

@@ -309,6 +309,7 @@ fn solve_all(
     if args.fix || args.diff {
         for note in solutions.iter().flat_map(|solution| &solution.requested.notes).filter(|_| args.diff) {
             terminal.note(&escaped(&note.line()));
+            note.listed_help().into_iter().flatten().for_each(|line| terminal.note(&escaped(line)));
         }
         terminal.flush()?;
         let status = output::apply_advice(args, sizing, &advice, terminal)?;

@@ -8,7 +8,7 @@ use crate::{
     analysis::fix::{apply_edits, encode_edit_text, verify},
     base::source::{Source, Span},
     base::version::Family,
-    input::document::{Change, Document, NewEntry, Syntax},
+    input::document::{Change, Document, NewEntry},
     input::reader,
     kafka::Role,
 };
@@ -47,7 +47,8 @@ impl PinnedFile {
             }
             for pin in &batch {
                 if pinned.insert(std::slice::from_ref(pin), &mut inserted).is_none() {
-                    let line = format_line(pin.part.document, &pin.key, &pin.value);
+                    let document = pin.part.document;
+                    let line = document.syntax().format_line(&document.name_of(&pin.key), &pin.value);
                     pinned.by_hand.extend((!pinned.by_hand.contains(&line)).then_some(line));
                 }
             }
@@ -206,16 +207,6 @@ impl InsertedSpans {
             }
         });
         blocks.collect()
-    }
-}
-
-/// Formats a key and value as a line in the document's syntax.
-fn format_line(document: &Document, key: &str, value: &str) -> String {
-    let name = document.name_of(key);
-    match document.syntax() {
-        Syntax::Json => format!("\"{name}\": \"{value}\""),
-        Syntax::Yaml => format!("{name}: {value}"),
-        _ => format!("{name}={value}"),
     }
 }
 

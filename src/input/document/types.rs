@@ -113,6 +113,17 @@ pub enum Syntax {
     Data,
 }
 
+impl Syntax {
+    /// Formats a setting as a line that users can paste.
+    pub(crate) fn format_line(self, name: &str, value: &str) -> String {
+        match self {
+            Self::Json => format!("\"{name}\": \"{value}\""),
+            Self::Yaml => format!("{name}: {value}"),
+            _ => format!("{name}={value}"),
+        }
+    }
+}
+
 /// The syntax-specific operations of a document: locating decoded text, editing entries and reporting syntax
 /// problems.
 ///

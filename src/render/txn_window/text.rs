@@ -316,7 +316,8 @@ impl<'a> Page<'a> {
                 Style::new(),
             )?;
             if let Some(mut lines) = note.listed_help() {
-                lines.try_for_each(|line| self.fill(MARGIN, MARGIN, &escaped(line), Style::new()))?;
+                // A wrapped line could not be pasted.
+                lines.try_for_each(|line| writeln!(self.out, "{MARGIN}{}", escaped(line)))?;
             } else if let Some(help) = note.help_without_timeout() {
                 self.fill(MARGIN, MARGIN, &format!("help: {}", escaped(help)), Style::new())?;
             }

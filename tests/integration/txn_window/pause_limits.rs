@@ -10,6 +10,16 @@ const CONSUMER: &str =
     "bootstrap.servers=k:9092\ngroup.id=g\nenable.auto.commit=false\nisolation.level=read_committed\n";
 const STREAMS: &str = "bootstrap.servers=k:9092\napplication.id=a\nprocessing.guarantee=exactly_once_v2\n";
 const SPRING: &str = "spring.kafka.producer.transaction-id-prefix=t-\nspring.kafka.consumer.group-id=g\n";
+const JAVA: &str = r#"import org.apache.kafka.clients.producer.KafkaProducer;
+class Relay {
+    void start() {
+        var settings = new java.util.Properties();
+        settings.put("bootstrap.servers", "k:9092");
+        settings.put("transactional.id", "t");
+        new KafkaProducer<>(settings).initTransactions();
+    }
+}
+"#;
 const COMMAND: &str = "txn-window --commit-interval 1s --commit-latency 1s";
 
 fn limits(report: &Value) -> impl Iterator<Item = &Value> {
@@ -57,11 +67,14 @@ fn a_line_has_the_spelling_of_its_file() {
         (
             "application.yml",
             &SPRING.replace('=', ": "),
-            " spring.kafka.producer.properties.max.block.ms: 210000\n",
+            " spring.kafka.producer.properties.delivery.timeout.ms: 210000\n",
         ),
+        ("Relay.java", JAVA, " settings.put(\"max.block.ms\", \"210000\");\n"),
     ] {
-        let out = Project::with(&[(name, text)]).run_line(&format!("{COMMAND} --restart 180s {name}")).out;
-        assert!(out.contains(line), "{out}");
+        let (project, command) = (Project::with(&[(name, text)]), format!("{COMMAND} --restart 180s {name}"));
+        for output in [project.run_line(&command).out, project.run_line(&format!("{command} --diff")).err] {
+            assert!(output.contains(line), "{output}");
+        }
     }
 }
 

@@ -2,11 +2,17 @@
 //!
 //! `fixtures/brokers/pauses.tsv` and `fixtures/window/advice.jsonl` have the measurements, which are of the Java client.
 
-use super::participant::{Participant, timeout_owner};
+use super::{
+    code_edits::insert_similar_line,
+    participant::{Participant, timeout_owner},
+};
 use crate::{
     analysis::rule::BrokerFacts,
     base::version::{Family, Version, release},
-    input::reader::is_source_code,
+    input::{
+        document::{Document, Entry, Syntax},
+        reader::is_source_code,
+    },
     kafka::{KeyId, Role, key},
     txn_window::{
         answer::Answer,
@@ -118,8 +124,14 @@ impl LimitSearch<'_> {
         if !self.has_session() {
             return None;
         }
-        let of_broker =
-            |key, current| PauseLimit { client: Role::Consumer, path: None, key, current, required: None };
+        let of_broker = |key: String, current| PauseLimit {
+            template: format!("the broker's {key}"),
+            client: Role::Consumer,
+            path: None,
+            key,
+            current,
+            required: None,
+        };
         if let Some(protocol) = self.broker_side_protocol() {
             let key = format!("group.{protocol}.session.timeout.ms");
             let current = self.broker_setting(&key).unwrap_or(BROKER_SESSION);
@@ -196,13 +208,22 @@ impl LimitSearch<'_> {
                 Some(entry) => entry.raw_key().into(),
                 None => own.document.name_of(&(config.prefix(client.inner, &[release]) + &limit.key)),
             };
+            limit.template = line_template(&own.document, entry, &limit.key);
             Some(limit)
         })
     }
 
     fn limit(&self, client: Role, key: KeyId, current: Millis) -> PauseLimit {
-        let key = key.counterpart(self.request.client.family()).unwrap_or(key).name().into();
-        PauseLimit { client, path: None, key, current, required: Some(rounded(self.needed.wide())) }
+        let key = key.counterpart(self.request.client.family()).unwrap_or(key).name();
+        let template = Syntax::Properties.format_line(key, PauseLimit::VALUE);
+        PauseLimit {
+            client,
+            path: None,
+            key: key.into(),
+            template,
+            current,
+            required: Some(rounded(self.needed.wide())),
+        }
     }
 
     fn broker_setting(&self, name: &str) -> Option<Millis> {
@@ -212,6 +233,25 @@ impl LimitSearch<'_> {
         }
         let default = || brokers.default_where_unknown(name, brokers.version.unwrap_or(Version::NEWEST));
         brokers.value(name).or_else(default)?.as_number().map(Millis::new)
+    }
+}
+
+/// Returns the line that sets `key`, in the syntax of the file that has `entry`, or else of the client's own file.
+fn line_template(client: &Document, entry: Option<Entry<'_>>, key: &str) -> String {
+    let source = entry.map_or(client.source(), |entry| entry.source());
+    if !is_source_code(source.file_name()) {
+        let written = entry.and_then(|entry| Some(entry.setting()?.location()?.entry()));
+        return written.map_or(client, |entry| entry.document()).syntax().format_line(key, PauseLimit::VALUE);
+    }
+    // The copied line has a string for its value, which only the Java client is known to parse.
+    let can_copy = client.family() == Family::Java && (entry.is_some() || client.name_of(key) == key);
+    let mut models = entry
+        .into_iter()
+        .chain(client.entries().rev())
+        .filter(|model| can_copy && model.source().name() == source.name());
+    match models.find_map(|model| insert_similar_line(model, key, PauseLimit::VALUE)) {
+        Some((_, change)) => change.text.trim().into(),
+        None => Syntax::Properties.format_line(key, PauseLimit::VALUE),
     }
 }
 
