@@ -49,10 +49,7 @@ fn the_note_lists_each_limit_that_the_pause_reaches() {
         ("50s streams.properties", "group.streams.session.timeout.ms=null"),
         ("50s streams.properties --broker-set group.streams.session.timeout.ms=60000", ""),
         ("50s --for loop producer.properties consumer.properties", "group.consumer.session.timeout.ms=null"),
-        (
-            "50s --for loop --broker-set group.max.session.timeout.ms=50000",
-            "group.max.session.timeout.ms=null",
-        ),
+        ("50s --for loop --broker-set group.max.session.timeout.ms=50000", "session.timeout.ms=null"),
     ] {
         let report = project.json(&format!("{COMMAND} --client 4.4.0 --restart {flags}"));
         assert_eq!(limits(&report).map(line).collect::<Vec<_>>().join(" "), expected, "{flags}");

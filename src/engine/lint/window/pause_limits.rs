@@ -124,25 +124,21 @@ impl LimitSearch<'_> {
         if !self.has_session() {
             return None;
         }
-        let of_broker = |key: String, current| PauseLimit {
-            template: format!("the broker's {key}"),
-            client: Role::Consumer,
-            path: None,
-            key,
-            current,
-            required: None,
-        };
         if let Some(protocol) = self.broker_side_protocol() {
             let key = format!("group.{protocol}.session.timeout.ms");
             let current = self.broker_setting(&key).unwrap_or(BROKER_SESSION);
             let remark = "No client setting changes it, and brokers allow up to 60 s by default.";
-            return Some((of_broker(key, current), remark.into()));
+            let template = format!("the broker's {key}");
+            let session =
+                PauseLimit { client: Role::Consumer, path: None, key, current, required: None, template };
+            return Some((session, remark.into()));
         }
         let mut session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS)?;
         let maximum = self.broker_setting(MAX_SESSION_KEY).unwrap_or(KEY_LIMIT);
         if maximum < self.needed {
-            let remark = format!("No accepted session.timeout.ms is enough: the maximum is {maximum}.");
-            return Some((of_broker(MAX_SESSION_KEY.into(), session.current), remark));
+            let template = "no accepted session.timeout.ms is enough".into();
+            let remark = format!("The broker's {MAX_SESSION_KEY} is {maximum}.");
+            return Some((PauseLimit { required: None, template, ..session }, remark));
         }
         // Rounding must not take the session beyond a poll interval that stays.
         let poll = self.poll_interval().map(|poll| poll.current).filter(|poll| *poll >= self.needed);

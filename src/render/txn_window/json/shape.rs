@@ -88,7 +88,7 @@ pub(super) struct PauseLimitJson {
     /// The key as that file has to spell it.
     pub key: String,
     pub current_ms: Millis,
-    /// A value that is enough; null if the client can set none, and `key` is then the broker's.
+    /// A value that is enough; null if the broker sets the session, or accepts none that is long enough.
     pub required_ms: Option<Millis>,
 }
 
