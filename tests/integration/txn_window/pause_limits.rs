@@ -76,6 +76,24 @@ fn a_line_has_the_spelling_of_its_file() {
 }
 
 #[test]
+fn a_limit_with_an_unknown_value_is_named() {
+    for (value, is_named) in [("${LIMIT}", true), ("240000", false)] {
+        let project = Project::with(&[
+            ("producer.properties", &format!("{PRODUCER}max.block.ms={value}\n")),
+            ("consumer.properties", &format!("{CONSUMER}session.timeout.ms={value}\n")),
+        ]);
+        let report = project
+            .json(&format!("{COMMAND} --restart 180s --for loop producer.properties consumer.properties"));
+        let notes = report["notes"].to_string();
+        assert_eq!(
+            notes.contains("max.block.ms and session.timeout.ms are unknown; below 185 s"),
+            is_named,
+            "{notes}"
+        );
+    }
+}
+
+#[test]
 fn the_longest_note_has_eight_lines() {
     let run = Project::new()
         .run_line(&format!("{COMMAND} --client 4.4.0 --for loop --restart 10m --broker-max 1h"));

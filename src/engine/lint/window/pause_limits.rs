@@ -8,7 +8,10 @@ use super::{
 };
 use crate::{
     analysis::rule::BrokerFacts,
-    base::version::{Family, Version, release},
+    base::{
+        text::join_and,
+        version::{Family, Version, release},
+    },
     input::{
         document::{Document, Entry, Syntax},
         reader::is_source_code,
@@ -19,6 +22,7 @@ use crate::{
         driver::Driver,
         inputs::{InputName, KEY_LIMIT},
         millis::Millis,
+        note::Note,
         pause::{PauseLimit, PauseLimits},
         request::Request,
         window::round_up_timeout,
@@ -35,36 +39,21 @@ const MIN_MARGIN: Millis = Millis::seconds(5);
 const BROKER_SESSION: Millis = Millis::seconds(45);
 const MAX_SESSION_KEY: &str = "group.max.session.timeout.ms";
 
-pub(super) fn reached_by_pause(
+/// Returns the limits that the pause reaches, and a note about those that could not be checked.
+pub(super) fn check_pause(
     request: &Request,
     participants: &[Participant],
     brokers: &BrokerFacts,
     answer: &Answer,
-) -> Option<PauseLimits> {
-    if !answer.has_transactions {
-        return None;
+) -> (Option<PauseLimits>, Option<Note>) {
+    if !answer.has_transactions || answer.inputs.restart <= Millis::ZERO {
+        return (None, None);
     }
     let mut search = LimitSearch { request, participants, brokers, answer, needed: Millis::ZERO };
     let heartbeat = search.has_session().then(|| search.setting(Role::Consumer, key::HEARTBEAT_INTERVAL_MS));
     let margin = heartbeat.flatten().map_or(MIN_MARGIN, |interval| interval.current.max(MIN_MARGIN));
     search.needed = Millis::from_wide(answer.inputs.restart.wide() + margin.wide());
-
-    let is_reached =
-        |limit: &PauseLimit| limit.current < search.needed && answer.inputs.restart > Millis::ZERO;
-    let (session, remark) = search.session().filter(|(limit, _)| is_reached(limit)).unzip();
-    let poll = search.poll_interval().filter(is_reached);
-    let idle = poll.as_ref().and_then(|poll| search.idle_timeout(poll.required?));
-    let mut limits = search.producer_limits();
-    limits.retain(is_reached);
-    limits.extend(session.into_iter().chain(poll));
-    let shortest = limits.iter().map(|limit| limit.current).min()?;
-    limits.extend(idle);
-    let unknown = "A consumer's session may be shorter; name the application with --for.";
-    Some(PauseLimits {
-        longest_pause: Millis::from_wide(shortest.wide() - margin.wide()).max(Millis::ZERO),
-        limits,
-        remark: remark.or_else(|| answer.driver.is_none().then(|| unknown.into())),
-    })
+    (search.reached_limits(margin), search.unknown_limits())
 }
 
 struct LimitSearch<'a> {
@@ -77,6 +66,49 @@ struct LimitSearch<'a> {
 }
 
 impl LimitSearch<'_> {
+    fn reached_limits(&self, margin: Millis) -> Option<PauseLimits> {
+        let is_reached = |limit: &PauseLimit| limit.current < self.needed;
+        let (session, remark) = self.session().filter(|(limit, _)| is_reached(limit)).unzip();
+        let poll = self.poll_interval().filter(is_reached);
+        let idle = poll.as_ref().and_then(|poll| self.idle_timeout(poll.required?));
+        let of_producer = self.producer_keys().iter().filter_map(|key| self.setting(Role::Producer, *key));
+        let mut limits: Vec<_> = of_producer.filter(is_reached).chain(session).chain(poll).collect();
+        let shortest = limits.iter().map(|limit| limit.current).min()?;
+        limits.extend(idle);
+        let unknown = "A consumer's session may be shorter; name the application with --for.";
+        Some(PauseLimits {
+            longest_pause: Millis::from_wide(shortest.wide() - margin.wide()).max(Millis::ZERO),
+            limits,
+            remark: remark.or_else(|| self.answer.driver.is_none().then(|| unknown.into())),
+        })
+    }
+
+    fn unknown_limits(&self) -> Option<Note> {
+        let mut keys: Vec<_> = self.producer_keys().iter().map(|key| (Role::Producer, *key)).collect();
+        if self.has_session() {
+            keys.extend(self.session().is_none().then_some((Role::Consumer, key::SESSION_TIMEOUT_MS)));
+            keys.extend(
+                self.poll_interval().is_none().then_some((Role::Consumer, key::MAX_POLL_INTERVAL_MS)),
+            );
+        }
+        let release = self.request.client;
+        let is_unknown = |(role, key): &(Role, KeyId)| {
+            let exists = role.client().is_some_and(|client| key.definition(client, release).is_some());
+            exists && self.setting(*role, *key).is_none()
+        };
+        let names: Vec<_> =
+            keys.into_iter().filter(is_unknown).map(|(_, key)| key.name().to_owned()).collect();
+        let verb = match names.len() {
+            0 => return None,
+            1 => "is",
+            _ => "are",
+        };
+        let (names, needed) = (join_and(&names), self.needed);
+        Some(Note::info(format!(
+            "{names} {verb} unknown; below {needed}, the pause can fail the transaction"
+        )))
+    }
+
     /// Returns the type of application, if the measurements cover it.
     fn measured_driver(&self) -> Option<Driver> {
         if self.request.client.family() != Family::Java {
@@ -99,14 +131,13 @@ impl LimitSearch<'_> {
         of_role(Role::Streams).or_else(|| of_role(Role::Consumer))
     }
 
-    fn producer_limits(&self) -> Vec<PauseLimit> {
-        let keys: &[KeyId] = match self.measured_driver() {
+    fn producer_keys(&self) -> &'static [KeyId] {
+        match self.measured_driver() {
             None => &[],
             // With exactly-once, Streams has no delivery timeout unless its files set one.
             Some(Driver::Streams) if timeout_owner(self.participants).is_none() => &[key::MAX_BLOCK_MS],
             Some(_) => &[key::MAX_BLOCK_MS, key::DELIVERY_TIMEOUT_MS],
-        };
-        keys.iter().filter_map(|key| self.setting(Role::Producer, *key)).collect()
+        }
     }
 
     /// Whether the transaction depends on a consumer's membership of its group.

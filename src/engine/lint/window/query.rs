@@ -149,17 +149,15 @@ impl Query {
             requirements::constrain_advice(&mut solution, owner);
             keep_client_running(&mut solution, owner, self.request.client);
         }
-        solution.pause_limits = pause_limits::reached_by_pause(
-            &self.request,
-            &self.participants,
-            &self.brokers,
-            solution.answer(),
-        );
+        let (reached, unknown_limits) =
+            pause_limits::check_pause(&self.request, &self.participants, &self.brokers, solution.answer());
+        solution.pause_limits = reached;
         let notes = [
             job_limits::lowered_timeout_warning(&solution).filter(|_| self.lowers_flink_timeout(&solution)),
             job_limits::raised_timeout_warning(&solution),
             job_limits::uncovered_backoff_warning(&solution, self.owner()),
             solution.pause_limits.as_ref().map(|limits| limits.note(solution.answer().inputs.restart)),
+            unknown_limits,
         ];
         notes.iter().flatten().for_each(|note| solution.add_note(note));
         Ok(solution)
