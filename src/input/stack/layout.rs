@@ -54,8 +54,11 @@ impl Stack {
 }
 
 impl Layout {
-    /// Gives each file of a block its pattern. The error is a file that two patterns match equally well.
-    pub(crate) fn of(block: &Arc<PropertiesBlock>, files: &dyn FileSystem) -> Result<Self, PathBuf> {
+    /// Gives each file of a block its pattern. The error is a file that has two readings, with the reason.
+    pub(crate) fn of(
+        block: &Arc<PropertiesBlock>,
+        files: &dyn FileSystem,
+    ) -> Result<Self, (PathBuf, &'static str)> {
         let matches = block.patterns.iter().enumerate().flat_map(|(index, pattern)| {
             pattern
                 .find(files)
@@ -70,12 +73,26 @@ impl Layout {
             let has_base = all.contains(&[service.clone(), name.clone(), None]);
             (directories, environment.is_none() || has_base, environment.is_some(), characters)
         };
-        let mut files = HashMap::new();
+        let (mut files, mut rejected) = (HashMap::new(), HashSet::new());
         for (path, own) in &matches {
             let best = own.iter().map(rank).max();
             let winners: Vec<_> = own.iter().filter(|one| Some(rank(one)) == best).collect();
-            let [winner] = winners[..] else { return Err(path.clone()) };
+            let [winner] = winners[..] else {
+                return Err((path.clone(), "matches two patterns equally well"));
+            };
             files.insert(winner.clone(), path.clone());
+            rejected.extend(own.iter().filter(|one| *one != winner).map(|(_, values)| (winner.0, values)));
+        }
+        // `mail-prod.properties` cannot be an environment's file and also the base of `mail-prod-eu.properties`.
+        let contradictory = files.iter().filter(|((index, [service, name, environment]), _)| {
+            let base = [service.clone(), name.clone(), None];
+            environment.is_some() && rejected.contains(&(*index, &base))
+        });
+        if let Some(path) = contradictory.map(|(_, path)| path).min() {
+            return Err((
+                path.clone(),
+                "does not show where its {env} starts; give each service a block with its name written out",
+            ));
         }
         let environments = files
             .keys()

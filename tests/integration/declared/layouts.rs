@@ -187,3 +187,18 @@ fn a_shared_prefix_gives_a_consumer_no_producer() {
     let rows = rows(&Project::with(&[CONFIG, ("common/app.properties", shared), own]));
     assert!(rows.len() == 1 && rows[0].contains("consumer"), "{rows:?}");
 }
+
+#[test]
+fn an_environment_whose_start_is_unclear_needs_the_name_of_its_service() {
+    let block = "[[properties]]\nfiles = ['{service}.properties', '{service}-{env}.properties']\n";
+    let project = Project::with(&[
+        ("ackward.toml", block),
+        ("mail.properties", STRONG),
+        ("mail-prod.properties", OWN),
+        ("mail-prod-eu.properties", "acks=1\n"),
+    ]);
+    let run = project.run_line("check");
+    assert!(run.status == 2 && run.err.contains("mail-prod-eu.properties does not show"), "{}", run.err);
+    project.write("ackward.toml", block.replace("{service}", "mail"));
+    assert!(rows(&project).iter().any(|row| row.ends_with("[prod-eu] false")));
+}

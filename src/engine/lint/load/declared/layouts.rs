@@ -39,8 +39,8 @@ pub(crate) fn assemble_declared<'a>(
         let mut layout = match Layout::of(block, &*lookup.file_system) {
             Ok(layout) => layout,
             Err(_) if lookup.successor.is_some() => continue,
-            Err(path) => {
-                let message = format!("{} matches two patterns equally well", files.name(&path));
+            Err((path, reason)) => {
+                let message = format!("{} {reason}", files.name(&path));
                 return Err(ProjectError { place: block.origin.clone(), message }.into());
             }
         };
