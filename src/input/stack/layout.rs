@@ -106,6 +106,14 @@ impl Layout {
         self.files.is_empty()
     }
 
+    /// Returns the patterns that all services and environments load, but that match no file.
+    pub(crate) fn unmatched_shared_patterns(&self) -> impl Iterator<Item = PathBuf> {
+        let unmatched = self.block.patterns.iter().enumerate().filter(|(index, pattern)| {
+            !self.block.is_own(*index) && !pattern.has(ENV) && self.files.keys().all(|(own, _)| own != index)
+        });
+        unmatched.map(|(_, pattern)| pattern.fill(&Captures::default()))
+    }
+
     pub(crate) fn environments(&self) -> impl Iterator<Item = &String> {
         self.environments.keys()
     }

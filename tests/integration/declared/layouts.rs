@@ -202,3 +202,27 @@ fn an_environment_whose_start_is_unclear_needs_the_name_of_its_service() {
     project.write("ackward.toml", block.replace("{service}", "mail"));
     assert!(rows(&project).iter().any(|row| row.ends_with("[prod-eu] false")));
 }
+
+#[test]
+fn a_misspelt_shared_pattern_gets_a_warning() {
+    for (directory, has_warning) in [("common/", false), ("commons/", true)] {
+        let config = CONFIG.1.replace("common/", directory);
+        let err =
+            Project::with(&[(CONFIG.0, &config), (COMMON, STRONG), (ORDERS, OWN)]).run_line("check").err;
+        assert_eq!(
+            err.contains(&format!("matches no file at {directory}*.properties")),
+            has_warning,
+            "{err}"
+        );
+    }
+}
+
+#[test]
+fn a_release_that_misses_the_last_own_file_gets_a_warning() {
+    for (path, has_warning) in [(ORDERS, true), (PROD, false), ("orders/**", false)] {
+        let config = format!("{}[[override]]\npaths = ['{path}']\nclient = '2.8.2'\n", CONFIG.1);
+        let project = Project::with(&[(CONFIG.0, &config), (COMMON, STRONG), (ORDERS, OWN), (PROD, OWN)]);
+        let err = project.run_line("check").err;
+        assert_eq!(err.contains(&format!("does not apply where {PROD} follows it")), has_warning, "{err}");
+    }
+}

@@ -6,7 +6,7 @@ use std::{
     sync::Arc,
 };
 
-use super::clients::ClientBuilder;
+use super::{clients::ClientBuilder, warnings::find_warnings};
 use crate::{
     engine::lint::{Error, Notices, load::assemble::Assemblies, parallel, request::lookup::Lookup},
     input::{
@@ -44,11 +44,6 @@ pub(crate) fn assemble_declared<'a>(
                 return Err(ProjectError { place: block.origin.clone(), message }.into());
             }
         };
-        if layout.is_empty() {
-            lookup.notify_once(&format!("{}: [[properties]] matches no file", block.origin), |text| {
-                notices.warning(text);
-            });
-        }
         if let Some(now) = lookup.successor.as_ref().and_then(|now| Layout::of(block, &*now.file_system).ok())
         {
             layout.anticipate(&now.environments().cloned().collect());
@@ -75,6 +70,11 @@ pub(crate) fn assemble_declared<'a>(
         });
         let is_of_framework = |path: &Path| found.by_file.get(path).is_some_and(AssembledFile::is_claimed);
         clients.retain(|client| !client.stacks.iter().flat_map(Stack::own_files).any(is_of_framework));
+        if lookup.successor.is_none() {
+            for warning in find_warnings(&layout, &clients, lookup, files) {
+                lookup.notify_once(&warning, |text| notices.warning(text));
+            }
+        }
         let builder = ClientBuilder { block, lookup, files };
         assemblies.extend(parallel::map(clients, |client| builder.assemble(&client)));
     }

@@ -2,5 +2,6 @@
 
 mod clients;
 mod layouts;
+mod warnings;
 
 pub(super) use layouts::assemble_declared;
