@@ -131,8 +131,7 @@ fn lacks_measured_inputs(args: &WindowArgs, sizing: &Sizing) -> bool {
 /// Whether the one named file has several transactional clients without saved inputs, or code creates its client.
 fn stands_for_other_clients(args: &WindowArgs, sizing: &Sizing) -> bool {
     let [path] = &sizing.paths[..] else { return false };
-    if args.save
-        || sizing.pipeline.is_some()
+    if sizing.pipeline.is_some()
         || sizing.config.is_some()
         || sizing.given.is_some()
         || args.files.role_flag().is_some()
@@ -143,10 +142,12 @@ fn stands_for_other_clients(args: &WindowArgs, sizing: &Sizing) -> bool {
     let Ok(Survey { clients, failures, .. }) = sizing.survey(&args.files.profile, &mut NoNotices) else {
         return false;
     };
-    let is_unsaved_producer = |query: &Query| {
-        query.pipeline.is_none() && query.writer().is_some_and(|one| one.role == Role::Producer)
+    let is_sized_separately = |query: &Query| {
+        let Some(writer) = query.writer().filter(|_| query.pipeline.is_none()) else { return false };
+        // A declared client's environments share one saved window.
+        writer.document.declared().is_some() || writer.role == Role::Producer && !args.save
     };
-    if !failures.is_empty() || !clients.iter().all(|client| is_unsaved_producer(client.newest())) {
+    if !failures.is_empty() || !clients.iter().all(|client| is_sized_separately(client.newest())) {
         return false;
     }
     clients.len() > 1 || clients.iter().any(|client| !path.ends_with(file_name(client.listed.path.as_ref())))

@@ -86,7 +86,7 @@ impl Sizing {
         // A base file comes before its profiles, so that one pipeline covers them all.
         clients.sort_by_key(|client| client.query.writer().map_or(0, |writer| self.files_of(writer).len()));
         let mut targets: Vec<Target> = Vec::new();
-        for client in clients {
+        for client in &clients {
             let query = client.query;
             let files = query.writer().map(|writer| self.files_of(writer)).unwrap_or_default();
             let is_covered = targets.iter().any(|known| match &query.pipeline {
@@ -97,7 +97,12 @@ impl Sizing {
                 }
             });
             if !is_covered {
-                targets.push(self.target(client, name, &targets)?);
+                targets.push(self.target(
+                    client,
+                    self.writer_file(query, clients.len() > 1),
+                    name,
+                    &targets,
+                )?);
             }
         }
         Ok(targets)
@@ -124,19 +129,26 @@ impl Sizing {
         normalize_path(self.here.join(path))
     }
 
+    /// Returns the file that a new pipeline names. Several environments share the declared file that the user named.
+    fn writer_file(&self, query: &Query, has_other_environments: bool) -> PathBuf {
+        let Some(Participant { document, .. }) = query.writer() else { return self.here.join(FILE_NAME) };
+        let declared = document.declared().filter(|_| has_other_environments);
+        let mut own =
+            declared.iter().flat_map(|client| client.own_files()).map(|file| self.absolute(file.name()));
+        own.find(|file| self.paths.iter().any(|named| self.absolute(named) == *file))
+            .unwrap_or_else(|| self.absolute(document.source().name()))
+    }
+
     /// Finds the client's pipeline, or plans a new one whose name differs from those in `planned`.
     fn target(
         &self,
         client: &ToSave<'_>,
+        file: PathBuf,
         name: Option<&str>,
         planned: &[Target],
     ) -> Result<Target, SizingError> {
         let (query, sizer) = (client.query, self.sizer(&[])?);
         let writer = query.writer();
-        let file = writer.map_or_else(
-            || self.here.join(FILE_NAME),
-            |writer| self.absolute(writer.document.source().name()),
-        );
         let directory = file.parent().unwrap_or(&self.here);
         let project = sizer.lookup.project(directory)?;
         let declared: Vec<_> = project.layers.iter().flat_map(LocatedPipeline::all_in).collect();

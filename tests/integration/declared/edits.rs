@@ -89,3 +89,18 @@ fn a_duplicate_of_an_overriding_line_is_removed() {
     project.run_line("check --fix").assert_status(0);
     assert_eq!(project.read(ORDERS), "acks=all\n");
 }
+
+#[test]
+fn saving_the_window_of_a_file_fixes_each_of_its_environments() {
+    let project = Project::repository(&[
+        CONFIG,
+        (COMMON, STRONG),
+        (ORDERS, "transactional.id=a\n"),
+        ("orders/dev/producer.properties", OWN),
+        (PROD, "transaction.timeout.ms=5000\n"),
+    ]);
+    project.run_line(&(WINDOW.replace("orders", ORDERS) + " --save")).assert_status(0);
+    assert_eq!(project.read(PROD), "transaction.timeout.ms=60000\n");
+    assert_eq!(project.read(CONFIG.0).matches("[[pipeline]]").count(), 1);
+    project.run_line("check").assert_status(0);
+}

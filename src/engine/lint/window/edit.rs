@@ -218,8 +218,9 @@ impl<'a> TimeoutWriter<'a> {
         if let Some(name) = later.find(|name| entry.is_some_and(|entry| entry.source().name() == *name)) {
             return Some(format!("the shared file {name} is loaded later, and would override it"));
         }
-        (self.sizer.lookup.profiles.is_some() && declared.shares_last_file)
-            .then(|| "the edit would also change the other environments".into())
+        (self.sizer.lookup.profiles.is_some() && declared.shares_last_file).then(|| {
+            "the edit would also change the other environments; give this one a file of its own".into()
+        })
     }
 
     /// Reloads the clients of the owner's file with `edits` and `changed` applied.
