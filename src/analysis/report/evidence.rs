@@ -137,6 +137,11 @@ impl Report {
         self.evidence_and_scope(finding).map(|(_, reach)| reach.environments()).unwrap_or_default()
     }
 
+    /// Returns the declared clients that have a finding, once for each environment.
+    pub(crate) fn declared_clients(&self, finding: &Finding) -> Vec<&String> {
+        self.evidence_and_scope(finding).iter().flat_map(|(_, reach)| reach.declared()).collect()
+    }
+
     pub(super) fn finding_scope(&self, finding: &Finding) -> Reach {
         self.evidence_and_scope(finding).map(|(_, reach)| reach.clone()).unwrap_or_default()
     }

@@ -54,6 +54,9 @@ impl DeliveryGuarantee {
     }
 }
 
+/// The reason why a guarantee is unknown although the settings ask for it.
+pub(crate) const FAILS_TO_START: &str = "the client fails to start";
+
 /// Whether a client meets a guarantee or requirement, and the setting responsible.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct GuaranteeStatus {
@@ -159,7 +162,7 @@ impl ResolvedClient<'_> {
         let entry = setting.and_then(Setting::entry);
         let fails = holds == Some(true) && self.effective.construction().verdict == StartupVerdict::Refuses;
         let syntax_error = parse_failure(self.document).map(|_| "the file has a syntax error");
-        if let Some(because) = syntax_error.or(fails.then_some("the client fails to start")) {
+        if let Some(because) = syntax_error.or(fails.then_some(FAILS_TO_START)) {
             return GuaranteeStatus { holds: None, key, entry: None, value: None, because: because.into() };
         }
         let mut because = setting.map_or_else(

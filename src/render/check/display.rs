@@ -138,8 +138,9 @@ pub(super) fn scope_suffix(finding: &Finding, file: &ReportedFile) -> String {
         parts.push(format!("for {}", join_or(&roles)));
     }
     if finding.clients != file.clients && !finding.clients.is_empty() {
-        // A broker may declare a release other than the one that clients are checked against.
-        let checked = if finding.clients.overlaps(file.clients) { file.clients } else { VersionSet::ALL };
+        // A broker, or a service that loads a shared file, may have a release other than the file's.
+        let checked =
+            if finding.clients.difference(file.clients).is_empty() { file.clients } else { VersionSet::ALL };
         parts.push(format!("on {}", format_releases(finding.clients, checked)));
     }
     if parts.is_empty() { String::new() } else { format!(" ({})", parts.join(", ")) }

@@ -20,6 +20,7 @@ use crate::{
     },
     input::document::describe_environments,
     kafka::{DeliveryGuarantee, DeliveryUse, key},
+    model::resolve::FAILS_TO_START,
 };
 
 /// The maximum number of losses that one message spells out.
@@ -78,6 +79,11 @@ fn follows_from(failure: &Finding, finding: &Finding, facts: &Shortfall) -> bool
             .any(|span| overlap(span, finding.span))
 }
 
+/// Whether a requirement is unproved only because its declared clients fail to start.
+fn is_of_stopped_clients(facts: &Shortfall) -> bool {
+    facts.scope.is_some() && facts.requirement.as_ref().is_some_and(|unmet| unmet.cause == FAILS_TO_START)
+}
+
 /// Returns the mistakes that have several findings. A mistake whose findings are all lost guarantees is omitted.
 fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'a>> {
     let line_of = |finding: &Finding| {
@@ -85,7 +91,12 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
     };
     let (mut by_line, mut others) = (HashMap::<_, Vec<Mistake<'_>>>::new(), Vec::new());
     let (mut failures, mut by_failure) = (HashMap::<_, Vec<usize>>::new(), HashMap::new());
+    // A shared line can stop declared clients whose requirements are reported in other files.
+    let mut stopped_by = HashMap::new();
     for (index, finding) in findings.iter().enumerate() {
+        if finding.outcome == Outcome::RefusesToStart {
+            stopped_by.extend(report.declared_clients(finding).into_iter().map(|client| (client, index)));
+        }
         if finding.rule == "broken-syntax"
             || finding.outcome == Outcome::RefusesToStart && !finding.related.is_empty()
         {
@@ -98,7 +109,14 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
             continue;
         };
         let mut in_file = failures.get(&finding.file).into_iter().flatten().copied();
-        if let Some(at) = in_file.find(|at| follows_from(findings[*at], finding, &shortfall)) {
+        let elsewhere = || {
+            let clients = is_of_stopped_clients(&shortfall).then(|| report.declared_clients(finding))?;
+            // `None` sorts first, so each client must have its failure reported.
+            clients.into_iter().map(|client| stopped_by.get(client).copied()).min()?
+        };
+        if let Some(at) =
+            in_file.find(|at| follows_from(findings[*at], finding, &shortfall)).or_else(elsewhere)
+        {
             let mistake = by_failure.entry(at).or_insert_with(|| Mistake {
                 indices: vec![at],
                 shortfalls: Vec::new(),
@@ -293,7 +311,9 @@ impl Mistake<'_> {
     fn message(&self, first: &Finding, report: &Report) -> String {
         let losses: Vec<&Finding> = self.losses().collect();
         let unmet: Vec<_> = self.requirements().map(|(_, unmet)| unmet).collect();
-        if let Some(error) = self.rules.iter().find(|rule| rule.rule == "broken-syntax" && losses.is_empty())
+        let is_stopped = self.shortfalls.iter().all(|(_, facts)| is_of_stopped_clients(facts));
+        if let Some(error) =
+            self.rules.iter().find(|rule| is_stopped || rule.rule == "broken-syntax" && losses.is_empty())
         {
             return format!("{}; {}, which cannot be proved", error.message, describe_policy(unmet));
         }

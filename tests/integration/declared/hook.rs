@@ -82,3 +82,22 @@ fn an_unmet_requirement_names_its_services_once() {
     assert!(out.contains("silently disables"), "{out}");
     assert_eq!(out.matches("services billing and orders").count(), 1, "{out}");
 }
+
+#[test]
+fn a_shared_line_that_stops_several_services_is_one_finding() {
+    let config = format!(
+        "{}[[require]]\nguarantees = ['idempotent']\n[[override]]\npaths = ['billing/**']\nclient = '2.8.2'\n",
+        CONFIG.1
+    );
+    let own = "enable.idempotence=true\n";
+    let base = [(CONFIG.0, &*config), (COMMON, STRONG), (ORDERS, own), (BILLING, own)];
+    for broken in [WEAK, &format!("{STRONG}request.timeout.ms=30s\n")] {
+        let out = staged(&base, &[(COMMON, broken)]).run_line("--diff-base HEAD --format concise").out;
+        assert!(out.starts_with(COMMON) && out.lines().count() == 1, "{out}");
+        for part in
+            ["fails to start", "services billing and orders", "requires `idempotent`", "2.8.2", "3.9.1"]
+        {
+            assert_eq!(out.matches(part).count(), 1, "{out}");
+        }
+    }
+}
