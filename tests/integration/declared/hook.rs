@@ -101,3 +101,16 @@ fn a_shared_line_that_stops_several_services_is_one_finding() {
         }
     }
 }
+
+#[test]
+fn a_loss_names_each_of_its_environments() {
+    let dev = ("billing/dev/producer.properties", OWN);
+    for (prod, expected) in [
+        ("billing/prod/producer.properties", "(service billing, environments dev and prod) lost"),
+        (PROD, "this also affects orders and environment prod"),
+    ] {
+        let project = staged(&[CONFIG, (COMMON, STRONG), dev, (prod, OWN)], &[(COMMON, WEAK)]);
+        let out = project.run_line("--diff-base HEAD --format concise").out;
+        assert!(out.contains(expected), "{out}");
+    }
+}

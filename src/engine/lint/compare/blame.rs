@@ -157,6 +157,14 @@ impl<'a> Loss<'a> {
         })
     }
 
+    /// Returns the environments that the compared clients have in common, or else the current one's.
+    fn environments(&self) -> Vec<String> {
+        let ChangedClient { before, now, .. } = self.change.client;
+        let mut common = now.environments.clone();
+        common.retain(|name| before.environments.contains(name));
+        if common.is_empty() { now.environments.clone() } else { common }
+    }
+
     fn has_cause(&self) -> bool {
         !matches!(self.verdict, Verdict::Doubt) || self.change.is_doubt_worth_showing()
     }
@@ -290,7 +298,7 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
     let details = Details {
         variant: Some(if first.is_certain() { Variant::Lost } else { Variant::Unknown }),
         ..Details::new([
-            (Argument::Client, describe_client(client)),
+            (Argument::Client, describe_client(losses)),
             (Argument::Accepted, describe_guarantees(losses) + if is_written { " as written" } else { "" }),
             (Argument::Fault, first.reason() + &first.describe_deletion() + &describe_others(losses)),
             (Argument::Instead, describe_effect(first.change.guarantee).into()),
@@ -340,12 +348,12 @@ const fn describe_effect(guarantee: DeliveryGuarantee) -> &'static str {
 }
 
 fn describe_doubt(losses: &[Loss<'_>]) -> String {
-    let client @ ChangedClient { before, now, .. } = losses[0].change.client;
+    let ChangedClient { before, now, .. } = losses[0].change.client;
     if !matches!(losses[0].verdict, Verdict::OutsideSource) {
         let (reason, others) = (losses[0].reason() + &losses[0].describe_deletion(), describe_others(losses));
         return format!(
             "{} may have lost {}: {reason}{others}",
-            describe_client(client),
+            describe_client(losses),
             describe_guarantees(losses)
         );
     }
@@ -385,8 +393,18 @@ fn describe_others(losses: &[Loss<'_>]) -> String {
         others.push(pluralize(rest, kind));
     }
     let clients = sorted_unique(rows().map(|row| (row.id(), row.role))).len() - 1;
+    if first.identity.is_declared {
+        let named = environments_of_first(losses);
+        let further =
+            sorted_unique(losses.iter().flat_map(Loss::environments).filter(|name| !named.contains(name)));
+        others.extend((others.is_empty() && clients > 0).then(|| pluralize(clients, "more client")));
+        others.extend((!further.is_empty()).then(|| describe_environments(&further)));
+    }
     let environments = sorted_unique(
-        rows().flat_map(|row| &row.environments).filter(|name| !first.environments.contains(name)),
+        rows()
+            .filter(|row| !row.identity.is_declared)
+            .flat_map(|row| &row.environments)
+            .filter(|name| !first.environments.contains(name)),
     )
     .len();
     match (others.len(), clients, environments) {
@@ -397,8 +415,9 @@ fn describe_others(losses: &[Loss<'_>]) -> String {
     }
 }
 
-/// Describes a client and its environment for a message, such as `the producer (service orders, profile prod)`.
-fn describe_client(ChangedClient { before, now, .. }: &ChangedClient) -> String {
+/// Describes the first client and its environment for a message, such as `the producer (service orders, profile prod)`.
+fn describe_client(losses: &[Loss<'_>]) -> String {
+    let ChangedClient { before, now, .. } = losses[0].change.client;
     let container = now.identity.container.as_ref().or(before.identity.container.as_ref());
     // The settings without a profile take over from a removed profile.
     let profile =
@@ -410,11 +429,8 @@ fn describe_client(ChangedClient { before, now, .. }: &ChangedClient) -> String 
         .rendered
         .as_ref()
         .map(|_| describe_environments(&sorted_unique(now.environments.clone())));
-    let mut common = now.environments.clone();
-    common.retain(|name| before.environments.contains(name));
-    let declared =
-        describe_declared_environments(if common.is_empty() { &now.environments } else { &common })
-            .filter(|_| now.identity.is_declared);
+    let declared = now.identity.is_declared.then(|| environments_of_first(losses));
+    let declared = declared.and_then(|names| describe_declared_environments(&names));
     let environment =
         rendered.or(declared).or_else(|| container.map(|id| id.environment.clone())).or(profile);
     let environment =
@@ -423,6 +439,13 @@ fn describe_client(ChangedClient { before, now, .. }: &ChangedClient) -> String 
         title.into_iter().chain(environment).reduce(|title, environment| format!("{title}, {environment}"));
     let names = names.map(|names| format!(" ({names})")).unwrap_or_default();
     format!("the {}{names}", before.role.map_or("client", Role::name))
+}
+
+/// Returns the environments in which the first client has the first loss.
+fn environments_of_first(losses: &[Loss<'_>]) -> Vec<String> {
+    let kind = |loss: &Loss<'_>| (loss.change.client.now.id(), loss.change.guarantee, loss.is_certain());
+    let first = kind(&losses[0]);
+    sorted_unique(losses.iter().filter(|loss| kind(loss) == first).flat_map(Loss::environments))
 }
 
 fn describe_release_change(ChangedClient { before, now, .. }: &ChangedClient) -> String {
