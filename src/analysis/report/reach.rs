@@ -31,6 +31,9 @@ pub(crate) struct Reach {
     /// The declared clients that the finding is limited to, each with its service and one environment.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     declared: BTreeSet<String>,
+    /// The declared clients that have the finding in every environment, and so may have it in a new one.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    declared_everywhere: BTreeSet<String>,
     /// Digests of the rendered settings, which the finding's file may not contain.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     rendered_values: BTreeSet<String>,
@@ -77,6 +80,10 @@ impl Reach {
                 reach.declared.extend(
                     own.environments.iter().map(|environment| format!("{name} in {}", environment.name)),
                 );
+                let mut all = own.environments.iter().take(1).flat_map(|first| &first.alternatives);
+                if all.all(|environment| reach.declared.contains(&format!("{name} in {environment}"))) {
+                    reach.declared_everywhere.insert(name);
+                }
             }
             reach.functions.extend(creating_function(document).map(Into::into));
         }
@@ -133,8 +140,11 @@ impl Reach {
         let covers_environments = self.environments.is_empty()
             || current.environments.is_subset(&self.environments)
                 && current.rendered_values.is_subset(&self.rendered_values);
+        let covers_declared = current.declared.difference(&self.declared).all(|new| {
+            new.rsplit_once(" in ").is_some_and(|(client, _)| self.declared_everywhere.contains(client))
+        });
         covers_environments
-            && (self.declared.is_empty() || current.declared.is_subset(&self.declared))
+            && (self.declared.is_empty() || covers_declared)
             && covers_profiles
             && self.causes.covers(&current.causes)
             && (is_removed || !self.functions.is_disjoint(&current.functions))

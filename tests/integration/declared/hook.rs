@@ -114,3 +114,14 @@ fn a_loss_names_each_of_its_environments() {
         assert!(out.contains(expected), "{out}");
     }
 }
+
+#[test]
+fn a_baseline_covers_a_new_environment_only_if_all_others_had_the_finding() {
+    for (prod, status) in [(OWN, 0), ("acks=all\n", 1)] {
+        let dev = ("orders/dev/producer.properties", OWN);
+        let project = Project::with(&[CONFIG, (COMMON, STRONG), (ORDERS, "acks=1\n"), (PROD, prod), dev]);
+        project.run_line("--write-baseline b.json").completed();
+        project.write("billing/eu/producer.properties", OWN);
+        project.run_line("--baseline b.json").assert_status(status);
+    }
+}
