@@ -226,3 +226,17 @@ fn a_release_that_misses_the_last_own_file_gets_a_warning() {
         assert_eq!(err.contains(&format!("does not apply where {PROD} follows it")), has_warning, "{err}");
     }
 }
+
+#[test]
+fn the_gap_of_a_prefix_names_the_file_with_its_keys() {
+    let project = Project::with(&[
+        (
+            "ackward.toml",
+            "[[properties]]\nfiles = ['a.properties', 'a-{env}.properties']\nprefixes = ['mq.']\n",
+        ),
+        ("a.properties", "mq.bootstrap.servers=k:9092\nmq.acks=all\naudit.producer.acks=1\n"),
+        ("a-prod.properties", "mq.linger.ms=5\n"),
+    ]);
+    let gaps = project.json("check")["not_checked"].to_string();
+    assert!(gaps.contains("in a.properties, the keys under audit.producer."), "{gaps}");
+}

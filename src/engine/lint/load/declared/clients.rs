@@ -138,7 +138,9 @@ impl ClientBuilder<'_> {
                 || classify(&flatten_alone(file, client.clone())).roles().into_iter().map(Some).any(suits)
         });
         for mut gap in gaps {
-            gap.span.take_if(|span| whole.locate(*span).1 != *span);
+            if let Some(span) = gap.span.take_if(|span| whole.locate(*span).1 != *span) {
+                gap.reason = format!("in {}, {}", whole.locate(span).0.name(), gap.reason);
+            }
             assembly.gaps.push((file.source().clone(), gap));
         }
         assembly.clients.extend(clients);
