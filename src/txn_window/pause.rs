@@ -18,6 +18,8 @@ pub(crate) struct PauseLimit {
     pub(crate) client: Role,
     /// The file that has the setting, or that takes it.
     pub(crate) path: Option<String>,
+    /// The line that sets the current value, and has to be replaced.
+    pub(crate) line_number: Option<usize>,
     /// The key as that file has to spell it.
     pub(crate) key: String,
     pub(crate) current: Millis,
@@ -30,14 +32,44 @@ pub(crate) struct PauseLimit {
 impl PauseLimit {
     pub(crate) const VALUE: &str = "{value}";
 
-    fn line(&self) -> String {
-        let Self { client, current, required, template, .. } = self;
+    /// Formats the limit. It names the file if that sets the limit, or if one of `all` needs the same key in another.
+    fn line(&self, all: &[Self]) -> String {
+        let Self { client, path, line_number, key, current, required, template } = self;
+        let place = match (path, line_number) {
+            (Some(path), Some(line)) => format!(" at {path}:{line}"),
+            (Some(name), None) if all.iter().any(|other| other.key == *key && other.path != *path) => {
+                format!(" in {name}")
+            }
+            _ => String::new(),
+        };
         let value = required.map(|value| value.get().to_string()).unwrap_or_default();
-        format!("{:<21} {}", format!("{client}, now {current}:"), template.replace(Self::VALUE, &value))
+        format!(
+            "{:<21} {}",
+            format!("{client}, now {current}{place}:"),
+            template.replace(Self::VALUE, &value)
+        )
     }
 }
 
 impl PauseLimits {
+    /// Adds the limits that were found with another consumer. A setting that both have gets the higher value.
+    pub(crate) fn merge(mut self, other: Self) -> Self {
+        for new in other.limits {
+            let is_same = |own: &&mut PauseLimit| {
+                (&own.path, own.line_number, &own.template) == (&new.path, new.line_number, &new.template)
+            };
+            match self.limits.iter_mut().find(is_same) {
+                Some(own) => own.required = own.required.max(new.required),
+                None => self.limits.push(new),
+            }
+        }
+        Self {
+            longest_pause: self.longest_pause.min(other.longest_pause),
+            remark: self.remark.or(other.remark),
+            ..self
+        }
+    }
+
     /// Returns a warning whose help has one line for each limit.
     pub(crate) fn note(&self, pause: Millis) -> Note {
         let (longest, can_raise) = (self.longest_pause, self.limits.iter().all(|one| one.required.is_some()));
@@ -50,7 +82,7 @@ impl PauseLimits {
         let help = self
             .limits
             .iter()
-            .map(PauseLimit::line)
+            .map(|limit| limit.line(&self.limits))
             .chain(self.remark.clone())
             .map(|line| line + "\n")
             .collect();

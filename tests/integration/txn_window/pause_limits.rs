@@ -94,6 +94,28 @@ fn a_limit_with_an_unknown_value_is_named() {
 }
 
 #[test]
+fn each_consumer_of_a_loop_gets_its_line() {
+    let channels = "quarkus.application.name=a
+mp.messaging.outgoing.out.connector=smallrye-kafka
+mp.messaging.outgoing.out.transactional.id=t
+mp.messaging.incoming.orders.connector=smallrye-kafka
+mp.messaging.incoming.refunds.connector=smallrye-kafka
+mp.messaging.incoming.refunds.session.timeout.ms=10000
+";
+    let command = format!("{COMMAND} --restart 50s --for loop .");
+    let out = Project::with(&[("application.properties", channels)]).run_line(&command).out;
+    for part in [
+        "a pause of at most 5 s",
+        "now 45 s:   mp.messaging.incoming.orders.session.timeout.ms=55000",
+        "now 10 s at application.properties:6: mp.messaging.incoming.refunds.session.timeout.ms=55000",
+    ] {
+        assert!(out.contains(part), "{out}");
+    }
+    let out = Project::with(&[("producer.properties", PRODUCER)]).run_line(&command).out;
+    assert!(out.contains("No consumer's file was read."), "{out}");
+}
+
+#[test]
 fn the_longest_note_has_eight_lines() {
     let run = Project::new()
         .run_line(&format!("{COMMAND} --client 4.4.0 --for loop --restart 10m --broker-max 1h"));

@@ -10,9 +10,10 @@ use crate::{
 };
 
 /// Adds the client's consumer to `participants`, unless the user named one. Of several, it takes the one with the
-/// shortest poll interval. Returns a warning if a poll interval may matter but is unknown.
+/// shortest poll interval, and adds the rest to `others`. Returns a warning if a poll interval may matter but is unknown.
 pub(super) fn add_paired(
     participants: &mut Vec<Participant>,
+    others: &mut Vec<Participant>,
     client: &DeployedClient,
     driver: Option<Driver>,
 ) -> Option<Note> {
@@ -37,7 +38,13 @@ pub(super) fn add_paired(
     let consumers = client.consumers.iter().filter(|(_, document)| document.family() == release.family());
     let consumers = consumers
         .map(|(task, document)| Participant::new(Role::Consumer, task, &task.input, Arc::clone(document)));
-    let (known, unknown): (Vec<_>, Vec<_>) = consumers.partition(|one| one.poll_interval(release).is_some());
-    participants.extend(known.into_iter().min_by_key(|one| one.poll_interval(release)));
-    unknown.first().map(|one| unchecked(&format!("its value in {} is unknown", one.input.shown)))
+    let (mut known, unknown): (Vec<_>, Vec<_>) =
+        consumers.partition(|one| one.poll_interval(release).is_some());
+    let warning =
+        unknown.first().map(|one| unchecked(&format!("its value in {} is unknown", one.input.shown)));
+    known.sort_by_cached_key(|one| one.poll_interval(release));
+    let mut known = known.into_iter();
+    participants.extend(known.next());
+    others.extend(known.chain(unknown));
+    warning
 }

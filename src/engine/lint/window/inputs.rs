@@ -55,8 +55,9 @@ impl Sizer<'_> {
         let known =
             findings::with_broker_max(facts.clone(), maximum.map(|Duration(duration)| duration.millis));
         let found = findings::check_files(&participants, known, driver, &self.lookup.here);
-        let named = participants.len();
-        let unknown_poll = client.and_then(|client| consumer::add_paired(&mut participants, client, driver));
+        let (named, mut other_consumers) = (participants.len(), Vec::new());
+        let unknown_poll = client
+            .and_then(|client| consumer::add_paired(&mut participants, &mut other_consumers, client, driver));
         let query = |release| {
             let mut request = Request::new(release);
             request.driver = driver;
@@ -72,6 +73,7 @@ impl Sizer<'_> {
             }
             let mut query = Query {
                 participants: participants.clone(),
+                other_consumers: other_consumers.clone(),
                 pipeline: located.config_path.is_some().then(|| Arc::clone(located)),
                 brokers: facts.clone(),
                 ..request.into()

@@ -25,6 +25,7 @@ use crate::{
         note::Note,
         pause::{PauseLimit, PauseLimits},
         request::Request,
+        sources::Origin,
         window::round_up_timeout,
     },
 };
@@ -39,34 +40,53 @@ const MIN_MARGIN: Millis = Millis::seconds(5);
 const BROKER_SESSION: Millis = Millis::seconds(45);
 const MAX_SESSION_KEY: &str = "group.max.session.timeout.ms";
 
+/// The clients of one application, with what is known of its release and its brokers.
+pub(super) struct PausedClients<'a> {
+    pub(super) request: &'a Request,
+    pub(super) participants: &'a [Participant],
+    pub(super) other_consumers: &'a [Participant],
+    pub(super) brokers: &'a BrokerFacts,
+}
+
 /// Returns the limits that the pause reaches, and a note about those that could not be checked.
 pub(super) fn check_pause(
-    request: &Request,
-    participants: &[Participant],
-    brokers: &BrokerFacts,
+    clients: &PausedClients<'_>,
     answer: &Answer,
 ) -> (Option<PauseLimits>, Option<Note>) {
     if !answer.has_transactions || answer.inputs.restart <= Millis::ZERO {
         return (None, None);
     }
-    let mut search = LimitSearch { request, participants, brokers, answer, needed: Millis::ZERO };
-    let heartbeat = search.has_session().then(|| search.setting(Role::Consumer, key::HEARTBEAT_INTERVAL_MS));
-    let margin = heartbeat.flatten().map_or(MIN_MARGIN, |interval| interval.current.max(MIN_MARGIN));
-    search.needed = Millis::from_wide(answer.inputs.restart.wide() + margin.wide());
-    (search.reached_limits(margin), search.unknown_limits())
+    let of_role = |role| clients.participants.iter().find(|one| one.role == role);
+    let consumers =
+        of_role(Role::Streams).or_else(|| of_role(Role::Consumer)).into_iter().chain(clients.other_consumers);
+    let mut searches: Vec<_> = consumers.map(|one| LimitSearch::new(clients, answer, Some(one))).collect();
+    if searches.is_empty() {
+        searches.push(LimitSearch::new(clients, answer, None));
+    }
+    let reached = searches.iter().filter_map(LimitSearch::reached_limits).reduce(PauseLimits::merge);
+    (reached, searches.iter().find_map(LimitSearch::unknown_limits))
 }
 
+/// The search for the limits of the producer and of one consumer.
 struct LimitSearch<'a> {
-    request: &'a Request,
-    participants: &'a [Participant],
-    brokers: &'a BrokerFacts,
+    clients: &'a PausedClients<'a>,
     answer: &'a Answer,
+    consumer: Option<&'a Participant>,
     /// The pause with its margin.
     needed: Millis,
 }
 
-impl LimitSearch<'_> {
-    fn reached_limits(&self, margin: Millis) -> Option<PauseLimits> {
+impl<'a> LimitSearch<'a> {
+    fn new(clients: &'a PausedClients<'a>, answer: &'a Answer, consumer: Option<&'a Participant>) -> Self {
+        let search = Self { clients, answer, consumer, needed: Millis::ZERO };
+        let heartbeat =
+            search.has_session().then(|| search.setting(Role::Consumer, key::HEARTBEAT_INTERVAL_MS));
+        let margin = heartbeat.flatten().map_or(MIN_MARGIN, |interval| interval.current.max(MIN_MARGIN));
+        Self { needed: Millis::from_wide(answer.inputs.restart.wide() + margin.wide()), ..search }
+    }
+
+    fn reached_limits(&self) -> Option<PauseLimits> {
+        let margin = self.needed.wide() - self.answer.inputs.restart.wide();
         let is_reached = |limit: &PauseLimit| limit.current < self.needed;
         let (session, remark) = self.session().filter(|(limit, _)| is_reached(limit)).unzip();
         let poll = self.poll_interval().filter(is_reached);
@@ -77,7 +97,7 @@ impl LimitSearch<'_> {
         limits.extend(idle);
         let unknown = "A consumer's session may be shorter; name the application with --for.";
         Some(PauseLimits {
-            longest_pause: Millis::from_wide(shortest.wide() - margin.wide()).max(Millis::ZERO),
+            longest_pause: Millis::from_wide(shortest.wide() - margin).max(Millis::ZERO),
             limits,
             remark: remark.or_else(|| self.answer.driver.is_none().then(|| unknown.into())),
         })
@@ -91,7 +111,7 @@ impl LimitSearch<'_> {
                 self.poll_interval().is_none().then_some((Role::Consumer, key::MAX_POLL_INTERVAL_MS)),
             );
         }
-        let release = self.request.client;
+        let release = self.clients.request.client;
         let is_unknown = |(role, key): &(Role, KeyId)| {
             let exists = role.client().is_some_and(|client| key.definition(client, release).is_some());
             exists && self.setting(*role, *key).is_none()
@@ -111,43 +131,40 @@ impl LimitSearch<'_> {
 
     /// Returns the type of application, if the measurements cover it.
     fn measured_driver(&self) -> Option<Driver> {
-        if self.request.client.family() != Family::Java {
+        if self.clients.request.client.family() != Family::Java {
             return None;
         }
         match self.answer.driver {
             Some(Driver::Flink | Driver::Connect) => None,
             Some(driver) => Some(driver),
             // Flink generates the transactional id, so a file that has one is not Flink's.
-            None => timeout_owner(self.participants)?.read_as_written(
-                self.request.client,
+            None => timeout_owner(self.clients.participants)?.read_as_written(
+                self.clients.request.client,
                 Role::Producer,
                 |_, client| client.entry(key::TRANSACTIONAL_ID).map(|_| Driver::Plain),
             ),
         }
     }
 
-    fn consumer(&self) -> Option<&Participant> {
-        let of_role = |role| self.participants.iter().find(|one| one.role == role);
-        of_role(Role::Streams).or_else(|| of_role(Role::Consumer))
-    }
-
     fn producer_keys(&self) -> &'static [KeyId] {
         match self.measured_driver() {
             None => &[],
             // With exactly-once, Streams has no delivery timeout unless its files set one.
-            Some(Driver::Streams) if timeout_owner(self.participants).is_none() => &[key::MAX_BLOCK_MS],
+            Some(Driver::Streams) if timeout_owner(self.clients.participants).is_none() => {
+                &[key::MAX_BLOCK_MS]
+            }
             Some(_) => &[key::MAX_BLOCK_MS, key::DELIVERY_TIMEOUT_MS],
         }
     }
 
     /// Whether the transaction depends on a consumer's membership of its group.
     fn has_session(&self) -> bool {
-        let request = self.request;
+        let request = self.clients.request;
         if request.client < FENCES_BY_GROUP || matches!(self.measured_driver(), None | Some(Driver::Plain)) {
             return false;
         }
         // A Spring service without a known consumer may only send.
-        self.consumer().is_some() || !request.without_default.contains(&InputName::MaxPollInterval)
+        self.consumer.is_some() || !request.without_default.contains(&InputName::MaxPollInterval)
     }
 
     /// Returns the session, with a sentence about raising it.
@@ -160,8 +177,15 @@ impl LimitSearch<'_> {
             let current = self.broker_setting(&key).unwrap_or(BROKER_SESSION);
             let remark = "No client setting changes it, and brokers allow up to 60 s by default.";
             let template = format!("the broker's {key}");
-            let session =
-                PauseLimit { client: Role::Consumer, path: None, key, current, required: None, template };
+            let session = PauseLimit {
+                client: Role::Consumer,
+                path: None,
+                line_number: None,
+                key,
+                current,
+                required: None,
+                template,
+            };
             return Some((session, remark.into()));
         }
         let mut session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS)?;
@@ -174,17 +198,19 @@ impl LimitSearch<'_> {
         // Rounding must not take the session beyond a poll interval that stays.
         let poll = self.poll_interval().map(|poll| poll.current).filter(|poll| *poll >= self.needed);
         session.required = session.required.into_iter().chain([maximum]).chain(poll).min();
-        Some((session, "A longer session delays recovery from a crash.".into()))
+        let is_assumed = self.consumer.is_none() && timeout_owner(self.clients.participants).is_some();
+        let doubt = if is_assumed { "No consumer's file was read. " } else { "" };
+        Some((session, format!("{doubt}A longer session delays recovery from a crash.")))
     }
 
     /// Returns the group protocol, if it lets the broker set the session.
     fn broker_side_protocol(&self) -> Option<&'static str> {
-        let consumer = self.consumer()?;
+        let consumer = self.consumer?;
         if consumer.role == Role::Streams {
             let protocol = consumer.document.last(key::GROUP_PROTOCOL.name())?;
             return protocol.value.trim().eq_ignore_ascii_case("streams").then_some("streams");
         }
-        consumer.read_as_written(self.request.client, Role::Consumer, |_, client| {
+        consumer.read_as_written(self.clients.request.client, Role::Consumer, |_, client| {
             let protocol = client.effective.value(key::GROUP_PROTOCOL)?.as_text()?;
             protocol.eq_ignore_ascii_case("consumer").then_some("consumer")
         })
@@ -195,19 +221,23 @@ impl LimitSearch<'_> {
         if gap.is_none() && self.answer.driver != Some(Driver::Streams) {
             return None;
         }
-        let given = gap.map(|gap| gap.allowed).or(self.request.sources.time(InputName::MaxPollInterval));
+        let given =
+            gap.map(|gap| gap.allowed).or(self.clients.request.sources.time(InputName::MaxPollInterval));
         let written =
             self.setting(Role::Consumer, key).or_else(|| Some(self.limit(Role::Consumer, key, given?)))?;
         // The loop's own work also lies between two polls.
         let with_work = gap.map(|gap| rounded(self.needed.wide() + gap.taken.wide()).max(gap.recommended));
         let session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS).map(|session| session.current);
         let required = written.required.max(with_work).max(session);
+        // Without a flag or a saved value, the window has the shortest interval of several consumers.
+        let is_from_files = !self.answer.origin(InputName::MaxPollInterval).is_some_and(Origin::is_override);
+        let given = given.filter(|_| self.clients.other_consumers.is_empty() || !is_from_files);
         Some(PauseLimit { current: given.unwrap_or(written.current), required, ..written })
     }
 
     /// Returns the idle timeout, if it has to rise with the poll interval.
     fn idle_timeout(&self, poll: Millis) -> Option<PauseLimit> {
-        if self.measured_driver().is_none() || self.request.client < WARNS_OF_IDLE_CONNECTIONS {
+        if self.measured_driver().is_none() || self.clients.request.client < WARNS_OF_IDLE_CONNECTIONS {
             return None;
         }
         let idle = self.setting(Role::Consumer, key::CONNECTIONS_MAX_IDLE_MS)?;
@@ -218,9 +248,9 @@ impl LimitSearch<'_> {
 
     /// Returns a setting of the client of `role`, or the release's default if that client has no file.
     fn setting(&self, role: Role, key: KeyId) -> Option<PauseLimit> {
-        let release = self.request.client;
+        let release = self.clients.request.client;
         let Some(own) =
-            (if role == Role::Producer { timeout_owner(self.participants) } else { self.consumer() })
+            (if role == Role::Producer { timeout_owner(self.clients.participants) } else { self.consumer })
         else {
             let default = key.definition(role.client()?, release)?.default.value().as_number()?;
             return Some(self.limit(role, key, Millis::new(default)));
@@ -230,6 +260,7 @@ impl LimitSearch<'_> {
             let entry = client.entry(key);
             let source = entry.map_or(own.document.source(), |entry| entry.source());
             limit.path = Some(source.name().into());
+            limit.line_number = entry.map(|entry| entry.line);
             limit.key = match entry {
                 Some(entry) if is_source_code(source.file_name()) => entry.key.into(),
                 Some(entry) => entry.raw_key().into(),
@@ -241,11 +272,12 @@ impl LimitSearch<'_> {
     }
 
     fn limit(&self, client: Role, key: KeyId, current: Millis) -> PauseLimit {
-        let key = key.counterpart(self.request.client.family()).unwrap_or(key).name();
+        let key = key.counterpart(self.clients.request.client.family()).unwrap_or(key).name();
         let template = Syntax::Properties.format_line(key, PauseLimit::VALUE);
         PauseLimit {
             client,
             path: None,
+            line_number: None,
             key: key.into(),
             template,
             current,
@@ -254,7 +286,7 @@ impl LimitSearch<'_> {
     }
 
     fn broker_setting(&self, name: &str) -> Option<Millis> {
-        let brokers = self.brokers;
+        let brokers = self.clients.brokers;
         if let Some(fact) = brokers.settings.get(name) {
             return fact.value.trim().parse().ok().map(Millis::new);
         }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::{
     findings, job_limits,
     participant::{Participant, timeout_owner},
-    pause_limits,
+    pause_limits::{PausedClients, check_pause},
     pipeline::LocatedPipeline,
     requirements,
 };
@@ -29,6 +29,8 @@ use crate::{analysis::rule::BrokerFacts, base::version::Version, input::document
 pub(crate) struct Query {
     pub(crate) request: Request,
     pub(crate) participants: Vec<Participant>,
+    /// Further consumers whose offsets the transactions may commit.
+    pub(crate) other_consumers: Vec<Participant>,
     /// The pipeline of `ackward.toml` that supplies inputs.
     pub(crate) pipeline: Option<Arc<LocatedPipeline>>,
     /// The values that the files supply, even if another source overrides them.
@@ -43,6 +45,7 @@ impl From<Request> for Query {
         Self {
             request,
             participants: Vec::new(),
+            other_consumers: Vec::new(),
             pipeline: None,
             supplied: Vec::new(),
             lower_bounds: Vec::new(),
@@ -149,8 +152,9 @@ impl Query {
             requirements::constrain_advice(&mut solution, owner);
             keep_client_running(&mut solution, owner, self.request.client);
         }
-        let (reached, unknown_limits) =
-            pause_limits::check_pause(&self.request, &self.participants, &self.brokers, solution.answer());
+        let Self { request, participants, other_consumers, brokers, .. } = self;
+        let clients = PausedClients { request, participants, other_consumers, brokers };
+        let (reached, unknown_limits) = check_pause(&clients, solution.answer());
         solution.pause_limits = reached;
         let notes = [
             job_limits::lowered_timeout_warning(&solution).filter(|_| self.lowers_flink_timeout(&solution)),
