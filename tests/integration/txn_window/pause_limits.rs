@@ -40,6 +40,8 @@ fn the_note_lists_each_limit_that_the_pause_reaches() {
     for (flags, expected) in [
         ("40s --for loop", ""),
         ("41s --for loop", "session.timeout.ms=46000"),
+        ("23s --for loop --max-poll-interval 30s", ""),
+        ("24s --for loop --max-poll-interval 30s", "max.poll.interval.ms=45000"),
         ("55s --for plain", ""),
         ("60s --for plain", "max.block.ms=90000"),
         ("180s producer.properties", "max.block.ms=210000 delivery.timeout.ms=210000"),

@@ -89,12 +89,15 @@ impl<'a> LimitSearch<'a> {
         let margin = self.needed.wide() - self.answer.inputs.restart.wide();
         let is_reached = |limit: &PauseLimit| limit.current < self.needed;
         let (session, remark) = self.session().filter(|(limit, _)| is_reached(limit)).unzip();
-        let poll = self.poll_interval().filter(is_reached);
+        // The loop's own work also lies between two polls.
+        let work = self.answer.poll.map_or(0, |gap| gap.taken.wide());
+        let spare = |poll: &PauseLimit| Millis::from_wide(poll.current.wide() - work);
+        let poll = self.poll_interval().filter(|poll| spare(poll) < self.needed);
         let idle = poll.as_ref().and_then(|poll| self.idle_timeout(poll.required?));
         let of_producer = self.producer_keys().iter().filter_map(|key| self.setting(Role::Producer, *key));
-        let mut limits: Vec<_> = of_producer.filter(is_reached).chain(session).chain(poll).collect();
-        let shortest = limits.iter().map(|limit| limit.current).min()?;
-        limits.extend(idle);
+        let mut limits: Vec<_> = of_producer.filter(is_reached).chain(session).collect();
+        let shortest = limits.iter().map(|limit| limit.current).chain(poll.as_ref().map(spare)).min()?;
+        limits.extend(poll.into_iter().chain(idle));
         let unknown = "A consumer's session may be shorter; name the application with --for.";
         Some(PauseLimits {
             longest_pause: Millis::from_wide(shortest.wide() - margin).max(Millis::ZERO),
@@ -225,7 +228,6 @@ impl<'a> LimitSearch<'a> {
             gap.map(|gap| gap.allowed).or(self.clients.request.sources.time(InputName::MaxPollInterval));
         let written =
             self.setting(Role::Consumer, key).or_else(|| Some(self.limit(Role::Consumer, key, given?)))?;
-        // The loop's own work also lies between two polls.
         let with_work = gap.map(|gap| rounded(self.needed.wide() + gap.taken.wide()).max(gap.recommended));
         let session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS).map(|session| session.current);
         let required = written.required.max(with_work).max(session);
