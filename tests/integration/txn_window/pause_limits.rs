@@ -118,6 +118,15 @@ mp.messaging.incoming.refunds.session.timeout.ms=10000
 }
 
 #[test]
+fn an_unchecked_session_is_mentioned_although_no_limit_is_reached() {
+    let project = Project::with(&[("producer.properties", PRODUCER)]);
+    for (flags, is_mentioned) in [("50s", true), ("40s", false), ("50s --for plain", false)] {
+        let out = project.run_line(&format!("{COMMAND} producer.properties --restart {flags}")).out;
+        assert_eq!(out.contains("a consumer's session may be shorter"), is_mentioned, "{out}");
+    }
+}
+
+#[test]
 fn the_longest_note_has_eight_lines() {
     let run = Project::new()
         .run_line(&format!("{COMMAND} --client 4.4.0 --for loop --restart 10m --broker-max 1h"));

@@ -64,7 +64,8 @@ pub(super) fn check_pause(
         searches.push(LimitSearch::new(clients, answer, None));
     }
     let reached = searches.iter().filter_map(LimitSearch::reached_limits).reduce(PauseLimits::merge);
-    (reached, searches.iter().find_map(LimitSearch::unknown_limits))
+    let unchecked_session = searches[0].unchecked_session().filter(|_| reached.is_none());
+    (reached, searches.iter().find_map(LimitSearch::unknown_limits).or(unchecked_session))
 }
 
 /// The search for the limits of the producer and of one consumer.
@@ -130,6 +131,17 @@ impl<'a> LimitSearch<'a> {
         Some(Note::info(format!(
             "{names} {verb} unknown; below {needed}, the pause can fail the transaction"
         )))
+    }
+
+    /// Returns a reminder if the type of application is unknown, and a consumer's session would be too short.
+    fn unchecked_session(&self) -> Option<Note> {
+        if self.answer.driver.is_some() || self.measured_driver().is_none() {
+            return None;
+        }
+        let session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS)?.current;
+        (session < self.needed).then(|| {
+            Note::info("a consumer's session may be shorter than the pause; name the application with --for")
+        })
     }
 
     /// Returns the type of application, if the measurements cover it.
