@@ -61,6 +61,7 @@ fn merge_unsolved(
         let mut body = Vec::new();
         write(overview, &mut body)?;
         match distinct.iter_mut().find(|(known, _)| *known == body) {
+            Some((_, titles)) if titles.contains(&title(&overview.client)) => {}
             Some((_, titles)) => titles.push(title(&overview.client)),
             None => distinct.push((body, vec![title(&overview.client)])),
         }

@@ -22,11 +22,8 @@ pub(crate) fn merge_equal_windows<'a>(
         });
         let is_same = |known: &Vec<u8>| *known == report || unprefixed.as_ref() == Some(known);
         let title = solution.answer().pipeline.as_deref();
-        match distinct
-            .iter_mut()
-            .find(|(known, _, titles)| is_same(known) && title.is_some_and(|own| !titles.contains(&own)))
-        {
-            Some((_, _, titles)) => titles.extend(title),
+        match distinct.iter_mut().find(|(known, ..)| is_same(known) && title.is_some()) {
+            Some((_, _, titles)) => titles.extend(title.filter(|own| !titles.contains(own))),
             None => distinct.push((report, untitled, Vec::from_iter(title))),
         }
     }
