@@ -69,6 +69,7 @@ fn heading(report: &Report, review: &Review) -> String {
     match parts[..] {
         [] if !report.suppressed.is_empty() => "no new findings".into(),
         [] if report.not_checked.is_empty() && review.improvements.is_empty() => "nothing to report".into(),
+        [] if report.files.is_empty() && !report.not_checked.is_empty() => "no client was checked".into(),
         [] => "no findings".into(),
         _ => parts.join(", "),
     }

@@ -9,7 +9,7 @@ use super::{
 use crate::{
     analysis::{
         finding::Finding,
-        report::{NotChecked, Report},
+        report::{NotChecked, Report, ReportedFile},
         rows::{ListedClient, rows_to_show},
         rule::definition::PolicyFlag,
         suppress::SuppressedBy,
@@ -51,7 +51,7 @@ impl RunVerdict<'_> {
     pub(crate) fn paragraphs(&self) -> Vec<String> {
         if self.report.files.is_empty() {
             // A note gives the reason.
-            return ["No client could be checked.".into()].into_iter().chain(self.describe_hook()).collect();
+            return ["No client was checked.".into()].into_iter().chain(self.describe_hook()).collect();
         }
         let known =
             self.report.suppressed.iter().filter(|finding| finding.by == SuppressedBy::Baseline).count();
@@ -90,7 +90,14 @@ impl RunVerdict<'_> {
     }
 
     fn has_no_client(&self) -> bool {
-        self.report.files.iter().flat_map(|file| &file.roles).all(|role| *role == Role::Broker)
+        // Without a role, a file gets no check of delivery, so "No findings" alone would mislead.
+        let lacks_role = |file: &&ReportedFile| file.role == Kind::Client.name() && self.displayed.is_empty();
+        self.report
+            .files
+            .iter()
+            .filter(|file| !lacks_role(file))
+            .flat_map(|file| &file.roles)
+            .all(|role| *role == Role::Broker)
             && self.clients.iter().all(|client| client.unread.is_some())
     }
 

@@ -412,7 +412,7 @@ fn an_unreadable_template_is_reported_as_not_checked() {
         "{{- if .Values.kafka }}\nkind: ConfigMap\ndata: {KAFKA_ACKS: {{ .Values.acks }} }\n{{- end }}\n",
     )]);
     let run = project.run(&["--client", "3.9.1", "."]);
-    assert_eq!((run.status, run.out.lines().next()), (0, Some("No client could be checked.")));
+    assert_eq!((run.status, run.out.lines().next()), (0, Some("No client was checked.")));
     assert!(run.err.contains("configmap.yaml has settings that were not checked (templates)"), "{}", run.err);
 }
 

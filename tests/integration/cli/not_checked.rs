@@ -42,7 +42,7 @@ fn json_lists_unchecked_files() {
 #[test]
 fn a_directory_with_only_unchecked_files_is_not_reported_as_empty() {
     let run = Project::with(&[("application.yml", SPRING)]).run(&["--client", "3.9.1"]);
-    assert_eq!((run.status, run.out.lines().next()), (0, Some("No client could be checked.")));
+    assert_eq!((run.status, run.out.lines().next()), (0, Some("No client was checked.")));
     assert!(
         run.err.contains("application.yml has settings that were not checked (Spring)")
             && !run.err.contains("configuration found"),
