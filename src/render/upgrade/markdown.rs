@@ -15,7 +15,8 @@ pub(super) fn write<'a>(report: &'a UpgradeReport<'a>, pin: bool, out: &mut dyn 
         _ => "kafka-clients".into(),
     };
     writeln!(out, "<!-- ackward upgrade -->\n### {heading}")?;
-    for block in Block::from_report(report) {
+    let blocks = Block::from_report(report);
+    for block in &blocks {
         let mut heading = block.heading(report, inline_code, escape_markdown);
         if report.ends.contains(&None) {
             heading.insert(0, block.describe_releases(report));
@@ -32,5 +33,11 @@ pub(super) fn write<'a>(report: &'a UpgradeReport<'a>, pin: bool, out: &mut dyn 
             writeln!(out, "| {} | {} | {since} |", line.kind, what.join("<br>"))?;
         }
     }
-    if pin { pins::write_markdown(report, out) } else { Ok(()) }
+    if pin {
+        pins::write_markdown(report, out)?;
+    }
+    if blocks.iter().any(|block| !block.lines.is_empty()) {
+        writeln!(out, "\n{}", Block::verdict(&blocks, report))?;
+    }
+    Ok(())
 }

@@ -199,6 +199,8 @@ both clients
 |---|---|---|
 | changes | linger.ms 0 → 5<br>how long a batch waits for more records | 4.0.0 |
 
+Found no client that fails to start or loses a guarantee.
+
 "#]],
     );
 }
