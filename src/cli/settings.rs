@@ -28,6 +28,7 @@ fn describe_role(
     applied: &Arc<FileSettings>,
     file: &Path,
     has_clients: bool,
+    has_gaps: bool,
 ) -> Result<(String, String), CliError> {
     if !file.is_file() {
         let setting = &applied.settings.role;
@@ -37,6 +38,9 @@ fn describe_role(
     let found = Task { input, applied: Arc::clone(applied) }.classify(&reader::read(source));
     if has_clients && !found.is_checked() {
         return Ok(("a layer".into(), "the clients below read it".into()));
+    }
+    if has_gaps && found.kind == Kind::NotKafka {
+        return Ok(("unknown".into(), "its settings are not checked".into()));
     }
     let role = match found.kind {
         Kind::Dialect(dialect) => format!("{}, not checked", dialect.title()),
@@ -56,15 +60,17 @@ fn why_skipped(task: &Task, lookup: &Lookup) -> Option<String> {
     why_not_found(&path, root, &*lookup.file_system).map(Into::into)
 }
 
-/// Returns the name, the prefixes and the layers of each client that takes settings from a file.
-fn describe_clients(input: &Input, lookup: Lookup) -> Result<Vec<String>, CliError> {
-    let mut rows = Vec::new();
+/// Returns the name, the prefixes and the layers of each client that takes settings from a file, and the reasons why
+/// parts of it are not checked.
+fn describe_clients(input: &Input, lookup: Lookup) -> Result<[Vec<String>; 2], CliError> {
+    let (mut rows, mut gaps) = (Vec::new(), Vec::new());
     for (task, file) in load_clients(lookup, vec![input.clone()], &mut NoNotices)?.0 {
         let found = task.classify(&file);
         let parts = found.zip_parts(&file).filter(|(_, found)| found.is_checked());
         rows.extend(parts.map(|(part, found)| describe_client(part, found)));
+        gaps.extend(file.gaps().into_iter().map(|gap| gap.reason));
     }
-    Ok(rows)
+    Ok([rows, sorted_unique(gaps)])
 }
 
 fn describe_client(client: &Document, found: &Classification) -> String {
@@ -124,22 +130,27 @@ pub(super) fn run(
         _ => applied.client_because.to_string(),
     };
     row("client", applied.clients.to_string(), client_origin);
-    let (task, mut clients) = (Task { input: input.clone(), applied: Arc::clone(&applied) }, Vec::new());
+    let task = Task { input: input.clone(), applied: Arc::clone(&applied) };
+    let (mut clients, mut gaps) = (Vec::new(), Vec::new());
     if file.is_file() {
         let (action, reason) = match why_skipped(&task, &lookup) {
-            Some(reason) => ("skips it", reason),
+            Some(reason) => ("skips it", reason + "; another file's client may still load it"),
             None if reader::is_candidate(file_name(file)) => ("finds it", String::new()),
             None => ("only searches it", "no reader takes files of this name".into()),
         };
         row("directory run", action.into(), reason);
-        clients = describe_clients(&input, lookup)?;
+
+        [clients, gaps] = describe_clients(&input, lookup)?;
+        for reason in &gaps {
+            row("not checked", "some settings".into(), reason.clone());
+        }
     } else {
         row("file", "not found".into(), String::new());
     }
     let (is_test, origin) =
         if task.is_test(&working_dir) { ("yes", "its path or build task") } else { ("no", "") };
     row("test", is_test.into(), origin.into());
-    let (role, origin) = describe_role(input.clone(), &applied, file, !clients.is_empty())?;
+    let (role, origin) = describe_role(input.clone(), &applied, file, !clients.is_empty(), !gaps.is_empty())?;
     row("role", role, origin);
     let yes_or_no = |setting: &Sourced<bool>| if setting.value { "yes" } else { "no" }.to_owned();
     row("complete", yes_or_no(&settings.complete), settings.complete.by.to_string());

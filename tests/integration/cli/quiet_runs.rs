@@ -19,6 +19,11 @@ fn show_settings_says_how_a_file_is_read() {
         ("old/producer.properties", WEAK, "excludes it"),
         ("node_modules/producer.properties", WEAK, "a tool's data"),
         ("producer.unknown", WEAK, "no reader"),
+        (
+            "shop.properties",
+            "shop.kafka.hosts=k:9092",
+            "not checked some settings the file has a broker's address",
+        ),
         ("test/producer.properties", WEAK, "finds it test yes"),
         ("apps/a/test.properties", "linger.ms=5", "test no"),
         (
@@ -85,6 +90,17 @@ fn the_summary_says_first_that_no_client_was_checked() {
     project.commit();
     project.write("compose.yaml", format!("{compose}      A_KAFKA_ACKS: 1\n"));
     project.run_line("--diff-base HEAD").assert_status(1);
+}
+
+#[test]
+fn an_address_alone_is_no_checked_client() {
+    for (text, format, expected) in [
+        ("bootstrap.servers=k:9092", "text", "No client was checked."),
+        ("shop.kafka.hosts=k:9092", "markdown", "<!-- ackward -->\n### ackward: no client was checked"),
+    ] {
+        let out = Project::with(&[("kafka.properties", text)]).run(&["--format", format]).out;
+        assert!(out.starts_with(expected), "{out}");
+    }
 }
 
 #[test]
