@@ -125,7 +125,8 @@ fn log_reading(file: &LoadedFile, context: &Context) {
     let name = &file.task.input.shown;
     log::debug!("{name}: {:?}, test: {}", file.interest, gate::is_test(file, context));
     for (part, found) in file.classification.zip_parts(&file.document) {
-        log::debug!("{name}: role {}: {}", found.kind.name(), found.because);
+        let layers = if part.is_part() { ", from all its layers" } else { "" };
+        log::debug!("{name}: role {}{layers}: {}", found.kind.name(), found.because);
         if found.is_checked() {
             let release = file.task.applied.releases_for(part);
             log::debug!("{name}: release {}: {}", release.clients, release.because);
@@ -150,6 +151,10 @@ impl Pass {
             }
         }
         if log::log_enabled!(log::Level::Debug) {
+            log::debug!(
+                "reading the {}",
+                if request.lookup.successor.is_some() { "base revision" } else { "current files" }
+            );
             inventory.files.iter().for_each(|file| log_reading(file, context));
         }
         let mut windows = saved.check(&inventory, request, context);
