@@ -143,9 +143,12 @@ fn stands_for_other_clients(args: &WindowArgs, sizing: &Sizing) -> bool {
         return false;
     };
     let is_sized_separately = |query: &Query| {
-        let Some(writer) = query.writer().filter(|_| query.pipeline.is_none()) else { return false };
-        // A declared client's environments share one saved window.
-        writer.document.declared().is_some() || writer.role == Role::Producer && !args.save
+        let Some(writer) = query.writer() else { return false };
+        // One environment's saved window must not hide the others of a declared client.
+        if writer.document.declared().is_some() {
+            return clients.iter().any(|client| client.newest().pipeline.is_none());
+        }
+        query.pipeline.is_none() && writer.role == Role::Producer && !args.save
     };
     if !failures.is_empty() || !clients.iter().all(|client| is_sized_separately(client.newest())) {
         return false;

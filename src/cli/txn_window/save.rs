@@ -64,7 +64,7 @@ pub(super) fn write(
     if !clients.iter().all(|client| can_save(client.query)) {
         return Err(CliError::Unread(NO_CLIENT.into()));
     }
-    let saved = sizing.save(clients, args.files.pipeline.as_deref())?;
+    let saved = sizing.save(clients, args.files.pipeline.as_deref(), !args.files.profile.is_empty())?;
     for (path, names) in group_by_key(saved.iter().map(|one| (&one.path, &one.name))) {
         let windows = if names.len() == 1 { "the window".into() } else { pluralize(names.len(), "window") };
         terminal.note(&format!("saved {windows} in {path}"));

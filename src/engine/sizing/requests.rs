@@ -1,12 +1,15 @@
 //! Builds the requests for each pipeline and release.
 
-use std::{path::PathBuf, sync::Arc};
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use super::options::Sizing;
 use crate::{
     base::{source::normalize_path, version::VersionSet},
     engine::lint::{
-        Listing, Notices, ReleaseSpec,
+        Listing, NoNotices, Notices, ReleaseSpec,
         files::InputSource,
         note_releases,
         window::{self, LocatedPipeline, Query, SizedClient, Sizer, SizingError, is_same_client},
@@ -97,6 +100,12 @@ impl Sizing {
             });
         }
         let mut participants = sizer.participants(located, &self.paths, None, notices)?;
+        if let Some(writer) = participants.iter().find(|one| one.is_declared_writer()) {
+            let all = self.size_environments(located, Path::new(&writer.input.shown), sizer)?;
+            if !all.is_empty() {
+                return Ok(all);
+            }
+        }
         let releases = match participants.iter().find(|one| one.role != Role::Broker) {
             Some(client) => client.applied.clients,
             None => self.requested_or_newest_releases(located, notices)?,
@@ -119,6 +128,30 @@ impl Sizing {
             participants.retain(|one| one.role != Role::Consumer || one.input != producer.input);
         }
         Ok(vec![sizer.queries(located, participants, releases, client)?])
+    }
+
+    /// Sizes each declared client that loads `file`. If none is known to be transactional, code may add the id to any.
+    fn size_environments(
+        &self,
+        located: &Arc<LocatedPipeline>,
+        file: &Path,
+        sizer: &mut Sizer<'_>,
+    ) -> Result<Vec<Vec<Query>>, SizingError> {
+        let (listing, path) =
+            (Listing::of_file(file.into(), &sizer.lookup)?, normalize_path(self.here.join(file)));
+        let clients = listing.producers.reading(&path).filter(|client| client.listed.unread.is_none());
+        let (known, others): (Vec<_>, Vec<_>) =
+            clients.partition(|client| window::is_transactional(client) == Some(true));
+        let (clients, mut all) = (if known.is_empty() { others } else { known }, Vec::new());
+        for &client in &clients {
+            let participants = sizer.participants(located, &self.paths, Some(client), &mut NoNotices)?;
+            let mut queries = sizer.queries(located, participants, client.listed.releases, Some(client))?;
+            for query in queries.iter_mut().filter(|_| clients.len() > 1) {
+                query.request.pipeline = client.listed.title_with_environments();
+            }
+            all.push(queries);
+        }
+        Ok(all)
     }
 
     /// Sizes the clients of the wanted windows. Several clients of one window are told apart by their titles.

@@ -53,17 +53,19 @@ struct Target {
 }
 
 impl Sizing {
-    /// Writes the inputs that came from flags or the prompt. `name` names the first new pipeline.
+    /// Writes the inputs that came from flags or the prompt. `name` names the first new pipeline. `has_profile` says
+    /// that the user chose an environment, so that the others must not get these inputs.
     pub(crate) fn save(
         &self,
         clients: &[ToSave<'_>],
         name: Option<&str>,
+        has_profile: bool,
     ) -> Result<Vec<SavedPipeline>, SizingError> {
         let configs: BTreeSet<_> =
-            self.targets(clients, name)?.into_iter().map(|target| target.config).collect();
+            self.targets(clients, name, has_profile)?.into_iter().map(|target| target.config).collect();
         let _locks = lock_directories(&configs);
         // Another process may have taken a name while this one waited.
-        let targets = self.targets(clients, name)?;
+        let targets = self.targets(clients, name, has_profile)?;
         let edited = configs.iter().map(|config| {
             EditedConfig::new(config, &self.here, |text| {
                 targets
@@ -81,12 +83,17 @@ impl Sizing {
     }
 
     /// Plans one pipeline for each client that no earlier one covers.
-    fn targets(&self, clients: &[ToSave<'_>], name: Option<&str>) -> Result<Vec<Target>, SizingError> {
+    fn targets(
+        &self,
+        clients: &[ToSave<'_>],
+        name: Option<&str>,
+        has_profile: bool,
+    ) -> Result<Vec<Target>, SizingError> {
         let mut clients: Vec<_> = clients.iter().collect();
         // A base file comes before its profiles, so that one pipeline covers them all.
         clients.sort_by_key(|client| client.query.writer().map_or(0, |writer| self.files_of(writer).len()));
         let mut targets: Vec<Target> = Vec::new();
-        for client in &clients {
+        for client in clients {
             let query = client.query;
             let files = query.writer().map(|writer| self.files_of(writer)).unwrap_or_default();
             let is_covered = targets.iter().any(|known| match &query.pipeline {
@@ -97,12 +104,7 @@ impl Sizing {
                 }
             });
             if !is_covered {
-                targets.push(self.target(
-                    client,
-                    self.writer_file(query, clients.len() > 1),
-                    name,
-                    &targets,
-                )?);
+                targets.push(self.target(client, self.writer_file(query, has_profile), name, &targets)?);
             }
         }
         Ok(targets)
@@ -129,13 +131,17 @@ impl Sizing {
         normalize_path(self.here.join(path))
     }
 
-    /// Returns the file that a new pipeline names. Several environments share the declared file that the user named.
-    fn writer_file(&self, query: &Query, has_other_environments: bool) -> PathBuf {
+    /// Returns the file that a new pipeline names. For a declared client, that is its first own file among the requested
+    /// paths, which covers the most environments.
+    fn writer_file(&self, query: &Query, has_profile: bool) -> PathBuf {
         let Some(Participant { document, .. }) = query.writer() else { return self.here.join(FILE_NAME) };
-        let declared = document.declared().filter(|_| has_other_environments);
+        let requested =
+            self.paths.iter().map(PathBuf::as_path).chain(self.said.writers().map(|(_, path)| path));
+        let requested: Vec<_> = requested.map(|path| self.absolute(path)).collect();
+        let declared = document.declared().filter(|_| !has_profile);
         let mut own =
             declared.iter().flat_map(|client| client.own_files()).map(|file| self.absolute(file.name()));
-        own.find(|file| self.paths.iter().any(|named| self.absolute(named) == *file))
+        own.find(|file| requested.iter().any(|path| file.starts_with(path)))
             .unwrap_or_else(|| self.absolute(document.source().name()))
     }
 

@@ -3,6 +3,8 @@
 use super::{COMMON, CONFIG, ORDERS, OWN, PROD, STRONG, WEAK};
 use crate::project::Project;
 
+const CONSUMER: &str = "orders/consumer.properties";
+const GROUP: &str = "group.id=g\nenable.auto.commit=false\nisolation.level=read_committed\n";
 const WINDOW: &str =
     "txn-window orders --commit-interval 10s --commit-latency 5s --restart 15s --visibility 5m --fix";
 
@@ -91,16 +93,38 @@ fn a_duplicate_of_an_overriding_line_is_removed() {
 }
 
 #[test]
-fn saving_the_window_of_a_file_fixes_each_of_its_environments() {
-    let project = Project::repository(&[
+fn a_window_covers_each_environment_however_the_client_is_named() {
+    for named in [ORDERS, "orders", &format!("--producer {ORDERS}"), &format!("{ORDERS} {CONSUMER}")] {
+        let project = Project::repository(&[
+            CONFIG,
+            (COMMON, STRONG),
+            (ORDERS, "transactional.id=a\n"),
+            (CONSUMER, GROUP),
+            ("orders/dev/producer.properties", OWN),
+            (PROD, "transaction.timeout.ms=5000\n"),
+        ]);
+        let command = WINDOW.replace("orders", named);
+        project.run_line(&command.replace("--fix", "--check")).assert_status(1);
+        project.run_line(&format!("{command} --save")).assert_status(0);
+        assert_eq!(project.read(PROD), "transaction.timeout.ms=60000\n", "{named}");
+        project.run_line("check").assert_status(0);
+        project.write("orders/eu/producer.properties", "transaction.timeout.ms=5000\n");
+        project.run_line("check").assert_status(1);
+    }
+}
+
+#[test]
+fn the_saved_window_of_one_environment_does_not_hide_another() {
+    let dev = ("orders/dev/producer.properties", OWN);
+    let project = Project::with(&[
         CONFIG,
         (COMMON, STRONG),
         (ORDERS, "transactional.id=a\n"),
-        ("orders/dev/producer.properties", OWN),
+        dev,
         (PROD, "transaction.timeout.ms=5000\n"),
     ]);
-    project.run_line(&(WINDOW.replace("orders", ORDERS) + " --save")).assert_status(0);
-    assert_eq!(project.read(PROD), "transaction.timeout.ms=60000\n");
-    assert_eq!(project.read(CONFIG.0).matches("[[pipeline]]").count(), 1);
-    project.run_line("check").assert_status(0);
+    let command = WINDOW.replace("orders", ORDERS);
+    project.run_line(&command.replace("--fix", "--save --profile dev")).assert_status(0);
+    assert!(project.read(CONFIG.0).contains(dev.0));
+    project.run_line(&command.replace("--fix", "--check")).assert_status(1);
 }

@@ -81,6 +81,11 @@ impl Participant {
         self.document.client().into_iter().flat_map(LayeredClient::sources).chain([self.document.source()])
     }
 
+    /// Whether this is a declared producer or Streams application, which is sized in each of its environments.
+    pub(crate) fn is_declared_writer(&self) -> bool {
+        self.document.declared().is_some() && matches!(self.role, Role::Producer | Role::Streams)
+    }
+
     pub(crate) fn is_flink(&self) -> bool {
         Host::of(&self.document) == Some(Host::Flink)
     }
@@ -239,7 +244,7 @@ pub(crate) fn select_for_role(
         Reverse((one.is_transactional(), closeness))
     })?;
     let count = candidates.clone().count();
-    if count > 1 && role != Role::Broker {
+    if count > 1 && role != Role::Broker && !picked.is_declared_writer() {
         let (path, label) = (picked.document.source().name(), picked.document.label());
         let has_profiles = candidates.clone().any(|one| one.document.profile(None).is_some());
         let label = label.unwrap_or_else(|| if has_profiles { "no profile" } else { "the first" }.into());
