@@ -128,3 +128,19 @@ fn the_saved_window_of_one_environment_does_not_hide_another() {
     assert!(project.read(CONFIG.0).contains(dev.0));
     project.run_line(&command.replace("--fix", "--check")).assert_status(1);
 }
+
+#[test]
+fn a_named_consumer_is_read_in_the_environments_of_its_producer() {
+    let project = Project::with(&[
+        CONFIG,
+        (COMMON, STRONG),
+        (ORDERS, "transactional.id=a\n"),
+        (CONSUMER, GROUP),
+        ("orders/dev/producer.properties", OWN),
+        ("orders/prod/consumer.properties", "max.poll.interval.ms=12000\nsession.timeout.ms=10000\n"),
+    ]);
+    for (producer, status) in [(ORDERS, 1), ("orders/dev/producer.properties", 0)] {
+        let command = WINDOW.replace("orders", &format!("{producer} {CONSUMER} --for loop"));
+        project.run_line(&command.replace("--fix", "--check")).assert_status(status);
+    }
+}

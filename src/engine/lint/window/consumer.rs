@@ -2,9 +2,16 @@
 
 use std::sync::Arc;
 
-use super::participant::Participant;
+use super::{
+    error::SizingError,
+    participant::{Participant, timeout_owner},
+    sizer::Sizer,
+};
 use crate::{
-    engine::lint::rules::{deployed::DeployedClient, offset_pairs::Pairing},
+    engine::lint::{
+        NoNotices,
+        rules::{deployed::DeployedClient, offset_pairs::Pairing},
+    },
     kafka::Role,
     txn_window::{driver::Driver, inputs::InputName, note::Note},
 };
@@ -47,4 +54,30 @@ pub(super) fn add_paired(
     participants.extend(known.next());
     others.extend(known.chain(unknown));
     warning
+}
+
+/// Replaces a named, declared consumer with the one that has the shortest poll interval in the writer's environments.
+/// Returns the other consumers of those environments.
+pub(super) fn match_environments(
+    participants: &mut [Participant],
+    sizer: &Sizer<'_>,
+) -> Result<Vec<Participant>, SizingError> {
+    let environments = |one: &Participant| Some(one.document.declared()?.environment_names());
+    let wanted = timeout_owner(participants).and_then(environments).unwrap_or_default();
+    let is_declared_consumer =
+        |one: &Participant| one.role == Role::Consumer && one.document.declared().is_some();
+    let Some(named) = participants.iter_mut().find(|one| is_declared_consumer(one)) else {
+        return Ok(Vec::new());
+    };
+    let all = Participant::load(&named.input, &sizer.read(&named.input)?, &sizer.lookup, &mut NoNotices)?;
+    let (matching, others): (Vec<_>, Vec<_>) = all
+        .into_iter()
+        .filter(is_declared_consumer)
+        .partition(|one| environments(one).iter().flatten().any(|name| wanted.contains(name)));
+    let mut consumers = if matching.is_empty() { others } else { matching };
+    consumers.sort_by_cached_key(|one| one.poll_interval(one.applied.clients.newest()?));
+    if !consumers.is_empty() {
+        *named = consumers.remove(0);
+    }
+    Ok(consumers)
 }

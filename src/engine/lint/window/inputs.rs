@@ -36,6 +36,7 @@ impl Sizer<'_> {
         releases: VersionSet,
         client: Option<&DeployedClient>,
     ) -> Result<Vec<Query>, SizingError> {
+        let mut other_consumers = consumer::match_environments(&mut participants, self)?;
         let mut facts = self.broker_facts(located, &participants)?;
         if let Some(client) = client.filter(|_| facts == *BrokerFacts::NONE) {
             facts.clone_from(&client.brokers);
@@ -55,7 +56,7 @@ impl Sizer<'_> {
         let known =
             findings::with_broker_max(facts.clone(), maximum.map(|Duration(duration)| duration.millis));
         let found = findings::check_files(&participants, known, driver, &self.lookup.here);
-        let (named, mut other_consumers) = (participants.len(), Vec::new());
+        let named = participants.len();
         let unknown_poll = client
             .and_then(|client| consumer::add_paired(&mut participants, &mut other_consumers, client, driver));
         let query = |release| {

@@ -244,7 +244,9 @@ pub(crate) fn select_for_role(
         Reverse((one.is_transactional(), closeness))
     })?;
     let count = candidates.clone().count();
-    if count > 1 && role != Role::Broker && !picked.is_declared_writer() {
+    let uses_all =
+        picked.is_declared_writer() || role == Role::Consumer && picked.document.declared().is_some();
+    if count > 1 && role != Role::Broker && !uses_all {
         let (path, label) = (picked.document.source().name(), picked.document.label());
         let has_profiles = candidates.clone().any(|one| one.document.profile(None).is_some());
         let label = label.unwrap_or_else(|| if has_profiles { "no profile" } else { "the first" }.into());
