@@ -113,6 +113,16 @@ mp.messaging.incoming.refunds.session.timeout.ms=10000
     ] {
         assert!(out.contains(part), "{out}");
     }
+    // One consumer's poll interval is not another's, and no line lowers one.
+    for (value, flags) in
+        [("900000", "--restart 180s --max-poll-interval 100s"), ("${POLL}", "--restart 320s")]
+    {
+        let text = format!("{channels}mp.messaging.incoming.refunds.max.poll.interval.ms={value}\n");
+        let report = Project::with(&[("application.properties", &text)])
+            .json(&format!("{COMMAND} {flags} --for loop application.properties"));
+        let polls: Vec<_> = limits(&report).map(line).filter(|line| line.contains("max.poll")).collect();
+        assert!(polls.len() == 1 && polls[0].contains(".orders."), "{polls:?}");
+    }
     let out = Project::with(&[("producer.properties", PRODUCER)]).run_line(&command).out;
     assert!(out.contains("No consumer's file was read."), "{out}");
 }

@@ -238,15 +238,18 @@ impl<'a> LimitSearch<'a> {
         }
         let given =
             gap.map(|gap| gap.allowed).or(self.clients.request.sources.time(InputName::MaxPollInterval));
-        let written =
-            self.setting(Role::Consumer, key).or_else(|| Some(self.limit(Role::Consumer, key, given?)))?;
+        let own = self.setting(Role::Consumer, key);
+        // Of several consumers, a flag describes only those without a line, and one file's value describes no other.
+        let is_flag = self.answer.origin(InputName::MaxPollInterval).is_some_and(Origin::is_override);
+        let has_line = own.as_ref().is_some_and(|own| own.line_number.is_some());
+        let given = given.filter(|_| self.clients.other_consumers.is_empty() || is_flag && !has_line);
+        let written = own.or_else(|| Some(self.limit(Role::Consumer, key, given?)))?;
         let with_work = gap.map(|gap| rounded(self.needed.wide() + gap.taken.wide()).max(gap.recommended));
         let session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS).map(|session| session.current);
-        let required = written.required.max(with_work).max(session);
-        // Without a flag or a saved value, the window has the shortest interval of several consumers.
-        let is_from_files = !self.answer.origin(InputName::MaxPollInterval).is_some_and(Origin::is_override);
-        let given = given.filter(|_| self.clients.other_consumers.is_empty() || !is_from_files);
-        Some(PauseLimit { current: given.unwrap_or(written.current), required, ..written })
+        let required = written.required.max(with_work).max(session).max(has_line.then_some(written.current));
+        let current = given.unwrap_or(written.current);
+        let line_number = written.line_number.filter(|_| current == written.current);
+        Some(PauseLimit { line_number, current, required, ..written })
     }
 
     /// Returns the idle timeout, if it has to rise with the poll interval.
