@@ -118,6 +118,7 @@ impl Syntax {
     pub(crate) fn format_line(self, name: &str, value: &str) -> String {
         match self {
             Self::Json => format!("\"{name}\": \"{value}\""),
+            Self::Yaml if name.starts_with('[') => format!("\"{name}\": {value}"),
             Self::Yaml => format!("{name}: {value}"),
             _ => format!("{name}={value}"),
         }

@@ -61,6 +61,9 @@ fn the_note_lists_each_limit_that_the_pause_reaches() {
 #[test]
 fn a_line_has_the_spelling_of_its_file() {
     let prefixed = "kafka.producer.bootstrap.servers=k:9092\nkafka.producer.transactional.id=t\n";
+    let nested = |key| {
+        format!("spring.kafka.producer:\n  transaction-id-prefix: t-\n  properties:\n    {key}: 9000\n")
+    };
     for (name, text, line) in [
         ("app.properties", prefixed, " kafka.producer.max.block.ms=210000\n"),
         (
@@ -68,6 +71,8 @@ fn a_line_has_the_spelling_of_its_file() {
             &SPRING.replace('=', ": "),
             " spring.kafka.producer.properties.delivery.timeout.ms: 210000\n",
         ),
+        ("application.yml", &nested("max.block.ms"), "application.yml:4: max.block.ms: 210000\n"),
+        ("application.yml", &nested("\"[max.block.ms]\""), "application.yml:4: \"[max.block.ms]\": 210000\n"),
         ("Relay.java", JAVA, " settings.put(\"max.block.ms\", \"210000\");\n"),
     ] {
         let (project, command) = (Project::with(&[(name, text)]), format!("{COMMAND} --restart 180s {name}"));

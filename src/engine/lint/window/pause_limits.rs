@@ -317,7 +317,11 @@ fn line_template(client: &Document, entry: Option<Entry<'_>>, key: &str) -> Stri
     let source = entry.map_or(client.source(), |entry| entry.source());
     if !is_source_code(source.file_name()) {
         let written = entry.and_then(|entry| Some(entry.setting()?.location()?.entry()));
-        return written.map_or(client, |entry| entry.document()).syntax().format_line(key, PauseLimit::VALUE);
+        let syntax = written.map_or(client, |entry| entry.document()).syntax();
+        // A nested key has only the end of its path on its line.
+        let nested =
+            written.filter(|_| syntax == Syntax::Yaml).map(|entry| entry.source().text(entry.key_span));
+        return syntax.format_line(nested.as_deref().unwrap_or(key), PauseLimit::VALUE);
     }
     // The copied line has a string for its value, which only the Java client is known to parse.
     let can_copy = client.family() == Family::Java && (entry.is_some() || client.name_of(key) == key);
