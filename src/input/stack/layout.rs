@@ -91,7 +91,7 @@ impl Layout {
         if let Some(path) = contradictory.map(|(_, path)| path).min() {
             return Err((
                 path.clone(),
-                "does not show where its {env} starts; give each service a block with its name written out",
+                "does not show where its {env} starts; use a separator that no name contains, or write the service's name out if only the environment contains it",
             ));
         }
         let environments = files
@@ -106,11 +106,15 @@ impl Layout {
         self.files.is_empty()
     }
 
-    /// Returns the patterns that all services and environments load, but that match no file.
+    /// Returns the patterns that all clients load first, but that match no file. A later one may be a local override.
     pub(crate) fn unmatched_shared_patterns(&self) -> impl Iterator<Item = PathBuf> {
-        let unmatched = self.block.patterns.iter().enumerate().filter(|(index, pattern)| {
-            !self.block.is_own(*index) && !pattern.has(ENV) && self.files.keys().all(|(own, _)| own != index)
-        });
+        let unmatched = self
+            .block
+            .patterns
+            .iter()
+            .enumerate()
+            .take_while(|(index, _)| !self.block.is_own(*index))
+            .filter(|(index, pattern)| !pattern.has(ENV) && self.files.keys().all(|(own, _)| own != index));
         unmatched.map(|(_, pattern)| pattern.fill(&Captures::default()))
     }
 

@@ -29,13 +29,16 @@ fn describe_lost_release(stack: &Stack, lookup: &Lookup, files: &Files) -> Optio
     let mut own = stack.own_files();
     let (first, last) = (own.next()?, own.next_back()?);
     let project = lookup.project(last.parent()?).ok()?;
-    let [intended, used] = [first, last].map(|path| project.settings(path).client.by);
+    let [intended, used] = [first, last].map(|path| project.settings(path).client);
     // An environment may have a release of its own.
-    if intended == used
-        || used != project.settings(&project.root(&lookup.here).join("ackward.toml")).client.by
+    if intended.value == used.value
+        || used.by != project.settings(&project.root(&lookup.here).join("ackward.toml")).client.by
     {
         return None;
     }
     let [first, last] = [first, last].map(|path| files.name(path));
-    Some(format!("{intended}: the release of {first} does not apply where {last} follows it; add that path"))
+    Some(format!(
+        "{}: the release of {first} does not apply where {last} follows it; add that path",
+        intended.by
+    ))
 }
