@@ -3,6 +3,8 @@
 #[cfg(feature = "system")]
 pub(crate) mod line_diff;
 pub(crate) mod placeholder;
+#[cfg(test)]
+pub(crate) mod sample;
 pub(crate) mod sort;
 pub mod source;
 pub(crate) mod spelling;

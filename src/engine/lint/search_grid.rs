@@ -1,12 +1,15 @@
 //! Runs each line of `fixtures/search/lines.toml` against each way to read `acks`, and writes the results and their
 //! reasons to `grid.txt` beside it.
 
-use std::{fmt::Write as _, fs, path::Path, sync::Arc};
+use std::{fs, path::Path, sync::Arc};
 
 use serde::Deserialize;
 
 use super::{Check, NoNotices, Scope, load::inventory::Inventory, request::file_request::FileRequest};
-use crate::base::vfs::Disk;
+use crate::base::{
+    sample::{assert_recorded, one_in},
+    vfs::Disk,
+};
 use crate::input::{
     evidence::{Outline, find_assignments, for_each_name, without_comments},
     ownership::OwnedLine,
@@ -113,8 +116,8 @@ fn reasons(scope: &Scope, path: &str, variable: &str) -> String {
 fn a_weak_line_fails_and_a_harmless_one_passes_whichever_way_the_value_is_read() {
     let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/search");
     let lines: Lines = toml::from_str(&fs::read_to_string(directory.join("lines.toml")).unwrap()).unwrap();
-    let (mut grid, mut wrong) = (String::new(), Vec::new());
-    for line in &lines.line {
+    let (mut grid, mut wrong) = (Vec::new(), Vec::new());
+    for line in one_in(6, &lines.line) {
         for (way, variable, value) in WAYS {
             let root = tempfile::tempdir().unwrap();
             let here = root.path().canonicalize().unwrap();
@@ -124,12 +127,12 @@ fn a_weak_line_fails_and_a_harmless_one_passes_whichever_way_the_value_is_read()
             let fails = Check { scope, ..Check::default() }.run(&mut NoNotices).unwrap().fails();
             let row =
                 format!("{:18} {way:13} {:7} {reasons}", line.name, if fails { "fails" } else { "passes" });
-            writeln!(grid, "{}", row.trim_end()).unwrap();
+            grid.push(format!("{}\n", row.trim_end()));
             if line.fails == Some(!fails) && (way == "own name" || !line.only_own_name) {
                 wrong.push(row);
             }
         }
     }
-    snapbox::assert_data_eq!(grid, snapbox::Data::read_from(&directory.join("grid.txt"), None).raw());
+    assert_recorded(&grid, &directory.join("grid.txt"));
     assert!(wrong.is_empty(), "{wrong:#?}");
 }

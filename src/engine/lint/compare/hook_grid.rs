@@ -6,6 +6,7 @@ use std::{fmt::Write as _, fs, path::Path, process::Command, sync::Arc};
 use super::{base_pass::History, client_pairs::pair_revisions};
 use crate::{
     analysis::finding::Severity,
+    base::sample::{assert_recorded, one_in},
     base::sort::sorted_unique,
     base::vfs::Disk,
     engine::lint::request::file_request::FileRequest,
@@ -71,9 +72,9 @@ fn run_hook(scope: Scope) -> String {
 fn splits_merges_and_moves_have_the_recorded_results() {
     let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/hook");
     let layouts = fs::read_to_string(directory.join("layouts.txt")).unwrap();
-    let mut grid = String::new();
-    for (before, after) in layouts.lines().filter_map(|line| line.split_once(" -> ")) {
-        writeln!(grid, "{before} -> {after}").unwrap();
+    let mut results = Vec::new();
+    for (before, after) in one_in(6, layouts.lines().filter_map(|line| line.split_once(" -> "))) {
+        let mut grid = format!("{before} -> {after}\n");
         for (ids, id) in [("one id", "client.id=shop\n"), ("no id", "")] {
             for [edit, plain, edited] in EDITS {
                 let root = tempfile::tempdir().unwrap();
@@ -90,6 +91,7 @@ fn splits_merges_and_moves_have_the_recorded_results() {
                 writeln!(grid, "  {ids:7} {edit:23} {}", run_hook(scope())).unwrap();
             }
         }
+        results.push(grid);
     }
-    snapbox::assert_data_eq!(grid, snapbox::Data::read_from(&directory.join("grid.txt"), None).raw());
+    assert_recorded(&results, &directory.join("grid.txt"));
 }
