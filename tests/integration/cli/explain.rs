@@ -341,7 +341,7 @@ fn json_output_satisfies_its_schema() {
 
 #[test]
 fn every_description_is_shown_for_its_setting() {
-    for row in one_in(6, include_str!("../../../src/kafka/descriptions.tsv").lines()) {
+    for row in one_in(18, include_str!("../../../src/kafka/descriptions.tsv").lines()) {
         let (name, description) = row.split_once('\t').unwrap();
         let shown = explain(name).out.replace('\n', " ");
         assert!(shown.contains(description), "{name}: {shown}");

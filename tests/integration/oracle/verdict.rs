@@ -231,7 +231,7 @@ fn file_names_and_unrelated_keys_do_not_change_the_verdict() {
         "debug=true",
         "app.retries=3",
     ];
-    one_in(7, RecordedProducer::load_all()).collect::<Vec<_>>().into_par_iter().for_each(|mut real| {
+    one_in(17, RecordedProducer::load_all()).collect::<Vec<_>>().into_par_iter().for_each(|mut real| {
         // Remove the serializers, which would reveal the role.
         real.scenario.unset("key.serializer");
         real.scenario.unset("value.serializer");

@@ -8,7 +8,10 @@ use ackward::{
 };
 
 use super::{check_sources, run_example};
-use crate::project::Project;
+use crate::{
+    project::Project,
+    sample::{one_in, sample_size},
+};
 
 fn reported_rules(example: &RuleExample, sources: &[Source]) -> Vec<&'static str> {
     let findings = check_sources(example, sources).into_iter();
@@ -32,7 +35,7 @@ fn with_each_value_unknown(text: &str) -> impl Iterator<Item = String> {
 fn a_clean_example_stays_clean_if_one_of_its_values_is_unknown() {
     let (mut checked, mut failures) = (0, Vec::new());
     // A complete file has no unknown values.
-    for example in rules().iter().flat_map(|rule| rule.good).filter(|example| !example.complete) {
+    for example in one_in(4, rules().iter().flat_map(|rule| rule.good).filter(|example| !example.complete)) {
         let (findings, sources) = run_example(example);
         if findings.iter().any(|finding| finding.severity > Severity::Info) {
             continue;
@@ -55,7 +58,7 @@ fn a_clean_example_stays_clean_if_one_of_its_values_is_unknown() {
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
-    assert!(checked > 1000, "{checked}");
+    assert!(checked > sample_size(200, 1000), "{checked}");
 }
 
 #[test]

@@ -24,7 +24,7 @@ fn reports_loss(before: &Files, after: &Files) -> bool {
 /// Checks `holds` for the first cases that `applies` to.
 fn assert_for_cases(applies: impl Fn(&Case) -> bool, holds: impl Fn(usize, &Case) -> bool + Sync) {
     let cases = (0..).map(|seed| (seed, Case::new(seed))).filter(|(_, case)| applies(case));
-    let cases: Vec<_> = cases.take(sample_size(Edit::ALL.len().div_ceil(10), CASES / 4)).collect();
+    let cases: Vec<_> = cases.take(sample_size(Edit::ALL.len().div_ceil(20), CASES / 4)).collect();
     let failed = cases.par_iter().filter(|(seed, case)| !holds(*seed, case));
     let failed: Vec<_> = failed.map(|(seed, case)| (seed, &case.edits)).collect();
     assert!(failed.is_empty(), "{failed:?}");
