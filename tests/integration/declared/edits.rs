@@ -139,6 +139,7 @@ fn a_named_consumer_is_read_in_the_environments_of_its_producer() {
         (ORDERS, "transactional.id=a\n"),
         (CONSUMER, GROUP),
         ("orders/dev/producer.properties", OWN),
+        ("orders/qa/consumer.properties", "max.poll.interval.ms=${POLL}\n"),
         ("orders/prod/consumer.properties", "max.poll.interval.ms=12000\nsession.timeout.ms=10000\n"),
     ]);
     for (producer, status) in [(ORDERS, 1), ("orders/dev/producer.properties", 0)] {

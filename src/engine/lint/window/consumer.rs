@@ -75,7 +75,11 @@ pub(super) fn match_environments(
         .filter(is_declared_consumer)
         .partition(|one| environments(one).iter().flatten().any(|name| wanted.contains(name)));
     let mut consumers = if matching.is_empty() { others } else { matching };
-    consumers.sort_by_cached_key(|one| one.poll_interval(one.applied.clients.newest()?));
+    // An unknown interval comes last, so that it cannot hide one that is too short.
+    consumers.sort_by_cached_key(|one| {
+        let interval = one.applied.clients.newest().and_then(|release| one.poll_interval(release));
+        (interval.is_none(), interval)
+    });
     if !consumers.is_empty() {
         *named = consumers.remove(0);
     }
