@@ -6,6 +6,7 @@ use crate::{
         assembly::Files,
         stack::{ClientFiles, Layout, Stack},
     },
+    workspace::project::FILE_NAME,
 };
 
 pub(super) fn find_warnings(
@@ -32,7 +33,7 @@ fn describe_lost_release(stack: &Stack, lookup: &Lookup, files: &Files) -> Optio
     let [intended, used] = [first, last].map(|path| project.settings(path).client);
     // An environment may have a release of its own.
     if intended.value == used.value
-        || used.by != project.settings(&project.root(&lookup.here).join("ackward.toml")).client.by
+        || used.by != project.settings(&project.root(&lookup.here).join(FILE_NAME)).client.by
     {
         return None;
     }
