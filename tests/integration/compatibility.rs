@@ -20,7 +20,7 @@ const BASELINE: &str = "ackward-baseline.json";
 
 /// The commit hash of each past ackward release, paired with the fixture findings that the release did not
 /// report.
-const RELEASES: [(&str, &[&str]); 8] = [
+const RELEASES: [(&str, &[&str]); 9] = [
     (
         "f210034",
         &[
@@ -35,6 +35,7 @@ const RELEASES: [(&str, &[&str]); 8] = [
     ("3645176", &[]),
     ("c1330e0", &[]),
     ("710fb30", &[]),
+    ("cd7e404", &[]),
 ];
 
 /// Gives the containers that run the module `orders` an unrelated image. From preset 2026.4 they
@@ -126,7 +127,7 @@ fn every_command_finds_the_recorded_clients_under_every_preset() {
         // From version 0.4.0, two containers are environments of their module, which older presets do not link.
         let linked = ["/required/compose.yaml", "/required/k8s/orders.yaml"];
         let is_unlinked = |row: &str| {
-            ["a7bde36", "3645176", "c1330e0", "710fb30"].contains(&commit)
+            ["a7bde36", "3645176", "c1330e0", "710fb30", "cd7e404"].contains(&commit)
                 && preset.name < "2026.4"
                 && linked.iter().any(|part| row.contains(part))
         };
@@ -211,9 +212,12 @@ fn assert_extends(now: &Value, released: &Value, path: &str) {
         }
         // Corrected result: a pause beyond the client's own limits used to get no note.
         Value::Array(_) if path.ends_with("notes") => {
-            let mut notes = now.as_array().unwrap().clone();
-            notes.retain(|note| !note["message"].as_str().unwrap().starts_with("the client's limits"));
-            assert_extends(&notes.into(), released, &format!("{path}[..]"));
+            let [now, released] = [now, released].map(|notes| {
+                let mut notes = notes.as_array().unwrap().clone();
+                notes.retain(|note| !note["message"].as_str().unwrap().starts_with("the client's limits"));
+                Value::from(notes)
+            });
+            assert_extends(&now, &released, &format!("{path}[..]"));
         }
         Value::Array(items) => {
             assert_eq!(now.as_array().map(Vec::len), Some(items.len()), "{path}");
@@ -243,13 +247,14 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
     // A file with only an address has a row only if it is named.
     let command = "guarantees 3.9.1/required 3.9.1/required/plain/kafka.properties 3.1.0";
     for (commit, released_preset) in one_in(
-        4,
+        5,
         [
             ("c000bdc", "2026.3"),
             ("a7bde36", "2026.4"),
             ("3645176", "2026.5"),
             ("c1330e0", "2026.6"),
             ("710fb30", "2027.1"),
+            ("cd7e404", "2027.2"),
         ],
     ) {
         let project = unpack_fixture_project(commit, "project.json");
@@ -284,9 +289,13 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
 
 #[test]
 fn a_released_pipeline_gives_the_same_window() {
-    for (commit, pipeline) in
-        [("a7bde36", "ledger"), ("3645176", "payments"), ("c1330e0", "payments"), ("710fb30", "payments")]
-    {
+    for (commit, pipeline) in [
+        ("a7bde36", "ledger"),
+        ("3645176", "payments"),
+        ("c1330e0", "payments"),
+        ("710fb30", "payments"),
+        ("cd7e404", "payments"),
+    ] {
         let released = serde_json::from_str(&fixture(commit, "txn-window.json")).unwrap();
         let project = unpack_fixture_project(commit, "project.json");
         assert_extends(
