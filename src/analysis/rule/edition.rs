@@ -11,4 +11,5 @@ pub(crate) enum Edition {
     V2026_6,
     V2027_1,
     V2027_2,
+    V2027_3,
 }
