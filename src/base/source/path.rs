@@ -1,8 +1,9 @@
 //! Normalises and formats paths without accessing the file system.
 
-use std::path::{Component, MAIN_SEPARATOR, Path, PathBuf};
+use std::path::{Component, MAIN_SEPARATOR, Path, PathBuf, Prefix};
 
-/// Resolves the `.` and `..` components of a path lexically. Symbolic links are not followed.
+/// Resolves the `.` and `..` components of a path lexically. Symbolic links are not followed. On Windows, the
+/// result has backslashes and an upper-case drive, so that equal paths have equal bytes.
 pub fn normalize_path(path: impl Into<PathBuf>) -> PathBuf {
     let path: PathBuf = path.into();
     if is_normalized(&path) {
@@ -16,6 +17,9 @@ pub fn normalize_path(path: impl Into<PathBuf>) -> PathBuf {
                 if matches!(normalized.components().next_back(), Some(Component::Normal(_))) =>
             {
                 normalized.pop();
+            }
+            Component::Prefix(prefix) if matches!(prefix.kind(), Prefix::Disk(_)) => {
+                normalized.push(prefix.as_os_str().to_ascii_uppercase());
             }
             part => normalized.push(part),
         }
@@ -55,10 +59,12 @@ pub(crate) fn file_name(path: &Path) -> &str {
     }
 }
 
-/// Whether a path has no `.`, `..` or empty components. This fast path runs for every file and nearly always
-/// applies.
+/// Whether [`normalize_path`] has nothing to change. This fast path runs for every file and nearly always applies.
 fn is_normalized(path: &Path) -> bool {
     let bytes = path.as_os_str().as_encoded_bytes();
+    if cfg!(windows) && (bytes.contains(&b'/') || matches!(bytes, [b'a'..=b'z', b':', ..])) {
+        return false;
+    }
     let is_dots = |rest: &[u8]| {
         let after = rest.strip_prefix(b"..").or_else(|| rest.strip_prefix(b"."));
         after.is_some_and(starts_with_empty_component)
@@ -105,7 +111,18 @@ mod tests {
             ("/", "/"),
             ("/a/", "/a"),
         ] {
-            assert_eq!(normalize_path(path).as_os_str(), expected);
+            assert_eq!(
+                normalize_path(path).as_os_str(),
+                &*expected.replace('/', std::path::MAIN_SEPARATOR_STR)
+            );
+        }
+    }
+
+    #[cfg(windows)]
+    #[test]
+    fn a_windows_path_has_one_separator_and_one_case_of_its_drive() {
+        for path in [r"z:\a\b", "Z:/a/b", r"z:\a/b\"] {
+            assert_eq!(normalize_path(path).as_os_str(), r"Z:\a\b");
         }
     }
 }

@@ -12,6 +12,7 @@ use std::{
 use thiserror::Error;
 
 use super::repository::{is_repository_root, repository};
+use crate::base::source::normalize_path;
 
 /// The maximum size of a file to read from the history, in bytes.
 const MAX_BLOB_BYTES: u64 = 16 << 20;
@@ -154,7 +155,10 @@ pub(crate) fn tracked_files(directory: &Path) -> Result<Vec<PathBuf>, GitError> 
         return Ok(Vec::new());
     }
     let listing = run_git(directory, ["ls-files", "-z"])?;
-    Ok(String::from_utf8_lossy(&listing).split_terminator('\0').map(|path| directory.join(path)).collect())
+    Ok(String::from_utf8_lossy(&listing)
+        .split_terminator('\0')
+        .map(|path| normalize_path(directory.join(path)))
+        .collect())
 }
 
 /// Whether `other` was in the last commit that had the missing file `old`, and so is not its new name.

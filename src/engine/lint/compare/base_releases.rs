@@ -34,8 +34,9 @@ impl BaseReleases {
     /// Opens the configuration and build files at the merge base with `revision`. Overrides are ignored,
     /// because they describe the current tree.
     pub fn of(revision: &str, scope: &Scope) -> Result<Self, Error> {
-        let working_dir =
-            scope.here.canonicalize().map_err(|error| Error::Read { path: ".".into(), error })?;
+        let working_dir = std::path::absolute(&scope.here)
+            .map(normalize_path)
+            .map_err(|error| Error::Read { path: ".".into(), error })?;
         let work_tree = WorkTree::at(&working_dir)?;
         let Revision { files, renames, .. } = work_tree.revision(&work_tree.git.base(revision)?)?;
         let (files, config) = (Arc::new(files), scope.config.as_deref());
