@@ -26,13 +26,19 @@ impl Globs {
             ProjectError::at(source, at.span().start, format!("invalid glob `{}`: {text}", at.value))
         };
         let mut builder = GitignoreBuilder::new(directory);
-        for pattern in patterns {
+        let mut patterns = patterns.to_vec();
+        for pattern in &mut patterns {
+            // In `.gitignore` syntax, `./a` matches nothing and `/a` is relative to the file.
+            let start = usize::from(pattern.value.starts_with('!'));
+            if pattern.value[start..].starts_with("./") {
+                pattern.value.remove(start);
+            }
             builder.add_line(None, &pattern.value).map_err(|error| invalid_glob(pattern, &error))?;
         }
         let matcher = builder
             .build()
             .map_err(|error| ProjectError { place: source.name().into(), message: error.to_string() })?;
-        Ok(Self { matcher, patterns: patterns.to_vec() })
+        Ok(Self { matcher, patterns })
     }
 
     /// Returns the last pattern that matches a file or one of its ancestors. A file outside the
