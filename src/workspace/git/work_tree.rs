@@ -14,7 +14,10 @@ use super::{
     objects::{Objects, StoredFile, read_error},
     snapshot::{Entry, Snapshot},
 };
-use crate::base::{source::normalize_path, vfs::FileSystem};
+use crate::{
+    base::vfs::{Disk, DiskCase},
+    base::{source::normalize_path, vfs::FileSystem},
+};
 
 const LINK: &str = "120000";
 const SUBMODULE: &str = "160000";
@@ -31,6 +34,7 @@ pub(crate) struct WorkTree {
     unwatched: BTreeMap<PathBuf, String>,
     /// The submodules that are checked out, each with its staged commit.
     submodules: Vec<(WorkTree, String)>,
+    case: DiskCase,
 }
 
 /// The files of a commit, and how they differ from the work tree. All paths are absolute.
@@ -103,7 +107,7 @@ impl WorkTree {
             match mode {
                 LINK => links.push(path.clone()),
                 SUBMODULE if is_checked_out(&root.join(&path)) => {
-                    submodules.push((Self::open(root.join(&path))?, id.to_owned()));
+                    submodules.push((Self::open(normalize_path(root.join(&path)))?, id.to_owned()));
                 }
                 _ if matches!(tag, "S" | "s" | "h") => drop(unwatched.insert(path.clone(), id.to_owned())),
                 _ => {}
@@ -111,7 +115,16 @@ impl WorkTree {
             tracked.push(path);
         }
         let (objects, untracked) = (Objects::new(&root, None), fields(&others).map(to_path).collect());
-        Ok(Self { git: Git { root }, objects, tracked, untracked, links, unwatched, submodules })
+        Ok(Self {
+            git: Git { root },
+            objects,
+            tracked,
+            untracked,
+            links,
+            unwatched,
+            submodules,
+            case: DiskCase::default(),
+        })
     }
 
     /// Returns the current commit. An ignored file modifies it only if it is one of the absolute paths in `read`.
@@ -168,8 +181,9 @@ impl WorkTree {
         Ok(revision)
     }
 
+    /// Returns the path as a directory search spells it. The index may have it in another case.
     fn absolute(&self, path: &Path) -> PathBuf {
-        self.git.top().iter().chain(path).collect()
+        normalize_path(self.git.top().join(self.case.respell(&Disk, self.git.top(), path)))
     }
 
     /// Whether a sparse checkout leaves out a tracked file.
@@ -207,7 +221,9 @@ impl WorkTree {
             if self.is_left_out(new.as_ref().unwrap_or(&old)) {
                 continue;
             }
-            let path = self.absolute(&old);
+            // A name that is gone keeps its case, because the change may be a rename to another case.
+            let is_gone = status.starts_with(['D', 'R']);
+            let path = if is_gone { normalize_path(self.git.top().join(&old)) } else { self.absolute(&old) };
             if let Some(new) = new {
                 revision.renames.insert(path.clone(), self.absolute(&new));
                 added.insert(new);

@@ -23,6 +23,7 @@ use super::{
 use crate::{
     analysis::rows::Requirement,
     analysis::rule::{PROCESSING_GUARANTEE, PROCESSING_MODES, ValueConstraint},
+    base::vfs::{DiskCase, FileSystem},
     base::{
         source::{Source, Span, normalize_path},
         text::{join_and, join_or},
@@ -75,8 +76,15 @@ pub(super) struct ServedDirectory {
 
 impl ServedDirectory {
     /// Resolves the paths. `file` is the path of `source`.
-    pub(super) fn validate(&self, file: &Path, source: &Source) -> Result<Arc<ConfigServer>, ProjectError> {
-        let directory = normalize_path(file.with_file_name("").join(&self.directory.value));
+    pub(super) fn validate(
+        &self,
+        file_system: &dyn FileSystem,
+        file: &Path,
+        source: &Source,
+    ) -> Result<Arc<ConfigServer>, ProjectError> {
+        let parent = file.with_file_name("");
+        let written = DiskCase::default().respell(file_system, &parent, Path::new(&self.directory.value));
+        let directory = normalize_path(parent.join(written));
         let mut search_paths = vec![directory.clone()];
         for pattern in &self.search_paths {
             let path = normalize_path(directory.join(pattern.value.trim_start_matches('/')));
@@ -151,6 +159,16 @@ impl NamedService {
 }
 
 impl Gate {
+    /// Returns the paths of the baseline and of the values files.
+    pub(super) fn paths_mut(&mut self) -> impl Iterator<Item = &mut PathBuf> {
+        let values =
+            self.service.iter_mut().flat_map(|service| &mut service.values).flat_map(|files| match files {
+                ValuesFiles::One(path) => std::slice::from_mut(path),
+                ValuesFiles::Stacked(paths) => paths,
+            });
+        values.chain(&mut self.baseline)
+    }
+
     pub(super) fn parse(source: &Source) -> Result<Self, ProjectError> {
         read_table(source, true)
     }

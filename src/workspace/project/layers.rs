@@ -19,6 +19,7 @@ use super::{
 use crate::{
     analysis::rows::Requirement,
     base::source::{Source, normalize_path},
+    base::vfs::DiskCase,
     base::vfs::{FileSystem, read_unrestricted},
     input::assembly::{ConfigServer, DeclaredService},
     input::layout::is_test_path,
@@ -105,7 +106,8 @@ impl Project {
         while let Some(last) = layers.last()
             && let Some(extends) = &last.config.extends
         {
-            let next = normalize_path(last.folder.join(&extends.value));
+            let written = DiskCase::default().respell(file_system, &last.folder, Path::new(&extends.value));
+            let next = normalize_path(last.folder.join(written));
             if paths.contains(&next) {
                 let chain: Vec<&str> = layers.iter().map(|layer| &*layer.shown).collect();
                 return Err(last.error(extends, format!("circular `extends`: {}", chain.join(" → "))));
@@ -220,7 +222,7 @@ impl Layer {
             _ => ProjectError::unreadable(&name, &error),
         })?;
         let source = Source::new(name, bytes);
-        let config = Config::parse(&source)?;
+        let mut config = Config::parse(&source)?;
         let directory = path.parent().unwrap_or(working_dir).to_owned();
         let exclude = Globs::new(&directory, &config.exclude, &source)?;
         let overrides: Result<Vec<Globs>, ProjectError> = config
@@ -229,13 +231,14 @@ impl Layer {
             .map(|block| Globs::new(&directory, &block.value.paths, &source))
             .collect();
         let mut gate = Gate::parse(&source)?;
-        let required = gate.require.iter_mut().flat_map(|block| &mut block.value.paths);
-        for glob in required.chain(gate.service.iter_mut().flat_map(|block| &mut block.paths)) {
-            // In `.gitignore` syntax, `./a` matches nothing and `/a` is relative to the file.
-            let start = usize::from(glob.value.starts_with('!'));
-            if glob.value[start..].starts_with("./") {
-                glob.value.remove(start);
-            }
+        let case = DiskCase::default();
+        for path in config
+            .pipelines
+            .iter_mut()
+            .flat_map(|pipeline| pipeline.value.files_mut())
+            .chain(gate.paths_mut())
+        {
+            *path = case.respell(file_system, &directory, path);
         }
         let requirements = gate.require.iter().map(|block| {
             Ok((Globs::new(&directory, &block.value.paths, &source)?, block.validate(&source)?))
@@ -260,7 +263,10 @@ impl Layer {
             checked_keys: required.chain(has_window.then_some(key::TRANSACTION_TIMEOUT_MS)).collect(),
             services: AssertUnwindSafe(services),
             requirements,
-            config_server: gate.config_server.map(|table| table.validate(path, &source)).transpose()?,
+            config_server: gate
+                .config_server
+                .map(|table| table.validate(file_system, path, &source))
+                .transpose()?,
             fail_on_unchecked: gate.fail_on_unchecked,
             pipeline_ids: gate.pipeline.into_iter().map(|pipeline| pipeline.id).collect(),
             baseline: gate.baseline.as_ref().map(|path| normalize_path(directory.join(path))),

@@ -13,7 +13,7 @@ use super::ignore_rules::IgnoreRules;
 use crate::{
     base::source::to_utf8,
     base::text::pluralize,
-    base::vfs::{DirEntry, FileKind, FileSystem, Listings},
+    base::vfs::{DirEntry, DiskCase, FileKind, FileSystem, Listings},
     engine::lint::{error::describe_io_error, parallel},
     input::evidence::{is_searched, is_worth_searching},
     input::layout::{SkipReason, is_copy, skip_reason},
@@ -65,10 +65,13 @@ pub(crate) fn walk(
         Vec::new()
     });
     let seen: HashSet<_> = tree.files.iter().map(|file| file.path.as_os_str()).collect();
+    let case = DiskCase::default();
     let ignored = tracked
         .into_iter()
         .map(|path| DirEntry { path, kind: FileKind::Other })
         .filter(|file| may_configure_client(file) && !seen.contains(file.path.as_os_str()))
+        // Git keeps the old name of a file whose case has changed on a disk that ignores case.
+        .filter(|file| !seen.contains(case.respell(file_system, root, &file.path).as_os_str()))
         .filter(|file| !is_copy(&file.path, file_system))
         .collect::<Vec<_>>();
     tree.files.extend(ignored);

@@ -127,6 +127,15 @@ impl Pipeline {
     pub(crate) fn files(&self) -> impl Iterator<Item = (Role, &Path)> {
         self.members().chain(self.broker.as_deref().map(|path| (Role::Broker, path)))
     }
+
+    pub(super) fn files_mut(&mut self) -> impl Iterator<Item = &mut PathBuf> {
+        let Self { producer, consumer, streams, worker, connector, broker, producers, consumers, .. } = self;
+        [producer, consumer, streams, worker, connector, broker]
+            .into_iter()
+            .flatten()
+            .chain(producers)
+            .chain(consumers)
+    }
 }
 
 /// Returns the key of `[[pipeline]]` that names the file of a role.
