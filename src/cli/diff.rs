@@ -24,7 +24,7 @@ use crate::{
 }))]
 pub struct DiffArgs {
     #[command(flatten)]
-    reading: ReadingArgs,
+    pub(super) reading: ReadingArgs,
 
     /// The release of the left file [default: --client]
     #[arg(long, value_name = "RELEASE")]

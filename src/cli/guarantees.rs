@@ -33,7 +33,7 @@ use crate::{
 #[expect(clippy::struct_excessive_bools, reason = "independent flags")]
 pub struct GuaranteesArgs {
     #[command(flatten)]
-    reading: ReadingArgs,
+    pub(super) reading: ReadingArgs,
 
     /// Run helm and kustomize, and read each values file and overlay as an environment
     #[arg(long)]

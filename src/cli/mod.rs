@@ -14,6 +14,7 @@ mod ineffective;
 mod init;
 #[cfg(feature = "lsp")]
 mod lsp;
+mod path_arguments;
 mod progress;
 mod reading;
 mod report_file;
@@ -70,7 +71,9 @@ pub fn main(args: impl IntoIterator<Item = OsString>) -> ExitCode {
 }
 
 fn run(cli: Cli, terminal: &mut Terminal) -> Result<Status, CliError> {
-    match cli.command.unwrap_or(Command::Check(Box::new(cli.check))) {
+    let mut command = cli.command.unwrap_or(Command::Check(Box::new(cli.check)));
+    path_arguments::respell(&mut command);
+    match command {
         Command::Check(args) => check::run(&args, terminal),
         Command::Effective(args) => effective::run(&args, terminal),
         Command::Guarantees(args) => guarantees::run(&args, terminal),

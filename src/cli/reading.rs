@@ -2,7 +2,7 @@
 
 use std::{
     env, io,
-    path::{Path, PathBuf},
+    path::{MAIN_SEPARATOR, Path, PathBuf},
 };
 
 use clap::{
@@ -16,6 +16,7 @@ use crate::{
     engine::lint::{self, Overrides, Scope, files::MAX_INPUT_SIZE, logs::read_stream},
     input::reader,
     kafka::Role,
+    workspace::project::spelling::spell_as_on_disk,
 };
 
 // Input options shared by every command that reads files.
@@ -98,7 +99,8 @@ pub(super) fn build_scope(args: &ReadingArgs, overrides: Overrides) -> Result<Sc
     let ProjectArgs { config, isolated } = args.project.clone();
     let mut scope = Scope { here: current_dir(), paths, given, config, isolated, overrides };
     for pattern in &args.exclude {
-        scope.exclude(pattern);
+        // In a pattern, the separator of Windows would be an escape.
+        scope.exclude(&pattern.replace(MAIN_SEPARATOR, "/"));
     }
     Ok(scope)
 }
@@ -147,5 +149,5 @@ pub(super) fn read_stdin(name: Option<&Path>) -> Result<Source, CliError> {
 
 /// Returns the working directory, or an empty path if it is unavailable.
 pub(super) fn current_dir() -> PathBuf {
-    env::current_dir().unwrap_or_default()
+    spell_as_on_disk(&env::current_dir().unwrap_or_default())
 }

@@ -20,7 +20,7 @@ use crate::{
 #[derive(Args, Debug)]
 pub struct SimulateArgs {
     #[command(flatten)]
-    reading: ReadingArgs,
+    pub(super) reading: ReadingArgs,
 
     /// The failure to show as a sequence diagram [default: a table of all]
     #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = fault_parser())]
@@ -31,7 +31,7 @@ pub struct SimulateArgs {
     format: SimulateFormat,
 
     #[command(flatten)]
-    broker: BrokerArgs,
+    pub(super) broker: BrokerArgs,
 
     #[command(flatten)]
     output: OutputArgs,

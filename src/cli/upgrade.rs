@@ -36,7 +36,7 @@ use crate::{
 #[allow(clippy::struct_excessive_bools, reason = "independent flags")]
 pub struct UpgradeArgs {
     #[command(flatten)]
-    reading: ReadingArgs,
+    pub(super) reading: ReadingArgs,
 
     /// The target release [default: the newest known; with --from-base, the current one]
     #[arg(long, value_name = "RELEASE")]
@@ -79,7 +79,7 @@ pub struct UpgradeArgs {
     format: UpgradeFormatName,
 
     #[command(flatten)]
-    broker: BrokerArgs,
+    pub(super) broker: BrokerArgs,
 
     #[command(flatten)]
     output: OutputArgs,

@@ -16,10 +16,10 @@ pub struct ExplainArgs {
     pub(super) what: String,
 
     #[command(flatten)]
-    pub(super) reading: ReadingArgs,
+    pub(crate) reading: ReadingArgs,
 
     #[command(flatten)]
-    pub(super) broker: BrokerArgs,
+    pub(crate) broker: BrokerArgs,
 
     #[command(flatten)]
     pub(super) window: InputArgs,

@@ -29,10 +29,12 @@ use crate::{
         symptom::{ErrorCode, Subject, diagnose, is_prose, symptoms},
     },
     base::source::to_utf8,
+    cli::reading::current_dir,
     engine::lint::{self, Notices, files::MAX_INPUT_SIZE},
     input::reader,
     kafka::DeliveryGuarantee,
     render::{TextStyle, rule as rule_text, symptom},
+    workspace::project::spelling::PathSpeller,
 };
 
 /// Prints the explanation.
@@ -137,7 +139,8 @@ fn explain_path(args: &ExplainArgs, terminal: &mut Terminal) -> Result<Status, C
         )));
     }
     let mut args = args.clone();
-    args.reading.paths.push(path.into());
+    let working_dir = current_dir();
+    args.reading.paths.push(PathSpeller::new(&working_dir).respell(path, &working_dir));
     Inquiry::all_risks().answer(&args, terminal)
 }
 

@@ -17,6 +17,8 @@ mod properties;
 mod requirements;
 pub mod selection;
 pub mod settings;
+#[cfg(feature = "system")]
+pub(crate) mod spelling;
 pub(crate) mod unmatched;
 mod weakening;
 

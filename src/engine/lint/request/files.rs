@@ -230,7 +230,11 @@ impl FileSearch<'_> {
         match is_directory {
             Ok(true) => self.walk(path),
             Ok(false) => self.push_input(InputSource::Disk(path.into()), self.display_path(path), true),
-            Err(error) if error.kind() == io::ErrorKind::NotFound && fs::symlink_metadata(path).is_err() => {
+            // Windows calls a wildcard without a match an invalid name.
+            Err(error)
+                if matches!(error.kind(), io::ErrorKind::NotFound | io::ErrorKind::InvalidFilename)
+                    && fs::symlink_metadata(path).is_err() =>
+            {
                 self.found
                     .errors
                     .push(Error::NoSuchPath { path: self.display_path(path), named: typed.into() });
