@@ -1,6 +1,8 @@
 //! Prepares findings for any output format: secrets are hidden, control characters are escaped, and paths are
 //! relative to the repository root.
 
+use std::path::Path;
+
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::framework_clients;
@@ -162,7 +164,7 @@ pub(super) fn source_path(report: &Report, source: &Source) -> String {
 }
 
 pub(super) fn path_from_root(report: &Report, name: &str) -> String {
-    if name.starts_with('/') || report.here.is_empty() {
+    if Path::new(name).has_root() || report.here.is_empty() {
         return name.strip_prefix("./").unwrap_or(name).to_owned();
     }
     let mut parts: Vec<&str> = report.here.split('/').filter(|part| !part.is_empty()).collect();
@@ -181,8 +183,12 @@ pub(super) fn path_from_root(report: &Report, name: &str) -> String {
 pub(crate) fn path_to_uri(path: &str) -> String {
     const RESERVED: &AsciiSet =
         &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'/');
-    let encoded = utf8_percent_encode(path, RESERVED);
-    if path.starts_with('/') { format!("file://{encoded}") } else { encoded.to_string() }
+    let encode = |text| utf8_percent_encode(text, RESERVED);
+    match path.split_once('/').filter(|_| Path::new(path).has_root()) {
+        Some(("", rest)) => format!("file:///{}", encode(rest)),
+        Some((drive, rest)) => format!("file:///{drive}/{}", encode(rest)),
+        None => encode(path).to_string(),
+    }
 }
 
 /// Whether a fix can be printed without redaction. Applying a redacted fix would corrupt the file.

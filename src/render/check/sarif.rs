@@ -1,6 +1,9 @@
 //! Renders findings as a SARIF 2.1.0 log, for code scanning and editors.
 
-use std::io::{self, Write};
+use std::{
+    io::{self, Write},
+    path::Path,
+};
 
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -143,7 +146,7 @@ fn finding_to_sarif(report: &Report, shown: &DisplayFinding<'_>) -> Value {
 
 /// Builds a SARIF location. Code scanning requires a line, so a finding without a region uses line 1.
 fn location(path: &str, region: Option<(Position, Position)>) -> Value {
-    let artifact = if path.starts_with('/') {
+    let artifact = if Path::new(path).has_root() {
         json!({ "uri": path_to_uri(path) })
     } else {
         json!({ "uri": path_to_uri(path), "uriBaseId": ROOT })
