@@ -15,7 +15,7 @@ use crate::{
 
 pub(super) struct Buffer {
     pub(super) uri: Uri,
-    /// The document key, which identifies the buffer. See [`uri::to_key`].
+    /// The document key, which identifies the buffer. See `Workspace::key`.
     pub(super) key: PathBuf,
     /// The buffer's path in the lint engine's virtual file system.
     pub(super) path: PathBuf,
@@ -33,11 +33,14 @@ enum SavedEncoding {
 }
 
 impl Buffer {
-    pub(super) fn new(TextDocumentItem { uri, language_id, version, text }: TextDocumentItem) -> Self {
-        let path = uri::to_path(&uri)
+    pub(super) fn new(
+        key: PathBuf,
+        TextDocumentItem { uri, language_id, version, text }: TextDocumentItem,
+    ) -> Self {
+        let path = Some(key.clone())
+            .filter(|key| key.is_absolute())
             .unwrap_or_else(|| PathBuf::from("/").join(uri::file_name(&uri, language_id.as_str())));
-        let mut buffer =
-            Self { key: uri::to_key(&uri), uri, path, version, text, encoding: SavedEncoding::Utf8 };
+        let mut buffer = Self { key, uri, path, version, text, encoding: SavedEncoding::Utf8 };
         buffer.detect_encoding();
         buffer
     }

@@ -126,7 +126,7 @@ impl Server {
             }
             (_, "textDocument/hover") => {
                 let TextDocumentPositionParams { text_document, position } = parse_params(params)?;
-                let key = uri::to_key(&text_document.uri);
+                let key = self.workspace.key(&text_document.uri);
                 // Editors wait for the hovers of all servers, also in files that configure no client.
                 let is_unrelated =
                     self.publisher.result(&key).is_some_and(|checked| checked.report.files.is_empty());
@@ -135,7 +135,7 @@ impl Server {
             }
             (_, "textDocument/completion") => {
                 let TextDocumentPositionParams { text_document, position } = parse_params(params)?;
-                let document = self.workspace.document(&uri::to_key(&text_document.uri));
+                let document = self.workspace.document(&self.workspace.key(&text_document.uri));
                 Ok(json!(document.and_then(|document| complete(document, position))))
             }
             (_, "textDocument/codeAction") => Ok(self.code_actions(&parse_params(params)?)),
@@ -153,7 +153,7 @@ impl Server {
     }
 
     fn code_actions(&mut self, params: &CodeActionParams) -> Value {
-        let key = uri::to_key(&params.text_document.uri);
+        let key = self.workspace.key(&params.text_document.uri);
         while self.has_work && self.publisher.result(&key).is_none() {
             self.check_next();
         }
@@ -195,13 +195,13 @@ impl Server {
     }
 
     fn did_open(&mut self, params: DidOpenTextDocumentParams) {
-        let buffer = Buffer::new(params.text_document);
+        let buffer = Buffer::new(self.workspace.key(&params.text_document.uri), params.text_document);
         self.invalidate_on_open_or_close(&buffer);
         self.workspace.buffers.insert(buffer.key.clone(), buffer);
     }
 
     fn did_close(&mut self, params: &DidCloseTextDocumentParams) {
-        if let Some(buffer) = self.workspace.buffers.remove(&uri::to_key(&params.text_document.uri)) {
+        if let Some(buffer) = self.workspace.buffers.remove(&self.workspace.key(&params.text_document.uri)) {
             self.invalidate_on_open_or_close(&buffer);
             self.outbox.push(self.publisher.clear(buffer).into());
         }
@@ -213,7 +213,7 @@ impl Server {
     }
 
     fn did_change(&mut self, params: DidChangeTextDocumentParams) {
-        let key = uri::to_key(&params.text_document.text_document_identifier.uri);
+        let key = self.workspace.key(&params.text_document.text_document_identifier.uri);
         let Some(buffer) = self.workspace.buffers.get_mut(&key) else { return };
         self.last_edit = Some(Instant::now());
         buffer.version = params.text_document.version;
@@ -229,7 +229,7 @@ impl Server {
     }
 
     fn did_change_on_disk(&mut self, uri: &Uri, is_content_only: bool) {
-        let key = uri::to_key(uri);
+        let key = self.workspace.key(uri);
         if let Some(buffer) = self.workspace.buffers.get_mut(&key) {
             buffer.detect_encoding();
         }
@@ -246,7 +246,9 @@ impl Server {
         DidChangeWorkspaceFoldersParams { event }: DidChangeWorkspaceFoldersParams,
     ) {
         let roots = &mut self.workspace.roots;
-        roots.retain(|path| event.removed.iter().all(|folder| uri::to_key(&folder.uri) != *path));
+        roots.retain(|path| {
+            event.removed.iter().all(|folder| uri::to_path(&folder.uri).as_ref() != Some(path))
+        });
         roots.extend(event.added.iter().filter_map(|folder| uri::to_path(&folder.uri)));
         self.publisher.invalidate(|_| true);
     }

@@ -8,6 +8,7 @@ use percent_encoding::percent_decode_str;
 use crate::{
     base::source::{normalize_path, slash_path},
     render::check::display,
+    workspace::project::spelling::spell_as_on_disk,
 };
 
 /// The absolute path of a local file. `None` for other schemes and hosts.
@@ -17,17 +18,11 @@ pub(super) fn to_path(uri: &Uri) -> Option<PathBuf> {
     let decoded = percent_decode_str(rest).decode_utf8().ok()?;
     // A drive letter follows a slash: `file:///C:/work`.
     let path = Path::new(if cfg!(windows) { decoded.strip_prefix('/')? } else { &*decoded });
-    path.is_absolute().then(|| normalize_path(path))
+    path.is_absolute().then(|| spell_as_on_disk(&normalize_path(path)))
 }
 
 pub(super) fn from_path(path: &Path) -> Uri {
-    display::path_to_uri(&format!("/{}", slash_path(path).trim_start_matches('/'))).into()
-}
-
-/// Returns the key that identifies a document regardless of how its URI is encoded. Only local files have an
-/// absolute key.
-pub(super) fn to_key(uri: &Uri) -> PathBuf {
-    to_path(uri).unwrap_or_else(|| format!("uri:{uri}").into())
+    display::path_to_uri(&slash_path(path)).into()
 }
 
 /// Derives a file name for a document that is not a local file. A missing extension is inferred from

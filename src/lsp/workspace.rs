@@ -16,6 +16,7 @@ use super::{
 use crate::{
     base::source::{Source, Span, normalize_path},
     base::vfs::{Disk, Memory},
+    workspace::project::spelling::PathSpeller,
 };
 
 #[derive(Default)]
@@ -28,6 +29,22 @@ pub(super) struct Workspace {
 }
 
 impl Workspace {
+    /// Returns the key that identifies a document however its URI is spelt. Only local files have an absolute key.
+    pub(super) fn key(&self, uri: &Uri) -> PathBuf {
+        // An open document keeps its key, even if its file has been renamed or deleted since.
+        if let Some(buffer) = self.buffers.values().find(|buffer| buffer.uri == *uri) {
+            return buffer.key.clone();
+        }
+        let Some(path) = uri::to_path(uri) else { return format!("uri:{uri}").into() };
+        if self.roots.iter().any(|root| path.starts_with(root)) {
+            return path;
+        }
+        let inside = |root: &PathBuf| {
+            Some(PathSpeller::new(root).respell(&path, root)).filter(|key| key.starts_with(root))
+        };
+        self.roots.iter().find_map(inside).unwrap_or(path)
+    }
+
     /// Returns the open document with this key, if any.
     pub(super) fn document(&self, key: &Path) -> Option<OpenDocument<'_>> {
         let buffer = self.buffers.get(key)?;

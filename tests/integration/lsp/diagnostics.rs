@@ -241,3 +241,16 @@ fn a_baseline_set_in_ackward_toml_hides_known_findings() {
     editor.open(PRODUCER, "acks=1\n");
     assert_eq!(editor.diagnostic_codes(PRODUCER), NONE);
 }
+
+#[cfg(unix)]
+#[test]
+fn an_unsaved_file_that_is_opened_through_a_link_belongs_to_the_workspace() {
+    let idempotent = "spring.kafka.producer.properties.enable.idempotence=true\n";
+    let project =
+        Project::with(&[("real/application.properties", ""), ("real/application-p.properties", "")]);
+    std::os::unix::fs::symlink("real", project.path().join("link")).unwrap();
+    let mut editor = Editor::new(&project.path().join("real"));
+    editor.open("../link/application.properties", idempotent);
+    editor.open("application-p.properties", "spring.kafka.producer.acks=1\n");
+    assert_eq!(editor.diagnostic_codes("application-p.properties"), ["idempotence-without-acks-all"]);
+}
