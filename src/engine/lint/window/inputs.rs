@@ -106,7 +106,7 @@ impl Sizer<'_> {
         let column = both().find_map(|inputs| inputs.latency_column.as_deref());
         let percentile = both().find_map(|inputs| inputs.latency_percentile).unwrap_or_default();
         let unit = both().find_map(|inputs| inputs.latency_unit);
-        let source = self.read(&self.input(&path))?;
+        let source = self.read(&self.input(&path))?.decode_utf16();
         let path = source.name().to_owned();
         match Measurements::read(source.decoded().as_str(), column, unit) {
             Ok(measurements) => {
