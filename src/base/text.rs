@@ -93,8 +93,16 @@ pub(crate) fn simple_name(path: &str) -> &str {
 
 /// Quotes an argument of a suggested command, if a shell would split or expand it.
 pub(crate) fn shell_word(text: &str) -> String {
-    let is_plain = text.chars().all(|char| char.is_alphanumeric() || "-_./,".contains(char));
-    if is_plain { text.into() } else { format!("'{}'", text.replace('\'', r"'\''")) }
+    // cmd, PowerShell and Git Bash all accept `/` and double quotes.
+    let text = text.replace(std::path::MAIN_SEPARATOR, "/");
+    if text.chars().all(|char| char.is_alphanumeric() || "-_./,=:".contains(char)) {
+        return text;
+    }
+    if cfg!(windows) {
+        format!("\"{}\"", text.replace('"', "\"\""))
+    } else {
+        format!("'{}'", text.replace('\'', r"'\''"))
+    }
 }
 
 pub(crate) fn is_digits(text: &str) -> bool {

@@ -17,7 +17,11 @@ const MAX_RELEASE_NAME: usize = 53;
 
 /// A program that a render needs is not installed.
 #[derive(Clone, Debug, thiserror::Error)]
-#[error("`{name}` is not on PATH; install it with `brew install {name}`, or see {guide}")]
+#[cfg_attr(windows, error("`{name}` is not on PATH; to install it, see {guide}"))]
+#[cfg_attr(
+    not(windows),
+    error("`{name}` is not on PATH; install it with `brew install {name}`, or see {guide}")
+)]
 pub(crate) struct MissingProgram {
     name: &'static str,
     guide: &'static str,
