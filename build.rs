@@ -47,6 +47,17 @@ fn main() {
     }
     // The build script reads the rule format without its JSON schema, and so needs no schemars.
     println!("cargo::rustc-cfg=ackward_schema");
+    enlarge_windows_stack();
+}
+
+/// Gives the main thread the 8 MiB that it has on Linux and macOS. The limits on nesting need more than Windows' 1 MiB.
+fn enlarge_windows_stack() {
+    const BYTES: usize = 8 << 20;
+    if env::var_os("CARGO_CFG_WINDOWS").is_none() {
+        return;
+    }
+    let is_msvc = env::var("CARGO_CFG_TARGET_ENV").is_ok_and(|name| name == "msvc");
+    println!("cargo::rustc-link-arg-bins={}{BYTES}", if is_msvc { "/STACK:" } else { "-Wl,--stack," });
 }
 
 fn write_generated_file(directory: &str, name: &str, text: &str) {
