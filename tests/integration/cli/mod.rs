@@ -23,6 +23,7 @@ mod neighbours;
 mod newer_releases;
 mod not_checked;
 mod other_linters;
+mod path_spellings;
 mod pins;
 mod plain_files;
 mod prefix_spellings;
