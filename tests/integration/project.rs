@@ -78,12 +78,15 @@ impl Project {
         fs::read_to_string(self.path().join(name)).unwrap()
     }
 
-    /// Builds a command that runs the binary in this directory, with no input and only `PATH` in its
-    /// environment.
+    /// Builds a command that runs the binary in this directory, with no input and only the variables that
+    /// it needs to start programs and create temporary files.
     pub(crate) fn command(&self, args: &[&str]) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_ackward"));
         command.current_dir(self.path()).args(args).stdin(Stdio::null());
-        command.env_clear().env("PATH", env::var_os("PATH").unwrap_or_default());
+        let kept = ["PATH", "SystemRoot", "TEMP", "TMP"]
+            .into_iter()
+            .filter_map(|name| Some((name, env::var_os(name)?)));
+        command.env_clear().envs(kept);
         command
     }
 

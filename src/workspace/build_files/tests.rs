@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use super::{DeclaredRelease, Detector, files::BuildFileCache};
+use crate::base::source::slash_path;
 
 /// Detects the release for `repo/app/config` and formats it as `file:line: declaration → releases`. If there
 /// is no definite release, the result includes the reason.
@@ -17,7 +18,7 @@ fn detect(texts: &[(&str, &str)]) -> String {
             let lines: Vec<String> = detected
                 .evidence
                 .iter()
-                .map(|one| format!("{}:{}", one.path.strip_prefix("repo").unwrap().display(), one.reason()))
+                .map(|one| format!("{}:{}", slash_path(one.path.strip_prefix("repo").unwrap()), one.reason()))
                 .collect();
             let note = detected.evidence[0].note.as_deref().unwrap_or_default();
             let outcome = match detected.says {

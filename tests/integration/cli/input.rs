@@ -412,6 +412,7 @@ fn control_characters_never_reach_a_terminal_raw() {
                 enable.idempotent=\u{1b}[31mred\u{7}\u{9b}x\u{202e}y\u{7f}\nclient.id=\u{1b}]0;title\u{7}\n\
                 client.id=\\u001b[2J\n";
     project.write("a.properties", evil.as_bytes());
+    #[cfg(unix)]
     project.write("b\u{1b}[7m.properties", evil.as_bytes());
     for format in ["text", "concise", "json"] {
         for color in ["always", "never"] {

@@ -175,7 +175,10 @@ fn the_starting_release_defaults_to_the_project_release() {
 fn markdown_report_matches_the_snapshot() {
     let project = Project::with(&[
         ("p.properties", PRODUCER),
-        ("a|b.properties", "bootstrap.servers=b:9092\ngroup.id=g\n"),
+        (
+            if cfg!(unix) { "a|b.properties" } else { "a.properties" },
+            "bootstrap.servers=b:9092\ngroup.id=g\n",
+        ),
     ]);
     let run = run_upgrade(&project, &["--from", "3.9.2", "--to", "4.0.0", "--format", "markdown"]);
     assert_eq!((run.status, run.err.as_str()), (0, ""));

@@ -74,7 +74,8 @@ fn incomplete_clients_are_unknown_and_test_clients_are_listed_on_request() {
 
 #[test]
 fn every_format_escapes_values_and_the_table_fits_80_columns() {
-    let path = format!("{}=cmd|<b>.properties", "a-long-directory-name/".repeat(6));
+    let name = if cfg!(unix) { "=cmd|<b>" } else { "=cmd" };
+    let path = format!("{}{name}.properties", "a-long-directory-name/".repeat(6));
     let text = "bootstrap.servers=k:1\ngroup.id==HYPERLINK(1)\nssl.key.password=SECRET\n";
     let project =
         Project::repository(&[(&path, text), ("=producer.properties", "bootstrap.servers=k:1\nacks=1\n")]);

@@ -86,7 +86,9 @@ mod tests {
         let files = files(texts);
         let found: Vec<String> = read(Path::new("app"), &files.layout)
             .iter()
-            .map(|evidence| format!("{}:{}", evidence.path.display(), evidence.reason()))
+            .map(|evidence| {
+                format!("{}:{}", crate::base::source::slash_path(&evidence.path), evidence.reason())
+            })
             .collect();
         found.join(" | ")
     }
