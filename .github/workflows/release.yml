@@ -77,7 +77,12 @@ jobs:
             *-windows-*) python3 -m zipfile -e "files/ackward-$TARGET.zip" . ;;
             *) tar -xzf "files/ackward-$TARGET.tar.gz" ;;
           esac
-          "ackward-$TARGET/ackward" check fixtures/shop --fail-on never
+          # The copy is outside git, whose list of tracked files can hide a fault in the directory search.
+          ackward=$PWD/ackward-$TARGET/ackward
+          cp -R fixtures/platform/offers "$RUNNER_TEMP/offers"
+          cd "$RUNNER_TEMP"
+          "$ackward" check offers --format concise --fail-on never --output findings.txt
+          grep 'application-prod.yml:4:7: warning.idempotence-silently-off' findings.txt
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: package-${{ matrix.target }}
