@@ -21,7 +21,7 @@ use crate::{
     input::document::{Document, Host, Syntax},
     input::layout::{MAIN_RESOURCES, SourceSet, subdirectories},
     input::micronaut::AnnotatedClient,
-    input::spring::DeclaredClients,
+    input::spring::RequestedClients,
     input::yaml::is_unnamed_yaml,
 };
 
@@ -66,7 +66,7 @@ impl Assembler for Applications {
     }
 
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {
-        Self::assemble_with_code_clients(root, files, &[], &DeclaredClients::default())
+        Self::assemble_with_code_clients(root, files, &[], &RequestedClients::default())
     }
 }
 
@@ -76,7 +76,7 @@ impl Applications {
         root: &Path,
         files: &Files,
         annotated: &[AnnotatedClient],
-        declared: &DeclaredClients,
+        declared: &RequestedClients,
     ) -> Assembly {
         let application = Application::for_root(root, files);
         let mut clients = application.clients_including_code(annotated, declared);

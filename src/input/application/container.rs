@@ -11,7 +11,7 @@ use crate::input::{
     },
     document::Gap,
     quarkus::Quarkus,
-    spring::{DeclaredClients, Spring},
+    spring::{RequestedClients, Spring},
 };
 
 const PREFIXES: [(&dyn AppFramework, &[&str]); 2] = [
@@ -51,7 +51,7 @@ pub(crate) fn environment_clients(container: &LayeredClient) -> Vec<LayeredClien
     let framework_clients = |framework: &dyn AppFramework| {
         let environment = Environment { is_fragment: true, ..framework.environments(&context).pop()? };
         let bind = |environment: &Environment| {
-            bind_with_code(framework, environment, &versions, &DeclaredClients::default())
+            bind_with_code(framework, environment, &versions, &RequestedClients::default())
         };
         let mut clients = build_clients(&[&environment], &bind, Some(container));
         add_gaps(&mut clients, &environment);

@@ -24,7 +24,7 @@ use crate::{
     input::layout::{MAIN_RESOURCES, SourceSet},
     input::micronaut::{self, AnnotatedClient},
     input::quarkus::Quarkus,
-    input::spring::{self, DeclaredClients, Spring, bootstrap_sources, stream_binders},
+    input::spring::{self, RequestedClients, Spring, bootstrap_sources, stream_binders},
 };
 
 /// A set of configuration files that one framework loads together.
@@ -210,14 +210,14 @@ impl Application {
     }
 
     pub(crate) fn clients(&self) -> Vec<LayeredClient> {
-        self.clients_including_code(&[], &DeclaredClients::default())
+        self.clients_including_code(&[], &RequestedClients::default())
     }
 
     /// Builds the application's clients, including those declared in code.
     pub(crate) fn clients_including_code(
         &self,
         annotated: &[AnnotatedClient],
-        declared: &DeclaredClients,
+        declared: &RequestedClients,
     ) -> Vec<LayeredClient> {
         let bind_all = |environment: &Environment| {
             let mut bound = bind_with_code(self.framework, environment, &self.versions, declared);
@@ -333,7 +333,7 @@ pub(super) fn bind_with_code(
     framework: &dyn AppFramework,
     environment: &Environment,
     versions: &Versions,
-    declared: &DeclaredClients,
+    declared: &RequestedClients,
 ) -> BoundClients {
     let mut bound = match framework.host() {
         Host::Spring => Spring::bind_with_code(environment, versions, declared),

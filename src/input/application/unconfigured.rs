@@ -11,14 +11,14 @@ use crate::input::{
     client::{LayerSetting, LayeredClient},
     config_source::{Environment, Level, Property, PropertySource, build_clients},
     quarkus::Quarkus,
-    spring::{DeclaredClients, Spring},
+    spring::{RequestedClients, Spring},
 };
 
 /// Returns the clients that code declares, with the framework's defaults. They are listed at `anchor`, which is in a
 /// source file. Returns none if the application's files give the clients instead.
 pub(crate) fn unconfigured_clients(
     anchor: &LayerSetting,
-    declared: &DeclaredClients,
+    declared: &RequestedClients,
     files: &Files,
 ) -> Vec<LayeredClient> {
     let Some(property) = Property::from_variable(anchor) else { return Vec::new() };

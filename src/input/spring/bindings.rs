@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use super::{binder_libraries::STREAMS_LIBRARY, declared::DeclaredClients};
+use super::{binder_libraries::STREAMS_LIBRARY, declared::RequestedClients};
 use crate::{
     base::sort::group_by_key,
     input::config_source::{
@@ -62,7 +62,7 @@ impl Binding<'_> {
 pub(super) fn group_by_binder<'a>(
     environment: &'a Environment,
     versions: &Versions,
-    code: &DeclaredClients,
+    code: &RequestedClients,
 ) -> BTreeMap<Option<String>, Vec<Binding<'a>>> {
     let has_binder = versions.stream_binders.contains("kafka");
     let uses_stream = has_binder || !environment.definitions_under(STREAM).is_empty();
@@ -127,7 +127,7 @@ struct CodeBindings {
 }
 
 impl CodeBindings {
-    fn of(environment: &Environment, code: &DeclaredClients) -> Self {
+    fn of(environment: &Environment, code: &RequestedClients) -> Self {
         let functions = code.bound_functions(environment);
         let (mut channels, mut streams) = (code.bindings.clone(), Vec::new());
         for function in functions.iter().flatten() {

@@ -8,7 +8,7 @@ use crate::input::{client::FileSpan, config_source::Environment, document::Clien
 /// The clients that source code asks Spring for. The default stands for code that is not in view.
 #[derive(Clone, Default)]
 #[allow(clippy::struct_excessive_bools, reason = "independent facts")]
-pub(crate) struct DeclaredClients {
+pub(crate) struct RequestedClients {
     /// Whether Spring Boot's own client of each role is used. A role is absent if that is unknown.
     pub(crate) uses_boot_client: BTreeMap<ClientKind, bool>,
     /// The conditions on the application's beans.
@@ -44,7 +44,7 @@ pub(crate) struct FunctionBean {
     pub(crate) reactive_at: Option<FileSpan>,
 }
 
-impl DeclaredClients {
+impl RequestedClients {
     pub(crate) fn uses(&self, role: ClientKind) -> Option<bool> {
         self.uses_boot_client.get(&role).copied()
     }

@@ -9,7 +9,7 @@ use super::{
     binding_levels::{MISPLACED_IN_BINDING, check_default_block, check_levels},
     bindings::{self, KAFKA, STREAM},
     boot::{self, PREFIX, TRANSACTION_PREFIX},
-    declared::DeclaredClients,
+    declared::RequestedClients,
     keys,
     misplaced::correct_misplaced_property,
     profiles, reactive,
@@ -41,7 +41,7 @@ impl AppFramework for Spring {
     }
 
     fn bind(&self, environment: &Environment, versions: &Versions) -> BoundClients {
-        Self::bind_with_code(environment, versions, &DeclaredClients::default())
+        Self::bind_with_code(environment, versions, &RequestedClients::default())
     }
 }
 
@@ -50,7 +50,7 @@ impl Spring {
     pub(crate) fn bind_with_code(
         environment: &Environment,
         versions: &Versions,
-        code: &DeclaredClients,
+        code: &RequestedClients,
     ) -> BoundClients {
         let mut code = code.under(environment);
         if versions.has_cloud_bus && environment.text("spring.cloud.bus.enabled").as_deref() != Some("false")
@@ -119,7 +119,7 @@ pub(crate) fn kafka_properties_in(file: &Arc<ConfigFile>, role: ClientKind) -> V
 }
 
 /// Whether the application creates Spring Boot's client for `role`, if that is known.
-fn uses_boot_client(environment: &Environment, code: &DeclaredClients, role: ClientKind) -> Option<bool> {
+fn uses_boot_client(environment: &Environment, code: &RequestedClients, role: ClientKind) -> Option<bool> {
     let has = |prefix: &str| !environment.definitions_under(prefix).is_empty();
     match role {
         ClientKind::Clients => {
@@ -142,11 +142,11 @@ fn uses_boot_client(environment: &Environment, code: &DeclaredClients, role: Cli
     }
 }
 
-fn has_streams_function(environment: &Environment, code: &DeclaredClients) -> bool {
+fn has_streams_function(environment: &Environment, code: &RequestedClients) -> bool {
     code.bound_functions(environment).iter().flatten().any(|function| function.is_streams)
 }
 
-fn binder_clients(binder: &Binder<'_>, code: &DeclaredClients) -> Vec<ClientDraft> {
+fn binder_clients(binder: &Binder<'_>, code: &RequestedClients) -> Vec<ClientDraft> {
     let mut clients = Vec::new();
     for (name, bindings) in bindings::group_by_binder(binder.environment, binder.versions, code) {
         let prefix: Vec<_> = name.iter().map(|name| format!("{}.{name}", bindings::BINDERS)).collect();
@@ -193,7 +193,7 @@ fn binder_clients(binder: &Binder<'_>, code: &DeclaredClients) -> Vec<ClientDraf
 }
 
 /// Adds a client for each role that code uses, and for each that `spring.kafka` configures and no binding has.
-fn add_boot_clients(binder: &Binder<'_>, code: &DeclaredClients, clients: &mut Vec<ClientDraft>) {
+fn add_boot_clients(binder: &Binder<'_>, code: &RequestedClients, clients: &mut Vec<ClientDraft>) {
     let environment = binder.environment;
     let streams_binder = environment.definitions_under(&format!("{KAFKA}.streams")).first().copied();
     let mut roles = BTreeMap::new();

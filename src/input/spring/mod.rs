@@ -33,7 +33,7 @@ pub(crate) use self::boot::{
 };
 pub(crate) use self::bootstrap_libraries::bootstrap_sources;
 pub(crate) use self::config_server::requested_names;
-pub(crate) use self::declared::DeclaredClients;
+pub(crate) use self::declared::RequestedClients;
 pub(crate) use self::framework::{Spring, kafka_properties};
 #[cfg(feature = "lsp")]
 pub(crate) use self::keys::constants;

@@ -3,7 +3,7 @@
 use super::{
     binder::Binder,
     bindings::{Binding, REACTIVE_BINDER, STREAM, is_same_binding},
-    declared::{DeclaredClients, FunctionBean},
+    declared::{FunctionBean, RequestedClients},
 };
 use crate::input::{
     client::Caveat,
@@ -17,7 +17,7 @@ const MAX_INPUTS: usize = 8;
 pub(super) fn record_acknowledgement(
     binder: &Binder<'_>,
     binding: &Binding<'_>,
-    code: &DeclaredClients,
+    code: &RequestedClients,
     draft: &mut ClientDraft,
 ) {
     let (environment, binders) = (binder.environment, &binder.versions.stream_binders);

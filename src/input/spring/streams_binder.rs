@@ -6,7 +6,7 @@ use super::{
     binder::Binder,
     bindings::{BINDERS, KAFKA, STREAM, anchor},
     boot,
-    declared::DeclaredClients,
+    declared::RequestedClients,
     stream::{BINDER, brokers},
 };
 use crate::{
@@ -98,7 +98,7 @@ fn has_unread_settings(binder: &Binder<'_>, applied: &[String]) -> bool {
 /// function has its own client.
 pub(super) fn function_clients(
     binder: &Binder<'_>,
-    code: &DeclaredClients,
+    code: &RequestedClients,
     shared: &mut ClientDraft,
 ) -> Vec<ClientDraft> {
     let prefix = format!("{KAFKA}.streams.binder.functions");

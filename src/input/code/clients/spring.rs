@@ -21,7 +21,7 @@ use crate::{
     input::config_source::is_application_file,
     input::document::{ClientKind, Gap},
     input::layout::MAIN_RESOURCES,
-    input::spring::DeclaredClients,
+    input::spring::RequestedClients,
     kafka::Role,
 };
 
@@ -46,7 +46,7 @@ impl Assembler for ApplicationsWithCode {
         let usage = &code.usage;
         // Tests have code of their own, and a single file may be for another application.
         let is_main = files.file_system().is_directory(root) && !root.ends_with("test/resources");
-        let declared = if is_main { &usage.wiring.declared } else { &DeclaredClients::default() };
+        let declared = if is_main { &usage.wiring.declared } else { &RequestedClients::default() };
         let mut assembly =
             Applications::assemble_with_code_clients(root, files, &usage.micronaut.clients, declared);
         if usage.wiring.application.is_some() && usage.hooks.property_sources.iter().any(|path| path == root)

@@ -13,7 +13,7 @@ use crate::input::{
         source_file::SourceFile,
     },
     document::ClientKind,
-    spring::{DeclaredClients, FunctionBean},
+    spring::{FunctionBean, RequestedClients},
 };
 
 const BRIDGES: [&str; 2] = ["StreamBridge", "StreamOperations"];
@@ -29,8 +29,8 @@ const FUNCTION_TYPES: [&str; 7] = [
 const REACTIVE_TYPES: [&str; 4] = ["Flow", "Flux", "Mono", "Publisher"];
 const STREAMS_TYPES: [&str; 2] = ["KStream", "KTable"];
 
-pub(super) fn declared_bindings(index: &BeanIndex<'_>, surroundings: &Surroundings) -> DeclaredClients {
-    let mut declared = DeclaredClients::default();
+pub(super) fn declared_bindings(index: &BeanIndex<'_>, surroundings: &Surroundings) -> RequestedClients {
+    let mut declared = RequestedClients::default();
     // The annotation turns the binding of functions off.
     let uses_annotations = index.has_any(&["EnableBinding"]);
     if uses_annotations {

@@ -23,7 +23,7 @@ use crate::{
         target::Configuration,
     },
     input::document::ClientKind,
-    input::spring::DeclaredClients,
+    input::spring::RequestedClients,
     kafka::Role,
 };
 
@@ -44,7 +44,7 @@ const SENDING_ANNOTATIONS: [&str; 2] = ["RetryableTopic", "SendTo"];
 /// The factories and bindings that a module uses.
 #[derive(Default)]
 pub(in super::super) struct Wiring {
-    pub declared: DeclaredClients,
+    pub declared: RequestedClients,
     /// Whether the listeners use container factories of the application that have no transaction manager.
     pub has_plain_containers: bool,
     /// The roles for which a factory bean replaces Spring Boot's.

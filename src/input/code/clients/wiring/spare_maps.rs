@@ -11,7 +11,7 @@ use crate::input::{
         keys::is_delivery_key,
         site::{CodeClient, ConfigStep, Location, OpenReason},
     },
-    spring::DeclaredClients,
+    spring::RequestedClients,
 };
 
 /// Returns the sites of the inferred `clients` that presumably feed a client with an unknown map, and of the
@@ -19,7 +19,7 @@ use crate::input::{
 pub(super) fn spare_maps(
     index: &BeanIndex<'_>,
     clients: &[&CodeClient],
-    declared: &DeclaredClients,
+    declared: &RequestedClients,
 ) -> Vec<Location> {
     let receivers: Vec<_> =
         clients.iter().filter(|code| takes_unknown_map(code)).map(|code| code.target).collect();
