@@ -153,7 +153,7 @@ impl Pass {
         if log::log_enabled!(log::Level::Debug) {
             log::debug!(
                 "reading the {}",
-                if request.lookup.successor.is_some() { "base revision" } else { "current files" }
+                if request.lookup.is_base_revision() { "base revision" } else { "current files" }
             );
             inventory.files.iter().for_each(|file| log_reading(file, context));
         }

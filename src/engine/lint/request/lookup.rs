@@ -49,7 +49,7 @@ pub struct Lookup {
     /// The rendered files in `file_system`.
     pub(crate) renders: Arc<super::rendering::renders::Renders>,
     /// For a base revision, the lookup of the current one.
-    pub(crate) successor: Option<Arc<Self>>,
+    pub(crate) current: Option<Arc<Self>>,
     projects: Arc<Projects>,
     pub(super) detector: Arc<Mutex<Detector>>,
     /// The cached settings of the most recent directory, if they are the same for all its files.
@@ -124,7 +124,7 @@ impl Lookup {
             overrides,
             gate: GateOptions::default(),
             renders: Arc::default(),
-            successor: None,
+            current: None,
             roots: Arc::default(),
             exclusions: Arc::new(Gitignore::empty()),
             projects: Arc::new(Projects::new_in(Arc::clone(&file_system), working_dir, config, isolated)?),
@@ -151,13 +151,17 @@ impl Lookup {
 
     /// Returns a copy that checks a base revision with the options of the `current` one.
     pub(crate) fn as_base_of(&self, current: &Self) -> Self {
-        let successor = Some(Arc::new(current.with_separate_notices()));
-        Self { gate: current.gate.clone(), successor, ..self.with_separate_notices() }
+        let (gate, current) = (current.gate.clone(), Some(Arc::new(current.with_separate_notices())));
+        Self { gate, current, ..self.with_separate_notices() }
+    }
+
+    pub(crate) const fn is_base_revision(&self) -> bool {
+        self.current.is_some()
     }
 
     /// Returns the release that the current revision names, if this one only guesses it from the same dependencies.
     fn release_named_later(&self, path: &Path, project: &Project) -> Option<Sourced<String>> {
-        let (current, file) = (self.successor.as_ref()?, self.here.join(path));
+        let (current, file) = (self.current.as_ref()?, self.here.join(path));
         let now = current.projects.of(path).ok()?;
         let is_guessed = |build: Option<Arc<Detected>>| {
             build.is_none_or(|build| matches!(build.says, DeclaredRelease::Unclear))

@@ -27,7 +27,7 @@ pub(crate) fn assemble_declared<'a>(
     let mut directories: Vec<_> = paths.clone().filter_map(Path::parent).collect();
     directories.dedup_by_key(|directory| directory.as_os_str());
     let own = blocks_of(&directories, lookup);
-    let later = lookup.successor.as_deref().map(|now| blocks_of(&directories, now)).unwrap_or_default();
+    let later = lookup.current.as_deref().map(|now| blocks_of(&directories, now)).unwrap_or_default();
     if own.is_empty() && later.is_empty() {
         return Ok(HashSet::new());
     }
@@ -38,14 +38,13 @@ pub(crate) fn assemble_declared<'a>(
     {
         let mut layout = match Layout::of(block, &*lookup.file_system) {
             Ok(layout) => layout,
-            Err(_) if lookup.successor.is_some() => continue,
+            Err(_) if lookup.is_base_revision() => continue,
             Err((path, reason)) => {
                 let message = format!("{} {reason}", files.name(&path));
                 return Err(ProjectError { place: block.origin.clone(), message }.into());
             }
         };
-        if let Some(now) = lookup.successor.as_ref().and_then(|now| Layout::of(block, &*now.file_system).ok())
-        {
+        if let Some(now) = lookup.current.as_ref().and_then(|now| Layout::of(block, &*now.file_system).ok()) {
             layout.anticipate(&now.environments().cloned().collect());
         }
         found.profiles.extend(layout.environments().cloned());
@@ -70,7 +69,7 @@ pub(crate) fn assemble_declared<'a>(
         });
         let is_of_framework = |path: &Path| found.by_file.get(path).is_some_and(AssembledFile::is_claimed);
         clients.retain(|client| !client.stacks.iter().flat_map(Stack::own_files).any(is_of_framework));
-        if lookup.successor.is_none() {
+        if !lookup.is_base_revision() {
             for warning in find_warnings(&layout, &clients, lookup, files) {
                 lookup.notify_once(&warning, |text| notices.warning(text));
             }
