@@ -41,7 +41,9 @@ fn answer(project: &Project, directory: &str, args: &[&str]) -> (i32, Vec<String
         let name = one["path"].as_str().unwrap().rsplit('/').next().unwrap();
         format!("{name} {}", one["rule"].as_str().unwrap())
     });
-    (run.status, found.collect())
+    let mut found: Vec<_> = found.collect();
+    found.sort();
+    (run.status, found)
 }
 
 /// Returns the ways to name a path of the shop from `directory`, as far as this disk accepts them.
