@@ -6,7 +6,7 @@ use crate::{
         client::{self, Explicit, LayerOrigin},
         document::{Document, Entry},
     },
-    kafka::{HIDDEN, KeyId, is_public_setting},
+    kafka::{HIDDEN, KeyId, is_public_setting, secret_parts},
     model::{
         effective::{Effective, Setting},
         framework::{FrameworkClientName, Ignored},
@@ -74,7 +74,11 @@ pub(crate) fn overridden_values<'a>(
     let lower = client.settings().rev().filter(applies).skip(1).filter_map(|other| {
         let value = match &other.value {
             client::LayerValue::Unset => return None,
-            client::LayerValue::Known(text) if is_public_setting(key, text) => Some(text.as_str()),
+            client::LayerValue::Known(text)
+                if is_public_setting(key, text) && secret_parts(key, text).is_empty() =>
+            {
+                Some(text.as_str())
+            }
             client::LayerValue::Known(_) => Some(HIDDEN),
             _ => None,
         };
