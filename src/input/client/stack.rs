@@ -69,6 +69,8 @@ pub(crate) struct LayeredClient {
     pub(crate) declared: Option<Arc<DeclaredClient>>,
     /// Whether the layers are plain properties files, which rules read as they read one such file.
     pub(crate) has_whole_files: bool,
+    /// Whether the keys under a declared prefix have a spelling that the application must translate.
+    pub(crate) has_translated_names: bool,
     pub(crate) profiles: Profiles,
     /// The Compose service or workload whose variables the client gets.
     pub(crate) environment: Option<Workload>,
@@ -173,6 +175,7 @@ impl LayeredClient {
             shared_files: Vec::new(),
             declared: None,
             has_whole_files: false,
+            has_translated_names: false,
             profiles: Profiles::default(),
             environment: None,
             deployed_module: None,

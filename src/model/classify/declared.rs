@@ -99,6 +99,7 @@ pub(crate) fn clients_of_prefixes(file: &Document, lists: &[Vec<String>]) -> Vec
         client.name = (!prefix.is_empty()).then(|| prefix.trim_end_matches('.').into());
         let is_verbatim =
             client.settings().all(|own| own.location().is_some_and(|at| at.raw_key.ends_with(&own.key)));
+        client.has_translated_names = !is_verbatim || has_mostly_other_spellings(&client);
         client.insertion = Some(if is_verbatim {
             Arc::new(PrefixedInsertion { document: file.shared_copy(), prefix: prefix.clone() })
         } else {
@@ -107,4 +108,14 @@ pub(crate) fn clients_of_prefixes(file: &Document, lists: &[Vec<String>]) -> Vec
         Some(client)
     };
     lists.iter().filter_map(client).collect()
+}
+
+/// Whether more of a client's keys are spelt like `batch-size` than like `batch.size`.
+fn has_mostly_other_spellings(client: &LayeredClient) -> bool {
+    let names = client
+        .settings()
+        .filter_map(|own| Some((&own.key, split_own_name(&own.location()?.raw_key)?.1.name())));
+    let (dotted, other): (Vec<_>, Vec<_>) =
+        names.filter(|(_, name)| name.contains('.')).partition(|(own, name)| own.ends_with(name));
+    other.len() > dotted.len()
 }

@@ -147,3 +147,16 @@ fn a_named_consumer_is_read_in_the_environments_of_its_producer() {
         project.run_line(&command.replace("--fix", "--check")).assert_status(status);
     }
 }
+
+#[test]
+fn no_fix_renames_a_key_that_the_application_translates() {
+    let config = (CONFIG.0, "[[properties]]\nfiles = ['app.properties']\nprefixes = ['in.consumer.']");
+    for (first, is_translated) in
+        [("enable-auto-commit=false", true), ("group-id=a", true), ("group.id=a", false)]
+    {
+        let text = format!("in.consumer.{first}\nin.consumer.auto-offset-reset=earliest\n");
+        let project = Project::with(&[config, ("app.properties", &text)]);
+        project.run_line("--fix --unsafe-fixes").assert_status(0);
+        assert_eq!(project.read("app.properties") == text, is_translated, "{first}");
+    }
+}

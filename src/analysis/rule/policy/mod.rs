@@ -51,6 +51,7 @@ enum Action {
     /// Caps the severity at warning.
     Warning(&'static str),
     Info(&'static str),
+    RemoveFix,
     /// Lowers the severity by one step.
     Lower(&'static str),
 }
@@ -92,6 +93,8 @@ const CLIENT_POLICY: &[(Reason, Action)] = &[
     (reasons::value_is_a_sample_placeholder, Action::Drop),
     (reasons::ignored_value_may_be_a_default, Action::Drop),
     (reasons::application_reads_the_property, Action::Drop),
+    (reasons::application_translates_the_name, Action::Info("the application translates these names")),
+    (reasons::application_translates_the_name, Action::RemoveFix),
     (reasons::setting_may_reach_another_client, Action::Drop),
     (reasons::unread_config_may_set_absent_key, Action::Drop),
     (reasons::unread_config_may_set_intended_key, Action::Warning("some settings were not read")),
@@ -268,6 +271,10 @@ impl Action {
     fn perform(self, finding: &mut Finding, options: &Options, lowered: &mut Lowered) -> bool {
         let (highest, reason) = match self {
             Self::Drop => return false,
+            Self::RemoveFix => {
+                finding.fix = None;
+                return true;
+            }
             Self::DropByDefault => return options.reports_in_snippets(finding),
             Self::Warning(reason) => (Severity::Warning, reason),
             Self::Lower(reason) if finding.severity == Severity::Error => (Severity::Warning, reason),

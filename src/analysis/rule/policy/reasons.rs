@@ -299,6 +299,15 @@ pub(super) fn application_reads_the_property(input: &RuleInput<'_>, finding: &Fi
         && other_reader(input, finding) == Some(OtherReader::Application)
 }
 
+/// Whether a finding is about a name under a declared prefix whose keys the application passes on one by one.
+pub(super) fn application_translates_the_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    let is_unknown = |entry: Entry<'_>| input.keys[entry.index].is_none();
+    input.document.client().is_some_and(|client| client.has_translated_names)
+        && (PolicyFlag::MisnamedKey.applies_to(finding)
+            || finding.outcome == Outcome::Ignored
+                && entries(finding, input.document).next().is_some_and(is_unknown))
+}
+
 pub(super) fn setting_may_reach_another_client(input: &RuleInput<'_>, finding: &Finding) -> bool {
     PolicyFlag::OtherClientKey.applies_to(finding)
         && other_reader(input, finding) == Some(OtherReader::Client)
