@@ -122,7 +122,7 @@ pub fn classify(document: &Document) -> Classification {
     if let Some(role) = document.declared().and_then(|client| client.role) {
         return classify_as(document, role, "its own files show this role");
     }
-    if let Some(decoded) = document.decoded_as_utf16() {
+    if let Some(decoded) = document.decoded_as_utf16().filter(|_| document.parts().is_empty()) {
         let found = classify(decoded);
         // A client that loads the UTF-16 file recognises none of its keys.
         let views = found.views.into_iter().map(|view| View { seen: Vec::new(), ..view }).collect();

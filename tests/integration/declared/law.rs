@@ -97,7 +97,11 @@ fn answer(project: &Project, (command, fields): (&str, &str)) -> Vec<String> {
     // Confirming the role is offered if it would enable a fix, and no fix removes a line that overrides another file.
     let out =
         run.out.replace("; this client is inferred; confirm it with --role producer or in ackward.toml", "");
-    collect_fields(&serde_json::from_str(&out).unwrap_or_default(), fields, &mut found);
+    collect_fields(
+        &serde_json::from_str(&out).unwrap_or_else(|_| panic!("`{command}` gave no answer: {}", run.err)),
+        fields,
+        &mut found,
+    );
     found.sort();
     found
 }

@@ -240,3 +240,35 @@ fn the_gap_of_a_prefix_names_the_file_with_its_keys() {
     let gaps = project.json("check")["not_checked"].to_string();
     assert!(gaps.contains("in a.properties, the keys under audit.producer."), "{gaps}");
 }
+
+#[test]
+fn a_layer_in_utf16_is_a_finding_and_its_client_keeps_its_row() {
+    for (layer, prefixes) in [(COMMON, ""), (ORDERS, ""), (PROD, ""), (PROD, "prefixes = ['']")] {
+        let config = format!("{}{prefixes}", CONFIG.1);
+        let project = Project::with(&[(CONFIG.0, &config), (COMMON, WEAK), (ORDERS, WEAK), (PROD, WEAK)]);
+        project
+            .write(layer, "\u{feff}acks=all\n".encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>());
+        assert_eq!(rows(&project), ["orders/producer/producer [prod] false"], "{layer}");
+        let out = project.run_line("--format concise").out;
+        assert!(out.lines().any(|line| line.starts_with(layer) && line.contains("UTF-16")), "{out}");
+    }
+}
+
+#[test]
+fn code_replaces_a_declared_client_only_if_it_is_known_to_load_its_files() {
+    for (directory, is_kept) in [("System.getenv(\"STAGE\")", true), ("\"prod\"", false)] {
+        let code = format!(
+            "import java.util.Properties;\nimport org.apache.kafka.clients.producer.KafkaProducer;\n\
+             class Main {{ void run() throws Exception {{ Properties p = new Properties();\n\
+             p.load(Main.class.getClassLoader().getResourceAsStream({directory} + \"/producer.properties\"));\n\
+             new KafkaProducer<>(p); }} }}"
+        );
+        let project = Project::repository(&[
+            (CONFIG.0, "[[properties]]\nfiles = ['src/main/resources/{env}/producer.properties']"),
+            ("pom.xml", "<project/>"),
+            ("src/main/java/Main.java", &code),
+            ("src/main/resources/prod/producer.properties", WEAK),
+        ]);
+        assert_eq!(rows(&project).iter().any(|row| row.ends_with("[prod] false")), is_kept);
+    }
+}

@@ -97,6 +97,11 @@ impl<'a> ClientsInCode<'a> {
             return false;
         }
         let part = &file.parts()[id.part];
+        if let Some(declared) = part.declared() {
+            return self.by_module.values().flatten().any(|(other, client)| {
+                other.role == row.role && declared.files.iter().all(|(file, _)| loads(client, file.name()))
+            });
+        }
         let path = files.path(part.source());
         if row.call.is_some() {
             return part

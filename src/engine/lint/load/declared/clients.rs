@@ -58,17 +58,17 @@ impl ClientBuilder<'_> {
             return Ok(assembly);
         };
         let mut lines = LayeredClient::of_files(
-            &documents[first],
-            own.iter().map(|path| ClientLayer::of(&documents[path])).collect(),
+            as_intended(&documents[first]),
+            own.iter().map(|path| ClientLayer::of(as_intended(&documents[path]))).collect(),
         );
         lines.metadata.name.insert_str(0, &format!("{} ", client.name.as_deref().unwrap_or_default()));
-        let lines = flatten_alone(&documents[first], lines);
+        let lines = flatten_alone(as_intended(&documents[first]), lines);
         let framework = may_tune_framework(&lines).then(|| framework_of(&documents[first], &documents));
         let role = framework.flatten().or_else(|| role_of_own_lines(&lines));
-        let is_kafka_key =
-            |entry: Entry<'_>| is_known_setting(entry.key) || split_own_name(entry.key).is_some();
         if role == Some(Role::Broker)
-            || role.is_none() && !lines.entries().any(is_kafka_key) && self.block.prefixes.is_empty()
+            || role.is_none()
+                && !lines.entries().any(|entry| is_kafka_key(entry.key))
+                && self.block.prefixes.is_empty()
         {
             return Ok(assembly);
         }
@@ -156,7 +156,21 @@ impl ClientBuilder<'_> {
         declared: &mut DeclaredClient,
     ) -> (Vec<LayeredClient>, Vec<Gap>) {
         if !self.block.prefixes.is_empty() {
-            return (clients_of_prefixes(whole, &self.block.prefixes), Vec::new());
+            let mut clients = clients_of_prefixes(whole, &self.block.prefixes);
+            // A UTF-16 file has no key under any prefix, but each client must still report it.
+            let layers = whole.client().into_iter().flat_map(|client| &client.layers);
+            for layer in layers
+                .filter(|layer| layer.document.as_ref().is_some_and(|file| file.decoded_as_utf16().is_some()))
+            {
+                if clients.is_empty() {
+                    declared.role = Some(Role::Shared);
+                    return (Vec::from_iter(whole.client().cloned()), Vec::new());
+                }
+                for client in &mut clients {
+                    client.layers.insert(0, layer.clone());
+                }
+            }
+            return (clients, Vec::new());
         }
         let (found, inputs) = (classify(whole), task.applied.settings.preset.value.inputs());
         let split = assign_families(whole, task, self.lookup, self.files)
@@ -255,6 +269,15 @@ impl ClientBuilder<'_> {
             role: None,
         }
     }
+}
+
+pub(super) fn is_kafka_key(key: &str) -> bool {
+    is_known_setting(key) || split_own_name(key).is_some()
+}
+
+/// Returns a file as its author sees it. A client reads no key of a UTF-16 file, but the keys still show the role.
+pub(super) fn as_intended(file: &Document) -> &Document {
+    file.decoded_as_utf16().unwrap_or(file)
 }
 
 /// Returns the framework, such as Streams, that all of a client's files configure together.
