@@ -8,7 +8,7 @@ use crate::{
     kafka::{DeliveryUse, Role},
 };
 
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub(crate) struct DeclaredClient {
     /// The value of `{service}`, or else the path of the first own file.
     pub(crate) service: String,
@@ -27,6 +27,26 @@ pub(crate) struct DeclaredClient {
 }
 
 impl DeclaredClient {
+    /// Returns the name by which a baseline knows the client.
+    pub(crate) fn full_name(&self) -> String {
+        self.name.as_ref().map_or_else(|| self.service.clone(), |name| format!("{}/{name}", self.service))
+    }
+
+    /// Names the client in each of its environments, as in `orders/producer in prod`.
+    pub(crate) fn instances(&self) -> impl Iterator<Item = String> {
+        self.environments.iter().map(|own| format!("{} in {}", self.full_name(), own.name))
+    }
+
+    /// If a base revision has this client only to compare a new environment with, returns the file that creates that.
+    pub(crate) fn added_later_by(&self) -> Option<&str> {
+        self.environments.first()?.added_later_by.as_deref()
+    }
+
+    /// Returns the position of a file in the order of loading.
+    pub(crate) fn position_of(&self, name: &str) -> Option<usize> {
+        self.files.iter().rposition(|(file, _)| file.name() == name)
+    }
+
     pub(crate) fn environment_names(&self) -> Vec<String> {
         self.environments.iter().map(|own| own.name.clone()).collect()
     }

@@ -34,6 +34,8 @@ pub(crate) struct RenderedEnvironment {
     /// Whether the name is no stage, such as `common` or `eu`, so that it may be a part of any stage.
     pub(crate) may_be_any_stage: bool,
     pub(crate) has_failed: bool,
+    /// For a declared environment that a base revision only anticipates, the current file that creates it.
+    pub(crate) added_later_by: Option<String>,
 }
 
 impl RenderedEnvironment {

@@ -14,21 +14,33 @@ pub(crate) struct PropertiesBlock {
     pub(crate) patterns: Vec<Pattern>,
     /// The prefixes of each client, in the order of loading. Empty if ackward guesses them.
     pub(crate) prefixes: Vec<Vec<String>>,
+    /// The listed environments, the longest name first. Empty if they come from the paths.
+    pub(crate) environments: Vec<String>,
 }
 
 impl PropertiesBlock {
+    /// Whether this is the block `old`, at most with further environments in its list.
+    pub(crate) fn continues(&self, old: &Self) -> bool {
+        (&self.patterns, &self.prefixes) == (&old.patterns, &old.prefixes)
+            && self.environments.is_empty() == old.environments.is_empty()
+            && old.environments.iter().all(|name| self.environments.contains(name))
+    }
+
     pub(crate) fn matches(&self, path: &Path) -> bool {
-        self.patterns.iter().any(|pattern| pattern.captures(path).is_some())
+        self.patterns.iter().any(|pattern| pattern.captures(path, &self.environments).is_some())
     }
 
     /// Whether a path may be that of one environment's file.
     pub(crate) fn names_environment(&self, path: &Path) -> bool {
-        self.patterns.iter().any(|pattern| pattern.has(ENV) && pattern.captures(path).is_some())
+        self.patterns
+            .iter()
+            .any(|pattern| pattern.has(ENV) && pattern.captures(path, &self.environments).is_some())
     }
 
     /// Whether a client whose last own file is `path` loads `other` too.
     pub(crate) fn loads_with(&self, path: &Path, other: &Path) -> bool {
-        let mut readings = self.patterns.iter().filter_map(|pattern| pattern.captures(path));
+        let mut readings =
+            self.patterns.iter().filter_map(|pattern| pattern.captures(path, &self.environments));
         readings.any(|values| self.patterns.iter().any(|pattern| pattern.fill(&values) == other))
     }
 

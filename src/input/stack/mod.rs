@@ -2,6 +2,7 @@
 
 mod block;
 mod layout;
+mod matching;
 mod pattern;
 
 pub(crate) use self::{

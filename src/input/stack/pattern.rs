@@ -30,6 +30,9 @@ impl Pattern {
                 "`{text}` may have no wildcard, and no placeholder but {{service}}, {{env}} and {{name}}"
             ));
         }
+        if text.contains("${") {
+            return Err(format!("`{text}` has a `$` before its placeholder; remove it, as in {{env}}"));
+        }
         let literal = text.split('{').next().unwrap_or_default();
         let (base, rest) = text.split_at(literal.rfind('/').map_or(0, |slash| slash + 1));
         if rest.split('/').any(|name| matches!(name, "" | "." | "..")) || text.starts_with('/') {
@@ -42,8 +45,21 @@ impl Pattern {
         self.rest.contains(PLACEHOLDERS[placeholder])
     }
 
-    pub(super) fn captures(&self, path: &Path) -> Option<Captures> {
-        capture(&self.rest, &slash_path(path.strip_prefix(&self.base).ok()?), &Captures::default())
+    pub(super) fn is_literal(&self) -> bool {
+        !self.rest.contains('{')
+    }
+
+    /// Matches a path. If `environments` has any, `{env}` matches the first of them that fits.
+    pub(super) fn captures(&self, path: &Path, environments: &[String]) -> Option<Captures> {
+        if environments.is_empty() || !self.has(ENV) {
+            return self.captures_with(path, &Captures::default());
+        }
+        environments.iter().find_map(|name| self.captures_with(path, &[None, None, Some(name.clone())]))
+    }
+
+    /// Matches a path, with fixed values for some placeholders.
+    pub(super) fn captures_with(&self, path: &Path, known: &Captures) -> Option<Captures> {
+        capture(&self.rest, &slash_path(path.strip_prefix(&self.base).ok()?), known)
     }
 
     /// Returns the path for these values, with `*` for a missing one.

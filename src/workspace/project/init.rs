@@ -63,7 +63,8 @@ pub fn text(summary: &RepositorySummary) -> String {
          #guarantees = [\"idempotent\", \"manual-commit\"]\n\n\
          # The properties files that each client loads, in order. Otherwise each file is read alone.\n\
          #[[properties]]\n\
-         #files = [\"common.properties\", \"{{service}}/{{name}}.properties\", \"{{service}}/{{env}}/{{name}}.properties\"]\n\n",
+         #files = [\"common.properties\", \"{{service}}/{{name}}.properties\", \"{{service}}/{{env}}/{{name}}.properties\"]\n\
+         #environments = [\"dev\", \"prod\"]\n\n",
         Preset::DEFAULT.name
     );
     write_override_example(&mut text, summary);

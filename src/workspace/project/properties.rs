@@ -1,6 +1,6 @@
 //! Parses the `[[properties]]` blocks of `ackward.toml`.
 
-use std::{path::Path, sync::Arc};
+use std::{cmp::Reverse, path::Path, sync::Arc};
 
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -20,6 +20,8 @@ pub(super) struct Properties {
     files: Spanned<Vec<Spanned<String>>>,
     /// The prefix of each client, or a list of its prefixes in the order of loading. `""` stands for the bare keys.
     prefixes: Option<Spanned<Vec<Prefixes>>>,
+    /// The environments in which the clients run. `{env}` matches only these. By default, they come from the paths.
+    environments: Option<Spanned<Vec<String>>>,
 }
 
 /// The prefixes of one client.
@@ -38,7 +40,7 @@ impl Spanned<Properties> {
         directory: &Path,
         root: &Path,
     ) -> Result<Arc<PropertiesBlock>, ProjectError> {
-        let Properties { files, prefixes } = &self.value;
+        let Properties { files, prefixes, environments } = &self.value;
         if files.value.is_empty() {
             return Err(ProjectError::at(
                 source,
@@ -66,12 +68,20 @@ impl Spanned<Properties> {
                 "each list needs at least one prefix, which ends with its separator, as in `kafka.`";
             return Err(ProjectError::at(source, at.span().start, message.into()));
         }
+        let mut names = environments.as_ref().map(|list| list.value.clone()).unwrap_or_default();
+        names.sort_by_key(|name| Reverse(name.len()));
+        let has_invalid = names.iter().any(|name| name.is_empty() || name.contains(['/', '*', '{', ',']));
+        if let Some(at) = environments.as_ref().filter(|_| names.is_empty() || has_invalid) {
+            let message = "`environments` needs one or more plain names, as in [\"dev\", \"prod\"]";
+            return Err(ProjectError::at(source, at.span().start, message.into()));
+        }
         let origin = format!("{}:{}", source.name(), source.line_at(self.span().start));
         Ok(Arc::new(PropertiesBlock {
             origin,
             offset: self.span().start,
             patterns: patterns.collect::<Result<_, _>>()?,
             prefixes: lists,
+            environments: names,
         }))
     }
 }

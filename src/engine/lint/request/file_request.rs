@@ -191,11 +191,7 @@ impl FileRequest {
 
     /// Whether `--exclude` or the project excludes a file.
     pub(crate) fn excludes(&self, input: &Input) -> bool {
-        files::is_excluded(&self.lookup.exclusions, input)
-            || self
-                .lookup
-                .project_of(input)
-                .is_ok_and(|project| project.excluded(Path::new(&input.shown)).is_some())
+        self.lookup.excludes(input)
     }
 }
 

@@ -201,6 +201,12 @@ impl Lookup {
         }
     }
 
+    /// Whether `--exclude` or the project excludes a file.
+    pub(crate) fn excludes(&self, input: &Input) -> bool {
+        super::files::is_excluded(&self.exclusions, input)
+            || self.project_of(input).is_ok_and(|project| project.excluded(Path::new(&input.shown)).is_some())
+    }
+
     pub(crate) fn has_role_flag(&self) -> bool {
         self.overrides.role.is_some()
     }

@@ -65,11 +65,7 @@ impl GovernedFile<'_> {
         if before.project.fails_on_unchecked() && !self.project.fails_on_unchecked() {
             found.push("`fail-on-unchecked` is no longer set".into());
         }
-        let is_kept = |old: &PropertiesBlock| {
-            self.project
-                .properties_blocks()
-                .any(|new| (&new.patterns, &new.prefixes) == (&old.patterns, &old.prefixes))
-        };
+        let is_kept = |old: &PropertiesBlock| self.project.properties_blocks().any(|new| new.continues(old));
         if before.project.properties_blocks().any(|old| old.matches(before.path) && !is_kept(old)) {
             found.push("a [[properties]] block is removed or edited".into());
         }

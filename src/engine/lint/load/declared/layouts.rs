@@ -6,7 +6,10 @@ use std::{
     sync::Arc,
 };
 
-use super::{clients::ClientBuilder, warnings::find_warnings};
+use super::{
+    clients::ClientBuilder,
+    warnings::{find_warnings, reject_unlisted_environments},
+};
 use crate::{
     engine::lint::{Error, Notices, load::assemble::Assemblies, parallel, request::lookup::Lookup},
     input::{
@@ -36,7 +39,8 @@ pub(crate) fn assemble_declared<'a>(
     for (block, is_later) in
         own.iter().map(|block| (block, false)).chain(later.iter().map(|block| (block, true)))
     {
-        let mut layout = match Layout::of(block, &*lookup.file_system) {
+        let mut layout = match Layout::of(block, &*lookup.file_system, |file| selected_profiles(file, lookup))
+        {
             Ok(layout) => layout,
             Err(_) if lookup.is_base_revision() => continue,
             Err((path, reason)) => {
@@ -44,8 +48,17 @@ pub(crate) fn assemble_declared<'a>(
                 return Err(ProjectError { place: block.origin.clone(), message }.into());
             }
         };
-        if let Some(now) = lookup.current.as_ref().and_then(|now| Layout::of(block, &*now.file_system).ok()) {
-            layout.anticipate(&now.environments().cloned().collect());
+        if let Some(now) = &lookup.current {
+            let edited = later
+                .iter()
+                .filter(|new| new.patterns == block.patterns)
+                .min_by_key(|new| !new.continues(block))
+                .unwrap_or(block);
+            if let Ok(current) = Layout::of(edited, &*now.file_system, |file| selected_profiles(file, now)) {
+                layout.anticipate(&current, |path| files.name(path));
+            }
+        } else {
+            reject_unlisted_environments(&layout, &own, lookup, files)?;
         }
         found.profiles.extend(layout.environments().cloned());
         let mut clients = layout.clients();
@@ -94,4 +107,11 @@ fn blocks_of(directories: &[&Path], lookup: &Lookup) -> Vec<Arc<PropertiesBlock>
         );
     }
     blocks.into_values().collect()
+}
+
+/// Returns the profiles that `--profile` or a requirement of the file names.
+fn selected_profiles(file: &Path, lookup: &Lookup) -> Vec<String> {
+    let required =
+        file.parent().and_then(|directory| lookup.project(directory).ok()?.required_profiles(file));
+    required.into_iter().chain(lookup.profiles.clone()).flatten().collect()
 }

@@ -1,12 +1,18 @@
 //! Finds the mistakes in a declaration that would otherwise change its clients without a message.
 
+use std::{path::Path, sync::Arc};
+
+use super::clients::{as_intended, is_kafka_key};
 use crate::{
+    engine::lint::request::files::named_input,
     engine::lint::request::lookup::Lookup,
+    input::stack::PropertiesBlock,
     input::{
         assembly::Files,
         stack::{ClientFiles, Layout, Stack},
     },
     workspace::project::FILE_NAME,
+    workspace::project::ProjectError,
 };
 
 pub(super) fn find_warnings(
@@ -15,14 +21,52 @@ pub(super) fn find_warnings(
     lookup: &Lookup,
     files: &Files,
 ) -> Vec<String> {
-    let no_file = format!("{}: [[properties]] matches no file", layout.block.origin);
-    if layout.is_empty() {
+    let origin = &layout.block.origin;
+    let no_file = format!("{origin}: [[properties]] matches no file");
+    if layout.files().next().is_none() {
         return vec![no_file];
     }
-    let unmatched =
-        layout.unmatched_shared_patterns().map(|path| format!("{no_file} at {}", files.name(&path)));
+    let mut warnings: Vec<_> =
+        layout.unmatched_patterns().map(|path| format!("{no_file} at {}", files.name(&path))).collect();
+    for prefix in layout.block.prefixes.iter().flatten() {
+        if !layout.files().any(|path| has_key(path, files, |key| key.starts_with(prefix))) {
+            warnings.push(format!("{origin}: [[properties]] matches no key with the prefix `{prefix}`"));
+        }
+    }
+    warnings.extend(layout.matched.unclear.iter().map(|(path, name)| {
+format!("{origin}: {} is read as environment `{name}`, but may be a client of its own; list the `environments` in this block", files.name(path)) }));
     let stacks = clients.iter().flat_map(|client| &client.stacks);
-    unmatched.chain(stacks.filter_map(|stack| describe_lost_release(stack, lookup, files))).collect()
+    warnings.extend(stacks.filter_map(|stack| describe_lost_release(stack, lookup, files)));
+    warnings
+}
+
+/// Fails if a file is for an environment that its block does not list, because reading it alone could hide a mistake.
+pub(super) fn reject_unlisted_environments(
+    layout: &Layout,
+    blocks: &[Arc<PropertiesBlock>],
+    lookup: &Lookup,
+    files: &Files,
+) -> Result<(), ProjectError> {
+    for (path, name) in &layout.matched.unlisted {
+        let has_other_block =
+            blocks.iter().any(|other| !Arc::ptr_eq(other, &layout.block) && other.matches(path));
+        if has_other_block
+            || lookup.excludes(&named_input(path, &lookup.here))
+            || !has_key(path, files, is_kafka_key)
+        {
+            continue;
+        }
+        let message = format!(
+            "{} is for the environment `{name}`; add that to `environments`, or exclude the file",
+            files.name(path)
+        );
+        return Err(ProjectError { place: layout.block.origin.clone(), message });
+    }
+    Ok(())
+}
+
+fn has_key(path: &Path, files: &Files, is_wanted: impl Fn(&str) -> bool) -> bool {
+    files.document(path).is_ok_and(|file| as_intended(&file).entries().any(|entry| is_wanted(entry.key)))
 }
 
 /// Describes an `[[override]]` that sets the release of a client's first own file, but misses the last, which decides.

@@ -60,6 +60,7 @@ pub(crate) fn split(render: &Arc<Render>, root: &Path, files: &Files) -> Vec<Ren
             may_be_any_stage: unit.names_no_stage()
                 && files.project().inputs(&unit.manifest).contains(InputKind::StagelessEnvironments),
             has_failed: render.output.is_err(),
+            added_later_by: None,
         });
         let render = Arc::clone(render);
         RenderedFile {
