@@ -141,6 +141,7 @@ impl Sizing {
                 queries.map(|queries| SizedClient {
                     listed: client.listed.clone(),
                     id: Some(client.id),
+                    merged: client.merged.clone(),
                     queries,
                 })
             };

@@ -22,6 +22,7 @@ use crate::{
             loaded::{ClientId, Interest},
         },
     },
+    input::document::ClientIdentity,
     input::{
         client::LayeredClient,
         document::{Document, Host},
@@ -34,6 +35,8 @@ use crate::{
 pub(crate) struct DeployedClient {
     pub(crate) id: ClientId,
     pub(crate) listed: ListedClient,
+    /// The client in the further declared environments that have the same window.
+    pub(crate) merged: Vec<Arc<ClientIdentity>>,
     /// Whether a requested file affects the client.
     pub(crate) is_affected: bool,
     /// The roles of the client's configuration, which may include a framework role.
@@ -136,6 +139,7 @@ impl DeployedClients {
                     consumers: consumers.iter().copied().map(with_task).collect(),
                     pairing,
                     listed,
+                    merged: Vec::new(),
                     roles: file.client(id).classification.roles(),
                     config: with_task(id),
                     worker: worker.map(with_task),
@@ -202,6 +206,7 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
         };
         let known = &mut merged[index];
         known.consumers.extend(client.consumers.into_iter().filter(|_| client.pairing == known.pairing));
+        known.merged.extend(Some(client.listed.identity).filter(|own| own.is_declared));
         known.is_affected |= client.is_affected;
         known.listed.environments =
             sorted_unique(known.listed.environments.drain(..).chain(client.listed.environments));

@@ -153,7 +153,10 @@ impl SavedWindows {
                 fit.describe_gap(&located.name)
                     .map(|reason| (in_writer, Gap::new("saved-window", "saved windows", reason))),
             );
-            results.fits.clients.insert(Arc::clone(&client.listed.identity), (located.name.clone(), fit));
+            for identity in client.merged.iter().chain([&client.listed.identity]) {
+                results.fits.clients.insert(Arc::clone(identity), (located.name.clone(), fit.clone()));
+            }
+            results.fits.merged.insert(Arc::clone(&client.listed.identity), client.merged.clone());
         }
         // The profiles of one client share their gaps.
         results.gaps.dedup_by(|(one, gap), (other, known)| (one.file, gap) == (other.file, known));

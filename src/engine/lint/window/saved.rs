@@ -23,6 +23,7 @@ use crate::{
         },
     },
     input::client::EvidenceLevel,
+    input::document::ClientIdentity,
     workspace::git::display_path_in,
 };
 
@@ -45,6 +46,8 @@ pub(crate) struct SizedClient {
     /// The client's place in the inventory, or `None` if only its pipeline says that the file is a client.
     pub(crate) id: Option<ClientId>,
     pub(crate) queries: Vec<Query>,
+    /// See [`DeployedClient::merged`].
+    pub(crate) merged: Vec<Arc<ClientIdentity>>,
 }
 
 /// A pipeline with its clients, or with the reason why it is invalid.
@@ -212,7 +215,13 @@ impl SavedWindow {
             |client| client.listed.clone(),
         );
         let queries = sizer.queries(&self.located, participants, listed.releases, client)?;
-        Ok((!queries.is_empty()).then(|| SizedClient { listed, id: client.map(|client| client.id), queries }))
+        let merged = client.map(|client| client.merged.clone()).unwrap_or_default();
+        Ok((!queries.is_empty()).then(|| SizedClient {
+            listed,
+            id: client.map(|client| client.id),
+            queries,
+            merged,
+        }))
     }
 }
 
