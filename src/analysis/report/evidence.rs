@@ -40,6 +40,8 @@ pub(crate) struct FindingFacts {
     shortfalls: Mutex<HashMap<FindingKey, Arc<Shortfall>>>,
     /// The values in a chart or overlay that may be shown, because they become public settings.
     pub(crate) public: Vec<Span>,
+    /// Whether declared clients that the run did not check may load the file too.
+    pub(crate) lacks_some_clients: bool,
 }
 
 impl FindingFacts {
@@ -70,6 +72,7 @@ impl FindingFacts {
     pub(crate) fn attach_to(self, document: &mut Arc<Document>) {
         if !self.evidence.is_empty()
             || !self.public.is_empty()
+            || self.lacks_some_clients
             || self.shortfalls.lock().is_ok_and(|all| !all.is_empty())
         {
             *document = Arc::new(document.copy().with_backing(Arc::new(self)));
@@ -78,6 +81,14 @@ impl FindingFacts {
 }
 
 impl Report {
+    /// Returns the files that may have further declared clients, which the run did not check.
+    pub(crate) fn partly_checked_files(&self) -> impl Iterator<Item = &str> {
+        let documents = self.files.iter().map(|file| &file.document);
+        documents
+            .filter(|file| file.backing::<FindingFacts>().is_some_and(|table| table.lacks_some_clients))
+            .map(|file| file.source().name())
+    }
+
     /// Returns the clients that the finding of a requirement is about.
     pub(crate) fn clients_falling_short(&self, finding: &Finding) -> Vec<crate::analysis::rule::ClientKey> {
         let table = self.file(finding.file).document.backing::<FindingFacts>();

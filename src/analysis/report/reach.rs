@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::keys::short_digest;
 use crate::{
+    base::stage::Stage,
     input::document::{Document, Host},
     kafka::is_public_setting,
 };
@@ -73,15 +74,13 @@ impl Reach {
             reach.profiles.extend(client.profiles.active.iter().cloned());
             reach.except_profiles.extend(client.profiles.known.iter().cloned());
             if let Some(own) = &client.declared {
-                let name = own
-                    .name
-                    .as_ref()
-                    .map_or_else(|| own.service.clone(), |name| format!("{}/{name}", own.service));
-                reach.declared.extend(
-                    own.environments.iter().map(|environment| format!("{name} in {}", environment.name)),
-                );
+                let name = own.full_name();
+                reach.declared.extend(own.instances());
                 let mut all = own.environments.iter().take(1).flat_map(|first| &first.alternatives);
-                if all.all(|environment| reach.declared.contains(&format!("{name} in {environment}"))) {
+                let has_production = all.clone().any(|name| !Stage::preferring_production(name).is_early());
+                if has_production
+                    && all.all(|environment| reach.declared.contains(&format!("{name} in {environment}")))
+                {
                     reach.declared_everywhere.insert(name);
                 }
             }
@@ -114,6 +113,23 @@ impl Reach {
     /// Returns the declared clients that the scope is limited to.
     pub(super) const fn declared(&self) -> &BTreeSet<String> {
         &self.declared
+    }
+
+    /// Returns the scope with only some of its declared clients, unless none remains.
+    pub(super) fn limited_to(&self, is_kept: impl Fn(&String) -> bool) -> Option<Self> {
+        let mut part = self.clone();
+        for removed in self.declared.iter().filter(|client| !is_kept(client)) {
+            part.declared.remove(removed);
+            part.declared_everywhere.remove(removed.rsplit_once(" in ").unwrap_or_default().0);
+        }
+        Some(part).filter(|part| !part.declared.is_empty())
+    }
+
+    /// Adds the declared clients of another scope.
+    pub(super) fn joined(mut self, other: Self) -> Self {
+        self.declared.extend(other.declared);
+        self.declared_everywhere.extend(other.declared_everywhere);
+        self
     }
 
     /// Returns the profiles that the scope is limited to.

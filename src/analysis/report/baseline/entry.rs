@@ -18,6 +18,7 @@ use crate::{
     },
     base::source::{normalize_path, relative_path},
     base::vfs::{Disk, FileSystem},
+    input::{client::DeclaredClient, document::Document},
     kafka::{HIDDEN, is_public_setting, redacted},
 };
 
@@ -91,6 +92,24 @@ impl BaselineRoot {
     /// Returns the paths of a report's files, relative to the baseline's directory.
     pub(super) fn checked_paths(&self, report: &Report) -> BTreeSet<String> {
         report.files.iter().map(|file| self.relative_path(file.source().name())).collect()
+    }
+
+    /// Returns a function that limits an entry of a checked file to its declared clients that were not checked.
+    pub(super) fn unchecked_part(&self, report: &Report) -> impl Fn(&Known) -> Option<Known> + use<> {
+        let shared: BTreeSet<_> =
+            report.partly_checked_files().map(|name| self.relative_path(name)).collect();
+        let clients =
+            report.files.iter().flat_map(|file| file.document.parts()).filter_map(Document::declared);
+        let with_findings =
+            report.findings.iter().flat_map(|finding| report.declared_clients(finding)).cloned();
+        let checked: BTreeSet<_> = clients.flat_map(DeclaredClient::instances).chain(with_findings).collect();
+        move |entry| {
+            shared.get(&entry.path)?;
+            Some(Known {
+                reach: entry.reach.limited_to(|client| !checked.contains(client))?,
+                ..entry.clone()
+            })
+        }
     }
 
     /// Whether the file that an entry refers to exists.

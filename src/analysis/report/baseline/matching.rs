@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use super::entry::{BaselineRoot, Known};
 use crate::{
     analysis::finding::{FileId, Finding},
+    analysis::report::reach::Reach,
     analysis::report::{Report, keys::short_digest},
     analysis::rule::former_ids::current_and_former_ids,
     base::source::Source,
@@ -52,6 +53,25 @@ pub(super) fn match_findings(
                         && try_decrement(count)
                 })
             });
+    }
+    // A shared line has one finding, but its services may have been accepted one at a time.
+    for (current, is_covered) in known
+        .iter()
+        .zip(&mut covered)
+        .filter(|(now, is_covered)| !**is_covered && now.reach.declared().len() > 1)
+    {
+        let entries =
+            lookup_keys(current).next().and_then(|key| by_key.get(&[&*current.path, &current.rule, key]));
+        let is_part = |index: &&usize| {
+            let (entry, count) = &rest[**index];
+            **count > 0
+                && entry.keys == current.keys
+                && !entry.reach.declared().is_disjoint(current.reach.declared())
+        };
+        let parts: Vec<_> = entries.into_iter().flatten().filter(is_part).collect();
+        let joined = parts.iter().map(|index| rest[**index].0.reach.clone()).reduce(Reach::joined);
+        *is_covered = joined.is_some_and(|reach| reach.covers(&current.reach, &functions))
+            && parts.into_iter().all(|index| try_decrement(rest[*index].1));
     }
     // An entry for an unread client covers all findings at the overrides that its gap lists.
     let mut covered_gaps = HashMap::new();

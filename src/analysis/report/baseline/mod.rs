@@ -166,6 +166,8 @@ impl Baseline {
                 .any(|client| spread.contains(&(&old.path, &old.rule, &old.keys, client)))
         });
         let checked = base.checked_paths(report);
+        let unchecked_part = base.unchecked_part(report);
+        unmatched.retain(|known, _| unchecked_part(known).is_none());
         let is_stale = |known: &Known| {
             if checked.contains(&known.path) { ran(&known.rule) } else { !base.file_exists(known) }
         };
@@ -196,7 +198,8 @@ impl Baseline {
         self
     }
 
-    /// Adds the entries of an `earlier` baseline for files that still exist but were not checked in this run.
+    /// Adds the entries of an `earlier` baseline for files that still exist but were not checked in this run, and for
+    /// the unchecked clients of a shared file.
     #[must_use]
     pub fn with_unchecked_files(mut self, earlier: &Self, report: &Report, base: &BaselineRoot) -> Self {
         let checked = base.checked_paths(report);
@@ -205,6 +208,17 @@ impl Baseline {
             .iter()
             .filter(|(known, _)| !checked.contains(&known.path) && base.file_exists(known));
         self.entries.extend(untouched.map(|(known, count)| (known.clone(), *count)));
+        let unchecked_part = base.unchecked_part(report);
+        for (known, count) in &earlier.entries {
+            let Some(rest) = unchecked_part(known) else { continue };
+            // If the checked clients still have the finding, its entry stays in one piece.
+            let own = known.reach.limited_to(|client| !rest.reach.declared().contains(client));
+            let own = own
+                .map(|reach| Known { reach, ..known.clone() })
+                .filter(|own| self.entries.get(own) == Some(count));
+            let is_unchanged = own.and_then(|own| self.entries.remove(&own)).is_some();
+            *self.entries.entry(if is_unchanged { known.clone() } else { rest }).or_default() += count;
+        }
         self
     }
 
