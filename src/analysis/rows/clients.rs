@@ -13,11 +13,13 @@ use crate::{
         declared_facts::DeclaredFacts, evaluation::ClientKey, input::RuleInput, options::Options, policy,
         target::CheckTarget,
     },
+    base::stage::Stage,
     base::{
         sort::sorted_unique,
         source::Span,
         version::{Version, VersionSet},
     },
+    input::client::DeclaredClient,
     input::layout::is_source_code,
     input::{
         client::{ConstructionCall, EvidenceLevel, LayeredClient, Listener, describe_declared_environments},
@@ -99,6 +101,8 @@ pub(crate) struct ListedClient {
     pub(crate) outside_sources: Vec<String>,
     pub(crate) placeholder_defaults: Vec<PlaceholderDefault>,
     pub(crate) declared: DeclaredFacts,
+    /// The files and environments that a `[[properties]]` block gives the client.
+    pub(crate) stack: Option<Arc<DeclaredClient>>,
     pub(crate) lines: DecidingLines,
     /// The value of `auto.offset.reset` as written.
     pub(crate) offset_reset: Option<String>,
@@ -172,6 +176,7 @@ impl ListedClient {
             evidence,
             group: None,
             own_ids: Vec::new(),
+            stack: None,
             guarantees: Vec::new(),
             merged_guarantees: Vec::new(),
             outside_sources: Vec::new(),
@@ -198,6 +203,16 @@ impl ListedClient {
     /// Whether source code that was not followed may give the client a guarantee.
     pub(crate) fn is_left_to_code(&self, guarantee: DeliveryGuarantee) -> bool {
         self.lines.left_to_code.contains(&guarantee) || self.role.is_none() && is_source_code(&self.path)
+    }
+
+    /// Whether a base revision has this row only to compare a new environment with.
+    pub(crate) fn is_anticipated(&self) -> bool {
+        self.stack.as_ref().is_some_and(|stack| stack.added_later_by().is_some())
+    }
+
+    /// Whether each of the row's environments is a stage before production.
+    pub(crate) fn runs_only_before_production(&self) -> bool {
+        self.environments.iter().all(|name| Stage::preferring_production(name).is_early())
     }
 
     /// Whether no code, framework or container is known to build the client.
@@ -438,6 +453,7 @@ impl<'a> ResolvablePart<'a> {
                 id_entries(client).filter_map(|entry| Some(entry.known_value()?.trim().into())).collect();
             new.keys.push(self.key(Some(client)));
             new.placeholder_defaults = placeholder_defaults(document);
+            new.stack = document.client().and_then(|client| client.declared.clone());
             new.declared = DeclaredFacts::of(document);
             new.lines = DecidingLines::of(client, written.as_ref());
             new.settings_hash = Some(sum);

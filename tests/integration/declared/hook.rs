@@ -125,3 +125,41 @@ fn a_baseline_covers_a_new_environment_only_if_all_others_had_the_finding() {
         project.run_line("--baseline b.json").assert_status(status);
     }
 }
+
+#[test]
+fn a_saved_window_survives_the_renaming_of_an_environment() {
+    let config = format!(
+        "{}[[pipeline]]\nname = 'p'\nproducer = '{ORDERS}'\n\
+         transaction = {{ commit-interval = '5s', commit-latency = '5s', restart = '20s' }}",
+        CONFIG.1
+    );
+    let [dev, staging] = ["dev/", "staging/"].map(|name| PROD.replace("prod/", name));
+    // The second timeout did not fit before either.
+    for timeout in [60_000, 10_000] {
+        let own = format!("{STRONG}transactional.id=t\ntransaction.timeout.ms={timeout}\n");
+        let base = [(CONFIG.0, &*config), (ORDERS, &own), (&dev, OWN), (PROD, OWN)];
+        assert_eq!(outcome(&base, &[(&dev, DELETED), (&staging, OWN)]), "");
+        assert_eq!(outcome(&base, &[(PROD, DELETED)]), "");
+    }
+}
+
+#[test]
+fn files_that_share_an_id_are_paired_by_their_words_and_groups() {
+    let plain = "bootstrap.servers=k:9092\ngroup.id=shop\nclient.id=team\n";
+    let manual = &*format!("{plain}enable.auto.commit=false\n");
+    for (config, strong) in [(CLIENT, "a"), (CLIENT, "z"), (CONFIG, "a"), (CONFIG, "z")] {
+        let [own, other] = [strong, "m"]
+            .map(|name| ["", "eu/", "us/"].map(|region| format!("{name}/{region}consumer.properties")));
+        let base = [config, (&own[0], manual), (&other[0], plain)];
+        for (last, status) in [(manual, 0), (plain, 1)] {
+            let texts =
+                [DELETED, manual, last, DELETED, plain, plain].map(|text| text.replace("k:", "region:"));
+            let split: Vec<_> =
+                own.iter().chain(&other).zip(&texts).map(|(path, text)| (&**path, &**text)).collect();
+            staged(&base, &split).run_line(HOOK).assert_status(status);
+        }
+        let unrelated =
+            ("search/indexer.properties", "bootstrap.servers=s:9092\ngroup.id=search\nclient.id=team\n");
+        staged(&base, &[(&own[0], DELETED), unrelated]).run_line(HOOK).assert_status(0);
+    }
+}

@@ -20,7 +20,7 @@ use super::{
     observed_peers::defer_to_observed_peers,
     offset_reset::OffsetReset,
     old_files::OldFiles,
-    old_findings::find_old,
+    old_findings::{find_old, name_new_environments},
     opt_outs::remove_opt_outs,
     replica_changes::lowered_replicas,
     review::Comparison,
@@ -94,6 +94,7 @@ pub(crate) fn apply(
         });
         bases.push((merged, &theirs));
     }
+    name_new_environments(pairs, &pass.subjects, &mut pass.run.report.findings);
     splits.excuse_early_copies(&pass.subjects, &mut pass.run.report);
     changed.retain(|ChangedClient { now, .. }| {
         now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))

@@ -4,16 +4,19 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::{base_pass::BasePass, client_pairs::Pairing, observed_peers::is_only_a_layer};
 use crate::{
+    analysis::finding::FileId,
     analysis::{
         finding::{Finding, Outcome, Severity},
         report::match_in_place,
         rows::ListedClient,
     },
     base::sort::group_by_key,
+    engine::lint::pass::subjects::Subjects,
     engine::lint::pass::{
         run::Pass,
         subjects::{Mistake, Subject},
     },
+    input::document::describe_environments,
     input::{
         document::ClientIdentity,
         evidence::{Weakening, guarantee_key, words},
@@ -56,6 +59,30 @@ pub(super) fn find_old(
                 })
         })
         .collect()
+}
+
+/// Tells each service that has no file for a new environment which file created it, because its findings are there too.
+pub(super) fn name_new_environments(
+    pairs: &[[&ListedClient; 2]],
+    subjects: &HashMap<FileId, Subjects>,
+    findings: &mut [Finding],
+) {
+    let without_file = pairs.iter().filter(|[old, new]| old.original_path() == new.path);
+    let clauses: HashMap<_, _> = without_file
+        .filter_map(|[old, new]| {
+            let file = old.stack.as_ref()?.added_later_by()?;
+            Some((
+                &new.identity,
+                format!("{file} adds {} to every service", describe_environments(&old.environments)),
+            ))
+        })
+        .collect();
+    for finding in findings {
+        let Some(subject) = subjects.get(&finding.file).and_then(|all| all.get(finding)) else { continue };
+        if let Some(clause) = subject.clients.iter().find_map(|client| clauses.get(client)) {
+            finding.add_help(clause);
+        }
+    }
 }
 
 /// Whether the change only repaired the quotes of a line that kept its client from starting. Its value is then old.
@@ -127,6 +154,10 @@ struct MovedFindings<'a> {
     copies: HashSet<&'a ClientIdentity>,
     /// The current rows that only feed other clients.
     layers: HashSet<&'a ClientIdentity>,
+    /// The old rows of each declared client, by its id.
+    declared: HashMap<String, Vec<&'a ListedClient>>,
+    /// The old row of each declared client whose only file was renamed. Like any renamed file, it keeps its findings.
+    renamed: HashMap<&'a ClientIdentity, &'a ListedClient>,
     /// The old name of each current service.
     services: HashMap<&'a str, &'a str>,
 }
@@ -138,12 +169,26 @@ impl<'a> MovedFindings<'a> {
         moved.predecessors.extend(now.clients.iter().map(|row| (&*row.identity, Vec::new())));
         moved.layers.extend(now.clients.iter().filter(|row| is_only_a_layer(row)).map(|row| &*row.identity));
         moved.copies.extend(now.clients.iter().filter(|row| splits.is_copy(row)).map(|row| &*row.identity));
+        moved.declared.extend(group_by_key(
+            old.clients.iter().filter(|row| row.stack.is_some()).map(|row| (row.id(), row)),
+        ));
         for &[old, new] in pairs {
+            // The mistakes of a declared stage before production do not excuse production.
+            if old.stack.is_some() && old.runs_only_before_production() && !new.runs_only_before_production()
+            {
+                continue;
+            }
             moved
                 .predecessors
                 .entry(&new.identity)
                 .or_default()
                 .push((old, old.settings_hash == new.settings_hash));
+            if splits.is_copy(new)
+                && old.path == new.path
+                && old.stack.as_ref().is_some_and(|own| own.files.len() == 1)
+            {
+                moved.renamed.insert(&new.identity, old);
+            }
             moved.services.entry(&new.identity.service).or_insert(&old.identity.service);
         }
         for (index, finding) in old.run.report.findings.iter().enumerate() {
@@ -152,8 +197,13 @@ impl<'a> MovedFindings<'a> {
             for client in clients {
                 moved.mistakes.entry(client).or_default().push((mistake, finding.severity));
             }
+            let same_window = clients
+                .iter()
+                .filter(|_| mistake.is_about_window())
+                .filter_map(|client| old.fits.merged.get(client));
             let owners = clients
                 .iter()
+                .chain(same_window.flatten())
                 .flat_map(|id| [Owner::Client(id), Owner::Service(&id.service, &id.environments)]);
             for owner in owners {
                 let severity = moved.severities.entry((mistake, owner)).or_insert(finding.severity);
@@ -176,15 +226,29 @@ impl<'a> MovedFindings<'a> {
     /// A match uses up one count in `vacated`, unless the mistake is only about unset keys or its file was split.
     fn take(&mut self, finding: &Finding, Subject { mistake, clients }: &'a Subject) -> bool {
         let had = |owner| self.severities.get(&(mistake, owner)) >= Some(&finding.severity);
+        let row_had = |row: &'a ListedClient| {
+            if !row.is_anticipated() {
+                return had(Owner::Client(&row.identity));
+            }
+            // A new environment may have the mistakes of one that the client really had.
+            let counts = |real: &&&ListedClient| {
+                row.runs_only_before_production() || !real.runs_only_before_production()
+            };
+            self.declared[&row.id()].iter().filter(counts).any(|real| had(Owner::Client(&real.identity)))
+        };
         let has_real_client = clients.iter().any(|client| !self.layers.contains(&**client));
         let mut real = clients.iter().filter(|client| !has_real_client || !self.layers.contains(&***client));
         let is_old = real.all(|client| {
+            if self.renamed.get(&**client).is_some_and(|row| row_had(row)) {
+                return true;
+            }
             if let Some(rows) = self.predecessors.get(&**client) {
                 // An old row may lack the finding although its settings are unchanged. Such a row was outside the
                 // requirement's profiles.
-                return rows.iter().any(|(row, _)| had(Owner::Client(&row.identity)))
+                return rows.iter().any(|(row, _)| row_had(row))
                     && rows.iter().all(|(row, is_unchanged)| {
-                        had(Owner::Client(&row.identity)) || *is_unchanged && mistake.is_about_requirement()
+                        row_had(row)
+                            || *is_unchanged && !row.is_anticipated() && mistake.is_about_requirement()
                     });
             }
             let service = self.services.get(&*client.service).copied().unwrap_or(&client.service);

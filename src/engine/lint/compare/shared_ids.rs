@@ -1,6 +1,6 @@
 //! Pairs the clients of deleted and added files by their role and their `group.id`, `client.id` or other id.
 
-use std::{collections::HashSet, ptr};
+use std::{cmp::Reverse, collections::HashSet, ptr};
 
 use crate::{
     analysis::rows::ListedClient,
@@ -17,8 +17,11 @@ struct Member<'a> {
     row: &'a ListedClient,
     /// The words of its path from the last to the first, without stages.
     suffix: Vec<String>,
-    /// The sorted words of its path below the directory that all members share.
+    /// The sorted words of its path.
+    words: Vec<String>,
+    /// Those of `words` that tell it apart, because another member lacks them.
     own_words: Vec<String>,
+    group: Option<Vec<String>>,
     is_early: bool,
 }
 
@@ -38,9 +41,7 @@ impl SharedIds {
         let mut groups =
             group_by_key(rows.filter(|(_, row)| row.is_of_plain_file()).flat_map(|(side, row)| {
                 let kind = (row.role, &row.inner, row.evidence == EvidenceLevel::Test);
-                // Unrelated clients can have the same placeholder.
-                let literals = row.own_ids.iter().filter(|id| !id.is_empty() && !id.contains(['$', '{']));
-                sorted_unique(literals.map(|id| without_stages(id).0))
+                sorted_unique(row.own_ids.iter().filter_map(|id| id_words(id)))
                     .into_iter()
                     .map(move |id| ((kind, id), (side, row)))
             }));
@@ -48,8 +49,14 @@ impl SharedIds {
         groups.sort_by_key(|(_, rows)| rows.len());
         let (mut found, mut pairs) = (Self::default(), Vec::new());
         for (_, rows) in groups {
-            let sides =
-                [0, 1].map(|own| members(rows.iter().filter(|(side, _)| *side == own).map(|(_, row)| *row)));
+            let on_side = |own| rows.iter().filter(move |(side, _)| *side == own).map(|(_, row)| *row);
+            let groups: [HashSet<_>; 2] = [0, 1].map(|side| on_side(side).map(literal_group).collect());
+            let sides = [0, 1].map(|side| {
+                let has_partner = |group: Option<_>| {
+                    group.is_none() || groups[1 - side].contains(&None) || groups[1 - side].contains(&group)
+                };
+                members(&on_side(side).filter(|row| has_partner(literal_group(row))).collect::<Vec<_>>())
+            });
             if sides.iter().all(|side| !side.is_empty()) {
                 pairs.extend(found.add_group(&sides));
             }
@@ -57,48 +64,117 @@ impl SharedIds {
         (found, pairs)
     }
 
-    /// Pairs the members one to one. Each remaining new one is then a copy, and each remaining old one is merged.
+    /// Gives each old member that may run in production its nearest new one. Each remaining new one is then a copy.
     fn add_group<'a>(&mut self, sides: &[Vec<Member<'a>>; 2]) -> RowPairs<'a> {
         let mut unpaired: [Vec<_>; 2] =
             sides.each_ref().map(|side| side.iter().filter(|own| self.members.insert(own.row)).collect());
-        let mut pairs = take_known_matches(&mut unpaired, |own| Some((&own.own_words, &own.row.name)));
-        let longest = sides[0].iter().map(|own| own.suffix.len()).max().unwrap_or_default();
-        for (length, is_unchanged) in (0..=longest).rev().flat_map(|length| [(length, true), (length, false)])
-        {
-            pairs.extend(take_known_matches(&mut unpaired, |own| {
-                Some((own.suffix.get(..length)?, own.is_early, is_unchanged.then_some(own.row.settings_hash)))
-            }));
+        let mut pairs = take_known_matches(&mut unpaired, |own| {
+            let environments = own.row.stack.as_ref().map(|_| &own.row.environments);
+            Some((&own.own_words, &own.row.name, &own.group, environments))
+        });
+        let [mut originals, copies] = unpaired;
+        let mut free: HashSet<_> = copies.iter().map(|new| ptr::from_ref(*new)).collect();
+        originals.retain(|old| !old.is_early);
+        // The clearest pairs come first, so that the others can be found by elimination.
+        originals.sort_by_cached_key(|old| {
+            Reverse(sides[1].iter().filter_map(|new| old.closeness(new, true)).max())
+        });
+        for old in originals {
+            let ranked = sides[1].iter().filter_map(|new| {
+                Some(((!new.is_early, old.closeness(new, free.contains(&ptr::from_ref(new)))?), new))
+            });
+            if let Some((_, new)) = ranked.max_by_key(|(rank, _)| *rank) {
+                free.remove(&ptr::from_ref(new));
+                pairs.push([old, new]);
+            }
         }
-        let merged = unpaired[0].iter().filter(|old| !old.is_early);
-        pairs.extend(merged.filter_map(|old| Some([*old, old.nearest(&sides[1])?])));
-        unpaired[1].retain(|new| pairs.iter().all(|[_, other]| !ptr::eq(*new, *other)));
-        pairs.extend(unpaired[1].iter().filter_map(|new| Some([new.nearest(&sides[0])?, *new])));
+        for new in copies.into_iter().filter(|new| free.contains(&ptr::from_ref(*new))) {
+            let nearest = sides[0].iter().max_by_key(|old| {
+                (
+                    groups_agree(old.group.as_ref(), new.group.as_ref()),
+                    new.is_early || !old.is_early,
+                    old.closeness(new, true),
+                )
+            });
+            pairs.extend(nearest.map(|old| [old, new]));
+        }
         self.early
             .extend(sides.iter().flatten().filter(|own| own.is_early).map(|own| ptr::from_ref(own.row)));
         pairs.into_iter().map(|pair| pair.map(|own| own.row)).collect()
     }
 }
 
-fn members<'a>(rows: impl Iterator<Item = &'a ListedClient> + Clone) -> Vec<Member<'a>> {
-    let paths = rows.clone().map(ListedClient::original_path);
-    let (stage, first) = (Stage::among(paths.clone()), paths.clone().next().unwrap_or_default());
-    let mut directories = first.rmatch_indices('/').map(|(slash, _)| &first[..=slash]);
-    let shared = directories.find(|own| paths.clone().all(|path| path.starts_with(own))).map_or(0, str::len);
-    let each = rows.zip(paths.clone()).map(|(row, path)| Member {
+/// Returns the words of an id without its stages. A placeholder has none, because unrelated clients can share it.
+fn id_words(id: &str) -> Option<Vec<String>> {
+    (!id.is_empty() && !id.contains(['$', '{'])).then(|| without_stages(id).0)
+}
+
+pub(super) fn literal_group(row: &ListedClient) -> Option<Vec<String>> {
+    id_words(row.group.as_ref()?)
+}
+
+/// Whether two clients may be the same. Consumers of different groups are not, even if they share a `client.id`.
+pub(super) fn groups_agree(old: Option<&Vec<String>>, new: Option<&Vec<String>>) -> bool {
+    old.zip(new).is_none_or(|(old, new)| old == new)
+}
+
+fn members<'a>(rows: &[&'a ListedClient]) -> Vec<Member<'a>> {
+    let paths = rows.iter().map(|row| row.original_path());
+    let stage = Stage::among(paths.clone());
+    let common = paths
+        .clone()
+        .map(|path| words(path).collect::<HashSet<_>>())
+        .reduce(|all, own| &all & &own)
+        .unwrap_or_default();
+    let has_production = rows.iter().any(|row| !row.runs_only_before_production());
+    let each = rows.iter().zip(paths.clone()).map(|(row, path)| Member {
         row,
         suffix: without_stages(path).0.into_iter().rev().collect(),
-        own_words: sorted_unique(words(&path[shared..])),
-        is_early: stage(path).is_early(),
+        words: sorted_unique(words(path)),
+        own_words: sorted_unique(words(path).filter(|word| !common.contains(word))),
+        group: literal_group(row),
+        is_early: if row.stack.is_some() {
+            has_production && row.runs_only_before_production()
+        } else {
+            stage(path).is_early()
+        },
     });
     each.collect()
 }
 
+/// How well a new member continues an old one. The first field that differs decides.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[expect(clippy::struct_excessive_bools, reason = "the criteria of an ordering")]
+struct Closeness {
+    shared_words: usize,
+    has_same_name: bool,
+    shares_environment: bool,
+    is_unpaired: bool,
+    shared_suffix: usize,
+    has_same_stage: bool,
+    has_same_settings: bool,
+    has_same_guarantees: bool,
+    /// Breaks a tie by the files' contents, so that their order never does.
+    hashes: [Option<u64>; 2],
+}
+
 impl Member<'_> {
-    fn nearest<'m>(&self, others: &'m [Self]) -> Option<&'m Self> {
-        others.iter().max_by_key(|other| {
-            let suffix =
-                self.suffix.iter().zip(&other.suffix).take_while(|(own, other)| own == other).count();
-            (suffix, other.is_early == self.is_early, other.row.settings_hash == self.row.settings_hash)
+    fn closeness(&self, new: &Self, is_unpaired: bool) -> Option<Closeness> {
+        groups_agree(self.group.as_ref(), new.group.as_ref()).then(|| Closeness {
+            shared_words: self.own_words.iter().filter(|word| new.words.contains(word)).count(),
+            has_same_name: self.row.name == new.row.name,
+            shares_environment: self.row.environments.iter().any(|name| new.row.environments.contains(name)),
+            is_unpaired,
+            shared_suffix: self
+                .suffix
+                .iter()
+                .zip(&new.suffix)
+                .take_while(|(own, other)| own == other)
+                .count(),
+            has_same_stage: self.is_early == new.is_early,
+            has_same_settings: self.row.settings_hash == new.row.settings_hash,
+            has_same_guarantees: self.row.has_same_guarantees(new.row),
+            hashes: [self.row.settings_hash, new.row.settings_hash],
         })
     }
 }

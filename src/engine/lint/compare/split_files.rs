@@ -7,13 +7,14 @@ use std::{
     ptr,
 };
 
-use super::shared_ids::{RowPairs, SharedIds};
+use super::shared_ids::{RowPairs, SharedIds, groups_agree, literal_group};
 use crate::{
     analysis::{
         finding::{FileId, Outcome, Severity},
         report::Report,
         rows::ListedClient,
     },
+    base::source::Source,
     base::{
         sort::group_by_key,
         stage::{Stage, is_stage, without_stages},
@@ -61,13 +62,21 @@ pub(super) struct Splits {
 impl Splits {
     /// Returns the successions, and the pairs of rows that share an id.
     pub(super) fn between<'a>(before: &'a [ListedClient], now: &'a [ListedClient]) -> (Self, RowPairs<'a>) {
-        let old_paths: HashSet<_> = before.iter().map(ListedClient::original_path).collect();
         let paths: HashMap<_, _> = now.iter().map(|row| (&*row.path, row)).collect();
-        let deleted =
-            before.iter().filter(|row| stands_for_file(row) && !paths.contains_key(row.original_path()));
-        let added = now.iter().filter(|row| stands_for_file(row) && !old_paths.contains(&*row.path));
-        let (ids, pairs) =
+        let loaded: [HashSet<_>; 2] = [before, now].map(|rows| rows.iter().flat_map(own_files).collect());
+        let is_only_in = |side: usize, row| {
+            stands_for_file(row) && own_files(row).all(|path| !loaded[1 - side].contains(path))
+        };
+        let deleted = before.iter().filter(|row| is_only_in(0, *row) && !row.is_anticipated());
+        let added = now.iter().filter(|row| is_only_in(1, *row));
+        let (mut ids, pairs) =
             SharedIds::between([&deleted.clone().collect::<Vec<_>>(), &added.clone().collect::<Vec<_>>()]);
+        // A file that has its successors must not find others through an anticipated environment.
+        let continued = deleted.clone().filter(|row| ids.members.contains(&ptr::from_ref(row)));
+        let continued: HashSet<_> = continued.flat_map(own_files).collect();
+        let anticipated =
+            before.iter().filter(|row| row.is_anticipated() && continued.contains(row.original_path()));
+        ids.members.extend(anticipated.map(ptr::from_ref));
         let mut gone = Originals::default();
         deleted.for_each(|row| gone.add(row));
         let others = added.filter(|row| !ids.members.contains(&ptr::from_ref(row)));
@@ -87,7 +96,13 @@ impl Splits {
             let stage = Stage::among(siblings.map(|row| &*row.path));
             for &(pair @ [_, row], reason) in &copies {
                 let stays_early = pair.iter().all(|row| splits.ids.early.contains(&ptr::from_ref(row)));
-                let stage = if stays_early { Stage::BeforeProduction } else { stage(&row.path) };
+                let stage = if stays_early {
+                    Stage::BeforeProduction
+                } else if row.stack.is_some() && !row.runs_only_before_production() {
+                    Stage::Unnamed
+                } else {
+                    stage(&row.path)
+                };
                 splits.add(&row.path, Successor { original: old.original_path().into(), stage, reason });
             }
         }
@@ -277,7 +292,10 @@ pub(super) fn is_other_section(old: &ListedClient, new: &ListedClient) -> bool {
 /// Whether two rows share an id, apart from its stage. `None` if one of them has no id.
 pub(super) fn share_an_id(old: &ListedClient, new: &ListedClient) -> Option<bool> {
     let is_shared = |id: &String| new.own_ids.iter().any(|own| without_stages(own).0 == without_stages(id).0);
-    (!old.own_ids.is_empty() && !new.own_ids.is_empty()).then(|| old.own_ids.iter().any(is_shared))
+    (!old.own_ids.is_empty() && !new.own_ids.is_empty()).then(|| {
+        old.own_ids.iter().any(is_shared)
+            && groups_agree(literal_group(old).as_ref(), literal_group(new).as_ref())
+    })
 }
 
 fn may_be_same(old: &ListedClient, new: &ListedClient) -> bool {
@@ -297,15 +315,19 @@ fn is_defined_by_file(row: &ListedClient) -> bool {
     row.role.is_some() && stands_for_file(row)
 }
 
-/// Whether a row, read or not, is known by its file. Code, profiles, containers of a module and rendered or
-/// declared environments have their own ways to be followed.
+/// Whether a row, read or not, is known by its file. Code, profiles, containers of a module and rendered
+/// environments have their own ways to be followed.
 fn stands_for_file(row: &ListedClient) -> bool {
     (row.role.is_some() || !is_source_code(&row.path))
         && row.call.is_none()
         && row.profile.is_empty()
-        && !row.identity.is_declared
         && !row.is_deployment
         && row.identity.rendered.is_none()
+}
+
+/// Returns the files that belong to a row alone. A declared client continues while any of them does.
+fn own_files(row: &ListedClient) -> impl Iterator<Item = &str> {
+    row.stack.iter().flat_map(|stack| stack.own_files()).map(Source::name).chain([row.original_path()])
 }
 
 /// Returns the words of a path without its extension and its stages, and the number of those stages.

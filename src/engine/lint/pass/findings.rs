@@ -101,6 +101,12 @@ pub(crate) fn collect(
     let mut all = merge_deployed_defaults(from_clients, files);
     all.extend(from_groups.into_iter().flatten());
     add_window_results(&mut all, windows, inventory, lookup);
+    // An environment that a base revision only anticipates never ran, so it had no finding.
+    all.retain(|found| {
+        files[found.client.file].parts()[found.client.part]
+            .declared()
+            .is_none_or(|own| own.added_later_by().is_none())
+    });
     for found in &mut all {
         relocate(&mut found.violation.finding, inventory);
         move_to_suppressing_file(&mut found.violation, found.client.file, files);
@@ -469,6 +475,7 @@ fn apply_file_settings(
     let (mut affected, mut unaffected) = (Vec::with_capacity(found.len()), Vec::new());
     let mut subjects = super::subjects::Subjects::default();
     let mut table = FindingFacts::default();
+    table.lacks_some_clients = file.is_declared && !(is_requested && has_all_profiles);
     let mut patch_gaps = if found.is_empty() { Vec::new() } else { file.document.gaps() };
     patch_gaps.retain(|gap| gap.digest.is_some());
     for ClientViolation { violation, client, is_affected, also_in, problems, .. } in found {
