@@ -1,6 +1,9 @@
 //! Tests of `[[properties]]`.
 
 mod edits;
+mod environments;
+mod exceptions;
+mod gate_laws;
 mod hook;
 mod law;
 mod layouts;

@@ -3,4 +3,5 @@
 pub(super) mod applied_fixes;
 pub(super) mod fixes;
 pub(super) mod new_errors;
+pub(super) mod shared_lines;
 pub(super) mod suppressions;

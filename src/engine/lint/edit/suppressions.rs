@@ -2,6 +2,7 @@
 
 use std::{collections::HashSet, io, path::Path};
 
+use super::shared_lines::{findings_to_comment, repeat_deciding_lines};
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
     analysis::fix::{apply_edits, encode_edit_text, verify_comments},
@@ -37,13 +38,17 @@ pub(crate) fn add_suppressions(
     check: impl Fn(&FileRequest) -> Result<Pass, Error>,
     notices: &mut dyn Notices,
 ) -> Result<Vec<Source>, Error> {
-    let gaps = pass.gap_kinds();
-    let Pass { mut run, requested, .. } = pass;
-    if run.tasks.iter().any(|task| matches!(task.input.place, InputSource::Given(_))) {
+    if pass.run.tasks.iter().any(|task| matches!(task.input.place, InputSource::Given(_))) {
         let error = io::Error::other("cannot add suppression comments to standard input");
         return Err(Error::Write { path: "-".into(), error });
     }
-    let findings = run.report.findings.drain(..).filter(|finding| requested.contains(&finding.file));
+    let repeated = repeat_deciding_lines(&pass, notices)?;
+    let request = &FileRequest { lookup: request.lookup.with_overlay(repeated.iter()), ..request.clone() };
+    let pass = if repeated.is_empty() { pass } else { check(request)? };
+    let gaps = pass.gap_kinds();
+    let Pass { run, requested, .. } = pass;
+    let findings =
+        findings_to_comment(&run.report).into_iter().filter(|finding| requested.contains(&finding.file));
     let by_file = group_by_key(findings.map(|finding| (finding.file, finding)));
     let plan = |(id, findings): (FileId, Vec<Finding>)| {
         let document = &run.report.file(id).document;
@@ -53,7 +58,7 @@ pub(crate) fn add_suppressions(
         Plan { id, document, findings, edits, is_verified }
     };
     let mut plans: Vec<Plan<'_>> = by_file.into_iter().map(plan).collect();
-    let plans_were_empty = plans.is_empty();
+    let plans_were_empty = run.report.findings.is_empty();
     let try_plans = |plans: &[Plan<'_>]| {
         let texts: Vec<Source> = plans.iter().filter_map(Plan::edited_source).collect();
         check(&FileRequest { lookup: request.lookup.with_overlay(texts.iter()), ..request.clone() })
@@ -107,7 +112,7 @@ pub(crate) fn add_suppressions(
         ""
     };
     notices.note(&format!("comments added to {}{hint}", pluralize(changed.len(), "file")));
-    Ok(changed)
+    Ok([repeated, changed].concat())
 }
 
 fn are_harmless(document: &Document, edits: &[Edit]) -> bool {

@@ -1,0 +1,153 @@
+//! Keeps an exception for some declared clients out of a shared file, where it would cover the others too.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+
+use crate::{
+    analysis::{
+        finding::{Edit, FileId, Finding},
+        fix::apply_edits,
+        report::Report,
+        rule::Rule,
+    },
+    base::{sort::group_by_key, source::Source},
+    engine::lint::{
+        Error, Notices,
+        pass::{fixed_file::write, run::Pass},
+    },
+    input::{
+        client::DeclaredClient,
+        document::{Document, Entry, NewEntry},
+        reader,
+    },
+    kafka::is_public_setting,
+};
+
+/// A declared client with its last own file and its settings.
+type Loader<'a> = (FileId, &'a Document, &'a DeclaredClient);
+
+/// The declared clients that load each file of a report.
+struct Loaders<'a> {
+    report: &'a Report,
+    by_file: HashMap<&'a str, Vec<Loader<'a>>>,
+    partly_checked: HashSet<&'a str>,
+}
+
+impl<'a> Loaders<'a> {
+    fn of(report: &'a Report) -> Self {
+        let parts = report
+            .files
+            .iter()
+            .enumerate()
+            .flat_map(|(id, file)| file.document.parts().iter().map(move |part| (FileId(id), part)));
+        let clients = parts.filter_map(|(id, part)| Some((id, part, part.declared()?)));
+        let loaded =
+            clients.flat_map(|loader| loader.2.files.iter().map(move |(file, _)| (file.name(), loader)));
+        Self {
+            report,
+            by_file: group_by_key(loaded).into_iter().collect(),
+            partly_checked: report.partly_checked_files().collect(),
+        }
+    }
+
+    /// Returns the clients of a finding in a shared file, unless all clients of its role that load the file have it.
+    fn needing_own_exception(&self, finding: &Finding) -> Vec<Loader<'a>> {
+        let name = self.report.file(finding.file).source().name();
+        let affected: HashSet<_> = self.report.declared_clients(finding).into_iter().collect();
+        let sharing = self
+            .by_file
+            .get(name)
+            .into_iter()
+            .flatten()
+            .filter(|(.., client)| client.own_files().all(|own| own.name() != name));
+        let (with, without): (Vec<Loader<'a>>, Vec<_>) =
+            sharing.partition(|(.., client)| client.instances().any(|one| affected.contains(&one)));
+        let has_role = |(file, ..): &Loader<'_>| {
+            self.report
+                .file(*file)
+                .roles
+                .iter()
+                .any(|role| finding.roles.is_empty() || finding.roles.contains(role))
+        };
+        if self.partly_checked.contains(name) || without.iter().any(has_role) { with } else { Vec::new() }
+    }
+
+    /// Whether a copy of `line` in a client's last own file would decide its value, and change that of no environment.
+    fn can_repeat(&self, line: Entry<'_>, (file, _, client): Loader<'_>) -> bool {
+        let own = self.report.file(file).source().name();
+        let keeps_value = |(_, part, other): &Loader<'_>| match part.last_by_raw_key(line.key) {
+            Some(entry) => {
+                entry.value == line.value || other.position_of(entry.source().name()) > other.position_of(own)
+            }
+            // Another prefix of the same files does not read the key.
+            None => other.position_of(line.source().name()).is_some(),
+        };
+        client.position_of(line.source().name()) < client.position_of(own)
+            && self.by_file[own].iter().all(keeps_value)
+    }
+}
+
+/// Copies each shared line that breaks a requirement for only some clients to their last own files, and returns those.
+/// The finding then moves to the copy, where a comment covers no other client and no other setting.
+pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> Result<Vec<Source>, Error> {
+    let report = &pass.run.report;
+    let (loaders, mut copies) = (Loaders::of(report), BTreeMap::<_, BTreeMap<_, _>>::new());
+    for finding in report.findings.iter().filter(|one| Rule::reports_requirement(one.rule)) {
+        let Some(line) =
+            finding.span.and_then(|span| report.file(finding.file).document.entry_at(span.start))
+        else {
+            continue;
+        };
+        for loader @ (file, part, _) in loaders
+            .needing_own_exception(finding)
+            .into_iter()
+            .filter(|(file, ..)| pass.requested.contains(file))
+        {
+            let Some(setting) = part.last_by_raw_key(line.raw_key()) else { continue };
+            let obstacle = if !is_public_setting(setting.key, setting.value) {
+                "may be a secret"
+            } else if !loaders.can_repeat(line, loader) {
+                "would be overridden, or change the value of another environment"
+            } else {
+                copies.entry(file).or_default().insert(line.key, line.value);
+                continue;
+            };
+            notices.note(&format!(
+                "{}: no exception was added: a comment in {} would cover other services, and a copy of its line {} {obstacle}; use a baseline",
+                report.file(file).source().name(), line.source().name(), line.line));
+        }
+    }
+    let mut changed = Vec::new();
+    for (file, lines) in copies {
+        let source = report.file(file).source();
+        let append = |text: Source, (key, value)| {
+            let document = reader::read(text.clone());
+            let change =
+                document.with_entry(document.entries().last(), NewEntry { key, value, because: "" })?;
+            Some(Source::new(text.name(), apply_edits(&text, &[Edit::of(file, change)])?))
+        };
+        if let Some(after) = lines.into_iter().try_fold(source.clone(), append) {
+            write(&pass.run.tasks[file.0].input, source, &after)?;
+            changed.push(after);
+        }
+    }
+    Ok(changed)
+}
+
+/// Returns the report's findings at the places for their comments. One that only some clients of a shared file have
+/// is placed in their last own files, without a line. That would excuse too much of a requirement, which is left out.
+pub(super) fn findings_to_comment(report: &Report) -> Vec<Finding> {
+    let (loaders, mut placed) = (Loaders::of(report), Vec::new());
+    for finding in &report.findings {
+        let clients = loaders.needing_own_exception(finding);
+        if clients.is_empty() {
+            placed.push(finding.clone());
+        } else if !Rule::reports_requirement(finding.rule) {
+            placed.extend(clients.into_iter().map(|(file, ..)| Finding {
+                file,
+                span: None,
+                ..finding.clone()
+            }));
+        }
+    }
+    placed
+}

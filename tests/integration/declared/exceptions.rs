@@ -1,0 +1,63 @@
+//! A comment or a baseline for one service leaves the others alone.
+
+use super::{BILLING, COMMON, CONFIG, ORDERS, OWN, STRONG, WEAK};
+use crate::project::Project;
+
+const REQUIRE: &str = "[[require]]\nguarantees = ['idempotent']\n";
+
+#[test]
+fn a_shared_line_gets_a_comment_only_if_all_its_clients_have_the_finding() {
+    for requirement in ["", REQUIRE] {
+        for (billing, path, is_shared) in [(OWN, ".", true), (STRONG, ".", false), (OWN, "orders", false)] {
+            let config = format!("{}{requirement}", CONFIG.1);
+            let project =
+                Project::with(&[(CONFIG.0, &config), (COMMON, WEAK), (ORDERS, OWN), (BILLING, billing)]);
+            project.run(&[path, "--add-suppressions=accepted"]).assert_status(0);
+            assert_eq!(project.read(COMMON) != WEAK, is_shared);
+            assert_eq!(project.read(ORDERS).contains("\nacks=1\n"), !is_shared && !requirement.is_empty());
+            project.write(BILLING, OWN);
+            project.run(&[]).assert_status(i32::from(!is_shared));
+        }
+    }
+}
+
+#[test]
+fn no_line_is_repeated_if_that_would_change_another_environment() {
+    let config = format!(
+        "client = '3.9.1'\n{REQUIRE}[[properties]]\nfiles = ['{{env}}.properties', '{{service}}/producer.properties']"
+    );
+    let project = Project::with(&[
+        (CONFIG.0, &config),
+        ("dev.properties", "enable.idempotence=false\n"),
+        ("prod.properties", STRONG),
+        (ORDERS, OWN),
+        (BILLING, "enable.idempotence=true\n"),
+    ]);
+    let run = project.run_line("--add-suppressions=accepted");
+    run.assert_status(1);
+    assert!(run.err.contains("change the value of another environment"), "{}", run.err);
+    assert!(
+        !project.read(ORDERS).contains("enable.idempotence") && !project.read(ORDERS).contains("requirement")
+    );
+}
+
+#[test]
+fn a_baseline_for_one_service_keeps_the_entries_of_the_others() {
+    let project = Project::with(&[CONFIG, (COMMON, WEAK), (ORDERS, OWN), (BILLING, OWN)]);
+    for (service, status) in [("orders", 1), ("billing", 0)] {
+        project.run(&[service, "--write-baseline=b.json"]).assert_status(0);
+        project.run_line("--baseline b.json").assert_status(status);
+    }
+    project.run_line("--write-baseline=b.json").assert_status(0);
+    let whole = project.read("b.json");
+    project.run_line("orders --write-baseline=b.json").assert_status(0);
+    assert_eq!(project.read("b.json"), whole);
+
+    project.write(ORDERS, STRONG);
+    for command in ["orders --baseline b.json --write-baseline", "orders --write-baseline=b.json"] {
+        project.run_line(command).assert_status(0);
+        project.run_line("--baseline b.json").assert_status(0);
+    }
+    project.run_line("--write-baseline=b.json").assert_status(0);
+    assert!(!project.read("b.json").contains("orders"));
+}
