@@ -41,7 +41,7 @@ pub(super) fn environments(context: &LaunchContext<'_>) -> Vec<Environment> {
     };
     match context.profiles {
         Some(requested) => vec![activator.environment_for(requested)],
-        None if context.is_deployed => vec![activator.container_environment()],
+        None if context.is_deployed => activator.container_environments(&cache),
         None => activator.all_environments(&cache),
     }
 }
@@ -112,16 +112,28 @@ impl ProfileActivator<'_> {
         conditions.any(|condition| expression::profile_names(condition).any(|name| name == profile))
     }
 
-    fn container_environment(&self) -> Environment {
-        let mut environment = self.environment_for(&self.base.list_value(ACTIVE));
+    /// Whether the active profile is a placeholder without a default, which the build or the deployment always fills.
+    fn is_chosen_later(&self) -> bool {
+        self.base.property(ACTIVE).is_some()
+            && self.base.text(ACTIVE).is_none_or(|text| text.contains(['@', '#']))
+    }
+
+    fn container_environments(&self, cache: &SectionCache) -> Vec<Environment> {
+        let mut environments = if self.is_chosen_later() {
+            self.all_environments(cache)
+        } else {
+            vec![self.environment_for(&self.base.list_value(ACTIVE))]
+        };
         let is_json = self
             .base
             .text(APPLICATION_JSON)
             .is_some_and(|text| serde_json::from_str::<serde_json::Value>(&text).is_ok());
         if let Some(variable) = self.base.get(APPLICATION_JSON).pop().filter(|_| !is_json) {
-            environment.record_unresolved_import(variable.property, "is not literal JSON");
+            for environment in &mut environments {
+                environment.record_unresolved_import(variable.property, "is not literal JSON");
+            }
         }
-        environment
+        environments
     }
 
     /// Builds an environment for the configured profiles, then for each profile group, and then for each
@@ -164,10 +176,7 @@ impl ProfileActivator<'_> {
             covered.extend(environment.profiles.iter().cloned());
             environments.push(environment);
         }
-        // A placeholder without a default means that some profile is always chosen.
-        let is_chosen_later = self.base.property(ACTIVE).is_some()
-            && self.base.text(ACTIVE).is_none_or(|text| text.contains(['@', '#']));
-        environments.drain(..usize::from(is_chosen_later && environments.len() > 1));
+        environments.drain(..usize::from(self.is_chosen_later() && environments.len() > 1));
         // Production needs no file of its own.
         let implied =
             self.context.layout.inherited.is_none() && environments.iter().all(hides_production_setting);
