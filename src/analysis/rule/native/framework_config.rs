@@ -130,8 +130,14 @@ fn report_provider_failure(cx: &mut FileContext<'_>, refusal: &Refusal) {
     }
 }
 
-/// Keys that were removed in 3.0.0, and their replacements.
-const REPLACEMENTS: [(&str, &str); 4] = [
+/// Keys that were removed, and their replacements.
+const REPLACEMENTS: [(&str, &str); 10] = [
+    ("key.serde", "default.key.serde"),
+    ("value.serde", "default.value.serde"),
+    ("timestamp.extractor", "default.timestamp.extractor"),
+    ("config.properties.blacklist", "config.properties.exclude"),
+    ("groups.blacklist", "groups.exclude"),
+    ("topics.blacklist", "topics.exclude"),
     ("rest.host.name", "listeners"),
     ("rest.port", "listeners"),
     ("default.windowed.key.serde.inner", "windowed.inner.class.serde"),

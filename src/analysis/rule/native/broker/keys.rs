@@ -41,6 +41,8 @@ pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
                 .arg(Argument::Meant, intended);
         } else if !names::check_framework_separator(cx, entry)
             && named.is_none()
+            // The table lacks this broker setting, because applications use the same name.
+            && entry.key != "log.dir"
             && !foreign::is_listed(entry.key)
         {
             let typo = nearest::closest_name(KeyOwner::Broker.keys(), entry.key)
