@@ -60,7 +60,15 @@ pub(super) fn client_prefixes(
         let names_role = own.client.is_some()
             || (own.key == key::GROUP_ID || own.key.name().ends_with("serializer"))
                 && (!is_prefixed || sizes[own.prefix].len() > 1);
-        is_delivery_setting(own.key, *entry, is_kafka_file)
+        // A lone key in another spelling, such as `solr.enableAutoCommit`, is more likely another library's.
+        let is_stray = || {
+            !entry.raw_key().ends_with(own.key.name())
+                && !mentions(own.prefix, "kafka producer consumer")
+                && !has_address(own.prefix)
+                && sizes[own.prefix].len() == 1
+                && prefixed_names(document).filter(|(_, prefix, _)| *prefix == own.prefix).nth(1).is_none()
+        };
+        is_delivery_setting(own.key, *entry, is_kafka_file) && !is_stray()
             || names_role && has_address(own.prefix)
             || own.prefix == "kafka." && is_kafka_file && !is_plain
     });
