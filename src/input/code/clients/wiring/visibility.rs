@@ -1,6 +1,7 @@
 //! Decides whether code outside a module may use or define its Spring beans.
 
 use std::{
+    cell::LazyCell,
     collections::{BTreeMap, BTreeSet},
     path::PathBuf,
 };
@@ -156,8 +157,9 @@ impl WordsByModule {
 /// Returns the [`WORDS`] in a file. A bean method that returns a factory counts as a use of its default class, because
 /// a helper may construct it.
 fn words_in(file: &SourceFile) -> impl Iterator<Item = &'static str> {
-    WORDS.into_iter().filter(|word| {
-        file.source.contains_any(&[word])
+    let code = LazyCell::new(|| without_comments(file.source.file_name(), file.source.bytes()));
+    WORDS.into_iter().filter(move |word| {
+        file.source.contains_any(&[word]) && code.contains(word)
             || word.strip_prefix("DefaultKafka").is_some_and(|interface| {
                 file.source.contains_any(&["@Bean"]) && has_method_returning(file, interface)
             })
