@@ -94,6 +94,10 @@ impl Dependency {
 
     /// Whether the dependency is a widely used library, rather than one of the organisation's own.
     pub(crate) fn is_well_known(&self) -> bool {
-        self.group().is_some_and(|group| WELL_KNOWN.iter().any(|known| group.starts_with(known)))
+        self.group().is_some_and(is_well_known_group)
     }
+}
+
+pub(crate) fn is_well_known_group(group: &str) -> bool {
+    WELL_KNOWN.iter().any(|known| group.starts_with(known))
 }

@@ -104,6 +104,11 @@ pub(crate) fn has_dedicated_reader(name: &str) -> bool {
     SUPPORTED.contains(&extension)
 }
 
+/// Whether a name has an extension other than that of a template.
+pub(crate) fn has_format_extension(name: &str) -> bool {
+    !extension(name).0.is_empty()
+}
+
 /// Returns the file extension, ignoring template suffixes such as `.j2`, and whether such a suffix was
 /// present.
 fn extension(name: &str) -> (&str, bool) {

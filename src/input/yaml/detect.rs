@@ -1,11 +1,14 @@
 //! Recognises YAML by its content.
 
-use crate::base::source::{Source, to_utf8};
+use crate::{
+    base::source::{Source, to_utf8},
+    input::layout::has_format_extension,
+};
 
-/// Whether a source without a file extension, such as standard input, is YAML. Flat `key: value` lines are
+/// Whether a source without a file extension, such as standard input or `a.tpl`, is YAML. Flat `key: value` lines are
 /// also valid properties, so this requires a document marker, a Kubernetes resource or a nested block.
 pub(crate) fn is_unnamed_yaml(source: &Source) -> bool {
-    if source.file_name().contains('.') {
+    if has_format_extension(source.file_name()) {
         return false;
     }
     let bytes = to_utf8(source.bytes());
