@@ -24,6 +24,7 @@ fn detected_release_matches_maven_or_is_marked_as_a_guess() {
 #[test]
 fn detected_release_matches_gradle_or_is_marked_as_a_guess() {
     replay("gradle.jsonl");
+    replay("gradle-settings.jsonl");
 }
 
 fn replay(name: &str) {

@@ -1,6 +1,6 @@
 //! Maps a framework version to the kafka-clients release that it depends on.
 
-use crate::base::version::Version;
+use crate::{base::version::Version, input::layout::is_well_known_group};
 
 /// A framework that depends on kafka-clients, or manages its version.
 #[derive(Debug)]
@@ -217,24 +217,20 @@ pub(super) fn may_depend_on_clients(group: &str, artifact: &str) -> bool {
 
 /// Whether a BOM or a parent POM that is not in the table may manage the version of kafka-clients.
 pub(super) fn may_manage_clients(group: &str, artifact: &str) -> bool {
-    const UNRELATED_GROUPS: &[&str] = &[
+    /// The prefixes of the well-known groups that ship or use a Kafka client.
+    const WITH_CLIENTS: [&str; 5] =
+        ["com.google.cloud.", "io.confluent", "io.projectreactor", "org.apache.", "org.spring"];
+    const OTHER_UNRELATED: [&str; 6] = [
         "com.amazonaws",
-        "com.fasterxml.jackson",
-        "io.grpc",
         "io.ktor",
-        "io.micrometer",
         "io.netty",
-        "io.opentelemetry",
-        "org.apache",
         "org.apache.logging.log4j",
-        "org.jetbrains.kotlin",
-        "org.jetbrains.kotlinx",
-        "org.junit",
         "org.sonatype.oss",
-        "org.testcontainers",
         "software.amazon.awssdk",
     ];
-    !UNRELATED_GROUPS.contains(&group) && artifact != "spring-cloud-dependencies"
+    let is_unrelated = OTHER_UNRELATED.contains(&group)
+        || is_well_known_group(group) && !WITH_CLIENTS.iter().any(|prefix| group.starts_with(prefix));
+    !is_unrelated && artifact != "spring-cloud-dependencies"
 }
 
 /// Whether a build script line mentions Kafka or a library that depends on it, in any notation.

@@ -1,6 +1,6 @@
 """Resolves random builds with Maven or Gradle, and prints each with its kafka-clients release as a JSON line.
 
-    record.py maven|gradle SEED COUNT
+    record.py maven|gradle|gradle-settings SEED COUNT
 
 All builds are modules of one build, so that one JVM resolves them. The first line has the files that they share.
 A build is left out if the tool rejects it or its module `app` does not get kafka-clients.
@@ -16,6 +16,7 @@ from pathlib import Path
 from random import Random
 
 import gradle_builds
+import gradle_settings
 import maven_builds
 
 Files = dict[str, str]
@@ -59,12 +60,23 @@ def resolve_with_gradle(root: Path, builds: dict[str, Files]) -> None:
     subprocess.run(command, cwd=root, stdout=sys.stderr, check=True)
 
 
+def resolve_included_builds(root: Path, builds: dict[str, Files]) -> None:
+    write(root, {f"{name}/build.gradle": GRADLE_ROOT for name in builds})
+    write(root, {"settings.gradle": "".join(f"includeBuild '{name}'\n" for name in builds)})
+    tasks = [f":{name}:app:release" for name in builds]
+    subprocess.run(["gradle", "-q", "--no-daemon", f"-Dorg.gradle.jvmargs={JVM}", *tasks], cwd=root, stdout=sys.stderr, check=True)
+
+
 def record(tool: str, seed: str, count: str) -> None:
     generate, resolve, shared = {
         "maven": (maven_builds.generate, resolve_with_maven, {}),
         "gradle": (gradle_builds.generate, resolve_with_gradle, gradle_builds.SHARED | {"settings.gradle": ""}),
+        "gradle-settings": (None, resolve_included_builds, {}),
     }[tool]
-    builds = {f"b{index}": generate(Random(f"{seed} {index}"), f"b{index}") for index in range(int(count))}
+    if generate:
+        builds = {f"b{index}": generate(Random(f"{seed} {index}"), f"b{index}") for index in range(int(count))}
+    else:
+        builds = {f"b{index}": files for index, files in enumerate(gradle_settings.builds())}
     with tempfile.TemporaryDirectory() as directory:
         root = Path(directory)
         write(root, shared)

@@ -279,13 +279,14 @@ impl GradleCollector<'_> {
 
     /// Adds Spring Boot's BOM with the version of its plugin, which any script may declare.
     fn add_spring_boot_bom(&mut self, declaration: &Declaration) {
-        let GradleSources { scripts, aliases, .. } = self.sources;
+        let GradleSources { scripts, aliases, boot_plugin, .. } = self.sources;
         let inline = scripts.iter().flat_map(|script| &script.coordinates).map(|(_, one)| one);
         let plugin = inline.chain(aliases.iter().map(|alias| &alias.coordinates)).find_map(|one| {
             let is_plugin = one.group == SPRING_BOOT_PLUGIN
                 && (one.artifact.is_empty() || one.artifact.replace('.', "-").ends_with("-gradle-plugin"));
             one.evidence.clone().filter(|_| is_plugin)
         });
+        let plugin = boot_plugin.clone().or(plugin);
         let version = plugin.map_or(GradleVersion::Unlisted(SPRING_BOOT_PLUGIN.into()), |mut evidence| {
             if declaration.usage != Usage::Constraint {
                 self.apply_property(&mut evidence);

@@ -3,6 +3,7 @@
 mod catalog;
 mod declarations;
 mod resolve;
+mod settings;
 mod sources;
 
 use std::{

@@ -9,12 +9,14 @@ use std::{
 use foldhash::HashMap;
 
 use super::catalog;
+use super::settings::SettingsScript;
 use crate::{
     base::source::file_name,
     input::layout::{
         Catalog, GRADLE_SETTINGS, GradleScript, GradleStatement, PLUGIN_SOURCES, Script,
         parse_gradle_properties,
     },
+    workspace::build_files::evidence::Evidence,
     workspace::build_files::{
         coordinates::{Coordinates, Scripts},
         files::BuildFileCache,
@@ -32,6 +34,8 @@ pub(super) struct GradleSources {
     pub(super) scripts: Vec<VisibleScript>,
     /// The named dependency coordinates defined in version catalogues and variables.
     pub(super) aliases: Vec<Alias>,
+    /// The version that a rule in the settings script gives Spring Boot's plugin. It overrides a declared one.
+    pub(super) boot_plugin: Option<Evidence>,
 }
 
 pub(super) struct VisibleScript {
@@ -62,6 +66,7 @@ struct GradleDirectory {
     variables: Scripts,
     scripts: Vec<ParsedScript>,
     aliases: Vec<Alias>,
+    boot_plugin: Option<Evidence>,
 }
 
 /// The parts of a script that are the same for every project.
@@ -80,7 +85,7 @@ impl GradleDirectory {
         variables.scripts.extend(paths.into_iter().zip(models.iter().map(|model| Arc::clone(&model.text))));
         let parse =
             |(index, model)| ParsedScript { model, candidates: variables.candidate_offsets(index).into() };
-        let scripts = models.into_iter().enumerate().map(parse).collect();
+        let scripts: Vec<_> = models.into_iter().enumerate().map(parse).collect();
         let mut settings = variables.scripts.clone();
         settings.retain(|(_, script)| script.text().contains("versionCatalogs"));
         let is_overridden =
@@ -103,7 +108,19 @@ impl GradleDirectory {
                 coordinates,
             }));
         }
-        Self { variables, scripts, aliases }
+        let mut boot_plugin = None;
+        for (index, ParsedScript { model, .. }) in scripts.iter().enumerate() {
+            let script = SettingsScript { model, variables: &variables, index };
+            let entries = script.catalog_entries();
+            aliases.retain(|alias| entries.iter().all(|(name, _)| *name != alias.name));
+            aliases.extend(entries.into_iter().map(|(name, coordinates)| Alias {
+                name,
+                owner: owner.into(),
+                coordinates,
+            }));
+            boot_plugin = script.boot_plugin_version().or(boot_plugin);
+        }
+        Self { variables, scripts, aliases, boot_plugin }
     }
 }
 
@@ -147,7 +164,15 @@ impl GradleSources {
             VisibleScript { index, owner, model, coordinates }
         };
         let scripts = owners.into_iter().map(parse).collect();
-        Self { directory: directory.into(), root: root.unwrap_or(top).into(), variables, scripts, aliases }
+        let boot_plugin = root.and_then(|root| cache.0.get(root)?.boot_plugin.clone());
+        Self {
+            directory: directory.into(),
+            root: root.unwrap_or(top).into(),
+            variables,
+            scripts,
+            aliases,
+            boot_plugin,
+        }
     }
 
     pub(super) fn file_name(&self, script: &VisibleScript) -> &str {
