@@ -43,3 +43,4 @@ mod snapshots;
 mod source_code;
 mod suppressions;
 mod txn_window;
+mod warning_costs;

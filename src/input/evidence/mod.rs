@@ -7,6 +7,7 @@
 //! |---|---|
 //! | `settings` | delivery settings, broker addresses, connector classes and bindings |
 //! | `assignments` | the lines that set a name which its caller gives |
+//! | `lookups` | the lines that read a key, or name a JAAS file |
 //! | `replicas` | the replication settings of topics and clusters |
 //! | `signatures` | the clients of the known `tools`, such as log shippers |
 //! | `uses` | code that uses a client from another package, with `imports` and `libraries` |
@@ -20,6 +21,7 @@ mod dependencies;
 mod imports;
 mod libraries;
 mod local_values;
+pub(crate) mod lookups;
 mod names;
 mod occurrence;
 mod outline;

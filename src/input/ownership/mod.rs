@@ -10,4 +10,4 @@ mod search;
 pub(crate) use defaults::may_override;
 pub(crate) use owner::{Owner, includes, service_of};
 pub(crate) use reach::{OwnedLine, Reach};
-pub(crate) use search::{ProjectSearch, evidence_in, preset_reports_doubt};
+pub(crate) use search::{ProjectSearch, evidence_in, preset_reports_doubt, search_module};

@@ -17,7 +17,10 @@ use crate::{
             Assignment, Evidence, SETTERS, SearchScope, Subject, find_assignments, is_documentation,
             is_searched, is_worth_searching, search, squash, word_before_address,
         },
-        layout::{Walk, is_module_file, is_source_code, is_test_code, search_root, source_root, split_words},
+        layout::{
+            Walk, is_module_file, is_source_code, is_test_code, module_of, search_root, source_root,
+            split_words,
+        },
         overlays::{find_overrides, touched_names},
         reader::is_read_as_code,
         vendored::kafka_python_version_file,
@@ -78,14 +81,12 @@ pub(crate) struct ProjectSearch {
 
 impl ProjectSearch {
     pub(crate) fn around(directory: &Path, files: &Files) -> Arc<Self> {
-        let build = search_root(directory, files);
-        let root = files
-            .project()
-            .root(directory)
-            .filter(|root| build.starts_with(root))
-            .unwrap_or_else(|| build.into());
-        files.cached(&root, || {
-            let (mut walk, mut paths) = (Walk::new(&root, files, |_| true), Vec::new());
+        Self::below(&project_root(directory, files), files)
+    }
+
+    fn below(root: &Path, files: &Files) -> Arc<Self> {
+        files.cached(root, || {
+            let (mut walk, mut paths) = (Walk::new(root, files, |_| true), Vec::new());
             for entries in walk.by_ref().map(|directory| files.list(&directory)) {
                 let own = entries
                     .iter()
@@ -93,7 +94,7 @@ impl ProjectSearch {
                 paths.extend(own.map(|entry| entry.path.clone()));
             }
             Self {
-                root: root.clone(),
+                root: root.into(),
                 paths,
                 #[cfg(feature = "tree-sitter")]
                 is_complete: walk.is_complete(),
@@ -154,6 +155,36 @@ impl ProjectSearch {
                 .map(|(at, _)| at)
         })
     }
+}
+
+fn project_root(directory: &Path, files: &Files) -> PathBuf {
+    let build = search_root(directory, files);
+    files.project().root(directory).filter(|root| build.starts_with(root)).unwrap_or_else(|| build.into())
+}
+
+/// Returns the greatest result of `test` on the production files that contain `word`, with that file. It searches the
+/// module of `directory`, or else its project, and does so once for each word and type of result.
+pub(crate) fn search_module<T: Copy + Ord + Send + Sync + 'static>(
+    directory: &Path,
+    word: &str,
+    files: &Files,
+    test: impl Fn(&Source) -> Option<T>,
+) -> Option<(T, Source)> {
+    struct AllTexts(IndexedTexts);
+    let root = module_of(directory, files).map_or_else(|| project_root(directory, files), Path::to_owned);
+    let found = files.cached(&root.join(format!("\0{word}")), || {
+        let search = ProjectSearch::below(&root, files);
+        let sources = search.paths.iter().filter_map(|path| files.scan(path).ok());
+        let texts = files.cached(&root, || AllTexts(IndexedTexts::new(sources, files)));
+        let is_for_production =
+            |path: &Path| !files.project().is_excluded_or_test(path) && searched_path(path, files).is_some();
+        let candidates = texts
+            .0
+            .with_word_ending(word, files)
+            .filter(|source| source.contains_any(&[word]) && is_for_production(&files.path(source)));
+        candidates.filter_map(|source| Some((test(&source)?, source))).max_by_key(|(result, _)| *result)
+    });
+    (*found).clone()
 }
 
 fn has_words(words: &[&str]) -> impl Fn(&Source) -> bool + use<> {

@@ -13,6 +13,7 @@
 mod anchor;
 mod consequences;
 mod evidence;
+mod ignored_keys;
 mod keys;
 mod profiles;
 mod reasons;
@@ -22,6 +23,7 @@ use std::collections::HashMap;
 
 pub(in crate::analysis) use self::{evidence::client_evidence_level, profiles::edited_profiles};
 pub(crate) use self::{
+    ignored_keys::{calls_key_unread, concerns_delivery_or_security},
     keys::keys_assumed_absent,
     violation::{DowngradeReason, Violation},
 };
@@ -81,6 +83,8 @@ const FILE_POLICY: &[(Reason, Action)] = &[
     (reasons::role_is_a_guess, Action::Lower("the role is a guess")),
     (reasons::environment_may_override, Action::Warning("the environment may override it")),
     (reasons::ignored_setting_is_redundant, Action::Info("another setting has the same effect")),
+    (ignored_keys::is_harmless_leftover, Action::Info("nothing is lost without this setting")),
+    (reasons::logs_in_with_kerberos, Action::Info("a Kerberos login usually comes from a JAAS file")),
     (reasons::schema_registry_url_is_unused, Action::Info("no serializer uses Schema Registry")),
     (reasons::preset_predates_the_warning, Action::Info("the preset is older than the warning")),
     (reasons::release_is_part_of_a_range, Action::Info("the release may not be in use")),

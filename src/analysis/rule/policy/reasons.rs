@@ -397,6 +397,16 @@ pub(super) fn another_file_disables_the_feature(input: &RuleInput<'_>, finding: 
         })
 }
 
+/// Whether a client without `sasl.jaas.config` uses Kerberos on purpose, and not just because that is the default.
+pub(super) fn logs_in_with_kerberos(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    if finding.rule != "jaas-config-missing" || input.edition < Edition::V2027_3 {
+        return false;
+    }
+    let written = |name: &'static str| input.document.entries().filter(move |entry| entry.key.contains(name));
+    written("sasl.mechanism").all(|entry| entry.trimmed() == "GSSAPI")
+        && written("sasl.mechanism").chain(written("sasl.kerberos.")).next().is_some()
+}
+
 /// Whether unused SASL settings are for a stage before production, or have no login that the client could lose.
 pub(super) fn no_login_is_lost(input: &RuleInput<'_>, finding: &Finding) -> bool {
     if finding.rule != "sasl-settings-unread" {
@@ -407,7 +417,9 @@ pub(super) fn no_login_is_lost(input: &RuleInput<'_>, finding: &Finding) -> bool
         Some(text) if entry.key.ends_with("jaas.config") => text.contains("Module") || text.contains("${"),
         _ => !mentions(entry.key, "mechanism securityprotocol servicename"),
     };
-    let profiles = document.client().map_or(&[][..], |client| &client.profiles.active);
+    let active = document.client().into_iter().flat_map(|client| &client.profiles.active).map(String::as_str);
+    let profiles: Vec<_> =
+        active.chain(document.profile(None).into_iter().flat_map(|list| list.split(','))).collect();
     !profiles.is_empty() && profiles.iter().all(|name| Stage::preferring_production(name).is_early())
         || !is_source_code(path) && input.stage.is_early()
         || !entries(finding, document).any(is_login)

@@ -42,8 +42,8 @@ pub(crate) enum DowngradeReason<'a> {
     NewerRelease,
     /// A source file may set the missing key.
     SetInCode { key: &'a str, path: &'a str },
-    /// A source file reads the key itself.
-    ReadInCode { path: &'a str },
+    /// A file of the project gives the JVM a login.
+    LoginInFile { path: &'a str },
 }
 
 impl Violation {
@@ -60,9 +60,8 @@ impl Violation {
             }
             DowngradeReason::NewerRelease => (Severity::Info, newer),
             DowngradeReason::RemovedSetting | DowngradeReason::AcceptedBy(_) => (Severity::Info, guessed),
-            DowngradeReason::SetInCode { .. } | DowngradeReason::ReadInCode { .. } => {
-                (Severity::Info, "source code uses the key")
-            }
+            DowngradeReason::SetInCode { .. } => (Severity::Info, "source code uses the key"),
+            DowngradeReason::LoginInFile { .. } => (Severity::Info, "the project has a JAAS file"),
         };
         if finding.severity > highest {
             (finding.severity, self.lowered) = (highest, Some(cause));
@@ -100,8 +99,8 @@ impl Violation {
                 finding.help = Some(format!("check that {path} sets {key} for this client").into());
                 finding.fix = None;
             }
-            DowngradeReason::ReadInCode { path } => {
-                (finding.help, finding.fix) = (Some(format!("{path} reads this key itself").into()), None);
+            DowngradeReason::LoginInFile { path } => {
+                finding.help = Some(format!("check that this client gets its login through {path}").into());
             }
             DowngradeReason::OtherBrokers | DowngradeReason::RemovedSetting => {}
         }

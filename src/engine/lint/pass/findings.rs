@@ -28,6 +28,7 @@ use crate::{
             failed_start::FailedStarts,
             gate::{check_requirements_and_gaps, has_requirements, window_gap_violation},
             groups::ClientGroup,
+            project_text,
         },
         window::{WindowResults, WindowViolation},
     },
@@ -79,7 +80,17 @@ pub(crate) fn collect(
         let violations = if runs_rules { check_file(&files[index], index, context) } else { Vec::new() };
         let mut found = attribute_to_clients(violations, index, files);
         found.retain(|found| !assumptions.is_superseded(&found.violation.finding, found.client));
+        let (file, cache) = (&files[index], &inventory.cache);
+        found.retain_mut(|found| {
+            project_text::stands_despite_lookups(
+                &mut found.violation.finding,
+                file,
+                &file.parts()[found.client.part],
+                cache,
+            )
+        });
         for found in &mut found {
+            project_text::downgrade_if_login_is_supplied(&mut found.violation, file, cache);
             assumptions.downgrade_if_handled_in_code(&mut found.violation);
         }
         found.extend(attribute_to_clients(

@@ -10,7 +10,7 @@ use memchr::memmem::Finder;
 use super::{context::Context, groups::ClientGroup};
 use crate::{
     analysis::finding::{Finding, Severity},
-    analysis::rule::{DowngradeReason, Rule, Violation, definition::PolicyFlag, keys_assumed_absent, rule},
+    analysis::rule::{DowngradeReason, Edition, Rule, Violation, keys_assumed_absent, rule},
     base::source::Source,
     engine::lint::load::{
         inventory::Inventory,
@@ -61,8 +61,7 @@ impl<'a> Assumptions<'a> {
             .is_some_and(|key| self.is_set_by_nearby_broker(key, client))
     }
 
-    /// Downgrades a finding in a plain client file to an info if source code may set the missing key or reads
-    /// the unknown key.
+    /// Downgrades a finding in a plain client file to an info if source code may set the missing key.
     pub(crate) fn downgrade_if_handled_in_code(&self, violation: &mut Violation) {
         let finding = &violation.finding;
         let file = &self.inventory.files[finding.file.0];
@@ -74,15 +73,18 @@ impl<'a> Assumptions<'a> {
             return;
         }
         let (source, top) = (file.document.source(), file.task.applied.project.root(&self.context.here));
-        let setter = keys_assumed_absent(finding, &file.document)
-            .find_map(|key| Some((key.to_owned(), setter_in_code(key, source, top, &self.inventory.cache)?)));
-        if let Some((key, setter)) = setter {
-            violation.downgrade(DowngradeReason::SetInCode { key: &key, path: setter.name() });
-        } else if let Some(key) = finding.keys.first().filter(|_| PolicyFlag::MisnamedKey.applies_to(finding))
-            && let Some(reader) = reader_in_code(key, source, top, &self.inventory.cache)
-        {
-            violation.downgrade(DowngradeReason::ReadInCode { path: reader.name() });
+        let setters = keys_assumed_absent(finding, &file.document).filter_map(|key| {
+            Some((key.to_owned(), setter_in_code(key, source, top, &self.inventory.cache)?))
+        });
+        let Some((key, (setter, confirms))) = setters.min_by_key(|(_, (_, confirms))| *confirms) else {
+            return;
+        };
+        if !confirms || !file.task.applied.settings.preset.value.includes(Edition::V2027_3) {
+            return violation.downgrade(DowngradeReason::SetInCode { key: &key, path: setter.name() });
         }
+        // The code would override a line that a fix adds to the file.
+        violation.finding.fix = None;
+        violation.finding.add_help(&format!("change {key} in {}, which sets it", setter.name()));
     }
 
     /// Whether a container that runs the module of `consumer` may give `key` another value.
@@ -121,27 +123,15 @@ impl<'a> Assumptions<'a> {
     }
 }
 
-/// Finds a source file that may set `key` on top of the configuration in `file`.
+/// Finds a source file that may set `key` on top of the configuration in `file`, and whether code only repeats its default.
 #[cfg(feature = "tree-sitter")]
-fn setter_in_code(key: &str, file: &Source, top: &Path, cache: &Files) -> Option<Source> {
+fn setter_in_code(key: &str, file: &Source, top: &Path, cache: &Files) -> Option<(Source, bool)> {
     let code = cache.cached(&cache.path(file), || crate::input::code::CompletingCode::of(file, top, cache));
-    (*code).as_ref()?.find_key_setter(key).cloned()
+    (*code).as_ref()?.find_key_setter(key).map(|(source, confirms)| (source.clone(), confirms))
 }
 
 #[cfg(not(feature = "tree-sitter"))]
-fn setter_in_code(_key: &str, _file: &Source, _top: &Path, _cache: &Files) -> Option<Source> {
-    None
-}
-
-/// Finds a source file that reads `key` from the configuration in `file`.
-#[cfg(feature = "tree-sitter")]
-fn reader_in_code(key: &str, file: &Source, top: &Path, cache: &Files) -> Option<Source> {
-    let code = cache.cached(&cache.path(file), || crate::input::code::CompletingCode::of(file, top, cache));
-    (*code).as_ref()?.find_key_reader(key).cloned()
-}
-
-#[cfg(not(feature = "tree-sitter"))]
-fn reader_in_code(_key: &str, _file: &Source, _top: &Path, _cache: &Files) -> Option<Source> {
+fn setter_in_code(_key: &str, _file: &Source, _top: &Path, _cache: &Files) -> Option<(Source, bool)> {
     None
 }
 

@@ -14,6 +14,7 @@ use crate::{
     input::client::LayeredClient,
     input::code::{module::Module, source_file::SourceFile},
     input::config_source::is_application_file,
+    input::evidence::without_comments,
     input::layout::{is_source_tree, is_test_code},
 };
 
@@ -57,26 +58,43 @@ impl CompletingCode {
         visible.clone().any(may_load).then(|| Self { sources: sources.collect() })
     }
 
-    /// Returns the first source file that looks up `key`.
-    pub(crate) fn find_key_reader(&self, key: &str) -> Option<&Source> {
-        let calls =
-            ["getProperty", "get", "getOrDefault", "getString"].map(|name| format!("{name}(\"{key}\""));
-        let calls = [&calls[..], &[format!("${{{key}}}"), format!("${{{key}:")]].concat();
-        self.sources
-            .iter()
-            .map(|(source, _)| source)
-            .find(|source| calls.iter().any(|call| contains(source, call)))
-    }
-
-    /// Returns the first source file that sets `key`, or that mentions the key or its constant.
-    pub(crate) fn find_key_setter(&self, key: &str) -> Option<&Source> {
+    /// Returns a source file that sets `key`, or that mentions the key or its constant. Also returns whether all such
+    /// files only write the key's weak default, and so confirm what a finding assumes.
+    pub(crate) fn find_key_setter(&self, key: &str) -> Option<(&Source, bool)> {
         let mut names = vec![format!("\"{key}\""), key.to_ascii_uppercase().replace('.', "_")];
         names.extend((key == "sasl.jaas.config").then(|| "java.security.auth.login.config".into()));
-        self.sources.iter().find_map(|(source, keys)| {
-            (keys.iter().any(|set| set == key) || names.iter().any(|name| contains(source, name)))
-                .then_some(source)
-        })
+        let setters = self.sources.iter().filter(|(source, keys)| {
+            keys.iter().any(|set| set == key) || names.iter().any(|name| contains(source, name))
+        });
+        setters
+            .map(|(source, _)| (source, writes_only_default(source, key, &names)))
+            .min_by_key(|(_, confirms)| *confirms)
     }
+}
+
+/// Whether each use of `names` in a file is a call such as `put(ENABLE_AUTO_COMMIT_CONFIG, "true")`.
+fn writes_only_default(source: &Source, key: &str, names: &[String]) -> bool {
+    let default = match key {
+        "enable.auto.commit" => "true",
+        "isolation.level" => "read_uncommitted",
+        _ => return false,
+    };
+    let text = without_comments(source.file_name(), source.bytes());
+    let places = names.iter().flat_map(|name| text.match_indices(name.as_str()));
+    let mut uses = places
+        .map(|(at, _)| (text[..at].rsplit('\n').next().unwrap_or_default(), &text[at..]))
+        .filter(|(before, _)| !before.starts_with("import "))
+        .peekable();
+    uses.peek().is_some()
+        && uses.all(|(before, rest)| {
+            let is_setter = before
+                .rsplit_once('(')
+                .is_some_and(|(call, _)| call.ends_with("put") || call.ends_with("setProperty"));
+            let value =
+                rest.split(')').next().and_then(|arguments| arguments.split_once(',')).unwrap_or_default().1;
+            is_setter
+                && value.trim().trim_start_matches("Boolean.").trim_matches('"').eq_ignore_ascii_case(default)
+        })
 }
 
 /// The source files of a module, cached under its root.

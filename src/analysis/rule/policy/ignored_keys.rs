@@ -1,0 +1,57 @@
+//! Decides what a line costs that its client ignores.
+
+use super::{evidence::is_about_delivery, keys::entries};
+use crate::{
+    analysis::{
+        finding::{Finding, Outcome},
+        rule::{
+            definition::{PolicyFlag, rule},
+            edition::Edition,
+            input::RuleInput,
+            native::{Foreign, intended_key},
+        },
+    },
+    input::evidence::mentions,
+    kafka::key,
+};
+
+/// Parts of the names, in any library, that concern delivery, transactions or security. They have no separators.
+const COSTLY_NAMES: &str = "blacklist builtinfeatures commit delivery gapless https insync mock offset producertype queuing sasl security ssl transaction";
+
+/// librdkafka's names for the credentials that the Java client takes from `sasl.jaas.config`.
+const CREDENTIALS: [&str; 4] =
+    ["sasl.kerberos.keytab", "sasl.kerberos.principal", "sasl.password", "sasl.username"];
+
+/// Whether a finding says that no client reads its key under that name.
+pub(crate) fn calls_key_unread(finding: &Finding) -> bool {
+    let is_unread = finding.outcome == Outcome::Ignored || PolicyFlag::MisnamedKey.applies_to(finding);
+    is_unread && rule(finding.rule).is_some_and(|rule| rule.category() == "keys")
+        || matches!(
+            finding.rule,
+            "binding-setting-misplaced" | "key-unknown-to-spring" | "setting-unread-by-quarkus"
+        )
+}
+
+pub(crate) fn concerns_delivery_or_security(finding: &Finding) -> bool {
+    is_about_delivery(finding)
+        || finding.keys.iter().chain(&intended_key(finding)).any(|name| mentions(name, COSTLY_NAMES))
+}
+
+/// Whether a setting of the Scala clients or of librdkafka can be deleted without losing anything.
+pub(super) fn is_harmless_leftover(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    if input.edition < Edition::V2027_3 || !matches!(finding.rule, "librdkafka-name" | "old-client-name") {
+        return false;
+    }
+    let Some(foreign) = entries(finding, input.document).next().and_then(|entry| Foreign::named(entry.key))
+    else {
+        return false;
+    };
+    if CREDENTIALS.contains(&foreign.name) {
+        return input.sets_key(key::SASL_JAAS_CONFIG);
+    }
+    // The replacement of `compression.level` depends on the codec, so the table has none.
+    if mentions(foreign.name, COSTLY_NAMES) || foreign.name == "compression.level" {
+        return false;
+    }
+    foreign.meant.is_none_or(|replacement| !foreign.takes_value && input.sets_key(replacement))
+}

@@ -1,0 +1,71 @@
+//! Finds the lines that look a key up, and those that give a JVM its Kafka login.
+
+use super::{comments::without_comments, names::mentions};
+use crate::{
+    base::{source::Source, text::is_key_char},
+    input::layout::is_source_code,
+};
+
+pub(crate) const LOGIN_SECTION: &str = "KafkaClient";
+pub(crate) const LOGIN_PROPERTY: &str = "java.security.auth.login.config";
+
+/// The starts of the names of calls whose first argument is a key that they write or remove.
+const WRITERS: [&str; 11] =
+    ["add", "entry", "mapOf", "of", "option", "Pair", "put", "remove", "set", "singletonMap", "with"];
+
+/// Parts of the settings and commands that start a broker or ZooKeeper, without separators.
+const SERVER_WORDS: &str = "advertisedlisteners brokerid cfglisteners kafkalisteners processroles serverjaas serverstart zookeeperclientport";
+
+/// How a file uses a key of a settings file. Renaming the key would break either use.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum KeyUse {
+    /// A line reads the key and writes it under the same name, which a client still ignores.
+    PassedOn,
+    LookedUp,
+}
+
+/// Finds `${KEY}`, `${KEY:…}`, and calls whose first argument is the quoted key.
+pub(crate) fn find_key_use(source: &Source, key: &str) -> Option<KeyUse> {
+    let text = without_comments(source.file_name(), source.bytes());
+    let uses = text.lines().filter_map(|line| {
+        let places = line.match_indices(key).map(|(at, _)| (&line[..at], &line[at + key.len()..]));
+        let whole = places
+            .filter(|(before, after)| !before.ends_with(is_key_char) && !after.starts_with(is_key_char));
+        let (lookups, others): (Vec<_>, Vec<_>) = whole.partition(|(before, after)| is_lookup(before, after));
+        (!lookups.is_empty()).then_some(if others.is_empty() { KeyUse::LookedUp } else { KeyUse::PassedOn })
+    });
+    uses.max()
+}
+
+fn is_lookup(before: &str, after: &str) -> bool {
+    if before.ends_with("${") {
+        return after.starts_with(['}', ':']);
+    }
+    let call = before.strip_suffix(['"', '\'']).and_then(|rest| rest.trim_end().strip_suffix('('));
+    let Some((call, rest)) = call.zip(after.strip_prefix(['"', '\''])) else { return false };
+    let name = call.rsplit(|next: char| !next.is_alphanumeric() && next != '>').next().unwrap_or_default();
+    let is_writer =
+        |start: &&str| name.strip_prefix(start).is_some_and(|end| !end.starts_with(char::is_lowercase));
+    !name.is_empty() && rest.trim_start().starts_with([')', ',']) && !WRITERS.iter().any(is_writer)
+}
+
+/// Whether a file has a JAAS section for clients, or names a JAAS file outside a broker's definition.
+pub(crate) fn supplies_login(source: &Source) -> bool {
+    let text = without_comments(source.file_name(), source.bytes());
+    // In code, `KafkaClient {` starts a class.
+    if is_source_code(source.file_name()) {
+        return text.contains(LOGIN_PROPERTY);
+    }
+    let lines: Vec<_> = text.lines().filter(|line| !line.trim().is_empty()).collect();
+    let is_for_server = |index| block_around(&lines, index).iter().any(|line| mentions(line, SERVER_WORDS));
+    text.split(LOGIN_SECTION).skip(1).any(|rest| rest.trim_start().starts_with('{'))
+        || (0..lines.len()).any(|index| lines[index].contains(LOGIN_PROPERTY) && !is_for_server(index))
+}
+
+/// Returns the lines of the block two levels above a line, such as its Compose service, or else all lines.
+fn block_around<'a>(lines: &'a [&'a str], index: usize) -> &'a [&'a str] {
+    let indent = |index: usize| lines[index].len() - lines[index].trim_start_matches([' ', '-']).len();
+    let parent = |index: usize| (0..index).rfind(|above| indent(*above) < indent(index));
+    let Some(start) = parent(index).and_then(parent) else { return lines };
+    &lines[start..(index..lines.len()).find(|below| indent(*below) <= indent(start)).unwrap_or(lines.len())]
+}

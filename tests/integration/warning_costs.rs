@@ -1,0 +1,201 @@
+//! A finding is a warning only if something is lost, and stays one if code confirms it.
+
+use ackward::rule::{Foreign, KeyOwner};
+
+use crate::{generated::assert_generated, project::Project};
+
+const CLIENT: &str = "client = '3.9.1'\n";
+const CONSUMER: &str = "bootstrap.servers=k:9092\ngroup.id=g\n";
+const FILE: &str = "app/src/main/resources/consumer.properties";
+
+fn module(lines: &str, other: (&str, &str)) -> Project {
+    Project::repository(&[
+        ("ackward.toml", CLIENT),
+        ("app/pom.xml", "<project/>"),
+        (FILE, &format!("{CONSUMER}{lines}")),
+        other,
+    ])
+}
+
+/// Returns the severity of a rule's first finding, followed by `+fix` if it has a fix.
+fn grade(project: &Project, path: &str, rule: &str) -> String {
+    let report = project.json(path);
+    let finding = report["findings"].as_array().unwrap().iter().find(|one| one["rule"] == rule);
+    finding.map_or(String::new(), |one| {
+        format!("{}{}", one["severity"].as_str().unwrap(), if one["fix"].is_null() { "" } else { "+fix" })
+    })
+}
+
+fn pin_old_preset(project: &Project) {
+    project.write("ackward.toml", format!("{CLIENT}preset = '2027.2'"));
+}
+
+fn consumer_code(input: &str, statement: &str) -> String {
+    format!(
+        "import java.util.Properties;\nimport org.apache.kafka.clients.consumer.*;\n\
+         class Main {{ public static void main(String[] args) throws Exception {{\nProperties p = new Properties();\n\
+         p.load({input});\n{statement}\nnew KafkaConsumer<>(p); }} }}"
+    )
+}
+
+#[test]
+fn code_that_only_writes_the_weak_default_confirms_the_warning() {
+    let rule = "read-committed-with-auto-commit";
+    for (statement, expected) in [
+        (r#"p.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "true");"#, "warning"),
+        (r#"p.put("enable.auto.commit", true);"#, "warning"),
+        (r#"p.put("enable.auto.commit", "false");"#, "info"),
+        (r#"p.put("enable.auto.commit", args[1]);"#, "info"),
+    ] {
+        let code = consumer_code("new java.io.FileReader(args[0])", statement);
+        let project = module("isolation.level=read_committed", ("app/src/main/java/Main.java", &code));
+        assert_eq!(grade(&project, ".", rule), expected, "{statement}");
+        pin_old_preset(&project);
+        assert_eq!(grade(&project, ".", rule), "info");
+    }
+}
+
+#[test]
+fn a_key_that_its_module_looks_up_is_neither_ignored_nor_renamed() {
+    for (path, text, expected) in [
+        ("app/beans.xml", r#"<entry key="max.poll.records" value="${max.poll.record}"/>"#, ""),
+        ("app/run.sh", "start --batch ${max.poll.record:5}", ""),
+        ("app/src/main/java/A.java", r#"int n = Settings.number("max.poll.record");"#, ""),
+        ("app/beans.xml", r#"<entry key="max.poll.record" value="${max.poll.record}"/>"#, "warning"),
+        ("app/beans.xml", "<!-- ${max.poll.record} --> ${max.poll.records}", "warning+fix"),
+        ("app/src/main/java/A.java", r#"map.put("max.poll.record", 5);"#, "warning+fix"),
+        ("app/src/test/java/A.java", r#"map.get("max.poll.record");"#, "warning+fix"),
+        ("app/README.md", "${max.poll.record}", "warning+fix"),
+        ("other/beans.xml", "${max.poll.record}", "warning+fix"),
+    ] {
+        let project = module("max.poll.record=5", (path, text));
+        for named in [".", FILE] {
+            assert_eq!(grade(&project, named, "misspelt-key"), expected, "{path}: {text}");
+        }
+    }
+}
+
+#[test]
+fn a_delivery_typo_stays_if_the_whole_file_reaches_the_client() {
+    let code = consumer_code(
+        r#"Main.class.getResourceAsStream("/consumer.properties")"#,
+        r#"p.getProperty("enable.auto.comit");"#,
+    );
+    let project = module("enable.auto.comit=false", ("app/src/main/java/Main.java", &code));
+    assert_eq!(grade(&project, ".", "misspelt-key"), "warning");
+}
+
+#[test]
+fn a_login_from_a_jaas_file_or_kerberos_is_an_info() {
+    let option = "KAFKA_OPTS: -Djava.security.auth.login.config=/etc/login.conf";
+    let broker = "services:\n  kafka:\n    environment:\n      KAFKA_ADVERTISED_LISTENERS: A://k:9092\n";
+    let plain = "sasl.mechanism=PLAIN";
+    for (line, path, text, expected) in [
+        (plain, "app/login.conf", "KafkaClient {\n a.LoginModule required;\n};", "info"),
+        (plain, "other/login.conf", "KafkaClient {\n a.LoginModule required;\n};", "warning"),
+        (plain, "app/src/main/java/KafkaClient.java", "class KafkaClient {}", "warning"),
+        (plain, "app/compose.yaml", &format!("{broker}      {option}"), "warning"),
+        (plain, "app/compose.yaml", &format!("{broker}  app:\n    environment:\n      {option}"), "info"),
+        ("sasl.kerberos.service.name=kafka", "a.txt", "", "info"),
+        ("sasl.kerberos.service.name=kafka\nsasl.mechanism=PLAIN", "a.txt", "", "warning"),
+        ("", "a.txt", "", "warning"),
+    ] {
+        let project = module(&format!("security.protocol=SASL_SSL\n{line}"), (path, text));
+        assert_eq!(grade(&project, FILE, "jaas-config-missing"), expected, "{line}, {path}: {text}");
+        pin_old_preset(&project);
+        assert_eq!(grade(&project, FILE, "jaas-config-missing"), "warning");
+    }
+}
+
+/// Read each name that this snapshot gains in its library's documentation. None may concern delivery or security.
+#[test]
+fn only_the_reviewed_leftovers_are_infos() {
+    let project = Project::repository(&[("ackward.toml", CLIENT)]);
+    let is_of_client = |one: &&Foreign| {
+        matches!(one.whose, KeyOwner::Librdkafka | KeyOwner::OldConsumer | KeyOwner::OldProducer)
+    };
+    for Foreign { name, meant, .. } in Foreign::all().iter().filter(is_of_client) {
+        let text = format!(
+            "key.serializer=org.apache.kafka.common.serialization.StringSerializer\nmax.poll.records=5\n{name}=1\n"
+        );
+        project.write(&format!("{name}.properties"), &text);
+        if let Some(key) = meant {
+            project.write(
+                &format!("{name} beside {}.properties", key.name()),
+                format!("{text}{}=2\n", key.name()),
+            );
+        }
+    }
+    let infos = || {
+        let report = project.json("--role producer --select old-client-name,librdkafka-name");
+        let infos = report["findings"].as_array().unwrap().iter().filter(|one| one["severity"] == "info");
+        infos.map(|one| one["path"].as_str().unwrap().replace(".properties", "\n")).collect::<String>()
+    };
+    assert_generated("tests/integration/snapshots/harmless-leftovers.txt", &infos());
+    pin_old_preset(&project);
+    assert_eq!(infos(), "");
+}
+
+#[test]
+fn correct_files_get_no_warning_and_no_further_client() {
+    for (name, text, clients) in [
+        ("server.properties", "broker.id=3\nlisteners=PLAINTEXT://:9092\nlog.dir=/data\n", 0),
+        (
+            "app.properties",
+            "kafka.producer.bootstrap.servers=k:9092\nkafka.producer.acks=all\nsolr.enableAutoCommit=true\n",
+            1,
+        ),
+        (
+            "settings.tpl",
+            "kafka:\n  consumer:\n    bootstrap.servers: \"k:9092\"\n    group.id: \"g\"\n    key.deserializer: \"a.B\"\n",
+            1,
+        ),
+    ] {
+        let project = Project::repository(&[("ackward.toml", CLIENT), (name, text)]);
+        project.run(&[]).assert_status(0);
+        assert_eq!(project.json("guarantees")["clients"].as_array().unwrap().len(), clients, "{name}");
+    }
+}
+
+#[test]
+fn a_container_runs_with_each_profile_that_maven_may_choose() {
+    for (acks, status) in [("all", 0), ("1", 1)] {
+        let project = Project::repository(&[
+            ("ackward.toml", CLIENT),
+            ("pom.xml", "<project/>"),
+            (
+                "src/main/resources/application.properties",
+                "spring.profiles.active=@stage@\nspring.kafka.producer.retries=9",
+            ),
+            ("src/main/resources/application-prod.properties", &format!("spring.kafka.producer.acks={acks}")),
+            (
+                "compose.yaml",
+                "services:\n  app:\n    build: .\n    environment:\n      SPRING_KAFKA_BOOTSTRAP_SERVERS: k:9092\n",
+            ),
+        ]);
+        project.run_line("compose.yaml --require idempotent").assert_status(status);
+    }
+}
+
+#[test]
+fn a_comment_in_a_library_creates_no_listener() {
+    let build = "plugins { id 'org.springframework.boot' version '3.4.4' }\n\
+                 dependencies { implementation project(':lib'); implementation 'org.springframework.kafka:spring-kafka' }";
+    let project = Project::repository(&[
+        ("settings.gradle", "include 'app', 'lib'"),
+        ("lib/build.gradle", ""),
+        ("app/build.gradle", build),
+        (
+            "lib/src/main/java/a/Topics.java",
+            "package a;\n/** For a {@code @KafkaListener}. */\nclass Topics {}",
+        ),
+        (
+            "app/src/main/java/a/App.java",
+            "package a;\nimport org.springframework.boot.autoconfigure.*;\n@SpringBootApplication class App {}",
+        ),
+        ("app/src/main/resources/application.properties", "spring.application.name=app"),
+    ]);
+    assert!(
+        project.json("guarantees")["clients"].as_array().unwrap().iter().all(|row| row["role"] != "consumer")
+    );
+}
