@@ -6,6 +6,7 @@ mod changes;
 mod compared_clients;
 mod doubt;
 mod losses;
+mod nothing_worse;
 mod property;
 mod review;
 mod shared_ids;

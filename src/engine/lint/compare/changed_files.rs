@@ -9,6 +9,7 @@ use super::{base_pass::BasePass, old_files::OldFiles};
 use crate::{
     base::{source::Source, stage::Stage},
     engine::lint::request::{file_request::FileRequest, files::Input, lookup::Lookup},
+    input::layout::is_module_file,
     input::{
         assembly::ProjectInfo as _,
         evidence::{is_documentation, is_searched},
@@ -23,6 +24,8 @@ pub(super) struct ChangedFile {
     /// The old text, under the name that the base revision's report has for it.
     pub(super) old: Option<Source>,
     pub(super) now: Option<Source>,
+    /// Whether the file is new, and its module had neither a client nor a gap.
+    pub(super) is_in_new_module: bool,
 }
 
 pub(super) fn changed_files(base: &BasePass, old: &OldFiles<'_>, request: &FileRequest) -> Vec<ChangedFile> {
@@ -40,12 +43,41 @@ pub(super) fn changed_files(base: &BasePass, old: &OldFiles<'_>, request: &FileR
         old.current_paths(source.name()).into_iter().map(move |path| (path, source.clone()))
     });
     let mut before: BTreeMap<_, _> = by_current_path.collect();
+    let known = base
+        .pass
+        .clients
+        .iter()
+        .map(|row| &row.path)
+        .chain(base.pass.run.report.not_checked.iter().map(|gap| &gap.path));
+    let known: Vec<_> = known.map(|name| old.path(name)).collect();
+    let with_clients: HashSet<_> = known.iter().flat_map(|path| path.ancestors()).collect();
+    let is_module = |directory: &Path| {
+        request
+            .lookup
+            .file_system
+            .list(directory)
+            .is_ok_and(|all| all.iter().any(|entry| is_module_file(entry.name())))
+    };
     let now = request.inputs.iter().filter_map(|input| {
         let now = read(input, &request.lookup)?;
-        Some(ChangedFile { old: before.remove(&old.path(&input.shown)), now: Some(now) })
+        let path = old.path(&input.shown);
+        let mut without_clients = path
+            .ancestors()
+            .skip(1)
+            .take_while(|above| above.starts_with(&old.top) && !with_clients.contains(above));
+        let old = before.remove(&path);
+        Some(ChangedFile {
+            is_in_new_module: old.is_none() && without_clients.any(is_module),
+            old,
+            now: Some(now),
+        })
     });
     let mut files: Vec<_> = now.collect();
-    files.extend(before.into_values().map(|old| ChangedFile { old: Some(old), now: None }));
+    files.extend(before.into_values().map(|old| ChangedFile {
+        old: Some(old),
+        now: None,
+        is_in_new_module: false,
+    }));
     files.retain(|file| {
         file.old
             .iter()

@@ -24,7 +24,7 @@ use super::{
     opt_outs::remove_opt_outs,
     replica_changes::lowered_replicas,
     review::Comparison,
-    weaker_lines::{WeakerLine, weaker_lines},
+    weaker_lines::{WeakerLine, deleted_logins, weaker_lines},
     window_changes::UncheckedWindow,
 };
 use crate::{
@@ -108,7 +108,7 @@ pub(crate) fn apply(
     let mut first = newly_listed_clients(pairs, [&old.pass.clients, &pass.clients], &lines);
     defer_to_observed_peers(&mut changed, pairs);
     defer_to_observed_peers(&mut first, pairs);
-    let weaker = weaker_since_all(&bases, &files, request, &pass.clients);
+    let weaker = weaker_since_all(&bases, &files, request, pass);
     let windows: Vec<_> = binding
         .iter()
         .filter_map(|pair| UncheckedWindow::between(*pair, [&old.pass.fits, &pass.fits]))
@@ -141,13 +141,14 @@ fn weaker_since_all(
     bases: &[(&BasePass, &Pairing<'_>)],
     old_files: &[OldFiles<'_>],
     request: &FileRequest,
-    now: &[ListedClient],
+    now: &Pass,
 ) -> BTreeSet<WeakerLine> {
     let each = bases.iter().zip(old_files).map(|((base, pairing), old)| {
         let files = changed_files(base, old, request);
-        let users = || LineUsers::new([&base.pass.clients, now], pairing);
+        let users = || LineUsers::new([&base.pass.clients, &now.clients], pairing);
         let mut lines = weaker_lines(&files, users);
         lines.extend(lowered_replicas(&files));
+        lines.extend(deleted_logins(&files, &now.run.report));
         lines
     });
     each.reduce(|all, lines| all.into_iter().filter(|line| lines.contains(line)).collect())

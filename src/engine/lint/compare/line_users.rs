@@ -28,6 +28,9 @@ pub(super) struct LineUsers<'a> {
     /// The rows of the other revision that each row is paired with.
     partners: HashMap<*const ListedClient, Vec<&'a ListedClient>>,
     splits: &'a Splits,
+    /// The weak lines that may override a client which the base had.
+    overrides: HashSet<(&'a str, usize)>,
+    old_services: HashSet<&'a str>,
     /// The current clients of plain files: those that have an old row, and the others.
     plain: (Vec<&'a ListedClient>, Vec<&'a ListedClient>),
     /// Whether all clients of the services in a file or below a directory have a guarantee as written.
@@ -61,7 +64,13 @@ impl<'a> LineUsers<'a> {
         let partners: HashMap<_, _> = group_by_key(partners).into_iter().collect();
         let plain = rows[1].iter().filter(|row| row.is_of_plain_file() && !row.is_redundant);
         let plain = plain.partition(|row| partners.contains_key(&ptr::from_ref(*row)));
-        Self { before, now, unread, partners, splits, plain, holds_below }
+        let overrides = pairs
+            .iter()
+            .flat_map(|[_, new]| &new.lines.weak)
+            .map(|line| (line.at.source.name(), line.at.line()))
+            .collect();
+        let old_services = rows[0].iter().map(|row| &*row.identity.service).collect();
+        Self { before, now, unread, partners, splits, overrides, old_services, plain, holds_below }
     }
 
     /// Returns the files whose new client lacks the guarantee of an old line, and may continue the client of that line.
@@ -74,11 +83,40 @@ impl<'a> LineUsers<'a> {
         related.map(|new| &*new.path).collect()
     }
 
-    /// Whether a new line is only for stages before production, or repairs clients that did not start.
-    pub(super) fn excuse_addition(&self, at: &FileSpan) -> bool {
-        let is_excused =
-            |row: &&ListedClient| is_early(row) || self.partners(row).iter().any(|old| old.never_starts());
+    /// Whether a new line is only for stages before production, or for clients that did not start or had nothing to lose.
+    pub(super) fn excuse_addition(&self, at: &FileSpan, setting: &str, guarantee: DeliveryGuarantee) -> bool {
+        let is_excused = |row: &&ListedClient| {
+            let partners = self.partners(row);
+            if is_early(row) || partners.iter().any(|old| old.never_starts()) {
+                return true;
+            }
+            // Without `acks-all`, this still lowers `acks` from the leader's acknowledgement.
+            if setting == "acks=0" || partners.is_empty() {
+                return false;
+            }
+            let lacked =
+                |guarantee| partners.iter().all(|old| old.has_guarantee_as_written(guarantee) == Some(false));
+            lacked(guarantee)
+                && row.guarantees.iter().all(|cell| {
+                    !decides(setting, cell.guarantee) || lacked(cell.guarantee) || keeps(row, cell.guarantee)
+                })
+        };
         self.now.get(&(at.source.name(), at.line())).is_some_and(|rows| rows.iter().all(is_excused))
+    }
+
+    /// Whether a line of a new file reaches no client that the base had. Outside a new module, that is only known for
+    /// a declared service, because any client may load a lone file.
+    pub(super) fn is_of_new_service(&self, at: &FileSpan, is_in_new_module: bool) -> bool {
+        let place = (at.source.name(), at.line());
+        let rows = self.now.get(&place).map_or(&[][..], Vec::as_slice);
+        if self.overrides.contains(&place) || rows.iter().any(|row| !self.partners(row).is_empty()) {
+            return false;
+        }
+        is_in_new_module
+            || !rows.is_empty()
+                && rows
+                    .iter()
+                    .all(|row| row.stack.is_some() && !self.old_services.contains(&*row.identity.service))
     }
 
     /// Whether every client that an old line can concern has its guarantee without it. If no client is known to have
@@ -109,6 +147,10 @@ impl<'a> LineUsers<'a> {
     fn partners(&self, row: &ListedClient) -> &[&'a ListedClient] {
         self.partners.get(&ptr::from_ref(row)).map_or(&[], Vec::as_slice)
     }
+}
+
+fn decides(setting: &str, guarantee: DeliveryGuarantee) -> bool {
+    guarantee.keys().iter().any(|key| setting.starts_with(key.name()))
 }
 
 fn keeps(row: &ListedClient, guarantee: DeliveryGuarantee) -> bool {

@@ -17,7 +17,7 @@ pub(super) struct OldFiles<'a> {
     /// The old path of each renamed file, by its current one. Both are relative to the repository's root.
     old_paths: HashMap<&'a str, &'a str>,
     pub(super) splits: Splits,
-    top: PathBuf,
+    pub(super) top: PathBuf,
 }
 
 impl<'a> OldFiles<'a> {

@@ -1,11 +1,14 @@
 //! Decides whether a change made a guarantee worse. It blocks only if the cause can be shown.
 
-use super::{changed_lines::ChangedLines, guarantee_changes::ChangedClient};
+use super::{
+    changed_lines::ChangedLines, guarantee_changes::ChangedClient, weaker_lines::had_value_as_often,
+};
 use crate::{
     analysis::rows::{
         ListedGuarantee,
         deciding_lines::{STREAMS_SWITCH, SettingLine, WeakLine},
     },
+    input::{client::FileSpan, layout::is_source_code},
     kafka::{DeliveryGuarantee, KeyId, key},
 };
 
@@ -147,8 +150,24 @@ impl<'a> CellChange<'a> {
         let mut places = self.current_line(weak)?.places();
         // A client that had the guarantee cannot have had the value, however old its line is.
         let is_added = self.own_answers()[0] == Some(true)
-            || places.any(|at| self.lines.is_new(at) || self.lines.has_left_development(at));
+            || places.any(|at| {
+                self.lines.is_new(at) && !self.has_only_moved(at) || self.lines.has_left_development(at)
+            });
         is_added.then_some(weak)
+    }
+
+    /// Whether a source file had a weak value before, where the analysis did not see it reach the client. In a settings
+    /// file, a line that moves may enter another profile or container.
+    fn has_only_moved(&self, at: &FileSpan) -> bool {
+        let name = at.source.name();
+        self.old.is_some()
+            && is_source_code(name)
+            && self
+                .lines
+                .bases
+                .iter()
+                .filter_map(|base| base.source(name))
+                .any(|old| had_value_as_often(at, &old))
     }
 
     fn added_weak_line(&self) -> Option<&'a WeakLine> {

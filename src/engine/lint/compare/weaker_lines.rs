@@ -4,7 +4,12 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 
 use super::{changed_files::ChangedFile, line_users::LineUsers};
 use crate::{
+    analysis::{
+        finding::{Finding, Severity},
+        report::Report,
+    },
     base::source::Source,
+    input::evidence::{squash, without_comments},
     input::{
         client::FileSpan,
         evidence::{SearchScope, Subject, search, strong_value, written_keys},
@@ -65,7 +70,12 @@ pub(super) fn weaker_lines<'a>(
         let path = files[value.file].now.as_ref().map(|now| now.name().to_owned());
         found.extend(path.map(|path| WeakerLine { path, key: value.key, is_lowered, message }));
     };
-    for new in added.iter().filter(|new| new.kind == Kind::Weak && !clients.excuse_addition(&new.at)) {
+    let is_excused = |new: &Value| {
+        let file = &files[new.file];
+        clients.excuse_addition(&new.at, &new.setting, new.guarantee)
+            || file.old.is_none() && clients.is_of_new_service(&new.at, file.is_in_new_module)
+    };
+    for new in added.iter().filter(|new| new.kind == Kind::Weak && !is_excused(new)) {
         let (line, name) = (new.at.line(), new.guarantee.name());
         match (replaced.get(&(new.file, new.key)).copied(), &*new.setting) {
             (Some("acks=0"), "acks=1") => {}
@@ -102,6 +112,34 @@ pub(super) fn weaker_lines<'a>(
         }
     }
     found
+}
+
+/// Returns a notice for each file that loses its `sasl.jaas.config`, if the new finding about that is only an info.
+pub(super) fn deleted_logins(files: &[ChangedFile], report: &Report) -> Vec<WeakerLine> {
+    let is_lowered = |one: &&Finding| one.rule == "jaas-config-missing" && one.severity == Severity::Info;
+    let Some(finding) = report.findings.iter().find(is_lowered) else { return Vec::new() };
+    let count = |source: &Option<Source>| {
+        source
+            .as_ref()
+            .map_or(0, |own| squash(&without_comments(own.file_name(), own.bytes())).matches("jaas").count())
+    };
+    let notice = |file: &ChangedFile| WeakerLine {
+        path: file.now.as_ref().unwrap_or(report.file(finding.file).source()).name().into(),
+        key: "sasl.jaas.config",
+        is_lowered: false,
+        message: "sasl.jaas.config is removed, so the client starts only if its JVM gets a JAAS file".into(),
+    };
+    files.iter().filter(|file| count(&file.now) < count(&file.old)).map(notice).collect()
+}
+
+/// Whether the `old` text of a file had the weak value on a line at least as often as the file has it now.
+pub(super) fn had_value_as_often(at: &FileSpan, old: &Source) -> bool {
+    let [before, now] = [old, &at.source].map(|source| values_in(0, source, &mut HashMap::new()));
+    let Some(own) = now.iter().find(|value| value.kind == Kind::Weak && value.at.line() == at.line()) else {
+        return false;
+    };
+    let count = |all: &[Value]| all.iter().filter(|value| value.setting == own.setting).count();
+    count(&before) >= count(&now)
 }
 
 /// Returns the weak values, strong values and constants of a file, and counts each of its delivery settings in `keys`.

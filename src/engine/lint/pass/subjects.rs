@@ -12,7 +12,9 @@ use crate::{
     },
     base::sort::sorted_unique,
     engine::lint::load::loaded::{ClientId, LoadedFile},
+    input::client::split_own_name,
     input::document::{ClientIdentity, Document, Entry},
+    kafka::KeyId,
 };
 
 /// The mistake that a finding reports.
@@ -84,7 +86,9 @@ impl Subjects {
                 let known = self.digests.entry((value.as_ptr().addr(), value.len()));
                 *known.or_insert_with(|| FixedState::default().hash_one(value))
             };
-            let settings = finding.keys.iter().map(|key| setting(key, part(&client), flagged));
+            // A framework's prefixes select its clients, but an application's prefix is only a name.
+            let drops_prefix = files[client.file].client(client).classification.kind.is_client();
+            let settings = finding.keys.iter().map(|key| setting(key, drops_prefix, part(&client), flagged));
             let settings = sorted_unique(settings.map(|(key, value)| (key, value.map(&mut digest))));
             let demand = shortfall.and_then(|own| Some(own.requirement.as_ref()?.condition.clone()));
             Subject {
@@ -102,8 +106,15 @@ impl Subjects {
 
 /// Looks up a key in a client, or else in the entry that the finding points at. Case and separators are dropped,
 /// as they vary by format.
-fn setting<'a>(raw_key: &str, client: &'a Document, flagged: Option<Entry<'a>>) -> (String, Option<&'a str>) {
+fn setting<'a>(
+    raw_key: &str,
+    drops_prefix: bool,
+    client: &'a Document,
+    flagged: Option<Entry<'a>>,
+) -> (String, Option<&'a str>) {
     let entry = client.last_by_raw_key(raw_key).or(flagged.filter(|entry| entry.raw_key() == raw_key));
-    let key = entry.map_or(raw_key, |entry| entry.key).replace(['.', '-', '_'], "").to_lowercase();
+    let name = entry.map_or(raw_key, |entry| entry.key);
+    let unprefixed = split_own_name(name).filter(|_| drops_prefix && KeyId::named(name).is_none());
+    let key = unprefixed.map_or(name, |(_, key)| key.name()).replace(['.', '-', '_'], "").to_lowercase();
     (key, entry.filter(|entry| !entry.span().is_empty()).map(|entry| entry.value.trim()))
 }
