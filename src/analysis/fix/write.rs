@@ -102,8 +102,10 @@ pub(crate) fn write_report(path: &Path, bytes: &[u8]) -> io::Result<()> {
     // These are links to open files, which a shell may have redirected to a regular file.
     let is_stream =
         ["/dev/fd", "/dev/stderr", "/dev/stdout", "/proc"].iter().any(|name| path.starts_with(name));
-    let is_null_device = cfg!(windows) && path.as_os_str().eq_ignore_ascii_case("NUL");
-    if is_stream || is_null_device || path.symlink_metadata().is_ok() && !path.is_file() {
+    if cfg!(windows) && path.as_os_str().eq_ignore_ascii_case("NUL") {
+        return Ok(());
+    }
+    if is_stream || path.symlink_metadata().is_ok() && !path.is_file() {
         return fs::write(path, bytes);
     }
     // `write_new` would keep the modification time of an unchanged report, which build tools compare.
