@@ -100,7 +100,15 @@ impl Check {
     /// With a base revision, keeps only the findings that block the change, lost guarantees included.
     fn findings_to_accept(&self, mut pass: Pass, request: &FileRequest) -> Result<Pass, Error> {
         if let Some(revision) = &self.diff_base {
-            diff_base::apply(revision, &self.scope, &self.brokers, request, &mut pass, &mut NoNotices)?;
+            diff_base::apply(
+                revision,
+                &self.scope,
+                &self.brokers,
+                &self.baselines,
+                request,
+                &mut pass,
+                &mut NoNotices,
+            )?;
             let all = std::mem::take(&mut pass.run.report.findings);
             pass.run.report.findings =
                 all.into_iter().filter(|finding| pass.run.is_failed_by(finding)).collect();
@@ -118,7 +126,15 @@ impl Check {
         let comparison = match &self.diff_base {
             Some(revision) => {
                 self.baselines.record_as_inputs(&request.lookup, &pass.run);
-                diff_base::apply(revision, &self.scope, &self.brokers, request, pass, notices)?
+                diff_base::apply(
+                    revision,
+                    &self.scope,
+                    &self.brokers,
+                    &self.baselines,
+                    request,
+                    pass,
+                    notices,
+                )?
             }
             None => Comparison::default(),
         };

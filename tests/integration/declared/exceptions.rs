@@ -1,7 +1,7 @@
 //! A comment or a baseline for one service leaves the others alone.
 
 use super::{BILLING, COMMON, CONFIG, ORDERS, OWN, STRONG, WEAK};
-use crate::project::Project;
+use crate::{hook::HOOK, project::Project};
 
 const REQUIRE: &str = "[[require]]\nguarantees = ['idempotent']\n";
 
@@ -60,4 +60,16 @@ fn a_baseline_for_one_service_keeps_the_entries_of_the_others() {
     }
     project.run_line("--write-baseline=b.json").assert_status(0);
     assert!(!project.read("b.json").contains("orders"));
+}
+
+#[test]
+fn the_hook_blocks_a_change_that_takes_a_finding_out_of_its_baseline() {
+    let config = format!("baseline = 'b.json'\n{}", CONFIG.1);
+    let project = Project::with(&[(CONFIG.0, &config), (COMMON, WEAK), (ORDERS, OWN)]);
+    project.run_line("--write-baseline").assert_status(0);
+    project.commit();
+    project.git(&["mv", "orders", "sales"]);
+    project.run_line(HOOK).assert_status(1);
+    project.run_line("--write-baseline").assert_status(0);
+    project.run_line(HOOK).assert_status(0);
 }

@@ -1,6 +1,7 @@
 //! Suppresses the findings in baseline files, and writes new baselines.
 
 use std::{
+    collections::HashMap,
     io,
     path::{Path, PathBuf},
     sync::Arc,
@@ -8,6 +9,7 @@ use std::{
 
 use crate::{
     analysis::fix::write_new,
+    analysis::report::Report,
     analysis::report::{Baseline, BaselineRoot, DEFAULT_FILE, Known},
     analysis::rule::{RuleSet, rule},
     analysis::suppress::{Suppressed, SuppressedBy},
@@ -156,6 +158,48 @@ impl Baselines {
         for path in self.paths_to_read(lookup, run) {
             drop(lookup.file_system.read(&normalize_path(lookup.here.join(path))));
         }
+    }
+
+    /// Clears `is_old` for each declared finding that only the base's baseline covers, because a plain run would fail.
+    pub(super) fn reopen_uncovered(
+        &self,
+        base: (&Lookup, &Run),
+        (lookup, run): (&Lookup, &mut Run),
+        is_old: &mut [bool],
+    ) {
+        let is_declared =
+            |report: &Report, index: usize| !report.declared_clients(&report.findings[index]).is_empty();
+        let declared: Vec<_> =
+            (0..is_old.len()).filter(|index| is_old[*index] && is_declared(&run.report, *index)).collect();
+        if declared.is_empty() {
+            return;
+        }
+        let mut was_covered = HashMap::new();
+        for (old, is_covered) in base.1.report.findings.iter().zip(self.covered(base.0, base.1)) {
+            *was_covered.entry((old.rule, old.severity)).or_insert(true) &= is_covered;
+        }
+        let is_covered = self.covered(lookup, run);
+        for index in declared.into_iter().filter(|index| !is_covered[*index]) {
+            let finding = &mut run.report.findings[index];
+            if was_covered.get(&(finding.rule, finding.severity)) == Some(&true) {
+                is_old[index] = false;
+                finding.add_help(
+                    "the baseline no longer covers this; to accept it again, run `ackward --write-baseline`",
+                );
+            }
+        }
+    }
+
+    /// Returns, for each finding, whether a valid baseline covers it.
+    fn covered(&self, lookup: &Lookup, run: &Run) -> Vec<bool> {
+        let files = BaselineFiles { file_system: Arc::clone(&lookup.file_system), working_dir: &lookup.here };
+        let compare = |path: PathBuf| {
+            Some(
+                files.read(&path).ok()??.compare(&run.report, &files.baseline_root(&path), |_| false).covered,
+            )
+        };
+        let each: Vec<_> = self.paths_to_read(lookup, run).into_iter().filter_map(compare).collect();
+        (0..run.report.findings.len()).map(|index| each.iter().any(|covered| covered[index])).collect()
     }
 
     /// Returns the findings that a comment or a baseline file accepts. `run` is left unchanged.

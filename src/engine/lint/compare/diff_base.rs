@@ -10,6 +10,7 @@ use super::{
     added_values::{compared_lines, report_added_values},
     base_pass::{BasePass, History},
     base_renders::UncomparedRenders,
+    baseline::Baselines,
     blame::report_changes,
     changed_files::{changed_files, gained_settings},
     changed_lines::ChangedLines,
@@ -43,6 +44,7 @@ pub(crate) fn apply(
     revision: &str,
     scope: &Scope,
     brokers: &Brokers,
+    baselines: &Baselines,
     request: &FileRequest,
     pass: &mut Pass,
     notices: &mut dyn Notices,
@@ -56,7 +58,12 @@ pub(crate) fn apply(
     let pairing = pair_revisions(&old.pass.clients, &pass.clients, &old.renames);
     let Pairing { pairs, splits } = &pairing;
     remove_opt_outs(pairs, &pass.subjects, &mut pass.run.report.findings);
-    let is_old = find_old(&old, pass, &BTreeMap::new(), &pairing);
+    let mut is_old = find_old(&old, pass, &BTreeMap::new(), &pairing);
+    baselines.reopen_uncovered(
+        (&old.request.lookup, &old.pass.run),
+        (&request.lookup, &mut pass.run),
+        &mut is_old,
+    );
     suppress_old_findings(&old, &is_old, &mut pass.run, notices);
     let mut removed = check_removed_applications(&history, &old, pairs, request, notices)?;
     let uncompared = UncomparedRenders::find(&history, &old, pass);

@@ -112,7 +112,7 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
                 continue;
             };
             notices.note(&format!(
-                "{}: no exception was added: a comment in {} would cover other services, and a copy of its line {} {obstacle}; use a baseline",
+                "{}: the requirement got no exception: a comment in {} would cover other services, and a copy of its line {} {obstacle}; use a baseline",
                 report.file(file).source().name(), line.source().name(), line.line));
         }
     }
