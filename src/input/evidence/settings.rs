@@ -39,7 +39,7 @@ const OTHER_ENDINGS: [&str; 4] = ["connectorclass", "definition", "destination",
 const DATABASES: &str = "database datasource hibernate hikari jdbc";
 /// Other libraries that have keys such as `idempotence` and `max-open-requests`.
 const OTHER_LIBRARIES: &str =
-    "akkahttp amqp cassandra connectionpool datastax httpclient mongo pekkohttp rabbit redis";
+    "akkahttp amqp cassandra connectionpool datastax httpclient mongo pekkohttp rabbit redis solr";
 const FRAMEWORKS: [&str; 6] = ["spring", "mpmessaging", "quarkus", "micronaut", "camel", "connect"];
 
 #[expect(clippy::struct_excessive_bools, reason = "separate facts about a file, not states")]
