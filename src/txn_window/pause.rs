@@ -1,7 +1,10 @@
 //! The client's own limits on a pause, which can end a transaction although the broker would keep it open.
 
 use super::{millis::Millis, note::Note};
-use crate::kafka::Role;
+use crate::{
+    base::{sort::group_by_key, text::join_and},
+    kafka::Role,
+};
 
 /// The limits that a pause reaches.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -9,8 +12,8 @@ pub(crate) struct PauseLimits {
     /// The longest pause that reaches none of them.
     pub(crate) longest_pause: Millis,
     pub(crate) limits: Vec<PauseLimit>,
-    /// A sentence about the consumer's session.
-    pub(crate) remark: Option<String>,
+    /// Lines about what raising the limits costs, and about a session that was not checked.
+    pub(crate) remarks: Vec<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -34,7 +37,7 @@ impl PauseLimit {
 
     /// Formats the limit. It names the file if that sets the limit, or if one of `all` needs the same key in another.
     fn line(&self, all: &[Self]) -> String {
-        let Self { client, path, line_number, key, current, required, template } = self;
+        let Self { client, path, line_number, key, current, .. } = self;
         let place = match (path, line_number) {
             (Some(path), Some(line)) => format!(" at {path}:{line}"),
             (Some(name), None) if all.iter().any(|other| other.key == *key && other.path != *path) => {
@@ -42,12 +45,17 @@ impl PauseLimit {
             }
             _ => String::new(),
         };
-        let value = required.map(|value| value.get().to_string()).unwrap_or_default();
-        format!(
-            "{:<21} {}",
-            format!("{client}, now {current}{place}:"),
-            template.replace(Self::VALUE, &value)
-        )
+        let state = if self.required.is_some() {
+            format!("instead of {}", current.get())
+        } else {
+            format!("now {current}")
+        };
+        format!("{:<28} {}", format!("{client}, {state}{place}:"), self.setting())
+    }
+
+    fn setting(&self) -> String {
+        self.template
+            .replace(Self::VALUE, &self.required.map(|value| value.get().to_string()).unwrap_or_default())
     }
 }
 
@@ -65,27 +73,66 @@ impl PauseLimits {
         }
         Self {
             longest_pause: self.longest_pause.min(other.longest_pause),
-            remark: self.remark.or(other.remark),
+            remarks: if self.remarks.is_empty() { other.remarks } else { self.remarks },
             ..self
         }
     }
 
+    pub(crate) fn describe(&self, pause: Millis) -> String {
+        format!(
+            "the client's limits allow a pause of at most {}, so one of {pause} can fail the transaction",
+            self.longest_pause
+        )
+    }
+
+    fn can_raise(&self) -> bool {
+        self.limits.iter().all(|one| one.required.is_some())
+    }
+
+    /// Returns the step that ends the warning, in one line.
+    pub(crate) fn remedy(&self) -> String {
+        if !self.can_raise() {
+            return "run `ackward txn-window` to see the limits, because a higher value cannot be set for each".into();
+        }
+        let by_client = group_by_key(self.limits.iter().map(|one| (one.client, one.setting())));
+        let steps: Vec<_> =
+            by_client.iter().map(|(client, lines)| format!("{} for the {client}", join_and(lines))).collect();
+        format!("set {}", steps.join(", and "))
+    }
+
     /// Returns a warning whose help has one line for each limit.
     pub(crate) fn note(&self, pause: Millis) -> Note {
-        let (longest, can_raise) = (self.longest_pause, self.limits.iter().all(|one| one.required.is_some()));
-        let shorter = (longest > Millis::ZERO).then(|| format!("size for --restart {}", longest.as_flag()));
-        let ways: Vec<_> = shorter.into_iter().chain(can_raise.then(|| "raise them".into())).collect();
-        let message = format!(
-            "the client's limits allow a pause of at most {longest}, so one of {pause} can fail the transaction; {}",
-            ways.join(", or ")
-        );
-        let help = self
+        let message = self.describe(pause) + if self.can_raise() { "; set these lines" } else { "" };
+        let shorter = (self.longest_pause > Millis::ZERO).then(|| {
+            format!(
+                "If your pauses are in fact shorter, size for --restart {}.",
+                self.longest_pause.as_flag()
+            )
+        });
+        let lines = self
             .limits
             .iter()
             .map(|limit| limit.line(&self.limits))
-            .chain(self.remark.clone())
-            .map(|line| line + "\n")
-            .collect();
-        Note { help: Some(help), ..Note::warning(message.trim_end_matches("; ")) }
+            .chain(self.remarks.clone())
+            .chain(shorter);
+        Note { help: Some(lines.map(|line| line + "\n").collect()), ..Note::warning(message) }
     }
+}
+
+/// The bounds of the time that a limit must leave after a pause. Within them, it is a third of the limit: TCP backs off
+/// while packets are dropped, so reconnecting takes longer after a longer outage.
+const MARGIN: [Millis; 2] = [Millis::seconds(5), Millis::seconds(15)];
+
+/// A session runs from the last heartbeat, so the margin is at least one `heartbeat` interval.
+fn bounded_margin(share: i128, heartbeat: Millis) -> i128 {
+    share.clamp(MARGIN[0].wide(), MARGIN[1].wide()).max(heartbeat.wide())
+}
+
+pub(crate) fn longest_pause_within(limit: Millis, heartbeat: Millis) -> Millis {
+    Millis::from_wide(limit.wide() - bounded_margin((limit.wide() + 2) / 3, heartbeat)).max(Millis::ZERO)
+}
+
+/// The inverse of [`longest_pause_within`].
+pub(crate) fn shortest_limit_for(pause: Millis, heartbeat: Millis) -> Millis {
+    Millis::from_wide(pause.wide() + bounded_margin((pause.wide() + 1) / 2, heartbeat))
 }

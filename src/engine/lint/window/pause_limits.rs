@@ -1,6 +1,6 @@
 //! Finds the client's own limits that a pause reaches, and values that are enough.
 //!
-//! `fixtures/brokers/pauses.tsv` and `fixtures/window/advice.jsonl` have the measurements, which are of the Java client.
+//! `fixtures/brokers/pauses.tsv` and `fixtures/window/advice.jsonl` have the measurements, which are of the Java client and librdkafka.
 
 use super::{
     code_edits::insert_similar_line,
@@ -23,7 +23,7 @@ use crate::{
         inputs::{InputName, KEY_LIMIT},
         millis::Millis,
         note::Note,
-        pause::{PauseLimit, PauseLimits},
+        pause::{PauseLimit, PauseLimits, longest_pause_within, shortest_limit_for},
         request::Request,
         sources::Origin,
         window::round_up_timeout,
@@ -34,11 +34,14 @@ use crate::{
 const FENCES_BY_GROUP: Version = release!("2.5.0");
 /// The first release that warns if connections can close between two polls.
 const WARNS_OF_IDLE_CONNECTIONS: Version = release!("4.4.0");
-/// A limit starts to run before the pause does. A session, for example, runs from the last heartbeat.
-const MIN_MARGIN: Millis = Millis::seconds(5);
 /// The default session under the `consumer` and `streams` group protocols.
 const BROKER_SESSION: Millis = Millis::seconds(45);
 const MAX_SESSION_KEY: &str = "group.max.session.timeout.ms";
+/// Streams stays in its group when it closes, so its successor waits for the session to end.
+const STREAMS_SESSION_COST: &str = "A longer session delays every deployment, and recovery from a crash. To deploy\n\
+     without that wait, give each instance its own stable group.instance.id.";
+const STREAMS_RECOVERY: &str =
+    "Changing nothing is a fair choice: Streams reprocesses an aborted transaction.";
 
 /// The clients of one application, with what is known of its release and its brokers.
 pub(super) struct PausedClients<'a> {
@@ -46,6 +49,7 @@ pub(super) struct PausedClients<'a> {
     pub(super) participants: &'a [Participant],
     pub(super) other_consumers: &'a [Participant],
     pub(super) brokers: &'a BrokerFacts,
+    pub(super) advised_timeout: Option<Millis>,
 }
 
 /// Returns the limits that the pause reaches, and a note about those that could not be checked.
@@ -55,6 +59,12 @@ pub(super) fn check_pause(
 ) -> (Option<PauseLimits>, Option<Note>) {
     if !answer.has_transactions || answer.inputs.restart <= Millis::ZERO {
         return (None, None);
+    }
+    if !matches!(clients.request.client.family(), Family::Java | Family::Librdkafka) {
+        return (
+            None,
+            Some(Note::info("this library's own limits on a pause, such as a session, were not checked")),
+        );
     }
     let of_role = |role| clients.participants.iter().find(|one| one.role == role);
     let consumers =
@@ -75,19 +85,23 @@ struct LimitSearch<'a> {
     consumer: Option<&'a Participant>,
     /// The pause with its margin.
     needed: Millis,
+    heartbeat: Millis,
 }
 
 impl<'a> LimitSearch<'a> {
     fn new(clients: &'a PausedClients<'a>, answer: &'a Answer, consumer: Option<&'a Participant>) -> Self {
-        let search = Self { clients, answer, consumer, needed: Millis::ZERO };
+        let search = Self { clients, answer, consumer, needed: Millis::ZERO, heartbeat: Millis::ZERO };
         let heartbeat =
             search.has_session().then(|| search.setting(Role::Consumer, key::HEARTBEAT_INTERVAL_MS));
-        let margin = heartbeat.flatten().map_or(MIN_MARGIN, |interval| interval.current.max(MIN_MARGIN));
-        Self { needed: Millis::from_wide(answer.inputs.restart.wide() + margin.wide()), ..search }
+        let heartbeat = heartbeat.flatten().map_or(Millis::ZERO, |interval| interval.current);
+        Self { needed: shortest_limit_for(answer.inputs.restart, heartbeat), heartbeat, ..search }
+    }
+
+    fn is_librdkafka(&self) -> bool {
+        self.clients.request.client.family() == Family::Librdkafka
     }
 
     fn reached_limits(&self) -> Option<PauseLimits> {
-        let margin = self.needed.wide() - self.answer.inputs.restart.wide();
         let is_reached = |limit: &PauseLimit| limit.current < self.needed;
         let (session, remark) = self.session().filter(|(limit, _)| is_reached(limit)).unzip();
         // The loop's own work also lies between two polls.
@@ -96,15 +110,47 @@ impl<'a> LimitSearch<'a> {
         let poll = self.poll_interval().filter(|poll| spare(poll) < self.needed);
         let idle = poll.as_ref().and_then(|poll| self.idle_timeout(poll.required?));
         let of_producer = self.producer_keys().iter().filter_map(|key| self.setting(Role::Producer, *key));
+        // In librdkafka, the message timeout follows the transaction's unless it is written, and 0 disables it.
+        let of_producer = of_producer.filter(|limit| {
+            !self.is_librdkafka() || limit.line_number.is_some() && limit.current > Millis::ZERO
+        });
         let mut limits: Vec<_> = of_producer.filter(is_reached).chain(session).collect();
         let shortest = limits.iter().map(|limit| limit.current).chain(poll.as_ref().map(spare)).min()?;
         limits.extend(poll.into_iter().chain(idle));
-        let unknown = "A consumer's session may be shorter; name the application with --for.";
-        Some(PauseLimits {
-            longest_pause: Millis::from_wide(shortest.wide() - margin).max(Millis::ZERO),
-            limits,
-            remark: remark.or_else(|| self.answer.driver.is_none().then(|| unknown.into())),
-        })
+        if self.is_librdkafka() {
+            self.keep_librdkafka_starting(&mut limits);
+        }
+        let of_type = match self.answer.driver {
+            None => Some("A consumer's session may allow even less; give the application's type (--for)."),
+            Some(Driver::Streams) => Some(STREAMS_RECOVERY),
+            Some(_) => None,
+        };
+        let remarks = remark.into_iter().chain(of_type.map(Into::into)).collect();
+        Some(PauseLimits { longest_pause: longest_pause_within(shortest, self.heartbeat), limits, remarks })
+    }
+
+    /// Adds the lines without which librdkafka would reject the others: a message timeout must not exceed the
+    /// transaction's, and a session must not exceed the poll interval.
+    fn keep_librdkafka_starting(&self, limits: &mut Vec<PauseLimit>) {
+        let raised = |role, key, to: Option<Millis>| {
+            let limit = self.setting(role, key).filter(|limit| Some(limit.current) < to)?;
+            Some(PauseLimit { required: to, ..limit })
+        };
+        let longest = limits
+            .iter()
+            .filter(|limit| limit.client == Role::Consumer)
+            .filter_map(|limit| limit.required)
+            .max();
+        let poll = raised(Role::Consumer, key::MAX_POLL_INTERVAL_MS, longest)
+            .filter(|poll| limits.iter().all(|own| own.key != poll.key));
+        limits.extend(poll);
+        let Some(message) = limits.first_mut().filter(|limit| limit.client == Role::Producer) else { return };
+        let timeout = self.clients.advised_timeout.filter(|timeout| *timeout >= self.needed);
+        message.required = message.required.min(timeout);
+        if timeout.is_none() {
+            message.template = format!("remove {}", message.key);
+        }
+        limits.splice(..0, raised(Role::Producer, key::TRANSACTION_TIMEOUT_MS, timeout));
     }
 
     fn unknown_limits(&self) -> Option<Note> {
@@ -117,7 +163,10 @@ impl<'a> LimitSearch<'a> {
         }
         let release = self.clients.request.client;
         let is_unknown = |(role, key): &(Role, KeyId)| {
-            let exists = role.client().is_some_and(|client| key.definition(client, release).is_some());
+            let exists = role
+                .client()
+                .zip(key.counterpart(release.family()))
+                .is_some_and(|(client, key)| key.definition(client, release).is_some());
             exists && self.setting(*role, *key).is_none()
         };
         let names: Vec<_> =
@@ -140,18 +189,18 @@ impl<'a> LimitSearch<'a> {
         }
         let session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS)?.current;
         (session < self.needed).then(|| {
-            Note::info("a consumer's session may be shorter than the pause; name the application with --for")
+            Note::info(
+                "a consumer's session may be shorter than the pause; give the application's type with --for",
+            )
         })
     }
 
     /// Returns the type of application, if the measurements cover it.
     fn measured_driver(&self) -> Option<Driver> {
-        if self.clients.request.client.family() != Family::Java {
-            return None;
-        }
         match self.answer.driver {
             Some(Driver::Flink | Driver::Connect) => None,
             Some(driver) => Some(driver),
+            None if self.is_librdkafka() => Some(Driver::Plain),
             // Flink generates the transactional id, so a file that has one is not Flink's.
             None => timeout_owner(self.clients.participants)?.read_as_written(
                 self.clients.request.client,
@@ -164,6 +213,7 @@ impl<'a> LimitSearch<'a> {
     fn producer_keys(&self) -> &'static [KeyId] {
         match self.measured_driver() {
             None => &[],
+            Some(_) if self.is_librdkafka() => &[key::DELIVERY_TIMEOUT_MS],
             // With exactly-once, Streams has no delivery timeout unless its files set one.
             Some(Driver::Streams) if timeout_owner(self.clients.participants).is_none() => {
                 &[key::MAX_BLOCK_MS]
@@ -175,7 +225,8 @@ impl<'a> LimitSearch<'a> {
     /// Whether the transaction depends on a consumer's membership of its group.
     fn has_session(&self) -> bool {
         let request = self.clients.request;
-        if request.client < FENCES_BY_GROUP || matches!(self.measured_driver(), None | Some(Driver::Plain)) {
+        let is_fenced = self.is_librdkafka() || request.client >= FENCES_BY_GROUP;
+        if !is_fenced || matches!(self.measured_driver(), None | Some(Driver::Plain)) {
             return false;
         }
         // A Spring service without a known consumer may only send.
@@ -213,6 +264,17 @@ impl<'a> LimitSearch<'a> {
         // Rounding must not take the session beyond a poll interval that stays.
         let poll = self.poll_interval().map(|poll| poll.current).filter(|poll| *poll >= self.needed);
         session.required = session.required.into_iter().chain([maximum]).chain(poll).min();
+        let is_static = self
+            .consumer
+            .and_then(|own| {
+                own.read_as_written(self.clients.request.client, Role::Consumer, |_, client| {
+                    client.entry(key::GROUP_INSTANCE_ID).map(drop)
+                })
+            })
+            .is_some();
+        if self.answer.driver == Some(Driver::Streams) && !is_static {
+            return Some((session, STREAMS_SESSION_COST.into()));
+        }
         let is_assumed = self.consumer.is_none() && timeout_owner(self.clients.participants).is_some();
         let doubt = if is_assumed { "No consumer's file was read. " } else { "" };
         Some((session, format!("{doubt}A longer session delays recovery from a crash.")))
@@ -254,7 +316,10 @@ impl<'a> LimitSearch<'a> {
 
     /// Returns the idle timeout, if it has to rise with the poll interval.
     fn idle_timeout(&self, poll: Millis) -> Option<PauseLimit> {
-        if self.measured_driver().is_none() || self.clients.request.client < WARNS_OF_IDLE_CONNECTIONS {
+        if self.is_librdkafka()
+            || self.measured_driver().is_none()
+            || self.clients.request.client < WARNS_OF_IDLE_CONNECTIONS
+        {
             return None;
         }
         let idle = self.setting(Role::Consumer, key::CONNECTIONS_MAX_IDLE_MS)?;
@@ -269,7 +334,12 @@ impl<'a> LimitSearch<'a> {
         let Some(own) =
             (if role == Role::Producer { timeout_owner(self.clients.participants) } else { self.consumer })
         else {
-            let default = key.definition(role.client()?, release)?.default.value().as_number()?;
+            let default = key
+                .counterpart(release.family())?
+                .definition(role.client()?, release)?
+                .default
+                .value()
+                .as_number()?;
             return Some(self.limit(role, key, Millis::new(default)));
         };
         own.read_as_written(release, role, |config, client| {

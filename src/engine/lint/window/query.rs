@@ -153,7 +153,13 @@ impl Query {
             keep_client_running(&mut solution, owner, self.request.client);
         }
         let Self { request, participants, other_consumers, brokers, .. } = self;
-        let clients = PausedClients { request, participants, other_consumers, brokers };
+        let clients = PausedClients {
+            request,
+            participants,
+            other_consumers,
+            brokers,
+            advised_timeout: solution.advice.timeout(),
+        };
         let (reached, unknown_limits) = check_pause(&clients, solution.answer());
         solution.pause_limits = reached;
         let notes = [
