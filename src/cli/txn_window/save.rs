@@ -119,7 +119,13 @@ pub(super) fn write(
 /// Ends the output with whether a plain run now passes, or else with what to change.
 pub(super) fn report_outcome(sizing: &Sizing, sized: &[(Query, Solution)], terminal: &mut Terminal) {
     let mut text = match sizing.first_failure() {
-        Ok(None) => "`ackward` now passes".into(),
+        Ok(None) => match sized.iter().find_map(|(_, solution)| solution.pause_limits.as_ref()) {
+            Some(limits) => format!(
+                "`ackward` now passes, but the pause can still fail the transaction; {}",
+                limits.remedy()
+            ),
+            None => "`ackward` now passes".into(),
+        },
         Ok(Some(Failure { step, others: 0 })) => format!("`ackward` does not pass yet; {step}"),
         Ok(Some(Failure { step, others })) => {
             format!(

@@ -38,20 +38,20 @@ fn the_note_lists_each_limit_that_the_pause_reaches() {
         ("streams.properties", &format!("{STREAMS}group.protocol=streams\nsession.timeout.ms=240000")),
     ]);
     for (flags, expected) in [
-        ("40s --for loop", ""),
-        ("41s --for loop", "session.timeout.ms=46000"),
-        ("23s --for loop --max-poll-interval 30s", ""),
-        ("24s --for loop --max-poll-interval 30s", "max.poll.interval.ms=45000"),
-        ("55s --for plain", ""),
+        ("30s --for loop", ""),
+        ("31s --for loop", "session.timeout.ms=46000"),
+        ("18s --for loop --max-poll-interval 30s", ""),
+        ("19s --for loop --max-poll-interval 30s", "max.poll.interval.ms=45000"),
+        ("45s --for plain", ""),
         ("60s --for plain", "max.block.ms=90000"),
         ("180s producer.properties", "max.block.ms=210000 delivery.timeout.ms=210000"),
         ("180s --for streams", "max.block.ms=210000 session.timeout.ms=210000"),
         ("180s --for flink", ""),
         ("180s", ""),
-        ("50s streams.properties", "group.streams.session.timeout.ms=null"),
-        ("50s streams.properties --broker-set group.streams.session.timeout.ms=60000", ""),
-        ("50s --for loop producer.properties consumer.properties", "group.consumer.session.timeout.ms=null"),
-        ("50s --for loop --broker-set group.max.session.timeout.ms=50000", "session.timeout.ms=null"),
+        ("45s streams.properties", "group.streams.session.timeout.ms=null"),
+        ("45s streams.properties --broker-set group.streams.session.timeout.ms=60000", ""),
+        ("45s --for loop producer.properties consumer.properties", "group.consumer.session.timeout.ms=null"),
+        ("45s --for loop --broker-set group.max.session.timeout.ms=50000", "session.timeout.ms=null"),
     ] {
         let report = project.json(&format!("{COMMAND} --client 4.4.0 --restart {flags}"));
         assert_eq!(limits(&report).map(line).collect::<Vec<_>>().join(" "), expected, "{flags}");
@@ -93,7 +93,7 @@ fn a_limit_with_an_unknown_value_is_named() {
             .json(&format!("{COMMAND} --restart 180s --for loop producer.properties consumer.properties"));
         let notes = report["notes"].to_string();
         assert_eq!(
-            notes.contains("max.block.ms and session.timeout.ms are unknown; below 185 s"),
+            notes.contains("max.block.ms and session.timeout.ms are unknown; below 195 s"),
             is_named,
             "{notes}"
         );
@@ -109,12 +109,12 @@ mp.messaging.incoming.orders.connector=smallrye-kafka
 mp.messaging.incoming.refunds.connector=smallrye-kafka
 mp.messaging.incoming.refunds.session.timeout.ms=10000
 ";
-    let command = format!("{COMMAND} --restart 50s --for loop .");
+    let command = format!("{COMMAND} --restart 40s --for loop .");
     let out = Project::with(&[("application.properties", channels)]).run_line(&command).out;
     for part in [
         "a pause of at most 5 s",
-        "now 45 s:   mp.messaging.incoming.orders.session.timeout.ms=55000",
-        "now 10 s at application.properties:6: mp.messaging.incoming.refunds.session.timeout.ms=55000",
+        "instead of 45000:  mp.messaging.incoming.orders.session.timeout.ms=55000",
+        "instead of 10000 at application.properties:6: mp.messaging.incoming.refunds.session.timeout.ms=55000",
     ] {
         assert!(out.contains(part), "{out}");
     }
@@ -135,22 +135,72 @@ mp.messaging.incoming.refunds.session.timeout.ms=10000
 #[test]
 fn an_unchecked_session_is_mentioned_although_no_limit_is_reached() {
     let project = Project::with(&[("producer.properties", PRODUCER)]);
-    for (flags, is_mentioned) in [("50s", true), ("40s", false), ("50s --for plain", false)] {
+    for (flags, is_mentioned) in [("40s", true), ("30s", false), ("40s --for plain", false)] {
         let out = project.run_line(&format!("{COMMAND} producer.properties --restart {flags}")).out;
         assert_eq!(out.contains("a consumer's session may be shorter"), is_mentioned, "{out}");
     }
 }
 
 #[test]
-fn the_longest_note_has_eight_lines() {
-    let run = Project::new()
-        .run_line(&format!("{COMMAND} --client 4.4.0 --for loop --restart 10m --broker-max 1h"));
-    let note = &run.out[run.out.find("warning: the client's limits").unwrap()..];
-    assert_eq!(
-        note.lines().position(|line| line.contains("delays recovery from a crash")),
-        Some(7),
-        "{note}"
+fn the_longest_note_has_ten_lines() {
+    for (application, last) in [("loop", 8), ("streams", 9)] {
+        let run = Project::new()
+            .run_line(&format!("{COMMAND} --client 4.4.0 --for {application} --restart 10m --broker-max 1h"));
+        let note = &run.out[run.out.find("warning: the client's limits").unwrap()..];
+        assert_eq!(note.lines().position(|line| line.contains("size for --restart")), Some(last), "{note}");
+        assert!(note.lines().all(|line| line.chars().count() <= 80), "{note}");
+    }
+}
+
+#[test]
+fn streams_pays_for_a_long_session_at_each_deployment_unless_it_is_static() {
+    for member in ["", "group.instance.id=a", "main.consumer.group.instance.id=${POD}"] {
+        let project = Project::with(&[("streams.properties", &format!("{STREAMS}{member}"))]);
+        let out = project.run_line(&format!("{COMMAND} --restart 180s streams.properties")).out;
+        assert_eq!(out.contains("every deployment"), member.is_empty(), "{out}");
+        assert!(out.contains("Streams reprocesses"), "{out}");
+    }
+}
+
+#[test]
+fn librdkafka_gets_its_own_limits_and_other_libraries_are_not_checked() {
+    for (written, application, expected) in [
+        ("", "plain", ""),
+        ("message.timeout.ms=0", "plain", ""),
+        ("", "loop", "session.timeout.ms=210000"),
+        ("message.timeout.ms=30000", "plain", "transaction.timeout.ms=390000 message.timeout.ms=210000"),
+        ("delivery.timeout.ms=30000\ntransaction.timeout.ms=390000", "plain", "delivery.timeout.ms=210000"),
+        ("message.timeout.ms=30000", "plain --headroom 1 --broker-max 185s", "message.timeout.ms=null"),
+    ] {
+        let project = Project::with(&[("producer.properties", &format!("{PRODUCER}{written}"))]);
+        let report = project.json(&format!(
+            "{COMMAND} --restart 180s --client librdkafka-2.16.0 producer.properties --for {application}"
+        ));
+        assert_eq!(limits(&report).map(line).collect::<Vec<_>>().join(" "), expected, "{written}");
+    }
+    let report =
+        Project::new().json(&format!("{COMMAND} --restart 400s --for loop --client aiokafka-0.12.0"));
+    assert!(
+        report["pause_limits"].is_null() && report["notes"].to_string().contains("were not checked"),
+        "{report}"
     );
+}
+
+#[test]
+fn a_saved_window_remembers_the_limits() {
+    let project = Project::with(&[("producer.properties", PRODUCER)]);
+    let err = project.run_line(&format!("{COMMAND} --restart 180s producer.properties --save --fix")).err;
+    assert!(err.split("now passes").nth(1).unwrap().contains("max.block.ms=210000"), "{err}");
+    let (saved, rule) = (project.read("ackward.toml"), "pause-reaches-client-limit");
+    for (config, expected) in [
+        ("", (0, true)),
+        ("preset = '2027.2'", (0, false)),
+        (&format!("severity.{rule} = 'warning'"), (1, true)),
+    ] {
+        project.write("ackward.toml", format!("{config}\n{}", &saved[saved.find("[[pipeline]]").unwrap()..]));
+        let run = project.run_line("-v");
+        assert_eq!((run.status, run.out.contains(rule)), expected, "{config}");
+    }
 }
 
 #[test]
@@ -196,7 +246,7 @@ proptest! {
 
     #[test]
     fn pasting_the_lines_ends_the_note_and_adds_no_warning(
-        application in select(&["plain", "loop", "streams", "spring"][..]),
+        application in select(&["plain", "loop", "streams", "spring", "librdkafka"][..]),
         release in select(&["2.8.2", "3.9.1", "4.4.0"][..]),
         pause in 56..800_u32,
         headroom in 1..=2,
@@ -206,10 +256,15 @@ proptest! {
         let files = match application {
             "plain" => vec![("producer.properties", PRODUCER.to_owned())],
             "loop" => vec![("producer.properties", PRODUCER.to_owned()), ("consumer.properties", CONSUMER.to_owned() + &poll(""))],
+            "librdkafka" => vec![
+                ("producer.properties", format!("{PRODUCER}message.timeout.ms=30000\n")),
+                ("consumer.properties", CONSUMER.to_owned() + &poll("")),
+            ],
             "spring" => vec![("application.properties", SPRING.to_owned() + &poll("spring.kafka.consumer.properties."))],
             _ if release == "2.8.2" => vec![("streams.properties", STREAMS.replace("v2", "beta") + &poll(""))],
             _ => vec![("streams.properties", STREAMS.to_owned() + &poll("consumer."))],
         };
+        let (application, release) = if application == "librdkafka" { ("loop", "librdkafka-2.16.0") } else { (application, release) };
         let project = Project::with(&[("ackward.toml", &format!("client = '{release}'"))]);
         let mut command = format!("{COMMAND} --for {application} --headroom {headroom}");
         for (name, text) in files {
@@ -225,7 +280,8 @@ proptest! {
             let [path, key] = ["path", "key"].map(|name| limit[name].as_str().unwrap());
             let text = project.read(path);
             let kept: String = text.split_inclusive('\n').filter(|line| !line.starts_with(key)).collect();
-            project.write(path, kept + &line(limit) + "\n");
+            let pasted = if limit["required_ms"].is_null() { String::new() } else { line(limit) };
+            project.write(path, kept + &pasted + "\n");
         }
         prop_assert_eq!(limits(&project.json(&sized)).count(), 0);
         let after = serious_rules(&project);

@@ -53,14 +53,14 @@ impl SavedWindows {
         if request.lookup.gate.purpose == Purpose::Standings {
             return Self::default();
         }
-        let (rule, lookup) =
-            (Rule::of(FileRule::TransactionTimeoutDoesNotFit), request.lookup.with_separate_notices());
+        let rules = [FileRule::TransactionTimeoutDoesNotFit, FileRule::PauseReachesClientLimit].map(Rule::of);
+        let lookup = request.lookup.with_separate_notices();
         Self::of(request).filter(|writer| {
             let input = input_at(writer, request);
             !request.excludes(&input)
                 && lookup
                     .settings_for(&input, &mut NoNotices)
-                    .is_ok_and(|applied| applied.selection.rules.contains(rule))
+                    .is_ok_and(|applied| rules.iter().any(|rule| applied.selection.rules.contains(rule)))
         })
     }
 
@@ -125,7 +125,15 @@ impl SavedWindows {
             let maximum = client.newest().request.sources.get(InputName::BrokerMax);
             results.with_broker_max.extend(maximum.filter(|own| own.origin.is_explicit()).map(|_| id));
             let solved = client.queries.iter().map(|query| Ok((query, query.solve()?)));
-            let fit = match solved.collect::<Result<Vec<_>, _>>() {
+            let solved = solved.collect::<Result<Vec<_>, _>>();
+            results.violations.extend(WindowViolation::of_pause(
+                located,
+                client,
+                id,
+                solved.as_deref().unwrap_or_default(),
+                inventory,
+            ));
+            let fit = match solved {
                 Ok(solved) if solved.iter().all(|(_, solution)| solution.passes()) => {
                     let part = client.id.map(|id| &inventory.files[id.file].parts()[id.part]);
                     Fit::of_passing(&solved, part.and_then(Document::client))

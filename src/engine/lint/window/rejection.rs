@@ -1,4 +1,4 @@
-//! Builds the finding for a client that `txn-window --check` rejects.
+//! Builds the findings for a saved window: a timeout that does not fit, and a pause that reaches the client's limits.
 
 use std::collections::BTreeSet;
 
@@ -36,6 +36,8 @@ use crate::{
         sources::Origin,
     },
 };
+
+const DOES_NOT_FIT: FileRule = FileRule::TransactionTimeoutDoesNotFit;
 
 pub(crate) struct WindowViolation {
     pub(crate) client: ClientId,
@@ -104,7 +106,8 @@ impl<'a> Rejected<'a> {
             risk = query.unsafe_fix_reason(solution);
         }
         let releases = self.releases.iter().map(|(query, _)| query.request.client).collect();
-        let mut found = WindowViolation::new(self.client, self.id, query, releases, &details, inventory);
+        let mut found =
+            WindowViolation::new(DOES_NOT_FIT, self.client, self.id, query, releases, &details, inventory);
         // If no timeout fits, the fix only writes the best available one.
         if let (Some(fix), Some(remedy)) = (&mut found.violation.finding.fix, answer.mends.first()) {
             let change = remedy.change(&answer.inputs, answer.driver);
@@ -141,11 +144,38 @@ impl WindowViolation {
             (Argument::Fault, problem.into()),
             (Argument::Remedy, format!("add {missing} to [pipeline.transaction] to get the value to set")),
         ]);
-        let found = Self::new(client, id, client.newest(), client.listed.releases, &details, inventory);
+        let found =
+            Self::new(DOES_NOT_FIT, client, id, client.newest(), client.listed.releases, &details, inventory);
         Some(Self { problems: [problem.replace(' ', "-")].into(), ..found })
     }
 
+    /// Reports a client whose saved pause reaches its own limits, as they are on the newest such release.
+    pub(super) fn of_pause(
+        located: &LocatedPipeline,
+        client: &SizedClient,
+        id: ClientId,
+        solved: &[(&Query, Solution)],
+        inventory: &Inventory,
+    ) -> Option<Self> {
+        let reached = solved
+            .iter()
+            .filter_map(|(query, solution)| Some((query, solution, solution.pause_limits.as_ref()?)));
+        let (query, solution, limits) = reached.clone().next_back()?;
+        let details = Details::new([
+            (Argument::Fault, limits.describe(solution.answer().inputs.restart)),
+            (Argument::Owner, located.config_path.clone().unwrap_or_default()),
+            (Argument::Remedy, limits.remedy()),
+        ]);
+        let releases = reached.map(|(query, ..)| query.request.client).collect();
+        let mut found =
+            Self::new(FileRule::PauseReachesClientLimit, client, id, query, releases, &details, inventory);
+        found.problems = limits.limits.iter().map(|limit| limit.key.clone()).collect();
+        found.violation.finding.keys = found.problems.iter().cloned().collect();
+        Some(found)
+    }
+
     fn new(
+        rule: FileRule,
         client: &SizedClient,
         id: ClientId,
         query: &Query,
@@ -159,7 +189,7 @@ impl WindowViolation {
             keys: vec![query.request.timeout_key.unwrap_or(key::TRANSACTION_TIMEOUT_MS.name()).into()],
             roles: query.owner().map(|owner| owner.role).into_iter().collect(),
             clients: releases,
-            ..engine_finding(FileRule::TransactionTimeoutDoesNotFit, FileId(file), span, details)
+            ..engine_finding(rule, FileId(file), span, details)
         };
         let violation = Violation {
             finding,
