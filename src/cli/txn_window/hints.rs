@@ -23,9 +23,7 @@ pub(super) const fn input_hint(input: InputName, driver: Option<Driver>) -> &'st
         (InputName::Restart, Some(Driver::Flink)) => {
             "pass a JobManager log with a failover to --latencies, and allow for heartbeat.timeout (50 s by default); a guess that is too low loses records"
         }
-        (InputName::Restart, _) => {
-            "only Flink resumes a transaction after a restart, so count only pauses: see the GC logs and past network outages"
-        }
+        (InputName::Restart, _) => "see the GC logs and past network outages",
         (InputName::Visibility, _) => "ask the owners of the read_committed consumers",
         (InputName::Sweep | InputName::BrokerMax, _) => "see kafka-configs.sh --describe --all for a broker",
         (InputName::Headroom, _) => "use more if the other inputs are estimates",

@@ -245,7 +245,8 @@ fn prompt_for_client(
     let shares_file = |other: &SizedClient| {
         other.listed.id() != chosen.listed.id() && other.newest().reads(&chosen.listed.path)
     };
-    Session { args, sizing, prompter }.run(chosen.newest().clone(), clients.iter().any(shares_file))
+    Session { args, sizing, prompter, found: Some(&chosen.listed) }
+        .run(chosen.newest().clone(), clients.iter().any(shares_file))
 }
 
 /// Prints each client's window or overview.
@@ -286,7 +287,8 @@ fn solve_all(
         if args.prints_text() {
             output::print_solutions(args, &[], &solve_without_interval(args, queries)?, terminal)?;
         }
-        return Session { args, sizing, prompter: Prompter::new(terminal)? }.run(newest.clone(), false);
+        return Session { args, sizing, prompter: Prompter::new(terminal)?, found: None }
+            .run(newest.clone(), false);
     }
     let (mut solutions, mut advice, mut partial) = (Vec::new(), Vec::new(), Vec::new());
     for queries in pipelines {

@@ -8,6 +8,7 @@ use super::{hints::input_hint, solve::query_error, terminal_input::Prompter};
 use crate::{
     cli::{CliError, Terminal},
     engine::sizing::Query,
+    kafka::Role,
     render::txn_window::{messages, text},
     txn_window::{
         advice::Solution,
@@ -26,33 +27,37 @@ use crate::{
 const EXTRA_INPUTS: [InputName; 5] =
     [InputName::Visibility, InputName::Sweep, InputName::BrokerMax, InputName::Headroom, InputName::Timeout];
 
-/// Prompts for the missing inputs and shows the solution. With `all`, also prompts for the application type, headroom
-/// and timeout. Returns `None` if an input required for the floor stays unknown.
+/// Prompts for the missing inputs, and with `all` for the headroom and the timeout too. Returns false if the user
+/// goes back from the first question.
 pub(super) fn collect_inputs(
-    query: &mut Query,
+    request: &mut Request,
     all: bool,
-    verbose: bool,
     prompter: &mut Prompter<'_>,
-) -> Result<Option<Solution>, CliError> {
-    let request = &mut query.request;
-    let needs_driver = all && request.driver.is_none();
-    if needs_driver {
-        request.driver = Some(prompt_driver(prompter)?);
-    }
+) -> Result<bool, CliError> {
     let optional = [InputName::Headroom, InputName::Timeout]
         .into_iter()
         .filter(|input| all || request.unread.iter().any(|(unread, _)| unread == input));
     let pending = InputName::FLOOR.into_iter().chain([InputName::Visibility]).chain(optional);
-    let pending: Vec<InputName> = pending.filter(|input| request.sources.get(*input).is_none()).collect();
+    let pending: Vec<InputName> = pending
+        .filter(|input| request.sources.get(*input).is_none_or(|own| own.origin == Origin::Prompt))
+        .collect();
     let mut at = 0;
     while let Some(input) = pending.get(at) {
         match prompt_input(request, *input, prompter)? {
             Reply::Answered | Reply::Unknown => at += 1,
             Reply::Back if at > 0 => at -= 1,
-            Reply::Back if needs_driver => request.driver = Some(prompt_driver(prompter)?),
-            Reply::Back => return Err(CliError::Cancelled),
+            Reply::Back => return Ok(false),
         }
     }
+    Ok(true)
+}
+
+/// Shows the solution. Returns `None` if an input required for the floor is unknown.
+pub(super) fn show_result(
+    query: &mut Query,
+    verbose: bool,
+    prompter: &mut Prompter<'_>,
+) -> Result<Option<Solution>, CliError> {
     if !query.missing_inputs().is_empty() {
         return show_missing_inputs(query.clone(), prompter.terminal).map(|()| None);
     }
@@ -129,15 +134,6 @@ fn show_solution(solution: &Solution, verbose: bool, terminal: &mut Terminal) ->
     terminal.flush()
 }
 
-/// A menu item for an application type.
-struct DriverChoice(Driver);
-
-impl fmt::Display for DriverChoice {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:<8} {}", self.0.name(), self.0.description())
-    }
-}
-
 /// The user's response to a prompt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Reply {
@@ -149,13 +145,19 @@ enum Reply {
     Back,
 }
 
-fn prompt_driver(prompter: &mut Prompter<'_>) -> Result<Driver, CliError> {
-    prompter.explain(
-        "The kind of application decides what each input means. In later questions, Esc goes back.",
-    )?;
-    let choices = Driver::VARIANTS.iter().copied().map(DriverChoice).collect::<Vec<_>>();
-    let index = prompter.choose("what kind of application is it?", &choices)?;
-    index.map(|index| Driver::VARIANTS[index]).ok_or(CliError::Cancelled)
+/// Asks for the type of application. Returns `None` if the user does not know it.
+pub(super) fn prompt_driver(query: &Query, prompter: &mut Prompter<'_>) -> Result<Option<Driver>, CliError> {
+    prompter.explain("The type of application decides what each input means, and which limits apply.")?;
+    let types =
+        Driver::VARIANTS.iter().map(|driver| format!("{:<8} {}", driver.name(), driver.description()));
+    let choices: Vec<_> = types.chain(["unknown".into()]).collect();
+    // Enter must not discard a consumer that the files show.
+    let proposed =
+        if query.participants.iter().any(|one| one.role == Role::Consumer) { "loop" } else { "plain" };
+    let index = prompter
+        .choose_or("what type of application is it?", &choices, proposed)?
+        .ok_or(CliError::Cancelled)?;
+    Ok(Driver::VARIANTS.get(index).copied())
 }
 
 /// Prompts for one input and replaces its value in `request`.
@@ -167,14 +169,16 @@ fn prompt_input(
     let meaning = request.driver.and_then(|driver| driver.meaning_of(input)).unwrap_or(input.help_text());
     let otherwise = if is_optional(input) { "or type \"none\"" } else { "or type \"unknown\"" };
     writeln!(prompter.terminal.err())?;
-    prompter.explain(&format!("{meaning}; {}; {otherwise}", input_hint(input, request.driver)))?;
+    let hint = format!("{meaning}; {}; {otherwise}", input_hint(input, request.driver));
+    prompter.explain(&hint)?;
     let proposed = initial_value(request, input).or_else(|| is_optional(input).then(|| "none".into()));
     let question = match input {
         InputName::Timeout => "current timeout?".to_owned(),
+        InputName::Restart if request.driver.is_none() => "pause or restart?".to_owned(),
         _ => format!("{}?", Driver::word_for(request.driver, input)),
     };
-    let Some(parsed) = prompter.ask(&question, proposed.as_deref(), |typed| parse_reply(input, typed))?
-    else {
+    let parse = |typed: &str| if typed == "?" { Err(hint.clone()) } else { parse_reply(input, typed) };
+    let Some(parsed) = prompter.ask(&question, proposed.as_deref(), parse)? else {
         return Ok(Reply::Back);
     };
     let is_confirmation = request.unread.iter().any(|(unread, _)| *unread == input);
@@ -225,8 +229,7 @@ fn parse_reply(input: InputName, typed: &str) -> Result<Option<Quantity>, String
         return Err(format!("add a unit: {0}s or {0}ms", typed.trim()));
     }
     let left_out = typed.trim().eq_ignore_ascii_case("none") && is_optional(input);
-    let is_unknown =
-        ["unknown", "?", "don't know"].iter().any(|word| typed.trim().eq_ignore_ascii_case(word));
+    let is_unknown = ["unknown", "don't know"].iter().any(|word| typed.trim().eq_ignore_ascii_case(word));
     if left_out || is_unknown { Ok(None) } else { Quantity::read(input, typed).map(|(value, _)| Some(value)) }
 }
 

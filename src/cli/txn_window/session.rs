@@ -4,7 +4,9 @@ use std::slice;
 
 use super::{args::WindowArgs, output, prompt, save, terminal_input::Prompter};
 use crate::{
+    analysis::rows::ListedClient,
     cli::{CliError, Status},
+    engine::lint::NoNotices,
     engine::{
         lint::Notices,
         sizing::{Query, Sizing, ToSave, write_timeouts},
@@ -17,6 +19,8 @@ pub(super) struct Session<'a> {
     pub(super) args: &'a WindowArgs,
     pub(super) sizing: &'a Sizing,
     pub(super) prompter: Prompter<'a>,
+    /// The client, if a search of the paths found it.
+    pub(super) found: Option<&'a ListedClient>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -29,11 +33,8 @@ enum Decision {
 impl Session<'_> {
     /// Runs the session. `is_one_of_several` says that the client's file has other transactional clients.
     pub(super) fn run(mut self, mut query: Query, is_one_of_several: bool) -> Result<Status, CliError> {
-        let Self { args, sizing, .. } = self;
-        let asks_all = sizing.is_empty() && query.pipeline.is_none();
-        let Some(mut solution) =
-            prompt::collect_inputs(&mut query, asks_all, args.verbose, &mut self.prompter)?
-        else {
+        let (args, sizing) = (self.args, &self.ask_questions(&mut query)?);
+        let Some(mut solution) = prompt::show_result(&mut query, args.verbose, &mut self.prompter)? else {
             let needs_result =
                 args.save || args.fix || args.diff || !args.prints_text() || !args.vary.is_empty();
             return Ok(if needs_result { Status::Failed } else { Status::Clean });
@@ -74,6 +75,52 @@ impl Session<'_> {
             save::report_outcome(sizing, &sized, terminal);
         }
         Ok(status)
+    }
+
+    /// Asks for the type of application and the missing inputs. Returns the options, with that type as `--for`.
+    fn ask_questions(&mut self, query: &mut Query) -> Result<Sizing, CliError> {
+        let asks_all = self.sizing.is_empty() && query.pipeline.is_none();
+        let (needs_driver, mut sizing) =
+            (query.request.driver.is_none(), self.sizing.with_paths(self.sizing.paths.clone()));
+        self.prompter.explain("Esc goes back one question, and ? repeats its hint.")?;
+        loop {
+            if needs_driver {
+                query.request.driver = prompt::prompt_driver(query, &mut self.prompter)?;
+                sizing.said.transaction.get_or_insert_default().driver = query.request.driver;
+                self.read_files_again(query, &sizing)?;
+            }
+            if prompt::collect_inputs(&mut query.request, asks_all, &mut self.prompter)? {
+                return Ok(sizing);
+            }
+            if !needs_driver {
+                return Err(CliError::Cancelled);
+            }
+        }
+    }
+
+    /// Builds the query again, because the type of application decides which consumers and findings belong to it.
+    fn read_files_again(&self, query: &mut Query, sizing: &Sizing) -> Result<(), CliError> {
+        let profiles = &self.args.files.profile;
+        let again = match self.found {
+            Some(listed) => {
+                let survey = sizing.survey(profiles, &mut NoNotices)?;
+                let mut clients = survey.clients.into_iter().chain(survey.possible);
+                clients.find(|own| own.listed.keys == listed.keys).map(|own| own.queries)
+            }
+            None if query.owner().is_none() || sizing.paths.iter().any(|path| path.is_dir()) => None,
+            None => sizing.queries(profiles, &mut NoNotices)?.pop(),
+        };
+        if let Some(mut again) =
+            again.and_then(|mut queries| queries.pop()).filter(|own| own.client_id() == query.client_id())
+        {
+            (again.request.pipeline, again.request.vary) =
+                (query.request.pipeline.take(), self.args.vary.clone());
+            if self.args.save {
+                again.request.sources.drop_replaced_saved_values();
+            }
+            *query = again;
+        }
+        Ok(())
     }
 
     /// Offers to write the recommended timeout, if that is possible and allowed.

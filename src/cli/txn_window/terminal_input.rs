@@ -76,10 +76,20 @@ impl<'a> Prompter<'a> {
         question: &str,
         items: &[impl Display],
     ) -> Result<Option<usize>, CliError> {
+        self.choose_or(question, items, "1")
+    }
+
+    /// Like [`Self::choose`], but Enter chooses the item with the number or first word `proposed`.
+    pub(super) fn choose_or(
+        &mut self,
+        question: &str,
+        items: &[impl Display],
+        proposed: &str,
+    ) -> Result<Option<usize>, CliError> {
         for (index, item) in items.iter().enumerate() {
             self.explain(&format!("{}  {item}", index + 1))?;
         }
-        self.ask(question, Some("1"), |typed| {
+        self.ask(question, Some(proposed), |typed| {
             let number = typed.parse::<usize>().ok().filter(|number| (1..=items.len()).contains(number));
             let is_named =
                 |item: &String| item.split(' ').next().is_some_and(|word| word.eq_ignore_ascii_case(typed));

@@ -7,6 +7,7 @@ use rexpect::session::{PtySession, spawn_command};
 use crate::{project::Project, sample::one_in};
 
 const TIMEOUT_MS: Option<u64> = Some(20_000);
+const TYPE: &str = "what type of application is it?";
 const ESCAPE: &str = "\u{1b}";
 const UP: &str = "\u{1b}[A";
 const CTRL_A: &str = "\u{1}";
@@ -25,6 +26,14 @@ fn start_session(project: &Project, flags: &[&str]) -> PtySession {
     spawn_command(command, TIMEOUT_MS).unwrap()
 }
 
+/// Starts a session, and answers that the type of application is unknown.
+fn start_without_type(project: &Project, flags: &[&str]) -> PtySession {
+    let mut session = start_session(project, flags);
+    session.exp_string(TYPE).unwrap();
+    send_line(&mut session, "unknown");
+    session
+}
+
 fn send_line(session: &mut PtySession, text: &str) {
     session.send(text).unwrap();
     session.send("\r").unwrap();
@@ -35,7 +44,7 @@ fn send_line(session: &mut PtySession, text: &str) {
 fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     let project = Project::repository(&[]);
     let mut session = start_session(&project, &[]);
-    session.exp_string("what kind of application is it?").unwrap();
+    session.exp_string(TYPE).unwrap();
     send_line(&mut session, "");
     session.exp_string("longest time from the first send to the start of the commit").unwrap();
     session.exp_string("commit interval?").unwrap();
@@ -79,7 +88,7 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
 #[test]
 fn escape_goes_back_and_invalid_input_repeats_the_prompt() {
     let project = Project::repository(&[]);
-    let mut session = start_session(&project, &["--isolated", "--visibility", "480s"]);
+    let mut session = start_without_type(&project, &["--isolated", "--visibility", "480s"]);
     session.exp_string("commit interval?").unwrap();
     send_line(&mut session, "5s");
     session.exp_string("commit latency?").unwrap();
@@ -115,7 +124,7 @@ fn escape_goes_back_and_invalid_input_repeats_the_prompt() {
 fn an_answer_is_edited_as_in_a_shell() {
     let project = Project::repository(&[]);
     let flags = ["--isolated", "--commit-interval", "30s", "--commit-latency", "12s", "--visibility", "2h"];
-    let mut session = start_session(&project, &flags);
+    let mut session = start_without_type(&project, &flags);
     session.exp_string("restart?").unwrap();
     send_line(&mut session, &format!("oops{CTRL_U}1 h{CTRL_W}{CTRL_W}180s"));
     for (proposed, keys, floor) in
@@ -152,7 +161,7 @@ fn a_hint_is_wrapped_between_words() {
 #[test]
 fn prompts_only_for_missing_inputs() {
     let project = Project::repository(&[]);
-    let mut session = start_session(
+    let mut session = start_without_type(
         &project,
         &["--isolated", "--commit-interval", "30s", "--restart", "180s", "--visibility", "480s"],
     );
@@ -169,7 +178,7 @@ fn prompts_only_for_missing_inputs() {
 fn ctrl_c_cancels_the_prompt() {
     let project = Project::repository(&[]);
     let mut session = start_session(&project, &["--isolated"]);
-    session.exp_string("what kind of application is it?").unwrap();
+    session.exp_string(TYPE).unwrap();
     session.send("\u{3}").unwrap();
     session.flush().unwrap();
     let output = session.exp_eof().unwrap();
@@ -281,7 +290,8 @@ fn pasted_answers_lead_to_a_written_timeout_and_saved_inputs() {
         ],
     ) {
         let project = unsized_producer();
-        let (status, output) = converse(&project, flags, &[&[("commit interval?", PASTED)], offers].concat());
+        let (status, output) =
+            converse(&project, flags, &[&[(TYPE, ""), ("commit interval?", PASTED)], offers].concat());
         assert_eq!(status, 0, "{flags}: {output}");
         assert_eq!(
             project.read("producer.properties").contains("transaction.timeout.ms=450000"),
@@ -296,7 +306,7 @@ fn pasted_answers_lead_to_a_written_timeout_and_saved_inputs() {
 #[test]
 fn an_invalid_answer_drops_the_rest_of_a_paste() {
     let project = unsized_producer();
-    let mut session = start_session(&project, &[]);
+    let mut session = start_without_type(&project, &[]);
     session.exp_string("commit interval?").unwrap();
     session.send("30\r1s\r2s\r3s\r").unwrap();
     session.flush().unwrap();
@@ -309,12 +319,13 @@ fn an_invalid_answer_drops_the_rest_of_a_paste() {
 #[test]
 fn inputs_for_which_nothing_fits_get_a_warning_and_can_be_changed() {
     let (project, too_long) = (unsized_producer(), ("commit interval?", "30s\r12s\r12m\r8m"));
-    let (_, output) = converse(&project, "", &[too_long, (SAVE, "")]);
+    let (_, output) = converse(&project, "", &[(TYPE, ""), too_long, (SAVE, "")]);
     assert!(
         output.contains("no timeout fits these inputs") && !project.path().join("ackward.toml").exists(),
         "{output}"
     );
     let replies = [
+        (TYPE, "unknown"),
         too_long,
         (SAVE, "change"),
         ("what next?", "4"),
@@ -343,4 +354,21 @@ fn lowering_a_flink_timeout_at_the_prompt_needs_unsafe_fixes() {
             "{flags}: {output}"
         );
     }
+}
+
+#[test]
+fn the_chosen_type_counts_like_the_flag_and_a_question_mark_asks_again() {
+    let project = unsized_producer();
+    project
+        .write("consumer.properties", "bootstrap.servers=kafka:9092\ngroup.id=g\nsession.timeout.ms=20000\n");
+    let replies =
+        [(TYPE, "loop"), ("commit interval?", "?"), ("commit interval?", PASTED), (EDIT, ""), (SAVE, "")];
+    let (_, output) = converse(&project, "producer.properties", &replies);
+    assert_eq!(
+        ["Esc goes back", "beginTransaction()"].map(|text| output.matches(text).count()),
+        [1, 2],
+        "{output}"
+    );
+    assert!(output.contains("20000 at consumer.properties:3") && !output.contains("--for"), "{output}");
+    assert!(project.read("ackward.toml").contains("for = \"loop\""));
 }
