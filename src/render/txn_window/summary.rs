@@ -103,8 +103,14 @@ pub(super) fn rows_without_interval(answer: &Answer) -> Vec<SummaryRow> {
         let inputs = Inputs { broker_max: present.timeout, ..answer.inputs };
         let requested = format!("the {}× headroom", inputs.headroom);
         if !present.is_in_window() {
+            // Without any valid timeout, the current one can be too short and too long at once.
+            let verdict = if answer.window.verdict == Verdict::NoLegalValue {
+                "invalid like any other".into()
+            } else {
+                messages::headline(answer)
+            };
             return current_timeout_row(present, String::new())
-                .with_verdict(messages::headline(answer) + ", whatever the commit interval", AnsiColor::Red);
+                .with_verdict(verdict + ", whatever the commit interval", AnsiColor::Red);
         }
         let reason = match Extremes::of(&inputs).commit_interval {
             Some(longest) => format!("keeps {requested} up to a commit interval of {longest}"),
@@ -124,7 +130,7 @@ fn fitting_row(solution: &Solution) -> Option<SummaryRow> {
     };
     Some(SummaryRow::new(
         format!("fitting range: {from} to {to}"),
-        format!("with the {}× headroom{condition}", answer.inputs.headroom),
+        format!("the part of the window with {}× headroom{condition}", answer.inputs.headroom),
     ))
 }
 
@@ -159,7 +165,7 @@ fn advised_timeout_row(answer: &Answer, advice: Advice) -> SummaryRow {
                 return row;
             }
             if value < present.timeout && value >= answer.window.required {
-                row.reason += ": the smallest change";
+                row.reason = format!("the fitting value that is closest to the current {}", present.timeout);
             } else if answer.abort_loses_records() {
                 row.reason += ": as long as possible, because Flink loses records if it is too short";
             }

@@ -94,20 +94,20 @@ pub(super) fn detail_rows(answer: &Answer, advice: Advice, verbose: bool) -> Vec
     let mut rows = Vec::new();
     if let Some(assessment) = messages::assess_advised_timeout(answer, advice) {
         let is_new = present.is_some_and(|present| present.timeout != assessment.timeout);
-        let which = if is_new { format!("with {}, ", assessment.timeout) } else { String::new() };
+        let which = if is_new { " (with the new timeout)" } else { "" };
         if present.is_some() || answer.abort_loses_records() {
             let pause = assessment.survives.map_or_else(|| "none".to_owned(), |pause| pause.to_string());
             let text = match assessment.survives {
                 Some(_) if answer.abort_loses_records() => {
                     "the longest outage; a longer one loses records".into()
                 }
-                Some(_) => "the longest pause for which the broker keeps the transaction open".into(),
+                Some(_) => "the longest pause that the broker allows; the client may give up sooner".into(),
                 None => messages::describe_longest_pause(&assessment, answer),
             };
-            rows.push(Statement("survives", pause, format!("{which}{text}")));
+            rows.push(Statement("survives", pause, format!("{text}{which}")));
         }
         let (stall, text) = messages::describe_stall(&assessment);
-        rows.push(Statement("stall", stall.to_string(), format!("{which}{text}")));
+        rows.push(Statement("stall", stall.to_string(), format!("{text}{which}")));
     }
     if !verbose {
         return rows;

@@ -75,7 +75,10 @@ pub fn excess(answer: &Answer) -> String {
 /// Explains what the requested headroom needs if that is above the ceiling, and which limits it would exceed.
 pub(super) fn describe_lost_headroom(answer: &Answer) -> String {
     let (window, headroom) = (&answer.window, answer.inputs.headroom);
-    let stall = window.exceeds.visibility.map(|over| format!("whose stall is {over} too long"));
+    let stall = window
+        .exceeds
+        .visibility
+        .map(|over| format!("which could block consumers {over} longer than they accept"));
     let broker = window.exceeds.broker_max.map(|over| format!("which is {over} above the broker's maximum"));
     let limits: Vec<String> = stall.into_iter().chain(broker).collect();
     let needs = format!("{headroom}× headroom needs {}", window.required);
