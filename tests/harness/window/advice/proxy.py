@@ -1,13 +1,20 @@
 """Puts a network that can fail between clients and one listener of the broker."""
 
 import asyncio
+import ctypes
 import socket
+import struct
 from contextlib import suppress
 
 from jvm import HOST
 
 # Linux's smallest retransmission timeout, which doubles with each attempt.
 RETRANSMISSION_SECONDS = 0.2
+SO_ATTACH_FILTER = 26
+SO_DETACH_FILTER = 27
+# A BPF program of one instruction, `ret #0`, and the `sock_fprog` that points to it.
+RETURN_ZERO = ctypes.create_string_buffer(struct.pack("HBBI", 0x06, 0, 0, 0))
+DROP_ALL = struct.pack("HP", 1, ctypes.addressof(RETURN_ZERO))
 
 
 class Proxy:
@@ -26,7 +33,7 @@ class Proxy:
         self.target: int = self.reservation.getsockname()[1]
 
     async def start(self) -> None:
-        await asyncio.start_server(self.connect, sock=self.listener)
+        await asyncio.start_server(self.connect, sock=self.listener, backlog=socket.SOMAXCONN)
 
     def pause(self) -> None:
         self.down = True
@@ -62,3 +69,38 @@ class Proxy:
             if sender.at_eof():
                 return False
         return True
+
+
+class DroppingProxy(Proxy):
+    """During an outage the kernel drops every packet that clients send to it, so their TCP really backs off."""
+
+    def __init__(self) -> None:
+        super().__init__(silent=True)
+        self.sockets = {self.listener}
+
+    def pause(self) -> None:
+        super().pause()
+        for one in self.sockets:
+            self.update_filter(one)
+
+    def resume(self) -> None:
+        super().resume()
+        for one in self.sockets:
+            self.update_filter(one)
+
+    async def connect(self, requests: asyncio.StreamReader, client: asyncio.StreamWriter) -> None:
+        accepted = client.get_extra_info("socket")
+        self.sockets.add(accepted)
+        # The outage may have begun or ended since the handshake.
+        self.update_filter(accepted)
+        await super().connect(requests, client)
+        self.sockets.remove(accepted)
+
+    def update_filter(self, one: socket.socket) -> None:
+        if one.fileno() < 0:
+            return
+        if self.down:
+            one.setsockopt(socket.SOL_SOCKET, SO_ATTACH_FILTER, DROP_ALL)
+        else:
+            with suppress(FileNotFoundError):  # It has no filter.
+                one.setsockopt(socket.SOL_SOCKET, SO_DETACH_FILTER, 0)

@@ -12,6 +12,7 @@ from typing import TypedDict
 ROOT = Path(__file__).resolve().parents[4]
 ACKWARD = Path(os.environ.get("ACKWARD", ROOT / "target/debug/ackward")).resolve()
 RELEASE = "4.4.0"
+LIBRDKAFKA_RELEASE = "2.16.0"
 PAUSE_MS = 180_000
 
 PRODUCER = """bootstrap.servers=localhost:9092
@@ -31,10 +32,21 @@ STREAMS = """bootstrap.servers=localhost:9092
 application.id=orders
 processing.guarantee=exactly_once_v2
 """
+LIBRDKAFKA_PRODUCER = """bootstrap.servers=localhost:9092
+transactional.id=orders
+"""
+LIBRDKAFKA_CONSUMER = """bootstrap.servers=localhost:9092
+group.id=orders
+enable.auto.commit=false
+auto.offset.reset=earliest
+isolation.level=read_committed
+"""
 APPLICATIONS = {
     "plain": {"producer.properties": PRODUCER},
     "loop": {"producer.properties": PRODUCER, "consumer.properties": CONSUMER},
     "streams": {"streams.properties": STREAMS},
+    "librdkafka-plain": {"producer.properties": LIBRDKAFKA_PRODUCER + "message.timeout.ms=30000\n"},
+    "librdkafka-loop": {"producer.properties": LIBRDKAFKA_PRODUCER, "consumer.properties": LIBRDKAFKA_CONSUMER},
 }
 
 
@@ -65,10 +77,19 @@ class Variant:
     applied_files: dict[str, str]
 
 
+def is_librdkafka(application: str) -> bool:
+    return application.startswith("librdkafka-")
+
+
+def type_of(application: str) -> str:
+    return application.removeprefix("librdkafka-")
+
+
 def variants_of(application: str) -> list[Variant]:
     files = APPLICATIONS[application]
+    client = f"librdkafka-{LIBRDKAFKA_RELEASE}" if is_librdkafka(application) else RELEASE
     arguments = [
-        "txn-window", *files, "--for", application, "--client", RELEASE, "--isolated",
+        "txn-window", *files, "--for", type_of(application), "--client", client, "--isolated",
         "--commit-interval", "30s", "--commit-latency", "12s", "--restart", f"{PAUSE_MS // 1000}s", "--visibility", "480s",
         "--fix", "--format", "json",
     ]
@@ -77,20 +98,31 @@ def variants_of(application: str) -> list[Variant]:
         report = json.loads(subprocess.check_output([ACKWARD, *arguments], cwd=directory))
         fixed = {name: Path(directory, name).read_text() for name in files}
     if "pause_limits" not in report:
-        sys.exit(f"{ACKWARD} reports no pause_limits with --for {application}")
+        sys.exit(f"{ACKWARD} reports no pause_limits for {application}")
     note: PauseLimits = report["pause_limits"]
     limits = note["limits"]
 
     def variant(name: str, applied: dict[str, str], pause_ms: int = PAUSE_MS) -> Variant:
         return Variant(application, name, pause_ms, files, arguments, report["advice"], note, applied)
 
+    shortest_ms = min(limit["current_ms"] for limit in limits)
+    advised = paste(fixed, limits)
+    others = []
+    if not is_librdkafka(application):
+        others = [
+            variant("no-margin", paste(fixed, [{**limit, "required_ms": PAUSE_MS} for limit in limits])),
+            variant("no-max-block", paste(fixed, [limit for limit in limits if not limit["key"].endswith("max.block.ms")])),
+        ]
+    elif type_of(application) == "loop":
+        producer = advised["producer.properties"] + "metadata.recovery.strategy=none\n"
+        others = [variant("no-rebootstrap", advised | {"producer.properties": producer})]
     return [
         variant("unchanged", files),
         variant("fixed", fixed),
-        variant("no-margin", paste(fixed, [{**limit, "required_ms": PAUSE_MS} for limit in limits])),
-        variant("no-max-block", paste(fixed, [limit for limit in limits if not limit["key"].endswith("max.block.ms")])),
-        variant("advised", paste(fixed, limits)),
+        *others,
+        variant("advised", advised),
         variant("shorter-pause", fixed, note["longest_pause_ms"]),
+        variant("half-limit", fixed, shortest_ms - min(shortest_ms // 2, 30_000)),
     ]
 
 
@@ -106,5 +138,6 @@ def paste(files: dict[str, str], limits: list[Limit]) -> dict[str, str]:
         path = limit["path"]
         if path is None or path not in files or limit["required_ms"] is None:
             sys.exit(f"not a line to paste into {' or '.join(files)}: {limit}")
-        pasted[path] += f"{limit['key']}={limit['required_ms']}\n"
+        kept = [line for line in pasted[path].splitlines(keepends=True) if not line.startswith(f"{limit['key']}=")]
+        pasted[path] = "".join(kept) + f"{limit['key']}={limit['required_ms']}\n"
     return pasted
