@@ -63,6 +63,37 @@ fn a_weak_line_may_move_within_its_class() {
 }
 
 #[test]
+fn a_weak_line_must_not_move_to_another_producer() {
+    let class = |weak: &str| {
+        let methods = ["metrics", "payments"].map(|name| {
+            let line = if name == weak { r#"p.put("acks", "1");"# } else { "" };
+            format!("Object {name}() {{\nProperties p = Site.load(\"{name}\");\n{line}\nreturn new KafkaProducer<>(p);\n}}\n")
+        });
+        format!(
+            "import java.util.Properties;\nimport org.apache.kafka.clients.producer.*;\nclass A {{\n{}}}",
+            methods.concat()
+        )
+    };
+    let (config, path) = (("ackward.toml", "client = '2.8.2'"), "src/main/java/A.java");
+    staged(&[config, (path, &class("metrics"))], &[(path, &class("payments"))])
+        .run_line(HOOK)
+        .assert_status(1);
+}
+
+#[test]
+fn a_service_that_replaces_another_is_not_new() {
+    let [old, new] = ["a", "b"].map(|name| format!("{name}/src/main/resources/application.properties"));
+    let weak = "spring.kafka.producer.acks=1\nspring.kafka.producer.properties.enable.idempotence=false\n";
+    let project = staged(
+        &[CLIENT, ("a/pom.xml", "<project/>"), (&old, "spring.kafka.producer.acks=all\n")],
+        &[("b/pom.xml", "<project/>"), (&new, weak)],
+    );
+    project.git(&["rm", "-r", "a"]);
+    let run = project.run_line(HOOK);
+    assert!((run.out + &run.err).contains("acks=1"));
+}
+
+#[test]
 fn a_deleted_login_is_a_notice_even_beside_a_jaas_file() {
     let sasl = "bootstrap.servers=k:9092\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\n";
     let login = format!("{sasl}sasl.jaas.config=a.LoginModule required password=\"hunter2\";\n");

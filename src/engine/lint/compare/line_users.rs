@@ -31,6 +31,7 @@ pub(super) struct LineUsers<'a> {
     /// The weak lines that may override a client which the base had.
     overrides: HashSet<(&'a str, usize)>,
     old_services: HashSet<&'a str>,
+    old_files: HashSet<&'a str>,
     /// The current clients of plain files: those that have an old row, and the others.
     plain: (Vec<&'a ListedClient>, Vec<&'a ListedClient>),
     /// Whether all clients of the services in a file or below a directory have a guarantee as written.
@@ -70,7 +71,9 @@ impl<'a> LineUsers<'a> {
             .map(|line| (line.at.source.name(), line.at.line()))
             .collect();
         let old_services = rows[0].iter().map(|row| &*row.identity.service).collect();
-        Self { before, now, unread, partners, splits, overrides, old_services, plain, holds_below }
+        let old_files =
+            rows[0].iter().map(|row| &*row.path).chain(before.keys().map(|(name, _)| *name)).collect();
+        Self { before, now, unread, partners, splits, overrides, old_services, old_files, plain, holds_below }
     }
 
     /// Returns the files whose new client lacks the guarantee of an old line, and may continue the client of that line.
@@ -102,6 +105,11 @@ impl<'a> LineUsers<'a> {
                 })
         };
         self.now.get(&(at.source.name(), at.line())).is_some_and(|rows| rows.iter().all(is_excused))
+    }
+
+    /// Whether a file of the base revision configured a client.
+    pub(super) fn had_client(&self, name: &str) -> bool {
+        self.old_files.contains(name)
     }
 
     /// Whether a line of a new file reaches no client that the base had. Outside a new module, that is only known for

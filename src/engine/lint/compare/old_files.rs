@@ -4,12 +4,13 @@ use std::{collections::HashMap, path::PathBuf};
 
 use super::{base_pass::BasePass, split_files::Splits};
 use crate::{
-    analysis::report::ReportedFile,
+    analysis::{report::ReportedFile, rows::deciding_lines::SettingLine},
     base::{
         sort::sorted_unique,
         source::{Source, normalize_path},
         stage::Stage,
     },
+    input::client::FileSpan,
 };
 
 pub(super) struct OldFiles<'a> {
@@ -44,6 +45,13 @@ impl<'a> OldFiles<'a> {
             (None, None) => (name, self.path(name)),
         };
         Some(Source::new(name, self.base.request.lookup.file_system.read(&path).ok()?))
+    }
+
+    /// Whether an old line was a setting of a listed client. Texts are compared, because a renamed file has two names.
+    pub(super) fn reached_client(&self, at: &FileSpan) -> bool {
+        let mut places =
+            self.base.pass.clients.iter().flat_map(|row| &row.lines.settings).flat_map(SettingLine::places);
+        places.any(|own| own.line() == at.line() && own.source.bytes() == at.source.bytes())
     }
 
     /// Returns the current path of a file that the base revision's report calls `name`. If the file was split, returns

@@ -1,7 +1,8 @@
 //! Decides whether a change made a guarantee worse. It blocks only if the cause can be shown.
 
 use super::{
-    changed_lines::ChangedLines, guarantee_changes::ChangedClient, weaker_lines::had_value_as_often,
+    changed_lines::ChangedLines, guarantee_changes::ChangedClient, old_files::OldFiles,
+    weaker_lines::earlier_places,
 };
 use crate::{
     analysis::rows::{
@@ -156,18 +157,15 @@ impl<'a> CellChange<'a> {
         is_added.then_some(weak)
     }
 
-    /// Whether a source file had a weak value before, where the analysis did not see it reach the client. In a settings
+    /// Whether a source file had a weak value before, where the analysis did not see it reach any client. In a settings
     /// file, a line that moves may enter another profile or container.
     fn has_only_moved(&self, at: &FileSpan) -> bool {
         let name = at.source.name();
-        self.old.is_some()
-            && is_source_code(name)
-            && self
-                .lines
-                .bases
-                .iter()
-                .filter_map(|base| base.source(name))
-                .any(|old| had_value_as_often(at, &old))
+        let had_untraced = |base: &OldFiles<'_>| {
+            let before = base.source(name).and_then(|old| earlier_places(at, &old));
+            before.is_some_and(|places| !places.iter().any(|place| base.reached_client(place)))
+        };
+        self.old.is_some() && is_source_code(name) && self.lines.bases.iter().any(had_untraced)
     }
 
     fn added_weak_line(&self) -> Option<&'a WeakLine> {

@@ -70,10 +70,17 @@ pub(super) fn weaker_lines<'a>(
         let path = files[value.file].now.as_ref().map(|now| now.name().to_owned());
         found.extend(path.map(|path| WeakerLine { path, key: value.key, is_lowered, message }));
     };
+    // A service that is renamed and rewritten at once looks like a deleted one and a new one.
+    let deletes_client = std::cell::LazyCell::new(|| {
+        let mut deleted = files.iter().filter(|file| file.now.is_none()).flat_map(|file| &file.old);
+        deleted.any(|old| clients.had_client(old.name()))
+    });
     let is_excused = |new: &Value| {
         let file = &files[new.file];
         clients.excuse_addition(&new.at, &new.setting, new.guarantee)
-            || file.old.is_none() && clients.is_of_new_service(&new.at, file.is_in_new_module)
+            || file.old.is_none()
+                && clients.is_of_new_service(&new.at, file.is_in_new_module)
+                && !*deletes_client
     };
     for new in added.iter().filter(|new| new.kind == Kind::Weak && !is_excused(new)) {
         let (line, name) = (new.at.line(), new.guarantee.name());
@@ -132,14 +139,13 @@ pub(super) fn deleted_logins(files: &[ChangedFile], report: &Report) -> Vec<Weak
     files.iter().filter(|file| count(&file.now) < count(&file.old)).map(notice).collect()
 }
 
-/// Whether the `old` text of a file had the weak value on a line at least as often as the file has it now.
-pub(super) fn had_value_as_often(at: &FileSpan, old: &Source) -> bool {
+/// Returns the places where the `old` text of a file had the weak value of a line, unless the file now has it more often.
+pub(super) fn earlier_places(at: &FileSpan, old: &Source) -> Option<Vec<FileSpan>> {
     let [before, now] = [old, &at.source].map(|source| values_in(0, source, &mut HashMap::new()));
-    let Some(own) = now.iter().find(|value| value.kind == Kind::Weak && value.at.line() == at.line()) else {
-        return false;
-    };
-    let count = |all: &[Value]| all.iter().filter(|value| value.setting == own.setting).count();
-    count(&before) >= count(&now)
+    let own = now.iter().find(|value| value.kind == Kind::Weak && value.at.line() == at.line())?;
+    let places: Vec<_> =
+        before.into_iter().filter(|value| value.setting == own.setting).map(|value| value.at).collect();
+    (places.len() >= now.iter().filter(|value| value.setting == own.setting).count()).then_some(places)
 }
 
 /// Returns the weak values, strong values and constants of a file, and counts each of its delivery settings in `keys`.
