@@ -1,6 +1,6 @@
 //! Finds the lines that look a key up, and those that give a JVM its Kafka login.
 
-use super::{comments::without_comments, names::mentions};
+use super::{comments::without_comments, names::mentions, tools::is_not_a_client};
 use crate::{
     base::{source::Source, text::is_key_char},
     input::layout::is_source_code,
@@ -19,29 +19,43 @@ const SERVER_WORDS: &str = "advertisedlisteners brokerid cfglisteners kafkaliste
 /// How a file uses a key of a settings file. Renaming the key would break either use.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum KeyUse {
-    /// A line reads the key and writes it under the same name, which a client still ignores.
-    PassedOn,
+    /// A constant holds the key, or a line reads and writes it under the same name. A client may still ignore it.
+    Mentioned,
     LookedUp,
 }
 
-/// Finds `${KEY}`, `${KEY:…}`, and calls whose first argument is the quoted key.
+/// Finds `${KEY}`, `${KEY:…}`, constants, and calls whose first argument is the quoted key.
 pub(crate) fn find_key_use(source: &Source, key: &str) -> Option<KeyUse> {
     let text = without_comments(source.file_name(), source.bytes());
-    let uses = text.lines().filter_map(|line| {
-        let places = line.match_indices(key).map(|(at, _)| (&line[..at], &line[at + key.len()..]));
+    let mut end = 0;
+    let uses = text.split_inclusive('\n').filter_map(|line| {
+        let start = end;
+        end += line.len();
+        // A call may wrap, so the text around a key goes beyond its line.
+        let places =
+            line.match_indices(key).map(|(at, _)| (&text[..start + at], &text[start + at + key.len()..]));
         let whole = places
             .filter(|(before, after)| !before.ends_with(is_key_char) && !after.starts_with(is_key_char));
         let (lookups, others): (Vec<_>, Vec<_>) = whole.partition(|(before, after)| is_lookup(before, after));
-        (!lookups.is_empty()).then_some(if others.is_empty() { KeyUse::LookedUp } else { KeyUse::PassedOn })
+        if !lookups.is_empty() {
+            return Some(if others.is_empty() { KeyUse::LookedUp } else { KeyUse::Mentioned });
+        }
+        let is_constant = others.iter().any(|(before, _)| before_quote(before, '=').is_some());
+        (is_constant && is_source_code(source.file_name())).then_some(KeyUse::Mentioned)
     });
     uses.max()
+}
+
+/// Returns the text before `symbol`, if that symbol and an opening quote end `text`.
+fn before_quote(text: &str, symbol: char) -> Option<&str> {
+    text.strip_suffix(['"', '\''])?.trim_end().strip_suffix(symbol)
 }
 
 fn is_lookup(before: &str, after: &str) -> bool {
     if before.ends_with("${") {
         return after.starts_with(['}', ':']);
     }
-    let call = before.strip_suffix(['"', '\'']).and_then(|rest| rest.trim_end().strip_suffix('('));
+    let call = before_quote(before, '(');
     let Some((call, rest)) = call.zip(after.strip_prefix(['"', '\''])) else { return false };
     let name = call.rsplit(|next: char| !next.is_alphanumeric() && next != '>').next().unwrap_or_default();
     let is_writer =
@@ -57,9 +71,14 @@ pub(crate) fn supplies_login(source: &Source) -> bool {
         return text.contains(LOGIN_PROPERTY);
     }
     let lines: Vec<_> = text.lines().filter(|line| !line.trim().is_empty()).collect();
-    let is_for_server = |index| block_around(&lines, index).iter().any(|line| mentions(line, SERVER_WORDS));
+    let is_for_server = |index| block_around(&lines, index).iter().any(|line| shows_server(line.trim()));
     text.split(LOGIN_SECTION).skip(1).any(|rest| rest.trim_start().starts_with('{'))
         || (0..lines.len()).any(|index| lines[index].contains(LOGIN_PROPERTY) && !is_for_server(index))
+}
+
+fn shows_server(line: &str) -> bool {
+    mentions(line, SERVER_WORDS)
+        || line.starts_with("image:") && (line.contains("zookeeper") || is_not_a_client(line, ""))
 }
 
 /// Returns the lines of the block two levels above a line, such as its Compose service, or else all lines.

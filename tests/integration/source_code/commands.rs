@@ -19,7 +19,7 @@ fn fixes_replace_only_literals_and_keep_the_type_valid() {
         (r#"props.put("lingr.ms", 5);"#, r#"props.put("linger.ms", 5);"#),
         unchanged(r#"props.put("max.reqest.size", 5L);"#),
         unchanged(r#"String codec = "GZIP"; props.put("compression.type", codec);"#),
-        unchanged(r#"props.put("zookeeper.connect", "zk:2181");"#),
+        unchanged(r#"props.put("producer.type", "sync");"#),
     ] {
         let project = sender_project(before);
         assert!(!reported_rules(&project, "").is_empty(), "{before}");

@@ -5,6 +5,7 @@ use crate::{
         finding::{Finding, Outcome, Severity},
         rule::{DowngradeReason, Edition, Violation, calls_key_unread, concerns_delivery_or_security},
     },
+    base::version::VersionSet,
     engine::lint::load::loaded::LoadedFile,
     input::{
         assembly::Files,
@@ -39,16 +40,18 @@ pub(crate) fn stands_despite_lookups(
         .and_then(|directory| search_module(directory, key, files, |text| find_key_use(text, key)));
     let Some((key_use, reader)) = used else { return true };
     if finding.fix.take().is_some() {
-        finding.add_help(&format!("{} reads this key, so change it there too", reader.name()));
+        finding.add_help(&format!("{} uses this key, so change it there too", reader.name()));
     }
-    if key_use == KeyUse::PassedOn || finding.outcome == Outcome::RefusesToStart {
+    // Other libraries reject an unknown key. The Java client only misses the intended one, which code may set.
+    let fails_to_start = finding.outcome == Outcome::RefusesToStart;
+    if key_use == KeyUse::Mentioned || fails_to_start && !finding.clients.overlaps(VersionSet::ALL) {
         return true;
     }
     let in_code = client.client().filter(|own| own.call.is_some()).into_iter().flat_map(|own| &own.layers);
     let is_loaded_whole =
         in_code.filter_map(|layer| layer.document.as_ref()).any(|own| own.source().name() == source.name());
     (is_loaded_whole || file.is_declared || file.task.applied.complete)
-        && concerns_delivery_or_security(finding)
+        && (fails_to_start || concerns_delivery_or_security(finding))
 }
 
 /// Lowers a missing `sasl.jaas.config` to an info if the client's module has a JAAS file.
