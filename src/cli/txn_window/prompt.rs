@@ -8,7 +8,6 @@ use super::{hints::input_hint, solve::query_error, terminal_input::Prompter};
 use crate::{
     cli::{CliError, Terminal},
     engine::sizing::Query,
-    kafka::Role,
     render::txn_window::{messages, text},
     txn_window::{
         advice::Solution,
@@ -146,14 +145,15 @@ enum Reply {
 }
 
 /// Asks for the type of application. Returns `None` if the user does not know it.
-pub(super) fn prompt_driver(query: &Query, prompter: &mut Prompter<'_>) -> Result<Option<Driver>, CliError> {
+pub(super) fn prompt_driver(
+    proposed: Option<Driver>,
+    prompter: &mut Prompter<'_>,
+) -> Result<Option<Driver>, CliError> {
     prompter.explain("The type of application decides what each input means, and which limits apply.")?;
     let types =
         Driver::VARIANTS.iter().map(|driver| format!("{:<8} {}", driver.name(), driver.description()));
     let choices: Vec<_> = types.chain(["unknown".into()]).collect();
-    // Enter must not discard a consumer that the files show.
-    let proposed =
-        if query.participants.iter().any(|one| one.role == Role::Consumer) { "loop" } else { "plain" };
+    let proposed = proposed.map_or("unknown", Driver::name);
     let index = prompter
         .choose_or("what type of application is it?", &choices, proposed)?
         .ok_or(CliError::Cancelled)?;

@@ -11,8 +11,10 @@ use crate::{
         lint::Notices,
         sizing::{Query, Sizing, ToSave, write_timeouts},
     },
+    kafka::Role,
     render::{join_and, txn_window::command::command},
     txn_window::advice::{Advice, Solution},
+    txn_window::driver::Driver,
 };
 
 pub(super) struct Session<'a> {
@@ -82,11 +84,17 @@ impl Session<'_> {
         let asks_all = self.sizing.is_empty() && query.pipeline.is_none();
         let (needs_driver, mut sizing) =
             (query.request.driver.is_none(), self.sizing.with_paths(self.sizing.paths.clone()));
-        self.prompter.explain("Esc goes back one question, and ? repeats its hint.")?;
+        self.prompter.explain("Esc goes back one question. Type ? to see a hint again.")?;
+        // Enter must not discard a consumer that the files show.
+        let has_consumer = query.participants.iter().any(|one| one.role == Role::Consumer);
+        let mut driver = Some(if has_consumer { Driver::Loop } else { Driver::Plain });
         loop {
             if needs_driver {
-                query.request.driver = prompt::prompt_driver(query, &mut self.prompter)?;
-                sizing.said.transaction.get_or_insert_default().driver = query.request.driver;
+                driver = prompt::prompt_driver(driver, &mut self.prompter)?;
+            }
+            if needs_driver && driver != query.request.driver {
+                query.request.driver = driver;
+                sizing.said.transaction.get_or_insert_default().driver = driver;
                 self.read_files_again(query, &sizing)?;
             }
             if prompt::collect_inputs(&mut query.request, asks_all, &mut self.prompter)? {
