@@ -153,6 +153,12 @@ fn correct_files_get_no_warning_and_no_further_client() {
             "kafka.producer.bootstrap.servers=k:9092\nkafka.producer.acks=all\nsolr.enableAutoCommit=true\n",
             1,
         ),
+        // An unknown prefix may still be Kafka's, so it is listed as not checked.
+        (
+            "app.properties",
+            "kafka.producer.bootstrap.servers=k:9092\nkafka.producer.acks=all\norders.enableAutoCommit=true\n",
+            2,
+        ),
         (
             "settings.tpl",
             "kafka:\n  consumer:\n    bootstrap.servers: \"k:9092\"\n    group.id: \"g\"\n    key.deserializer: \"a.B\"\n",

@@ -60,10 +60,8 @@ pub(super) fn client_prefixes(
         let names_role = own.client.is_some()
             || (own.key == key::GROUP_ID || own.key.name().ends_with("serializer"))
                 && (!is_prefixed || sizes[own.prefix].len() > 1);
-        // A lone key in another spelling, such as `solr.enableAutoCommit`, is more likely another library's.
         let is_stray = || {
-            !entry.raw_key().ends_with(own.key.name())
-                && !mentions(own.prefix, "kafka producer consumer")
+            looks_foreign(own.prefix, own.key, *entry)
                 && !has_address(own.prefix)
                 && sizes[own.prefix].len() == 1
                 && prefixed_names(document).filter(|(_, prefix, _)| *prefix == own.prefix).nth(1).is_none()
@@ -81,6 +79,11 @@ pub(super) fn client_prefixes(
         found.extend(others);
     }
     found
+}
+
+/// Whether a key is more likely another library's if its prefix has no other, as with `solr.enableAutoCommit`.
+pub(super) fn looks_foreign(prefix: &str, key: KeyId, entry: Entry<'_>) -> bool {
+    !entry.raw_key().ends_with(key.name()) && !mentions(prefix, "kafka producer consumer")
 }
 
 /// Whether the keys without a prefix are a client of their own, even beside a prefixed one.

@@ -2,7 +2,7 @@
 
 use super::{
     file_name::FileName,
-    prefix::{is_delivery_setting, is_named_as_shared, prefixed_names, shows_client},
+    prefix::{is_delivery_setting, is_named_as_shared, looks_foreign, prefixed_names, shows_client},
 };
 use crate::{
     base::{sort::group_by_key, version::Version},
@@ -72,6 +72,9 @@ impl<'a> PrefixedKeys<'a> {
     }
 
     fn shows_role(&self, client: Client) -> bool {
+        if matches!(self.keys[..], [(key, entry)] if looks_foreign(self.prefix, key, entry)) {
+            return false;
+        }
         let serdes = match client {
             Client::Producer => [key::KEY_SERIALIZER, key::VALUE_SERIALIZER],
             _ => [key::KEY_DESERIALIZER, key::VALUE_DESERIALIZER],
