@@ -49,8 +49,8 @@ impl<'a> OldFiles<'a> {
 
     /// Whether an old line was a setting of a listed client. Texts are compared, because a renamed file has two names.
     pub(super) fn reached_client(&self, at: &FileSpan) -> bool {
-        let mut places =
-            self.base.pass.clients.iter().flat_map(|row| &row.lines.settings).flat_map(SettingLine::places);
+        let rows = self.base.pass.clients.iter().filter(|row| !row.is_redundant);
+        let mut places = rows.flat_map(|row| &row.lines.settings).flat_map(SettingLine::places);
         places.any(|own| own.line() == at.line() && own.source.bytes() == at.source.bytes())
     }
 
