@@ -227,7 +227,7 @@ fn assert_extends(now: &Value, released: &Value, path: &str) {
         }
         // Corrected result: the longest pause left too little time to reconnect.
         Value::Number(old) if path.ends_with("longest_pause_ms") => {
-            assert!(now.is_u64() && now.as_u64() <= old.as_u64(), "{path}")
+            assert!(now.is_u64() && now.as_u64() <= old.as_u64(), "{path}");
         }
         Value::String(_) if path.ends_with("because") => assert!(now.is_string(), "{path}"),
         _ => assert_eq!(now, released, "{path}"),

@@ -98,9 +98,9 @@ impl Repository {
     }
 
     fn changed(&self, dice: &mut Dice) -> Self {
-        let places = Vec::from_iter(self.files.keys().copied());
+        let places = self.files.keys().copied().collect::<Vec<_>>();
         let place @ (service, _) =
-            dice.pick(&Vec::from_iter(places.iter().copied().filter(|own| !own.0.is_empty())));
+            dice.pick(&places.iter().copied().filter(|own| !own.0.is_empty()).collect::<Vec<_>>());
         let of_service = || places.iter().copied().filter(move |own| own.0 == service);
         let (any, new) = (dice.pick(&places), dice.pick(&ENVIRONMENTS));
         // Each move has the file that is copied, and the place of the copy.
@@ -164,8 +164,10 @@ impl Repository {
         let used = ENVIRONMENTS
             .into_iter()
             .filter(|name| *name == "dev" || self.files.keys().any(|own| own.1 == *name));
-        let config =
-            format!("client = '3.9.1'\n{}", config.replace("LIST", &format!("{:?}", Vec::from_iter(used))));
+        let config = format!(
+            "client = '3.9.1'\n{}",
+            config.replace("LIST", &format!("{:?}", used.collect::<Vec<_>>()))
+        );
         texts.chain([("ackward.toml".into(), config)]).collect()
     }
 }

@@ -70,7 +70,8 @@ fn every_label_of_the_window_is_found() {
 
 #[test]
 fn a_name_whose_parts_only_occur_separately_is_unknown() {
-    for name in ["max.poll.timeout.ms", "at", "..."] {
+    // Windows takes `...` for the working directory.
+    for name in ["max.poll.timeout.ms", "at", if cfg!(windows) { ",,," } else { "..." }] {
         assert_eq!(run_ackward(&["explain", name], &[]).status, 2, "{name}");
     }
 }
