@@ -2,7 +2,7 @@
 
 use super::{millis::Millis, note::Note};
 use crate::{
-    base::{sort::group_by_key, text::join_and},
+    base::{sort::group_by_key, text::join_and, version::Family},
     kafka::Role,
 };
 
@@ -45,12 +45,8 @@ impl PauseLimit {
             }
             _ => String::new(),
         };
-        let state = if self.required.is_some() {
-            format!("instead of {}", current.get())
-        } else {
-            format!("now {current}")
-        };
-        format!("{:<28} {}", format!("{client}, {state}{place}:"), self.setting())
+        let value = if self.required.is_some() { current.get().to_string() } else { current.to_string() };
+        format!("{:<22} {}", format!("{client} (now {value}{place}):"), self.setting())
     }
 
     fn setting(&self) -> String {
@@ -100,9 +96,18 @@ impl PauseLimits {
         format!("set {}", steps.join(", and "))
     }
 
+    /// Returns that step for a reader who has not seen the note.
+    pub(crate) fn remedy_with_price(&self) -> String {
+        if self.can_raise() && self.limits.iter().any(|one| one.client == Role::Consumer) {
+            return self.remedy()
+                + "; that delays recovery and can delay deployments, so first read `ackward txn-window`";
+        }
+        self.remedy()
+    }
+
     /// Returns a warning whose help has one line for each limit.
     pub(crate) fn note(&self, pause: Millis) -> Note {
-        let message = self.describe(pause) + if self.can_raise() { "; set these lines" } else { "" };
+        let message = self.describe(pause) + if self.can_raise() { "; set these lines yourself" } else { "" };
         let shorter = (self.longest_pause > Millis::ZERO).then(|| {
             format!(
                 "If your pauses are in fact shorter, size for --restart {}.",
@@ -119,20 +124,32 @@ impl PauseLimits {
     }
 }
 
-/// The bounds of the time that a limit must leave after a pause. Within them, it is a third of the limit: TCP backs off
-/// while packets are dropped, so reconnecting takes longer after a longer outage.
-const MARGIN: [Millis; 2] = [Millis::seconds(5), Millis::seconds(15)];
-
-/// A session runs from the last heartbeat, so the margin is at least one `heartbeat` interval.
-fn bounded_margin(share: i128, heartbeat: Millis) -> i128 {
-    share.clamp(MARGIN[0].wide(), MARGIN[1].wide()).max(heartbeat.wide())
+/// The time that a limit must leave after a pause. Within these bounds it is half the limit: TCP doubles its delay
+/// while packets are dropped, so reconnecting can take as long as the outage did.
+#[derive(Clone, Copy)]
+pub(crate) struct ReconnectMargin {
+    least: Millis,
+    most: Millis,
 }
 
-pub(crate) fn longest_pause_within(limit: Millis, heartbeat: Millis) -> Millis {
-    Millis::from_wide(limit.wide() - bounded_margin((limit.wide() + 2) / 3, heartbeat)).max(Millis::ZERO)
-}
+impl ReconnectMargin {
+    /// A session runs from the last heartbeat, so the margin is at least one `heartbeat` interval.
+    pub(crate) fn new(family: Family, heartbeat: Millis) -> Self {
+        // After 180 s of dropped packets, librdkafka took up to 45 s to send again.
+        let most = Millis::seconds(if family == Family::Librdkafka { 60 } else { 30 });
+        Self { least: Millis::seconds(5).max(heartbeat), most: most.max(heartbeat) }
+    }
 
-/// The inverse of [`longest_pause_within`].
-pub(crate) fn shortest_limit_for(pause: Millis, heartbeat: Millis) -> Millis {
-    Millis::from_wide(pause.wide() + bounded_margin((pause.wide() + 1) / 2, heartbeat))
+    fn bounded(self, share: i128) -> i128 {
+        share.clamp(self.least.wide(), self.most.wide())
+    }
+
+    pub(crate) fn longest_pause_within(self, limit: Millis) -> Millis {
+        Millis::from_wide(limit.wide() - self.bounded(limit.wide() - limit.wide() / 2)).max(Millis::ZERO)
+    }
+
+    /// The inverse of [`Self::longest_pause_within`].
+    pub(crate) fn shortest_limit_for(self, pause: Millis) -> Millis {
+        Millis::from_wide(pause.wide() + self.bounded(pause.wide()))
+    }
 }

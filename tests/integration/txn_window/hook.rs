@@ -32,8 +32,11 @@ fn blocked_by(project: &Project, name: &str, text: &str) -> usize {
 fn the_finding_gives_the_window_and_the_value_to_set() {
     let project = ledger(60_000);
     let run = project.run_line("--client 3.9.1 --format json");
-    assert_eq!((run.status, run.findings()), (1, vec![format!("{RULE}:3")]));
-    let finding = &run.json()["findings"][0];
+    assert_eq!(
+        (run.status, run.findings()),
+        (1, vec!["pause-reaches-client-limit:3".into(), format!("{RULE}:3")])
+    );
+    let finding = &run.json()["findings"][1];
     assert!(
         finding["message"].as_str().unwrap().contains("which is 222 s to 470 s: it is 162 s below the floor")
     );
@@ -237,7 +240,8 @@ fn a_saved_broker_maximum_replaces_the_default_one() {
     let project = ledger(1_000_000);
     let config = LEDGER_PIPELINE.replace("480s", "1h");
     project.write("ackward.toml", format!("{config}broker-max = '2000s'\n"));
-    assert_eq!(project.run_line("check --client 3.9.1 --format json").findings(), [""; 0]);
+    let command = "check --client 3.9.1 --format json --ignore pause-reaches-client-limit";
+    assert_eq!(project.run_line(command).findings(), [""; 0]);
     project.write("ackward.toml", format!("{config}broker-max = '950s'\n"));
-    assert_eq!(project.run_line("check --client 3.9.1 --format json").findings(), [format!("{RULE}:3")]);
+    assert_eq!(project.run_line(command).findings(), [format!("{RULE}:3")]);
 }

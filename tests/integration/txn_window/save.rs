@@ -91,7 +91,8 @@ fn files_on_the_command_line_are_saved_relative_to_the_project() {
 
 /// Returns what `check` and `guarantees` say, apart from the saved windows.
 fn other_results(project: &Project) -> (Vec<Value>, Vec<Value>) {
-    let (report, rows) = (project.json("check"), project.json("guarantees"));
+    let (report, rows) =
+        (project.json("check --ignore pause-reaches-client-limit"), project.json("guarantees"));
     let findings =
         report["findings"].as_array().unwrap().iter().filter(|one| !misfits(&report).contains(one));
     let row = |row: &Value| serde_json::json!([row["id"], row["evidence"], row["guarantees"]]);

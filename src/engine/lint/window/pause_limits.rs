@@ -23,7 +23,7 @@ use crate::{
         inputs::{InputName, KEY_LIMIT},
         millis::Millis,
         note::Note,
-        pause::{PauseLimit, PauseLimits, longest_pause_within, shortest_limit_for},
+        pause::{PauseLimit, PauseLimits, ReconnectMargin},
         request::Request,
         sources::Origin,
         window::round_up_timeout,
@@ -85,16 +85,17 @@ struct LimitSearch<'a> {
     consumer: Option<&'a Participant>,
     /// The pause with its margin.
     needed: Millis,
-    heartbeat: Millis,
+    margin: ReconnectMargin,
 }
 
 impl<'a> LimitSearch<'a> {
     fn new(clients: &'a PausedClients<'a>, answer: &'a Answer, consumer: Option<&'a Participant>) -> Self {
-        let search = Self { clients, answer, consumer, needed: Millis::ZERO, heartbeat: Millis::ZERO };
+        let margin = |heartbeat| ReconnectMargin::new(clients.request.client.family(), heartbeat);
+        let search = Self { clients, answer, consumer, needed: Millis::ZERO, margin: margin(Millis::ZERO) };
         let heartbeat =
             search.has_session().then(|| search.setting(Role::Consumer, key::HEARTBEAT_INTERVAL_MS));
-        let heartbeat = heartbeat.flatten().map_or(Millis::ZERO, |interval| interval.current);
-        Self { needed: shortest_limit_for(answer.inputs.restart, heartbeat), heartbeat, ..search }
+        let margin = margin(heartbeat.flatten().map_or(Millis::ZERO, |interval| interval.current));
+        Self { needed: margin.shortest_limit_for(answer.inputs.restart), margin, ..search }
     }
 
     fn is_librdkafka(&self) -> bool {
@@ -126,7 +127,7 @@ impl<'a> LimitSearch<'a> {
             Some(_) => None,
         };
         let remarks = remark.into_iter().chain(of_type.map(Into::into)).collect();
-        Some(PauseLimits { longest_pause: longest_pause_within(shortest, self.heartbeat), limits, remarks })
+        Some(PauseLimits { longest_pause: self.margin.longest_pause_within(shortest), limits, remarks })
     }
 
     /// Adds the lines without which librdkafka would reject the others: a message timeout must not exceed the

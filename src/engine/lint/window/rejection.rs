@@ -164,7 +164,7 @@ impl WindowViolation {
         let details = Details::new([
             (Argument::Fault, limits.describe(solution.answer().inputs.restart)),
             (Argument::Owner, located.config_path.clone().unwrap_or_default()),
-            (Argument::Remedy, limits.remedy()),
+            (Argument::Remedy, limits.remedy_with_price()),
         ]);
         let releases = reached.map(|(query, ..)| query.request.client).collect();
         let mut found =

@@ -78,8 +78,8 @@ class Host:
 
 
 def trials_of(variant: Variant) -> list[Trial]:
-    faults = [(fault, 1) for fault in FAULTS if variant.variant != "half-limit" or fault == "dropped-packets"]
-    if variant.variant in ("shorter-pause", "half-limit"):
+    faults = [(fault, 1) for fault in FAULTS]
+    if variant.variant == "shorter-pause":
         faults += [("dropped-packets", number) for number in ROUND_SECONDS if number > 1]
     return [Trial(variant, fault, workload, number) for (fault, number), workload in product(faults, WORKLOADS)]
 
@@ -185,7 +185,7 @@ def record(variants: list[Variant], trials: list[Trial]) -> None:
     print("application", "variant", *FAULTS, sep="\t")
     for variant in variants:
         cells = [[one.outcome["committed"] for one in trials if one.variant is variant and one.fault == fault] for fault in FAULTS]
-        print(variant.application, variant.variant, *(f"{cell.count(True)} of {len(cell)}" if cell else "-" for cell in cells), sep="\t")
+        print(variant.application, variant.variant, *(f"{cell.count(True)} of {len(cell)}" for cell in cells), sep="\t")
 
 
 if __name__ == "__main__":

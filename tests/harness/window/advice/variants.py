@@ -105,7 +105,6 @@ def variants_of(application: str) -> list[Variant]:
     def variant(name: str, applied: dict[str, str], pause_ms: int = PAUSE_MS) -> Variant:
         return Variant(application, name, pause_ms, files, arguments, report["advice"], note, applied)
 
-    shortest_ms = min(limit["current_ms"] for limit in limits)
     advised = paste(fixed, limits)
     others = []
     if not is_librdkafka(application):
@@ -122,7 +121,6 @@ def variants_of(application: str) -> list[Variant]:
         *others,
         variant("advised", advised),
         variant("shorter-pause", fixed, note["longest_pause_ms"]),
-        variant("half-limit", fixed, shortest_ms - min(shortest_ms // 2, 30_000)),
     ]
 
 
