@@ -4,11 +4,13 @@ use super::args::WindowArgs;
 use crate::{
     base::sort::{group_by_key, sorted_unique},
     base::text::pluralize,
+    base::version::Family,
     cli::{CliError, Terminal},
     engine::{
         lint::Notices,
         sizing::{Failure, Query, SizedClient, Sizing, ToSave, takes_precedence},
     },
+    kafka::key,
     render::{escaped, join_and},
     txn_window::advice::{Advice, Solution},
     txn_window::inputs::InputName,
@@ -69,6 +71,14 @@ pub(super) fn write(
         let windows = if names.len() == 1 { "the window".into() } else { pluralize(names.len(), "window") };
         terminal.note(&format!("saved {windows} in {path}"));
     }
+    // A later run would assume the Java client, whose limits differ.
+    if sizing.said.client.is_some()
+        && clients.iter().any(|one| one.query.request.client.family() != Family::Java)
+    {
+        terminal.note(
+            "--client is not saved; unless a build file names that library, set `client` in ackward.toml",
+        );
+    }
     let is_uncertain = |ToSave { query, .. }: &ToSave<'_>| {
         let is_contradicted = |input: &InputName| {
             query.supplied.iter().any(|(name, own)| {
@@ -119,11 +129,15 @@ pub(super) fn write(
 /// Ends the output with whether a plain run now passes, or else with what to change.
 pub(super) fn report_outcome(sizing: &Sizing, sized: &[(Query, Solution)], terminal: &mut Terminal) {
     let mut text = match sizing.first_failure() {
-        Ok(None) => match sized.iter().find_map(|(_, solution)| solution.pause_limits.as_ref()) {
-            Some(limits) => format!(
-                "`ackward` now passes, but the pause can still fail the transaction; {}",
-                limits.remedy()
-            ),
+        Ok(None) => match sized.iter().find_map(|(_, solution)| solution.pause_limits.clone()) {
+            Some(mut reached) => {
+                // librdkafka's lines can include the timeout, which is written by now.
+                reached.limits.retain(|limit| !limit.key.ends_with(key::TRANSACTION_TIMEOUT_MS.name()));
+                format!(
+                    "`ackward` now passes, but the pause can still fail the transaction; to prevent that, {}",
+                    reached.remedy()
+                )
+            }
             None => "`ackward` now passes".into(),
         },
         Ok(Some(Failure { step, others: 0 })) => format!("`ackward` does not pass yet; {step}"),

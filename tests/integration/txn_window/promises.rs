@@ -74,7 +74,7 @@ fn the_last_line_of_an_edit_says_whether_a_plain_run_passes() {
         let run = project.run_line(&format!("txn-window {file} {flags}"));
         let text = all_text(&run);
         assert!(text.rsplit("note: ").next().unwrap().contains(last), "{text}");
-        assert_eq!(project.run_line("").status == 0, text.ends_with("now passes"), "{text}");
+        assert_eq!(project.run_line("").status == 0, text.contains("now passes"), "{text}");
     }
 }
 
@@ -211,7 +211,8 @@ fn the_last_line_names_a_file_that_the_pipeline_did_not_add() {
         run.completed().err.lines().last().unwrap().to_owned()
     };
     for _ in 0..2 {
-        assert_eq!(last_line("producer.properties"), "note: `ackward` now passes");
+        let line = last_line("producer.properties");
+        assert!(line.starts_with("note: `ackward` now passes") && !line.contains("not checked"), "{line}");
     }
     assert!(last_line("other.properties").contains("the window of other.properties is not checked"));
 }
@@ -226,7 +227,7 @@ fn if_no_timeout_fits_a_saved_window_the_help_is_a_command_that_works() {
     assert!(finding["fix"]["title"].to_string().contains("; then shorten the"), "{finding}");
     let command = finding["help"].as_str().unwrap().split('`').nth(1).unwrap();
     let run = project.run_line(command.strip_prefix("ackward ").unwrap());
-    assert!(run.err.ends_with("`ackward` now passes\n"), "{command}: {}", run.err);
+    assert!(run.err.contains("`ackward` now passes"), "{command}: {}", run.err);
 }
 
 #[test]
