@@ -130,7 +130,7 @@ fn fitting_row(solution: &Solution) -> Option<SummaryRow> {
     };
     Some(SummaryRow::new(
         format!("fitting range: {from} to {to}"),
-        format!("the part of the window with {}× headroom{condition}", answer.inputs.headroom),
+        format!("in the window, with {}× headroom{condition}", answer.inputs.headroom),
     ))
 }
 

@@ -94,20 +94,23 @@ pub(super) fn detail_rows(answer: &Answer, advice: Advice, verbose: bool) -> Vec
     let mut rows = Vec::new();
     if let Some(assessment) = messages::assess_advised_timeout(answer, advice) {
         let is_new = present.is_some_and(|present| present.timeout != assessment.timeout);
-        let which = if is_new { " (with the new timeout)" } else { "" };
+        let which = if is_new { " with the new timeout" } else { "" };
         if present.is_some() || answer.abort_loses_records() {
             let pause = assessment.survives.map_or_else(|| "none".to_owned(), |pause| pause.to_string());
             let text = match assessment.survives {
                 Some(_) if answer.abort_loses_records() => {
-                    "the longest outage; a longer one loses records".into()
+                    format!("the longest outage{which}; a longer one loses records")
                 }
-                Some(_) => "the longest pause that the broker allows; the client may give up sooner".into(),
-                None => messages::describe_longest_pause(&assessment, answer),
+                Some(_) => {
+                    format!("the longest pause that the broker allows{which}; the client may give up sooner")
+                }
+                None => messages::describe_longest_pause(&assessment, answer) + which,
             };
-            rows.push(Statement("survives", pause, format!("{text}{which}")));
+            rows.push(Statement("survives", pause, text));
         }
         let (stall, text) = messages::describe_stall(&assessment);
-        rows.push(Statement("stall", stall.to_string(), format!("{text}{which}")));
+        let text = if is_new { format!("with the new timeout, {text}") } else { text };
+        rows.push(Statement("stall", stall.to_string(), text));
     }
     if !verbose {
         return rows;

@@ -222,7 +222,7 @@ fn lost_headroom_is_explained_and_never_called_a_fit() {
     for more in ["", "--timeout 470s", "--format markdown"] {
         let words =
             run_in(&project, &format!("{flags} {more}")).out.split_whitespace().collect::<Vec<_>>().join(" ");
-        let expected = "; 2× headroom needs 804 s, whose stall is 334 s too long";
+        let expected = "; 2× headroom needs 804 s, which could block consumers 334 s longer than they accept";
         assert!(words.contains("470 s is the best available") && words.contains(expected), "{words}");
     }
 }

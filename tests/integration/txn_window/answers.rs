@@ -125,7 +125,7 @@ fn verbose_text_output_fits_80_columns() {
     let run = run(&format!("{LEDGER} -v"));
     let expected = "transaction.timeout.ms=450000    fits: 2 × 222 s, rounded up
 window: 222 s to 470 s           30 + 12 + 180 s; visibility 480 s − sweep 10 s
-fitting range: 444 s to 470 s    with the 2× headroom
+fitting range: 444 s to 470 s    in the window, with 2× headroom
 critical commit interval: 43 s   the longest that keeps the 2× headroom
 
      60 s          222 s           450 s  470 s                          900 s
