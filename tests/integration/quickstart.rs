@@ -56,7 +56,7 @@ fn the_commands_fix_ignore_and_size() {
     let project = follow(PAGE);
     for (name, expected) in [
         (PRODUCER_FILE, "\nacks=all\n"),
-        (PRODUCER_FILE, "\ntransaction.timeout.ms=180000\n"),
+        (PRODUCER_FILE, "\ntransaction.timeout.ms=150000\n"),
         ("consumer.properties", "# ackward: ignore[read-committed-with-auto-commit] the dashboard"),
         ("ackward.toml", "[pipeline.transaction]"),
     ] {
@@ -76,7 +76,7 @@ fn the_hook_passes_the_first_commit_and_blocks_weaker_settings() {
     project.commit();
     assert_status(&project, entry, 0);
     let committed = project.read(PRODUCER_FILE);
-    for (strong, weak) in [("acks=all", "acks=1"), ("=180000", "=60000")] {
+    for (strong, weak) in [("acks=all", "acks=1"), ("=150000", "=60000")] {
         project.write(PRODUCER_FILE, committed.replace(strong, weak));
         project.git(&["add", "."]);
         assert_status(&project, entry, 1);

@@ -50,7 +50,7 @@ class BuiltFiles(Hosted):
                     first_finding = time.monotonic() - start
         print(f"\n{name}: {first_finding:.1f} s from the download to the first finding", file=sys.stderr)
         self.expect(self.attempt("pre-commit install && git add . && git commit -m start"), 0, "Passed")
-        for edit, rule in [("s/acks=all/acks=1/", "acks=1"), ("s/=450000/=60000/", "transaction-timeout-does-not-fit")]:
+        for edit, rule in [("s/acks=all/acks=1/", "acks=1"), ("s/=150000/=60000/", "transaction-timeout-does-not-fit")]:
             self.expect(self.attempt(f"sed -i {edit} producer.properties && git commit -am weaker"), 1, rule)
             self.shell("git checkout -q .")
 
