@@ -27,8 +27,8 @@ class BuiltFiles(Hosted):
         self.expect(self.attempt("command -v cargo || command -v rustc || command -v ackward"), 1)
 
     def install_archive(self, target):
-        """Runs the first commands of the installation page."""
-        commands = re.search(r"```sh\n(.*?)\n```", (TOP / "docs/installation.md").read_text(), re.DOTALL)[1]
+        """Runs the installation page's commands for prebuilt archives."""
+        commands = re.search(r"## Prebuilt.*?```sh\n(.*?)\n```", (TOP / "docs/installation.md").read_text(), re.DOTALL)[1]
         variables = {"RELEASES": f"{self.url}/releases/download", "VERSION": VERSION}
         self.shell(f"{commands} --target {target} --dir bin", self.root, variables)
 
