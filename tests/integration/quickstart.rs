@@ -1,7 +1,5 @@
 //! Follows the quickstart and the guide for plain files, with the files and commands of their code blocks.
 
-use std::fs;
-
 use crate::project::Project;
 
 const PAGE: &str = include_str!("../../docs/quickstart.md");
@@ -30,7 +28,7 @@ fn assert_status(project: &Project, command: &str, status: i32) {
     assert_eq!(run.status, status, "{command}\n{}{}", run.out, run.err);
 }
 
-/// Runs each `sh` block, and appends every other block to the file that its first line names.
+/// Runs each `sh` block, and writes every other block to the file that its first line names.
 fn follow(page: &str) -> Project {
     let project = Project::new();
     project.git(&["init", "-q", "-b", "main"]);
@@ -44,8 +42,7 @@ fn follow(page: &str) -> Project {
             }
         } else {
             let name = text.lines().next().unwrap().strip_prefix("# ").unwrap();
-            let existing = fs::read_to_string(project.path().join(name)).unwrap_or_default();
-            project.write(name, existing + text);
+            project.write(name, text);
         }
     }
     project
@@ -53,9 +50,10 @@ fn follow(page: &str) -> Project {
 
 #[test]
 fn the_commands_fix_ignore_and_size() {
+    let fixed = follow(PAGE.split("## Ignore").next().unwrap()).read(PRODUCER_FILE);
+    assert!(fixed.contains("\nacks=all\n"), "{fixed}");
     let project = follow(PAGE);
     for (name, expected) in [
-        (PRODUCER_FILE, "\nacks=all\n"),
         (PRODUCER_FILE, "\ntransaction.timeout.ms=150000\n"),
         ("consumer.properties", "# ackward: ignore[read-committed-with-auto-commit] the dashboard"),
         ("ackward.toml", "[pipeline.transaction]"),

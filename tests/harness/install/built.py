@@ -41,7 +41,7 @@ class BuiltFiles(Hosted):
             if language != "sh":
                 heading, body = text.split("\n", 1)
                 path = self.project / heading.removeprefix("# ")
-                write(path, (path.read_text() if path.exists() else "") + body)
+                write(path, body)
                 continue
             for line in text.splitlines():
                 fails = "exits with 1" in line
