@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import os
 import signal
 import subprocess
 import sys
@@ -64,6 +65,8 @@ class Host:
 
     def pause(self) -> None:
         self.process.send_signal(signal.SIGSTOP)
+        # On a busy machine, a thread could otherwise commit before the signal arrives.
+        os.waitid(os.P_PID, self.process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
 
     def resume(self) -> None:
         self.process.send_signal(signal.SIGCONT)
