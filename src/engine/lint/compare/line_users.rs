@@ -97,6 +97,10 @@ impl<'a> LineUsers<'a> {
             if setting == "acks=0" || partners.is_empty() {
                 return false;
             }
+            // What a client lacked in another file or before production, such as in `dev`, may be new where it runs now.
+            if partners.iter().any(|old| is_early(old) || old.original_path() != row.path) {
+                return false;
+            }
             let lacked =
                 |guarantee| partners.iter().all(|old| old.has_guarantee_as_written(guarantee) == Some(false));
             lacked(guarantee)
