@@ -121,9 +121,13 @@ pub(super) fn groups_agree(old: Option<&Vec<String>>, new: Option<&Vec<String>>)
 fn members<'a>(rows: &[&'a ListedClient]) -> Vec<Member<'a>> {
     let paths = rows.iter().map(|row| row.original_path());
     let stage = Stage::among(paths.clone());
+    // A word of the directory that all members share may still tell them apart below it, as in `prod/prod`.
+    let first = paths.clone().next().unwrap_or_default();
+    let mut directories = first.rmatch_indices('/').map(|(slash, _)| &first[..=slash]);
+    let shared = directories.find(|own| paths.clone().all(|path| path.starts_with(own))).map_or(0, str::len);
     let common = paths
         .clone()
-        .map(|path| words(path).collect::<HashSet<_>>())
+        .map(|path| words(&path[shared..]).collect::<HashSet<_>>())
         .reduce(|all, own| &all & &own)
         .unwrap_or_default();
     let has_production = rows.iter().any(|row| !row.runs_only_before_production());
@@ -131,7 +135,7 @@ fn members<'a>(rows: &[&'a ListedClient]) -> Vec<Member<'a>> {
         row,
         suffix: without_stages(path).0.into_iter().rev().collect(),
         words: sorted_unique(words(path)),
-        own_words: sorted_unique(words(path).filter(|word| !common.contains(word))),
+        own_words: sorted_unique(words(&path[shared..]).filter(|word| !common.contains(word))),
         group: literal_group(row),
         is_early: if row.stack.is_some() {
             has_production && row.runs_only_before_production()
