@@ -73,7 +73,13 @@ pub(crate) fn supplies_login(source: &Source) -> bool {
     let lines: Vec<_> = text.lines().filter(|line| !line.trim().is_empty()).collect();
     let is_for_server = |index| block_around(&lines, index).iter().any(|line| shows_server(line.trim()));
     text.split(LOGIN_SECTION).skip(1).any(|rest| rest.trim_start().starts_with('{'))
-        || (0..lines.len()).any(|index| lines[index].contains(LOGIN_PROPERTY) && !is_for_server(index))
+        || (0..lines.len()).any(|index| sets_login_property(lines[index]) && !is_for_server(index))
+}
+
+/// Whether a line has the property as a key or an option, and not as a word in a sentence.
+fn sets_login_property(line: &str) -> bool {
+    line.split_once(LOGIN_PROPERTY)
+        .is_some_and(|(before, after)| !before.ends_with(' ') || after.trim_start().starts_with(['=', ':']))
 }
 
 fn shows_server(line: &str) -> bool {
