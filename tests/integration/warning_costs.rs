@@ -104,7 +104,7 @@ fn a_login_from_a_jaas_file_or_kerberos_is_an_info() {
             &format!("services:\n  z:\n    image: zookeeper\n    environment:\n      {option}"),
             "warning",
         ),
-        (plain, "app/todo.json", r#"["set java.security.auth.login.config"]"#, "warning"),
+        (plain, "app/todo.json", r#"["'java.security.auth.login.config' is not set"]"#, "warning"),
         ("sasl.kerberos.service.name=kafka", "a.txt", "", "info"),
         ("sasl.kerberos.service.name=kafka\nsasl.mechanism=PLAIN", "a.txt", "", "warning"),
         ("", "a.txt", "", "warning"),

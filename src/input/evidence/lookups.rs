@@ -76,10 +76,11 @@ pub(crate) fn supplies_login(source: &Source) -> bool {
         || (0..lines.len()).any(|index| sets_login_property(lines[index]) && !is_for_server(index))
 }
 
-/// Whether a line has the property as a key or an option, and not as a word in a sentence.
+/// Whether a line gives the property a value. An error message only quotes its name.
 fn sets_login_property(line: &str) -> bool {
-    line.split_once(LOGIN_PROPERTY)
-        .is_some_and(|(before, after)| !before.ends_with(' ') || after.trim_start().starts_with(['=', ':']))
+    let Some((_, after)) = line.split_once(LOGIN_PROPERTY) else { return false };
+    let rest = after.trim_start_matches([' ', '"', '\'']);
+    rest.starts_with(['=', ':', '>']) || rest.starts_with("value=")
 }
 
 fn shows_server(line: &str) -> bool {
