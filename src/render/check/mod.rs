@@ -1,6 +1,8 @@
 //! The output formats for findings.
 
 mod checkstyle;
+#[cfg(feature = "system")]
+mod client_counts;
 mod concise;
 mod diff;
 pub(crate) mod display;

@@ -3,6 +3,7 @@
 use std::{collections::HashSet, path::Path};
 
 use super::{
+    client_counts::describe_roles,
     exceptions::count_suppressed,
     summary::{format_counts, release_clause, summarize_gaps},
 };
@@ -15,14 +16,14 @@ use crate::{
         suppress::SuppressedBy,
     },
     base::{
-        sort::{group_by_key, sorted_unique},
+        sort::sorted_unique,
         text::{self, and_more, pluralize_with_verb},
         version::VersionSet,
     },
     input::client::EvidenceLevel,
-    kafka::{DeliveryGuarantee, Role},
+    kafka::Role,
     model::{classify::Kind, effective::Era},
-    render::{effective::role_name, escaped, guarantees::distinct_clients, join_and, pluralize},
+    render::{escaped, guarantees::distinct_clients, join_and, pluralize},
     txn_window::millis::Millis,
 };
 
@@ -256,62 +257,4 @@ fn describe_releases(sets: impl Iterator<Item = VersionSet>) -> Option<String> {
     }
     let libraries: Vec<String> = all.families().map(|family| family.to_string()).collect();
     Some(format!("{} of {}", pluralize(all.len(), "release"), join_and(&libraries)))
-}
-
-/// Formats the number of clients by role, such as `1 producer (idempotent) and 4 consumers`.
-fn describe_roles(clients: &[&ListedClient]) -> String {
-    let roles = [Role::Producer, Role::Consumer, Role::ShareConsumer].into_iter().filter_map(|role| {
-        let matching: Vec<&ListedClient> =
-            clients.iter().copied().filter(|client| client.role == Some(role)).collect();
-        (!matching.is_empty())
-            .then(|| pluralize(matching.len(), &role_name(role)) + &describe_states(&matching))
-    });
-    join_and(&roles.collect::<Vec<_>>())
-}
-
-/// Summarises the clients of one role, such as ` (idempotent)` or ` (1 fails to start, 2 idempotent)`.
-fn describe_states(clients: &[&ListedClient]) -> String {
-    let states = group_by_key(clients.iter().filter_map(|client| Some((client_state(client)?, ()))));
-    let counts = states.into_iter().rev().map(|((_, state), all)| {
-        let state = if all.len() > 1 { state.replace("fails", "fail") } else { state };
-        if all.len() == clients.len() { state } else { format!("{} {state}", all.len()) }
-    });
-    let counts: Vec<String> = counts.collect();
-    if counts.is_empty() { String::new() } else { format!(" ({})", counts.join(", ")) }
-}
-
-/// Returns the weakest fact about a client. A higher number is worse.
-fn client_state(client: &ListedClient) -> Option<(u8, String)> {
-    use DeliveryGuarantee::{AcksAll, Idempotent, ManualCommit, Transactional};
-    if let Some(failure) = client.describe_failure() {
-        return Some((5, failure));
-    }
-    let state = |rank, guarantee| Some((rank, client.describe_guarantee(guarantee)));
-    if client.role != Some(Role::Producer) {
-        let cell = client.cell(ManualCommit).filter(|cell| cell.as_written().answer.holds == Some(false))?;
-        // A framework can also commit early without auto-commit, by acknowledging records on receipt.
-        let is_automatic = cell.answer.holds.is_some() && cell.answer.setting().is_some();
-        return if is_automatic { Some((3, "auto-commit".into())) } else { state(3, ManualCommit) };
-    }
-    let acks = client.cell(AcksAll)?;
-    // A framework's own weak value has no line.
-    let of_framework = Some(acks)
-        .filter(|cell| cell.answer.holds == Some(false) && cell.answer.because.starts_with("acks="));
-    if let Some(weak) = acks.weak_value().or(of_framework) {
-        return Some((4, format!("with {}", escaped(weak.answer.because.split(" (").next()?))));
-    }
-    let lacking = client.releases_lacking(Idempotent);
-    match client.has_guarantee_as_written(Idempotent) {
-        _ if client.has_guarantee_as_written(Transactional) == Some(true) => state(0, Transactional),
-        None if lacking.overlaps(VersionSet::ALL) => {
-            Some((3, format!("not idempotent on {}", text::format_releases(lacking, VersionSet::ALL))))
-        }
-        None if !lacking.is_empty() => Some((3, "not idempotent on some releases".into())),
-        None => Some((2, "with unknown idempotence".into())),
-        Some(false) if acks.answer.holds == Some(false) => Some((
-            4,
-            [Idempotent, AcksAll].map(|guarantee| client.describe_guarantee(guarantee)).join(" and "),
-        )),
-        Some(holds) => state(if holds { 1 } else { 3 }, Idempotent),
-    }
 }
