@@ -58,8 +58,21 @@ fn a_baseline_for_one_service_keeps_the_entries_of_the_others() {
         project.run_line(command).assert_status(0);
         project.run_line("--baseline b.json").assert_status(0);
     }
-    project.run_line("--write-baseline=b.json").assert_status(0);
     assert!(!project.read("b.json").contains("orders"));
+}
+
+#[test]
+fn a_baseline_for_one_environment_keeps_the_entries_of_the_others() {
+    for [common, own] in [[WEAK, OWN], [STRONG, WEAK]] {
+        let dev = "orders/dev/producer.properties";
+        let project = Project::with(&[CONFIG, (COMMON, common), (ORDERS, own), (dev, OWN), (BILLING, OWN)]);
+        project.run_line("--write-baseline=b.json").assert_status(0);
+        for text in [OWN, STRONG] {
+            project.write(dev, text);
+            project.run(&[dev, "--write-baseline=b.json"]).assert_status(0);
+            project.run_line("--baseline b.json").assert_status(0);
+        }
+    }
 }
 
 #[test]
