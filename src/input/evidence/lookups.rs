@@ -19,7 +19,7 @@ const SERVER_WORDS: &str = "advertisedlisteners brokerid cfglisteners kafkaliste
 /// How a file uses a key of a settings file. Renaming the key would break either use.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum KeyUse {
-    /// A constant holds the key, or a line reads and writes it under the same name. A client may still ignore it.
+    /// A constant holds the key, or a statement reads and writes it under the same name. A client may still ignore it.
     Mentioned,
     LookedUp,
 }
@@ -27,16 +27,16 @@ pub(crate) enum KeyUse {
 /// Finds `${KEY}`, `${KEY:…}`, constants, and calls whose first argument is the quoted key.
 pub(crate) fn find_key_use(source: &Source, key: &str) -> Option<KeyUse> {
     let text = without_comments(source.file_name(), source.bytes());
-    let mut end = 0;
-    let uses = text.split_inclusive('\n').filter_map(|line| {
-        let start = end;
-        end += line.len();
-        // A call may wrap, so the text around a key goes beyond its line.
-        let places =
-            line.match_indices(key).map(|(at, _)| (&text[..start + at], &text[start + at + key.len()..]));
-        let whole = places
-            .filter(|(before, after)| !before.ends_with(is_key_char) && !after.starts_with(is_key_char));
-        let (lookups, others): (Vec<_>, Vec<_>) = whole.partition(|(before, after)| is_lookup(before, after));
+    let around = |at: &usize| (&text[..*at], &text[at + key.len()..]);
+    let mut places: Vec<_> = text.match_indices(key).map(|(at, _)| at).collect();
+    places.retain(|at| {
+        let (before, after) = around(at);
+        !before.ends_with(is_key_char) && !after.starts_with(is_key_char)
+    });
+    let statements = places.chunk_by(|first, next| is_one_statement(&text[*first..*next]));
+    let uses = statements.filter_map(|places| {
+        let (lookups, others): (Vec<_>, Vec<_>) =
+            places.iter().map(around).partition(|(before, after)| is_lookup(before, after));
         if !lookups.is_empty() {
             return Some(if others.is_empty() { KeyUse::LookedUp } else { KeyUse::Mentioned });
         }
@@ -44,6 +44,14 @@ pub(crate) fn find_key_use(source: &Source, key: &str) -> Option<KeyUse> {
         (is_constant && is_source_code(source.file_name())).then_some(KeyUse::Mentioned)
     });
     uses.max()
+}
+
+/// Whether each line of `text` continues the one before it, as in a wrapped call, assignment or XML element.
+fn is_one_statement(text: &str) -> bool {
+    let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
+    lines.clone().zip(lines.skip(1)).all(|(line, next)| {
+        line.ends_with([',', '(', '=', ':', '"']) || line.ends_with("\">") || next.starts_with(['.', ','])
+    })
 }
 
 /// Returns the text before `symbol`, if that symbol and an opening quote end `text`.
