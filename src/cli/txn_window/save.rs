@@ -126,16 +126,24 @@ pub(super) fn write(
     Ok(())
 }
 
+/// Returns what is left to do if the pause reaches a limit of any client.
+fn step_for_pause(sized: &[(Query, Solution)]) -> Option<String> {
+    let mut reached = sized.iter().find_map(|(_, solution)| solution.pause_limits.clone())?;
+    if sized.len() > 1 {
+        return Some("raise the limits that each client's warning lists".into());
+    }
+    // librdkafka's lines can include the timeout, which is written by now.
+    reached.limits.retain(|limit| !limit.key.ends_with(key::TRANSACTION_TIMEOUT_MS.name()));
+    Some(reached.remedy())
+}
+
 /// Ends the output with whether a plain run now passes, or else with what to change.
 pub(super) fn report_outcome(sizing: &Sizing, sized: &[(Query, Solution)], terminal: &mut Terminal) {
     let mut text = match sizing.first_failure() {
-        Ok(None) => match sized.iter().find_map(|(_, solution)| solution.pause_limits.clone()) {
-            Some(mut reached) => {
-                // librdkafka's lines can include the timeout, which is written by now.
-                reached.limits.retain(|limit| !limit.key.ends_with(key::TRANSACTION_TIMEOUT_MS.name()));
+        Ok(None) => match step_for_pause(sized) {
+            Some(step) => {
                 format!(
-                    "`ackward` now passes, but the pause can still fail the transaction; to prevent that, {}",
-                    reached.remedy()
+                    "`ackward` now passes, but the pause can still fail the transaction; to prevent that, {step}"
                 )
             }
             None => "`ackward` now passes".into(),

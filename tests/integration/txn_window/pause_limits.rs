@@ -208,6 +208,15 @@ fn a_saved_window_remembers_the_limits() {
 }
 
 #[test]
+fn the_last_line_does_not_give_the_limits_of_one_client_for_all() {
+    let raised = format!("{PRODUCER}max.block.ms=300000");
+    let project = Project::with(&[("a.properties", &raised), ("b.properties", PRODUCER)]);
+    let run = project.run_line(&format!("{COMMAND} --restart 180s . --save --fix"));
+    assert!(run.out.contains("max.block.ms=210000"), "{}", run.out);
+    assert!(run.err.ends_with("each client's warning lists\n"), "{}", run.err);
+}
+
+#[test]
 fn the_advice_is_the_one_that_saved_real_transactions() {
     let mut saved = 0;
     for line in std::fs::read_to_string("fixtures/window/advice.jsonl").unwrap().lines() {
