@@ -135,8 +135,8 @@ pub(crate) struct ReconnectMargin {
 impl ReconnectMargin {
     /// A session runs from the last heartbeat, so the margin is at least one `heartbeat` interval.
     pub(crate) fn new(family: Family, heartbeat: Millis) -> Self {
-        // After 180 s of dropped packets, librdkafka took up to 45 s to send again.
-        let most = Millis::seconds(if family == Family::Librdkafka { 60 } else { 30 });
+        // After dropped packets, librdkafka took up to 45 s to send again, and the Java client up to 19 s.
+        let most = Millis::seconds(if family == Family::Librdkafka { 60 } else { 20 });
         Self { least: Millis::seconds(5).max(heartbeat), most: most.max(heartbeat) }
     }
 

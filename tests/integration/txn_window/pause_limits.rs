@@ -38,11 +38,12 @@ fn the_note_lists_each_limit_that_the_pause_reaches() {
         ("streams.properties", &format!("{STREAMS}group.protocol=streams\nsession.timeout.ms=240000")),
     ]);
     for (flags, expected) in [
-        ("22s --for loop", ""),
-        ("23s --for loop", "session.timeout.ms=46000"),
+        ("25s --for loop", ""),
+        ("26s --for loop", "session.timeout.ms=46000"),
         ("14s --for loop --max-poll-interval 30s", ""),
         ("15s --for loop --max-poll-interval 30s", "max.poll.interval.ms=45000"),
-        ("30s --for plain", ""),
+        ("40s --for plain", ""),
+        ("41s --for plain", "max.block.ms=90000"),
         ("60s --for plain", "max.block.ms=90000"),
         ("180s producer.properties", "max.block.ms=210000 delivery.timeout.ms=210000"),
         ("180s --for streams", "max.block.ms=210000 session.timeout.ms=210000"),
@@ -51,7 +52,7 @@ fn the_note_lists_each_limit_that_the_pause_reaches() {
         ("30s streams.properties", "group.streams.session.timeout.ms=null"),
         ("30s streams.properties --broker-set group.streams.session.timeout.ms=60000", ""),
         ("30s --for loop producer.properties consumer.properties", "group.consumer.session.timeout.ms=null"),
-        ("30s --for loop --broker-set group.max.session.timeout.ms=50000", "session.timeout.ms=null"),
+        ("30s --for loop --broker-set group.max.session.timeout.ms=49000", "session.timeout.ms=null"),
     ] {
         let report = project.json(&format!("{COMMAND} --client 4.4.0 --restart {flags}"));
         assert_eq!(limits(&report).map(line).collect::<Vec<_>>().join(" "), expected, "{flags}");
@@ -97,7 +98,7 @@ fn a_limit_with_an_unknown_value_is_named() {
             .json(&format!("{COMMAND} --restart 180s --for loop producer.properties consumer.properties"));
         let notes = report["notes"].to_string();
         assert_eq!(
-            notes.contains("max.block.ms and session.timeout.ms are unknown; below 210 s"),
+            notes.contains("max.block.ms and session.timeout.ms are unknown; below 200 s"),
             is_named,
             "{notes}"
         );
@@ -113,7 +114,7 @@ mp.messaging.incoming.orders.connector=smallrye-kafka
 mp.messaging.incoming.refunds.connector=smallrye-kafka
 mp.messaging.incoming.refunds.session.timeout.ms=10000
 ";
-    let command = format!("{COMMAND} --restart 25s --for loop .");
+    let command = format!("{COMMAND} --restart 30s --for loop .");
     let out = Project::with(&[("application.properties", channels)]).run_line(&command).out;
     for part in [
         "a pause of at most 5 s",
@@ -139,7 +140,7 @@ mp.messaging.incoming.refunds.session.timeout.ms=10000
 #[test]
 fn an_unchecked_session_is_mentioned_although_no_limit_is_reached() {
     let project = Project::with(&[("producer.properties", PRODUCER)]);
-    for (flags, is_mentioned) in [("30s", true), ("22s", false), ("30s --for plain", false)] {
+    for (flags, is_mentioned) in [("30s", true), ("25s", false), ("30s --for plain", false)] {
         let out = project.run_line(&format!("{COMMAND} producer.properties --restart {flags}")).out;
         assert_eq!(out.contains("a consumer's session may be shorter"), is_mentioned, "{out}");
     }
