@@ -55,12 +55,12 @@ pub(super) fn start_summary(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) -> 
 }
 
 /// Describes the host lookup that must succeed at start-up, such as `broker-1 resolves` or
-/// `broker-1 or another of 3 hosts resolves`.
+/// `one of its 3 hosts, such as broker-1, resolves`.
 fn describe_dns_requirement(effective: &Effective<'_>) -> Option<String> {
     match bootstrap_hosts(effective).as_slice() {
         [] => None,
         [one] => Some(format!("{one} resolves")),
-        [first, rest @ ..] => Some(format!("{first} or another of {} hosts resolves", rest.len() + 1)),
+        [first, rest @ ..] => Some(format!("one of its {} hosts, such as {first}, resolves", rest.len() + 1)),
     }
 }
 
