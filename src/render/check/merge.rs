@@ -341,6 +341,7 @@ impl Mistake<'_> {
         let adds_facts = |rule: &&&Finding| {
             rule.outcome != Outcome::WeakerGuarantee || losses.is_empty() && rule.clients == first.clients
         };
+        let is_certain = self.shortfalls.iter().all(|(_, facts)| facts.is_certain);
         let mut message = clauses.join("; ");
         for rule in self.rules.iter().filter(adds_facts) {
             // The merged message names the same services and environments only once.
@@ -351,14 +352,15 @@ impl Mistake<'_> {
             let mut scopes = self.shortfalls.iter().filter_map(|(_, facts)| facts.scope.as_ref());
             let added = scopes.find_map(|scope| added.strip_suffix(&format!(" ({scope})"))).unwrap_or(added);
             // Write `acks=1 disables …` instead of `acks=1; acks=1 disables …`.
-            message = match added.split_once(' ') {
-                Some((word, rest)) if message.ends_with(&format!(": {word}")) => format!("{message} {rest}"),
-                Some(("with", rest)) => match rest.split_once(", ") {
-                    Some((cause, effect)) if message.ends_with(&format!(": {cause}")) => {
-                        format!("{message}, so {effect}")
-                    }
-                    _ => format!("{message}; {added}"),
-                },
+            let (word, rest) = added.split_once(' ').unwrap_or_default();
+            let is_cause = |text: &str| message.ends_with(&format!(": {text}"));
+            message = match rest.split_once(", ") {
+                _ if is_cause(word) => format!("{message} {rest}"),
+                Some((cause, effect)) if word == "with" && is_cause(cause) => {
+                    format!("{message}, so {effect}")
+                }
+                // A second sentence would give the same cause again, and the headline still names the rule.
+                _ if rule.outcome == Outcome::WeakerGuarantee && is_certain => message,
                 _ => format!("{message}; {added}"),
             };
         }

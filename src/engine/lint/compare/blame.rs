@@ -192,10 +192,16 @@ impl<'a> Loss<'a> {
         reason.cloned().unwrap_or_default() + &describe_release_change(client)
     }
 
-    /// Quotes the setting that the change deleted, for the end of a message.
-    fn describe_deletion(&self) -> String {
-        let deleted = self.change.deleted_line().filter(|_| !matches!(self.verdict, Verdict::WeakLine(_)));
-        deleted.map(|line| format!("; this change deletes `{}`", line.quote)).unwrap_or_default()
+    /// Returns the reason, with the setting that the change deleted.
+    fn reason_with_deletion(&self) -> String {
+        let reason = self.reason();
+        match self.change.deleted_line().filter(|_| !matches!(self.verdict, Verdict::WeakLine(_))) {
+            None => reason,
+            Some(line) if reason.strip_suffix(" is not set") == Some(&line.quote) => {
+                format!("this change deletes `{}`", line.quote)
+            }
+            Some(line) => format!("{reason}; this change deletes `{}`", line.quote),
+        }
     }
 
     /// Returns the current line that is responsible.
@@ -300,7 +306,7 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
         ..Details::new([
             (Argument::Client, describe_client(losses)),
             (Argument::Accepted, describe_guarantees(losses) + if is_written { " as written" } else { "" }),
-            (Argument::Fault, first.reason() + &first.describe_deletion() + &describe_others(losses)),
+            (Argument::Fault, first.reason_with_deletion() + &describe_others(losses)),
             (Argument::Instead, describe_effect(first.change.guarantee).into()),
         ])
     };
@@ -350,7 +356,7 @@ const fn describe_effect(guarantee: DeliveryGuarantee) -> &'static str {
 fn describe_doubt(losses: &[Loss<'_>]) -> String {
     let ChangedClient { before, now, .. } = losses[0].change.client;
     if !matches!(losses[0].verdict, Verdict::OutsideSource) {
-        let (reason, others) = (losses[0].reason() + &losses[0].describe_deletion(), describe_others(losses));
+        let (reason, others) = (losses[0].reason_with_deletion(), describe_others(losses));
         return format!(
             "{} may have lost {}: {reason}{others}",
             describe_client(losses),
