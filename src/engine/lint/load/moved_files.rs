@@ -97,7 +97,7 @@ impl MissingFile {
         let remove = "if it was deleted, remove its line or the pipeline";
         let advice = match &missing.candidates[..] {
             [] if all.iter().all(|file| file.candidates.is_empty()) => format!(
-                "if it moved, write `{key} = \"NEW_PATH\"`; if it was deleted, run `ackward txn-window {save}`"
+                "if it moved, write `{key} = \"NEW_PATH\"`; if it was deleted, remove its line, or let ackward do that: run `ackward txn-window {save}`"
             ),
             [only] => {
                 // The command succeeds only if it names the successor of every missing file.

@@ -106,9 +106,9 @@ impl SavedWindows {
         for (located, clients) in self.size(sizer, &producers, &[], |_| true) {
             let Some((_, writer)) = located.writer() else { continue };
             let input = input_at(&writer, request);
-            results.fits.pipelines.insert(located.name.clone());
             match clients {
                 Ok(clients) => {
+                    results.fits.pipelines.insert(located.name.clone());
                     all.extend(clients.into_iter().map(|client| (located.clone(), input.clone(), client)));
                 }
                 Err(SizingError::Lint(error @ Error::Project(_))) => results.errors.push((input, error)),
