@@ -1,8 +1,9 @@
 //! Rewords reasons for the outputs that people read. JSON and CSV keep the released text.
 
 /// Each released phrase, and its replacement. A phrase comes before any shorter one that it contains.
-const PHRASES: [(&str, &str); 5] = [
+const PHRASES: [(&str, &str); 6] = [
     (" was not read: ", " was not checked: "),
+    ("a file that is missing or unreadable", "a file that could not be read from this module"),
     ("its role is unknown", "no setting shows whether it is a producer or a consumer"),
     (" client settings in source code are read", " code is only checked"),
     (" client settings in source code", " client in code that ackward cannot analyse"),

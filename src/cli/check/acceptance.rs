@@ -2,7 +2,10 @@
 
 use super::args::CheckArgs;
 use crate::{
-    analysis::{finding::Finding, suppress::IF_INTENDED},
+    analysis::{
+        finding::{Finding, Outcome},
+        suppress::IF_INTENDED,
+    },
     base::{
         sort::sorted_unique,
         text::{join_and, shell_word},
@@ -27,11 +30,17 @@ pub(super) fn how_to_accept(args: &CheckArgs, typed: &[String], run: &Run) -> Op
     let takes_comment = |finding: &Finding| {
         !report.suppression_edits(finding.file, std::slice::from_ref(finding), "REASON").is_empty()
     };
+    // Nobody intends a client that cannot start.
+    let condition = if blocking().any(|finding| finding.outcome == Outcome::RefusesToStart) {
+        "If this finding is wrong"
+    } else {
+        "If this is intended"
+    };
     if !blocking().all(takes_comment) {
         let rules = run.report.findings.iter().filter(|finding| run.is_failed_by(finding));
         let rules = join_and(&sorted_unique(rules.map(|finding| finding.rule)));
         return Some(format!(
-            "If this is intended, ignore {rules} for these files with an [[override]] in ackward.toml."
+            "{condition}, ignore {rules} for these files with an [[override]] in ackward.toml."
         ));
     }
     // A hook hides its command, and `--fix` cannot be combined with the flag.
@@ -39,5 +48,5 @@ pub(super) fn how_to_accept(args: &CheckArgs, typed: &[String], run: &Run) -> Op
     let mut words: Vec<_> = kept.map(|word| shell_word(word)).collect();
     let end = words.iter().position(|word| word == "--").unwrap_or(words.len());
     words.insert(end, "--add-suppressions=\"REASON\"".into());
-    Some(format!("If this is intended, run this and stage its comments: ackward {}", words.join(" ")))
+    Some(format!("{condition}, run this and stage its comments: ackward {}", words.join(" ")))
 }

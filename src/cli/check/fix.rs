@@ -61,6 +61,8 @@ pub(super) fn report_fixes(args: &FixArgs, run: &Run, terminal: &mut Terminal) -
     }
     let count: usize = fixed.iter().map(|fixed| fixed.fixes).sum();
     let touched = fixed.iter().filter(|fixed| fixed.fixes > 0).count();
+    let has_unsafe = |finding: &&Finding| finding.fix.as_ref().is_some_and(|fix| !fix.safe);
+    let more = run.report.findings.iter().filter(has_unsafe).count();
     if count > 0 {
         let would = if args.diff { "would be " } else { "" };
         terminal.note(&format!(
@@ -69,10 +71,8 @@ pub(super) fn report_fixes(args: &FixArgs, run: &Run, terminal: &mut Terminal) -
             pluralize(touched, "file")
         ));
     } else if args.diff {
-        terminal.note("nothing to fix");
+        terminal.note(if more > 0 && !args.unsafe_fixes { "no safe fix" } else { "nothing to fix" });
     }
-    let has_unsafe = |finding: &&Finding| finding.fix.as_ref().is_some_and(|fix| !fix.safe);
-    let more = run.report.findings.iter().filter(has_unsafe).count();
     if more > 0 && (args.fix || args.diff) && !args.unsafe_fixes {
         terminal.note(&format!("--unsafe-fixes would fix {}", pluralize(more, "remaining finding")));
     }
