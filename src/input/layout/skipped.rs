@@ -60,6 +60,17 @@ pub(crate) enum SkipReason {
     Vendored,
 }
 
+impl SkipReason {
+    pub(crate) const fn describe(self) -> &'static str {
+        match self {
+            Self::Tool => "it is a tool's data",
+            Self::BuildOutput => "a build wrote it",
+            Self::CopiedSources => "a build copied it",
+            Self::Vendored => "it is vendored",
+        }
+    }
+}
+
 /// Returns the reason to skip a directory, if there is one.
 ///
 /// Names such as `vendor` and `build` are also ordinary words. They count only beside the build file that gives them

@@ -123,7 +123,12 @@ pub(crate) struct Pass {
 
 fn log_reading(file: &LoadedFile, context: &Context) {
     let name = &file.task.input.shown;
-    log::debug!("{name}: {:?}, test: {}", file.interest, gate::is_test(file, context));
+    let why = match file.interest {
+        Interest::Requested => "it is among the paths to check",
+        Interest::Related => "another file may depend on it",
+        Interest::Excluded => "another file may depend on it, although it is excluded",
+    };
+    log::debug!("{name}: read{} because {why}", if gate::is_test(file, context) { " as a test" } else { "" });
     for (part, found) in file.classification.zip_parts(&file.document) {
         let layers = if part.is_part() { ", from all its layers" } else { "" };
         log::debug!("{name}: role {}{layers}: {}", found.kind.name(), found.because);

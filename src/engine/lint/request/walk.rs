@@ -49,7 +49,7 @@ pub(crate) fn walk(
         let reason = skip_reason(&entry.path, file_system);
         // Git's ignore rules tell which files in a build's output directory are generated.
         if let Some(reason) = reason.filter(|reason| *reason != SkipReason::BuildOutput) {
-            log::debug!("{}: skipped: {reason:?}", entry.path.display());
+            log::debug!("{}: skipped: {}", entry.path.display(), reason.describe());
             return false;
         }
         !excluded.matched(&entry.path, true).is_ignore()
@@ -109,9 +109,7 @@ pub(crate) fn why_not_found(file: &Path, root: &Path, file_system: &dyn FileSyst
     while let Some(path) = below.pop() {
         rules = rules.enter_directory(parent, |name| parent.join(name).exists(), file_system);
         match skip_reason(path, file_system).filter(|_| path != file) {
-            Some(SkipReason::Tool) => return Some("its directory holds a tool's data"),
-            Some(SkipReason::CopiedSources) => return Some("a build copied it"),
-            Some(SkipReason::Vendored) => return Some("it is vendored"),
+            Some(reason) if reason != SkipReason::BuildOutput => return Some(reason.describe()),
             _ if rules.ignores(path, path != file) => {
                 return Some("an ignore file, such as .gitignore, matches it");
             }
