@@ -1,6 +1,6 @@
 //! `--show-settings FILE`: shows how a file is read, the options that apply to it, and where each is set.
 
-use std::{path::Path, sync::Arc};
+use std::{collections::BTreeSet, path::Path, sync::Arc};
 
 use super::{
     CliError, Status, Terminal,
@@ -8,9 +8,13 @@ use super::{
 };
 use crate::{
     analysis::rule::rules,
-    base::{sort::sorted_unique, source::file_name},
+    base::{
+        sort::sorted_unique,
+        source::{file_name, normalize_path},
+        vfs::{Disk, FileSystem},
+    },
     engine::lint::{
-        FileSettings, Lookup, NoNotices, Overrides, ReleaseOrigin, Task,
+        Error, FileSettings, Lookup, NoNotices, Overrides, ReleaseOrigin, ReleaseSelection, Task,
         files::{self, Input},
         load_clients, why_not_found,
     },
@@ -18,28 +22,19 @@ use crate::{
     kafka::{KeyId, Role},
     model::classify::{Classification, Kind},
     render::{escaped, table},
-    workspace::project::{SettingSource, Sourced},
+    workspace::{git::WorkTree, project::SettingSource},
 };
 
-/// Returns a file's role and the reason for it. For a file that does not exist, returns the configured role
-/// and its source.
-fn describe_role(
-    input: Input,
-    applied: &Arc<FileSettings>,
-    file: &Path,
-    has_clients: bool,
-    has_gaps: bool,
-) -> Result<(String, String), CliError> {
-    if !file.is_file() {
-        let setting = &applied.settings.role;
-        return Ok((setting.value.map_or("by content", Role::name).into(), setting.by.to_string()));
-    }
-    let source = files::read(&input)?;
-    let found = Task { input, applied: Arc::clone(applied) }.classify(&reader::read(source));
-    if has_clients && !found.is_checked() {
+/// Returns the role of an existing file, and the reason for it.
+fn describe_role(task: &Task, loaded: &LoadedClients) -> Result<(String, String), CliError> {
+    let found = match &loaded.own {
+        Some(found) => found.clone(),
+        None => task.classify(&reader::read(files::read(&task.input)?)),
+    };
+    if !loaded.clients.is_empty() && (loaded.own.is_none() || !found.is_checked()) {
         return Ok(("a layer".into(), "the clients below read it".into()));
     }
-    if has_gaps && found.kind == Kind::NotKafka {
+    if !loaded.gaps.is_empty() && found.kind == Kind::NotKafka {
         return Ok(("unknown".into(), "its settings are not checked".into()));
     }
     let role = match found.kind {
@@ -51,28 +46,59 @@ fn describe_role(
 }
 
 /// Returns the reason why a run over the working directory skips a file.
-fn why_skipped(task: &Task, lookup: &Lookup) -> Option<String> {
+fn why_skipped(task: &Task, lookup: &Lookup, is_untracked: bool) -> Option<String> {
     let path = task.input.path(&lookup.here);
     if let Some(pattern) = task.applied.project.excluded(Path::new(&task.input.shown)) {
         return Some(format!("{} excludes it", pattern.by));
+    }
+    if is_untracked {
+        return Some("git does not track it (--tracked)".into());
     }
     let root = if path.starts_with(&lookup.here) { &lookup.here } else { path.parent()? };
     why_not_found(&path, root, &*lookup.file_system).map(Into::into)
 }
 
-/// Returns the name, the prefixes and the layers of each client that takes settings from a file, and the reasons why
-/// parts of it are not checked.
-fn describe_clients(input: &Input, lookup: Lookup) -> Result<[Vec<String>; 2], CliError> {
-    let (mut rows, mut gaps) = (Vec::new(), Vec::new());
-    for (task, file) in load_clients(lookup, vec![input.clone()], &mut NoNotices)?.0 {
-        let found = task.classify(&file);
-        let parts = found.zip_parts(&file).filter(|(_, found)| found.is_checked());
-        rows.extend(parts.map(|(part, found)| describe_client(part, found)));
-        gaps.extend(file.gaps().into_iter().map(|gap| gap.reason));
-    }
-    Ok([rows, sorted_unique(gaps)])
+/// What a check of one file loads.
+#[derive(Default)]
+struct LoadedClients {
+    /// The classification of the file, unless it is only a layer.
+    own: Option<Classification>,
+    /// The description of each client that takes settings from the file.
+    clients: Vec<String>,
+    /// The releases of those clients, each with its origin.
+    releases: BTreeSet<[String; 2]>,
+    /// The reasons why some settings are not checked.
+    gaps: BTreeSet<String>,
 }
 
+impl LoadedClients {
+    fn of(input: &Input, lookup: Lookup) -> Result<Self, CliError> {
+        let mut loaded = Self::default();
+        for (task, file) in load_clients(lookup, vec![input.clone()], &mut NoNotices)?.0 {
+            let found = task.classify(&file);
+            for (part, found) in found.zip_parts(&file).filter(|(_, found)| found.is_checked()) {
+                let release = describe_release(&task.applied.releases_for(part), &task.applied);
+                loaded.clients.push(format!("{}\n  release: {}", describe_client(part, found), release[0]));
+                loaded.releases.insert(release);
+            }
+            loaded.gaps.extend(file.gaps().into_iter().map(|gap| gap.reason));
+            if task.input.shown == input.shown {
+                loaded.own = Some(found);
+            }
+        }
+        Ok(loaded)
+    }
+}
+
+fn describe_release(release: &ReleaseSelection, applied: &FileSettings) -> [String; 2] {
+    let origin = match release.from {
+        ReleaseOrigin::Settings => applied.settings.client.by.to_string(),
+        _ => release.because.to_string(),
+    };
+    [release.clients.to_string(), origin]
+}
+
+/// Returns the name, the prefixes and the layers of a client.
 fn describe_client(client: &Document, found: &Classification) -> String {
     let title = client.title().map(|title| format!(" ({title})")).unwrap_or_default();
     let settings = found.views.iter().flat_map(|view| view.settings(client));
@@ -99,15 +125,33 @@ fn describe_client(client: &Document, found: &Classification) -> String {
     })
 }
 
+/// Returns the files that `--tracked` reads if `file` is named, and whether only that makes it one of them.
+fn tracked_view(args: &ReadingArgs, file: &Path, here: &Path) -> Result<(Arc<dyn FileSystem>, bool), Error> {
+    let config = args.project.config.iter().map(|path| here.join(path));
+    let (work_tree, path) = (WorkTree::at(here)?, normalize_path(here.join(file)));
+    let is_untracked = work_tree.tracked_files(config.clone())?.kind(&path).is_none();
+    Ok((Arc::new(work_tree.tracked_files(config.chain([path]))?), is_untracked))
+}
+
 /// Prints the options that apply to `file`, which need not exist.
 pub(super) fn run(
     args: &ReadingArgs,
     overrides: Overrides,
     file: &Path,
+    only_tracked: bool,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let working_dir = current_dir();
-    let lookup = Lookup::new(&working_dir, args.project.config.as_deref(), args.project.isolated, overrides)?;
+    let (file_system, is_untracked) =
+        if only_tracked { tracked_view(args, file, &working_dir)? } else { (Arc::new(Disk) as _, false) };
+    let lookup = Lookup::new_in(
+        file_system,
+        &working_dir,
+        args.project.config.as_deref(),
+        args.project.isolated,
+        overrides,
+    )?
+    .with_roots(&[file.into()]);
     let input = files::named_input(file, &working_dir);
     let applied = lookup.settings_for(&input, terminal)?;
     let settings = &applied.settings;
@@ -125,23 +169,24 @@ pub(super) fn run(
     if let Some(excluded) = applied.project.excluded(Path::new(&input.shown)) {
         row("excluded", excluded.value.clone(), excluded.by.to_string());
     }
-    let client_origin = match applied.client_from {
-        ReleaseOrigin::Settings => settings.client.by.to_string(),
-        _ => applied.client_because.to_string(),
-    };
-    row("client", applied.clients.to_string(), client_origin);
     let task = Task { input: input.clone(), applied: Arc::clone(&applied) };
-    let (mut clients, mut gaps) = (Vec::new(), Vec::new());
+    let mut loaded =
+        if file.is_file() { LoadedClients::of(&input, lookup.clone())? } else { LoadedClients::default() };
+    if loaded.releases.is_empty() {
+        loaded.releases.insert(describe_release(&applied.default_releases(), &applied));
+    }
+    for [releases, origin] in loaded.releases.clone() {
+        row("client", releases, origin);
+    }
     if file.is_file() {
-        let (action, reason) = match why_skipped(&task, &lookup) {
-            Some(reason) => ("skips it", reason + "; another file's client may still load it"),
-            None if reader::is_candidate(file_name(file)) => ("finds it", String::new()),
-            None => ("only searches it", "no reader takes files of this name".into()),
+        let (action, reason) = match why_skipped(&task, &lookup, is_untracked) {
+            Some(reason) if is_untracked => ("skipped", reason),
+            Some(reason) => ("skipped", reason + "; another file's client may still load it"),
+            None if reader::is_candidate(file_name(file)) => ("read", String::new()),
+            None => ("only searched", "no reader takes files of this name".into()),
         };
-        row("directory run", action.into(), reason);
-
-        [clients, gaps] = describe_clients(&input, lookup)?;
-        for reason in &gaps {
+        row("if not named", action.into(), reason);
+        for reason in &loaded.gaps {
             row("not checked", "some settings".into(), reason.clone());
         }
     } else {
@@ -150,10 +195,14 @@ pub(super) fn run(
     let (is_test, origin) =
         if task.is_test(&working_dir) { ("yes", "its path or build task") } else { ("no", "") };
     row("test", is_test.into(), origin.into());
-    let (role, origin) = describe_role(input.clone(), &applied, file, !clients.is_empty(), !gaps.is_empty())?;
+    let (role, origin) = if file.is_file() {
+        describe_role(&task, &loaded)?
+    } else {
+        (settings.role.value.map_or("by content", Role::name).into(), settings.role.by.to_string())
+    };
     row("role", role, origin);
-    let yes_or_no = |setting: &Sourced<bool>| if setting.value { "yes" } else { "no" }.to_owned();
-    row("complete", yes_or_no(&settings.complete), settings.complete.by.to_string());
+    let complete = if settings.complete.value { "yes" } else { "no; code may add settings" };
+    row("complete", complete.into(), settings.complete.by.to_string());
     row("fail-on", settings.fail_on.value.name().into(), settings.fail_on.by.to_string());
     for pipeline in &settings.pipelines {
         row("pipeline", pipeline.value.clone(), pipeline.by.to_string());
@@ -167,7 +216,7 @@ pub(super) fn run(
         );
     }
     row("preset", settings.preset.value.name.into(), settings.preset.by.to_string());
-    row("preview", yes_or_no(&settings.preview), settings.preview.by.to_string());
+    row("preview", if settings.preview.value { "yes" } else { "no" }.into(), settings.preview.by.to_string());
     for step in &settings.steps {
         let label = if step.applies { "also applied" } else { "ignored" };
         row(label, step.rule.value.clone(), step.rule.by.to_string());
@@ -180,6 +229,6 @@ pub(super) fn run(
     let style = terminal.look;
     writeln!(terminal.out(), "{}", escaped(&input.shown))?;
     writeln!(terminal.out(), "{}", table(style, ["setting", "value", "from"], rows))?;
-    clients.iter().try_for_each(|client| writeln!(terminal.out(), "\n{client}"))?;
+    loaded.clients.iter().try_for_each(|client| writeln!(terminal.out(), "\n{client}"))?;
     Ok(Status::Clean)
 }

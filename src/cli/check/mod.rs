@@ -39,7 +39,7 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
     let overrides = overrides(args);
     overrides.check_names(terminal)?;
     if let Some(file) = &args.show_settings {
-        return settings::run(&args.reading, overrides, file, terminal);
+        return settings::run(&args.reading, overrides, file, args.known.tracked, terminal);
     }
     let targets = targets::resolve(args)?;
     if args.render

@@ -33,6 +33,7 @@ mod quiet_runs;
 mod readme;
 mod reasons;
 mod secrets;
+mod shown_settings;
 mod split_settings;
 mod suggestions;
 mod tree;

@@ -18,7 +18,7 @@ fn show_settings_says_how_a_file_is_read() {
     let project =
         Project::repository(&[("ackward.toml", config), (".gitignore", "local/"), ("base.properties", WEAK)]);
     for (path, text, expected) in [
-        ("local/producer.properties", WEAK, "skips it an ignore file"),
+        ("local/producer.properties", WEAK, "skipped an ignore file"),
         ("old/producer.properties", WEAK, "excludes it"),
         ("node_modules/producer.properties", WEAK, "a tool's data"),
         ("producer.unknown", WEAK, "no reader"),
@@ -27,7 +27,7 @@ fn show_settings_says_how_a_file_is_read() {
             "shop.kafka.hosts=k:9092",
             "not checked some settings the file has a broker's address",
         ),
-        ("test/producer.properties", WEAK, "finds it test yes"),
+        ("test/producer.properties", WEAK, "read test yes"),
         ("apps/a/test.properties", "linger.ms=5", "test no"),
         (
             "apps/a/prod.properties",
