@@ -134,6 +134,11 @@ impl Terminal {
     pub(super) fn notice(&mut self, text: &str) {
         self.print_message("note", AnsiColor::Cyan, text);
     }
+
+    /// Drops the closing notes that are part of the output's `lines`.
+    pub(super) fn omit_notes_in(&mut self, lines: &[String]) {
+        self.closing_notes.retain(|note| !lines.iter().any(|line| line.contains(note)));
+    }
 }
 
 impl Notices for Terminal {

@@ -130,11 +130,12 @@ fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
         renderer: args.render.then(|| Renderer::with_progress(render_progress(args.quiet)).into()),
         finds_deciding_lines: args.known.diff_base.is_some(),
         ignores_baseline: args.known.no_baseline,
-        lists_clients: targets
-            .iter()
-            .any(|target| target.format == Format::Markdown || output::prints_summary(args, target)),
-        names_assumed_release: !args.verbose
-            && targets.iter().any(|target| target.file.is_none() && output::prints_summary(args, target)),
+        // Several named files may hold a pair that was not compared.
+        lists_clients: args.reading.paths.len() > 1 && !args.quiet
+            || targets
+                .iter()
+                .any(|target| target.format == Format::Markdown || output::prints_summary(args, target)),
+        names_assumed_release: !args.verbose && output::shows_summary(args, targets),
         detail: if args.verbose { Detail::Full } else { Detail::Brief },
         ..GateOptions::default()
     }

@@ -18,7 +18,7 @@ use crate::{
         check::{
             Format,
             exceptions::describe_exceptions,
-            verdict::{RunVerdict, gap_note, unknown_role_note},
+            verdict::{AllowedSteps, RunVerdict},
             write_findings, write_for_code_scanning,
         },
         pluralize, table,
@@ -51,17 +51,11 @@ pub(super) fn write(
         &result.new_gaps
     };
     run.report.not_checked.clone_from(noted_gaps);
-    let shows_gaps = |target: &FormatSpec| {
-        target.file.is_none() && prints_summary(args, target) && !run.report.files.is_empty()
-    };
-    if !args.verbose
-        && !targets.iter().any(shows_gaps)
-        && let Some(note) = gap_note(&run.report)
-    {
+    let summary_style = shows_summary(args, targets).then_some(style);
+    let summary = verdict(args, run, result, &run.report).summarize(summary_style);
+    terminal.omit_notes_in(&summary.lines);
+    for note in summary.notes {
         terminal.note(&note);
-    }
-    if let Some(text) = unknown_role_note(&run.report).filter(|_| !targets.iter().any(shows_gaps)) {
-        terminal.note(&format!("the {text}"));
     }
     for target in targets {
         run.report.not_checked.clone_from(if target.format.is_for_people() { noted_gaps } else { &all_gaps });
@@ -98,6 +92,11 @@ pub(super) fn write(
     Ok(())
 }
 
+/// Whether the terminal gets a summary, so that standard error need not repeat it.
+pub(super) fn shows_summary(args: &CheckArgs, targets: &[FormatSpec]) -> bool {
+    targets.iter().any(|target| target.file.is_none() && prints_summary(args, target))
+}
+
 /// Whether the report in this format ends with a summary of the run.
 pub(super) fn prints_summary(args: &CheckArgs, FormatSpec { format, file }: &FormatSpec) -> bool {
     let is_written = file.is_some() || !args.mend.diff;
@@ -117,6 +116,26 @@ fn write_format(
     // Statistics count the findings of each rule.
     let merged = format.merged(&run.report).filter(|_| !args.statistics || format.is_machine_readable());
     let report = merged.as_ref().unwrap_or(&run.report);
+    let verdict = verdict(args, run, result, report);
+    match format {
+        Format::Text | Format::Concise if args.statistics => write_statistics(args, report, style, out)?,
+        Format::Text => write_findings(report, &verdict.displayed, style, out)?,
+        Format::Sarif if args.code_scanning => return write_for_code_scanning(report, out),
+        _ => format.write_with_review(report, &result.review, style, out)?,
+    }
+    if args.show_suppressed && matches!(format, Format::Text | Format::Concise) {
+        describe_exceptions(report, &result.review.exceptions)
+            .iter()
+            .try_for_each(|line| writeln!(out, "{line}"))?;
+    }
+    if prints_summary(args, target) {
+        verdict.summarize(Some(style)).lines.iter().try_for_each(|line| writeln!(out, "{line}"))?;
+    }
+    Ok(0)
+}
+
+/// Collects what the summary depends on. `report` is that of `run`, possibly with merged findings.
+fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a GateResult, report: &'a Report) -> RunVerdict<'a> {
     // Infos are shown if the user named their file or rule, or if they fail the run.
     let shows_all = args.show_info || args.verbose || args.statistics || !args.select.is_empty();
     let is_shown = |finding: &&Finding| {
@@ -126,58 +145,29 @@ fn write_format(
             || task.input.named
             || task.applied.fail_on == Some(Severity::Info)
     };
-    let shown: Vec<&Finding> = report.findings.iter().filter(is_shown).collect();
-    match format {
-        Format::Text | Format::Concise if args.statistics => write_statistics(args, report, style, out)?,
-        Format::Text => write_findings(report, &shown, style, out)?,
-        Format::Sarif if args.code_scanning => return write_for_code_scanning(report, out),
-        _ => format.write_with_review(report, &result.review, style, out)?,
+    let fails_requirement = |finding: &Finding| {
+        Rule::reports_requirement(finding.rule) && run.report.shortfall(finding).is_some()
+    };
+    let release = args.reading.release.client.as_ref().map(|spec| format!(" --client {}", shell_word(spec)));
+    RunVerdict {
+        report,
+        clients: &result.clients,
+        displayed: report.findings.iter().filter(is_shown).collect(),
+        met_as_written: result.met_as_written,
+        unapplied: &result.unapplied,
+        uncompared: result.uncompared.as_deref(),
+        assumed: result.assumed,
+        release_problem: result.release_problem.as_deref(),
+        is_incomplete: run.incomplete,
+        is_verbose: args.verbose,
+        steps: AllowedSteps {
+            // After --fix or --diff, a separate note already reports the remaining fixes.
+            fix: !args.mend.fix && !args.mend.diff,
+            // In a comparison, excluding a file would hide its change.
+            exclude: args.known.diff_base.is_none() && run.report.findings.iter().any(fails_requirement),
+            sizing: may_suggest_sizing(args, run).then(|| release.unwrap_or_default()),
+        },
     }
-    if args.show_suppressed && matches!(format, Format::Text | Format::Concise) {
-        describe_exceptions(report, &result.review.exceptions)
-            .iter()
-            .try_for_each(|line| writeln!(out, "{line}"))?;
-    }
-    if prints_summary(args, target) && !(report.files.is_empty() && report.not_checked.is_empty()) {
-        let verdict = RunVerdict {
-            met_as_written: result.met_as_written,
-            unapplied: &result.unapplied,
-            report,
-            clients: &result.clients,
-            displayed: shown,
-            is_incomplete: run.incomplete,
-            is_verbose: args.verbose,
-        };
-        // After --fix or --diff, a separate note already reports the remaining fixes.
-        let fixable = verdict.fix_hint().filter(|_| !args.mend.fix && !args.mend.diff);
-        for (index, paragraph) in verdict
-            .paragraphs()
-            .into_iter()
-            .chain(exclusion_hint(args, &run.report))
-            .chain(fixable)
-            .enumerate()
-        {
-            let is_one_line = index == 0 && verdict.displayed.is_empty();
-            writeln!(out, "{}", if is_one_line { paragraph } else { style.fill(&paragraph, "", "  ") })?;
-        }
-        let release =
-            args.reading.release.client.as_ref().map(|spec| format!(" --client {}", shell_word(spec)));
-        if let Some(hint) =
-            verdict.sizing_hint(&release.unwrap_or_default()).filter(|_| may_suggest_sizing(args, run))
-        {
-            // The line is not wrapped, so that its command can be copied.
-            writeln!(out, "{hint}")?;
-        }
-        verdict.assumed_release().map_or(Ok(()), |line| writeln!(out, "{line}"))?;
-    }
-    Ok(0)
-}
-
-/// Offers `exclude` once if a client fails a requirement. A comparison does not, because that would hide its change.
-fn exclusion_hint(args: &CheckArgs, report: &Report) -> Option<String> {
-    let mut failed = report.findings.iter().filter(|finding| Rule::reports_requirement(finding.rule));
-    (args.known.diff_base.is_none() && failed.any(|finding| report.shortfall(finding).is_some()))
-        .then(|| "If a file is never deployed, add it to `exclude` in ackward.toml.".into())
 }
 
 /// Whether to name `txn-window`. A hook would repeat that on every commit, and standard input has no path to name.

@@ -3,7 +3,7 @@
 use std::{io, sync::Arc};
 
 use super::{
-    Error, NoNotices, Notices,
+    Detail, Error, NoNotices, Notices,
     edit::{applied_fixes::report_applied_fixes, fixes},
     load::release_notices::report_releases,
     parallel,
@@ -127,13 +127,17 @@ impl Check {
         let Pass { run, owners, clients, .. } = pass;
         run.differences.emit_notes(notices);
         let files = owners.iter().map(|id| (&*run.tasks[id.0].applied, &*run.report.file(*id).document));
-        let is_in_output = request.lookup.gate.names_assumed_release
-            && clients.iter().any(|client| client.is_release_assumed);
+        let gate = &request.lookup.gate;
+        let is_in_output =
+            gate.names_assumed_release && clients.iter().any(|client| client.is_release_assumed);
         // The output gives no reason, so a note about an unclear build file is still needed.
         let files = files.filter(|(applied, document)| {
             !is_in_output || applied.releases_for(document).from != ReleaseOrigin::Nobody
         });
-        report_releases(files, request.lookup.gate.detail, notices);
+        // A brief run leaves even that reason to `-v`.
+        if !(gate.names_assumed_release && gate.detail == Detail::Brief) {
+            report_releases(files, gate.detail, notices);
+        }
         (Run { piped: run.piped.filter(|_| self.mending.writes()), ..run }, clients)
     }
 

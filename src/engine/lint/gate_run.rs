@@ -20,6 +20,7 @@ use crate::{
     analysis::rule::{Evaluation, Proof},
     base::{
         sort::sorted_unique,
+        version::VersionSet,
         vfs::{Disk, FileSystem},
     },
     kafka::Role,
@@ -33,6 +34,12 @@ pub(crate) struct GateResult {
     pub(crate) met_as_written: usize,
     /// The origin of each requirement that applied to no client of a role for which it names a guarantee.
     pub(crate) unapplied: Vec<(String, Role)>,
+    /// The note about a named producer and consumer that were not compared.
+    pub(crate) uncompared: Option<String>,
+    /// The releases that were assumed for any checked file.
+    pub(crate) assumed: VersionSet,
+    /// A file with the reason why its release was assumed, if users need that reason.
+    pub(crate) release_problem: Option<String>,
     pub(crate) review: Review,
     /// The gaps that the base revision does not have.
     pub(crate) new_gaps: Vec<NotChecked>,
@@ -93,8 +100,22 @@ impl Check {
         let (review, new_gaps) = review(comparison, &self.baselines, &request, &mut pass);
         let met_as_written = count_met_as_written(&pass.clients, &pass.evaluations);
         let unapplied = unapplied_requirements(&pass, &request);
+        let (assumed, release_problem) = assumed_releases(&pass);
+        let uncompared = pass.uncompared.take();
         let (run, clients) = self.finish(pass, &request, notices);
-        Ok((run, GateResult { clients, met_as_written, unapplied, review, new_gaps }))
+        Ok((
+            run,
+            GateResult {
+                clients,
+                met_as_written,
+                unapplied,
+                uncompared,
+                assumed,
+                release_problem,
+                review,
+                new_gaps,
+            },
+        ))
     }
 
     /// With a base revision, keeps only the findings that block the change, lost guarantees included.
@@ -146,6 +167,20 @@ impl Check {
         pass.apply_baselines(&self.baselines, coverage, request, notices)?;
         Ok(comparison)
     }
+}
+
+/// Returns the releases that were assumed for the checked files, except those of brokers, and the first problem among
+/// their reasons.
+fn assumed_releases(Pass { run, owners, .. }: &Pass) -> (VersionSet, Option<String>) {
+    let mut files = owners
+        .iter()
+        .map(|id| (&run.tasks[id.0].applied, run.report.file(*id)))
+        .filter(|(_, file)| file.roles != [Role::Broker]);
+    let guessed = files.clone().filter_map(|(applied, file)| applied.guessed_releases(&file.document));
+    let problem = files.find_map(|(applied, file)| {
+        Some(format!("{}: {}", file.source().name(), applied.release_problem(&file.document)?))
+    });
+    (guessed.fold(VersionSet::NONE, |all, file| all.union(file.clients)), problem)
 }
 
 fn unapplied_requirements(pass: &Pass, request: &FileRequest) -> Vec<(String, Role)> {

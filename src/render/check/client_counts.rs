@@ -7,20 +7,33 @@ use crate::{
     render::{effective::role_name, escaped, join_and, pluralize},
 };
 
+/// The highest rank in [`client_state`] that is not a weakness.
+const IDEMPOTENT_RANK: u8 = 1;
+
 /// Formats the number of clients by role, such as `1 producer (idempotent) and 4 consumers`.
-pub(super) fn describe_roles(clients: &[&ListedClient]) -> String {
+/// With `only_weaknesses`, it claims no guarantee.
+pub(super) fn describe_roles(clients: &[&ListedClient], only_weaknesses: bool) -> String {
     let roles = [Role::Producer, Role::Consumer, Role::ShareConsumer].into_iter().filter_map(|role| {
         let matching: Vec<&ListedClient> =
             clients.iter().copied().filter(|client| client.role == Some(role)).collect();
-        (!matching.is_empty())
-            .then(|| pluralize(matching.len(), &role_name(role)) + &describe_states(&matching))
+        (!matching.is_empty()).then(|| {
+            pluralize(matching.len(), &role_name(role)) + &describe_states(&matching, only_weaknesses)
+        })
     });
     join_and(&roles.collect::<Vec<_>>())
 }
 
 /// Summarises the clients of one role, such as ` (idempotent)` or ` (1 fails to start, 2 idempotent)`.
-fn describe_states(clients: &[&ListedClient]) -> String {
-    let states = group_by_key(clients.iter().filter_map(|client| Some((client_state(client)?, ()))));
+fn describe_states(clients: &[&ListedClient], only_weaknesses: bool) -> String {
+    // Transactional producers are idempotent too, so two counts side by side would mislead.
+    let names_transactions = clients
+        .iter()
+        .filter_map(|client| client_state(client, true))
+        .all(|(rank, _)| rank != IDEMPOTENT_RANK);
+    let mut states = group_by_key(
+        clients.iter().filter_map(|client| Some((client_state(client, names_transactions)?, ()))),
+    );
+    states.retain(|((rank, _), _)| !only_weaknesses || *rank > IDEMPOTENT_RANK);
     let counts = states.into_iter().rev().map(|((_, state), all)| {
         let state = if all.len() > 1 { state.replace("fails", "fail") } else { state };
         if all.len() == clients.len() { state } else { format!("{} {state}", all.len()) }
@@ -30,7 +43,7 @@ fn describe_states(clients: &[&ListedClient]) -> String {
 }
 
 /// Returns the weakest fact about a client. A higher number is worse.
-fn client_state(client: &ListedClient) -> Option<(u8, String)> {
+fn client_state(client: &ListedClient, names_transactions: bool) -> Option<(u8, String)> {
     use DeliveryGuarantee::{AcksAll, Idempotent, ManualCommit, Transactional};
     if let Some(failure) = client.describe_failure() {
         return Some((5, failure));
@@ -51,7 +64,9 @@ fn client_state(client: &ListedClient) -> Option<(u8, String)> {
     }
     let lacking = client.releases_lacking(Idempotent);
     match client.has_guarantee_as_written(Idempotent) {
-        _ if client.has_guarantee_as_written(Transactional) == Some(true) => state(0, Transactional),
+        _ if names_transactions && client.has_guarantee_as_written(Transactional) == Some(true) => {
+            state(0, Transactional)
+        }
         None if lacking.overlaps(VersionSet::ALL) => {
             Some((3, format!("not idempotent on {}", text::format_releases(lacking, VersionSet::ALL))))
         }
@@ -61,6 +76,6 @@ fn client_state(client: &ListedClient) -> Option<(u8, String)> {
             4,
             [Idempotent, AcksAll].map(|guarantee| client.describe_guarantee(guarantee)).join(" and "),
         )),
-        Some(holds) => state(if holds { 1 } else { 3 }, Idempotent),
+        Some(holds) => state(if holds { IDEMPOTENT_RANK } else { 3 }, Idempotent),
     }
 }

@@ -23,12 +23,14 @@ use crate::{
     input::client::EvidenceLevel,
     kafka::Role,
     model::{classify::Kind, effective::Era},
-    render::{escaped, guarantees::distinct_clients, join_and, pluralize},
+    render::{TextStyle, escaped, guarantees::distinct_clients, join_and, pluralize},
     txn_window::millis::Millis,
 };
 
 /// The maximum number of releases to list by name. Beyond this, they are counted.
 const MAX_NAMED: usize = 2;
+
+const NO_CLIENT: &str = "No client was checked.";
 
 /// The human-readable summary of a run's outcome.
 pub(crate) struct RunVerdict<'a> {
@@ -40,73 +42,104 @@ pub(crate) struct RunVerdict<'a> {
     pub(crate) met_as_written: usize,
     /// The origin and the role of each requirement that applied to no client of that role.
     pub(crate) unapplied: &'a [(String, Role)],
+    /// The note about a named producer and consumer that were not compared.
+    pub(crate) uncompared: Option<&'a str>,
+    /// The releases that were assumed for the checked files, some of which have no row in `clients`.
+    pub(crate) assumed: VersionSet,
+    pub(crate) release_problem: Option<&'a str>,
     /// Whether an error prevented part of the check.
     pub(crate) is_incomplete: bool,
-    /// Whether the output is verbose, in which case earlier notes already list everything that was not
-    /// checked.
+    /// Whether the output is verbose, in which case notes list the releases and everything that was not checked.
     pub(crate) is_verbose: bool,
+    pub(crate) steps: AllowedSteps,
+}
+
+/// The next steps that make sense for the command that was run.
+pub(crate) struct AllowedSteps {
+    pub(crate) fix: bool,
+    pub(crate) exclude: bool,
+    /// The flags that end the command for sizing a timeout.
+    pub(crate) sizing: Option<String>,
+}
+
+/// What a run says besides its findings.
+pub(crate) struct Summary {
+    /// The lines that end the report.
+    pub(crate) lines: Vec<String>,
+    /// The notes for standard error. They have only what `lines` lacks.
+    pub(crate) notes: Vec<String>,
 }
 
 impl RunVerdict<'_> {
-    /// Returns the paragraphs of the summary: the result, followed by any omissions.
-    pub(crate) fn paragraphs(&self) -> Vec<String> {
-        if self.report.files.is_empty() {
-            // A note gives the reason.
-            return ["No client was checked.".into()].into_iter().chain(self.describe_hook()).collect();
-        }
-        let known =
-            self.report.suppressed.iter().filter(|finding| finding.by == SuppressedBy::Baseline).count();
-        let mut omissions = gap_clauses(self.report);
-        let hidden = self.report.findings.len() - self.displayed.len();
-        omissions.extend((hidden > 0).then(|| format!("{} hidden", pluralize_with_verb(hidden, "info"))));
-        let hint =
-            if self.is_verbose { String::new() } else { format!(" Use {}.", gap_options(self.report)) };
-        let mut rows = rows_to_show(self.clients.to_vec());
-        rows.retain(|client| client.role.is_some() && client.evidence != EvidenceLevel::Test);
-        let clients = distinct_clients(&rows);
-        let excepted = count_suppressed(self.report);
-        let sentences = [
-            self.has_no_client().then(|| "No client was checked.".into()),
-            Some(self.format_result(&clients, known > 0)),
-            self.describe_hook(),
-            (self.displayed.is_empty()
-                && self.report.findings.iter().any(|hidden| PolicyFlag::RetriesDuplicate.applies_to(hidden)))
-            .then(|| "Retries can write duplicates; --require idempotent forbids that.".into()),
-            (self.met_as_written > 0).then(|| {
-                format!(
-                    "For {}, a requirement is met as written, but not proved.",
-                    pluralize(self.met_as_written, "client")
-                )
-            }),
-            self.describe_unapplied(),
-            unknown_role_note(self.report).map(|text| format!("The {text}.")),
-            (known > 0).then(|| format!("{} not shown.", pluralize_with_verb(known, "existing finding"))),
-            (excepted > 0).then(|| {
-                format!("{} suppressed (--show-suppressed).", pluralize_with_verb(excepted, "finding"))
-            }),
-            (!omissions.is_empty()).then(|| format!("{}.{hint}", join_and(&omissions))),
-            self.is_incomplete.then(|| "The check is incomplete because of errors.".into()),
-        ];
-        sentences.into_iter().flatten().collect()
+    /// Decides the summary: the result, the omissions, the assumed release and one next step. `style` is `None` for a
+    /// format without a summary.
+    pub(crate) fn summarize(&self, style: Option<TextStyle>) -> Summary {
+        let role = unknown_role_note(self.report);
+        let pair = self.uncompared.map(|text| escaped(text).to_string());
+        let Some(style) = style.filter(|_| !self.report.files.is_empty()) else {
+            let has_result = style.is_some() && !self.report.not_checked.is_empty();
+            let gaps = gap_note(self.report).filter(|_| !self.is_verbose);
+            return Summary {
+                lines: has_result.then(|| NO_CLIENT.into()).into_iter().collect(),
+                notes: gaps
+                    .into_iter()
+                    .chain(role.into_iter().chain(pair).map(|text| format!("the {text}")))
+                    .collect(),
+            };
+        };
+        let [role, pair] = [role, pair].map(|text| text.map(|text| format!("The {text}.")));
+        let wrap = |text: String| style.fill(&text, "", "  ");
+        let repairs: Vec<_> = self.fix_hint().into_iter().chain(self.exclusion_hint()).collect();
+        let names_role = repairs.is_empty() || self.is_verbose;
+        let incomplete = self.is_incomplete.then(|| "The check is incomplete because of errors.".into());
+        let omissions: Vec<_> =
+            [self.count_omissions(names_role), pair, incomplete].into_iter().flatten().collect();
+        // A clean result stays on one line, and so does a command, so that it can be copied.
+        let result = self.format_result();
+        let steps = repairs.into_iter().chain(role).map(wrap).chain(self.sizing_hint());
+
+        let mut lines = vec![if self.displayed.is_empty() { result } else { wrap(result) }];
+        lines.extend(self.describe_duplicates().map(|text| style.fill(text, "  ", "  ")));
+        lines.extend(self.describe_met_as_written().into_iter().chain(self.describe_unapplied()).map(wrap));
+        lines.extend((!omissions.is_empty()).then(|| wrap(omissions.join(" "))));
+        lines.extend(self.assumed_release().filter(|_| !self.is_verbose));
+        lines.extend(steps.take(if self.is_verbose { usize::MAX } else { 1 }));
+        Summary { lines, notes: Vec::new() }
     }
 
-    fn has_no_client(&self) -> bool {
-        // Without a role, a file gets no check of delivery, so "No findings" alone would mislead.
-        let lacks_role = |file: &&ReportedFile| file.role == Kind::Client.name() && self.displayed.is_empty();
-        self.report
-            .files
+    fn count_existing(&self) -> usize {
+        self.report.suppressed.iter().filter(|finding| finding.by == SuppressedBy::Baseline).count()
+    }
+
+    /// Counts what was not checked or not shown. Files without a role are left out if the next step names them.
+    fn count_omissions(&self, names_role: bool) -> Option<String> {
+        let mut counts: Vec<_> =
+            summarize_gaps(self.report).map(|(files, state, _)| (files, "file", state)).collect();
+        let without_role = if names_role { 0 } else { files_without_role(self.report).count() };
+        counts.push((without_role, "file", "checked without a role"));
+        counts.push((self.report.findings.len() - self.displayed.len(), "info", "hidden"));
+        let has_details = !self.is_verbose && counts.iter().any(|(count, ..)| *count > 0);
+        counts.push((self.count_existing(), "existing finding", "not shown"));
+        counts.push((count_suppressed(self.report), "finding", "suppressed (--show-suppressed)"));
+        counts.retain(|(count, ..)| *count > 0);
+        let clauses: Vec<_> = counts
             .iter()
-            .filter(|file| !lacks_role(file))
-            .flat_map(|file| &file.roles)
-            .all(|role| *role == Role::Broker)
-            && self.clients.iter().all(|client| client.unread.is_some())
+            .map(|(count, noun, state)| format!("{} {state}", pluralize_with_verb(*count, noun)))
+            .collect();
+        let hint = if has_details { format!(" Use {}.", gap_options(self.report)) } else { String::new() };
+        (!clauses.is_empty()).then(|| format!("{}.{hint}", join_and(&clauses)))
     }
 
-    /// Says what still protects a repository whose clients have little more than an address.
-    fn describe_hook(&self) -> Option<String> {
-        let has_unread = !self.clients.is_empty() && !self.is_incomplete;
-        (has_unread && self.displayed.is_empty() && self.has_no_client())
-            .then(|| "With --diff-base, the hook still blocks a weak value added to a settings file.".into())
+    fn describe_duplicates(&self) -> Option<&'static str> {
+        (self.displayed.is_empty()
+            && self.report.findings.iter().any(|hidden| PolicyFlag::RetriesDuplicate.applies_to(hidden)))
+        .then_some("Retries can write duplicates; --require idempotent forbids that.")
+    }
+
+    fn describe_met_as_written(&self) -> Option<String> {
+        let clients = pluralize(self.met_as_written, "client");
+        (self.met_as_written > 0)
+            .then(|| format!("For {clients}, a requirement is met as written, but not proved."))
     }
 
     fn describe_unapplied(&self) -> Option<String> {
@@ -116,48 +149,72 @@ impl RunVerdict<'_> {
         sentences.reduce(|all, next| format!("{all} {next}"))
     }
 
-    fn format_result(&self, clients: &[&ListedClient], has_known: bool) -> String {
-        let checked = if clients.is_empty() {
-            pluralize(self.report.files.len(), "file") + &release_clause(self.report)
-        } else {
-            let known = describe_releases(
-                clients.iter().filter(|client| !client.is_release_assumed).map(|client| client.releases),
-            );
-            describe_roles(clients) + &known.map(|releases| format!(" on {releases}")).unwrap_or_default()
-        };
+    fn format_result(&self) -> String {
+        let mut rows = rows_to_show(self.clients.to_vec());
+        rows.retain(|client| client.role.is_some() && client.evidence != EvidenceLevel::Test);
         let files = self.displayed.iter().map(|finding| finding.file).collect::<HashSet<_>>().len();
-        let counts = format_counts(self.displayed.iter().copied());
-        match (files, self.report.files.len()) {
-            (0, _) => format!("No {}findings in {checked}.", if has_known { "new " } else { "" }),
-            _ if !clients.is_empty() => {
-                format!("Found {counts} in {}. Checked {checked}.", pluralize(files, "file"))
-            }
-            (files, all) if files == all => format!("Found {counts} in {checked}."),
-            (files, _) => format!("Found {counts} in {files} of {checked}."),
+        let found = match files {
+            0 if self.count_existing() > 0 => "No new findings".into(),
+            0 => "No findings".into(),
+            _ => format!("Found {}", format_counts(self.displayed.iter().copied())),
+        };
+        let Some(first) = rows.first() else { return self.format_result_without_clients(&found, files) };
+        let is_unproved = self.displayed.iter().any(|finding| finding.rule == "requirement-not-proved");
+        let mut checked = describe_roles(&distinct_clients(&rows), is_unproved);
+        if !first.releases.is_empty()
+            && rows.iter().all(|row| !row.is_release_assumed && row.releases == first.releases)
+        {
+            checked = format!("{checked} on {}", first.releases.format_with_library());
+        }
+        match files {
+            0 => format!("{found} in {checked}."),
+            _ => format!("{found} in {}. Checked {checked}.", pluralize(files, "file")),
         }
     }
 
-    /// Returns the last line, if a release had to be assumed.
-    pub(crate) fn assumed_release(&self) -> Option<String> {
-        let rows = self.clients.iter().filter(|client| client.is_release_assumed && !self.is_verbose);
-        let paths: HashSet<_> = rows.clone().map(|client| &*client.path).collect();
-        // A row whose role is unknown has no release, but its file was checked against one.
-        let files = self
-            .report
-            .files
-            .iter()
-            .filter(|file| file.role == Kind::Client.name() && paths.contains(file.source().name()));
-        let assumed = describe_releases(
-            rows.clone().map(|client| client.releases).chain(files.map(|file| file.clients)),
-        )?;
-        if rows.into_iter().all(|client| client.is_release_newer) {
-            return Some(format!("Assumed {assumed}, the newest known release."));
+    /// Words the result if no producer or consumer outside tests was checked.
+    fn format_result_without_clients(&self, found: &str, with_findings: usize) -> String {
+        let all = &self.report.files;
+        let mut files = pluralize(all.len(), "file");
+        if (1..all.len()).contains(&with_findings) {
+            files = format!("{with_findings} of {files}");
         }
-        Some(format!("Assumed {assumed}; set it with --client or in ackward.toml."))
+        let has_rows = self.clients.iter().any(|client| client.unread.is_none());
+        let mut of_clients =
+            all.iter().filter(|file| file.roles.iter().any(|role| *role != Role::Broker)).peekable();
+        if !has_rows && of_clients.peek().is_none() {
+            return format!("{NO_CLIENT} {found} in {files}.");
+        }
+        // Without a role, a file gets no check of delivery, so "No findings" alone would mislead.
+        if !has_rows && with_findings == 0 && of_clients.all(|file| file.role == Kind::Client.name()) {
+            return format!("{found} in {files}, but only connection settings were checked.");
+        }
+        let release = if self.assumed.is_empty() { release_clause(self.report) } else { String::new() };
+        format!("{found} in {files}{release}.")
     }
 
-    /// Returns the line that names the command to size the producers without a saved window. `flags` ends that command.
-    pub(crate) fn sizing_hint(&self, flags: &str) -> Option<String> {
+    fn assumed_release(&self) -> Option<String> {
+        let rows: Vec<_> = self.clients.iter().filter(|client| client.is_release_assumed).collect();
+        let assumed = describe_releases(rows.iter().map(|client| client.releases).chain([self.assumed]))?;
+        let has_known =
+            self.clients.iter().any(|client| !client.is_release_assumed && !client.releases.is_empty());
+        let scope = if has_known { " for some clients" } else { "" };
+        let problem = self.release_problem.map(|text| format!(" ({})", escaped(text))).unwrap_or_default();
+        // Naming the release does not help if it is newer than all known ones.
+        let is_newer = !rows.is_empty() && rows.iter().all(|client| client.is_release_newer);
+        if is_newer || problem.contains("--client") {
+            return Some(format!("Assumed {assumed}{scope}{problem}."));
+        }
+        Some(format!("Assumed {assumed}{scope}{problem}; set it with --client or `client` in ackward.toml."))
+    }
+
+    fn exclusion_hint(&self) -> Option<String> {
+        self.steps.exclude.then(|| "If a file is never deployed, add it to `exclude` in ackward.toml.".into())
+    }
+
+    /// Returns the line that names the command to size the producers without a saved window.
+    fn sizing_hint(&self) -> Option<String> {
+        let flags = self.steps.sizing.as_ref()?;
         let mut rows: Vec<_> =
             self.clients.iter().filter(|client| client.needs_window && !client.is_redundant).collect();
         rows.retain(|client| client.evidence != EvidenceLevel::Test && client.identity.rendered.is_none());
@@ -181,7 +238,7 @@ impl RunVerdict<'_> {
     }
 
     /// Describes how many displayed findings can be fixed, and with which flags.
-    pub(crate) fn fix_hint(&self) -> Option<String> {
+    fn fix_hint(&self) -> Option<String> {
         let count = |safe| {
             self.displayed
                 .iter()
@@ -190,6 +247,7 @@ impl RunVerdict<'_> {
         };
         let fixable = |count, flags| format!("{} can be fixed with {flags}", pluralize(count, "finding"));
         match (count(true), count(false)) {
+            _ if !self.steps.fix => None,
             (0, 0) => None,
             (safe, 0) => Some(fixable(safe, "--fix.")),
             (0, risky) => Some(fixable(risky, "--fix --unsafe-fixes.")),
@@ -200,13 +258,17 @@ impl RunVerdict<'_> {
     }
 }
 
-/// Returns a note about plain configuration files whose client role is unknown, since rules about defaults
-/// skip these files. The caller prepends "the".
-pub(crate) fn unknown_role_note(report: &Report) -> Option<String> {
-    let files = report
+/// Returns the plain configuration files whose role is unknown. Rules about defaults skip them.
+fn files_without_role(report: &Report) -> impl Iterator<Item = &ReportedFile> + Clone {
+    report
         .files
         .iter()
-        .filter(|file| file.role == Kind::Client.name() && file.document.source_kind(None).is_none());
+        .filter(|file| file.role == Kind::Client.name() && file.document.source_kind(None).is_none())
+}
+
+/// Returns a note about the files without a role. The caller prepends "the".
+fn unknown_role_note(report: &Report) -> Option<String> {
+    let files = files_without_role(report);
     let name = escaped(files.clone().next()?.source().name());
     let releases = files.clone().flat_map(|file| file.clients.iter());
     let with_bug: VersionSet =
@@ -222,13 +284,6 @@ pub(crate) fn unknown_role_note(report: &Report) -> Option<String> {
     Some(format!("role of {name}{} is unknown (use --role){risk}", and_more(files.count() - 1)))
 }
 
-/// Returns clauses for unchecked and partly checked files, such as
-/// `2 files were not checked (scripts and templates)`.
-fn gap_clauses(report: &Report) -> Vec<String> {
-    let clause = |(files, state, kinds)| format!("{} {state} ({kinds})", pluralize_with_verb(files, "file"));
-    summarize_gaps(report).map(clause).collect()
-}
-
 /// Names the options that help with a report's gaps.
 fn gap_options(report: &Report) -> &'static str {
     let needs_rendering = report.not_checked.iter().any(NotChecked::needs_rendering);
@@ -241,11 +296,13 @@ fn gap_options(report: &Report) -> &'static str {
 
 /// Summarises everything that was not checked in one note, for runs without a closing summary. Exceeded
 /// limits are already reported as errors.
-pub(crate) fn gap_note(report: &Report) -> Option<String> {
+fn gap_note(report: &Report) -> Option<String> {
+    let clause = |(files, state, kinds)| format!("{} {state} ({kinds})", pluralize_with_verb(files, "file"));
+    let clauses: Vec<_> = summarize_gaps(report).map(clause).collect();
     match &report.not_checked[..] {
         all if all.iter().all(NotChecked::is_limit) => None,
         [only] => Some(only.describe()),
-        _ => Some(format!("{}; use {}", join_and(&gap_clauses(report)), gap_options(report))),
+        _ => Some(format!("{}; use {}", join_and(&clauses), gap_options(report))),
     }
 }
 

@@ -84,6 +84,13 @@ pub struct Evidence {
 }
 
 impl Evidence {
+    /// The summary for a build file that cannot be parsed.
+    pub(super) const INVALID_XML: &str = "invalid XML";
+
+    pub(crate) fn is_invalid(&self) -> bool {
+        self.summary == Self::INVALID_XML
+    }
+
     /// Derives the release from an artifact's version. `property` is the variable that defines the version on
     /// that line, if any.
     pub fn new(

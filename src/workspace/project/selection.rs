@@ -43,6 +43,8 @@ pub struct Selection {
 pub(crate) struct BuildFacts {
     /// Whether the build or the settings name a newer release of kafka-clients than the rules know.
     pub(crate) is_release_newer: bool,
+    /// Whether the release is assumed because a build file cannot be parsed.
+    pub(crate) is_invalid: bool,
     /// Whether a Gradle `Test` task runs the file's source set.
     pub(crate) is_run_by_test_task: bool,
 }

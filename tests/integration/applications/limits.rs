@@ -48,6 +48,5 @@ fn malformed_build_file_is_reported_with_its_line() {
     let project = Project::repository(&[]);
     project.write("pom.xml", "<project>\n<dependencies>\n</project>\n");
     project.write("application.properties", "spring.kafka.producer.acks=all\n");
-    let notes = project.run_line("check").err;
-    assert!(notes.contains("pom.xml:3: invalid XML"));
+    assert!(project.run_line("check").out.contains("pom.xml:3: invalid XML"));
 }

@@ -55,7 +55,8 @@ fn an_assumed_release_is_noted_once() {
     let newest = Version::NEWEST;
     let project = Project::with(&[("a.properties", PRODUCER), ("b.properties", PRODUCER)]);
     let run = project.run(&["."]);
-    let assumed = format!("Assumed kafka-clients {newest}; set it with --client or in ackward.toml.");
+    let assumed =
+        format!("Assumed kafka-clients {newest}; set it with --client or `client` in ackward.toml.");
     assert_eq!(run.err + &run.out, format!("No findings in 2 producers (idempotent).\n{assumed}\n"));
     assert!(project.run(&["--format", "json"]).line().contains("assumed kafka-clients"));
     assert_eq!(project.run(&["--client", "3.9.1"]).err, "");

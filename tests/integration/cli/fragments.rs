@@ -38,10 +38,9 @@ fn a_generic_client_file_is_not_paired_as_a_consumer() {
     ]);
     let run = project.run(&["client.properties", "producer.properties", "--client", "3.9.1"]);
     let after_result: Vec<_> = run.out.lines().skip(1).collect();
-    let hint = "The transaction timeout is 60 s; size it with `ackward txn-window producer.properties --client 3.9.1`.";
     assert_eq!(
         (run.status, after_result),
-        (0, vec!["The role of client.properties is unknown (use --role).", hint])
+        (0, vec!["The role of client.properties is unknown (use --role)."])
     );
 }
 

@@ -25,6 +25,8 @@ fn the_newest_known_release_is_assumed_aloud() {
             let note =
                 format!("{release} is newer than any known release, so {} is assumed", Version::NEWEST);
             assert!(run.err.contains(&note) && run.out.contains(&note), "{}{}", run.out, run.err);
+            let text = project.run_line(&format!("check {flag}"));
+            assert_eq!((text.out + &text.err).matches(&note).count(), 1);
         }
     }
 }

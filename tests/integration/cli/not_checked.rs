@@ -20,7 +20,7 @@ fn the_summary_counts_unchecked_files() {
         format!("{} {}{}", run.status, run.err, run.out),
         snapbox::str![[r#"
 0 No findings in 1 producer (idempotent) on kafka-clients 3.9.1.
-2 files were not checked (Spring and ksqlDB). Use -v for details.
+2 files were not checked. Use -v for details.
 
 "#]],
     );

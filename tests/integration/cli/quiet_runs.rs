@@ -89,7 +89,7 @@ fn the_summary_says_first_that_no_client_was_checked() {
         ("server.properties", "broker.id=1\nlog.dirs=/data"),
     ]);
     let out = project.run_line("").out;
-    assert!(out.starts_with("No client was checked.") && out.contains("hook still blocks"), "{out}");
+    assert!(out.starts_with("No client was checked.") && !out.contains("Assumed"), "{out}");
     project.commit();
     project.write("compose.yaml", format!("{compose}      A_KAFKA_ACKS: 1\n"));
     project.run_line("--diff-base HEAD").assert_status(1);
@@ -98,7 +98,11 @@ fn the_summary_says_first_that_no_client_was_checked() {
 #[test]
 fn an_address_alone_is_no_checked_client() {
     for (text, format, expected) in [
-        ("bootstrap.servers=k:9092", "text", "No client was checked."),
+        (
+            "bootstrap.servers=k:9092",
+            "text",
+            "No findings in 1 file, but only connection settings were checked.",
+        ),
         ("shop.kafka.hosts=k:9092", "markdown", "<!-- ackward -->\n### ackward: no client was checked"),
     ] {
         let out = Project::with(&[("kafka.properties", text)]).run(&["--format", format]).out;
@@ -114,7 +118,7 @@ fn a_failed_requirement_offers_exclude_once() {
         ("b/producer.properties", WEAK),
         ("producer.properties", "bootstrap.servers=k:9092"),
     ]);
-    assert_eq!(project.run_line("--require idempotent").out.matches("`exclude`").count(), 1);
+    assert_eq!(project.run_line("--require idempotent -v").out.matches("`exclude`").count(), 1);
     project.write("ackward.toml", "client = '3.9.1'\nexclude = ['a/**', 'b/**']");
     project.run_line("--require idempotent").assert_status(0);
 }

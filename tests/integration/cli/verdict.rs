@@ -33,13 +33,13 @@ fn a_clean_run_lists_its_clients_and_shows_details_only_if_verbose() {
         snapbox::str![[r#"
 $
 No findings in 1 producer (idempotent) and 1 consumer on kafka-clients 3.9.1.
-2 files were not checked (ksqlDB). Use -v for details.
+2 files were not checked. Use -v for details.
 $ -v
 note: a/ksql.properties has settings that were not checked (ksqlDB): ksql.service.id on line 1 is a setting of another product
 note: b/ksql.properties has settings that were not checked (ksqlDB): ksql.service.id on line 1 is a setting of another product
 note: 3 files were read as kafka-clients 3.9.1 (build.gradle:1: kafka-clients is 3.9.1)
 No findings in 1 producer (idempotent) and 1 consumer on kafka-clients 3.9.1.
-2 files were not checked (ksqlDB).
+2 files were not checked.
 $ --format concise
 note: 2 files were not checked (ksqlDB); use -v for details
 $ --quiet
@@ -94,8 +94,12 @@ fn a_broker_in_a_container_needs_no_client_release() {
         "services:\n  kafka:\n    image: apache/kafka:3.9.1\n    environment:\n      KAFKA_NODE_ID: 1\n";
     let run = Project::with(&[("compose.yaml", compose)]).run(&[]);
     assert_eq!((run.err.as_str(), run.out.contains("1 file")), ("", true), "{}", run.out);
-    let run = Project::with(&[("compose.yaml", &compose.replace("3.9.1", "latest"))]).run(&[]);
-    assert_eq!(run.line(), "note: the release of a broker is unknown, so the newest is assumed");
+    let project = Project::with(&[("compose.yaml", &compose.replace("3.9.1", "latest"))]);
+    assert_eq!(project.run(&[]).err, "");
+    assert_eq!(
+        project.run(&["-v"]).line(),
+        "note: the release of a broker is unknown, so the newest is assumed"
+    );
 }
 
 #[test]
@@ -111,7 +115,7 @@ fn notes_wrap_only_if_the_width_is_known() {
 fn the_assumed_release_is_named_even_if_the_role_is_unknown() {
     let out =
         Project::with(&[("kafka.properties", "bootstrap.servers=k:1\nclient.id=a\n")]).run_line("check").out;
-    assert!(out.lines().last().unwrap().starts_with("Assumed kafka-clients "), "{out}");
+    assert!(out.contains("\nAssumed kafka-clients "), "{out}");
 }
 
 #[test]
@@ -131,7 +135,9 @@ fn every_command_names_an_assumed_release_once_and_last() {
             .unwrap();
         let text = project.read("output");
         let first = text.lines().position(|line| line.contains("ssumed kafka-clients"));
-        assert_eq!(first, Some(text.lines().count() - 1), "{line}:\n{text}");
+        // The summary ends with its next step.
+        let from_end = if line == "check" { 2 } else { 1 };
+        assert_eq!(first, Some(text.lines().count() - from_end), "{line}:\n{text}");
     }
 }
 
@@ -161,4 +167,96 @@ fn text_explains_what_was_not_checked_and_json_keeps_its_words() {
         }
         assert!(print("guarantees --format json").contains(released));
     }
+}
+
+#[test]
+fn the_summary_has_one_next_step_and_standard_error_repeats_nothing() {
+    let project =
+        Project::repository(&[("build.gradle", &gradle_build_file("$undefined").replace('\'', "\""))]);
+    let steps = [
+        ("a.properties", "bootstrap.servers=k:9092\ntransactional.id=a", "", "txn-window"),
+        ("b.properties", "bootstrap.servers=k:9092\nsecurity.protocol=SSL", "", "--role"),
+        ("c.properties", PRODUCER, "--require idempotent", "`exclude`"),
+        ("d.properties", MISSPELT, "--require idempotent", "--fix"),
+    ];
+    for (index, (path, text, flags, step)) in steps.iter().enumerate() {
+        project.write(path, text);
+        let run = project.run_line(flags);
+        let summary = run.out.rsplit("\n\n").next().unwrap().replace("\n  ", " ");
+        let parts: Vec<_> = summary.lines().rev().collect();
+        assert!(parts.len() <= 4 && parts[0].contains(step) && parts[1].starts_with("Assumed"), "{summary}");
+        assert_eq!((summary.matches("--client").count(), &*run.err), (1, ""));
+        assert_eq!(summary.contains("role"), index > 0, "{summary}");
+        let verbose = project.run_line(&format!("{flags} -v")).out;
+        for (.., earlier) in &steps[..index] {
+            assert!(!summary.contains(earlier) && verbose.contains(earlier), "{earlier}: {summary}");
+        }
+    }
+}
+
+#[test]
+fn the_result_claims_only_what_holds_for_all_its_clients() {
+    let project = Project::repository(&[
+        ("known/build.gradle", &gradle_build_file("3.9.1")),
+        ("known/a.properties", PRODUCER),
+        ("known/b.properties", "bootstrap.servers=k:9092\ntransactional.id=a"),
+        ("old/build.gradle", &gradle_build_file("3.5.1")),
+        ("old/a.properties", PRODUCER),
+        ("guessed/a.properties", PRODUCER),
+    ]);
+    for (arguments, expected) in [
+        ("known", "2 producers (idempotent) on kafka-clients 3.9.1.\n"),
+        ("known old", "3 producers (idempotent).\n"),
+        ("known guessed", "3 producers (idempotent).\n"),
+        ("guessed --require idempotent", "Checked 1 producer.\n"),
+    ] {
+        let text = unwrapped_output(&project, arguments);
+        assert!(text.contains(expected), "{arguments}: {text}");
+    }
+}
+
+#[test]
+fn a_named_pair_that_was_not_compared_is_mentioned_once() {
+    let reader = "bootstrap.servers=k:9092\ngroup.id=g\nenable.auto.commit=false\n";
+    for consumer in ["recon.properties", "other/recon.properties"] {
+        let project = Project::repository(&[
+            ("ledger.properties", "bootstrap.servers=k:9092\ntransactional.id=a"),
+            ("audit.properties", PRODUCER),
+            (consumer, reader),
+        ]);
+        let outcome = |first: &str| {
+            let run = project.run_line(&format!("{first} {consumer}"));
+            (run.status, (run.out + &run.err).matches("[[pipeline]]").count())
+        };
+        for flags in ["", "-v", "--format json", "--format concise"] {
+            assert_eq!(outcome(&format!("ledger.properties {flags}")), (0, 1), "{flags}");
+        }
+        assert_eq!([outcome("audit.properties"), outcome(".")], [(0, 0); 2]);
+        project.write(consumer, format!("{reader}isolation.level=read_committed"));
+        assert_eq!(outcome("ledger.properties"), (0, 0));
+        project.write(consumer, reader);
+        project.write(
+            "ackward.toml",
+            format!("[[pipeline]]\nname = 'p'\nproducer = 'ledger.properties'\nconsumer = '{consumer}'"),
+        );
+        assert_eq!(outcome("ledger.properties"), (1, 0));
+    }
+}
+
+#[test]
+fn a_pipeline_that_compares_nothing_does_not_end_the_note() {
+    let (producer, consumer) = ("a/application.properties", "b/application.properties");
+    let project = Project::repository(&[
+        (producer, "spring.kafka.producer.transaction-id-prefix=t-"),
+        (consumer, "spring.kafka.consumer.group-id=g"),
+        (
+            "ackward.toml",
+            &format!("[[pipeline]]\nname = 'p'\nproducer = '{producer}'\nconsumer = '{consumer}'"),
+        ),
+    ]);
+    let output = || unwrapped_output(&project, &format!("{producer} {consumer}"));
+    assert!(output().contains("if they share a topic, use read_committed"), "{}", output());
+    project
+        .write(consumer, project.read(consumer) + "\nspring.kafka.consumer.isolation-level=read_committed");
+    assert!(!output().contains("not compared"), "{}", output());
 }

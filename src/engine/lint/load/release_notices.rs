@@ -17,8 +17,6 @@ use crate::{
 /// The maximum number of release notes. The rest are summarised in one line.
 const MAX_NOTES: usize = 3;
 
-const UNKNOWN_BROKER_RELEASE: &str = "the release of a broker is unknown, so the newest is assumed";
-
 /// Reports which releases the files were checked against, unless a flag or the project configuration
 /// specifies them.
 pub fn note_releases(files: impl Iterator<Item = ReleaseSelection>, notices: &mut dyn Notices) {
@@ -53,18 +51,15 @@ pub(crate) fn report_releases<'a>(
                 notices.closing_note(note);
             }
             if files.into_iter().any(is_broker_release_guessed) {
-                notices.closing_note(UNKNOWN_BROKER_RELEASE);
+                notices.closing_note("the release of a broker is unknown, so the newest is assumed");
             }
         }
         Detail::Brief => {
             let guessed: Vec<ReleaseSelection> =
-                files.clone().filter_map(|(applied, document)| applied.guessed_releases(document)).collect();
+                files.filter_map(|(applied, document)| applied.guessed_releases(document)).collect();
             let releases = guessed.iter().map(|file| file.clients).fold(VersionSet::NONE, VersionSet::union);
             let count = guessed.len();
             match &release_notes(guessed.into_iter())[..] {
-                [] if files.into_iter().any(is_broker_release_guessed) => {
-                    notices.closing_note(UNKNOWN_BROKER_RELEASE);
-                }
                 [] => {}
                 [only] => notices.closing_note(only),
                 _ => notices.closing_note(&format!(

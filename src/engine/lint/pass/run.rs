@@ -17,7 +17,7 @@ use crate::{
     base::source::slash_path,
     base::version::VersionSet,
     engine::lint::{
-        Error, Notices,
+        Detail, Error, Notices,
         load::{
             coverage::{WeakValue, weak_values},
             inventory::Inventory,
@@ -39,6 +39,7 @@ use crate::{
             context::Context,
             empty_selections, gate,
             siblings::{load_siblings, unpaired_producer_notes},
+            uncompared::find_uncompared_pair,
         },
         window::{SavedWindows, WindowFits, WindowResults},
     },
@@ -115,6 +116,8 @@ pub(crate) struct Pass {
     pub(crate) requirement_warnings: Vec<String>,
     /// The results of the requirements in each loaded file.
     pub(crate) evaluations: Vec<Evaluation>,
+    /// The note about a named producer and consumer that were not compared, if `lists_clients` is set.
+    pub(crate) uncompared: Option<String>,
     /// Notes on the files that could not be paired.
     pairing_notes: Vec<String>,
     skipped: SkippedInputs,
@@ -180,6 +183,13 @@ impl Pass {
         let mut skipped = SkippedInputs::default();
         let name = |client: ClientId| &inventory.files[client.file].task.input.shown;
         skipped.not_checked.extend(gaps.into_iter().map(|(client, gap)| NotChecked::new(name(client), gap)));
+        let clients = if request.lookup.gate.lists_clients {
+            gate::list_all_clients(&inventory, context)
+        } else {
+            Vec::new()
+        };
+        let uncompared = find_uncompared_pair(&clients, &request.inputs, &inventory, context);
+        let notes_consumers = request.lookup.gate.detail == Detail::Full && uncompared.is_none();
         let mut pass = Self {
             run,
             requested: HashSet::new(),
@@ -189,15 +199,12 @@ impl Pass {
             unread: Vec::new(),
             weak_values: if request.recordings.is_some() { weak_values(&inventory) } else { Vec::new() },
             renders: Arc::clone(&inventory.renders),
-            clients: if request.lookup.gate.lists_clients {
-                gate::list_all_clients(&inventory, context)
-            } else {
-                Vec::new()
-            },
+            clients,
             requirement_warnings: Vec::new(),
             evaluations,
             fits,
-            pairing_notes: unpaired_producer_notes(&inventory.files, context, request.lookup.gate.detail),
+            uncompared,
+            pairing_notes: unpaired_producer_notes(&inventory.files, context, notes_consumers),
             skipped,
             errors,
         };

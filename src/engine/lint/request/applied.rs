@@ -160,6 +160,19 @@ impl FileSettings {
         }
     }
 
+    /// Returns the reason for a guessed release, if users need it even without `-v`: the build file is invalid, the
+    /// release is newer than all known ones, or checks are skipped because the library is unclear.
+    #[cfg(feature = "system")]
+    pub(crate) fn release_problem(&self, document: &Document) -> Option<Arc<str>> {
+        let mut guessed = document.parts_or_self().iter().filter(|part| self.is_release_guessed(part));
+        let part = guessed.find(|part| {
+            self.selection.build.is_invalid
+                || self.is_release_newer(part)
+                || part.non_java_clients().any(|client| client.library == ClientLibrary::LibrdkafkaOrJava)
+        })?;
+        Some(self.releases_for(part).because)
+    }
+
     /// Returns the guessed releases of a file's clients, if any.
     pub(crate) fn guessed_releases(&self, document: &Document) -> Option<ReleaseSelection> {
         let guessed = document

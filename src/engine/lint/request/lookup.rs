@@ -23,6 +23,7 @@ use crate::{
     engine::lint::{Error, Notices, notices::Detail},
     input::document::Document,
     input::layout::SourceSet,
+    workspace::build_files::Evidence,
     workspace::build_files::{DeclaredRelease, Detected, Detector},
     workspace::project::{self, Project, Projects, Selection, SettingSource, Sourced},
 };
@@ -280,15 +281,15 @@ impl Lookup {
         });
         let mut selection = Selection::of(&settings);
         selection.build.is_run_by_test_task = self.is_run_by_test_task(&normalize_path(self.here.join(path)));
-        selection.build.is_release_newer = match client_from {
-            ReleaseOrigin::Settings => {
-                ReleaseSpec::is_newer_than_tables(&settings.client.value, Family::Java)
-            }
-            ReleaseOrigin::Unclear => self
-                .detect_build(&self.here.join(path), &project)
-                .is_some_and(|build| build.is_newer_than_tables()),
-            _ => false,
-        };
+        if client_from == ReleaseOrigin::Settings {
+            selection.build.is_release_newer =
+                ReleaseSpec::is_newer_than_tables(&settings.client.value, Family::Java);
+        } else if client_from == ReleaseOrigin::Unclear
+            && let Some(build) = self.detect_build(&self.here.join(path), &project)
+        {
+            selection.build.is_release_newer = build.is_newer_than_tables();
+            selection.build.is_invalid = build.evidence.iter().any(Evidence::is_invalid);
+        }
         Ok(FileSettings {
             clients: clients.set,
             partial: clients.partial,
@@ -318,17 +319,17 @@ impl Lookup {
                 }
                 _ => error,
             })?;
+            let is_known = ReleaseSpec::expect_known(&spec.value).is_ok();
             for note in &clients.notes {
-                self.notify_once(note, |note| notices.note(note));
+                self.notify_once(note, |note| {
+                    if is_known { notices.note(note) } else { notices.closing_note(note) }
+                });
             }
             let because = match &spec.by {
                 SettingSource::Flag(flag) => format!("{flag} {}", spec.value.trim()),
                 by => by.to_string(),
             };
-            let because = match ReleaseSpec::expect_known(&spec.value) {
-                Ok(()) => because,
-                Err(_) => format!("{because}: {}", clients.notes.join("; ")),
-            };
+            let because = if is_known { because } else { format!("{because}: {}", clients.notes.join("; ")) };
             let set = clients.set.of_family(Family::Java);
             if !set.is_empty() {
                 return Ok((ReleaseSpec { set, because, ..clients }, ReleaseOrigin::Settings));

@@ -75,6 +75,13 @@ impl<'a> ClientGroup<'a> {
         }
     }
 
+    /// Returns the producers and consumers among [`Self::clients`] that the rules compare with each other.
+    pub(super) fn compared_clients(&self, files: &[LoadedFile]) -> Vec<ClientId> {
+        let mut clients = self.clients(files);
+        clients.retain(|id| !matches!(self, Self::Files(..)) || can_pair_by_file(*id, files));
+        clients
+    }
+
     /// Runs the cross-client rules on the group. [`Violation::client`] is an index into [`Self::clients`].
     pub(crate) fn check(&self, files: &[LoadedFile], context: &Context) -> Vec<Violation> {
         let members: Vec<File<'_>> = match self {
@@ -111,6 +118,12 @@ fn member_input(id: ClientId, files: &[LoadedFile]) -> File<'_> {
     } else {
         file.rule_input(id.file)
     }
+}
+
+/// Whether a client is compared if its file is in a group. One of a framework or of code is not, because the file may
+/// have unrelated ones.
+pub(super) fn can_pair_by_file(id: ClientId, files: &[LoadedFile]) -> bool {
+    member_input(id, files).document.parts().is_empty()
 }
 
 fn checked_files(files: &[LoadedFile]) -> impl Iterator<Item = (usize, &LoadedFile)> {

@@ -14,7 +14,7 @@ use crate::{
     base::text::and_more,
     base::vfs::FileKind,
     engine::lint::{
-        Detail, Error, Notices,
+        Error, Notices,
         load::{
             inventory::Inventory,
             loaded::{ClientId, Interest, LoadedFile},
@@ -134,7 +134,7 @@ impl<'a> Siblings<'a> {
 pub(crate) fn unpaired_producer_notes(
     files: &[LoadedFile],
     context: &Context,
-    detail: Detail,
+    notes_consumers: bool,
 ) -> Vec<String> {
     let (mut without_consumer, mut without_broker) = (Vec::new(), Vec::new());
     let in_pipeline: HashSet<_> = context.pipelines.groups().flat_map(|(paths, _)| paths).collect();
@@ -167,9 +167,9 @@ pub(crate) fn unpaired_producer_notes(
     }
     without_consumer.dedup();
     without_broker.dedup();
-    let consumer_note = without_consumer.split_first().filter(|_| detail == Detail::Full).map(|(first, rest)| {
+    let consumer_note = without_consumer.split_first().filter(|_| notes_consumers).map(|(first, rest)| {
         format!(
-            "no consumer has the name and the brokers of the transactional producer {first}{}; to pair one, name both in a [[pipeline]] in ackward.toml",
+            "no consumer has a matching file name and the same brokers as the transactional producer {first}{}; to pair one, name both in a [[pipeline]] in ackward.toml",
             and_more(rest.len())
         )
     });

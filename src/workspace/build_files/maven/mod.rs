@@ -25,7 +25,7 @@ pub(super) fn read(directory: &Path, files: &Files) -> Vec<Evidence> {
             .ok()
             .and_then(|source| Pom::syntax_error(&String::from_utf8_lossy(source.bytes())));
         let unclear = |(line, cause): (usize, String)| {
-            Evidence::unclear(ArtifactKind::Clients, &path, line, "invalid XML".into(), &cause)
+            Evidence::unclear(ArtifactKind::Clients, &path, line, Evidence::INVALID_XML.into(), &cause)
         };
         return error.map(unclear).into_iter().collect();
     };
