@@ -35,6 +35,7 @@ fn a_released_preset_never_changes() {
         ("2026.6", 0x27f0_2587_32fc_497b),
         ("2027.1", 0x27f0_2587_32fc_497b),
         ("2027.2", 0x27f0_2587_32fc_497b),
+        ("2027.3", 0xc958_2e07_36ea_e84b),
     ] {
         let mut hash = Sha256::new();
         for (id, severity) in Preset::named(name).unwrap().rules() {

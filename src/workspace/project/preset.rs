@@ -45,10 +45,10 @@ impl Preset {
         Self { name: "2026.5", edition: Edition::V2026_5, frozen: Some(include_str!("presets/2026.5.txt")) };
     const V2026_6: Self =
         Self { name: "2026.6", edition: Edition::V2026_6, frozen: Some(include_str!("presets/2026.6.txt")) };
-    const V2027_1: Self =
-        Self { name: "2027.1", edition: Edition::V2027_1, frozen: Some(include_str!("presets/2027.1.txt")) };
+    const V2027_1: Self = Self { name: "2027.1", edition: Edition::V2027_1, ..Self::V2026_6 };
     const V2027_2: Self = Self { name: "2027.2", edition: Edition::V2027_2, ..Self::V2027_1 };
-    const V2027_3: Self = Self { name: "2027.3", edition: Edition::V2027_3, frozen: None };
+    const V2027_3: Self =
+        Self { name: "2027.3", edition: Edition::V2027_3, frozen: Some(include_str!("presets/2027.3.txt")) };
 
     /// Every preset, oldest first.
     pub const ALL: &'static [Self] = &[
