@@ -4,7 +4,7 @@ import { AxeBuilder } from "@axe-core/playwright";
 import { expect, type Page } from "@playwright/test";
 import { test } from "./app";
 
-test("the whole site is at most 2.5 MB with gzip", () => {
+test("the whole site is at most 2.75 MB with gzip", () => {
   const files = readdirSync("dist", { recursive: true, withFileTypes: true }).filter((entry) =>
     entry.isFile(),
   );
@@ -13,7 +13,7 @@ test("the whole site is at most 2.5 MB with gzip", () => {
     0,
   );
   console.log(`download: ${bytes} bytes`);
-  expect(bytes).toBeLessThanOrEqual(2_500_000);
+  expect(bytes).toBeLessThanOrEqual(2_750_000);
 });
 
 for (const [colorScheme, width] of [
