@@ -3,8 +3,6 @@
 #[cfg(feature = "system")]
 pub(crate) mod line_diff;
 pub(crate) mod placeholder;
-#[cfg(test)]
-pub(crate) mod sample;
 pub(crate) mod sort;
 pub mod source;
 pub(crate) mod spelling;

@@ -3,7 +3,6 @@
 use crate::{
     hook::HOOK,
     project::{Project, Run},
-    sample::one_in,
 };
 
 const CONSUMER: &str = "bootstrap.servers=k:9092\ngroup.id=g\nisolation.level=read_committed\n";
@@ -236,13 +235,10 @@ fn explain_speaks_only_of_the_clients_in_the_files() {
         ("spring/application.properties", "spring.kafka.producer.transaction-id-prefix=t-\n"),
     ]);
     let explain = |args: &[&str]| unwrapped(&project.run(&[&["explain"], args].concat()).out);
-    for (query, advice, wanted, unwanted) in one_in(
-        3,
-        [
-            ("ProducerFencedException", "its own stable transactional.id", "plain", "streams"),
-            ("No transaction is in process", "@Transactional", "spring", "plain"),
-        ],
-    ) {
+    for (query, advice, wanted, unwanted) in [
+        ("ProducerFencedException", "its own stable transactional.id", "plain", "streams"),
+        ("No transaction is in process", "@Transactional", "spring", "plain"),
+    ] {
         assert!(explain(&[query]).contains(advice) && explain(&[query, wanted]).contains(advice), "{query}");
         assert!(!explain(&[query, unwanted]).contains(advice), "{query}");
         assert!(!explain(&[query, wanted]).contains("rules that find a cause"), "{query}");

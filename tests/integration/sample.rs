@@ -1,4 +1,5 @@
 //! Runs a fixed sample of a large set of cases, or all of it under `ALL_CASES=1`, which `.ci/run` sets.
+//! Use it only for recordings and generated cases. A case that someone wrote out always runs.
 
 use std::env;
 

@@ -6,10 +6,7 @@ use std::{fs, path::Path, sync::Arc};
 use serde::Deserialize;
 
 use super::{Check, NoNotices, Scope, load::inventory::Inventory, request::file_request::FileRequest};
-use crate::base::{
-    sample::{assert_recorded, one_in},
-    vfs::Disk,
-};
+use crate::base::vfs::Disk;
 use crate::input::{
     evidence::{Outline, find_assignments, for_each_name, without_comments},
     ownership::OwnedLine,
@@ -117,7 +114,7 @@ fn a_weak_line_fails_and_a_harmless_one_passes_whichever_way_the_value_is_read()
     let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/search");
     let lines: Lines = toml::from_str(&fs::read_to_string(directory.join("lines.toml")).unwrap()).unwrap();
     let (mut grid, mut wrong) = (Vec::new(), Vec::new());
-    for line in one_in(6, &lines.line) {
+    for line in &lines.line {
         for (way, variable, value) in WAYS {
             let root = tempfile::tempdir().unwrap();
             let here = root.path().canonicalize().unwrap();
@@ -133,6 +130,9 @@ fn a_weak_line_fails_and_a_harmless_one_passes_whichever_way_the_value_is_read()
             }
         }
     }
-    assert_recorded(&grid, &directory.join("grid.txt"));
+    snapbox::assert_data_eq!(
+        grid.concat(),
+        snapbox::Data::read_from(&directory.join("grid.txt"), None).raw()
+    );
     assert!(wrong.is_empty(), "{wrong:#?}");
 }

@@ -2,7 +2,7 @@
 //! they exceed.
 
 use super::{items, text};
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 fn generate_lines(count: usize, line: impl Fn(usize) -> String) -> String {
     (0..count).map(line).collect()
@@ -19,7 +19,7 @@ fn every_channel_profile_and_binding_is_checked() {
         |n| format!("#---\nspring.config.activate.on-profile=p{n}\nspring.kafka.producer.acks=7\n"),
         |n| format!("spring.cloud.stream.kafka.bindings.b{n}-out-0.producer.configuration.acks=7\n"),
     ];
-    for shape in one_in(3, shapes) {
+    for shape in shapes {
         let report = Project::repository(&[("application.properties", &generate_lines(550, shape))])
             .json("check --client 3.9.1");
         assert_eq!(report["summary"]["errors"], 550, "{}", shape(0));

@@ -1,7 +1,7 @@
 //! Tests that settings which are not a client of their own have no row, but are still checked.
 
 use super::{items, text};
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 const CODE: &str = "src/main/java/A.java";
 const RESOURCE: &str = "src/main/resources/producer.properties";
@@ -26,19 +26,16 @@ fn roles_in(project: &Project, scope: &str, path: &str) -> Vec<String> {
 #[test]
 fn file_has_no_row_if_nothing_loads_it_or_it_only_feeds_a_listed_client() {
     let overridden = format!("{LOAD} p.put(\"acks\", \"1\");");
-    for (path, setting, statements, rows) in one_in(
-        3,
-        [
-            (RESOURCE, "acks=1", "", 0),
-            (RESOURCE, "acks=1", LOAD_ANY, 1),
-            ("src/main/resources/consumer.properties", "group.id=a", "", 1),
-            ("deploy/producer.properties", "linger.ms=5", "", 1),
-            ("deploy/producer.properties", "linger.ms=5", LOAD, 0),
-            ("deploy/producer.properties", "acks=1", LOAD, 0),
-            ("deploy/producer.properties", "acks=all", &overridden, 0),
-            ("other/src/main/resources/producer.properties", "linger.ms=5", LOAD, 1),
-        ],
-    ) {
+    for (path, setting, statements, rows) in [
+        (RESOURCE, "acks=1", "", 0),
+        (RESOURCE, "acks=1", LOAD_ANY, 1),
+        ("src/main/resources/consumer.properties", "group.id=a", "", 1),
+        ("deploy/producer.properties", "linger.ms=5", "", 1),
+        ("deploy/producer.properties", "linger.ms=5", LOAD, 0),
+        ("deploy/producer.properties", "acks=1", LOAD, 0),
+        ("deploy/producer.properties", "acks=all", &overridden, 0),
+        ("other/src/main/resources/producer.properties", "linger.ms=5", LOAD, 1),
+    ] {
         let settings = format!("bootstrap.servers=k:9092\n{setting}\n");
         let project = Project::repository(&[(CODE, &producer(statements)), (path, &settings)]);
         assert_eq!(roles_in(&project, ".", path).len(), rows, "{path} {setting} {statements}");

@@ -1,6 +1,6 @@
 //! Kafka settings in places where Spring does not read them.
 
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 const FILE: &str = "app/src/main/resources/application.properties";
 
@@ -27,36 +27,29 @@ fn helps(project: &Project) -> Vec<String> {
 
 #[test]
 fn a_stray_key_is_reported_once_with_a_place_that_works() {
-    for (key, value, place) in one_in(
-        3,
-        [
-            ("batch.enable-auto-commit", "true", "kafka.consumer.enable-auto-commit"),
-            ("jpa.consumer.isolationLevel", "read_committed", "kafka.consumer.isolation-level"),
-            ("application.kafka.producer.properties.linger.ms", "9", "kafka.producer.properties.linger.ms"),
-            ("kafka.producer.auto-offset-reset", "earliest", "kafka.consumer.auto-offset-reset"),
-            ("kafka.listener.auto-offset-reset", "earliest", "kafka.consumer.auto-offset-reset"),
-            ("kafka.max-poll-records", "7", "kafka.consumer.max-poll-records"),
-            ("kafka.consumer.ack-mode", "manual", "kafka.listener.ack-mode"),
-            ("kafka.transaction-id-prefix", "tx-", "kafka.producer.transaction-id-prefix"),
-            (
-                "~kafka.bindings.binder.configuration.max.poll.records",
-                "7",
-                "~kafka.binder.consumer-properties.max.poll.records",
-            ),
-            ("~kafka.binder.acks", "all", "~kafka.binder.producer-properties.acks"),
-            ("~kafka.binder.transaction-id-prefix", "tx-", "~kafka.binder.transaction.transaction-id-prefix"),
-            (
-                "~binder.configuration.security.protocol",
-                "SSL",
-                "~kafka.binder.configuration.security.protocol",
-            ),
-            (
-                "cloud.kafka.bindings.a-out-0.producer.configuration.acks",
-                "0",
-                "~kafka.bindings.a-out-0.producer.configuration.acks",
-            ),
-        ],
-    ) {
+    for (key, value, place) in [
+        ("batch.enable-auto-commit", "true", "kafka.consumer.enable-auto-commit"),
+        ("jpa.consumer.isolationLevel", "read_committed", "kafka.consumer.isolation-level"),
+        ("application.kafka.producer.properties.linger.ms", "9", "kafka.producer.properties.linger.ms"),
+        ("kafka.producer.auto-offset-reset", "earliest", "kafka.consumer.auto-offset-reset"),
+        ("kafka.listener.auto-offset-reset", "earliest", "kafka.consumer.auto-offset-reset"),
+        ("kafka.max-poll-records", "7", "kafka.consumer.max-poll-records"),
+        ("kafka.consumer.ack-mode", "manual", "kafka.listener.ack-mode"),
+        ("kafka.transaction-id-prefix", "tx-", "kafka.producer.transaction-id-prefix"),
+        (
+            "~kafka.bindings.binder.configuration.max.poll.records",
+            "7",
+            "~kafka.binder.consumer-properties.max.poll.records",
+        ),
+        ("~kafka.binder.acks", "all", "~kafka.binder.producer-properties.acks"),
+        ("~kafka.binder.transaction-id-prefix", "tx-", "~kafka.binder.transaction.transaction-id-prefix"),
+        ("~binder.configuration.security.protocol", "SSL", "~kafka.binder.configuration.security.protocol"),
+        (
+            "cloud.kafka.bindings.a-out-0.producer.configuration.acks",
+            "0",
+            "~kafka.bindings.a-out-0.producer.configuration.acks",
+        ),
+    ] {
         let project = application(&format!("{key}={value}"));
         let help = format!("move it to spring.{}, or remove it", place.replace('~', "cloud.stream."));
         assert_eq!(helps(&project), [help], "{key}");

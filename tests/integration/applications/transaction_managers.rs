@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, fs, path::Path};
 use serde::Deserialize;
 
 use super::{items, text};
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 const FEES: &str = "src/main/java/shop/Fees.java";
 const PROPERTIES: &str = "src/main/resources/application.properties";
@@ -44,7 +44,7 @@ fn message(project: &Project, arguments: &str) -> Option<String> {
 
 #[test]
 fn findings_match_the_running_applications() {
-    for version in one_in(3, ["2.3.12.RELEASE", "2.7.18", "3.5.7", "4.2.0"]) {
+    for version in ["2.3.12.RELEASE", "2.7.18", "3.5.7", "4.2.0"] {
         for recording in Recording::all(version) {
             let message = message(&recording.project(), ".").unwrap_or_default();
             assert_eq!(

@@ -214,20 +214,17 @@ Spring Boot
 
 #[test]
 fn an_explanation_first_names_the_component_that_uses_the_key() {
-    for (name, expected) in one_in(
-        3,
-        [
-            ("num.stream.threads", "a setting of Kafka Streams"),
-            ("plugin.path", "a setting of distributed Connect workers and standalone Connect workers"),
-            ("tasks.max", "a setting of source connectors and sink connectors"),
-            ("emit.checkpoints.interval.seconds", "a setting of MirrorMaker 2"),
-            ("transaction.max.timeout.ms", "a setting of brokers"),
-            ("log.retention.hours", "a setting of brokers"),
-            ("queue.buffering.max.ms", "a setting of the Scala producer (removed after 1.1.1)"),
-            ("producer.override.linger.ms", "linger.ms for the producer of source connectors"),
-            ("spring.kafka.producer.acks", "a Spring Boot property, passed to producers as acks"),
-        ],
-    ) {
+    for (name, expected) in [
+        ("num.stream.threads", "a setting of Kafka Streams"),
+        ("plugin.path", "a setting of distributed Connect workers and standalone Connect workers"),
+        ("tasks.max", "a setting of source connectors and sink connectors"),
+        ("emit.checkpoints.interval.seconds", "a setting of MirrorMaker 2"),
+        ("transaction.max.timeout.ms", "a setting of brokers"),
+        ("log.retention.hours", "a setting of brokers"),
+        ("queue.buffering.max.ms", "a setting of the Scala producer (removed after 1.1.1)"),
+        ("producer.override.linger.ms", "linger.ms for the producer of source connectors"),
+        ("spring.kafka.producer.acks", "a Spring Boot property, passed to producers as acks"),
+    ] {
         let out = explain(name).out.replace("\n  ", " ");
         assert!(out.starts_with(&format!("{name}: {expected}")), "{out}");
     }

@@ -3,7 +3,7 @@
 
 use std::{fs, path::Path};
 
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 /// Test cases: a file name, its contents with `§` before the faulty setting, and the expected line after the
 /// fix. The expected line is empty if the file cannot be edited reliably.
@@ -222,7 +222,7 @@ fn exit_status(project: &Project, args: &[&str]) -> i32 {
 
 #[test]
 fn mistakes_are_reported_fixed_and_suppressed_in_every_kind_of_file() {
-    for (name, marked, fixed) in one_in(4, KINDS) {
+    for (name, marked, fixed) in KINDS {
         let at = marked.find('§').unwrap();
         let before = &marked[..at];
         let column = at - before.rfind('\n').map_or(0, |end| end + 1) + 1;

@@ -7,7 +7,6 @@ use ackward::version::Version;
 use crate::{
     generated::assert_snapshot,
     project::{MISSPELT, PRODUCER, Project, Run},
-    sample::one_in,
 };
 
 #[test]
@@ -314,23 +313,20 @@ fn rare_flags_are_only_in_the_long_help() {
 fn every_report_can_go_to_a_file_but_never_over_an_input() {
     let text = format!("{PRODUCER}acks=1\n");
     let project = Project::with(&[("a.properties", &text)]);
-    for (command, file) in one_in(
-        4,
-        [
-            ("check a.properties", "report.txt"),
-            ("guarantees --format html", "report.html"),
-            ("guarantees --format markdown", "report.md"),
-            ("guarantees --format csv", "report.csv"),
-            ("guarantees --format json", "report.json"),
-            ("effective a.properties", "report.txt"),
-            ("upgrade a.properties --from 2.8.2", "report.txt"),
-            ("diff a.properties --from 2.8.2 --to 3.9.1", "report.txt"),
-            ("explain acks", "report.txt"),
-            ("simulate a.properties", "report.txt"),
-            ("rules", "report.txt"),
-            ("txn-window --commit-interval 1s --commit-latency 1s --restart 1s", "report.txt"),
-        ],
-    ) {
+    for (command, file) in [
+        ("check a.properties", "report.txt"),
+        ("guarantees --format html", "report.html"),
+        ("guarantees --format markdown", "report.md"),
+        ("guarantees --format csv", "report.csv"),
+        ("guarantees --format json", "report.json"),
+        ("effective a.properties", "report.txt"),
+        ("upgrade a.properties --from 2.8.2", "report.txt"),
+        ("diff a.properties --from 2.8.2 --to 3.9.1", "report.txt"),
+        ("explain acks", "report.txt"),
+        ("simulate a.properties", "report.txt"),
+        ("rules", "report.txt"),
+        ("txn-window --commit-interval 1s --commit-latency 1s --restart 1s", "report.txt"),
+    ] {
         let printed = project.run_line(command);
         // The second run replaces the report of the first.
         for _ in 0..2 {

@@ -50,7 +50,7 @@ fn sarif_paths_start_at_the_repository_and_rules_have_descriptions() {
 #[test]
 fn the_exit_status_does_not_depend_on_the_format() {
     let project = Project::with(&[("bad.properties", MISSPELT), ("good.properties", PRODUCER)]);
-    for format in one_in(3, FORMATS) {
+    for format in FORMATS {
         let to_file = format!("{format}=out");
         for format in [format, &to_file] {
             for (path, fail_on, status) in [

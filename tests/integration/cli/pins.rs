@@ -4,7 +4,7 @@ use std::{collections::BTreeSet, fs};
 
 use serde_json::Value;
 
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 /// Test cases: a file name, its contents, and lines expected in this order after `--pin --fix`. Generated
 /// comments are omitted.
@@ -115,7 +115,7 @@ const FILES: [(&str, &str, &[&str]); 15] = [
 
 #[test]
 fn pinned_settings_are_inserted_where_their_clients_read_them() {
-    for (name, text, expected) in one_in(5, FILES) {
+    for (name, text, expected) in FILES {
         let project = Project::with(&[(name, text)]);
         let upgrade_args = ["upgrade", name, "--from", "2.8.2", "--to", "4.4.0"];
         let report = || project.run(&[&upgrade_args[..], &["--format", "json"]].concat()).json();

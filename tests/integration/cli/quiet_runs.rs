@@ -1,9 +1,6 @@
 //! ackward says what it read, and why it is quiet.
 
-use crate::{
-    project::{Project, Run},
-    sample::one_in,
-};
+use crate::project::{Project, Run};
 
 const WEAK: &str = "bootstrap.servers=k:9092\nacks=1\n";
 const RELEASE: (&str, &str) = ("ackward.toml", "client = '3.9.1'");
@@ -138,18 +135,15 @@ fn an_upgrade_starts_with_failures_and_ends_with_a_verdict() {
 
 #[test]
 fn explain_knows_each_notice_by_its_name_and_its_id() {
-    for id in one_in(
-        4,
-        [
-            "gate-weakened",
-            "guarantee-in-doubt",
-            "guarantee-lost",
-            "offset-reset",
-            "outside-source",
-            "requirement-ignored",
-            "weaker-line",
-        ],
-    ) {
+    for id in [
+        "gate-weakened",
+        "guarantee-in-doubt",
+        "guarantee-lost",
+        "offset-reset",
+        "outside-source",
+        "requirement-ignored",
+        "weaker-line",
+    ] {
         let name = id.replace('-', " ");
         for query in [id, &name] {
             let out = Project::new().run(&["explain", query]).completed().out;

@@ -3,7 +3,6 @@
 use crate::{
     generated::assert_snapshot,
     project::{PRODUCER, Project, Run},
-    sample::one_in,
 };
 
 fn run_upgrade(project: &Project, args: &[&str]) -> Run {
@@ -578,7 +577,7 @@ fn a_change_to_every_client_of_a_role_is_shown_with_a_count() {
                   status.storage.topic=s\nkey.converter=a\nvalue.converter=a\n";
     let names = ["a.properties", "b.properties", "c.properties", "d.properties"];
     let project = Project::with(&names.map(|name| (name, worker)));
-    for format in one_in(2, ["text", "markdown"]) {
+    for format in ["text", "markdown"] {
         let run = run_upgrade(&project, &["--from", "2.8.2", "--to", "4.0.0", "--format", format]);
         assert!(run.out.contains("\nall 20 producers\n"), "{}", run.out);
         assert_eq!(run.out.matches("linger.ms").count(), 1, "{}", run.out);

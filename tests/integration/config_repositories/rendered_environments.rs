@@ -3,10 +3,7 @@
 use serde_json::{Value, json};
 
 use super::programs::Programs;
-use crate::{
-    project::{Project, Run},
-    sample::one_in,
-};
+use crate::project::{Project, Run};
 
 const DEPLOYMENT: &str = "apiVersion: apps/v1
 kind: Deployment
@@ -119,7 +116,7 @@ fn a_finding_points_at_the_deciding_line_and_names_its_environments() {
     let (chart, rule) = (Repository::chart(".Values.level"), "requirement-not-met");
     assert_between(&chart.finding(GATE, rule), "chart/values-prod.yaml:2:", "in environment prod");
     assert!(chart.assert_status(GATE, 1).contains("level: \"1\""));
-    for format in one_in(7, ["sarif", "github", "gitlab", "junit", "checkstyle", "rdjson", "markdown"]) {
+    for format in ["sarif", "github", "gitlab", "junit", "checkstyle", "rdjson", "markdown"] {
         chart.assert_status(&format!("{GATE} --verbose --format {format}"), 1);
     }
     let overlays = Repository::overlays();
@@ -168,7 +165,7 @@ fn requirements_select_environments_by_name_and_path() {
 #[test]
 fn added_comments_suppress_findings() {
     for repository in
-        one_in(3, [Repository::chart(".Values.level"), Repository::chart("sub 9 8"), Repository::overlays()])
+        [Repository::chart(".Values.level"), Repository::chart("sub 9 8"), Repository::overlays()]
     {
         let rows = repository.rows(".");
         repository.assert_status(&format!("{GATE} --fix --unsafe-fixes"), 1);
@@ -263,7 +260,7 @@ fn changed_dependencies_are_a_gap() {
     for (file, text) in
         [("Chart.lock", "digest: second\n"), ("Chart.yaml", &DEPENDENT.replace("1.0.0,", "1.x,"))]
     {
-        for check in one_in(2, COMPARISONS) {
+        for check in COMPARISONS {
             let (chart, check) =
                 (chart_with_dependency(true), &format!("{check} --ignore idempotence-silently-off"));
             chart.0.write(&format!("chart/{file}"), text);
@@ -279,7 +276,7 @@ fn changed_dependencies_are_a_gap() {
 
 #[test]
 fn a_change_to_a_chart_that_never_renders_is_reported() {
-    for check in one_in(2, COMPARISONS) {
+    for check in COMPARISONS {
         let chart = chart_with_dependency(false);
         chart.0.write("producer.properties", "bootstrap.servers=kafka:9092\n");
         chart.0.git(&["add", "."]);
@@ -385,24 +382,21 @@ fn a_rendered_container_runs_its_module() {
 #[test]
 fn a_value_that_a_command_sets_overrides_the_render() {
     let container = DEPLOYMENT.split("            - name").next().unwrap();
-    for (before, value, after, option) in one_in(
-        5,
-        [
-            ("{{ if .Values.bus.optional }}", "{{ .Values.bus.optional }}", "{{ end }}", "optional=1"),
-            ("{{ with .Values.bus.optional }}", "{{ . }}", "{{ end }}", "optional=1"),
-            ("{{ with .Values.bus }}", "{{ .level }}", "{{ end }}", "level=1"),
-            ("{{ $bus := .Values.bus }}", "{{ $bus.level }}", "", "level=1"),
-            (
-                "",
-                "{{ include \"level\" . }}",
-                "{{ define \"level\" }}{{ .Values.bus.level }}{{ end }}",
-                "level=1",
-            ),
-            ("{{ if .Values.bus.fast }}", "1", "{{ end }}", "fast=true"),
-            ("{{ if ne (toString .Values.bus.mode) \"fast\" }}{{ else }}", "1", "{{ end }}", "mode=fast"),
-            ("{{ with .Values.log }}{{ end }}", "{{ tpl .Values.bus.level . }}", "", "level=1"),
-        ],
-    ) {
+    for (before, value, after, option) in [
+        ("{{ if .Values.bus.optional }}", "{{ .Values.bus.optional }}", "{{ end }}", "optional=1"),
+        ("{{ with .Values.bus.optional }}", "{{ . }}", "{{ end }}", "optional=1"),
+        ("{{ with .Values.bus }}", "{{ .level }}", "{{ end }}", "level=1"),
+        ("{{ $bus := .Values.bus }}", "{{ $bus.level }}", "", "level=1"),
+        (
+            "",
+            "{{ include \"level\" . }}",
+            "{{ define \"level\" }}{{ .Values.bus.level }}{{ end }}",
+            "level=1",
+        ),
+        ("{{ if .Values.bus.fast }}", "1", "{{ end }}", "fast=true"),
+        ("{{ if ne (toString .Values.bus.mode) \"fast\" }}{{ else }}", "1", "{{ end }}", "mode=fast"),
+        ("{{ with .Values.log }}{{ end }}", "{{ tpl .Values.bus.level . }}", "", "level=1"),
+    ] {
         for name in ["LEVEL", "SPRING_KAFKA_PRODUCER_ACKS"] {
             let template = format!(
                 "{container}          - {{name: SPRING_KAFKA_CLIENT_ID, value: a}}\n{before}\n          - name: {name}\n            value: '{value}'\n{after}\n"
@@ -544,7 +538,7 @@ fn a_new_environment_is_compared_with_an_old_one() {
             repository.0.write("prod/kustomization.yaml", harmless);
         }
         repository.0.commit();
-        for named in one_in(2, [".", path]) {
+        for named in [".", path] {
             let check = format!("check --diff-base HEAD {named}");
             repository.0.write(path, harmless);
             repository.assert_status(&check, 0);
@@ -626,7 +620,7 @@ fn a_client_that_no_values_file_enables_is_listed() {
     let (container, variables) = sidecar.split_once("env:").unwrap();
     let included = format!("{container}env: {{{{ include \"variables\" . }}}}\n");
     let beside_main = |text: &str| DEPLOYMENT.replace("orders", "main") + &optional(text);
-    for template in one_in(3, [optional(&extra), beside_main(sidecar), beside_main(&included)]) {
+    for template in [optional(&extra), beside_main(sidecar), beside_main(&included)] {
         let chart = Repository::chart("\"all\"");
         chart.0.write("chart/templates/extra.yaml", template);
         chart.0.write(

@@ -1,6 +1,6 @@
 //! Patches, values files and templates without `--render`.
 
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 const GATE: &str = "--client 3.9.1 --require acks-all --format concise";
 const ACKS: &str = "SPRING_KAFKA_PRODUCER_ACKS";
@@ -198,14 +198,11 @@ fn a_kustomization_that_cannot_be_parsed_may_change_its_bases() {
 
 #[test]
 fn a_patch_is_new_only_if_a_deciding_value_changes() {
-    for fields in one_in(
-        3,
-        [
-            json_patch("replace", "env/1/value", "-1"),
-            merge_patch(&format!("env: [{{name: LOG, value: debug}}, {{name: {ACKS}, value: -1}}]")),
-            replacement(ACKS).replace("'1'", "'-1'"),
-        ],
-    ) {
+    for fields in [
+        json_patch("replace", "env/1/value", "-1"),
+        merge_patch(&format!("env: [{{name: LOG, value: debug}}, {{name: {ACKS}, value: -1}}]")),
+        replacement(ACKS).replace("'1'", "'-1'"),
+    ] {
         for gate in [GATE, "--fail-on-unchecked"] {
             let (project, file) = (overlay(&fields), "prod/kustomization.yaml");
             project.run_line(&format!("{gate} --baseline known.json --write-baseline"));

@@ -1,7 +1,7 @@
 //! Edits go in a declared client's last own file.
 
 use super::{COMMON, CONFIG, ORDERS, OWN, PROD, STRONG, WEAK};
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 const CONSUMER: &str = "orders/consumer.properties";
 const GROUP: &str = "group.id=g\nenable.auto.commit=false\nisolation.level=read_committed\n";
@@ -94,9 +94,7 @@ fn a_duplicate_of_an_overriding_line_is_removed() {
 
 #[test]
 fn a_window_covers_each_environment_however_the_client_is_named() {
-    for named in
-        one_in(3, [ORDERS, "orders", &format!("--producer {ORDERS}"), &format!("{ORDERS} {CONSUMER}")])
-    {
+    for named in [ORDERS, "orders", &format!("--producer {ORDERS}"), &format!("{ORDERS} {CONSUMER}")] {
         let project = Project::repository(&[
             CONFIG,
             (COMMON, STRONG),

@@ -1,7 +1,6 @@
 //! The answers that `explain` gives from the user's files.
 
 use super::run_ackward;
-use crate::sample::one_in;
 
 /// Returns the output of a successful `explain` on one line.
 fn explain(args: &[&str], files: &[(&str, &str)]) -> String {
@@ -150,7 +149,7 @@ fn each_guarantee_is_defined_with_its_limits() {
 
 #[test]
 fn ordinary_phrasings_get_the_right_symptom_or_none() {
-    let rows = one_in(7, include_str!("phrasings.tsv").lines()).map(|row| row.split_once('\t').unwrap());
+    let rows = include_str!("phrasings.tsv").lines().map(|row| row.split_once('\t').unwrap());
     let wrong: Vec<_> = rows
         .filter_map(|(expected, question)| {
             let out = run_ackward(&["explain", question], &[]).out;

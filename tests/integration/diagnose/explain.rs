@@ -113,96 +113,84 @@ fn explain_accepts_exception_names_error_codes_and_keywords() {
 
 #[test]
 fn explain_recognizes_framework_and_coordinator_log_lines() {
-    for (line, expected) in one_in(
-        4,
-        [
-            (
-                "Transaction T has been open for 9 ms. This is close to or even exceeding the transaction timeout",
-                "transaction-expired",
-            ),
-            (
-                "INFO Completed rollback of ongoing transaction for transactionalId a-1 due to timeout",
-                "transaction-expired",
-            ),
-            (
-                "Unable to commit recovered transaction (a-1) because it's in an invalid state.",
-                "flink-commit-failed",
-            ),
-            (
-                "Unable to commit transaction (a-1) because its producer is already fenced.",
-                "flink-commit-failed",
-            ),
-            ("Using EXACTLY_ONCE semantic, but checkpointing is not enabled.", "flink-checkpoints-disabled"),
-            ("Detected that the thread is being fenced.", "streams-task-migrated"),
-            ("Preparing to rebalance group g (reason: Adding new member m)", "group-rebalanced"),
-            (
-                "Preparing to rebalance group g (reason: removing member m on heartbeat expiration)",
-                "session-expired",
-            ),
-            (
-                "Preparing to rebalance group g (reason: client reason: consumer poll timeout has expired.)",
-                "poll-interval-exceeded",
-            ),
-            ("SRMSG18231: The record 7 from topic-partition 'a-0' has waited", "record-not-acknowledged"),
-            ("Error deserializing key/value for partition a-0", "record-unreadable"),
-            (
-                "Error deserializing key/value for partition a-0\nCaused by: The class 'a.B' is not in the trusted packages",
-                "json-type-rejected",
-            ),
-            ("[27] Rebalance In Progress: the coordinator has begun rebalancing", "group-rebalanced"),
-            ("Failed to send data to Kafka: Expiring 3 record(s) for a-0", "delivery-timed-out"),
-            (
-                "kafka: invalid configuration (Idempotent producer requires Net.MaxOpenRequests to be 1)",
-                "idempotence-limits-in-flight",
-            ),
-            (
-                "kafka: invalid configuration (Idempotent producer requires Version >= V0_11_0_0)",
-                "broker-too-old",
-            ),
-        ],
-    ) {
+    for (line, expected) in [
+        (
+            "Transaction T has been open for 9 ms. This is close to or even exceeding the transaction timeout",
+            "transaction-expired",
+        ),
+        (
+            "INFO Completed rollback of ongoing transaction for transactionalId a-1 due to timeout",
+            "transaction-expired",
+        ),
+        (
+            "Unable to commit recovered transaction (a-1) because it's in an invalid state.",
+            "flink-commit-failed",
+        ),
+        ("Unable to commit transaction (a-1) because its producer is already fenced.", "flink-commit-failed"),
+        ("Using EXACTLY_ONCE semantic, but checkpointing is not enabled.", "flink-checkpoints-disabled"),
+        ("Detected that the thread is being fenced.", "streams-task-migrated"),
+        ("Preparing to rebalance group g (reason: Adding new member m)", "group-rebalanced"),
+        (
+            "Preparing to rebalance group g (reason: removing member m on heartbeat expiration)",
+            "session-expired",
+        ),
+        (
+            "Preparing to rebalance group g (reason: client reason: consumer poll timeout has expired.)",
+            "poll-interval-exceeded",
+        ),
+        ("SRMSG18231: The record 7 from topic-partition 'a-0' has waited", "record-not-acknowledged"),
+        ("Error deserializing key/value for partition a-0", "record-unreadable"),
+        (
+            "Error deserializing key/value for partition a-0\nCaused by: The class 'a.B' is not in the trusted packages",
+            "json-type-rejected",
+        ),
+        ("[27] Rebalance In Progress: the coordinator has begun rebalancing", "group-rebalanced"),
+        ("Failed to send data to Kafka: Expiring 3 record(s) for a-0", "delivery-timed-out"),
+        (
+            "kafka: invalid configuration (Idempotent producer requires Net.MaxOpenRequests to be 1)",
+            "idempotence-limits-in-flight",
+        ),
+        (
+            "kafka: invalid configuration (Idempotent producer requires Version >= V0_11_0_0)",
+            "broker-too-old",
+        ),
+    ] {
         assert_eq!(symptom_id(line), expected, "{line}");
     }
 }
 
 #[test]
 fn explain_matches_plain_english_questions() {
-    for (question, expected) in one_in(
-        4,
-        [
-            ("why do I get duplicates?", "duplicates"),
-            ("Kafka: the same message is consumed twice", "duplicates"),
-            ("We're sometimes losing messages with acks=1.", "lost-records"),
-            ("no duplicate records, but some events are missing", "lost-records"),
-            ("messages arrive out of order after a retry", "reordered-records"),
-            ("consumer lag never reaches zero on a transactional topic", "lag-of-markers"),
-            ("transaction timed out", "transaction-expired"),
-            ("My consumer doesn’t receive any messages", "nothing-received"),
-            ("My consumer does not receive all messages", "lost-records"),
-            ("consumer rebalance causes duplicates", "duplicates"),
-            ("Why does my group keep rebalancing?", "group-rebalanced"),
-            ("consumer reads from the beginning after every restart", "offsets-not-resumed"),
-            ("max.transaction.timeout.ms", "transaction-timeout-rejected"),
-        ],
-    ) {
+    for (question, expected) in [
+        ("why do I get duplicates?", "duplicates"),
+        ("Kafka: the same message is consumed twice", "duplicates"),
+        ("We're sometimes losing messages with acks=1.", "lost-records"),
+        ("no duplicate records, but some events are missing", "lost-records"),
+        ("messages arrive out of order after a retry", "reordered-records"),
+        ("consumer lag never reaches zero on a transactional topic", "lag-of-markers"),
+        ("transaction timed out", "transaction-expired"),
+        ("My consumer doesn’t receive any messages", "nothing-received"),
+        ("My consumer does not receive all messages", "lost-records"),
+        ("consumer rebalance causes duplicates", "duplicates"),
+        ("Why does my group keep rebalancing?", "group-rebalanced"),
+        ("consumer reads from the beginning after every restart", "offsets-not-resumed"),
+        ("max.transaction.timeout.ms", "transaction-timeout-rejected"),
+    ] {
         assert_eq!(symptom_id(question), expected, "{question}");
     }
 }
 
 #[test]
 fn an_ambiguous_query_gets_only_a_suggestion() {
-    for query in one_in(
-        3,
-        [
-            "packets lost",
-            "messages are slow when the connection is lost",
-            "messages are not lost",
-            "order service crashes",
-            "I see the error message twice",
-            "ERROR duplicate record in table orders",
-            "build aborted",
-        ],
-    ) {
+    for query in [
+        "packets lost",
+        "messages are slow when the connection is lost",
+        "messages are not lost",
+        "order service crashes",
+        "I see the error message twice",
+        "ERROR duplicate record in table orders",
+        "build aborted",
+    ] {
         let output = run_ackward(&["explain", query], &[]);
         let is_suggestion = output.out.starts_with("No exact match")
             || output.status == 2 && output.err.contains("did you mean");

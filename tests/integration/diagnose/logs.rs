@@ -3,7 +3,6 @@
 use serde_json::{Value, json};
 
 use super::{json_array, json_str, read_fixture, run_ackward};
-use crate::sample::one_in;
 
 const DOWNGRADED: &str = "producer acks=1";
 
@@ -55,7 +54,7 @@ fn map_lines(log: &str, change: impl Fn(&str) -> String) -> String {
 
 #[test]
 fn a_log_gives_the_same_effective_values_as_its_configuration() {
-    for release in one_in(3, ["0.10.2.2", "1.1.1", "2.4.1", "2.8.2", "3.0.0", "3.9.1", "4.4.0"]) {
+    for release in ["0.10.2.2", "1.1.1", "2.4.1", "2.8.2", "3.0.0", "3.9.1", "4.4.0"] {
         for section in read_fixture(&format!("logs/{release}.log")).split("## ").skip(1) {
             let (description, log) = section.split_once('\n').unwrap();
             let (role, settings) = description.split_once(' ').unwrap();

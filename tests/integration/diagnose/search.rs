@@ -1,7 +1,6 @@
 //! The search of `explain` through its own text.
 
 use super::run_ackward;
-use crate::sample::one_in;
 
 fn suggestions(query: &str) -> String {
     let run = run_ackward(&["explain", query], &[]);
@@ -11,17 +10,14 @@ fn suggestions(query: &str) -> String {
 
 #[test]
 fn a_question_without_a_match_gets_the_closest_entries_marked_as_such() {
-    for (question, id) in one_in(
-        3,
-        [
-            ("failing TLS handshkae", "tls-handshake-failed"),
-            ("what triggers a rebalance of my listener", "group-rebalanced"),
-            ("identical keys land in two partitions", "key-in-several-partitions"),
-            ("our producer is very slow", "sends-slow"),
-            ("offsets are not auto committed", "offsets-not-committed"),
-            ("mysterious localhost for kafka producer", "wrong-broker-address"),
-        ],
-    ) {
+    for (question, id) in [
+        ("failing TLS handshkae", "tls-handshake-failed"),
+        ("what triggers a rebalance of my listener", "group-rebalanced"),
+        ("identical keys land in two partitions", "key-in-several-partitions"),
+        ("our producer is very slow", "sends-slow"),
+        ("offsets are not auto committed", "offsets-not-committed"),
+        ("mysterious localhost for kafka producer", "wrong-broker-address"),
+    ] {
         let out = suggestions(question);
         assert!(out.starts_with("No exact match") && out.contains(&format!(" {id}: ")), "{question}: {out}");
     }
@@ -29,22 +25,19 @@ fn a_question_without_a_match_gets_the_closest_entries_marked_as_such() {
 
 #[test]
 fn a_term_is_shown_with_the_passage_that_explains_it() {
-    for (term, expected) in one_in(
-        3,
-        [
-            ("sweep", "search for expired transactions"),
-            ("at-least-once", "may be delivered twice"),
-            ("KAFKA-13598", "3.0.0"),
-            ("two-phase-commit", "two-phase"),
-            ("ActiveTransactionOpenTimeMaxMs", "LastStableOffsetLag"),
-            ("does idempotence survive a restart?", "session"),
-            ("outside source", "Vault"),
-            ("baseline", "accepted findings"),
-            ("yes*", "assumed release"),
-            ("policy", "all requirements"),
-            ("LastOffset", "StartOffset"),
-        ],
-    ) {
+    for (term, expected) in [
+        ("sweep", "search for expired transactions"),
+        ("at-least-once", "may be delivered twice"),
+        ("KAFKA-13598", "3.0.0"),
+        ("two-phase-commit", "two-phase"),
+        ("ActiveTransactionOpenTimeMaxMs", "LastStableOffsetLag"),
+        ("does idempotence survive a restart?", "session"),
+        ("outside source", "Vault"),
+        ("baseline", "accepted findings"),
+        ("yes*", "assumed release"),
+        ("policy", "all requirements"),
+        ("LastOffset", "StartOffset"),
+    ] {
         let out = suggestions(term);
         assert!(out.contains(expected), "{term}: {out}");
     }

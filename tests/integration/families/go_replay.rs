@@ -16,10 +16,7 @@ use ackward::{
 use serde::Deserialize;
 use serde_json::json;
 
-use crate::{
-    project::Project,
-    sample::{one_in, sample_size},
-};
+use crate::{project::Project, sample::one_in};
 
 const RECORDING: &str = include_str!("../../../fixtures/families/go.jsonl");
 const TABLES: [(&str, &str); 3] = [
@@ -205,7 +202,7 @@ fn go_source(real: &Observation) -> (&'static str, String) {
 fn check_reports_exactly_the_go_clients_that_fail_to_start() {
     let mut files = Vec::new();
     let mut expected = BTreeMap::new();
-    for (index, real) in recorded_observations().enumerate().step_by(sample_size(13, 3)) {
+    for (index, real) in one_in(13, recorded_observations().enumerate()) {
         let (module, body) = go_source(&real);
         let release = real.release.rsplit('-').next().unwrap();
         let package = if module == "twmb/franz-go" { "/pkg/kgo" } else { "" };

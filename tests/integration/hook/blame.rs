@@ -1,10 +1,7 @@
 //! The hook blocks only what it can show, with one finding at the line that changed.
 
 use super::{CLIENT, HOOK, edit, java, outcome, staged};
-use crate::{
-    project::{Project, Run},
-    sample::one_in,
-};
+use crate::project::{Project, Run};
 
 const SPRING: &str = "src/main/resources/application.properties";
 const PRODUCER: &str = "bootstrap.servers=k:9092\nlinger.ms=5\n";
@@ -331,28 +328,25 @@ fn a_downgrade_is_one_finding() {
 
 #[test]
 fn a_scripts_counter_is_only_doubt() {
-    for name in one_in(2, ["RETRIES", "KAFKA_RETRIES"]) {
+    for name in ["RETRIES", "KAFKA_RETRIES"] {
         let settings =
             format!("spring.kafka.producer.acks=all\nspring.kafka.producer.retries=${{{name}:5}}\n");
-        for (rest, blocks) in one_in(
-            3,
-            [
-                ("until ready; do NAME=$((NAME + 1)); done", false),
-                ("set -euo pipefail\nuntil ready; do ((NAME++)); done", false),
-                ("NAME=`expr $NAME + 1`", false),
-                ("let NAME+=1", false),
-                ("NAME=$((1 + NAME))", false),
-                ("curl --retry $NAME db", false),
-                ("((DB_NAME++))", true),
-                ("ATTEMPTS=$((NAME + 1))", true),
-                ("echo $NAME", true),
-                ("((NAME++))\nexport NAME", true),
-                ("((NAME++))\nexport \\\n  NAME", true),
-                ("set -ea\n((NAME++))", true),
-                ("docker run -e NAME=\"$NAME\" shop/orders", true),
-                ("", true),
-            ],
-        ) {
+        for (rest, blocks) in [
+            ("until ready; do NAME=$((NAME + 1)); done", false),
+            ("set -euo pipefail\nuntil ready; do ((NAME++)); done", false),
+            ("NAME=`expr $NAME + 1`", false),
+            ("let NAME+=1", false),
+            ("NAME=$((1 + NAME))", false),
+            ("curl --retry $NAME db", false),
+            ("((DB_NAME++))", true),
+            ("ATTEMPTS=$((NAME + 1))", true),
+            ("echo $NAME", true),
+            ("((NAME++))\nexport NAME", true),
+            ("((NAME++))\nexport \\\n  NAME", true),
+            ("set -ea\n((NAME++))", true),
+            ("docker run -e NAME=\"$NAME\" shop/orders", true),
+            ("", true),
+        ] {
             let script = format!("NAME=0\n{rest}\n").replace("NAME", name);
             let found = outcome(&[CLIENT, POM, (SPRING, &settings)], &[("wait.sh", &script)]);
             assert_eq!(
@@ -383,24 +377,18 @@ fn a_variable_that_only_tests_get_changes_nothing() {
             "    - uses: actions/checkout@v4\n    - run: |\n        ./gradlew clean build\n{more}    env:\n      NAME: '0'\n"
         )
     };
-    for (steps, blocks) in one_in(
-        3,
-        [
-            (step("mvn -B verify") + "    - run: ./deploy.sh\n", false),
-            (step("pytest tests"), false),
-            (job(""), false),
-            ("    - run: NAME=0 ./mvnw test\n".into(), false),
-            (step("mvn test && ./deploy.sh"), true),
-            (step("mvn test spring-boot:run"), true),
-            (step("mvn clean jib:build"), true),
-            (
-                step("mvn test").replace("env:", "env: &all") + "    - run: ./deploy.sh\n      env: *all\n",
-                true,
-            ),
-            (job("    - uses: shop/deploy@v1\n"), true),
-            (job("        ./deploy.sh\n"), true),
-        ],
-    ) {
+    for (steps, blocks) in [
+        (step("mvn -B verify") + "    - run: ./deploy.sh\n", false),
+        (step("pytest tests"), false),
+        (job(""), false),
+        ("    - run: NAME=0 ./mvnw test\n".into(), false),
+        (step("mvn test && ./deploy.sh"), true),
+        (step("mvn test spring-boot:run"), true),
+        (step("mvn clean jib:build"), true),
+        (step("mvn test").replace("env:", "env: &all") + "    - run: ./deploy.sh\n      env: *all\n", true),
+        (job("    - uses: shop/deploy@v1\n"), true),
+        (job("        ./deploy.sh\n"), true),
+    ] {
         for name in ["LEVEL", "SPRING_KAFKA_PRODUCER_ACKS"] {
             let workflow =
                 format!("jobs:\n  all:\n    runs-on: linux\n    steps:\n{steps}").replace("NAME", name);

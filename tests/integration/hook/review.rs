@@ -1,7 +1,7 @@
 //! A reviewer sees a weakened gate, new exceptions and new gaps, and nothing that is old.
 
+use crate::guarantees::PRODUCER;
 use crate::project::{Project, Run};
-use crate::{guarantees::PRODUCER, sample::one_in};
 
 const REQUIRE: &str = "[[require]]\nguarantees = ['idempotent']\n";
 const FILE: &str = "pay/producer.properties";
@@ -32,24 +32,21 @@ fn require_linger(allowed: &str) -> String {
 
 #[test]
 fn a_weaker_policy_is_a_notice_and_a_stricter_one_is_not() {
-    for (strict, weak, expected) in one_in(
-        4,
-        [
-            (REQUIRE, "", "`idempotent` is no longer required for pay/producer.properties"),
-            (REQUIRE, &*REQUIRE.replace("idempotent", "acks-all"), "`idempotent` is no longer required"),
-            (REQUIRE, &format!("{REQUIRE}profiles = ['prod']"), "no longer required in every profile"),
-            (&require_linger("{ min = 2, max = 9 }"), &require_linger("{ max = 9 }"), "to be at least 2"),
-            (&require_linger("5"), &require_linger("[5, 6]"), "`linger.ms` is no longer required to be 5"),
-            ("", "ignore = ['guarantee-lost']", "`guarantee-lost` is disabled"),
-            ("", "select = ['duplicate-key']", "more are disabled"),
-            ("", "severity = { guarantee-lost = 'info' }", "the severity of `guarantee-lost` is lower"),
-            ("", "fail-on = 'error'", "`fail-on` is `error` instead of `warning`"),
-            ("", "[[override]]\npaths = ['pay/**']\nfail-on = 'never'", "`fail-on` is `never`"),
-            ("", "exclude = ['pay/']", "excluding `pay/`"),
-            ("", "preset = '2026.2'", "the preset is 2026.2"),
-            ("fail-on-unchecked = true", "", "`fail-on-unchecked` is no longer set"),
-        ],
-    ) {
+    for (strict, weak, expected) in [
+        (REQUIRE, "", "`idempotent` is no longer required for pay/producer.properties"),
+        (REQUIRE, &*REQUIRE.replace("idempotent", "acks-all"), "`idempotent` is no longer required"),
+        (REQUIRE, &format!("{REQUIRE}profiles = ['prod']"), "no longer required in every profile"),
+        (&require_linger("{ min = 2, max = 9 }"), &require_linger("{ max = 9 }"), "to be at least 2"),
+        (&require_linger("5"), &require_linger("[5, 6]"), "`linger.ms` is no longer required to be 5"),
+        ("", "ignore = ['guarantee-lost']", "`guarantee-lost` is disabled"),
+        ("", "select = ['duplicate-key']", "more are disabled"),
+        ("", "severity = { guarantee-lost = 'info' }", "the severity of `guarantee-lost` is lower"),
+        ("", "fail-on = 'error'", "`fail-on` is `error` instead of `warning`"),
+        ("", "[[override]]\npaths = ['pay/**']\nfail-on = 'never'", "`fail-on` is `never`"),
+        ("", "exclude = ['pay/']", "excluding `pay/`"),
+        ("", "preset = '2026.2'", "the preset is 2026.2"),
+        ("fail-on-unchecked = true", "", "`fail-on-unchecked` is no longer set"),
+    ] {
         let project = committed(strict);
         project.write("ackward.toml", weak);
         assert_shows(&project, "concise", expected);

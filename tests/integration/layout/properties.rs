@@ -117,7 +117,7 @@ proptest! {
 
 #[test]
 fn no_name_with_a_meaning_changes_a_guarantee() {
-    for name in crate::sample::one_in(4, DIRECTORIES) {
+    for name in DIRECTORIES {
         assert_same_in_directory(name, ("pom.xml", &boot_pom("")), "build.gradle");
     }
 }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::support::{SINK, output};
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 const BASE: &str = "application.properties";
 const PROD: &str = "application-prod.properties";
@@ -83,15 +83,12 @@ fn pinning_preserves_the_values_of_every_profile() {
         })
     };
     let dev = "application-dev.properties";
-    for (file, prefix) in one_in(
-        3,
-        [
-            (BASE, PRODUCER),
-            (BASE, "spring.kafka.properties"),
-            (PROD, PRODUCER),
-            (PROD, "spring.kafka.properties"),
-        ],
-    ) {
+    for (file, prefix) in [
+        (BASE, PRODUCER),
+        (BASE, "spring.kafka.properties"),
+        (PROD, PRODUCER),
+        (PROD, "spring.kafka.properties"),
+    ] {
         for paths in [".", dev] {
             let project = Project::repository(
                 &[BASE, PROD, dev].map(|name| (name, "spring.kafka.producer.acks=all\n")),

@@ -6,10 +6,7 @@ use ackward::rule::{Rule, rules};
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::{
-    project::{Project, Run},
-    sample::one_in,
-};
+use crate::project::{Project, Run};
 
 #[derive(Deserialize)]
 struct Examples {
@@ -72,7 +69,7 @@ fn first_finding(rule: &Rule, project: &Example) -> Option<Value> {
 #[test]
 fn bad_projects_are_reported_and_good_ones_are_not() {
     let mut failures = Vec::new();
-    for rule in one_in(4, rules()) {
+    for rule in rules() {
         let Examples { bad, good } = project_examples(rule);
         for (index, project) in bad.iter().enumerate() {
             let finding = first_finding(rule, project).unwrap_or_default();

@@ -9,7 +9,7 @@ use ackward::{
     version::Version,
 };
 
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 /// Returns the names that result from one slip in `key`, each with the rule that reports it.
 fn slips(key: &str) -> Vec<(String, &'static str)> {
@@ -44,27 +44,24 @@ fn every_slip_in_every_key_is_reported() {
         Framework::Streams.names().chain(client_keys(Client::Producer)).chain(client_keys(Client::Consumer));
     let broker = Foreign::all().iter().filter(|key| key.whose == KeyOwner::Broker).map(|key| key.name);
     let mut missed = Vec::new();
-    for (role, keys, construction) in one_in(
-        4,
-        [
-            (
-                "producer",
-                client_keys(Client::Producer),
-                Some("new org.apache.kafka.clients.producer.KafkaProducer<>(p)"),
-            ),
-            (
-                "consumer",
-                client_keys(Client::Consumer),
-                Some("new org.apache.kafka.clients.consumer.KafkaConsumer<>(p)"),
-            ),
-            ("admin", client_keys(Client::Admin), Some("org.apache.kafka.clients.admin.Admin.create(p)")),
-            ("streams", streams.collect(), Some("new org.apache.kafka.streams.KafkaStreams(topology, p)")),
-            ("connect-worker", Framework::Distributed.names().collect(), None),
-            ("connector", Framework::SinkConnector.names().collect(), None),
-            ("mirror-maker", Framework::MirrorMaker.names().collect(), None),
-            ("broker", broker.collect(), None),
-        ],
-    ) {
+    for (role, keys, construction) in [
+        (
+            "producer",
+            client_keys(Client::Producer),
+            Some("new org.apache.kafka.clients.producer.KafkaProducer<>(p)"),
+        ),
+        (
+            "consumer",
+            client_keys(Client::Consumer),
+            Some("new org.apache.kafka.clients.consumer.KafkaConsumer<>(p)"),
+        ),
+        ("admin", client_keys(Client::Admin), Some("org.apache.kafka.clients.admin.Admin.create(p)")),
+        ("streams", streams.collect(), Some("new org.apache.kafka.streams.KafkaStreams(topology, p)")),
+        ("connect-worker", Framework::Distributed.names().collect(), None),
+        ("connector", Framework::SinkConnector.names().collect(), None),
+        ("mirror-maker", Framework::MirrorMaker.names().collect(), None),
+        ("broker", broker.collect(), None),
+    ] {
         let expected: BTreeSet<_> =
             keys.iter().flat_map(|key| slips(key)).filter(|(name, _)| !keys.contains(&&**name)).collect();
         assert!(expected.len() > 20, "{role}");

@@ -5,7 +5,6 @@ use serde_json::Value;
 use toml::Table;
 
 use super::example::{Example, WayOut, alternatives, read_rule_file};
-use crate::sample::{one_in, sample_size};
 
 /// The helps whose way out starts Helm or Kustomize. The tests in `config_repositories` follow them.
 const NEED_A_RENDERER: [&str; 2] = [
@@ -16,8 +15,7 @@ const NEED_A_RENDERER: [&str; 2] = [
 #[test]
 fn every_way_out_ends_its_finding_and_adds_no_warning() {
     let (mut failures, mut tried) = (Vec::new(), 0);
-    let sampled: Vec<_> = one_in(7, rules()).collect();
-    for &rule in &sampled {
+    for rule in rules() {
         let file = read_rule_file(rule);
         let mut helps = Vec::new();
         if Example::all_bad(&file).filter(|example| example.has("shown")).count() != 1 {
@@ -43,11 +41,7 @@ fn every_way_out_ends_its_finding_and_adds_no_warning() {
         );
     }
     assert!(failures.is_empty(), "of {tried} ways out:\n{}", failures.join("\n"));
-    assert!(
-        tried > sample_size(1, 2) * sampled.len(),
-        "{tried} ways out are too few for {} rules",
-        sampled.len()
-    );
+    assert!(tried > 2 * rules().len(), "{tried} ways out are too few for {} rules", rules().len());
 }
 
 /// Follows each way out of one example, and returns the help that they are from.

@@ -3,7 +3,7 @@
 use std::{fs, path::Path};
 
 use super::{INVALID, check, field_values};
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 #[test]
 fn an_oversized_file_fails_the_run_only_if_it_has_settings() {
@@ -97,7 +97,7 @@ fn large_source_code_fails_the_run_only_if_it_imports_a_client_library() {
         ("a.py", "import os, aiokafka as client", 2),
         ("a.go", "import (\n\tck \"github.com/confluentinc/confluent-kafka-go/v2/kafka\"\n)", 2),
     ];
-    for (name, text, status) in one_in(7, cases) {
+    for (name, text, status) in cases {
         let project = Project::with(&[(name, &format!("{text}\n{}", " ".repeat(1 << 20)))]);
         assert_eq!(check(&project, &[]).status, status, "{text}");
         let file = fs::File::options().write(true).open(project.path().join(name)).unwrap();

@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use super::{LEDGER, RESTART_AFTER_3_MIN, flink_job, ledger_producer, run, run_in};
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 const TOO_OPTIMISTIC: &str = "--commit-latency 2s --restart 30s";
 
@@ -67,35 +67,32 @@ fn the_restart_delay_is_read_from_sql_yaml_and_java() {
     let options = "conf.set(RestartStrategyOptions.RESTART_STRATEGY, \"fixed-delay\");\
                    conf.set(RestartStrategyOptions.RESTART_STRATEGY_FIXED_DELAY_DELAY, Duration.ofMinutes(3));";
     let unselected = RESTART_AFTER_3_MIN.replace("= 'fixed-delay'", "= 'failure-rate'");
-    for ((name, text), is_read) in one_in(
-        3,
-        [
-            (("job.sql", flink_job(RESTART_AFTER_3_MIN, 90_000)), true),
-            (("job.sql", flink_job(&unselected, 90_000)), false),
+    for ((name, text), is_read) in [
+        (("job.sql", flink_job(RESTART_AFTER_3_MIN, 90_000)), true),
+        (("job.sql", flink_job(&unselected, 90_000)), false),
+        (
             (
-                (
-                    "config.yaml",
-                    "restart-strategy:\n  type: failure-rate\n  failure-rate:\n    delay: 3 min\n".into(),
-                ),
-                true,
+                "config.yaml",
+                "restart-strategy:\n  type: failure-rate\n  failure-rate:\n    delay: 3 min\n".into(),
             ),
+            true,
+        ),
+        (
             (
-                (
-                    "conf/flink-conf.yaml",
-                    "restart-strategy: fixeddelay\nrestart-strategy.fixed-delay.delay: 3min\n".into(),
-                ),
-                true,
+                "conf/flink-conf.yaml",
+                "restart-strategy: fixeddelay\nrestart-strategy.fixed-delay.delay: 3min\n".into(),
             ),
-            (("k8s/payouts.yaml", deployment("job.sql")), true),
-            (("k8s/payouts.yaml", deployment("other.sql")), false),
-            (strategy("fixedDelayRestart(3, 180_000L)"), true),
-            (strategy("fixedDelayRestart(3, Time.of(3, TimeUnit.MINUTES))"), true),
-            (strategy("failureRateRestart(3, Time.hours(1), Time.minutes(3))"), true),
-            (strategy("fixedDelayRestart(3, env.delay())"), false),
-            (strategy("fixedDelayRestart(3, 180_000L)); env.setRestartStrategy(env.other()"), false),
-            (("Job.java", java(options)), true),
-        ],
-    ) {
+            true,
+        ),
+        (("k8s/payouts.yaml", deployment("job.sql")), true),
+        (("k8s/payouts.yaml", deployment("other.sql")), false),
+        (strategy("fixedDelayRestart(3, 180_000L)"), true),
+        (strategy("fixedDelayRestart(3, Time.of(3, TimeUnit.MINUTES))"), true),
+        (strategy("failureRateRestart(3, Time.hours(1), Time.minutes(3))"), true),
+        (strategy("fixedDelayRestart(3, env.delay())"), false),
+        (strategy("fixedDelayRestart(3, 180_000L)); env.setRestartStrategy(env.other()"), false),
+        (("Job.java", java(options)), true),
+    ] {
         let project = Project::new();
         if name != "Job.java" {
             project.write("job.sql", flink_job("", 90_000));
@@ -230,17 +227,14 @@ fn lost_headroom_is_explained_and_never_called_a_fit() {
 #[test]
 fn the_output_says_fits_only_if_the_check_passes() {
     let requirement = "[[require]]\nsettings = { 'transaction.timeout.ms' = { min = 460000 } }\n";
-    for (timeout, config, more) in one_in(
-        3,
-        [
-            (450_000, "", ""),
-            (300_000, "", ""),
-            (600_000, "", "--headroom 3"),
-            (450_000, "", "--max-poll-interval 10s"),
-            (450_000, "", "--client 0.10.2.2"),
-            (450_000, requirement, ""),
-        ],
-    ) {
+    for (timeout, config, more) in [
+        (450_000, "", ""),
+        (300_000, "", ""),
+        (600_000, "", "--headroom 3"),
+        (450_000, "", "--max-poll-interval 10s"),
+        (450_000, "", "--client 0.10.2.2"),
+        (450_000, requirement, ""),
+    ] {
         let project =
             Project::repository(&[("p.properties", &ledger_producer(timeout)), ("ackward.toml", config)]);
         for format in ["text", "markdown", "svg"] {

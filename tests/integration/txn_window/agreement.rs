@@ -5,10 +5,7 @@ use std::fmt::Write as _;
 use proptest::{option, prelude::*, sample::select, test_runner::RngSeed};
 
 use super::{flink_job, hook::misfits, run_in};
-use crate::{
-    project::Project,
-    sample::{one_in, sample_size},
-};
+use crate::{project::Project, sample::sample_size};
 
 const COMPOSE_BROKER: &str = "services:\n  dev:\n    image: apache/kafka:3.9.1\n    environment:\n      \
     KAFKA_PROCESS_ROLES: broker\n      KAFKA_TRANSACTION_MAX_TIMEOUT_MS: 7200000\n";
@@ -214,7 +211,7 @@ fn check_and_txn_window_agree() {
                 .rfind(|name| case.files().0.lines().next().unwrap().contains(name))
                 .unwrap();
             prop_assert_eq!(!misfits(&project.json(&format!("check {writer}"))).is_empty(), is_reported);
-            for path in one_in(2, ["", ".", "a", "--pipeline a", writer]) {
+            for path in ["", ".", "a", "--pipeline a", writer] {
                 let run = run_in(&project, &format!("{path} --check"));
                 prop_assert_eq!(run.status, i32::from(is_reported), "{}: {}{}", path, run.out, run.err);
             }

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::{flink_job, run_in};
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 /// Flags that give a window from 240 s to 900 s, so the advised timeout is 240 s, or 900 s for Flink.
 const INPUTS: &str = "--commit-interval 10s --commit-latency 10s --restart 100s";
@@ -57,7 +57,7 @@ fn fixable_files() -> Vec<(&'static str, String)> {
 #[test]
 fn the_advised_timeout_takes_effect_after_a_fix() {
     let failures: Vec<String> =
-        one_in(5, fixable_files()).filter_map(|(name, text)| verify_fix(name, &text).err()).collect();
+        fixable_files().into_iter().filter_map(|(name, text)| verify_fix(name, &text).err()).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 

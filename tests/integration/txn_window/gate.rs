@@ -1,7 +1,7 @@
 //! `--check` never passes silently without checking, and `[[require]]` limits the advised timeout.
 
 use super::{LEDGER, run_in};
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 const PRODUCER: &str = "bootstrap.servers=broker:9092\ntransactional.id=a\n";
 
@@ -35,15 +35,12 @@ fn a_check_without_inputs_warns_and_honours_fail_on_unchecked() {
 
 #[test]
 fn a_requirement_limits_the_advised_timeout() {
-    for (allowed, expected) in one_in(
-        3,
-        [
-            ("{ max = 120000 }", None),
-            ("{ max = 300000 }", Some(300_000)),
-            ("{ min = 460000 }", Some(460_000)),
-            ("[440000, 465000]", Some(465_000)),
-        ],
-    ) {
+    for (allowed, expected) in [
+        ("{ max = 120000 }", None),
+        ("{ max = 300000 }", Some(300_000)),
+        ("{ min = 460000 }", Some(460_000)),
+        ("[440000, 465000]", Some(465_000)),
+    ] {
         let config = format!("[[require]]\nsettings = {{ \"transaction.timeout.ms\" = {allowed} }}\n");
         let with_timeout = |timeout: u32| format!("{PRODUCER}transaction.timeout.ms={timeout}\n");
         for current in [60_000, 450_000] {

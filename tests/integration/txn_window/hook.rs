@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::{LEDGER_PIPELINE, RESTART_AFTER_3_MIN, flink_job, ledger, ledger_producer};
-use crate::{hook::HOOK, project::Project, sample::one_in};
+use crate::{hook::HOOK, project::Project};
 
 const RULE: &str = "transaction-timeout-does-not-fit";
 const STREAMS: &str =
@@ -144,13 +144,10 @@ fn a_commit_that_hides_the_timeout_is_blocked_once() {
 fn a_commit_that_overrides_the_timeout_in_a_file_without_a_reader_is_blocked() {
     let settings = "spring.kafka.producer.transaction-id-prefix=a\n\
         spring.kafka.producer.properties.transaction.timeout.ms=${TIMEOUT:450000}\n";
-    for command in one_in(
-        3,
-        [
-            "java -Dspring.kafka.producer.properties.transaction.timeout.ms=1000 -jar a.jar\n",
-            "export TIMEOUT=1000\n",
-        ],
-    ) {
+    for command in [
+        "java -Dspring.kafka.producer.properties.transaction.timeout.ms=1000 -jar a.jar\n",
+        "export TIMEOUT=1000\n",
+    ] {
         let project = with_file("producer", "application.properties", settings);
         project.run_line("--fail-on-unchecked").assert_status(0);
         for (name, text, status) in [("run.sh", command, 1), ("notes.md", "Unrelated.\n", 0)] {

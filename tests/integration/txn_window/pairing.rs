@@ -1,7 +1,7 @@
 //! A poll interval bounds only the producer that commits its consumer's offsets.
 
 use super::{LEDGER, LEDGER_PIPELINE, hook::misfits, run_in};
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 const APPLICATION: &str = "src/main/resources/application.properties";
 const PRODUCER: &str = "spring.kafka.producer.transaction-id-prefix=a\nspring.kafka.producer.properties.transaction.timeout.ms=450000\n";
@@ -16,11 +16,13 @@ fn assert_status(files: &[(&str, &str)], flags: &str, status: i32) {
         assert_eq!(run.status, status, "{arguments}: {files:?}\n{}{}", run.out, run.err);
         assert_eq!(run.out.contains("max.poll.interval.ms=30000"), status == 1, "{}", run.out);
     };
-    for path in one_in(2, [".", file]) {
+    for path in [".", file] {
         check(&format!("{path} {LEDGER} {flags}"));
     }
     run_in(&project, &format!("{file} {LEDGER} {flags} --save --pipeline a")).completed();
-    one_in(3, [".", file, "--pipeline a"]).for_each(check);
+    for path in [".", file, "--pipeline a"] {
+        check(path);
+    }
     assert_eq!(misfits(&project.json("check")).is_empty(), status == 0);
 }
 
@@ -38,15 +40,12 @@ fn relay(statement: &str) -> String {
 
 #[test]
 fn code_pairs_a_producer_with_the_consumer_whose_offsets_it_sends() {
-    for (statement, status) in one_in(
-        3,
-        [
-            ("out.sendOffsetsToTransaction(offsets, fast.groupMetadata());", 1),
-            ("fast.poll(1); out.sendOffsetsToTransaction(offsets, \"a\");", 1),
-            ("fast.poll(1); out.sendOffsetsToTransaction(offsets, slow.groupMetadata());", 0),
-            ("fast.poll(1); out.commitTransaction();", 0),
-        ],
-    ) {
+    for (statement, status) in [
+        ("out.sendOffsetsToTransaction(offsets, fast.groupMetadata());", 1),
+        ("fast.poll(1); out.sendOffsetsToTransaction(offsets, \"a\");", 1),
+        ("fast.poll(1); out.sendOffsetsToTransaction(offsets, slow.groupMetadata());", 0),
+        ("fast.poll(1); out.commitTransaction();", 0),
+    ] {
         assert_status(&[("Relay.java", &relay(statement))], "", status);
     }
 }
@@ -80,16 +79,13 @@ fn frameworks_pair_their_own_consumers() {
     let channels = "mp.messaging.outgoing.b.connector=smallrye-kafka\nmp.messaging.outgoing.b.transactional.id=a\n\
         mp.messaging.outgoing.b.transaction.timeout.ms=450000\nmp.messaging.incoming.a.connector=smallrye-kafka\n\
         mp.messaging.incoming.a.max.poll.interval.ms=30000\n";
-    for (parts, status) in one_in(
-        4,
-        [
-            ([PRODUCER, CONSUMER], 1),
-            ([PRODUCER, input], 0),
-            ([binder, input], 1),
-            ([channels, "mp.messaging.incoming.a.commit-strategy=ignore"], 1),
-            ([channels, ""], 0),
-        ],
-    ) {
+    for (parts, status) in [
+        ([PRODUCER, CONSUMER], 1),
+        ([PRODUCER, input], 0),
+        ([binder, input], 1),
+        ([channels, "mp.messaging.incoming.a.commit-strategy=ignore"], 1),
+        ([channels, ""], 0),
+    ] {
         assert_status(&[(APPLICATION, &parts.concat())], "", status);
     }
 }

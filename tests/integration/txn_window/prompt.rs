@@ -4,7 +4,7 @@ use std::process::Command;
 
 use rexpect::session::{PtySession, spawn_command};
 
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 const TIMEOUT_MS: Option<u64> = Some(20_000);
 const TYPE: &str = "what type of application is it?";
@@ -276,19 +276,16 @@ fn unsized_producer() -> Project {
 
 #[test]
 fn pasted_answers_lead_to_a_written_timeout_and_saved_inputs() {
-    for (flags, offers, is_edited, is_saved) in one_in(
-        4,
-        [
-            ("producer.properties", &[(EDIT, ""), (SAVE, "")][..], true, true),
-            (".", &[(EDIT, "no"), (SAVE, "y")], false, true),
-            ("", &[(EDIT, "yes"), (SAVE, "no")], true, false),
-            ("producer.properties --fix", &[(SAVE, "no")], true, false),
-            ("--save", &[(EDIT, "no")], false, true),
-            ("--fix --save", &[], true, true),
-            ("--producer producer.properties --fix --save", &[], true, true),
-            ("producer.properties --diff", &[], false, false),
-        ],
-    ) {
+    for (flags, offers, is_edited, is_saved) in [
+        ("producer.properties", &[(EDIT, ""), (SAVE, "")][..], true, true),
+        (".", &[(EDIT, "no"), (SAVE, "y")], false, true),
+        ("", &[(EDIT, "yes"), (SAVE, "no")], true, false),
+        ("producer.properties --fix", &[(SAVE, "no")], true, false),
+        ("--save", &[(EDIT, "no")], false, true),
+        ("--fix --save", &[], true, true),
+        ("--producer producer.properties --fix --save", &[], true, true),
+        ("producer.properties --diff", &[], false, false),
+    ] {
         let project = unsized_producer();
         let (status, output) =
             converse(&project, flags, &[&[(TYPE, ""), ("commit interval?", PASTED)], offers].concat());

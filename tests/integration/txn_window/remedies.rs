@@ -1,7 +1,7 @@
 //! Doing what the help says removes each reason to reject a window.
 
 use super::{LEDGER, LEDGER_PIPELINE, hook::misfits, ledger, ledger_producer, run, run_in};
-use crate::{project::Project, sample::one_in};
+use crate::project::Project;
 
 const PRODUCER: &str = "producer.properties";
 
@@ -40,41 +40,38 @@ fn following_the_help_removes_each_reason() {
         format!("[[require]]\nsettings = {{ 'transaction.timeout.ms' = {{ {range} }} }}\n{LEDGER_PIPELINE}")
     };
     let fitting = || ledger_producer(450_000);
-    for (reason, producer, config, rounds) in one_in(
-        4,
-        [
-            ("it is invalid", ledger_producer(0), saved(), 1),
-            ("below the floor", ledger_producer(60_000), saved(), 1),
-            ("headroom needs", ledger_producer(300_000), saved(), 1),
-            ("above the visibility limit", ledger_producer(600_000), saved(), 1),
-            ("above the broker's", ledger_producer(1_000_000), saved(), 1),
-            ("above the ceiling", ledger_producer(470_000), saved().replace("180s", "12m"), 1),
-            ("headroom needs", fitting(), saved().replace("30s", "60s"), 1),
-            (
-                "max.poll.interval.ms",
-                fitting(),
-                saved().replace("\n\n", "\nconsumer = 'consumer.properties'\n"),
-                1,
-            ),
-            ("max.poll.interval.ms", fitting(), saved() + "max-poll-interval = '30s'", 1),
-            ("does not allow it", fitting(), require("min = 460000"), 1),
-            ("headroom needs", ledger_producer(300_000), require("max = 300000"), 1),
-            ("below the floor", fitting().replace("450000", "${TIMEOUT}"), saved() + "timeout = '60s'", 1),
-            ("idempotence", fitting() + "enable.idempotence=false", saved(), 1),
-            (
-                "has no transactions",
-                fitting(),
-                format!("client = '0.10.2.2'\n{LEDGER_PIPELINE}").replace("30s", "1s").replace("180s", "1s"),
-                1,
-            ),
-            (
-                "below the floor",
-                "transactional.id=a\ntransaction.two.phase.commit.enable=true".into(),
-                saved(),
-                2,
-            ),
-        ],
-    ) {
+    for (reason, producer, config, rounds) in [
+        ("it is invalid", ledger_producer(0), saved(), 1),
+        ("below the floor", ledger_producer(60_000), saved(), 1),
+        ("headroom needs", ledger_producer(300_000), saved(), 1),
+        ("above the visibility limit", ledger_producer(600_000), saved(), 1),
+        ("above the broker's", ledger_producer(1_000_000), saved(), 1),
+        ("above the ceiling", ledger_producer(470_000), saved().replace("180s", "12m"), 1),
+        ("headroom needs", fitting(), saved().replace("30s", "60s"), 1),
+        (
+            "max.poll.interval.ms",
+            fitting(),
+            saved().replace("\n\n", "\nconsumer = 'consumer.properties'\n"),
+            1,
+        ),
+        ("max.poll.interval.ms", fitting(), saved() + "max-poll-interval = '30s'", 1),
+        ("does not allow it", fitting(), require("min = 460000"), 1),
+        ("headroom needs", ledger_producer(300_000), require("max = 300000"), 1),
+        ("below the floor", fitting().replace("450000", "${TIMEOUT}"), saved() + "timeout = '60s'", 1),
+        ("idempotence", fitting() + "enable.idempotence=false", saved(), 1),
+        (
+            "has no transactions",
+            fitting(),
+            format!("client = '0.10.2.2'\n{LEDGER_PIPELINE}").replace("30s", "1s").replace("180s", "1s"),
+            1,
+        ),
+        (
+            "below the floor",
+            "transactional.id=a\ntransaction.two.phase.commit.enable=true".into(),
+            saved(),
+            2,
+        ),
+    ] {
         let project = Project::with(&[
             (PRODUCER, &producer),
             ("consumer.properties", "group.id=a\nmax.poll.interval.ms=30000"),

@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::{
     LEDGER, LEDGER_PIPELINE, RESTART_AFTER_3_MIN, flink_job, hook::misfits, ledger, ledger_producer, run_in,
 };
-use crate::{project::Project, sample::one_in, snapshots::corpus::read_directory};
+use crate::{project::Project, snapshots::corpus::read_directory};
 
 /// Inputs that no default timeout fits.
 const MEASURED: &str = "--commit-latency 12s --restart 180s --visibility 480s";
@@ -122,7 +122,7 @@ fn every_listed_client_can_be_saved_without_changing_other_results() {
     for (name, text) in read_directory("fixtures/flink") {
         flink.write(&name, text);
     }
-    for project in one_in(3, single.map(|file| Project::repository(&[file])).into_iter().chain([flink])) {
+    for project in single.map(|file| Project::repository(&[file])).into_iter().chain([flink]) {
         let before = other_results(&project);
         let text = save(&project, &format!(". --commit-interval 30s {MEASURED}"));
         assert_eq!(other_results(&project), before, "{text}");

@@ -6,7 +6,6 @@ use std::{fmt::Write as _, fs, path::Path, process::Command, sync::Arc};
 use super::{base_pass::History, client_pairs::pair_revisions};
 use crate::{
     analysis::finding::Severity,
-    base::sample::{assert_recorded, one_in},
     base::sort::sorted_unique,
     base::vfs::Disk,
     engine::lint::request::file_request::FileRequest,
@@ -73,7 +72,7 @@ fn splits_merges_and_moves_have_the_recorded_results() {
     let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/hook");
     let layouts = fs::read_to_string(directory.join("layouts.txt")).unwrap();
     let mut results = Vec::new();
-    for (before, after) in one_in(6, layouts.lines().filter_map(|line| line.split_once(" -> "))) {
+    for (before, after) in layouts.lines().filter_map(|line| line.split_once(" -> ")) {
         let mut grid = format!("{before} -> {after}\n");
         for (ids, id) in [("one id", "client.id=shop\n"), ("no id", "")] {
             for [edit, plain, edited] in EDITS {
@@ -93,5 +92,8 @@ fn splits_merges_and_moves_have_the_recorded_results() {
         }
         results.push(grid);
     }
-    assert_recorded(&results, &directory.join("grid.txt"));
+    snapbox::assert_data_eq!(
+        results.concat(),
+        snapbox::Data::read_from(&directory.join("grid.txt"), None).raw()
+    );
 }
