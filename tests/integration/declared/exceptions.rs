@@ -58,7 +58,17 @@ fn a_baseline_for_one_service_keeps_the_entries_of_the_others() {
         project.run_line(command).assert_status(0);
         project.run_line("--baseline b.json").assert_status(0);
     }
+    project.run_line("--write-baseline=b.json").assert_status(0);
     assert!(!project.read("b.json").contains("orders"));
+}
+
+#[test]
+fn a_baseline_keeps_the_entries_of_an_excluded_shared_file() {
+    let project = Project::with(&[CONFIG, (COMMON, WEAK), (ORDERS, OWN)]);
+    project.run_line("--write-baseline=b.json").assert_status(0);
+    let whole = project.read("b.json");
+    project.run(&["--exclude", COMMON, "--write-baseline=b.json"]).assert_status(0);
+    assert_eq!(project.read("b.json"), whole);
 }
 
 #[test]

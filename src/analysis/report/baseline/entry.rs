@@ -94,20 +94,18 @@ impl BaselineRoot {
         report.files.iter().map(|file| self.relative_path(file.source().name())).collect()
     }
 
-    /// Returns a function that limits an entry to its declared clients that were not checked.
-    pub(super) fn unchecked_part(&self, report: &Report) -> impl Fn(&Known) -> Option<Known> {
+    /// Returns a function that limits an entry of a checked file to its declared clients that were not checked.
+    pub(super) fn unchecked_part(&self, report: &Report) -> impl Fn(&Known) -> Option<Known> + use<> {
         let shared: BTreeSet<_> = report.partly_checked_files().collect();
         let whole = report.files.iter().filter(|file| !shared.contains(file.source().name()));
-        let whole_paths: BTreeSet<_> =
-            whole.clone().map(|file| self.relative_path(file.source().name())).collect();
+        let shared_paths: BTreeSet<_> = shared.iter().map(|name| self.relative_path(name)).collect();
         let clients = whole.flat_map(|file| file.document.parts()).filter_map(Document::declared);
         let with_findings =
             report.findings.iter().flat_map(|finding| report.declared_clients(finding)).cloned();
         let checked: BTreeSet<_> = clients.flat_map(DeclaredClient::instances).chain(with_findings).collect();
         move |entry| {
             let reach = entry.reach.limited_to(|client| !checked.contains(client))?;
-            (!whole_paths.contains(&entry.path) && self.file_exists(entry))
-                .then(|| Known { reach, ..entry.clone() })
+            shared_paths.contains(&entry.path).then(|| Known { reach, ..entry.clone() })
         }
     }
 

@@ -206,7 +206,6 @@ impl Baseline {
         let untouched = earlier
             .entries
             .iter()
-            .filter(|(known, _)| known.reach.declared().is_empty())
             .filter(|(known, _)| !checked.contains(&known.path) && base.file_exists(known));
         self.entries.extend(untouched.map(|(known, count)| (known.clone(), *count)));
         let unchecked_part = base.unchecked_part(report);
