@@ -51,11 +51,13 @@ pub(super) fn write(
         &result.new_gaps
     };
     run.report.not_checked.clone_from(noted_gaps);
-    let summary_style = shows_summary(args, targets).then_some(style);
-    let summary = verdict(args, run, result, &run.report).summarize(summary_style);
-    terminal.omit_notes_in(&summary.lines);
-    for note in summary.notes {
-        terminal.note(&note);
+    let verdict = verdict(args, run, result, &run.report);
+    if shows_summary(args, targets) && !run.report.files.is_empty() {
+        terminal.omit_notes_in(verdict.assumed_release().as_slice());
+    } else {
+        for note in verdict.summarize(None).notes {
+            terminal.note(&note);
+        }
     }
     for target in targets {
         run.report.not_checked.clone_from(if target.format.is_for_people() { noted_gaps } else { &all_gaps });

@@ -20,9 +20,14 @@ pub fn summary(report: &Report) -> String {
     clauses.join("; ")
 }
 
+/// Counts the findings that a baseline covers.
+pub(super) fn count_existing(report: &Report) -> usize {
+    report.suppressed.iter().filter(|finding| finding.by == SuppressedBy::Baseline).count()
+}
+
 /// Counts the existing findings, the suppressed ones and the files that were not fully checked.
 pub(super) fn omission_clauses(report: &Report) -> Vec<String> {
-    let known = report.suppressed.iter().filter(|finding| finding.by == SuppressedBy::Baseline).count();
+    let known = count_existing(report);
     let mut clauses = Vec::new();
     if known > 0 {
         clauses.push(format!("{} not shown", pluralize(known, "existing finding")));

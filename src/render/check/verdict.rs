@@ -5,7 +5,7 @@ use std::{collections::HashSet, path::Path};
 use super::{
     client_counts::describe_roles,
     exceptions::count_suppressed,
-    summary::{format_counts, release_clause, summarize_gaps},
+    summary::{count_existing, format_counts, release_clause, summarize_gaps},
 };
 use crate::{
     analysis::{
@@ -13,7 +13,6 @@ use crate::{
         report::{NotChecked, Report, ReportedFile},
         rows::{ListedClient, rows_to_show},
         rule::definition::PolicyFlag,
-        suppress::SuppressedBy,
     },
     base::{
         sort::sorted_unique,
@@ -62,7 +61,7 @@ pub(crate) struct AllowedSteps {
     pub(crate) sizing: Option<String>,
 }
 
-/// What a run says besides its findings.
+/// The summary of a run, divided between the report and standard error.
 pub(crate) struct Summary {
     /// The lines that end the report.
     pub(crate) lines: Vec<String>,
@@ -102,13 +101,9 @@ impl RunVerdict<'_> {
         lines.extend(self.describe_duplicates().map(|text| style.fill(text, "  ", "  ")));
         lines.extend(self.describe_met_as_written().into_iter().chain(self.describe_unapplied()).map(wrap));
         lines.extend((!omissions.is_empty()).then(|| wrap(omissions.join(" "))));
-        lines.extend(self.assumed_release().filter(|_| !self.is_verbose));
+        lines.extend(self.assumed_release());
         lines.extend(steps.take(if self.is_verbose { usize::MAX } else { 1 }));
         Summary { lines, notes: Vec::new() }
-    }
-
-    fn count_existing(&self) -> usize {
-        self.report.suppressed.iter().filter(|finding| finding.by == SuppressedBy::Baseline).count()
     }
 
     /// Counts what was not checked or not shown. Files without a role are left out if the next step names them.
@@ -119,7 +114,7 @@ impl RunVerdict<'_> {
         counts.push((without_role, "file", "checked without a role"));
         counts.push((self.report.findings.len() - self.displayed.len(), "info", "hidden"));
         let has_details = !self.is_verbose && counts.iter().any(|(count, ..)| *count > 0);
-        counts.push((self.count_existing(), "existing finding", "not shown"));
+        counts.push((count_existing(self.report), "existing finding", "not shown"));
         counts.push((count_suppressed(self.report), "finding", "suppressed (--show-suppressed)"));
         counts.retain(|(count, ..)| *count > 0);
         let clauses: Vec<_> = counts
@@ -154,7 +149,7 @@ impl RunVerdict<'_> {
         rows.retain(|client| client.role.is_some() && client.evidence != EvidenceLevel::Test);
         let files = self.displayed.iter().map(|finding| finding.file).collect::<HashSet<_>>().len();
         let found = match files {
-            0 if self.count_existing() > 0 => "No new findings".into(),
+            0 if count_existing(self.report) > 0 => "No new findings".into(),
             0 => "No findings".into(),
             _ => format!("Found {}", format_counts(self.displayed.iter().copied())),
         };
@@ -193,7 +188,11 @@ impl RunVerdict<'_> {
         format!("{found} in {files}{release}.")
     }
 
-    fn assumed_release(&self) -> Option<String> {
+    /// Returns the line about assumed releases. Verbose output has notes instead.
+    pub(crate) fn assumed_release(&self) -> Option<String> {
+        if self.is_verbose {
+            return None;
+        }
         let rows: Vec<_> = self.clients.iter().filter(|client| client.is_release_assumed).collect();
         let assumed = describe_releases(rows.iter().map(|client| client.releases).chain([self.assumed]))?;
         let has_known =
