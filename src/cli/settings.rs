@@ -58,7 +58,7 @@ fn why_skipped(task: &Task, lookup: &Lookup, is_untracked: bool) -> Option<Strin
     why_not_found(&path, root, &*lookup.file_system).map(Into::into)
 }
 
-/// What a check of one file loads.
+/// The clients that a check of one file loads, with their releases and gaps.
 #[derive(Default)]
 struct LoadedClients {
     /// The classification of the file, unless it is only a layer.

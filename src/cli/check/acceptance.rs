@@ -30,7 +30,7 @@ pub(super) fn how_to_accept(args: &CheckArgs, typed: &[String], run: &Run) -> Op
     let takes_comment = |finding: &Finding| {
         !report.suppression_edits(finding.file, std::slice::from_ref(finding), "REASON").is_empty()
     };
-    // Nobody intends a client that cannot start.
+    // A failure to start is never intended, so only a wrong finding should be suppressed.
     let condition = if blocking().any(|finding| finding.outcome == Outcome::RefusesToStart) {
         "If this finding is wrong"
     } else {
