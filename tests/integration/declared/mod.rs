@@ -4,6 +4,7 @@ mod edits;
 mod environments;
 mod exceptions;
 mod gate_laws;
+mod generator;
 mod hook;
 mod law;
 mod layouts;
