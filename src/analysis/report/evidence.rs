@@ -10,7 +10,7 @@ use std::{
 };
 
 use super::{
-    Report,
+    CheckedClients, PartlyCheckedFiles, Report,
     reach::{Reach, creating_function},
 };
 use crate::{
@@ -40,8 +40,8 @@ pub(crate) struct FindingFacts {
     shortfalls: Mutex<HashMap<FindingKey, Arc<Shortfall>>>,
     /// The values in a chart or overlay that may be shown, because they become public settings.
     pub(crate) public: Vec<Span>,
-    /// Whether declared clients that the run did not check may load the file too.
-    pub(crate) lacks_some_clients: bool,
+    /// The run's partly checked files. All declared files share the list, because the report omits some of them.
+    pub(crate) partly_checked: Option<Arc<PartlyCheckedFiles>>,
 }
 
 impl FindingFacts {
@@ -72,7 +72,7 @@ impl FindingFacts {
     pub(crate) fn attach_to(self, document: &mut Arc<Document>) {
         if !self.evidence.is_empty()
             || !self.public.is_empty()
-            || self.lacks_some_clients
+            || self.partly_checked.is_some()
             || self.shortfalls.lock().is_ok_and(|all| !all.is_empty())
         {
             *document = Arc::new(document.copy().with_backing(Arc::new(self)));
@@ -81,12 +81,13 @@ impl FindingFacts {
 }
 
 impl Report {
-    /// Returns the files that may have further declared clients, which the run did not check.
-    pub(crate) fn partly_checked_files(&self) -> impl Iterator<Item = &str> {
-        let documents = self.files.iter().map(|file| &file.document);
-        documents
-            .filter(|file| file.backing::<FindingFacts>().is_some_and(|table| table.lacks_some_clients))
-            .map(|file| file.source().name())
+    /// Returns the files that may have unchecked declared clients, each with its checked ones.
+    pub(crate) fn partly_checked_files(&self) -> impl Iterator<Item = (&str, &CheckedClients)> {
+        let shared = self
+            .files
+            .iter()
+            .find_map(|file| file.document.backing::<FindingFacts>()?.partly_checked.as_deref());
+        shared.into_iter().flatten().map(|(name, clients)| (name.as_str(), clients))
     }
 
     /// Returns the clients that the finding of a requirement is about.

@@ -1,6 +1,7 @@
 //! The report of a run, with secret redaction and baselines.
 
 mod baseline;
+mod checked_clients;
 mod evidence;
 mod json;
 mod keys;
@@ -14,6 +15,7 @@ mod secrets;
 use std::{collections::HashMap, path::PathBuf, sync::Arc};
 
 pub(crate) use self::{
+    checked_clients::{CheckedClients, PartlyCheckedFiles},
     evidence::{FindingFacts, FindingKey},
     reach::{Causes, Reach},
 };

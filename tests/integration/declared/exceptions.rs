@@ -8,11 +8,16 @@ const REQUIRE: &str = "[[require]]\nguarantees = ['idempotent']\n";
 #[test]
 fn a_shared_line_gets_a_comment_only_if_all_its_clients_have_the_finding() {
     for requirement in ["", REQUIRE] {
-        for (billing, path, is_shared) in [(OWN, ".", true), (STRONG, ".", false), (OWN, "orders", false)] {
+        for (billing, selection, is_shared) in [
+            (OWN, ".", true),
+            (STRONG, ".", false),
+            (OWN, "orders", false),
+            (OWN, "--exclude=billing", false),
+        ] {
             let config = format!("{}{requirement}", CONFIG.1);
             let project =
                 Project::with(&[(CONFIG.0, &config), (COMMON, WEAK), (ORDERS, OWN), (BILLING, billing)]);
-            project.run(&[path, "--add-suppressions=accepted"]).assert_status(0);
+            project.run(&[selection, "--add-suppressions=accepted"]).assert_status(0);
             assert_eq!(project.read(COMMON) != WEAK, is_shared);
             assert_eq!(project.read(ORDERS).contains("\nacks=1\n"), !is_shared && !requirement.is_empty());
             project.write(BILLING, OWN);
@@ -58,8 +63,68 @@ fn a_baseline_for_one_service_keeps_the_entries_of_the_others() {
         project.run_line(command).assert_status(0);
         project.run_line("--baseline b.json").assert_status(0);
     }
-    project.run_line("--write-baseline=b.json").assert_status(0);
     assert!(!project.read("b.json").contains("orders"));
+}
+
+#[test]
+fn a_baseline_for_one_service_does_not_accept_the_service_beside_it() {
+    let config =
+        "client = '3.9.1'\n[[properties]]\nfiles = ['base.properties', '{service}-producer.properties']";
+    let [orders, billing] = ["orders-producer.properties", "billing-producer.properties"];
+    let project =
+        Project::with(&[(CONFIG.0, config), ("base.properties", WEAK), (orders, OWN), (billing, OWN)]);
+    project.run(&[orders, "--write-baseline=b.json"]).assert_status(0);
+    for (path, status) in [(orders, 0), (billing, 1), (".", 1)] {
+        project.run(&[path, "--baseline=b.json"]).assert_status(status);
+    }
+}
+
+#[test]
+fn the_entry_of_a_fixed_service_is_stale_only_in_its_own_run() {
+    let project = Project::with(&[CONFIG, (COMMON, WEAK), (ORDERS, OWN), (BILLING, STRONG)]);
+    project.run_line("--write-baseline=b.json").assert_status(0);
+    project.write(ORDERS, STRONG);
+    for (selection, is_kept) in [("billing", true), ("--exclude orders", true), ("orders", false)] {
+        project.run_line(&format!("{selection} --baseline b.json --write-baseline")).assert_status(0);
+        assert_eq!(project.read("b.json").contains("orders"), is_kept, "{selection}");
+    }
+}
+
+#[test]
+fn an_entry_from_before_the_declaration_stays_for_the_other_services() {
+    let project =
+        Project::with(&[(CONFIG.0, "client = '3.9.1'"), (COMMON, WEAK), (ORDERS, OWN), (BILLING, OWN)]);
+    project.run_line("--write-baseline=b.json").assert_status(0);
+    let whole = project.read("b.json");
+    project.write(CONFIG.0, CONFIG.1);
+    for text in [OWN, STRONG] {
+        project.write(ORDERS, text);
+        project.run_line("orders --write-baseline=b.json").assert_status(0);
+        assert_eq!(project.read("b.json"), whole);
+        project.run_line("--baseline b.json").assert_status(0);
+    }
+}
+
+#[test]
+fn a_baseline_for_one_service_keeps_the_other_entries_of_its_partner() {
+    let consumer = "billing/consumer.properties";
+    let config =
+        format!("{}[[pipeline]]\nname = 'p'\nproducer = '{ORDERS}'\nconsumers = ['{consumer}']", CONFIG.1);
+    let project = Project::with(&[
+        (CONFIG.0, &config),
+        (COMMON, STRONG),
+        (ORDERS, "transactional.id=t\n"),
+        (
+            consumer,
+            "bootstrap.servers=k:9092\ngroup.id=g\nisolation.level=read_uncommitted\nmax.poll.record=5\n",
+        ),
+    ]);
+    project.run_line("orders").assert_status(1);
+    project.run_line("--write-baseline=b.json").assert_status(0);
+    let whole = project.read("b.json");
+    assert_eq!(whole.matches(consumer).count(), 2, "{whole}");
+    project.run_line("orders --write-baseline=b.json").assert_status(0);
+    assert_eq!(project.read("b.json"), whole);
 }
 
 #[test]

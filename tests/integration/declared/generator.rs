@@ -90,6 +90,16 @@ impl Repository {
             .all(|(service, environment)| environment.is_empty() || !self.files.contains_key(&(service, "")))
     }
 
+    /// Returns the same files with other values. Most files of a service inherit theirs.
+    pub(super) fn with_new_values(&self, dice: &mut Dice) -> Self {
+        let mut files = self.files.clone();
+        for ((service, _), (_, values)) in &mut files {
+            let usual = if service.is_empty() { Values::Mistaken } else { Values::Unset };
+            *values = dice.pick(&[usual, usual, usual, Values::Strong, Values::Weak, Values::Mistaken]);
+        }
+        Self { files, ..*self }
+    }
+
     pub(super) fn changed(&self, dice: &mut Dice) -> Self {
         let places = self.files.keys().copied().collect::<Vec<_>>();
         let place @ (service, _) =

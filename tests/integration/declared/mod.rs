@@ -1,5 +1,6 @@
 //! Tests of `[[properties]]`.
 
+mod baseline_law;
 mod edits;
 mod environments;
 mod exceptions;

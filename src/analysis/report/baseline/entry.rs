@@ -18,7 +18,6 @@ use crate::{
     },
     base::source::{normalize_path, relative_path},
     base::vfs::{Disk, FileSystem},
-    input::{client::DeclaredClient, document::Document},
     kafka::{HIDDEN, is_public_setting, redacted},
 };
 
@@ -46,6 +45,11 @@ impl Known {
             self.path = path;
         }
         self
+    }
+
+    /// Returns the entry with only some of its declared clients, unless none remains.
+    pub(super) fn limited_to(&self, is_kept: impl Fn(&String) -> bool) -> Option<Self> {
+        Some(Self { reach: self.reach.limited_to(is_kept)?, ..self.clone() })
     }
 
     /// Returns the path of the file, relative to the baseline's directory.
@@ -89,24 +93,29 @@ impl BaselineRoot {
         relative_path(&normalize_path(self.working_dir.join(name)), &self.directory)
     }
 
-    /// Returns the paths of a report's files, relative to the baseline's directory.
-    pub(super) fn checked_paths(&self, report: &Report) -> BTreeSet<String> {
-        report.files.iter().map(|file| self.relative_path(file.source().name())).collect()
+    /// Returns a function that gives the part of an entry that the report did not check: all of it, some of its
+    /// declared clients, or nothing. An entry of a deleted file counts as checked.
+    pub(super) fn unchecked_part(&self, report: &Report) -> impl Fn(&Known) -> Option<Known> {
+        let reported = self.reported_paths(report);
+        let partly_checked: BTreeMap<_, _> = report
+            .partly_checked_files()
+            .map(|(name, clients)| (self.relative_path(name), clients))
+            .collect();
+        move |entry| {
+            let Some(checked) = partly_checked.get(&entry.path) else {
+                return (!reported.contains(&entry.path) && self.file_exists(entry)).then(|| entry.clone());
+            };
+            // An entry without declared clients covers them all.
+            if entry.reach.declared().is_empty() {
+                return Some(entry.clone());
+            }
+            entry.limited_to(|client| !checked.contains(client))
+        }
     }
 
-    /// Returns a function that limits an entry of a checked file to its declared clients that were not checked.
-    pub(super) fn unchecked_part(&self, report: &Report) -> impl Fn(&Known) -> Option<Known> + use<> {
-        let shared: BTreeSet<_> = report.partly_checked_files().collect();
-        let whole = report.files.iter().filter(|file| !shared.contains(file.source().name()));
-        let shared_paths: BTreeSet<_> = shared.iter().map(|name| self.relative_path(name)).collect();
-        let clients = whole.flat_map(|file| file.document.parts()).filter_map(Document::declared);
-        let with_findings =
-            report.findings.iter().flat_map(|finding| report.declared_clients(finding)).cloned();
-        let checked: BTreeSet<_> = clients.flat_map(DeclaredClient::instances).chain(with_findings).collect();
-        move |entry| {
-            let reach = entry.reach.limited_to(|client| !checked.contains(client))?;
-            shared_paths.contains(&entry.path).then(|| Known { reach, ..entry.clone() })
-        }
+    /// Returns the paths of a report's files, relative to the baseline's directory.
+    pub(super) fn reported_paths(&self, report: &Report) -> BTreeSet<String> {
+        report.files.iter().map(|file| self.relative_path(file.source().name())).collect()
     }
 
     /// Whether the file that an entry refers to exists.

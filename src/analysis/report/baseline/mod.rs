@@ -165,12 +165,10 @@ impl Baseline {
                 .iter()
                 .any(|client| spread.contains(&(&old.path, &old.rule, &old.keys, client)))
         });
-        let checked = base.checked_paths(report);
-        let unchecked_part = base.unchecked_part(report);
-        unmatched.retain(|known, _| unchecked_part(known).is_none());
-        let is_stale = |known: &Known| {
-            if checked.contains(&known.path) { ran(&known.rule) } else { !base.file_exists(known) }
-        };
+        let (reported, unchecked_part) = (base.reported_paths(report), base.unchecked_part(report));
+        let is_deleted = |known: &Known| !reported.contains(&known.path) && !base.file_exists(known);
+        let is_stale =
+            |known: &Known| is_deleted(known) || ran(&known.rule) && unchecked_part(known).is_none();
         let unused = unmatched.into_iter().flat_map(|(known, count)| std::iter::repeat_n(known, count));
         BaselineMatch { covered, stale: unused.filter(is_stale).collect() }
     }
@@ -202,32 +200,40 @@ impl Baseline {
     /// the unchecked clients of a shared file.
     #[must_use]
     pub fn with_unchecked_files(mut self, earlier: &Self, report: &Report, base: &BaselineRoot) -> Self {
-        let checked = base.checked_paths(report);
-        let untouched = earlier
-            .entries
-            .iter()
-            .filter(|(known, _)| !checked.contains(&known.path) && base.file_exists(known));
-        self.entries.extend(untouched.map(|(known, count)| (known.clone(), *count)));
-        let unchecked_part = base.unchecked_part(report);
+        let (unchecked_part, mut kept) = (base.unchecked_part(report), BTreeMap::new());
         for (known, count) in &earlier.entries {
-            let Some(rest) = unchecked_part(known) else { continue };
+            let is_found_again = |entry: &Known| self.entries.get(entry) == Some(count);
+            let Some(rest) = unchecked_part(known).filter(|_| !is_found_again(known)) else { continue };
             // If the checked clients still have the finding, its entry stays in one piece.
-            let own = known.reach.limited_to(|client| !rest.reach.declared().contains(client));
-            let own = own
-                .map(|reach| Known { reach, ..known.clone() })
-                .filter(|own| self.entries.get(own) == Some(count));
-            let is_unchanged = own.and_then(|own| self.entries.remove(&own)).is_some();
-            *self.entries.entry(if is_unchanged { known.clone() } else { rest }).or_default() += count;
+            let checked = known.limited_to(|client| !rest.reach.declared().contains(client));
+            let entry = if checked.as_ref().is_some_and(is_found_again) { known.clone() } else { rest };
+            *kept.entry(entry).or_default() += count;
+        }
+        // A finding that a kept entry covers needs no entry of its own.
+        let current = baseline_entries(report, base);
+        let covered = matching::match_findings(&mut kept.clone(), report, base, &current);
+        let repeated =
+            current.into_iter().zip(covered).filter_map(|(now, is_covered)| is_covered.then_some(now));
+        self = self.without(&repeated.collect::<Vec<_>>());
+        for (known, count) in kept {
+            *self.entries.entry(known).or_default() += count;
         }
         self
     }
 
-    /// Adds the entries of an `earlier` baseline whose rule satisfies `is_kept`.
-    pub(crate) fn keep_rules(&mut self, earlier: &Self, is_kept: impl Fn(&str) -> bool) {
-        for (known, count) in earlier.entries.iter().filter(|(known, _)| is_kept(&known.rule)) {
-            let current = self.entries.entry(known.clone()).or_default();
-            *current = (*current).max(*count);
+    /// Splits the baseline into the entries whose rule satisfies `is_selected`, and the others.
+    pub(crate) fn split_by_rule(self, is_selected: impl Fn(&str) -> bool) -> (Self, Self) {
+        let (selected, others) = self.entries.into_iter().partition(|(known, _)| is_selected(&known.rule));
+        (Self { entries: selected }, Self { entries: others })
+    }
+
+    /// Adds the entries of `other`. An entry that both have gets the higher count.
+    pub(crate) fn union(mut self, other: Self) -> Self {
+        for (known, count) in other.entries {
+            let current = self.entries.entry(known).or_default();
+            *current = (*current).max(count);
         }
+        self
     }
 
     /// Writes the baseline as sorted, indented JSON, so that changes are easy to review.

@@ -261,8 +261,10 @@ impl Baselines {
                 let base = files.baseline_root(&path);
                 let mut found = Baseline::of(report, &base);
                 if let Some(earlier) = files.read(&path)? {
-                    found = found.with_unchecked_files(&earlier, report, &base);
-                    found.keep_rules(&earlier, |id| coverage != Coverage::All && !ran(id));
+                    let (of_checked_rules, of_other_rules) =
+                        earlier.split_by_rule(|id| coverage == Coverage::All || ran(id));
+                    found =
+                        found.with_unchecked_files(&of_checked_rules, report, &base).union(of_other_rules);
                 }
                 files.write(&path, &found)?;
                 notices.note(&format!(

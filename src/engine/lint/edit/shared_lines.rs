@@ -45,7 +45,7 @@ impl<'a> Loaders<'a> {
         Self {
             report,
             by_file: group_by_key(loaded).into_iter().collect(),
-            partly_checked: report.partly_checked_files().collect(),
+            partly_checked: report.partly_checked_files().map(|(name, _)| name).collect(),
         }
     }
 

@@ -3,8 +3,10 @@
 use std::{
     collections::{BTreeSet, HashMap, hash_map::Entry},
     path::Path,
+    sync::Arc,
 };
 
+use super::partly_checked::find_partly_checked;
 #[cfg(feature = "tree-sitter")]
 use crate::engine::lint::load::settings_files;
 use crate::{
@@ -144,7 +146,16 @@ pub(crate) fn collect(
         by_file[found.violation.finding.file.0].push(found);
     }
     let dependents = inventory.dependents();
-    let findings = parallel::map(by_file.into_iter().enumerate().collect(), |(index, found)| {
+    let partly_checked = Arc::new(find_partly_checked(files, has_all_profiles));
+    let findings = parallel::map(by_file.into_iter().enumerate().collect(), |(index, mut found)| {
+        if files[index].is_declared
+            && files[index].interest == Interest::Related
+            && !lookup.is_base_revision()
+        {
+            // A merged finding would include clients that are only loaded beside the requested ones, and a baseline
+            // would then accept it for them too.
+            found.retain(|found| found.is_affected);
+        }
         let mut found = merge_duplicates(found, files);
         found.retain_mut(|ClientViolation { violation, client, also_in, .. }| {
             failed_starts.adjust(&mut violation.finding, *client, also_in)
@@ -158,6 +169,8 @@ pub(crate) fn collect(
         }
         let mut findings =
             apply_file_settings(found, index, files, context, has_all_profiles, lookup.gate.detail);
+        findings.evidence.partly_checked =
+            (files[index].is_declared && !partly_checked.is_empty()).then(|| Arc::clone(&partly_checked));
         findings.evidence.public =
             public.iter().filter(|(file, _)| file.0 == index).map(|(_, span)| *span).collect();
         if inventory.renders.file(&files[index].document).is_some() {
@@ -486,7 +499,6 @@ fn apply_file_settings(
     let (mut affected, mut unaffected) = (Vec::with_capacity(found.len()), Vec::new());
     let mut subjects = super::subjects::Subjects::default();
     let mut table = FindingFacts::default();
-    table.lacks_some_clients = file.is_declared && !(is_requested && has_all_profiles);
     let mut patch_gaps = if found.is_empty() { Vec::new() } else { file.document.gaps() };
     patch_gaps.retain(|gap| gap.digest.is_some());
     for ClientViolation { violation, client, is_affected, also_in, problems, .. } in found {

@@ -4,5 +4,6 @@ mod declared_scope;
 pub(super) mod findings;
 pub(super) mod fixed_file;
 mod harmful_fixes;
+mod partly_checked;
 pub(super) mod run;
 pub(super) mod subjects;

@@ -1,0 +1,23 @@
+//! Records which declared clients a run checked, so that an exception for one service leaves the others alone.
+
+use std::collections::{HashMap, HashSet};
+
+/// The files, by name, that declared clients outside the run may load too.
+pub(crate) type PartlyCheckedFiles = HashMap<String, CheckedClients>;
+
+/// The declared clients whose findings in one file are all in the report. Each is named with one environment.
+pub(crate) enum CheckedClients {
+    /// The run does not know which other clients load the file.
+    Only(HashSet<String>),
+    /// The run knows all clients of the file, so any other name is checked or no longer exists.
+    AllExcept(HashSet<String>),
+}
+
+impl CheckedClients {
+    pub(super) fn contains(&self, client: &str) -> bool {
+        match self {
+            Self::Only(checked) => checked.contains(client),
+            Self::AllExcept(skipped) => !skipped.contains(client),
+        }
+    }
+}

@@ -1,0 +1,55 @@
+//! Finds the declared files for which paths, exclusions or profiles left some clients out of a run.
+
+use std::collections::{HashMap, HashSet};
+
+use crate::{
+    analysis::report::{CheckedClients, PartlyCheckedFiles},
+    engine::lint::load::loaded::{Interest, LoadedFile},
+};
+
+/// The loaded clients that read one file, each named with one environment.
+#[derive(Default)]
+struct ClientsOfFile {
+    checked: HashSet<String>,
+    skipped: HashSet<String>,
+}
+
+pub(super) fn find_partly_checked(files: &[LoadedFile], has_all_profiles: bool) -> PartlyCheckedFiles {
+    let mut by_file = clients_by_file(files);
+    let describe = |file: &LoadedFile| {
+        let name = file.document.source().name();
+        let clients = checked_clients(file, by_file.remove(name).unwrap_or_default(), has_all_profiles)?;
+        Some((name.to_owned(), clients))
+    };
+    files.iter().filter(|file| file.is_declared).filter_map(describe).collect()
+}
+
+fn clients_by_file(files: &[LoadedFile]) -> HashMap<&str, ClientsOfFile> {
+    let mut by_file: HashMap<_, ClientsOfFile> = HashMap::new();
+    for file in files.iter().filter(|file| file.is_declared && file.has_clients()) {
+        for (part, is_affected) in file.parts().iter().zip(&file.affected) {
+            let Some(client) = part.declared() else { continue };
+            for (layer, _) in &client.files {
+                let ClientsOfFile { checked, skipped } = by_file.entry(layer.name()).or_default();
+                let names = if *is_affected && file.is_checked() { checked } else { skipped };
+                names.extend(client.instances());
+            }
+        }
+    }
+    by_file
+}
+
+/// Returns the clients that were checked in a file, or `None` if all were.
+fn checked_clients(
+    file: &LoadedFile,
+    clients: ClientsOfFile,
+    has_all_profiles: bool,
+) -> Option<CheckedClients> {
+    if file.interest == Interest::Excluded {
+        return Some(CheckedClients::Only(HashSet::new()));
+    }
+    if file.interest == Interest::Related || !has_all_profiles {
+        return Some(CheckedClients::Only(clients.checked));
+    }
+    (!clients.skipped.is_empty()).then_some(CheckedClients::AllExcept(clients.skipped))
+}
