@@ -9,6 +9,7 @@ mod generator;
 mod hook;
 mod law;
 mod layouts;
+mod windows;
 
 use crate::project::Project;
 

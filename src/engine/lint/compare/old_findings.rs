@@ -197,13 +197,8 @@ impl<'a> MovedFindings<'a> {
             for client in clients {
                 moved.mistakes.entry(client).or_default().push((mistake, finding.severity));
             }
-            let same_window = clients
-                .iter()
-                .filter(|_| mistake.is_about_window())
-                .filter_map(|client| old.fits.merged.get(client));
             let owners = clients
                 .iter()
-                .chain(same_window.flatten())
                 .flat_map(|id| [Owner::Client(id), Owner::Service(&id.service, &id.environments)]);
             for owner in owners {
                 let severity = moved.severities.entry((mistake, owner)).or_insert(finding.severity);

@@ -195,9 +195,15 @@ fn add_window_results(
             || rule(found.violation.finding.rule).and_then(Rule::assumed_broker_setting)
                 != Some(BROKER_MAX_KEY)
     });
-    all.extend(windows.violations.drain(..).map(|WindowViolation { client, violation, problems }| {
-        ClientViolation { problems, ..ClientViolation::new(violation, client, true) }
-    }));
+    let is_affected = |client: &ClientId| inventory.files[client.file].affected[client.part];
+    for WindowViolation { clients, violation, problems } in windows.violations.drain(..) {
+        // A window that is checked because of its other files, such as the broker's, affects every environment.
+        let affects_all = !clients.iter().any(is_affected);
+        all.extend(clients.iter().map(|client| ClientViolation {
+            problems: problems.clone(),
+            ..ClientViolation::new(violation.clone(), *client, affects_all || is_affected(client))
+        }));
+    }
     all.extend(windows.gaps.iter().filter_map(|(client, gap)| {
         let violation = window_gap_violation(*client, gap, inventory, lookup)?;
         Some(ClientViolation::new(violation, *client, true))

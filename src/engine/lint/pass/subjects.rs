@@ -29,10 +29,6 @@ pub(crate) struct Mistake {
 }
 
 impl Mistake {
-    pub(crate) fn is_about_window(&self) -> bool {
-        !self.causes.problems.is_empty()
-    }
-
     pub(crate) fn is_about_requirement(&self) -> bool {
         self.demand.is_some()
     }

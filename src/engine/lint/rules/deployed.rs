@@ -22,7 +22,6 @@ use crate::{
             loaded::{ClientId, Interest},
         },
     },
-    input::document::ClientIdentity,
     input::{
         client::LayeredClient,
         document::{Document, Host},
@@ -36,7 +35,7 @@ pub(crate) struct DeployedClient {
     pub(crate) id: ClientId,
     pub(crate) listed: ListedClient,
     /// The client in the further declared environments that have the same window.
-    pub(crate) merged: Vec<Arc<ClientIdentity>>,
+    pub(crate) merged: Vec<ClientId>,
     /// Whether a requested file affects the client.
     pub(crate) is_affected: bool,
     /// The roles of the client's configuration, which may include a framework role.
@@ -206,7 +205,7 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
         };
         let known = &mut merged[index];
         known.consumers.extend(client.consumers.into_iter().filter(|_| client.pairing == known.pairing));
-        known.merged.extend(Some(client.listed.identity).filter(|own| own.is_declared));
+        known.merged.extend(document.declared().map(|_| client.id));
         known.is_affected |= client.is_affected;
         known.listed.environments =
             sorted_unique(known.listed.environments.drain(..).chain(client.listed.environments));

@@ -33,7 +33,7 @@ pub(super) fn check(
     inventory: &Inventory,
     context: &Context,
     skipped: &HashSet<ClientId>,
-) -> Vec<(ClientId, Vec<WindowViolation>)> {
+) -> Vec<(Vec<ClientId>, Vec<WindowViolation>)> {
     // Finding the broker takes a search of the project, which most runs do not need.
     let files =
         inventory.files.iter().filter(|file| file.is_checked() && file.parts().iter().any(sets_timeout));
@@ -76,15 +76,16 @@ pub(super) fn check(
         if !violations.is_empty() && !file.task.applied.settings.preset.value.includes(Edition::V2026_6) {
             continue;
         }
+        let clients = [vec![client.id], client.merged].concat();
         let found = violations.into_iter().map(|mut violation| {
             violation.downgrade(DowngradeReason::OtherBrokers);
             violation.client = client.id.part;
             violation.finding.message =
                 format!("{} (assuming the broker in {})", violation.finding.message, maximum.origin);
             violation.finding.add_help("name the producer's broker with --broker");
-            WindowViolation { client: client.id, violation, problems: BTreeSet::new() }
+            WindowViolation { clients: clients.clone(), violation, problems: BTreeSet::new() }
         });
-        results.push((client.id, found.collect()));
+        results.push((clients.clone(), found.collect()));
     }
     results
 }

@@ -74,10 +74,10 @@ impl SavedWindows {
         let mut sizer =
             Sizer::new(request.lookup.without_gate(), &no_flags, None).with_brokers(context.facts.as_ref());
         let mut results = self.check_saved(&mut sizer, inventory, request, context);
-        for (client, violations) in
+        for (clients, violations) in
             broker_maximum::check(&mut sizer, inventory, context, &results.with_broker_max)
         {
-            results.with_broker_max.insert(client);
+            results.with_broker_max.extend(clients);
             results.violations.extend(violations);
         }
         results
@@ -123,7 +123,9 @@ impl SavedWindows {
                 continue;
             };
             let maximum = client.newest().request.sources.get(InputName::BrokerMax);
-            results.with_broker_max.extend(maximum.filter(|own| own.origin.is_explicit()).map(|_| id));
+            if maximum.is_some_and(|own| own.origin.is_explicit()) {
+                results.with_broker_max.extend(client.merged.iter().chain([&id]));
+            }
             let solved = client.queries.iter().map(|query| Ok((query, query.solve()?)));
             let solved = solved.collect::<Result<Vec<_>, _>>();
             results.violations.extend(WindowViolation::of_pause(
@@ -161,10 +163,10 @@ impl SavedWindows {
                 fit.describe_gap(&located.name)
                     .map(|reason| (in_writer, Gap::new("saved-window", "saved windows", reason))),
             );
-            for identity in client.merged.iter().chain([&client.listed.identity]) {
+            let merged = client.merged.iter().map(|id| inventory.files[id.file].parts()[id.part].identity());
+            for identity in merged.chain([&client.listed.identity]) {
                 results.fits.clients.insert(Arc::clone(identity), (located.name.clone(), fit.clone()));
             }
-            results.fits.merged.insert(Arc::clone(&client.listed.identity), client.merged.clone());
         }
         // The profiles of one client share their gaps.
         results.gaps.dedup_by(|(one, gap), (other, known)| (one.file, gap) == (other.file, known));

@@ -22,8 +22,6 @@ pub(crate) struct WindowFits {
     pub(crate) pipelines: HashSet<String>,
     /// The pipeline and the result of each producer.
     pub(crate) clients: HashMap<Arc<ClientIdentity>, (String, Fit)>,
-    /// The further environments for which a declared producer's result and finding stand.
-    pub(crate) merged: HashMap<Arc<ClientIdentity>, Vec<Arc<ClientIdentity>>>,
 }
 
 #[derive(Clone)]

@@ -40,7 +40,8 @@ use crate::{
 const DOES_NOT_FIT: FileRule = FileRule::TransactionTimeoutDoesNotFit;
 
 pub(crate) struct WindowViolation {
-    pub(crate) client: ClientId,
+    /// The producer, once for each of its declared environments that have this window.
+    pub(crate) clients: Vec<ClientId>,
     pub(crate) violation: Violation,
     /// The names of the reasons why the timeout does not fit.
     pub(crate) problems: BTreeSet<String>,
@@ -198,7 +199,7 @@ impl WindowViolation {
             shortfall: None,
             lowered: None,
         };
-        Self { client: id, violation, problems: BTreeSet::new() }
+        Self { clients: [vec![id], client.merged.clone()].concat(), violation, problems: BTreeSet::new() }
     }
 }
 

@@ -23,7 +23,6 @@ use crate::{
         },
     },
     input::client::EvidenceLevel,
-    input::document::ClientIdentity,
     workspace::git::display_path_in,
 };
 
@@ -47,7 +46,7 @@ pub(crate) struct SizedClient {
     pub(crate) id: Option<ClientId>,
     pub(crate) queries: Vec<Query>,
     /// See [`DeployedClient::merged`].
-    pub(crate) merged: Vec<Arc<ClientIdentity>>,
+    pub(crate) merged: Vec<ClientId>,
 }
 
 /// A pipeline with its clients, or with the reason why it is invalid.
