@@ -27,6 +27,22 @@ fn a_shared_line_gets_a_comment_only_if_all_its_clients_have_the_finding() {
 }
 
 #[test]
+fn a_comment_for_one_environment_goes_in_the_file_of_that_environment() {
+    let [base, dev, prod] = ["conf/base.properties", "conf/dev.properties", "conf/prod.properties"];
+    for requirement in ["", REQUIRE] {
+        let config = format!(
+            "client = '3.9.1'\n{requirement}[[properties]]\nfiles = ['{base}', 'conf/{{env}}.properties']"
+        );
+        for selection in [dev, "--profile=dev", "--exclude=prod.properties"] {
+            let project = Project::with(&[(CONFIG.0, &config), (base, WEAK), (dev, OWN), (prod, OWN)]);
+            project.run(&[selection, "--add-suppressions=accepted"]).assert_status(0);
+            assert_eq!(project.read(base), WEAK);
+            project.run(&[prod]).assert_status(1);
+        }
+    }
+}
+
+#[test]
 fn no_line_is_repeated_if_that_would_change_another_environment() {
     let config = format!(
         "client = '3.9.1'\n{REQUIRE}[[properties]]\nfiles = ['{{env}}.properties', '{{service}}/producer.properties']"

@@ -49,18 +49,21 @@ impl<'a> Loaders<'a> {
         }
     }
 
-    /// Returns the clients of a finding in a shared file, unless all clients of its role that load the file have it.
+    /// Returns the clients of a finding if a comment on its line would also cover clients that were not checked, or
+    /// other services of its role that do not have it.
     fn needing_own_exception(&self, finding: &Finding) -> Vec<Loader<'a>> {
         let name = self.report.file(finding.file).source().name();
         let affected: HashSet<_> = self.report.declared_clients(finding).into_iter().collect();
-        let sharing = self
-            .by_file
-            .get(name)
-            .into_iter()
-            .flatten()
-            .filter(|(.., client)| client.own_files().all(|own| own.name() != name));
-        let (with, without): (Vec<Loader<'a>>, Vec<_>) =
-            sharing.partition(|(.., client)| client.instances().any(|one| affected.contains(&one)));
+        let loaders = self.by_file.get(name).into_iter().flatten();
+        let (mut with, without): (Vec<Loader<'a>>, Vec<_>) =
+            loaders.partition(|(.., client)| client.instances().any(|one| affected.contains(&one)));
+        let is_partly_checked = self.partly_checked.contains(name);
+        // Unchecked environments may load a service's own file too, so the comment goes in a later one if it can.
+        if is_partly_checked && with.iter().all(|(last_own_file, ..)| *last_own_file != finding.file) {
+            return with;
+        }
+        let shares_file = |(.., client): &Loader<'_>| client.own_files().all(|own| own.name() != name);
+        with.retain(shares_file);
         let has_role = |(file, ..): &Loader<'_>| {
             self.report
                 .file(*file)
@@ -68,7 +71,8 @@ impl<'a> Loaders<'a> {
                 .iter()
                 .any(|role| finding.roles.is_empty() || finding.roles.contains(role))
         };
-        if self.partly_checked.contains(name) || without.iter().any(has_role) { with } else { Vec::new() }
+        let covers_others = without.iter().any(|other| shares_file(other) && has_role(other));
+        if is_partly_checked || covers_others { with } else { Vec::new() }
     }
 
     /// Whether a copy of `line` in a client's last own file would decide its value, and change that of no environment.
@@ -112,7 +116,7 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
                 continue;
             };
             notices.note(&format!(
-                "{}: the requirement got no exception: a comment in {} would cover other services, and a copy of its line {} {obstacle}; use a baseline",
+                "{}: the requirement got no exception: a comment in {} would cover other clients, and a copy of its line {} {obstacle}; use a baseline",
                 report.file(file).source().name(), line.source().name(), line.line));
         }
     }
