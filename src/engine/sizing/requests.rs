@@ -93,8 +93,15 @@ impl Sizing {
         let names_writer = !self.paths.is_empty() || self.said.writers().next().is_some();
         if let Some((_, writer)) =
             located.writer().filter(|_| located.pipeline.transaction.is_some() && !names_writer)
-            && let Some(listing) = Listing::with_saved_windows(&[writer], &sizer.lookup, notices)?
+            && let Some(listing) =
+                Listing::with_saved_windows(std::slice::from_ref(&writer), &sizer.lookup, notices)?
         {
+            if listing.producers.is_outside_profiles(&writer, &sizer.lookup) {
+                notices.warning(&format!(
+                    "pipeline {}: not sized, because --profile leaves out its environment",
+                    located.name
+                ));
+            }
             return self.size_saved(&listing, sizer, |other| {
                 (&other.config_path, &other.pipeline.name) == (&located.config_path, &located.pipeline.name)
             });

@@ -1,6 +1,6 @@
 //! Environments with the same window are sized once, and the result applies to each of them.
 
-use super::{CONFIG, ORDERS, STRONG};
+use super::{CONFIG, ORDERS, OWN, PROD, STRONG};
 use crate::{hook::HOOK, project::Project};
 
 const BLOCK: &str =
@@ -61,4 +61,18 @@ fn a_known_broker_maximum_applies_to_each_environment() {
         "broker.id=1\nlog.dirs=/data\ntransaction.max.timeout.ms=3600000\n",
     );
     assert_eq!(messages(&project), [""; 0]);
+}
+
+#[test]
+fn a_window_is_not_checked_if_a_profile_leaves_out_its_environment() {
+    let project = Project::with(&[
+        (CONFIG.0, &format!("{}{}", CONFIG.1, PIPELINE.replace(ORDERS, PROD))),
+        (ORDERS, STRONG),
+        ("orders/dev/producer.properties", OWN),
+        (PROD, "transactional.id=t\ntransaction.timeout.ms=10000\n"),
+    ]);
+    project.run_line("--profile dev").assert_status(0);
+    project.run_line("--profile prod").assert_status(1);
+    let run = project.run_line("txn-window --pipeline p --profile dev");
+    assert!(run.err.contains("--profile leaves out its environment"), "{}", run.err);
 }

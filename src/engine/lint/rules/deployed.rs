@@ -16,7 +16,7 @@ use crate::{
     analysis::rule::BrokerFacts,
     base::sort::sorted_unique,
     engine::lint::{
-        Context, Task,
+        Context, Lookup, Task,
         load::{
             inventory::Inventory,
             loaded::{ClientId, Interest},
@@ -64,6 +64,8 @@ pub(crate) struct DeployedClients {
     pub(crate) all: Vec<DeployedClient>,
     /// The indices of the clients that read each file.
     by_file: HashMap<PathBuf, Vec<usize>>,
+    /// The files of declared clients under which no client is listed, such as those of an unselected environment.
+    declared_layers: HashSet<PathBuf>,
 }
 
 impl DeployedClients {
@@ -159,7 +161,17 @@ impl DeployedClients {
                 by_file.entry(path.clone()).or_default().push(index);
             }
         }
-        Self { all, by_file }
+        let layers = files.iter().filter(|file| file.is_declared && !file.has_clients());
+        Self {
+            all,
+            by_file,
+            declared_layers: layers.map(|file| cache.path(file.document.source())).collect(),
+        }
+    }
+
+    /// Whether `--profile` left out every declared producer that loads the file at an absolute path.
+    pub(crate) fn is_outside_profiles(&self, path: &Path, lookup: &Lookup) -> bool {
+        lookup.profiles.is_some() && self.declared_layers.contains(path) && !self.by_file.contains_key(path)
     }
 
     /// Returns the clients that read the file at an absolute path.

@@ -170,6 +170,10 @@ impl SavedWindow {
         }
         let mut clients: Vec<_> =
             producers.reading(writer).filter(|client| client.listed.role.is_some()).collect();
+        // Read alone, the file of another environment would lack its other layers.
+        if producers.is_outside_profiles(writer, &sizer.lookup) {
+            return Ok(Vec::new());
+        }
         if let Some(id) = &located.client_id {
             let known = sorted_unique(clients.iter().map(|client| stable_id(&client.listed)));
             clients.retain(|client| stable_id(&client.listed) == client.listed.identity.without_location(id));
