@@ -272,3 +272,21 @@ fn code_replaces_a_declared_client_only_if_it_is_known_to_load_its_files() {
         assert_eq!(rows(&project).iter().any(|row| row.ends_with("[prod] false")), is_kept);
     }
 }
+
+#[test]
+fn a_service_with_an_empty_file_gets_a_warning_until_it_has_a_key() {
+    let project = declaring(
+        "files = ['base.properties', '{service}.properties']",
+        &[
+            ("base.properties", WEAK),
+            ("orders.properties", STRONG),
+            ("mail.properties", "# inherits\n"),
+            ("log4j.properties", "a=b\n"),
+        ],
+    );
+    let warnings = |command| project.run_line(command).err.matches("is not checked, because").count();
+    assert_eq!([warnings("check"), warnings("--exclude mail.properties")], [1, 0]);
+    project.write("mail.properties", "client.id=mail\n");
+    assert_eq!(warnings("check"), 0);
+    project.run_line("check").assert_status(1);
+}

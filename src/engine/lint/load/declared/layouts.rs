@@ -8,7 +8,7 @@ use std::{
 
 use super::{
     clients::ClientBuilder,
-    warnings::{find_warnings, reject_unlisted_environments},
+    warnings::{describe_empty_service, find_warnings, reject_unlisted_environments},
 };
 use crate::{
     engine::lint::{Error, Notices, load::assemble::Assemblies, parallel, request::lookup::Lookup},
@@ -88,9 +88,17 @@ pub(crate) fn assemble_declared<'a>(
             }
         }
         let builder = ClientBuilder { block, lookup, files };
-        assemblies.extend(parallel::map(clients, |client| builder.assemble(&client)));
+        for (assembly, client) in parallel::map(clients, |client| (builder.assemble(&client), client)) {
+            let assembly = assembly?;
+            if assembly.claimed.is_empty()
+                && !lookup.is_base_revision()
+                && let Some(warning) = describe_empty_service(&client, block, lookup, files)
+            {
+                lookup.notify_once(&warning, |text| notices.warning(text));
+            }
+            assemblies.push(assembly);
+        }
     }
-    let assemblies: Vec<_> = assemblies.into_iter().collect::<Result<_, _>>()?;
     let names =
         assemblies.iter().flat_map(|one| &one.claimed).map(|file| file.source().name().to_owned()).collect();
     merge_into(&mut found.by_file, assemblies, files);

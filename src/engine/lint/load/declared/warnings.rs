@@ -34,10 +34,35 @@ pub(super) fn find_warnings(
         }
     }
     warnings.extend(layout.matched.unclear.iter().map(|(path, name)| {
-format!("{origin}: {} is read as environment `{name}`, but may be a client of its own; list the `environments` in this block", files.name(path)) }));
+        format!(
+            "{origin}: {} is read as environment `{name}`, but may be a client of its own; \
+             list the `environments` in this block",
+            files.name(path)
+        )
+    }));
     let stacks = clients.iter().flat_map(|client| &client.stacks);
     warnings.extend(stacks.filter_map(|stack| describe_lost_release(stack, lookup, files)));
     warnings
+}
+
+/// Describes a service that forms no client if its files are empty, because it then probably inherits every setting.
+pub(super) fn describe_empty_service(
+    client: &ClientFiles,
+    block: &PropertiesBlock,
+    lookup: &Lookup,
+    files: &Files,
+) -> Option<String> {
+    let service = client.service.as_ref().filter(|_| client.name.is_none())?;
+    let own = || client.stacks.iter().flat_map(Stack::own_files);
+    if own().any(|path| has_key(path, files, |_| true)) {
+        return None;
+    }
+    let path = own().find(|path| !lookup.excludes(&named_input(path, &lookup.here)))?;
+    Some(format!(
+        "{}: service `{service}` is not checked, because {} has no key; add a Kafka key such as client.id, or exclude the file",
+        block.origin,
+        files.name(path)
+    ))
 }
 
 /// Fails if a file is for an environment that its block does not list, because reading it alone could hide a mistake.
