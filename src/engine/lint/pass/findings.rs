@@ -148,14 +148,7 @@ pub(crate) fn collect(
     let dependents = inventory.dependents();
     let partly_checked = Arc::new(find_partly_checked(files, has_all_profiles));
     let findings = parallel::map(by_file.into_iter().enumerate().collect(), |(index, mut found)| {
-        if files[index].is_declared
-            && files[index].interest == Interest::Related
-            && !lookup.is_base_revision()
-        {
-            // A merged finding would include clients that are only loaded beside the requested ones, and a baseline
-            // would then accept it for them too.
-            found.retain(|found| found.is_affected);
-        }
+        drop_unaffected_clients(&mut found, &files[index], lookup);
         let mut found = merge_duplicates(found, files);
         found.retain_mut(|ClientViolation { violation, client, also_in, .. }| {
             failed_starts.adjust(&mut violation.finding, *client, also_in)
@@ -181,6 +174,15 @@ pub(crate) fn collect(
         findings
     });
     (findings, evaluations)
+}
+
+/// Drops the findings in a declared file whose clients are only loaded beside the requested ones. A merged finding
+/// would include those clients, and a baseline would accept it for them too.
+fn drop_unaffected_clients(found: &mut Vec<ClientViolation>, file: &LoadedFile, lookup: &Lookup) {
+    // A base revision needs all findings, because the change may make a client depend on a requested file.
+    if file.is_declared && file.interest == Interest::Related && !lookup.is_base_revision() {
+        found.retain(|found| found.is_affected);
+    }
 }
 
 /// Adds the findings of the saved windows, and drops those that assume a broker maximum although it is known.
