@@ -78,9 +78,13 @@ impl Sizing {
         };
         let is_selected =
             |located: &LocatedPipeline| self.pipeline.as_ref().is_none_or(|name| *name == located.name);
-        self.size_saved(&listing, sizer, |located| {
+        self.size_saved(&listing, sizer, notices, |located| {
             is_selected(located) && located.writer().is_some_and(is_named)
         })
+    }
+
+    fn names_writer(&self) -> bool {
+        !self.paths.is_empty() || self.said.writers().next().is_some()
     }
 
     /// Sizes each client of a pipeline. Files on the command line replace the pipeline's files of the same role.
@@ -90,19 +94,11 @@ impl Sizing {
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
-        let names_writer = !self.paths.is_empty() || self.said.writers().next().is_some();
         if let Some((_, writer)) =
-            located.writer().filter(|_| located.pipeline.transaction.is_some() && !names_writer)
-            && let Some(listing) =
-                Listing::with_saved_windows(std::slice::from_ref(&writer), &sizer.lookup, notices)?
+            located.writer().filter(|_| located.pipeline.transaction.is_some() && !self.names_writer())
+            && let Some(listing) = Listing::with_saved_windows(&[writer], &sizer.lookup, notices)?
         {
-            if listing.producers.is_outside_profiles(&writer, &sizer.lookup) {
-                notices.warning(&format!(
-                    "pipeline {}: not sized, because --profile leaves out its environment",
-                    located.name
-                ));
-            }
-            return self.size_saved(&listing, sizer, |other| {
+            return self.size_saved(&listing, sizer, notices, |other| {
                 (&other.config_path, &other.pipeline.name) == (&located.config_path, &located.pipeline.name)
             });
         }
@@ -166,11 +162,21 @@ impl Sizing {
         &self,
         listing: &Listing,
         sizer: &mut Sizer<'_>,
+        notices: &mut dyn Notices,
         is_wanted: impl Fn(&LocatedPipeline) -> bool,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
         let mut all = Vec::new();
         for (located, clients) in listing.saved.size(sizer, &listing.producers, &self.paths, is_wanted) {
             let clients = clients?;
+            if let Some((_, writer)) = located.writer()
+                && listing.producers.is_outside_profiles(&writer, &sizer.lookup)
+            {
+                let cause = "not sized, because --profile leaves out its environment";
+                if self.names_writer() {
+                    return Err(SizingError::Lint(located.error(cause).into()));
+                }
+                notices.warning(&format!("pipeline {}: {cause}", located.name));
+            }
             let has_several = clients.len() > 1;
             for SizedClient { listed, mut queries, .. } in clients {
                 let title = listed.title_with_environments().unwrap_or_else(|| listed.location());

@@ -50,6 +50,18 @@ fn renaming_or_adding_an_environment_keeps_the_result_of_a_window() {
 }
 
 #[test]
+fn a_profile_keeps_the_window_of_a_file_that_looks_like_a_consumer() {
+    let block = "client = '3.9.1'\n[[properties]]\nfiles = ['base.properties', '{env}.properties']\n";
+    let pipeline = PIPELINE.replace(ORDERS, "base.properties").replace("'5s'", "'50s'");
+    let project = Project::with(&[
+        (CONFIG.0, &format!("{block}{pipeline}")),
+        ("base.properties", "bootstrap.servers=k:9092\ngroup.id=g\n"),
+        ("prod.properties", "client.id=prod\n"),
+    ]);
+    assert!(project.run_line("--profile prod").out.contains("transaction-timeout-does-not-fit"));
+}
+
+#[test]
 fn a_known_broker_maximum_applies_to_each_environment() {
     let saved = project_with_timeout(1_000_000, &format!("{PIPELINE}broker-max = '1h'\n"));
     assert_eq!(messages(&saved), [""; 0]);
@@ -73,6 +85,9 @@ fn a_window_is_not_checked_if_a_profile_leaves_out_its_environment() {
     ]);
     project.run_line("--profile dev").assert_status(0);
     project.run_line("--profile prod").assert_status(1);
-    let run = project.run_line("txn-window --pipeline p --profile dev");
-    assert!(run.err.contains("--profile leaves out its environment"), "{}", run.err);
+    for (selection, status) in [("--pipeline=p", 0), (PROD, 2)] {
+        let run = project.run(&["txn-window", selection, "--profile=dev"]);
+        run.assert_status(status);
+        assert!(run.err.contains("--profile leaves out its environment"), "{}", run.err);
+    }
 }

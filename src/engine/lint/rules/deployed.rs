@@ -64,8 +64,8 @@ pub(crate) struct DeployedClients {
     pub(crate) all: Vec<DeployedClient>,
     /// The indices of the clients that read each file.
     by_file: HashMap<PathBuf, Vec<usize>>,
-    /// The files of declared clients under which no client is listed, such as those of an unselected environment.
-    declared_layers: HashSet<PathBuf>,
+    /// The declared files that no client of the run loads, such as those of an unselected environment.
+    unused_layers: HashSet<PathBuf>,
 }
 
 impl DeployedClients {
@@ -161,23 +161,26 @@ impl DeployedClients {
                 by_file.entry(path.clone()).or_default().push(index);
             }
         }
-        let layers = files.iter().filter(|file| file.is_declared && !file.has_clients());
-        Self {
-            all,
-            by_file,
-            declared_layers: layers.map(|file| cache.path(file.document.source())).collect(),
-        }
+        Self { all, by_file, unused_layers: find_unused_layers(inventory) }
     }
 
-    /// Whether `--profile` left out every declared producer that loads the file at an absolute path.
+    /// Whether `--profile` left out every declared client that loads the file at an absolute path.
     pub(crate) fn is_outside_profiles(&self, path: &Path, lookup: &Lookup) -> bool {
-        lookup.profiles.is_some() && self.declared_layers.contains(path) && !self.by_file.contains_key(path)
+        lookup.profiles.is_some() && self.unused_layers.contains(path) && !self.by_file.contains_key(path)
     }
 
     /// Returns the clients that read the file at an absolute path.
     pub(crate) fn reading(&self, path: &Path) -> impl Iterator<Item = &DeployedClient> + use<'_> {
         self.by_file.get(path).into_iter().flatten().map(|index| &self.all[*index])
     }
+}
+
+fn find_unused_layers(Inventory { files, cache, .. }: &Inventory) -> HashSet<PathBuf> {
+    let declared = files.iter().filter(|file| file.is_declared).map(|file| &file.document);
+    let clients = declared.clone().flat_map(|file| file.parts()).filter_map(Document::declared);
+    let loaded: HashSet<_> = clients.flat_map(|client| &client.files).map(|(file, _)| file.name()).collect();
+    let unused = declared.filter(|file| !loaded.contains(file.source().name()));
+    unused.map(|file| cache.path(file.source())).collect()
 }
 
 /// Merges the branches and containers of one client that agree on everything its window depends on.
