@@ -12,4 +12,5 @@ pub(crate) enum Edition {
     V2027_1,
     V2027_2,
     V2027_3,
+    V2027_4,
 }

@@ -49,6 +49,7 @@ impl Preset {
     const V2027_2: Self = Self { name: "2027.2", edition: Edition::V2027_2, ..Self::V2027_1 };
     const V2027_3: Self =
         Self { name: "2027.3", edition: Edition::V2027_3, frozen: Some(include_str!("presets/2027.3.txt")) };
+    const V2027_4: Self = Self { name: "2027.4", edition: Edition::V2027_4, frozen: None };
 
     /// Every preset, oldest first.
     pub const ALL: &'static [Self] = &[
@@ -61,11 +62,12 @@ impl Preset {
         Self::V2027_1,
         Self::V2027_2,
         Self::V2027_3,
+        Self::V2027_4,
     ];
 
     /// The preset used if a project does not specify one. It changes only with a major version (before 1.0,
     /// with a minor version).
-    pub const DEFAULT: &'static Self = &Self::V2027_3;
+    pub const DEFAULT: &'static Self = &Self::V2027_4;
 
     /// Whether the preset is unreleased and still gains every stable rule.
     pub const fn is_open(&self) -> bool {
@@ -87,7 +89,7 @@ impl Preset {
             Edition::V2026_5 => InputKinds::before(InputKind::StraySettings),
             Edition::V2026_6 => InputKinds::before(InputKind::TransactionPrefix),
             Edition::V2027_1 => InputKinds::before(InputKind::AddressesByPort),
-            Edition::V2027_2 | Edition::V2027_3 => InputKinds::default(),
+            Edition::V2027_2 | Edition::V2027_3 | Edition::V2027_4 => InputKinds::default(),
         }
     }
 

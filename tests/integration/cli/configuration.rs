@@ -57,7 +57,7 @@ fn a_preset_can_be_pinned_and_must_exist() {
     repository.write("ackward.toml", b"preset = \"2026.9\"\n");
     let run = repository.run(&[]);
     assert_eq!((run.status, run.out.as_str()), (2, ""));
-    assert_eq!(run.err, "error: ackward.toml:1:10: unknown preset `2026.9`; the newest is `2027.3`\n");
+    assert_eq!(run.err, "error: ackward.toml:1:10: unknown preset `2026.9`; the newest is `2027.4`\n");
     // The preset policy is documented.
     assert!(
         fs::read_to_string("docs/reference/compatibility.md")
@@ -108,7 +108,7 @@ fn the_nearest_configuration_is_found_and_shown() {
         ("client", "3.9.1", "ackward.toml:1"),
         ("role", "producer", "team/ackward.toml:5"),
         ("fail-on", "never", "team/ackward.toml:2"),
-        ("preset", "2027.3", "default"),
+        ("preset", "2027.4", "default"),
     ] {
         let line = shown
             .out
