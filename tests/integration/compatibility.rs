@@ -20,7 +20,7 @@ const BASELINE: &str = "ackward-baseline.json";
 
 /// The commit hash of each past ackward release, paired with the fixture findings that the release did not
 /// report.
-const RELEASES: [(&str, &[&str]); 9] = [
+const RELEASES: [(&str, &[&str]); 10] = [
     (
         "f210034",
         &[
@@ -36,6 +36,7 @@ const RELEASES: [(&str, &[&str]); 9] = [
     ("c1330e0", &[]),
     ("710fb30", &[]),
     ("cd7e404", &[]),
+    ("20151c2", &[]),
 ];
 
 /// Gives the containers that run the module `orders` an unrelated image. From preset 2026.4 they
@@ -127,7 +128,7 @@ fn every_command_finds_the_recorded_clients_under_every_preset() {
         // From version 0.4.0, two containers are environments of their module, which older presets do not link.
         let linked = ["/required/compose.yaml", "/required/k8s/orders.yaml"];
         let is_unlinked = |row: &str| {
-            ["a7bde36", "3645176", "c1330e0", "710fb30", "cd7e404"].contains(&commit)
+            ["a7bde36", "3645176", "c1330e0", "710fb30", "cd7e404", "20151c2"].contains(&commit)
                 && preset.name < "2026.4"
                 && linked.iter().any(|part| row.contains(part))
         };
@@ -195,6 +196,19 @@ fn released_baselines_cover_unchanged_files() {
 }
 
 #[test]
+fn the_released_baseline_of_plain_pairs_covers_them_under_the_newest_preset() {
+    let project = unpack_fixture_project("20151c2", "project.json");
+    project.write("ackward.toml", project.read("ackward.toml").replace("2027.3", Preset::DEFAULT.name));
+    project.write(BASELINE, fixture("20151c2", BASELINE));
+    let uncovered = failures(&project, &["3.9.1/pairs"]);
+    assert_eq!(
+        uncovered.iter().filter(|line| line.ends_with("read-uncommitted-behind-transactions")).count(),
+        3
+    );
+    assert_eq!(failures(&project, &["3.9.1/pairs", "--baseline", BASELINE]), [""; 0]);
+}
+
+#[test]
 fn released_suppressions_cover_unchanged_files() {
     for (commit, missed) in one_in(RELEASES.len() - 1, RELEASES) {
         assert_eq!(failures(&unpack_fixture_project(commit, "suppressed.json"), &[]), missed, "{commit}");
@@ -251,7 +265,7 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
     // A file with only an address has a row only if it is named.
     let command = "guarantees 3.9.1/required 3.9.1/required/plain/kafka.properties 3.1.0";
     for (commit, released_preset) in one_in(
-        5,
+        6,
         [
             ("c000bdc", "2026.3"),
             ("a7bde36", "2026.4"),
@@ -259,6 +273,7 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
             ("c1330e0", "2026.6"),
             ("710fb30", "2027.1"),
             ("cd7e404", "2027.2"),
+            ("20151c2", "2027.3"),
         ],
     ) {
         let project = unpack_fixture_project(commit, "project.json");
@@ -299,6 +314,7 @@ fn a_released_pipeline_gives_the_same_window() {
         ("c1330e0", "payments"),
         ("710fb30", "payments"),
         ("cd7e404", "payments"),
+        ("20151c2", "payments"),
     ] {
         let released = serde_json::from_str(&fixture(commit, "txn-window.json")).unwrap();
         let project = unpack_fixture_project(commit, "project.json");
