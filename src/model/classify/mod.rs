@@ -23,7 +23,9 @@ mod view;
 use self::{file_name::FileName, tally::Tally, verdict::InferredKind};
 use crate::{
     base::version::Family,
+    input::config_source::is_application_file,
     input::document::{ClientKind, Document},
+    input::layout::is_source_code,
     kafka::Role,
 };
 
@@ -248,6 +250,23 @@ pub fn classify_as(document: &Document, role: Role, because: impl Into<String>) 
         Kind::Role(role),
         because,
     )
+}
+
+/// Whether a file is recognised as that of Streams, Connect or an application framework. Source code that constructs no
+/// client, such as a listener, counts too.
+pub(crate) fn is_framework_file(document: &Document, classification: &Classification) -> bool {
+    let name = document.source().file_name();
+    if is_source_code(name) && document.parts().is_empty() {
+        return true;
+    }
+    classification.zip_parts(document).any(|(part, found)| match found.kind {
+        Kind::NotKafka => is_application_file(name),
+        Kind::Role(Role::Streams | Role::ConnectWorker | Role::Connector | Role::MirrorMaker) => {
+            !found.is_doubtful
+        }
+        Kind::Dialect(Dialect::Spring | Dialect::Quarkus | Dialect::Micronaut | Dialect::Camel) => true,
+        _ => is_framework_client(part),
+    })
 }
 
 /// Whether a framework's own syntax says which client a part configures.

@@ -37,7 +37,7 @@ use crate::{
     input::ownership::evidence_in,
     input::reader,
     kafka::Role,
-    model::classify::{Classification, Kind, classify, split_by_prefix},
+    model::classify::{Classification, Kind, classify, is_framework_file, split_by_prefix},
     model::family::may_configure_librdkafka,
 };
 
@@ -392,6 +392,12 @@ impl Inventory {
         if interest != Interest::Requested && request.lookup.has_role_flag() {
             // `--role` describes the requested files only.
             Arc::make_mut(&mut applied).role = None;
+        }
+        if matches!(applied.role_in_pipeline(), Some(Role::Producer | Role::Consumer))
+            && is_framework_file(&document, &classification)
+        {
+            // The pipeline only selects some of the clients that the framework creates.
+            Arc::make_mut(&mut applied).remove_role();
         }
         if runs_outside_application(&document, &classification) {
             applied = request.lookup.without_application_release(&input, applied);

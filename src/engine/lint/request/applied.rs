@@ -10,7 +10,7 @@ use crate::{
     input::client::{ClientLibrary, LayeredClient, ReleaseSource},
     input::document::{ClientKind, Document},
     kafka::Role,
-    workspace::project::{Project, Selection, SettingSource, Settings},
+    workspace::project::{Project, Selection, SettingSource, Settings, preset::Edition},
 };
 
 /// The resolved ackward settings for a file.
@@ -118,6 +118,24 @@ impl FileSettings {
         let others = document.non_java_clients().filter_map(ReleaseSelection::for_non_java_client);
         let all = has_java.then(|| self.java_releases_in(document)).into_iter().chain(others);
         all.reduce(|union, next| union.union(&next)).unwrap_or_else(|| self.java_releases_in(document))
+    }
+
+    /// Whether a pipeline compares any clients of the file, and not only those of a plain file.
+    pub(crate) fn compares_all_pipeline_clients(&self) -> bool {
+        self.settings.preset.value.includes(Edition::V2027_4)
+    }
+
+    /// Returns the role that a pipeline gives the file, if that pipeline compares any clients.
+    pub(crate) fn role_in_pipeline(&self) -> Option<Role> {
+        let Settings { role, pipelines, .. } = &self.settings;
+        let is_from_pipeline = pipelines.iter().any(|pipeline| pipeline.by == role.by);
+        role.value.filter(|_| is_from_pipeline && self.compares_all_pipeline_clients())
+    }
+
+    /// Lets the file's content decide its role.
+    pub(crate) fn remove_role(&mut self) {
+        self.role = None;
+        self.settings.role = Settings::default().role;
     }
 
     /// Uses the release that a document's class names imply, such as that of Flink's connector class. This applies

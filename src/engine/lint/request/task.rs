@@ -8,6 +8,7 @@ use crate::{
     base::stage::Stage,
     base::version::{Family, VersionSet},
     input::document::Document,
+    kafka::{KeyId, Role},
     model::classify::{self, Classification, Kind},
     model::family::is_librdkafka_by_keys_alone,
     workspace::project::{SettingSource, preset::Edition},
@@ -42,11 +43,21 @@ impl Task {
         let Some((role, reason)) = &self.applied.role else { return classify::classify(document) };
         if !self.input.named {
             let classification = classify::classify(document);
-            if matches!(classification.kind, Kind::NotKafka | Kind::Dialect(_)) {
+            let keeps_kind = match classification.kind {
+                Kind::NotKafka => !self.is_client_named_by_pipeline(document),
+                kind => matches!(kind, Kind::Dialect(_)),
+            };
+            if keeps_kind {
                 return classification;
             }
         }
         classify::classify_as(document, *role, reason.clone())
+    }
+
+    /// Whether a pipeline names the file as a client. One of Kafka's keys is then enough evidence.
+    fn is_client_named_by_pipeline(&self, document: &Document) -> bool {
+        self.applied.role_in_pipeline().is_some_and(|role| role != Role::Broker)
+            && document.entries().any(|entry| KeyId::named(entry.key).is_some())
     }
 
     /// Whether `--client` forces a file with librdkafka's keys to be checked as a Java client, for which

@@ -33,6 +33,16 @@ pub(super) fn files_by_role(pipeline: &Pipeline) -> [(Role, Option<&PathBuf>); 6
     ]
 }
 
+/// Whether Streams or Connect creates a file's producers, so that a pipeline's `producer` does not give it that role.
+fn has_only_framework_producers(candidates: &[Participant]) -> bool {
+    let is_framework = |one: &Participant| {
+        matches!(one.role, Role::Streams | Role::Connector | Role::ConnectWorker)
+            && one.applied.role.is_none()
+            && one.applied.compares_all_pipeline_clients()
+    };
+    candidates.iter().any(is_framework) && candidates.iter().all(|one| one.role != Role::Producer)
+}
+
 impl Sizer<'_> {
     /// Loads the participants from the files of the flags and `paths`, and from the pipeline's files for the
     /// remaining roles. `client` supplies the writer, if it is known already.
@@ -60,6 +70,8 @@ impl Sizer<'_> {
             let input = self.input(path);
             let file = Arc::new(reader::read(self.read(&input)?));
             let candidates = Participant::load(&input, file.source(), lookup, notices)?;
+            let is_pipeline_producer = role == Some(Role::Producer) && self.flags.producer.is_none();
+            let role = role.filter(|_| !(is_pipeline_producer && has_only_framework_producers(&candidates)));
             let roles = role.map_or_else(|| roles_in_window(&candidates), |role| vec![role]);
             if roles.is_empty() {
                 return Err(SizingError::NoPart { path: input.shown, because: classify(&file).because });
