@@ -6,10 +6,12 @@ pub(crate) mod deciding_lines;
 mod listed_guarantee;
 mod required_edit;
 mod requirement;
+mod uncommitted_reads;
 
 pub(crate) use self::{
     clients::{ListedClient, editable_parts, for_each_resolved_client, list_clients},
     constructions::{merge_branches, rows_to_show},
     listed_guarantee::ListedGuarantee,
     requirement::{PartRequirements, Requirement, assumed_guarantees, check_requirements},
+    uncommitted_reads::{UNCOMMITTED_READS, report_uncommitted_reads},
 };

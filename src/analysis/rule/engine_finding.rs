@@ -17,7 +17,16 @@ pub(crate) fn engine_finding(
     span: Option<Span>,
     details: &Details,
 ) -> Finding {
-    let rule = Rule::of(rule);
+    bare_finding(Rule::of(rule), file, span, details)
+}
+
+/// Like [`engine_finding`], for a rule that need not be native.
+pub(in crate::analysis) fn bare_finding(
+    rule: &Rule,
+    file: FileId,
+    span: Option<Span>,
+    details: &Details,
+) -> Finding {
     let Rendered { message, label, help, related, fix } = Rendered::of(rule, details, None);
     Finding {
         rule: rule.id,

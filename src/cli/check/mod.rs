@@ -130,7 +130,7 @@ fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
         renderer: args.render.then(|| Renderer::with_progress(render_progress(args.quiet)).into()),
         finds_deciding_lines: args.known.diff_base.is_some(),
         ignores_baseline: args.known.no_baseline,
-        // Several named files may hold a pair that was not compared.
+        // Several named files may hold a writer and a reader that nothing compares.
         lists_clients: args.reading.paths.len() > 1 && !args.quiet
             || targets
                 .iter()

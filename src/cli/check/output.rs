@@ -157,7 +157,7 @@ fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a GateResult, report: &'a 
         displayed: report.findings.iter().filter(is_shown).collect(),
         met_as_written: result.met_as_written,
         unapplied: &result.unapplied,
-        uncompared: result.uncompared.as_deref(),
+        readers_at_risk: result.readers_at_risk.as_ref().filter(|_| !args.quiet),
         assumed: result.assumed,
         release_problem: result.release_problem.as_deref(),
         is_incomplete: run.incomplete,

@@ -4,6 +4,7 @@ use std::{collections::HashSet, sync::Arc};
 
 use super::{
     Error, NoNotices, Notices,
+    boundary::ReadersAtRisk,
     check::Check,
     compare::{
         baseline::Coverage,
@@ -34,8 +35,7 @@ pub(crate) struct GateResult {
     pub(crate) met_as_written: usize,
     /// The origin of each requirement that applied to no client of a role for which it names a guarantee.
     pub(crate) unapplied: Vec<(String, Role)>,
-    /// The note about a named producer and consumer that were not compared.
-    pub(crate) uncompared: Option<String>,
+    pub(crate) readers_at_risk: Option<ReadersAtRisk>,
     /// The releases that were assumed for any checked file.
     pub(crate) assumed: VersionSet,
     /// A file with the reason why its release was assumed, if users need that reason.
@@ -101,7 +101,7 @@ impl Check {
         let met_as_written = count_met_as_written(&pass.clients, &pass.evaluations);
         let unapplied = unapplied_requirements(&pass, &request);
         let (assumed, release_problem) = assumed_releases(&pass);
-        let uncompared = pass.uncompared.take();
+        let readers_at_risk = pass.readers_at_risk.take();
         let (run, clients) = self.finish(pass, &request, notices);
         Ok((
             run,
@@ -109,7 +109,7 @@ impl Check {
                 clients,
                 met_as_written,
                 unapplied,
-                uncompared,
+                readers_at_risk,
                 assumed,
                 release_problem,
                 review,

@@ -4,12 +4,13 @@
 //! Each directory is one step of a run, and imports only the steps before it:
 //!
 //! ```text
-//! request ──► load ──► rules ──► window ──► pass ──► edit ──► compare
-//! (files)   (clients)     (findings)      (report)  (fixes)  (what is new)
+//! request ──► load ──► rules ──► window ──► boundary ──► pass ──► edit ──► compare
+//! (files)   (clients)           (findings)             (report)  (fixes)  (what is new)
 //! ```
 //!
 //! `check` runs them for the command of that name, and `queries` for the other commands.
 
+mod boundary;
 mod check;
 #[cfg(feature = "system")]
 mod compare;
@@ -33,6 +34,8 @@ pub(crate) mod window;
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::lint::*;
+#[cfg(feature = "system")]
+pub(crate) use boundary::ReadersAtRisk;
 pub use check::{Check, lint, lint_all};
 #[cfg(feature = "system")]
 pub use compare::base_releases::BaseReleases;

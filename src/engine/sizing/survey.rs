@@ -13,7 +13,10 @@ use crate::{
     base::version::{Version, VersionSet},
     engine::lint::{
         Brokers, Listing, Notices, Scope, note_releases,
-        window::{LocatedPipeline, Query, SizedClient, SizingError, is_transactional, participants},
+        window::{
+            LocatedPipeline, Query, SizedClient, SizingError, is_transactional, mentions_transactional_id,
+            participants,
+        },
     },
     input::client::EvidenceLevel,
     kafka::Role,
@@ -149,10 +152,7 @@ impl Sizing {
                 Some(true) => survey.clients.push(with_queries()?),
                 Some(false) => {}
                 None => {
-                    let (listed, document) = (&client.listed, &client.config.1);
-                    let has_id = document.last("transactional.id").is_some()
-                        || document.source().contains_any(&["transactional.id", "TRANSACTIONAL_ID"]);
-                    if has_id && listed.unread.is_none() && !listed.releases.is_empty() {
+                    if mentions_transactional_id(&client.listed, &client.config.1) {
                         survey.possible.extend(with_queries().ok());
                     }
                     survey.undecided.push(client.listed);

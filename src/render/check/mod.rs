@@ -18,6 +18,8 @@ mod junit;
 pub(super) mod markdown;
 mod merge;
 mod rdjson;
+#[cfg(feature = "system")]
+mod readers_at_risk;
 mod repeats;
 mod sarif;
 #[cfg(test)]

@@ -5,6 +5,7 @@ use std::{collections::HashSet, path::Path};
 use super::{
     client_counts::describe_roles,
     exceptions::count_suppressed,
+    readers_at_risk::RiskStatement,
     summary::{count_existing, format_counts, release_clause, summarize_gaps},
 };
 use crate::{
@@ -19,6 +20,7 @@ use crate::{
         text::{self, and_more, pluralize_with_verb},
         version::VersionSet,
     },
+    engine::lint::ReadersAtRisk,
     input::client::EvidenceLevel,
     kafka::Role,
     model::{classify::Kind, effective::Era},
@@ -41,8 +43,7 @@ pub(crate) struct RunVerdict<'a> {
     pub(crate) met_as_written: usize,
     /// The origin and the role of each requirement that applied to no client of that role.
     pub(crate) unapplied: &'a [(String, Role)],
-    /// The note about a named producer and consumer that were not compared.
-    pub(crate) uncompared: Option<&'a str>,
+    pub(crate) readers_at_risk: Option<&'a ReadersAtRisk>,
     /// The releases that were assumed for the checked files, some of which have no row in `clients`.
     pub(crate) assumed: VersionSet,
     pub(crate) release_problem: Option<&'a str>,
@@ -74,7 +75,7 @@ impl RunVerdict<'_> {
     /// format without a summary.
     pub(crate) fn summarize(&self, style: Option<TextStyle>) -> Summary {
         let role = unknown_role_note(self.report);
-        let pair = self.uncompared.map(|text| escaped(text).to_string());
+        let risk = self.readers_at_risk.map(|risk| RiskStatement::of(risk, self.is_verbose));
         let Some(style) = style.filter(|_| !self.report.files.is_empty()) else {
             let has_result = style.is_some() && !self.report.not_checked.is_empty();
             let gaps = gap_note(self.report).filter(|_| !self.is_verbose);
@@ -82,17 +83,18 @@ impl RunVerdict<'_> {
                 lines: has_result.then(|| NO_CLIENT.into()).into_iter().collect(),
                 notes: gaps
                     .into_iter()
-                    .chain(role.into_iter().chain(pair).map(|text| format!("the {text}")))
+                    .chain(role.map(|text| format!("the {text}")))
+                    .chain(risk.as_ref().map(RiskStatement::as_note))
                     .collect(),
             };
         };
-        let [role, pair] = [role, pair].map(|text| text.map(|text| format!("The {text}.")));
+        let role = role.map(|text| format!("The {text}."));
         let wrap = |text: String| style.fill(&text, "", "  ");
         let repairs: Vec<_> = self.fix_hint().into_iter().chain(self.exclusion_hint()).collect();
         let names_role = repairs.is_empty() || self.is_verbose;
         let incomplete = self.is_incomplete.then(|| "The check is incomplete because of errors.".into());
         let omissions: Vec<_> =
-            [self.count_omissions(names_role), pair, incomplete].into_iter().flatten().collect();
+            [self.count_omissions(names_role), incomplete].into_iter().flatten().collect();
         // A clean result stays on one line, and so does a command, so that it can be copied.
         let result = self.format_result();
         let steps = repairs.into_iter().chain(role).map(wrap).chain(self.sizing_hint());
@@ -101,6 +103,7 @@ impl RunVerdict<'_> {
         lines.extend(self.describe_duplicates().map(|text| style.fill(text, "  ", "  ")));
         lines.extend(self.describe_met_as_written().into_iter().chain(self.describe_unapplied()).map(wrap));
         lines.extend((!omissions.is_empty()).then(|| wrap(omissions.join(" "))));
+        lines.extend(risk.iter().flat_map(RiskStatement::sentences).map(wrap));
         lines.extend(self.assumed_release());
         lines.extend(steps.take(if self.is_verbose { usize::MAX } else { 1 }));
         Summary { lines, notes: Vec::new() }

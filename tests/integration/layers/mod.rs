@@ -92,7 +92,8 @@ fn modules_import_only_lower_layers() {
 
 #[test]
 fn steps_of_a_run_import_only_earlier_steps() {
-    const STEPS: [&str; 8] = ["request", "load", "rules", "window", "pass", "edit", "compare", "queries"];
+    const STEPS: [&str; 9] =
+        ["request", "load", "rules", "window", "boundary", "pass", "edit", "compare", "queries"];
     let rank = |file: &str| {
         let (step, _) = file.strip_prefix("engine/lint/")?.split_once('/')?;
         Some(STEPS.iter().position(|known| *known == step).expect("every directory is a step"))

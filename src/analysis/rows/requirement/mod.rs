@@ -10,3 +10,4 @@ mod remedy;
 pub(crate) use self::demand::PartRequirements;
 pub(crate) use check::{assumed_guarantees, check_requirements};
 pub(crate) use declared::Requirement;
+pub(super) use remedy::find_guarantee_remedy;

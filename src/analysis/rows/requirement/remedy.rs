@@ -7,7 +7,7 @@ use crate::{
     analysis::rule::required_value::PROCESSING_GUARANTEE,
     base::text::join_or,
     input::document::NewEntry,
-    kafka::{KeyId, key},
+    kafka::{DeliveryGuarantee, KeyId, key},
     model::{
         effective::{Certainty, Effective, SetBy},
         resolve::{ClientConfig, ResolvedClient},
@@ -38,6 +38,16 @@ pub(super) fn explicit_setting(
         return format!("{} and {}", assignment(name, &value), assignment(key::ACKS.name(), "all"));
     }
     assignment(name, &value)
+}
+
+/// Like [`find_remedy`], for a guarantee that the client needs under all of its profiles.
+pub(in crate::analysis::rows) fn find_guarantee_remedy(
+    guarantee: DeliveryGuarantee,
+    config: &ClientConfig<'_>,
+    client: &ResolvedClient<'_>,
+    file: FileId,
+) -> Option<(String, Option<Edit>)> {
+    find_remedy(&Requirement::default(), RequiredCondition::Guarantee(guarantee), config, client, file)
 }
 
 /// Finds a setting that meets `condition` without causing a start-up failure. If one setting is not enough, tries

@@ -166,6 +166,16 @@ pub(super) fn apply_to_deployment(
         .collect()
 }
 
+/// Applies the policy to the finding of a pipeline's consumer. Its row has decided that the finding holds, so only the
+/// evidence can lower it.
+pub(in crate::analysis) fn apply_to_pipeline_reader(
+    finding: Finding,
+    input: &RuleInput<'_>,
+    options: &Options,
+) -> Violation {
+    finalize_finding(finding, input, None, options, &Lowered::new())
+}
+
 /// Applies the policy to a requirement finding. The severity never drops below warning, because weak evidence
 /// does not prove that the requirement is met.
 pub(in crate::analysis) fn apply_to_requirement(

@@ -1,4 +1,4 @@
-//! Step 7: compares a pass with an earlier revision or a baseline, so that only what is new fails.
+//! Step 8: compares a pass with an earlier revision or a baseline, so that only what is new fails.
 
 mod added_values;
 mod base_pass;

@@ -1,4 +1,4 @@
-//! Step 6: applies fixes and adds suppression comments, and repeats the pass to verify them.
+//! Step 7: applies fixes and adds suppression comments, and repeats the pass to verify them.
 
 pub(super) mod applied_fixes;
 pub(super) mod fixes;

@@ -15,7 +15,7 @@ mod overrides;
 mod oversized;
 mod prefix_gaps;
 pub(super) mod reading;
-mod real_clients;
+pub(super) mod real_clients;
 pub(super) mod redundant_rows;
 pub(super) mod release_notices;
 pub(super) mod rendering;

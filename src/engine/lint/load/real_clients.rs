@@ -6,11 +6,22 @@ use crate::input::{
     ownership::service_of,
 };
 
-/// Links each part that only stands in for a client in code to that client.
+/// Links each part that only stands in for a client in code to that client, if a requested file affects it.
 pub(super) fn link_real_clients(files: &mut [LoadedFile], cache: &Files) {
-    let in_code = layered_clients(files).filter(|(id, client)| {
-        client.call.is_some() && client.inference.is_none() && files[id.file].affected[id.part]
-    });
+    for (id, real) in find_real_clients(files, cache, |id| files[id.file].affected[id.part]) {
+        files[id.file].real_clients.insert(id.part, real);
+    }
+}
+
+/// Returns each part that only stands in for a client in code, with that client. Only clients for which `is_listed`
+/// holds count.
+pub(crate) fn find_real_clients(
+    files: &[LoadedFile],
+    cache: &Files,
+    is_listed: impl Fn(ClientId) -> bool,
+) -> Vec<(ClientId, ClientId)> {
+    let in_code = layered_clients(files)
+        .filter(|(id, client)| client.call.is_some() && client.inference.is_none() && is_listed(*id));
     let in_code: Vec<_> =
         in_code.map(|(id, client)| (id, client, service_of(&cache.path(&client.file), cache))).collect();
     let find = |id: ClientId, own: &LayeredClient| {
@@ -35,8 +46,5 @@ pub(super) fn link_real_clients(files: &mut [LoadedFile], cache: &Files) {
             })
             .map(|(real, ..)| (id, *real))
     };
-    let links: Vec<_> = layered_clients(files).filter_map(|(id, own)| find(id, own)).collect();
-    for (id, real) in links {
-        files[id.file].real_clients.insert(id.part, real);
-    }
+    layered_clients(files).filter_map(|(id, own)| find(id, own)).collect()
 }

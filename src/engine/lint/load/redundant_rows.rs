@@ -5,12 +5,28 @@
 
 use std::collections::HashMap;
 
-use super::{inventory::Inventory, loaded::ClientId};
+use super::{
+    inventory::Inventory,
+    loaded::{ClientId, LoadedFile},
+};
 use crate::{analysis::rows::ListedClient, input::client::EvidenceLevel};
 
 /// Marks a row as redundant if other rows describe its real clients. The rows of a file that the user named are not
 /// marked, unless a listed client is known to load that file.
 pub(crate) fn mark(rows: Vec<ListedClient>, inventory: &Inventory) -> Vec<ListedClient> {
+    mark_unless_named(rows, inventory, |file| file.task.input.named)
+}
+
+/// Like [`mark`], as if no file had been named.
+pub(crate) fn mark_as_in_directory(rows: Vec<ListedClient>, inventory: &Inventory) -> Vec<ListedClient> {
+    mark_unless_named(rows, inventory, |_| false)
+}
+
+fn mark_unless_named(
+    rows: Vec<ListedClient>,
+    inventory: &Inventory,
+    is_named: fn(&LoadedFile) -> bool,
+) -> Vec<ListedClient> {
     let by_path: HashMap<&str, usize> =
         inventory.files.iter().map(|file| file.document.source().name()).zip(0..).collect();
     let id = |row: &ListedClient| Some(ClientId { file: *by_path.get(&*row.path)?, part: row.part });
@@ -28,7 +44,7 @@ pub(crate) fn mark(rows: Vec<ListedClient>, inventory: &Inventory) -> Vec<Listed
         if inventory.files[id.file].real_clients.contains_key(&id.part) {
             return true;
         }
-        let is_named = inventory.files[id.file].task.input.named;
+        let is_named = is_named(&inventory.files[id.file]);
         #[cfg(feature = "tree-sitter")]
         if (!is_named || in_code.load(row)) && in_code.account_for(id, row) {
             return true;

@@ -286,7 +286,7 @@ fn with_file_name(name: Option<String>, path: &Path, module: Option<&Path>) -> S
 }
 
 /// Returns the module of source code, an application's file or a resource. Without a build, that is its directory.
-fn owning_module(path: &Path, root: Option<&Path>, files: &Files) -> Option<PathBuf> {
+pub(crate) fn owning_module(path: &Path, root: Option<&Path>, files: &Files) -> Option<PathBuf> {
     let (name, directory) = (path.file_name()?.to_str()?, path.parent()?);
     let is_resource = || directory.ancestors().any(|above| above.ends_with(MAIN_RESOURCES));
     // Application files elsewhere below a module, such as `examples/a`, are applications of their own.

@@ -12,11 +12,13 @@ use crate::engine::lint::load::settings_files;
 use crate::{
     analysis::finding::{Edit, FileId, Finding, Related},
     analysis::report::{Causes, FindingFacts, Reach},
+    analysis::rows::UNCOMMITTED_READS,
     analysis::rule::{Evaluation, Rule, Violation, rule, with_profile_suffix},
     analysis::suppress::{self, Suppressed},
     base::sort::sorted_unique,
     base::source::Span,
     engine::lint::{
+        boundary::{BoundaryResults, compare_pipelines},
         load::{
             inventory::Inventory,
             loaded::{ClientId, Interest, LoadedFile},
@@ -64,14 +66,20 @@ struct ClientViolation {
     problems: BTreeSet<String>,
 }
 
-/// Runs all rules, adds the results of the saved windows, and returns the findings and the evaluation of each
-/// loaded file. File ids are indices into the inventory.
+/// The results of all rules. The lists have one element for each loaded file, and file ids are their indices.
+pub(crate) struct Collected {
+    pub(crate) findings: Vec<FileFindings>,
+    pub(crate) evaluations: Vec<Evaluation>,
+    pub(crate) boundary: BoundaryResults,
+}
+
+/// Runs all rules, and adds the results of the pipelines and the saved windows.
 pub(crate) fn collect(
     inventory: &Inventory,
     context: &Context,
     lookup: &Lookup,
     windows: &mut WindowResults,
-) -> (Vec<FileFindings>, Vec<Evaluation>) {
+) -> Collected {
     let (files, has_all_profiles) = (&inventory.files, lookup.profiles.is_none());
     let runs_rules = lookup.gate.purpose != Purpose::Standings;
     let groups = if runs_rules { ClientGroup::all(files, &inventory.links, context) } else { Vec::new() };
@@ -113,6 +121,12 @@ pub(crate) fn collect(
     let mut by_file: Vec<Vec<ClientViolation>> = files.iter().map(|_| Vec::new()).collect();
     let mut all = merge_deployed_defaults(from_clients, files);
     all.extend(from_groups.into_iter().flatten());
+    let mut boundary = if runs_rules {
+        compare_pipelines(inventory, context, lookup, &assumptions)
+    } else {
+        BoundaryResults::default()
+    };
+    add_pipeline_results(&mut all, &mut boundary);
     add_window_results(&mut all, windows, inventory, lookup);
     // An environment that a base revision only anticipates never ran, so it had no finding.
     all.retain(|found| {
@@ -173,7 +187,7 @@ pub(crate) fn collect(
         }
         findings
     });
-    (findings, evaluations)
+    Collected { findings, evaluations, boundary }
 }
 
 /// Drops the findings in a declared file whose clients are only loaded beside the requested ones. A merged finding
@@ -183,6 +197,27 @@ fn drop_unaffected_clients(found: &mut Vec<ClientViolation>, file: &LoadedFile, 
     if file.is_declared && file.interest == Interest::Related && !lookup.is_base_revision() {
         found.retain(|found| found.is_affected);
     }
+}
+
+/// Adds the findings of the pipelines' readers. A reader may also have been compared with a writer in its own
+/// application or directory. It then keeps that finding, unless the pipeline's is more severe.
+fn add_pipeline_results(all: &mut Vec<ClientViolation>, boundary: &mut BoundaryResults) {
+    let mut from_pipelines = std::mem::take(&mut boundary.findings);
+    all.retain_mut(|found| {
+        if found.violation.finding.rule != UNCOMMITTED_READS {
+            return true;
+        }
+        boundary.compared_readers.insert(found.client);
+        let Some(other) = from_pipelines.get(&found.client) else { return true };
+        if other.violation.finding.severity > found.violation.finding.severity {
+            return false;
+        }
+        found.is_affected |= other.is_affected;
+        from_pipelines.remove(&found.client);
+        true
+    });
+    let remaining = from_pipelines.into_iter();
+    all.extend(remaining.map(|(client, own)| ClientViolation::new(own.violation, client, own.is_affected)));
 }
 
 /// Adds the findings of the saved windows, and drops those that assume a broker maximum although it is known.

@@ -1,4 +1,4 @@
-//! Step 5: runs the earlier steps once, and merges their findings into a report.
+//! Step 6: runs the earlier steps once, and merges their findings into a report.
 
 mod declared_scope;
 pub(super) mod findings;

@@ -3,7 +3,7 @@
 use std::{collections::HashSet, sync::Arc};
 
 use super::{
-    findings::{self, FileFindings},
+    findings::{self, Collected, FileFindings},
     fixed_file::FixedFile,
     harmful_fixes,
 };
@@ -18,6 +18,7 @@ use crate::{
     base::version::VersionSet,
     engine::lint::{
         Detail, Error, Notices,
+        boundary::ReadersAtRisk,
         load::{
             coverage::{WeakValue, weak_values},
             inventory::Inventory,
@@ -38,8 +39,7 @@ use crate::{
         rules::{
             context::Context,
             empty_selections, gate,
-            siblings::{load_siblings, unpaired_producer_notes},
-            uncompared::find_uncompared_pair,
+            siblings::{load_siblings, note_producers_without_broker},
         },
         window::{SavedWindows, WindowFits, WindowResults},
     },
@@ -116,8 +116,10 @@ pub(crate) struct Pass {
     pub(crate) requirement_warnings: Vec<String>,
     /// The results of the requirements in each loaded file.
     pub(crate) evaluations: Vec<Evaluation>,
-    /// The note about a named producer and consumer that were not compared, if `lists_clients` is set.
-    pub(crate) uncompared: Option<String>,
+    /// The consumers that may read aborted records. `None` unless `lists_clients` is set and there is no base.
+    pub(crate) readers_at_risk: Option<ReadersAtRisk>,
+    /// Warnings about the clients that a pipeline could not compare.
+    pipeline_warnings: Vec<String>,
     /// Notes on the files that could not be paired.
     pairing_notes: Vec<String>,
     skipped: SkippedInputs,
@@ -166,7 +168,7 @@ impl Pass {
             inventory.files.iter().for_each(|file| log_reading(file, context));
         }
         let mut windows = saved.check(&inventory, request, context);
-        let (mut findings, evaluations) =
+        let Collected { mut findings, evaluations, mut boundary } =
             findings::collect(&inventory, context, &request.lookup, &mut windows);
         let WindowResults { gaps, mut errors, sized, fits, .. } = windows;
         harmful_fixes::remove_harmful_fixes(&mut findings, &inventory, &context.here);
@@ -188,8 +190,14 @@ impl Pass {
         } else {
             Vec::new()
         };
-        let uncompared = find_uncompared_pair(&clients, &request.inputs, &inventory, context);
-        let notes_consumers = request.lookup.gate.detail == Detail::Full && uncompared.is_none();
+        let gate = &request.lookup.gate;
+        let readers_at_risk = (!gate.has_base)
+            .then(|| ReadersAtRisk::find(&clients, &boundary, &inventory, &request.lookup))
+            .flatten();
+        let mut pairing_notes = Vec::from_iter(note_producers_without_broker(&inventory.files, context));
+        if gate.detail == Detail::Full {
+            pairing_notes.append(&mut boundary.notes);
+        }
         let mut pass = Self {
             run,
             requested: HashSet::new(),
@@ -203,8 +211,9 @@ impl Pass {
             requirement_warnings: Vec::new(),
             evaluations,
             fits,
-            uncompared,
-            pairing_notes: unpaired_producer_notes(&inventory.files, context, notes_consumers),
+            readers_at_risk,
+            pipeline_warnings: boundary.warnings,
+            pairing_notes,
             skipped,
             errors,
         };
@@ -228,6 +237,7 @@ impl Pass {
     /// Reports unreadable files and what was not checked. Only the last pass of a run does this.
     pub(crate) fn emit_final_notices(&mut self, request: &FileRequest, notices: &mut dyn Notices) {
         self.requirement_warnings.iter().for_each(|message| notices.warning(message));
+        self.pipeline_warnings.iter().for_each(|message| notices.warning(message));
         self.pairing_notes.iter().for_each(|message| notices.note(message));
         self.report_unread_input(notices);
         let nothing_checked = self.run.tasks.is_empty() && !self.run.incomplete && !request.all_excluded;

@@ -11,8 +11,9 @@ use crate::{
     analysis::rule::BrokerFacts,
     base::source::normalize_path,
     engine::lint::Error,
-    input::stack::PropertiesBlock,
-    workspace::project::{Pipeline, Spanned},
+    input::{layout::SourceSet, stack::PropertiesBlock},
+    kafka::Role,
+    workspace::project::{Pipeline, Spanned, preset::Edition},
 };
 
 /// The `ackward.toml` pipelines whose client or broker files include a requested file.
@@ -22,13 +23,24 @@ pub struct Pipelines {
 }
 
 #[derive(Debug)]
-struct ResolvedPipeline {
+pub(crate) struct ResolvedPipeline {
+    pub(crate) name: String,
     /// The paths of the pipeline's client files.
     members: Vec<PathBuf>,
+    /// The role under which the pipeline lists each member.
+    roles: Vec<Role>,
+    pub(crate) has_saved_window: bool,
     /// The `[[properties]]` blocks that match a member.
     blocks: Vec<Arc<PropertiesBlock>>,
     facts: Option<BrokerFacts>,
     is_broker_requested: bool,
+}
+
+impl ResolvedPipeline {
+    /// Returns the role and the absolute path of each client file.
+    pub(crate) fn files(&self) -> impl Iterator<Item = (Role, &Path)> {
+        self.roles.iter().copied().zip(self.members.iter().map(PathBuf::as_path))
+    }
 }
 
 impl Pipelines {
@@ -46,10 +58,11 @@ impl Pipelines {
                 projects.insert(Arc::clone(&project.layers[0].shown), project);
             }
         }
+        let requested_modules: HashSet<_> = requested.iter().filter_map(|path| module_of(path)).collect();
         let (mut seen, mut all) = (HashSet::new(), Vec::new());
-        for layer in
-            projects.values().flat_map(|project| &project.layers).filter(|layer| seen.insert(&layer.shown))
-        {
+        let layers =
+            projects.values().flat_map(|project| project.layers.iter().map(move |layer| (project, layer)));
+        for (project, layer) in layers.filter(|(_, layer)| seen.insert(&layer.shown)) {
             for pipeline in &layer.config.pipelines {
                 let members: Vec<PathBuf> = pipeline
                     .value
@@ -65,10 +78,17 @@ impl Pipelines {
                 let blocks: Vec<_> = blocks.cloned().collect();
                 let may_load_requested =
                     blocks.iter().any(|block| requested.iter().any(|path| block.matches(path)));
-                if !is_broker_requested
-                    && !may_load_requested
-                    && !members.iter().any(|member| requested.contains(member))
-                {
+                let is_requested = is_broker_requested
+                    || may_load_requested
+                    || members.iter().any(|member| requested.contains(member));
+                // Another file of a member's module, such as a factory, may configure one of the pipeline's clients.
+                let is_in_requested_module = |member: &PathBuf| {
+                    module_of(member).is_some_and(|module| requested_modules.contains(module))
+                        && project.settings(member).preset.value.includes(Edition::V2027_4)
+                };
+                let is_complete =
+                    || pipeline.value.files().all(|(_, path)| exists(&layer.folder, path, lookup));
+                if !(is_requested || members.iter().any(is_in_requested_module) && is_complete()) {
                     continue;
                 }
                 if file_outside_checkout(&pipeline.value, &layer.folder, lookup).is_some() {
@@ -83,7 +103,15 @@ impl Pipelines {
                 let origin = format!("{}:{}", layer.shown, layer.line(pipeline));
                 let facts =
                     brokers.load_facts(&origin, lookup).map_err(|error| invalid(error.to_string()))?;
-                all.push(ResolvedPipeline { members, blocks, facts, is_broker_requested });
+                all.push(ResolvedPipeline {
+                    name: pipeline.value.name.clone(),
+                    members,
+                    roles: pipeline.value.members().map(|(role, _)| role).collect(),
+                    has_saved_window: pipeline.value.transaction.is_some(),
+                    blocks,
+                    facts,
+                    is_broker_requested,
+                });
             }
         }
         Ok(Self { all })
@@ -112,6 +140,10 @@ impl Pipelines {
         self.all.iter().map(|pipeline| (pipeline.members.as_slice(), pipeline.facts.as_ref()))
     }
 
+    pub(crate) fn resolved(&self) -> &[ResolvedPipeline] {
+        &self.all
+    }
+
     pub(crate) fn members(&self) -> Vec<PathBuf> {
         self.all.iter().flat_map(|pipeline| &pipeline.members).cloned().collect()
     }
@@ -133,10 +165,18 @@ pub(crate) fn file_outside_checkout<'p>(
     #[cfg(not(feature = "system"))]
     let is_outside_sparse_checkout = |_: &Path, _: &Path| false;
     let latencies = pipeline.transaction.as_ref().and_then(|saved| saved.latencies.as_deref());
-    pipeline.files().map(|(_, path)| path).chain(latencies).find(|path| {
-        !lookup.file_system.is_file(&normalize_path(directory.join(path)))
-            && is_outside_sparse_checkout(directory, path)
-    })
+    let mut files = pipeline.files().map(|(_, path)| path).chain(latencies);
+    files.find(|path| !exists(directory, path, lookup) && is_outside_sparse_checkout(directory, path))
+}
+
+/// Whether a pipeline's `path`, which is relative to `directory`, is a file.
+pub(crate) fn exists(directory: &Path, path: &Path, lookup: &Lookup) -> bool {
+    lookup.file_system.is_file(&normalize_path(directory.join(path)))
+}
+
+/// Returns the JVM module whose code or resources contain `file`.
+fn module_of(file: &Path) -> Option<&Path> {
+    Some(SourceSet::containing(file.parent()?)?.module)
 }
 
 /// Returns the absolute form of a file's display path.

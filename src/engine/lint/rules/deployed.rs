@@ -98,7 +98,7 @@ impl DeployedClients {
                 ClientGroup::Cluster([producer, broker]) => {
                     nearby.entry(producer).or_default().push(document(broker));
                 }
-                ClientGroup::Files(members, _) => {
+                ClientGroup::Files(members) | ClientGroup::Pipeline(members, _) => {
                     for producer in with_role(&members, Role::Producer) {
                         neighbours.insert(producer, with_role(&members, Role::Consumer));
                     }

@@ -320,7 +320,7 @@ pub(crate) fn list_file_clients(file: &LoadedFile, context: &Context) -> Vec<Lis
     list_parts(file, context, |part| file.affected[part])
 }
 
-pub(super) fn list_every_client(file: &LoadedFile, context: &Context) -> Vec<ListedClient> {
+pub(crate) fn list_every_client(file: &LoadedFile, context: &Context) -> Vec<ListedClient> {
     list_parts(file, context, |_| true)
 }
 

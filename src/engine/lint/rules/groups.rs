@@ -7,6 +7,7 @@ use std::{collections::HashMap, path::PathBuf};
 
 use super::{context::Context, members::Member, siblings::Siblings};
 use crate::{
+    analysis::rows::UNCOMMITTED_READS,
     analysis::rule::{
         BrokerFacts, File, Options, Violation, check_against_broker, check_application, check_group,
     },
@@ -18,8 +19,10 @@ use crate::{
 
 /// A group of related clients that cross-client rules check together.
 pub(crate) enum ClientGroup<'a> {
-    /// Whole files and declared clients, with the broker settings of their pipeline, if any.
-    Files(Vec<ClientId>, Option<&'a BrokerFacts>),
+    /// Whole files and declared clients of one directory.
+    Files(Vec<ClientId>),
+    /// Whole files and declared clients of a pipeline, with its broker settings, if any.
+    Pipeline(Vec<ClientId>, Option<&'a BrokerFacts>),
     /// Clients of one application and profile.
     Application(Vec<ClientId>),
     /// A connector and its worker.
@@ -40,7 +43,7 @@ impl<'a> ClientGroup<'a> {
         let ids = |members: Vec<Member<'_>>| members.iter().map(|member| member.id).collect();
         for siblings in Siblings::all(files) {
             let related = siblings.pairs().into_iter().chain([siblings.with_role(Role::Streams)]);
-            groups.extend(related.map(|members| Self::Files(ids(members), None)));
+            groups.extend(related.map(|members| Self::Files(ids(members))));
             groups.extend(siblings.producers_with_brokers().into_iter().map(Self::Cluster));
         }
         if context.pipelines.groups().next().is_some() {
@@ -55,11 +58,13 @@ impl<'a> ClientGroup<'a> {
                 groups.extend(
                     Member::by_environment(members)
                         .into_iter()
-                        .map(|members| Self::Files(ids(members), facts)),
+                        .map(|members| Self::Pipeline(ids(members), facts)),
                 );
             }
         }
-        groups.retain(|group| !matches!(group, Self::Files(members, _) if members.len() < 2));
+        groups.retain(
+            |group| !matches!(group, Self::Files(members) | Self::Pipeline(members, _) if members.len() < 2),
+        );
         groups
     }
 
@@ -69,23 +74,18 @@ impl<'a> ClientGroup<'a> {
             (id.part..id.part + count).map(move |part| ClientId { part, ..id })
         };
         match self {
-            Self::Files(members, _) => members.iter().flat_map(parts).collect(),
+            Self::Files(members) | Self::Pipeline(members, _) => members.iter().flat_map(parts).collect(),
             Self::Application(clients) => clients.clone(),
             Self::Link(clients) | Self::Cluster(clients) => clients.into(),
         }
     }
 
-    /// Returns the producers and consumers among [`Self::clients`] that the rules compare with each other.
-    pub(super) fn compared_clients(&self, files: &[LoadedFile]) -> Vec<ClientId> {
-        let mut clients = self.clients(files);
-        clients.retain(|id| !matches!(self, Self::Files(..)) || can_pair_by_file(*id, files));
-        clients
-    }
-
     /// Runs the cross-client rules on the group. [`Violation::client`] is an index into [`Self::clients`].
     pub(crate) fn check(&self, files: &[LoadedFile], context: &Context) -> Vec<Violation> {
         let members: Vec<File<'_>> = match self {
-            Self::Files(members, _) => members.iter().map(|id| member_input(*id, files)).collect(),
+            Self::Files(members) | Self::Pipeline(members, _) => {
+                members.iter().map(|id| member_input(*id, files)).collect()
+            }
             _ => self.clients(files).into_iter().map(|id| files[id.file].client(id)).collect(),
         };
         log::debug!(
@@ -93,8 +93,12 @@ impl<'a> ClientGroup<'a> {
             members.iter().map(|one| one.document.source().name()).collect::<Vec<_>>()
         );
         let mut options: Options = context.options(&files[members[0].id.0].task);
-        if let Self::Files(_, facts) = self {
-            options.facts = context.facts.as_ref().or(*facts).cloned().unwrap_or_default();
+        match self {
+            Self::Files(_) => options.facts = context.facts.clone().unwrap_or_default(),
+            Self::Pipeline(_, facts) => {
+                options.facts = context.facts.as_ref().or(*facts).cloned().unwrap_or_default();
+            }
+            _ => {}
         }
         let mut targets = Vec::new();
         for member in members {
@@ -105,7 +109,16 @@ impl<'a> ClientGroup<'a> {
         match self {
             Self::Application(_) => check_application(&targets, &options),
             Self::Cluster(_) => check_against_broker(&targets[0], targets[1].file.document, &options),
-            _ => check_group(&targets, &options),
+            Self::Pipeline(..) => {
+                let mut violations = check_group(&targets, &options);
+                // The step `boundary` decides this rule for all clients of a pipeline.
+                violations.retain(|Violation { finding, .. }| {
+                    finding.rule != UNCOMMITTED_READS
+                        || !files[finding.file.0].task.applied.compares_all_pipeline_clients()
+                });
+                violations
+            }
+            Self::Files(_) | Self::Link(_) => check_group(&targets, &options),
         }
     }
 }
@@ -118,12 +131,6 @@ fn member_input(id: ClientId, files: &[LoadedFile]) -> File<'_> {
     } else {
         file.rule_input(id.file)
     }
-}
-
-/// Whether a client is compared if its file is in a group. One of a framework or of code is not, because the file may
-/// have unrelated ones.
-pub(super) fn can_pair_by_file(id: ClientId, files: &[LoadedFile]) -> bool {
-    member_input(id, files).document.parts().is_empty()
 }
 
 fn checked_files(files: &[LoadedFile]) -> impl Iterator<Item = (usize, &LoadedFile)> {

@@ -14,4 +14,3 @@ pub(super) mod offset_pairs;
 pub(super) mod only_broker;
 pub(super) mod project_text;
 pub(super) mod siblings;
-pub(super) mod uncompared;

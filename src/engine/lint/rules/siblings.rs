@@ -19,7 +19,7 @@ use crate::{
             inventory::Inventory,
             loaded::{ClientId, Interest, LoadedFile},
         },
-        request::{file_request::FileRequest, pipelines::absolute_path},
+        request::file_request::FileRequest,
     },
     input::document::{ClientKind, Document},
     input::reader,
@@ -129,33 +129,19 @@ impl<'a> Siblings<'a> {
     }
 }
 
-/// Returns notes about requested producers that could not be paired with a consumer or broker in the same
-/// directory.
-pub(crate) fn unpaired_producer_notes(
-    files: &[LoadedFile],
-    context: &Context,
-    notes_consumers: bool,
-) -> Vec<String> {
-    let (mut without_consumer, mut without_broker) = (Vec::new(), Vec::new());
-    let in_pipeline: HashSet<_> = context.pipelines.groups().flat_map(|(paths, _)| paths).collect();
+/// Returns a note about the requested producers that could not be paired with a broker in the same directory.
+pub(crate) fn note_producers_without_broker(files: &[LoadedFile], context: &Context) -> Option<String> {
+    let mut without_broker = Vec::new();
     for siblings in
         Siblings::all(files).filter(|siblings| siblings.members.len() > 1 && siblings.has_extended_pairing())
     {
-        let (consumers, brokers) = (siblings.with_role(Role::Consumer), siblings.brokers());
-        let paired: HashSet<_> = siblings.pairs().into_iter().flatten().map(|own| own.id).collect();
+        let brokers = siblings.brokers();
         let with_broker: HashSet<_> =
             siblings.producers_with_brokers().iter().map(|[producer, _]| *producer).collect();
         for file in siblings
             .filter_members(|file| file.interest == Interest::Requested && siblings.has_producer(file))
         {
             let input = &file.file.task.input;
-            if !consumers.is_empty()
-                && !paired.contains(&file.id)
-                && is_transactional(file)
-                && !in_pipeline.contains(&absolute_path(input, &context.here))
-            {
-                without_consumer.push(&input.shown);
-            }
             // Broker options from the user replace the broker file, but a release alone provides no settings.
             let given =
                 context.facts.as_ref().or_else(|| context.pipelines.broker_facts(input, &context.here));
@@ -165,21 +151,12 @@ pub(crate) fn unpaired_producer_notes(
             }
         }
     }
-    without_consumer.dedup();
     without_broker.dedup();
-    let consumer_note = without_consumer.split_first().filter(|_| notes_consumers).map(|(first, rest)| {
-        format!(
-            "no consumer has a matching file name and the same brokers as the transactional producer {first}{}; to pair one, name both in a [[pipeline]] in ackward.toml",
-            and_more(rest.len())
-        )
-    });
-    let broker_note = without_broker.split_first().map(|((first, broker), rest)| {
-        format!(
-            "no broker is known for {first}{}, so most broker limits were not checked; pass its file, such as {broker}, with --broker",
-            and_more(rest.len())
-        )
-    });
-    consumer_note.into_iter().chain(broker_note).collect()
+    let ((first, broker), rest) = without_broker.split_first()?;
+    Some(format!(
+        "no broker is known for {first}{}, so most broker limits were not checked; pass its file, such as {broker}, with --broker",
+        and_more(rest.len())
+    ))
 }
 
 /// Loads the files that were not requested, but may be related to one that was.

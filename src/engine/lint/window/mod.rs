@@ -45,5 +45,8 @@ pub(crate) use {
     overview::{Acceptance, Overview},
     participant::Participant,
     supplied::takes_precedence,
-    transactional::{is_transactional, participants},
+    transactional::{
+        is_configured_for_transactions, is_transactional, mentions_transactional_id, participants,
+        participants_of,
+    },
 };

@@ -4,23 +4,48 @@ use std::sync::Arc;
 
 use super::participant::Participant;
 use crate::{
-    engine::lint::rules::deployed::DeployedClient,
+    analysis::rows::ListedClient,
+    engine::lint::{Task, rules::deployed::DeployedClient},
+    input::document::Document,
     kafka::{DeliveryGuarantee, Role, Value, key},
 };
 
 /// Returns a client's participants: the producer or its framework and, for a connector, its worker.
 pub(crate) fn participants(client: &DeployedClient) -> Vec<Participant> {
+    participants_of(&client.roles, &client.config, client.worker.as_ref())
+}
+
+/// Like [`participants`], from the roles and the configuration of a client, and the configuration of its worker.
+pub(crate) fn participants_of(
+    roles: &[Role],
+    config: &(Arc<Task>, Arc<Document>),
+    worker: Option<&(Arc<Task>, Arc<Document>)>,
+) -> Vec<Participant> {
     let frameworks = [Role::Streams, Role::Connector, Role::ConnectWorker, Role::MirrorMaker];
-    let role = frameworks.into_iter().find(|role| client.roles.contains(role)).unwrap_or(Role::Producer);
-    let worker = client.worker.iter().map(|worker| (Role::ConnectWorker, worker));
-    let all = std::iter::once((role, &client.config)).chain(worker);
+    let role = frameworks.into_iter().find(|role| roles.contains(role)).unwrap_or(Role::Producer);
+    let all = std::iter::once((role, config)).chain(worker.map(|worker| (Role::ConnectWorker, worker)));
     all.map(|(role, (task, document))| Participant::new(role, task, &task.input, Arc::clone(document)))
         .collect()
 }
 
 /// Whether a client is configured for transactions, or `None` if that is unknown.
 pub(crate) fn is_transactional(client: &DeployedClient) -> Option<bool> {
-    let (listed, participants) = (&client.listed, participants(client));
+    is_configured_for_transactions(&client.listed, &participants(client))
+}
+
+/// Whether the file of a client that was read mentions a transactional id. Such a client may use transactions even if
+/// [`is_transactional`] cannot tell.
+pub(crate) fn mentions_transactional_id(listed: &ListedClient, document: &Document) -> bool {
+    let has_id = document.last("transactional.id").is_some()
+        || document.source().contains_any(&["transactional.id", "TRANSACTIONAL_ID"]);
+    has_id && listed.unread.is_none() && !listed.releases.is_empty()
+}
+
+/// Like [`is_transactional`], from a client's row and its participants.
+pub(crate) fn is_configured_for_transactions(
+    listed: &ListedClient,
+    participants: &[Participant],
+) -> Option<bool> {
     let (primary, release) =
         (&participants[0], listed.releases.newest().filter(|_| listed.unread.is_none())?);
     // A client that fails to start has no guarantees, but its settings show the intent.

@@ -1,0 +1,161 @@
+//! Builds the finding of a pipeline's consumer whose row lacks `read-committed`.
+
+use super::{
+    clients::{ListedClient, ResolvablePart},
+    requirement::find_guarantee_remedy,
+};
+use crate::{
+    analysis::finding::{Edit, FileId, Finding, InnerClient},
+    analysis::rule::{
+        definition::{Argument, Variant, rule},
+        engine_finding::bare_finding,
+        message::Details,
+        options::Options,
+        policy::{self, Violation},
+        target::CheckTarget,
+    },
+    base::{
+        text::simple_name,
+        version::{Version, VersionSet, release, releases},
+    },
+    input::document::{Document, Host, NewEntry},
+    kafka::{DeliveryGuarantee::ReadCommitted, Role, java_trim, key},
+    model::resolve::{ClientConfig, ResolvedClient},
+};
+
+/// The id of the rule that compares a consumer with a transactional producer.
+pub(crate) const UNCOMMITTED_READS: &str = "read-uncommitted-behind-transactions";
+
+/// Returns the finding for `reader`, a row of the file `target`. `writer` describes the client that uses transactions,
+/// as in "a producer with a transactional.id".
+pub(crate) fn report_uncommitted_reads(
+    target: &CheckTarget<'_>,
+    options: &Options,
+    reader: &ListedClient,
+    writer: &str,
+) -> Option<Violation> {
+    let part = ResolvablePart::all(target, options).into_iter().find(|part| part.index == reader.part)?;
+    let mut by_release = Vec::new();
+    part.for_each_client(|config, client| {
+        if !reader.keys.contains(&part.key(Some(client))) {
+            return;
+        }
+        let as_written = config.as_written();
+        let config = as_written.as_ref().unwrap_or(config);
+        let client = config.resolve_client(client.inner, client.effective.version);
+        by_release
+            .extend(client.and_then(|client| finding_on_release(part.input.id, config, &client, writer)));
+    });
+    let mut finding = by_release.into_iter().reduce(|newer, older| add_older_release(newer, &older))?;
+    if reader.has_guarantee(ReadCommitted).is_none() {
+        finding.add_help("settings that were not read may override this");
+    }
+    let mut violation = policy::apply_to_pipeline_reader(finding, &part.input, options);
+    // Baselines know the setting of a plain or declared file by the key that the client receives.
+    let document = part.input.document;
+    for key in violation.finding.keys.iter_mut().filter(|_| !document.is_whole_file()) {
+        if let Some(entry) = document.last(key).filter(|entry| !entry.span().is_empty()) {
+            *key = entry.raw_key().into();
+        }
+    }
+    Some(Violation { client: part.index, ..violation })
+}
+
+fn finding_on_release(
+    file: FileId,
+    config: &ClientConfig<'_>,
+    client: &ResolvedClient<'_>,
+    writer: &str,
+) -> Option<Finding> {
+    let status = client.guarantee_status(ReadCommitted);
+    let document = client.document;
+    let entry = status.entry.map(|index| document.entry(index)).filter(|entry| !entry.span().is_empty());
+    let name = entry.map_or(status.key.name(), |entry| entry.key);
+    let mut details = Details::new([(Argument::Owner, writer.into())]);
+    let mut setting = String::new();
+    if let Some(value) = status.value {
+        let (line, edit) = find_remedy(file, config, client, name);
+        let condition = if may_need_manual_commits(client) { ", with auto-commit off" } else { "" };
+        details.variant = Some(Variant::Pipeline);
+        details.arguments.push((Argument::Key, status.key.name().into()));
+        details.arguments.push((Argument::Value, value));
+        details.arguments.push((Argument::Remedy, format!("{line}{condition}")));
+        details.edits.extend(edit);
+        setting = line;
+    } else {
+        details.variant = Some(Variant::Unsupported);
+        details.arguments.push((Argument::Fault, status.because));
+    }
+    let inner =
+        client.inner.map(|inner| InnerClient { of: inner.of.into(), role: Role::Consumer, is_late: false });
+    let mut finding = Finding {
+        keys: vec![name.into()],
+        roles: vec![Role::Consumer],
+        inner: Vec::from_iter(inner),
+        clients: VersionSet::one(client.effective.version),
+        ..bare_finding(rule(UNCOMMITTED_READS)?, file, entry.map(|entry| entry.span()), &details)
+    };
+    if let Some(fix) = &mut finding.fix {
+        fix.title = format!("set {setting}").into();
+    }
+    Some(finding)
+}
+
+/// Returns the setting that gives a consumer `read_committed`, and its edit if that is known. `name` is the key.
+fn find_remedy(
+    file: FileId,
+    config: &ClientConfig<'_>,
+    client: &ResolvedClient<'_>,
+    name: &str,
+) -> (String, Option<Edit>) {
+    if client.document.worker().is_some_and(|worker| rejects_overrides(worker, client.effective.version)) {
+        return ("consumer.isolation.level=read_committed for the worker".into(), None);
+    }
+    let Some((line, edit)) = find_guarantee_remedy(ReadCommitted, config, client, file) else {
+        return (format!("{name}=read_committed"), None);
+    };
+    (line, edit.or_else(|| replace_spring_default(file, client)))
+}
+
+/// Whether a Connect worker forbids its connectors to set `isolation.level`. Before 3.0.0, it does so by default.
+fn rejects_overrides(worker: &Document, release: Version) -> bool {
+    let Some(policy) = worker.last("connector.client.config.override.policy") else {
+        return release < release!("3.0.0");
+    };
+    let name = simple_name(java_trim(policy.value)).trim_end_matches("ConnectorClientConfigOverridePolicy");
+    matches!(name, "None" | "Principal")
+}
+
+/// Returns the edit that replaces Spring Boot's default. Unlike the defaults of other frameworks, it is known to yield
+/// to the consumer's own properties.
+fn replace_spring_default(file: FileId, client: &ResolvedClient<'_>) -> Option<Edit> {
+    let document = client.document;
+    let is_in_container = document.client()?.environment.is_some();
+    if Host::of(document) != Some(Host::Spring) || is_in_container {
+        return None;
+    }
+    if !client.effective.is_set_by_framework(key::ISOLATION_LEVEL) {
+        return None;
+    }
+    let change = document.with_entry(None, NewEntry::new(key::ISOLATION_LEVEL.name(), "read_committed"))?;
+    Some(Edit::of(file, change))
+}
+
+/// Whether auto-commit may be on, so that `read_committed` alone would cause another finding. Code may complete a plain
+/// file, so its line does not rule that out.
+fn may_need_manual_commits(client: &ResolvedClient<'_>) -> bool {
+    if client.inner.is_some() || client.effective.version.family().is_go() {
+        return false;
+    }
+    client.document.is_whole_file() || client.effective.guarantees.auto_commit != Some(false)
+}
+
+/// Adds a release to the finding of the newer ones. One from before transactions is left out, because it needs other
+/// advice.
+fn add_older_release(mut finding: Finding, older: &Finding) -> Finding {
+    if !older.clients.overlaps(releases!("0.9.0.0"..="0.10.2.2")) {
+        finding.clients = finding.clients.union(older.clients);
+        finding.fix.take_if(|fix| older.fix.as_ref() != Some(fix));
+    }
+    finding
+}

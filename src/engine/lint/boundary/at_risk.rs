@@ -1,0 +1,141 @@
+//! Finds the consumers that read aborted records by default, in a run that also has a writer.
+
+use std::{
+    collections::{BTreeMap, HashSet},
+    sync::Arc,
+};
+
+use super::{
+    environments::Environments,
+    pipelines::BoundaryResults,
+    rows::{Writer, WriterTest, clients_of, has_boundary_rule},
+};
+use crate::{
+    analysis::rows::{ListedClient, ListedGuarantee, Requirement, rows_to_show},
+    engine::lint::{
+        load::{inventory::Inventory, loaded::ClientId},
+        request::lookup::Lookup,
+    },
+    input::client::EvidenceLevel,
+    kafka::{
+        DeliveryGuarantee::{ManualCommit, ReadCommitted, Transactional},
+        Role, key,
+    },
+};
+
+/// The writers and readers that nothing compared. The risk is real only if they share a topic, which is not known.
+pub(crate) struct ReadersAtRisk {
+    /// The services or files that have a writer, sorted.
+    pub(crate) writers: Vec<String>,
+    /// Whether each of those is proved to use transactions.
+    pub(crate) are_writers_proved: bool,
+    /// The services or files that have a reader, sorted.
+    pub(crate) readers: Vec<ReaderAtRisk>,
+    /// Whether the preset lets a pipeline compare these clients.
+    pub(crate) can_be_paired: bool,
+}
+
+pub(crate) struct ReaderAtRisk {
+    pub(crate) service: String,
+    pub(crate) commits_automatically: bool,
+}
+
+impl ReadersAtRisk {
+    /// Looks through the `rows` of a run. Returns `None` if they have no such writer, or no such reader.
+    pub(crate) fn find(
+        rows: &[ListedClient],
+        boundary: &BoundaryResults,
+        inventory: &Inventory,
+        lookup: &Lookup,
+    ) -> Option<Self> {
+        let is_listed = |row: &&ListedClient| !row.is_redundant && row.evidence != EvidenceLevel::Test;
+        if !rows.iter().filter(is_listed).any(lacks_read_committed_by_default) {
+            return None;
+        }
+        let test = WriterTest::new(inventory);
+        let mut writers: Vec<_> = rows.iter().filter(is_listed).filter_map(|row| test.find_in(row)).collect();
+        writers.retain(|writer| !boundary.paired_writers.contains(&writer.row.id()));
+        if writers.is_empty() || requires_read_committed(inventory, lookup) {
+            return None;
+        }
+        let shown = rows_to_show(rows.iter().filter(is_listed).cloned().collect());
+        let mut readers = uncompared_readers(&shown, boundary, inventory);
+        let with_role = |role| rows.iter().filter(|row| row.role == Some(role)).collect::<Vec<_>>();
+        let environments = Environments::of(&with_role(Role::Producer), &with_role(Role::Consumer));
+        let may_read = |reader: &ListedClient, writer: &Writer<'_>| {
+            !writer.shares_framework_with(reader, inventory) && environments.meet(writer.row, reader)
+        };
+        readers.retain(|reader| writers.iter().any(|writer| may_read(reader, writer)));
+        writers.retain(|writer| readers.iter().any(|reader| may_read(reader, writer)));
+        if readers.is_empty() {
+            return None;
+        }
+        let proved = any_by_service(writers.iter().map(|writer| writer.row), |row| {
+            row.has_guarantee(Transactional) == Some(true)
+        });
+        let commits = any_by_service(readers.iter().copied(), commits_automatically);
+        let mut files =
+            readers.iter().flat_map(|row| clients_of(row, inventory)).map(|id| &inventory.files[id.file]);
+        Some(Self {
+            are_writers_proved: proved.values().all(|is_proved| *is_proved),
+            writers: proved.into_keys().collect(),
+            readers: commits
+                .into_iter()
+                .map(|(service, commits_automatically)| ReaderAtRisk { service, commits_automatically })
+                .collect(),
+            can_be_paired: files.all(|file| file.task.applied.compares_all_pipeline_clients()),
+        })
+    }
+}
+
+/// Returns the readers at risk that no rule compared with a writer, in any of their environments.
+fn uncompared_readers<'a>(
+    rows: &'a [ListedClient],
+    boundary: &BoundaryResults,
+    inventory: &Inventory,
+) -> Vec<&'a ListedClient> {
+    let is_compared = |row: &&ListedClient| {
+        row.cell(ReadCommitted).is_some()
+            && clients_of(row, inventory).any(|id| boundary.compared_readers.contains(&id))
+    };
+    let compared: HashSet<_> = rows.iter().filter(is_compared).map(ListedClient::id).collect();
+    let has_rule = |id: ClientId| has_boundary_rule(&inventory.files[id.file]);
+    let readers = rows.iter().filter(|row| lacks_read_committed_by_default(row));
+    readers.filter(|row| !compared.contains(&row.id()) && clients_of(row, inventory).any(has_rule)).collect()
+}
+
+/// Whether a consumer has `read_uncommitted` although no line asks for it. A written value states an intent.
+fn lacks_read_committed_by_default(row: &ListedClient) -> bool {
+    let Some(cell) = row.cell(ReadCommitted).map(ListedGuarantee::as_written) else { return false };
+    let has_setting = cell.answer.value.is_some();
+    let is_written = cell.location.as_ref().is_some_and(|(_, span, _)| !span.is_empty());
+    cell.answer.holds == Some(false) && has_setting && !is_written
+}
+
+/// Whether `enable.auto.commit` is on, or will be once code supplies a group.
+fn commits_automatically(row: &ListedClient) -> bool {
+    let Some(answer) = row.cell(ManualCommit).map(|cell| &cell.as_written().answer) else { return false };
+    answer.holds != Some(true) && answer.setting().is_some_and(|(name, _)| name == key::ENABLE_AUTO_COMMIT)
+}
+
+/// Whether the team has said which consumers need `read-committed`.
+fn requires_read_committed(inventory: &Inventory, lookup: &Lookup) -> bool {
+    let asks = |requirement: &Arc<Requirement>| requirement.guarantees.contains(&ReadCommitted);
+    let mut seen = HashSet::new();
+    let projects = inventory.files.iter().map(|file| &file.task.applied.project);
+    let mut projects = projects.filter(|project| seen.insert(Arc::as_ptr(project)));
+    lookup.gate.required.iter().any(asks)
+        || projects.any(|project| project.all_requirements().iter().any(asks))
+}
+
+/// Returns for the service of each row whether any of its rows passes a test.
+fn any_by_service<'a>(
+    rows: impl Iterator<Item = &'a ListedClient>,
+    test: impl Fn(&ListedClient) -> bool,
+) -> BTreeMap<String, bool> {
+    let mut services = BTreeMap::<String, bool>::new();
+    for row in rows {
+        *services.entry(row.identity.service.clone()).or_default() |= test(row);
+    }
+    services
+}

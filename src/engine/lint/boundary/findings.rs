@@ -1,0 +1,154 @@
+//! Collects the findings of the pipelines' readers, one for each mistake.
+
+use std::collections::{BTreeMap, HashMap};
+
+use super::rows::{Writer, WriterTest, clients_of};
+use crate::{
+    analysis::{
+        finding::{FileId, Finding, Related},
+        rows::{ListedClient, report_uncommitted_reads},
+        rule::Violation,
+    },
+    engine::lint::{
+        load::{inventory::Inventory, loaded::ClientId},
+        rules::{assumptions::Assumptions, context::Context},
+    },
+    input::{client::EvidenceLevel, document::Host},
+    kafka::{DeliveryGuarantee::ReadCommitted, key},
+};
+
+/// The finding of a reader that lacks `read-committed`. File ids are indices into the inventory.
+pub(crate) struct ReaderFinding {
+    pub(crate) violation: Violation,
+    /// Whether a requested file affects any client of the pipeline.
+    pub(crate) is_affected: bool,
+}
+
+pub(super) struct ReaderFindings<'a> {
+    inventory: &'a Inventory,
+    context: &'a Context,
+    assumptions: &'a Assumptions<'a>,
+    writer_test: &'a WriterTest<'a>,
+    by_client: BTreeMap<ClientId, ReaderFinding>,
+    /// The readers that do not set the key, by the id that they have in all environments.
+    with_default: HashMap<String, Vec<ClientId>>,
+}
+
+impl<'a> ReaderFindings<'a> {
+    pub(super) fn new(
+        inventory: &'a Inventory,
+        context: &'a Context,
+        assumptions: &'a Assumptions<'a>,
+        writer_test: &'a WriterTest<'a>,
+    ) -> Self {
+        Self {
+            inventory,
+            context,
+            assumptions,
+            writer_test,
+            by_client: BTreeMap::new(),
+            with_default: HashMap::new(),
+        }
+    }
+
+    /// Reports a reader, unless another writer or pipeline has done so.
+    pub(super) fn add(&mut self, reader: &ListedClient, writer: Writer<'_>, is_affected: bool) {
+        let Some(id) = clients_of(reader, self.inventory).next() else { return };
+        if let Some(known) = self.by_client.get_mut(&id) {
+            known.is_affected |= is_affected;
+            return;
+        }
+        let file = &self.inventory.files[id.file];
+        let mut target =
+            self.context.target(&file.task, &file.rule_input(id.file), file.task.applied.clients);
+        target.is_test |= writer.row.evidence == EvidenceLevel::Test;
+        let options = self.context.options(&file.task);
+        let Some(mut violation) = report_uncommitted_reads(&target, &options, reader, self.describe(writer))
+        else {
+            return;
+        };
+        self.point_to_writer(&mut violation.finding, writer);
+        self.assumptions.downgrade_if_handled_in_code(&mut violation);
+        self.by_client.insert(id, ReaderFinding { violation, is_affected });
+        let has_line = reader.cell(ReadCommitted).is_some_and(|cell| cell.as_written().location.is_some());
+        if !has_line && !reader.identity.is_declared {
+            self.with_default.entry(reader.id()).or_default().push(id);
+        }
+    }
+
+    fn describe(&self, writer: Writer<'_>) -> &'static str {
+        let document = &self.inventory.files[writer.id.file].parts()[writer.id.part];
+        if writer.row.inner.is_some() || Host::of(document) == Some(Host::Flink) {
+            "an application that writes in transactions"
+        } else {
+            "a producer with a transactional.id"
+        }
+    }
+
+    /// Adds the line that makes the writer transactional, or else the writer's own place, as a related location.
+    fn point_to_writer(&self, finding: &mut Finding, writer: Writer<'_>) {
+        let document = &self.inventory.files[writer.id.file].parts()[writer.id.part];
+        let participants = self.writer_test.participants(writer.id);
+        let index = writer.row.releases.newest().and_then(|release| {
+            participants[0].resolve(release, |_, client| Some(client.entry(key::TRANSACTIONAL_ID)?.index))?
+        });
+        let entry = index.map(|index| document.entry(index)).filter(|entry| !entry.span().is_empty());
+        // The baseline entry of a plain pair has the keys of both clients.
+        if document.is_whole_file() && writer.row.inner.is_none() {
+            finding.keys.extend(entry.map(|entry| entry.key.into()));
+        }
+        let file = FileId(writer.id.file);
+        let span = entry.map(|entry| entry.span()).or(writer.row.span);
+        finding.related.extend(span.map(|span| Related {
+            file,
+            span,
+            message: "writes in transactions".into(),
+        }));
+    }
+
+    pub(super) fn finish(mut self) -> BTreeMap<ClientId, ReaderFinding> {
+        self.move_defaults_to_base_environment();
+        self.keep_one_for_loaded_files();
+        self.by_client
+    }
+
+    /// Gives the profiles and containers of a reader the finding of its base settings, so that they are merged. One
+    /// line there fixes them all.
+    fn move_defaults_to_base_environment(&mut self) {
+        let is_base = |id: &&ClientId| {
+            let part = &self.inventory.files[id.file].parts()[id.part];
+            part.profile(None).is_none() && part.identity().container.is_none()
+        };
+        for clients in self.with_default.values() {
+            let Some(base) = clients.iter().find(is_base) else { continue };
+            let shared = self.by_client[base].violation.clone();
+            for id in clients.iter().filter(|id| !is_base(id)) {
+                if let Some(own) = self.by_client.get_mut(id) {
+                    own.violation = Violation { client: id.part, ..shared.clone() };
+                }
+            }
+        }
+    }
+
+    /// Removes one of the two findings if a plain file is a reader, and so is the client in code that loads it. The more
+    /// severe one stays, and that of the file if they are equal.
+    fn keep_one_for_loaded_files(&mut self) {
+        let files = &self.inventory.files;
+        let mut repeats = Vec::new();
+        for (id, in_code) in &self.by_client {
+            let part = &files[id.file].parts()[id.part];
+            let Some(client) = part.client().filter(|client| client.call.is_some()) else { continue };
+            let layers = client.layers.iter().filter_map(|layer| layer.document.as_ref());
+            let loaded_files = layers.filter_map(|layer| self.inventory.index_of(layer.source()));
+            for file in loaded_files.filter(|file| files[*file].plain_role(0).is_some()) {
+                let loaded = ClientId { file, part: 0 };
+                let Some(in_file) = self.by_client.get(&loaded) else { continue };
+                let is_file_kept = in_file.violation.finding.severity >= in_code.violation.finding.severity;
+                repeats.push(if is_file_kept { *id } else { loaded });
+            }
+        }
+        for id in repeats {
+            self.by_client.remove(&id);
+        }
+    }
+}

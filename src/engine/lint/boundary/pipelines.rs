@@ -1,0 +1,150 @@
+//! Compares the readers of each pipeline with its writers, from their rows.
+
+use std::collections::{BTreeMap, HashSet};
+
+use super::{
+    environments::Environments,
+    findings::{ReaderFinding, ReaderFindings},
+    members::MemberFiles,
+    rows::{Writer, WriterTest, clients_of},
+    warnings,
+};
+use crate::{
+    analysis::rows::ListedClient,
+    engine::lint::{
+        load::{
+            inventory::Inventory,
+            loaded::{ClientId, Interest, LoadedFile},
+        },
+        request::{lookup::Lookup, pipelines::ResolvedPipeline},
+        rules::{assumptions::Assumptions, context::Context},
+    },
+    kafka::{DeliveryGuarantee::ReadCommitted, Role},
+};
+
+/// The results of comparing the clients of a run's pipelines.
+#[derive(Default)]
+pub(crate) struct BoundaryResults {
+    pub(crate) findings: BTreeMap<ClientId, ReaderFinding>,
+    /// The warnings about the files and readers that could not be compared.
+    pub(crate) warnings: Vec<String>,
+    /// The notes for `-v`, about the pipelines that may have a writer.
+    pub(crate) notes: Vec<String>,
+    /// The readers that a pipeline or another rule compared with a writer.
+    pub(crate) compared_readers: HashSet<ClientId>,
+    /// The ids of the writers that a pipeline compared with a consumer of another service.
+    pub(super) paired_writers: HashSet<String>,
+}
+
+/// Compares the clients of each pipeline that the run has loaded.
+pub(crate) fn compare_pipelines(
+    inventory: &Inventory,
+    context: &Context,
+    lookup: &Lookup,
+    assumptions: &Assumptions<'_>,
+) -> BoundaryResults {
+    let mut results = BoundaryResults::default();
+    if context.pipelines.resolved().is_empty() {
+        return results;
+    }
+    let members = MemberFiles::new(inventory, context);
+    let writer_test = WriterTest::new(inventory);
+    let mut findings = ReaderFindings::new(inventory, context, assumptions, &writer_test);
+    for pipeline in context.pipelines.resolved() {
+        let clients = PipelineClients::of(pipeline, &members, &writer_test, inventory);
+        let unknown_readers = clients.compare(inventory, &mut findings, &mut results);
+        if !clients.is_affected {
+            continue;
+        }
+        results.warnings.extend(warnings::describe_files_without_clients(pipeline, &members, lookup));
+        results.warnings.extend(warnings::describe_unknown_readers(pipeline, &unknown_readers));
+        if clients.writers.is_empty() && !clients.readers.is_empty() {
+            results.notes.extend(warnings::describe_unknown_producer(pipeline, &clients.producers));
+        }
+    }
+    BoundaryResults { findings: findings.finish(), ..results }
+}
+
+/// The rows that the files of one pipeline stand for, sorted by path.
+struct PipelineClients<'a> {
+    producers: Vec<&'a ListedClient>,
+    /// The producers that use transactions.
+    writers: Vec<Writer<'a>>,
+    readers: Vec<&'a ListedClient>,
+    /// Whether one of the pipeline's files was requested, or a requested file affects one of its clients.
+    is_affected: bool,
+}
+
+impl<'a> PipelineClients<'a> {
+    fn of(
+        pipeline: &ResolvedPipeline,
+        members: &'a MemberFiles<'_>,
+        writer_test: &WriterTest<'_>,
+        inventory: &Inventory,
+    ) -> Self {
+        let rows_under = |keys: &[Role], role: Role| {
+            let files = pipeline.files().filter(|(key, _)| keys.contains(key));
+            let mut rows: Vec<_> = files.flat_map(|(key, path)| members.rows(key, path, role)).collect();
+            rows.sort_by_key(|row| &row.path);
+            rows
+        };
+        let producers = rows_under(
+            &[Role::Producer, Role::Streams, Role::Connector, Role::ConnectWorker],
+            Role::Producer,
+        );
+        let readers = rows_under(&[Role::Consumer, Role::Streams], Role::Consumer);
+        let mut files = pipeline.files().filter_map(|(_, path)| members.file(path));
+        let mut clients = producers.iter().chain(&readers).flat_map(|row| clients_of(row, inventory));
+        let is_affected = files.any(|file| file.interest == Interest::Requested)
+            || clients.any(|id| inventory.files[id.file].affected[id.part]);
+        drop(clients);
+        let writers = producers.iter().filter_map(|row| writer_test.find_in(row)).collect();
+        Self { producers, writers, readers, is_affected }
+    }
+
+    /// Compares each reader with the writers, and returns those whose answer is unknown.
+    fn compare(
+        &self,
+        inventory: &Inventory,
+        findings: &mut ReaderFindings<'_>,
+        results: &mut BoundaryResults,
+    ) -> Vec<&'a ListedClient> {
+        let environments = Environments::of(&self.producers, &self.readers);
+        let mut unknown = Vec::new();
+        for &reader in &self.readers {
+            let Some(file) = inventory.named(&reader.path) else { continue };
+            let mut writers = self.writers.clone();
+            writers.retain(|writer| {
+                is_compared(*writer, reader, file, inventory) && environments.meet(writer.row, reader)
+            });
+            let Some(&first) = writers.first() else { continue };
+            let Some(reads_committed) = reader.has_guarantee_as_written(ReadCommitted) else {
+                unknown.extend(warnings::wants_warnings(file).then_some(reader));
+                continue;
+            };
+            writers.retain(|writer| writer.row.identity.service != reader.identity.service);
+            results.paired_writers.extend(writers.iter().map(|writer| writer.row.id()));
+            results.compared_readers.extend(clients_of(reader, inventory));
+            // Under an older preset, the rules for plain files have reported the reader.
+            if !reads_committed && file.task.applied.compares_all_pipeline_clients() {
+                findings.add(reader, first, self.is_affected);
+            }
+        }
+        unknown
+    }
+}
+
+/// Whether a pipeline compares two of its clients, under the preset of the reader's `file`.
+fn is_compared(writer: Writer<'_>, reader: &ListedClient, file: &LoadedFile, inventory: &Inventory) -> bool {
+    if writer.shares_framework_with(reader, inventory) {
+        return false;
+    }
+    if file.task.applied.compares_all_pipeline_clients() {
+        return true;
+    }
+    let is_plain = |row: &ListedClient| {
+        row.inner.is_none()
+            && clients_of(row, inventory).any(|id| inventory.files[id.file].plain_role(id.part).is_some())
+    };
+    is_plain(writer.row) && is_plain(reader)
+}

@@ -1,0 +1,91 @@
+//! Connects a row to its client in the inventory, and decides whether that client writes in transactions.
+
+use std::{collections::HashMap, sync::Arc};
+
+use crate::{
+    analysis::{
+        rows::{ListedClient, UNCOMMITTED_READS},
+        rule::{ClientKey, rule},
+    },
+    engine::lint::{
+        load::{
+            inventory::Inventory,
+            loaded::{ClientId, LoadedFile},
+        },
+        window::{Participant, is_configured_for_transactions, mentions_transactional_id, participants_of},
+    },
+    kafka::{DeliveryGuarantee::Transactional, Role},
+};
+
+/// Returns the clients that a row stands for. It has several if it merges the branches or callers of a construction.
+pub(super) fn clients_of<'a>(
+    row: &'a ListedClient,
+    inventory: &'a Inventory,
+) -> impl Iterator<Item = ClientId> + 'a {
+    row.keys.iter().filter_map(|key| match key {
+        ClientKey::Read { path, part, .. } | ClientKey::Undecided { path, part } => {
+            Some(ClientId { file: inventory.index_named(path)?, part: *part })
+        }
+        ClientKey::Unread { .. } => None,
+    })
+}
+
+/// A row whose client writes in transactions.
+#[derive(Clone, Copy)]
+pub(super) struct Writer<'a> {
+    pub(super) row: &'a ListedClient,
+    pub(super) id: ClientId,
+}
+
+impl Writer<'_> {
+    /// Whether `reader` belongs to the same Streams application or Connect worker, and so does not read this output.
+    pub(super) fn shares_framework_with(self, reader: &ListedClient, inventory: &Inventory) -> bool {
+        reader.inner.is_some() && clients_of(reader, inventory).any(|id| id == self.id)
+    }
+}
+
+/// Whether the settings of a file enable the rule that compares readers with writers.
+pub(super) fn has_boundary_rule(file: &LoadedFile) -> bool {
+    rule(UNCOMMITTED_READS).is_some_and(|rule| file.task.applied.selection.rules.contains(rule))
+}
+
+/// Decides which rows are writers, by the same test as `txn-window`.
+pub(super) struct WriterTest<'a> {
+    inventory: &'a Inventory,
+    workers: HashMap<ClientId, ClientId>,
+}
+
+impl<'a> WriterTest<'a> {
+    pub(super) fn new(inventory: &'a Inventory) -> Self {
+        Self { inventory, workers: inventory.links.iter().rev().copied().collect() }
+    }
+
+    /// Returns `row` as a writer if its files or code write a transactional id or enable exactly-once. Its
+    /// `transactional` may still be unknown.
+    pub(super) fn find_in<'r>(&self, row: &'r ListedClient) -> Option<Writer<'r>> {
+        let id = clients_of(row, self.inventory).find(|id| self.is_writer(*id, row))?;
+        Some(Writer { row, id })
+    }
+
+    fn is_writer(&self, id: ClientId, row: &ListedClient) -> bool {
+        if row.role != Some(Role::Producer) {
+            return false;
+        }
+        let document = &self.inventory.files[id.file].parts()[id.part];
+        // Spring may also send outside transactions, which makes the answer no although it has an id.
+        if row.has_guarantee_as_written(Transactional) == Some(false) && !document.has_transactional_id() {
+            return false;
+        }
+        is_configured_for_transactions(row, &self.participants(id))
+            .unwrap_or_else(|| mentions_transactional_id(row, document))
+    }
+
+    /// Returns the producer or its framework, and then the worker of a connector.
+    pub(super) fn participants(&self, id: ClientId) -> Vec<Participant> {
+        let files = &self.inventory.files;
+        let config =
+            |id: ClientId| (Arc::clone(&files[id.file].task), files[id.file].parts()[id.part].shared_copy());
+        let worker = self.workers.get(&id).copied().map(config);
+        participants_of(&files[id.file].client(id).classification.roles(), &config(id), worker.as_ref())
+    }
+}

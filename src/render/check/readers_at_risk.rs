@@ -1,0 +1,59 @@
+//! Words the part of the summary that names the consumers which may read aborted records.
+
+use crate::{
+    engine::lint::ReadersAtRisk,
+    render::{escaped, join_and},
+};
+
+/// The maximum number of writers, and of readers, that are named without `-v`.
+const MAX_NAMED: usize = 3;
+
+/// The risk and the steps that end it. It is conditional, because topics are not linked to clients.
+pub(super) struct RiskStatement {
+    risk: String,
+    /// The steps with their condition, without the leading "if".
+    steps: String,
+}
+
+impl RiskStatement {
+    pub(super) fn of(found: &ReadersAtRisk, is_verbose: bool) -> Self {
+        let limit = if is_verbose { usize::MAX } else { MAX_NAMED };
+        let has_one_writer = found.writers.len() == 1;
+        let verb = match (found.are_writers_proved, has_one_writer) {
+            (false, _) => "may write",
+            (true, true) => "writes",
+            (true, false) => "write",
+        };
+        let writers = list_names(found.writers.iter(), limit);
+        let readers = list_names(found.readers.iter().map(|reader| &reader.service), limit);
+        let topics = if has_one_writer { "its topics" } else { "those topics" };
+        let commits = found.readers.iter().take(limit).any(|reader| reader.commits_automatically);
+        let auto_commit = if commits { " and enable.auto.commit=false" } else { "" };
+        let preset = if found.can_be_paired { "" } else { " under preset 2027.4" };
+        Self {
+            risk: format!(
+                "{writers} {verb} in transactions, but consumers in {readers} read aborted records too"
+            ),
+            steps: format!(
+                "they read {topics}, set isolation.level=read_committed{auto_commit}, or pair them in a [[pipeline]]{preset}"
+            ),
+        }
+    }
+
+    pub(super) fn sentences(&self) -> [String; 2] {
+        [format!("{}.", self.risk), format!("If {}.", self.steps)]
+    }
+
+    /// Returns the statement as one note, for a format without a summary.
+    pub(super) fn as_note(&self) -> String {
+        format!("{}; if {}", self.risk, self.steps)
+    }
+}
+
+/// Lists up to `limit` names, and counts the others.
+fn list_names<'a>(names: impl ExactSizeIterator<Item = &'a String>, limit: usize) -> String {
+    let others = names.len().saturating_sub(limit);
+    let mut shown: Vec<_> = names.take(limit).map(|name| escaped(name).to_string()).collect();
+    shown.extend((others > 0).then(|| format!("{others} more")));
+    join_and(&shown)
+}
