@@ -5,7 +5,7 @@ use std::{io, sync::Arc};
 use super::{
     Detail, Error, NoNotices, Notices,
     edit::{applied_fixes::report_applied_fixes, fixes},
-    load::release_notices::report_releases,
+    load::{moved_files::verify_pipeline_files, release_notices::report_releases},
     parallel,
     pass::{
         fixed_file::{FixOptions, write},
@@ -113,6 +113,7 @@ impl Check {
         notices: &mut dyn Notices,
     ) -> Result<(Pass, Context), Error> {
         let context = Context::new(request.inputs.iter(), &request.lookup, &self.brokers)?;
+        verify_pipeline_files(request, notices)?;
         let pass = Pass::new(request, &context, notices)?;
         Ok((self.fix(pass, request, &context, notices)?, context))
     }

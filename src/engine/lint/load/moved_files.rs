@@ -1,6 +1,10 @@
 //! Finds the files that a pipeline names but that do not exist, and where they may have moved.
 
-use std::path::{Path, PathBuf};
+use std::{
+    collections::HashSet,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use super::reading::load_clients;
 use crate::{
@@ -11,15 +15,23 @@ use crate::{
         text::shell_word,
     },
     engine::lint::{
-        notices::NoNotices,
-        request::{files, lookup::Lookup, pipelines::file_outside_checkout, scope::Scope, task::Task},
+        error::Error,
+        notices::{NoNotices, Notices},
+        request::{
+            file_request::FileRequest,
+            files,
+            lookup::Lookup,
+            pipelines::{exists, file_outside_checkout},
+            scope::Scope,
+            task::Task,
+        },
     },
     input::{assembly::ProjectInfo as _, document::Document},
     kafka::Role,
     model::classify::classify,
     workspace::{
         git::display_path_in,
-        project::{Pipeline, pipeline::role_key},
+        project::{Pipeline, pipeline::role_key, preset::Edition},
     },
 };
 
@@ -39,9 +51,7 @@ impl MissingFile {
         if file_outside_checkout(pipeline, directory, lookup).is_some() {
             return Vec::new();
         }
-        let missing = pipeline
-            .files()
-            .filter(|(_, path)| !lookup.file_system.is_file(&normalize_path(directory.join(path))));
+        let missing = pipeline.files().filter(|(_, path)| !exists(directory, path, lookup));
         missing.map(|(role, path)| Self::search(role, path, directory, lookup)).collect()
     }
 
@@ -93,6 +103,12 @@ impl MissingFile {
         let shown = |path: &Path| {
             display_path_in(&*lookup.file_system, &normalize_path(directory.join(path)), &lookup.here)
         };
+        if let Some(mistake) = missing.describe_if_no_file_name(directory, lookup) {
+            return Some(format!(
+                "{}: {mistake}; a pipeline takes files, such as a service's application.yml, and [[require]] takes services",
+                shown(&missing.written)
+            ));
+        }
         let (key, save) = (role_key(missing.role), format!("--pipeline {} --save", shell_word(name)));
         let remove = "if it was deleted, remove its line or the pipeline";
         let advice = match &missing.candidates[..] {
@@ -119,6 +135,59 @@ impl MissingFile {
         };
         Some(format!("{}: no such file; {advice}", shown(&missing.written)))
     }
+
+    /// Describes the mistake if the path is a directory, a glob or the name of a service.
+    fn describe_if_no_file_name(&self, directory: &Path, lookup: &Lookup) -> Option<&'static str> {
+        if lookup.file_system.is_directory(&normalize_path(directory.join(&self.written))) {
+            return Some("is a directory");
+        }
+        let text = self.written.to_string_lossy();
+        if text.contains(['*', '?', '[', '{']) {
+            return Some("patterns are not expanded");
+        }
+        (!text.contains(['.', '/', '\\'])).then_some("no such file")
+    }
+}
+
+/// Fails if a pipeline lacks a file, and the request covers the directory of its `ackward.toml`. No requested file
+/// leads to a pipeline whose files are all missing, so it would otherwise stop checking in silence.
+pub(crate) fn verify_pipeline_files(request: &FileRequest, notices: &mut dyn Notices) -> Result<(), Error> {
+    let lookup = &request.lookup;
+    let mut seen_projects = HashSet::new();
+    let mut seen_layers = HashSet::new();
+    // A project may have no file left to check.
+    let directories = lookup.roots.iter().filter(|root| lookup.file_system.is_directory(root));
+    let of_inputs = request.inputs.iter().map(|input| lookup.project_of(input));
+    let projects = directories.map(|root| lookup.project(root)).chain(of_inputs).flatten();
+    for project in projects.filter(|project| seen_projects.insert(Arc::as_ptr(project))) {
+        let Some(directory) = project.layers.first().map(|nearest| &nearest.folder) else { continue };
+        if !request.covers(directory) {
+            continue;
+        }
+        let preset = project.settings(directory).preset.value;
+        // A file that is extended from another directory may describe files that this checkout never has.
+        let layers = project.layers.iter().filter(|layer| layer.folder == *directory);
+        for layer in layers.filter(|layer| seen_layers.insert(Arc::clone(&layer.shown))) {
+            for (declared, _) in layer.pipelines() {
+                let pipeline = &declared.value;
+                let Some(cause) = MissingFile::error(pipeline, &pipeline.name, directory, lookup) else {
+                    continue;
+                };
+                let error = layer.error(declared, format!("pipeline {}: {cause}", pipeline.name));
+                if preset.includes(Edition::V2027_4) {
+                    return Err(error.into());
+                }
+                // The check of a saved window reports the missing file itself.
+                let has_checked_window = preset.includes(Edition::V2026_5)
+                    && pipeline.transaction.is_some()
+                    && pipeline.writers().next().is_some();
+                if !has_checked_window {
+                    notices.warning(&error.to_string());
+                }
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Whether a file may join a pipeline. Pipelines can share a broker or a consumer, but not a writer.
