@@ -8,6 +8,7 @@ mod sample;
 
 mod advice;
 mod applications;
+mod boundary;
 mod brokers;
 mod build_tools;
 mod cli;

@@ -1,0 +1,232 @@
+//! The laws of the boundary, over a grid of every kind of writer and reader.
+
+use std::{collections::BTreeMap, fmt::Write, fs};
+
+use serde::Deserialize;
+
+use super::{AT_RISK, boundary_findings, printed};
+use crate::{project::Project, sample::one_in};
+
+#[derive(Deserialize)]
+struct Grid {
+    build: BTreeMap<String, String>,
+    writer: Vec<Client>,
+    reader: Vec<Client>,
+}
+
+#[derive(Deserialize)]
+struct Client {
+    name: String,
+    key: String,
+    file: String,
+    build: Option<String>,
+    /// The lines of `ackward.toml` that the client needs.
+    config: Option<String>,
+    states: BTreeMap<String, String>,
+    files: BTreeMap<String, String>,
+}
+
+#[derive(Clone, Copy)]
+struct Case<'a> {
+    grid: &'a Grid,
+    writer: &'a Client,
+    reader: &'a Client,
+    uses_transactions: bool,
+    isolation: &'a str,
+}
+
+impl Grid {
+    fn load() -> Self {
+        toml::from_str(&fs::read_to_string("fixtures/boundary/clients.toml").unwrap()).unwrap()
+    }
+
+    /// Returns each transactional writer with each reader of aborted records, and then every other state of each
+    /// client with one partner.
+    fn cases(&self) -> Vec<Case<'_>> {
+        let mut cases = Vec::new();
+        for (writer, partner) in self.writer.iter().zip(self.reader.iter().cycle()) {
+            cases.extend(self.reader.iter().map(|reader| self.broken(writer, reader)));
+            cases.push(Case { uses_transactions: false, ..self.broken(writer, partner) });
+        }
+        for (reader, partner) in self.reader.iter().zip(self.writer.iter().cycle()) {
+            let case = self.broken(partner, reader);
+            let others = reader.states.keys().filter(|state| *state != case.isolation);
+            cases.extend(others.map(|isolation| Case { isolation, ..case }));
+        }
+        cases
+    }
+
+    fn broken<'a>(&'a self, writer: &'a Client, reader: &'a Client) -> Case<'a> {
+        let isolation = if reader.states.contains_key("default") { "default" } else { "uncommitted" };
+        Case { grid: self, writer, reader, uses_transactions: true, isolation }
+    }
+}
+
+impl Case<'_> {
+    fn describe(&self) -> String {
+        let Self { writer, reader, uses_transactions, isolation, .. } = self;
+        format!("{} (transactions: {uses_transactions}) to {} ({isolation})", writer.name, reader.name)
+    }
+
+    fn files(&self) -> [String; 2] {
+        [format!("ledger/{}", self.writer.file), format!("statements/{}", self.reader.file)]
+    }
+
+    fn project(&self, has_pipeline: bool) -> Project {
+        let project = Project::repository(&[]);
+        let mut config = String::new();
+        let writer_state = if self.uses_transactions { "on" } else { "off" };
+        for (service, client, state) in
+            [("ledger", self.writer, writer_state), ("statements", self.reader, self.isolation)]
+        {
+            for (path, text) in &client.files {
+                project.write(&format!("{service}/{path}"), text.replace("@@", &client.states[state]));
+            }
+            if let Some(build) = &client.build {
+                project.write(&format!("{service}/pom.xml"), self.grid.build[build].replace("NAME", service));
+            }
+            writeln!(config, "{}", client.config.as_deref().unwrap_or_default()).unwrap();
+        }
+        if has_pipeline {
+            let [written, read] = self.files();
+            writeln!(config, "[[pipeline]]\nname = 'books'").unwrap();
+            writeln!(config, "{} = '{written}'\n{} = '{read}'", self.writer.key, self.reader.key).unwrap();
+        }
+        project.write("ackward.toml", config);
+        project
+    }
+
+    fn is_broken(&self) -> bool {
+        self.uses_transactions && matches!(self.isolation, "default" | "uncommitted")
+    }
+}
+
+/// Runs `check` on a sample of the cases, and reports all failures at once.
+fn assert_for_cases(step: usize, check: impl Fn(Case<'_>) -> Result<(), String>) {
+    let grid = Grid::load();
+    let cases = grid.cases();
+    assert!(cases.len() > 200, "the grid has only {} cases", cases.len());
+    let failures =
+        one_in(step, cases).filter_map(|case| Some(format!("{}: {}", case.describe(), check(case).err()?)));
+    let failures: Vec<_> = failures.collect();
+    assert!(failures.is_empty(), "{} cases fail:\n{}", failures.len(), failures.join("\n"));
+}
+
+fn require(holds: bool, describe: impl FnOnce() -> String) -> Result<(), String> {
+    if holds { Ok(()) } else { Err(describe()) }
+}
+
+#[test]
+fn a_pipeline_reports_exactly_the_readers_of_aborted_records_whichever_file_is_named() {
+    assert_for_cases(13, |case| {
+        let project = case.project(true);
+        let whole = project.run_line("--format json").completed();
+        let findings = boundary_findings(&whole);
+        require(findings.len() == usize::from(case.is_broken()), || {
+            format!("{} findings; {}", findings.len(), whole.err)
+        })?;
+        for finding in &findings {
+            let is_in_reader = finding["path"].as_str().unwrap().starts_with("statements/");
+            require(is_in_reader && finding["severity"] == "warning", || finding.to_string())?;
+        }
+        let is_unknown = case.uses_transactions && case.isolation == "unknown";
+        require(whole.err.contains("pipeline books") == is_unknown, || whole.err.clone())?;
+        for file in case.files() {
+            let named = project.run(&[&file, "--format", "json"]).completed();
+            let own = boundary_findings(&named);
+            require(own == findings, || format!("{file} gives {own:?} instead of {findings:?}"))?;
+            require(named.err.contains("pipeline books") == is_unknown, || format!("{file}: {}", named.err))?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn the_summary_names_exactly_the_readers_by_default_and_each_step_ends_it() {
+    assert_for_cases(17, |case| {
+        let output = printed(&case.project(false).run(&[]).completed());
+        let is_at_risk = case.uses_transactions && case.isolation == "default";
+        require(output.contains(AT_RISK) == is_at_risk, || output.clone())?;
+        if !is_at_risk {
+            return Ok(());
+        }
+        let (writers, readers) = output.split_once("in transactions, but consumers in").unwrap();
+        let is_named =
+            writers.lines().last().unwrap().contains("ledger") && readers.starts_with(" statements");
+        require(is_named, || output.clone())?;
+        for after in [case.project(true), Case { isolation: "committed", ..case }.project(false)] {
+            let output = printed(&after.run(&[]).completed());
+            require(!output.contains(AT_RISK), || format!("after a step: {output}"))?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn a_fix_a_comment_and_a_baseline_each_end_the_finding_of_every_reader() {
+    let grid = Grid::load();
+    let cases = grid.cases();
+    let mut fixed = 0;
+    for case in cases.iter().filter(|case| case.is_broken() && case.writer.name == "Spring") {
+        let context = case.describe();
+        let remaining = |project: &Project, line: &str| {
+            let run = project.run_line(&format!("{line} --format json")).completed();
+            assert_eq!(run.status, 0, "{context}: {line}: {}", run.out);
+            boundary_findings(&run).len()
+        };
+        let project = case.project(true);
+        let has_fix = !boundary_findings(&project.run_line("--format json"))[0]["fix"].is_null();
+        project.run_line("--write-baseline").completed();
+        assert_eq!(remaining(&project, "--baseline ackward-baseline.json"), 0, "{context}");
+        project.run_line("--add-suppressions=accepted").completed();
+        assert_eq!(remaining(&project, ""), 0, "{context}");
+        if has_fix {
+            let project = case.project(true);
+            project.run_line("--fix --unsafe-fixes").completed();
+            assert_eq!(remaining(&project, ""), 0, "{context}");
+            fixed += 1;
+        }
+    }
+    assert!(fixed >= 8, "only {fixed} readers have a fix");
+}
+
+#[test]
+fn the_hook_blocks_the_commit_that_starts_transactions_and_no_later_one() {
+    let grid = Grid::load();
+    let cases = grid.cases();
+    let by_default = cases.iter().filter(|case| case.uses_transactions && case.isolation == "default");
+    for case in one_in(5, by_default.step_by(11)) {
+        let context = case.describe();
+        let project = Case { uses_transactions: false, ..*case }.project(true);
+        project.commit();
+        for (path, text) in &case.writer.files {
+            project.write(&format!("ledger/{path}"), text.replace("@@", &case.writer.states["on"]));
+        }
+        let hook = || project.run_line("--tracked --diff-base HEAD --format json").completed();
+        assert_eq!(boundary_findings(&hook()).len(), 1, "{context}");
+        project.commit();
+        project.write("ackward.toml", project.read("ackward.toml") + "# edited\n");
+        assert_eq!(hook().status, 0, "{context}");
+    }
+}
+
+#[test]
+fn plain_pairs_keep_the_findings_of_the_previous_preset() {
+    let grid = Grid::load();
+    let cases = grid.cases();
+    let is_plain = |client: &Client| client.name.starts_with("plain") || client.name == "declared";
+    let mut compared = 0;
+    for case in cases.iter().filter(|case| is_plain(case.writer) && is_plain(case.reader)) {
+        let project = case.project(true);
+        let now = boundary_findings(&project.run_line("--client all --format json"));
+        project.write("ackward.toml", format!("preset = '2027.3'\n{}", project.read("ackward.toml")));
+        assert_eq!(
+            now,
+            boundary_findings(&project.run_line("--client all --format json")),
+            "{}",
+            case.describe()
+        );
+        compared += now.len();
+    }
+    assert!(compared >= 6, "only {compared} findings were compared");
+}
