@@ -6,6 +6,9 @@
   <artifactId>libraries</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
+  <properties>
+    <script>read</script>
+  </properties>
   <build>
     <defaultGoal>org.codehaus.gmavenplus:gmavenplus-plugin:execute</defaultGoal>
     <plugins>
@@ -15,7 +18,7 @@
         <version>4.2.1</version>
         <configuration>
           <scripts>
-            <script>file:///${project.basedir}/read.groovy</script>
+            <script>file:///${project.basedir}/${script}.groovy</script>
           </scripts>
         </configuration>
         <dependencies>
