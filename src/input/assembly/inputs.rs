@@ -54,6 +54,8 @@ pub(crate) enum InputKind {
     EveryPrefix,
     /// A line such as `include=common.properties`, as an outside source.
     Includes,
+    /// The doubt about a default that depends on the version of Cloud Stream's binder or of Flink's connector.
+    FrameworkVersions,
 }
 
 /// A set of enabled input kinds. All are enabled by default.

@@ -1,6 +1,7 @@
 //! Spring Boot and Spring Cloud Stream: which files they load, and what they pass to each Kafka client.
 
 mod binder;
+mod binder_acks;
 mod binder_libraries;
 mod binding_levels;
 mod bindings;

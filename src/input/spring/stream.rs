@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::{
     binder::Binder,
+    binder_acks::{releases_defaulting_to_acks_1, undecided_default_caveats},
     bindings::{Binding, KAFKA, REACTIVE_BINDER, STREAM},
     boot::{self, BOOTSTRAP_SERVERS},
     keys::SpringType,
@@ -11,7 +12,7 @@ use super::{
 use crate::{
     base::sort::sorted_unique,
     base::version::{VersionSet, releases},
-    input::client::{Caveat, LayerSetting, LayerValue, Problem},
+    input::client::{Caveat, LayerOrigin, LayerSetting, LayerValue, Problem},
     input::config_source::{
         ClientDraft, Environment, audit::CLOUD_STREAM, framework_defaults, is_for_other_role, known_text,
     },
@@ -92,6 +93,10 @@ pub(super) fn dead_letter_client(binder: &Binder<'_>, input: &Binding<'_>) -> Op
 /// Adds the binder's own problems to a client, and removes those of Spring Boot that the binder overrides.
 fn finish(binder: &Binder<'_>, mut draft: ClientDraft) -> ClientDraft {
     draft.problems.extend(check_servers_in_configuration(binder));
+    let acks = draft.winning_setting("acks").map(|setting| &setting.origin);
+    if matches!(acks, Some(LayerOrigin::Framework(_))) {
+        draft.caveats.extend(undecided_default_caveats(binder.versions, &format!("{BINDER}.required-acks")));
+    }
     let is_set_by_binder = |key: &str| draft.winning_setting(key).and_then(LayerSetting::location).is_some();
     let is_stale = |setting: &LayerSetting| {
         let overruled = setting.problem.as_ref().filter(|problem| problem.rule == boot::OVERRULED);
@@ -208,19 +213,9 @@ fn configure_producer(
     draft.problems.extend(check_default_acks(binder, binding, draft));
 }
 
-/// Returns the client releases used by binder versions up to 5.0.1, in which `required-acks` defaults to 1.
-fn releases_defaulting_to_acks_1(binder: &Binder<'_>) -> VersionSet {
-    let library = if binder.versions.get("spring-cloud-stream").is_some() {
-        "spring-cloud-stream"
-    } else {
-        "spring-boot"
-    };
-    binder.versions.affected_releases(library, releases!("0.9.0.0".."4.1.2"))
-}
-
 fn default_acks(binder: &Binder<'_>) -> Vec<LayerSetting> {
     let acks = |value: &str| LayerSetting::from_framework("acks", value.into(), DEFAULT);
-    let weak = releases_defaulting_to_acks_1(binder);
+    let weak = releases_defaulting_to_acks_1(binder.versions);
     vec![acks("all").with_releases(VersionSet::ALL.difference(weak)), acks("1").with_releases(weak)]
 }
 
@@ -239,7 +234,7 @@ fn check_default_acks(binder: &Binder<'_>, binding: &Binding<'_>, draft: &Client
             prefix
                 .property
                 .problem("binder-transaction-with-default-acks")
-                .with_releases(releases_defaulting_to_acks_1(binder)),
+                .with_releases(releases_defaulting_to_acks_1(binder.versions)),
         );
     }
     // Point at the binder's properties if there are any, so that all bindings share one finding.
@@ -248,7 +243,7 @@ fn check_default_acks(binder: &Binder<'_>, binding: &Binding<'_>, draft: &Client
     Some(
         problem
             .with_location(at.property.file_span())
-            .with_releases(releases_defaulting_to_acks_1(binder).intersection(releases!("3.0.1"..))),
+            .with_releases(releases_defaulting_to_acks_1(binder.versions).intersection(releases!("3.0.1"..))),
     )
 }
 

@@ -27,17 +27,23 @@ pub(super) struct Coordinates {
     /// The artifact id, which is empty for a plugin.
     pub(super) artifact: String,
     pub(super) has_version: bool,
-    /// The kafka-clients release that the artifact implies, if it is a known artifact and has a version.
+    /// The version of the artifact, if it is a known artifact and has one.
     pub(super) evidence: Option<Evidence>,
 }
 
 impl Coordinates {
+    /// Returns the kind of an artifact or plugin whose version is worth reading.
     pub(super) fn kind(group: &str, artifact: &str) -> Option<ArtifactKind> {
         if group == SPRING_BOOT_PLUGIN && artifact.is_empty() {
-            Library::named("spring-boot").map(ArtifactKind::Library)
-        } else {
-            ArtifactKind::of(group, artifact)
+            return Library::named("spring-boot").map(ArtifactKind::Library);
         }
+        ArtifactKind::of(group, artifact)
+            .or_else(|| Library::binder_bom(group, artifact).map(ArtifactKind::Library))
+    }
+
+    /// Returns the evidence, unless it says nothing about the release of kafka-clients.
+    pub(super) fn release_evidence(&self) -> Option<&Evidence> {
+        self.evidence.as_ref().filter(|_| Library::binder_bom(&self.group, &self.artifact).is_none())
     }
 }
 
@@ -159,14 +165,14 @@ impl Scripts {
         // Expanding variables is slow, and most literals are unrelated to Kafka.
         let is_relevant = start.starts_with('$') || !rest.contains('$') || {
             let artifact = rest.split(':').next()?;
-            ArtifactKind::of(start, artifact).is_some() || libraries::may_depend_on_clients(start, artifact)
+            Coordinates::kind(start, artifact).is_some() || libraries::may_depend_on_clients(start, artifact)
         };
         let expanded = is_relevant.then(|| self.expand_variables(literal.text)).flatten();
         let mut parts = expanded.as_deref().unwrap_or(literal.text).split('@').next()?.split(':');
         let (group, artifact) =
             parts.next().zip(parts.next()).filter(|(group, name)| is_artifact(group, name))?;
         let version = parts.next();
-        let evidence = ArtifactKind::of(group, artifact).and_then(|kind| match version {
+        let evidence = Coordinates::kind(group, artifact).and_then(|kind| match version {
             Some(version) if version.contains('$') => {
                 Some(self.unrecognised_version(index, self.scripts[index].1.line(literal.start)))
             }
@@ -200,7 +206,7 @@ impl Scripts {
             text[group.end..name.start].trim_matches(|c: char| c.is_whitespace() || ",:=".contains(c));
         let is_pair = text[group.end..name.start].contains([',', '%', '='])
             && matches!(separator, "" | "name" | "%" | "%%" | "%%%");
-        let kind = ArtifactKind::of(group.text, name.text);
+        let kind = Coordinates::kind(group.text, name.text);
         if !is_pair || kind.is_none() && !libraries::may_depend_on_clients(group.text, name.text) {
             return None;
         }

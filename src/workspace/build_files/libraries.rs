@@ -79,6 +79,18 @@ const LIBRARIES: [Library; 14] = [
     ),
 ];
 
+/// The BOMs that select the version of Cloud Stream's binder. They say nothing about the release of kafka-clients.
+const BINDER_BOMS: [Library; 2] = [
+    library(
+        "spring-cloud-bom",
+        &[
+            "org.springframework.cloud:spring-cloud-dependencies",
+            "org.springframework.cloud:spring-cloud-starter-parent",
+        ],
+    ),
+    library("spring-cloud-stream-bom", &["org.springframework.cloud:spring-cloud-stream-dependencies"]),
+];
+
 pub(super) const KAFKA_GROUP: &str = "org.apache.kafka";
 pub(super) const CLIENTS: &str = "kafka-clients";
 
@@ -106,12 +118,16 @@ pub struct BundledClients {
 impl Library {
     /// Looks up a library by its Maven group and artifact ids.
     pub fn of(group: &str, artifact: &str) -> Option<&'static Self> {
-        let artifact = strip_scala_suffix(artifact);
-        LIBRARIES.iter().find(|library| {
-            library.artifacts.iter().any(|known| {
-                known.strip_prefix(group).and_then(|rest| rest.strip_prefix(':')) == Some(artifact)
-            })
-        })
+        LIBRARIES.iter().find(|library| library.has_artifact(group, strip_scala_suffix(artifact)))
+    }
+
+    /// Looks up a BOM that selects the version of Cloud Stream's binder.
+    pub(super) fn binder_bom(group: &str, artifact: &str) -> Option<&'static Self> {
+        BINDER_BOMS.iter().find(|bom| bom.has_artifact(group, artifact))
+    }
+
+    fn has_artifact(&self, group: &str, artifact: &str) -> bool {
+        self.artifacts.iter().any(|known| known.split_once(':') == Some((group, artifact)))
     }
 
     /// Looks up a library by its name in the version table.

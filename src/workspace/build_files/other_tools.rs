@@ -3,7 +3,11 @@
 use std::path::Path;
 
 use super::{
-    coordinates::Scripts, evidence::Evidence, files::BuildFileCache, libraries::may_depend_on_clients, locks,
+    coordinates::{Coordinates, Scripts},
+    evidence::Evidence,
+    files::BuildFileCache,
+    libraries::may_depend_on_clients,
+    locks,
 };
 use crate::input::layout::{Comments, SBT_BUILD};
 
@@ -42,12 +46,12 @@ pub(super) fn read(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence
         .flat_map(|index| scripts.coordinates(index))
         .map(|(_, dependency)| dependency)
         .collect();
-    let known = || declared.iter().filter_map(|dependency| dependency.evidence.as_ref());
+    let known = || declared.iter().filter_map(Coordinates::release_evidence);
     let Some(highest) = Evidence::highest(known()) else {
         return indexes.filter_map(|index| scripts.first_kafka_mention(index)).collect();
     };
     // Most of these tools select the highest version, but their projects, scopes and overrides are not read.
-    let conflicting = declared.iter().find(|dependency| match &dependency.evidence {
+    let conflicting = declared.iter().find(|dependency| match dependency.release_evidence() {
         Some(other) => other.says != highest.says,
         None => dependency.has_version && may_depend_on_clients(&dependency.group, &dependency.artifact),
     });

@@ -89,7 +89,8 @@ impl Preset {
             Edition::V2026_5 => InputKinds::before(InputKind::StraySettings),
             Edition::V2026_6 => InputKinds::before(InputKind::TransactionPrefix),
             Edition::V2027_1 => InputKinds::before(InputKind::AddressesByPort),
-            Edition::V2027_2 | Edition::V2027_3 | Edition::V2027_4 => InputKinds::default(),
+            Edition::V2027_2 | Edition::V2027_3 => InputKinds::before(InputKind::FrameworkVersions),
+            Edition::V2027_4 => InputKinds::default(),
         }
     }
 

@@ -18,7 +18,7 @@ use self::{
     declarations::{Declaration, Declarations, GradleScope, GradleVersion, Usage},
     sources::{Directories, GradleSources, catalogs_in, scripts_in},
 };
-use super::{evidence::Evidence, files::BuildFileCache, locks};
+use super::{coordinates::Coordinates, evidence::Evidence, files::BuildFileCache, locks};
 use crate::{
     base::source::{file_name, normalize_path},
     input::layout::{Comments, GRADLE_SETTINGS, Script, project_path},
@@ -131,27 +131,24 @@ impl GradleProjects {
             GradleVersion::Known(evidence) => Some(evidence.clone()),
             _ => None,
         });
-        applied
-            .chain(
-                declared_versions(&GradleSources::read(directory, top, files, &mut self.directories))
-                    .cloned(),
-            )
-            .collect()
+        let sources = GradleSources::read(directory, top, files, &mut self.directories);
+        applied.chain(declared_coordinates(&sources).filter_map(|item| item.evidence.clone())).collect()
     }
 }
 
-/// Returns every version declared in the project's own files, excluding those of its parents.
-fn declared_versions(sources: &GradleSources) -> impl DoubleEndedIterator<Item = &Evidence> + Clone {
+/// Returns every artifact declared in the project's own files, excluding those of its parents.
+fn declared_coordinates(sources: &GradleSources) -> impl DoubleEndedIterator<Item = &Coordinates> + Clone {
     let scripts = sources.scripts.iter().filter(|script| script.owner == sources.directory);
     let aliases = sources.aliases.iter().filter(|alias| alias.owner == sources.directory);
     let inline = scripts.flat_map(|script| &script.coordinates).map(|(_, item)| item);
-    inline.chain(aliases.map(|alias| &alias.coordinates)).filter_map(|item| item.evidence.as_ref())
+    inline.chain(aliases.map(|alias| &alias.coordinates))
 }
 
 /// Returns the highest declared version as a guess, or else the lines that mention Kafka. This is the
 /// fallback if no project appears to use a version.
 fn fallback_evidence(sources: &GradleSources) -> Vec<Evidence> {
-    if let Some(highest) = Evidence::highest(declared_versions(sources)) {
+    let declared = declared_coordinates(sources).filter_map(Coordinates::release_evidence);
+    if let Some(highest) = Evidence::highest(declared) {
         return vec![highest.mark_as_guess(Some("no project is seen to use it"))];
     }
     let scripts = sources.scripts.iter().filter(|script| script.owner == sources.directory);

@@ -60,12 +60,8 @@ pub(super) fn frameworks(directory: &Path, files: &Files) -> Vec<Evidence> {
             dependencies.filter_map(|item| Some((&item.group, &item.artifact, item.version.as_ref()?)));
         let parent = pom.parent.iter().map(|parent| (&parent.group, &parent.artifact, &parent.version));
         found.extend(dependencies.chain(parent).filter_map(|(group, artifact, version)| {
-            Some(project.evidence(
-                pom,
-                version,
-                artifact,
-                ArtifactKind::Library(Library::of(group, artifact)?),
-            ))
+            let library = Library::of(group, artifact).or_else(|| Library::binder_bom(group, artifact))?;
+            Some(project.evidence(pom, version, artifact, ArtifactKind::Library(library)))
         }));
     }
     found
