@@ -115,7 +115,23 @@ impl ProfileActivator<'_> {
     /// Whether the active profile is a placeholder without a default, which the build or the deployment always fills.
     fn is_chosen_later(&self) -> bool {
         self.base.property(ACTIVE).is_some()
-            && self.base.text(ACTIVE).is_none_or(|text| text.contains(['@', '#']))
+            && self.base.text(ACTIVE).is_none_or(|text| is_placeholder(&text))
+    }
+
+    /// Builds the environment in which the build or the deployment has `chosen` some profiles. They take the place of a
+    /// placeholder, so the fixed profiles of a list such as `@stage@,kafka` stay active.
+    fn environment_choosing(&self, chosen: &[String]) -> Environment {
+        let mut profiles = match self.base.property(ACTIVE).map(|setting| setting.value) {
+            Some(LayerValue::Known(text)) => split_list(&text),
+            Some(LayerValue::Partial(fragments)) => split_list(&fragments.join("@")),
+            _ => Vec::new(),
+        };
+        let Some(place) = profiles.iter().position(|name| is_placeholder(name)) else {
+            return self.environment_for(chosen);
+        };
+        profiles.retain(|name| !is_placeholder(name));
+        profiles.splice(place..place, chosen.iter().cloned());
+        self.environment_for(&profiles)
     }
 
     fn container_environments(&self, cache: &SectionCache) -> Vec<Environment> {
@@ -139,8 +155,11 @@ impl ProfileActivator<'_> {
     /// Builds an environment for the configured profiles, then for each profile group, and then for each
     /// profile and activation condition not yet covered.
     fn all_environments(&self, cache: &SectionCache) -> Vec<Environment> {
-        let configured =
-            Environment { is_default_launch: true, ..self.environment_for(&self.base.list_value(ACTIVE)) };
+        let configured = match self.base.text(ACTIVE) {
+            Some(text) => self.environment_for(&split_list(&text)),
+            None => self.environment_choosing(&[]),
+        };
+        let configured = Environment { is_default_launch: true, ..configured };
         let mut covered: HashSet<String> = configured.profiles.iter().cloned().collect();
         let mut environments = vec![configured];
         if self.context.layout.served_name.is_some() && !self.base.get(ACTIVE).is_empty() {
@@ -168,7 +187,7 @@ impl ProfileActivator<'_> {
                 continue;
             }
             let Some(profiles) = expression::satisfying_profiles(&condition) else { continue };
-            let environment = self.environment_for(&profiles);
+            let environment = self.environment_choosing(&profiles);
             if environments.len() > PROFILE_SETS.max {
                 environment.record_exceeded_limit(PROFILE_SETS);
                 break;
@@ -181,7 +200,7 @@ impl ProfileActivator<'_> {
         let implied =
             self.context.layout.inherited.is_none() && environments.iter().all(hides_production_setting);
         self.context.add_unmentioned_profiles(&mut environments, implied.then_some("prod"), &|names| {
-            self.environment_for(names)
+            self.environment_choosing(names)
         });
         environments
     }
@@ -225,6 +244,11 @@ impl ProfileActivator<'_> {
         }
         expanded
     }
+}
+
+/// Whether a text has a placeholder that the build fills in.
+fn is_placeholder(text: &str) -> bool {
+    text.contains(['@', '#'])
 }
 
 /// Whether a profile for development or testing overrides a delivery setting of the base configuration.
