@@ -8,8 +8,9 @@ use std::{
 
 use super::{
     cluster::{cluster_options, job_directories},
-    connector::{RestartDefaults, requires_transactional_id_prefix, shaded_release},
+    connector::{RestartDefaults, is_sql, requires_transactional_id_prefix, shaded_release},
     document::build_document,
+    legacy::has_legacy_tables,
     prefixes::{SinksByPrefix, report_shared_prefixes},
     script::SqlScript,
     table::SqlJob,
@@ -47,10 +48,6 @@ impl Assembler for SqlScripts {
         }
         assembly
     }
-}
-
-fn is_sql(path: &Path) -> bool {
-    path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("sql"))
 }
 
 fn scripts_in(directory: &Path, files: &Files) -> Vec<PathBuf> {
@@ -122,6 +119,7 @@ fn assemble_script(path: &Path, files: &Files) -> Option<Assembly> {
         entries: &document.entries().collect::<Vec<_>>(),
         options: &cluster_options(path, path.parent()?, files),
         requires_prefix: requires_transactional_id_prefix(path, files),
+        has_legacy_tables: has_legacy_tables(path, files),
         release: shaded_release(path, files),
         restart_defaults: RestartDefaults::from_build(path, files),
         may_skip_checkpoints: false,

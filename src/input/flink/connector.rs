@@ -4,9 +4,9 @@ use std::path::Path;
 
 use crate::{
     base::version::VersionSet,
-    input::assembly::Files,
+    input::assembly::{Files, InputKind},
     input::client::{ClientLayer, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient},
-    input::document::Host,
+    input::document::{Document, Host},
     input::{
         document::DeclaredReleases,
         layout::{Dependencies, module_of},
@@ -41,6 +41,28 @@ pub(crate) fn shaded_release(file: &Path, files: &Files) -> Option<DeclaredRelea
         releases: VersionSet::one(connector.client),
         because: "flink-sql-connector-kafka contains it".into(),
     })
+}
+
+/// Whether a document is a SQL script whose build has no Kafka connector. The connector then comes from the cluster,
+/// and brings its own kafka-clients.
+pub(crate) fn runs_on_connector_of_cluster(document: &Document, files: &Files) -> bool {
+    let is_script = || document.parts().first().is_some_and(|table| Host::of(table) == Some(Host::Flink));
+    let path = || files.path(document.source());
+    let has_connector = |path: &Path| {
+        let module = path.parent().and_then(|directory| module_of(directory, files));
+        connector_version(path, files).is_some()
+            || module.is_some_and(|module| {
+                Dependencies::transitive(module, files).has_library(&["connector-kafka"])
+            })
+    };
+    is_script()
+        && is_sql(&path())
+        && files.project().inputs(&path()).contains(InputKind::FrameworkVersions)
+        && !has_connector(&path())
+}
+
+pub(super) fn is_sql(path: &Path) -> bool {
+    path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("sql"))
 }
 
 fn connector_version(file: &Path, files: &Files) -> Option<[u32; 3]> {

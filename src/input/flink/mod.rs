@@ -8,6 +8,7 @@ mod checkpoints;
 mod cluster;
 pub(crate) mod connector;
 mod document;
+pub(crate) mod legacy;
 mod lexer;
 pub(crate) mod options;
 pub(crate) mod prefixes;

@@ -36,6 +36,10 @@ impl ExactlyOnceSink {
         client.client()?.sink.as_deref()
     }
 
+    pub(super) const fn may_lack_checkpoints(&self) -> bool {
+        self.limits.commit_interval.is_none() || self.may_skip_checkpoints
+    }
+
     /// Returns the caveat for a job that may run without checkpoints. Its sink then commits no transaction, or
     /// uses none.
     fn checkpoints_caveat(&self) -> Caveat {
@@ -69,7 +73,7 @@ impl ExactlyOnceSink {
                 .problems
                 .push(Problem::for_setting("flink-checkpoints-at-least-once").with_location(mode.clone()));
         }
-        if self.limits.commit_interval.is_none() || self.may_skip_checkpoints {
+        if self.may_lack_checkpoints() {
             client.caveats.push(self.checkpoints_caveat());
         }
         client.depends_on.push(self.guarantee.source.clone());

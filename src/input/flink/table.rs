@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::{
     connector::{RestartDefaults, add_defaults, is_connector_key},
     document::OptionInsertion,
+    legacy::add_legacy_caveats,
     options::{JobOptions, OptionValue},
     script::{SqlScript, Table},
     sink::{DEFAULT_PREFIX, mark_run_time_choice},
@@ -24,6 +25,7 @@ const SEMANTIC: &str = "sink.semantic";
 const PREFIX: &str = "sink.transactional-id-prefix";
 
 /// A SQL script with the job options from its cluster, build and enclosing code.
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct SqlJob<'a> {
     pub(crate) script: &'a SqlScript,
     /// The document entry for each assignment of the script.
@@ -31,6 +33,7 @@ pub(crate) struct SqlJob<'a> {
     /// The job options that apply unless the script overrides them.
     pub(crate) options: &'a JobOptions,
     pub(crate) requires_prefix: bool,
+    pub(crate) has_legacy_tables: bool,
     pub(crate) release: Option<DeclaredReleases>,
     pub(crate) may_skip_checkpoints: bool,
     pub(crate) restart_defaults: Option<RestartDefaults>,
@@ -127,6 +130,9 @@ impl<'a> TableReader<'a> {
             self.configure_sink(&mut client);
         } else {
             self.configure_source(&mut client, connector);
+        }
+        if self.job.has_legacy_tables {
+            add_legacy_caveats(&mut client);
         }
         client
     }

@@ -34,6 +34,7 @@ use crate::{
     },
     input::assembly::{AssembledFile, Files, InputKind},
     input::document::{ClientKind, Document, Gap, SourceMap, Syntax, unparsed_document},
+    input::flink::connector::runs_on_connector_of_cluster,
     input::ownership::evidence_in,
     input::reader,
     kafka::Role,
@@ -399,7 +400,9 @@ impl Inventory {
             // The pipeline only selects some of the clients that the framework creates.
             Arc::make_mut(&mut applied).remove_role();
         }
-        if runs_outside_application(&document, &classification) {
+        if runs_outside_application(&document, &classification)
+            || runs_on_connector_of_cluster(&document, &self.cache)
+        {
             applied = request.lookup.without_application_release(&input, applied);
         }
         applied.assume_implied_release(&document);

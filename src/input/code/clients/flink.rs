@@ -7,6 +7,7 @@ use memchr::memmem;
 use super::{checkpoints::find_job_without_checkpoints, documents::CodeDocuments, scan::ScannedFile};
 use crate::{
     base::source::Span,
+    input::assembly::InputKind,
     input::client::{
         Editable, ExactlyOnceSink, FileSpan, LayerOrigin, LayeredClient, Problem, TransactionalIdPrefix,
     },
@@ -21,6 +22,7 @@ use crate::{
     input::flink::{
         cluster_options,
         connector::{RestartDefaults, add_defaults, requires_transactional_id_prefix, shaded_release},
+        legacy::{add_legacy_caveats, has_legacy_tables},
         options::{JobOption, JobOptions, OptionValue},
         script::SqlScript,
         sink::{DEFAULT_PREFIX, SET_GUARANTEE, SET_PREFIX, mark_run_time_choice},
@@ -59,12 +61,12 @@ pub(super) fn apply_connector_settings(
         topic: None,
         job: client.application.clone().filter(|_| !code.is_alternative),
     };
+    let is_legacy = code.target.configuration == Configuration::RetainedMap;
     if sink.limits.commit_interval.is_none()
         && !has_escaped(code)
         && !code.is_branch
         && let Some(deployment) = find_job_without_checkpoints(scanned.file, module)
     {
-        let is_legacy = code.target.configuration == Configuration::RetainedMap;
         let problem = Problem::for_setting("flink-sink-without-checkpoints")
             .with_location(file_span(guarantee))
             .variant(if is_legacy { "legacy" } else { "default" })
@@ -73,6 +75,9 @@ pub(super) fn apply_connector_settings(
         client.depends_on.push(deployment);
     }
     sink.apply_to(client);
+    if is_legacy && module.files.project().inputs(&scanned.file.path).contains(InputKind::FrameworkVersions) {
+        add_legacy_caveats(client);
+    }
 }
 
 /// Returns a call that may select exactly-once at run time: by its argument, or in another branch.
@@ -305,6 +310,7 @@ impl<'a> EmbeddedSql<'a> {
             entries: &entries,
             options: &job_options(self.scanned, module),
             requires_prefix: requires_transactional_id_prefix(&file.path, module.files),
+            has_legacy_tables: has_legacy_tables(&file.path, module.files),
             release: shaded_release(&file.path, module.files),
             restart_defaults: RestartDefaults::from_build(&file.path, module.files),
             may_skip_checkpoints: may_skip_checkpoints(self.scanned, module),
