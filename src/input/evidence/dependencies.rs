@@ -15,9 +15,15 @@ const WITHOUT_CLIENTS: &str = "admin auth avro embedded instrumentation junit mo
 /// Parts of the lines and sections that do not declare a dependency of production code.
 const OTHER_SECTIONS: &str = "constraints dependencymanagement description devdep exclu keywords module name optional parent plugin scripts test url";
 
-/// Returns the first dependency that has Kafka in its name. `original` is the text with its comments.
+/// Whether a dependency is Camel's Kafka component, whose clients no other library's row accounts for.
+pub(crate) fn is_camel_component(dependency: &str) -> bool {
+    dependency.contains("camel")
+}
+
+/// Returns Camel's component, or else the first dependency that has Kafka in its name. `original` is the text with its
+/// comments.
 pub(super) fn find_dependency(outline: &Outline<'_>, original: &[u8]) -> Option<Evidence> {
-    outline.lines.iter().enumerate().find_map(|(index, line)| {
+    let all = outline.lines.iter().enumerate().filter_map(|(index, line)| {
         let is_library = |word: &&str| {
             mentions(word, "kafka sarama franzgo") && *word != "Kafka" && !mentions(word, WITHOUT_CLIENTS)
         };
@@ -30,5 +36,6 @@ pub(super) fn find_dependency(outline: &Outline<'_>, original: &[u8]) -> Option<
         let start = line.span.start + line.code.rfind(name)?;
         let (span, subject) = (Span::new(start, start + name.len()), Subject::Dependency(name.into()));
         (!is_other).then(|| Evidence { span, subject, role: None, section: Arc::default() })
-    })
+    });
+    all.min_by_key(|one| !matches!(&one.subject, Subject::Dependency(name) if is_camel_component(name)))
 }

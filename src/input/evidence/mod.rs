@@ -41,6 +41,7 @@ pub(crate) use self::occurrence::for_each_name;
 pub(crate) use self::{
     assignments::{Assignment, SETTERS, find_assignments},
     comments::without_comments,
+    dependencies::is_camel_component,
     libraries::Support,
     local_values::only_configures_tests,
     names::{guarantee_key, has_client_prefix, has_client_settings, mentions, squash, tuning_key, words},

@@ -28,9 +28,10 @@ use crate::{
         assembly::Files,
         client::FileSpan,
         config_source::is_application_file,
-        document::{Document, Gap},
+        document::{Document, Gap, Host},
         evidence::{
-            Evidence, LibraryUse, Spelling, Subject, Support, guarantee_key, is_not_a_client, squash,
+            Evidence, LibraryUse, Spelling, Subject, Support, guarantee_key, is_camel_component,
+            is_not_a_client, squash,
         },
         layout::{
             Dependencies, GRADLE_SCRIPTS, POM, build_root, deployed_module, is_module_file, is_source_code,
@@ -56,6 +57,8 @@ pub(super) struct Accounting<'a> {
     cache: &'a Files,
     /// The services whose code imports from a Kafka library, but no producer or consumer.
     importers: HashSet<PathBuf>,
+    /// The services that have a row or an endpoint of Camel.
+    with_camel: HashSet<PathBuf>,
     /// The service and the role of each unread client in code.
     unread_libraries: HashSet<(PathBuf, Option<Role>)>,
     /// The services that have production code.
@@ -135,6 +138,7 @@ impl<'a> Accounting<'a> {
                 clients.entry(service).or_default().push(id);
             }
         }
+        let with_camel = services_with_camel(files, found, cache);
         let found = found.iter().filter(|(_, own)| !own.is_empty()).map(|(index, own)| (&files[*index], own));
         for (file, own) in found.clone() {
             for (import, _) in own.iter().filter(|(one, _)| matches!(one.subject, Subject::Import)) {
@@ -151,6 +155,7 @@ impl<'a> Accounting<'a> {
             request,
             cache,
             importers: imports.into_keys().collect(),
+            with_camel,
             unread_libraries: HashSet::new(),
             with_code: OnceCell::new(),
             related: RefCell::default(),
@@ -194,7 +199,7 @@ impl<'a> Accounting<'a> {
             Subject::Binding | Subject::Functions => self.binding(evidence, searched),
             Subject::Use(_) if searched.has_gap_in(line) => Read,
             Subject::Use(used) if self.accounts_for_use(used, evidence.role, searched) => Read,
-            Subject::Dependency(name) if self.accounts_for_dependency(name, path) => Harmless,
+            Subject::Dependency(name) if self.accounts_for_dependency(name, searched) => Harmless,
             _ => UnreadClient,
         }
     }
@@ -451,8 +456,34 @@ impl<'a> Accounting<'a> {
         }
     }
 
-    fn accounts_for_dependency(&self, name: &str, build_file: &Path) -> bool {
-        let (module, cache) = (build_file.parent().unwrap_or(build_file), self.cache);
+    fn accounts_for_dependency(&self, name: &str, Searched { file, path, .. }: &Searched<'_>) -> bool {
+        let module = path.parent().unwrap_or(path);
+        if !self.request.covers(build_root(module, self.cache).unwrap_or(module)) {
+            return true;
+        }
+        let is_jvm = file_name(path) == POM || GRADLE_SCRIPTS.contains(&file_name(path));
+        let dependencies = || Dependencies::transitive(module, self.cache);
+        if is_jvm && !dependencies().has_library(&[&name.replace('.', "-")]) {
+            return true;
+        }
+        // A route may compute the URI of its endpoint, and then neither its code nor another client shows it.
+        if is_camel_component(name) && file.task.applied.settings.preset.value.includes(Edition::V2027_4) {
+            let is_related = |other: &PathBuf| {
+                other == module || includes(other, module, self.cache) || includes(module, other, self.cache)
+            };
+            return self.with_camel.iter().any(is_related) || !self.has_production_code(module);
+        }
+        // Without a library that could hide a client, the dependency is a leftover of the project's other clients.
+        if is_jvm && !dependencies().has_unfamiliar_library() && !self.listed.services.is_empty() {
+            return true;
+        }
+        self.importers.contains(module)
+            || self.has_related_client(module, None)
+            || !self.has_production_code(module)
+    }
+
+    fn has_production_code(&self, service: &Path) -> bool {
+        let cache = self.cache;
         let with_code = || {
             let code = self.request.inputs.iter().filter(|input| {
                 is_source_code(&input.shown)
@@ -468,18 +499,7 @@ impl<'a> Accounting<'a> {
                 paths.filter(|path| !cache.project().is_excluded_or_test(path) && !is_build_code(path));
             production.map(|path| service_of(&path, cache)).collect()
         };
-        let is_jvm = file_name(build_file) == POM || GRADLE_SCRIPTS.contains(&file_name(build_file));
-        let is_used_here = || {
-            let (dependencies, name) = (Dependencies::transitive(module, cache), name.replace('.', "-"));
-            // Without a library that could hide a client, the dependency is a leftover of the project's other clients.
-            let may_hide_client = dependencies.has_unfamiliar_library() || self.listed.services.is_empty();
-            dependencies.has_library(&[&name]) && may_hide_client
-        };
-        self.importers.contains(module)
-            || !self.request.covers(build_root(module, cache).unwrap_or(module))
-            || is_jvm && !is_used_here()
-            || self.has_related_client(module, None)
-            || !self.with_code.get_or_init(with_code).contains(module)
+        self.with_code.get_or_init(with_code).contains(service)
     }
 
     /// Whether a service has a client of a role, or a module that it includes or is included by has one.
@@ -494,6 +514,17 @@ impl<'a> Accounting<'a> {
         self.listed.has_client(service, role)
             || *self.related.borrow_mut().entry((service.into(), role)).or_insert_with(search)
     }
+}
+
+fn services_with_camel(files: &[LoadedFile], found: &Unaccounted, cache: &Files) -> HashSet<PathBuf> {
+    let rows = layered_clients(files).filter(|(_, client)| Host::Camel.is_source_of(&client.metadata));
+    let endpoints =
+        found.iter().filter(|(_, own)| own.iter().any(|(one, _)| matches!(one.subject, Subject::Endpoint)));
+    let sources = endpoints.map(|(index, _)| files[*index].document.source());
+    sources
+        .chain(rows.map(|(_, client)| &client.file))
+        .map(|source| service_of(&cache.path(source), cache))
+        .collect()
 }
 
 const ADDRESSES_ROUND: u8 = 4;
