@@ -1,5 +1,6 @@
-//! Measures edit-to-diagnostics latency in a workspace of 10,000 files, compared with a small one: `cargo
-//! bench --bench lsp`. Set `ACKWARD` to measure another binary.
+//! Measures edit-to-diagnostics latency in a workspace of 10,000 files, compared with a small one. Then measures what
+//! a misspelt key adds in a single module of that size: `cargo bench --bench lsp`. Set `ACKWARD` to measure another
+//! binary.
 #![allow(clippy::unwrap_used, clippy::print_stdout, reason = "a bench prints, and may panic")]
 
 #[path = "../tests/integration/lsp/editor.rs"]
@@ -46,8 +47,13 @@ const PUBLISHER: &str = "package shop;\nimport org.apache.kafka.clients.producer
 
 fn main() {
     let binary = env::var("ACKWARD").unwrap_or_else(|_| BINARY.into());
+    compare_workspace_sizes(&binary);
+    compare_with_misspelt_key(&binary);
+}
+
+fn compare_workspace_sizes(binary: &str) {
     let mut sessions = [generate_workspace(40, 193, 1000), generate_workspace(1, 1, 1)]
-        .map(|files| Session::start(&binary, files));
+        .map(|files| Session::start(binary, files, &EDITED.map(|(_, name)| name)));
     println!(
         "{} files against {}, {EDITS} edits each, in ms",
         sessions[0].files.len(),
@@ -55,15 +61,38 @@ fn main() {
     );
     println!("{:26}{:>8}{:>8}{:>10}{:>8}", "", "p50", "p95", "tiny p95", "ratio");
     for (title, name) in EDITED {
-        let samples: Vec<[f64; 2]> =
-            (0..EDITS).map(|edit| sessions.each_mut().map(|session| session.time_edit(name, edit))).collect();
-        let [(p50, p95), (_, tiny)] = [0, 1].map(|index| {
-            let mut times: Vec<f64> = samples.iter().map(|pair| pair[index]).collect();
-            times.sort_by(f64::total_cmp);
-            (times[EDITS / 2], times[EDITS * 95 / 100])
-        });
+        let [(p50, p95), (_, tiny)] = percentiles(&mut sessions, name);
         println!("{title:26}{p50:8.1}{p95:8.1}{tiny:10.1}{:8.1}", p95 / tiny);
     }
+}
+
+/// A misspelt key makes a check search the whole module for code that reads it.
+fn compare_with_misspelt_key(binary: &str) {
+    const NAME: &str = "service0/src/main/resources/consumer.properties";
+    let mut sessions = ["fetch.min.byts", "fetch.min.bytes"].map(|key| {
+        let mut files = generate_workspace(1, 10_000, 0);
+        let text = format!("bootstrap.servers=kafka:9092\ngroup.id=a\nenable.auto.commit=true\n{key}=1000\n");
+        files.insert(NAME.into(), text);
+        Session::start(binary, files, &[NAME])
+    });
+    let is_reported = sessions
+        .each_mut()
+        .map(|session| session.editor.diagnostic_codes(NAME).contains(&"misspelt-key".into()));
+    assert_eq!(is_reported, [true, false]);
+    let [(with_key, _), (without, _)] = percentiles(&mut sessions, NAME);
+    println!("\none module of 10,000 classes, p50 in ms");
+    println!("with a misspelt key {with_key:.1}, without {without:.1}, ratio {:.1}", with_key / without);
+}
+
+/// Edits a file in each session in turn, and returns the median and the 95th percentile of each.
+fn percentiles(sessions: &mut [Session; 2], name: &str) -> [(f64, f64); 2] {
+    let samples: Vec<[f64; 2]> =
+        (0..EDITS).map(|edit| sessions.each_mut().map(|session| session.time_edit(name, edit))).collect();
+    [0, 1].map(|index| {
+        let mut times: Vec<f64> = samples.iter().map(|pair| pair[index]).collect();
+        times.sort_by(f64::total_cmp);
+        (times[EDITS / 2], times[EDITS * 95 / 100])
+    })
 }
 
 /// Generates Spring Boot modules with 4 kB Java classes, and one directory of producer and consumer files.
@@ -102,7 +131,7 @@ struct Session {
 }
 
 impl Session {
-    fn start(binary: &str, files: BTreeMap<String, String>) -> Self {
+    fn start(binary: &str, files: BTreeMap<String, String>, open: &[&str]) -> Self {
         let directory = tempfile::tempdir().unwrap();
         fs::create_dir(directory.path().join(".git")).unwrap();
         for (name, text) in &files {
@@ -111,7 +140,7 @@ impl Session {
         }
         let mut editor = Editor::spawn(binary, directory.path(), &[]);
         editor.initialize(&json!({}));
-        for (_, name) in EDITED {
+        for &name in open {
             editor.open(name, &files[name]);
             assert_eq!(editor.diagnostic_codes(name).is_empty(), name.contains("Order"), "{name}");
         }

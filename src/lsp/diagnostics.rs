@@ -37,6 +37,8 @@ pub(super) struct CheckedDocument {
     pub(super) log: Vec<String>,
     /// The files that were read or looked for, and the directories that were listed.
     dependencies: BTreeSet<PathBuf>,
+    /// The directories whose files were all searched, perhaps without being read again.
+    searched_modules: Vec<PathBuf>,
 }
 
 impl CheckedDocument {
@@ -44,8 +46,9 @@ impl CheckedDocument {
         let files = Arc::new(Recording::new(Arc::new(document.file_system(&document.buffer.text))));
         let baseline = document.baseline().filter(|path| files.is_file(path));
         let mut notices = NoticeCollector { document, errors: Vec::new(), log: Vec::new() };
+        let texts = document.kept_texts();
         let mut report = SingleFile::new(files.clone(), document.root, &document.buffer.path, &mut notices)
-            .and_then(|file| file.check(baseline, &mut notices))
+            .and_then(|file| file.with_texts(Arc::clone(&texts)).check(baseline, &mut notices))
             .map_err(|error| notices.error(&error))
             .unwrap_or_default();
         let NoticeCollector { errors, mut log, .. } = notices;
@@ -58,7 +61,15 @@ impl CheckedDocument {
         let findings = DisplayFinding::all(&report)
             .map(|shown| finding_to_diagnostic(&shown, &report, document, editor))
             .collect();
-        Self { report, findings, errors, carried_over: Vec::new(), log, dependencies: files.paths() }
+        Self {
+            report,
+            findings,
+            errors,
+            carried_over: Vec::new(),
+            log,
+            dependencies: files.paths(),
+            searched_modules: texts.searched_modules(),
+        }
     }
 
     /// Creates the result for a check that did not finish, with `message` as its only error.
@@ -70,6 +81,7 @@ impl CheckedDocument {
     pub(super) fn depends_on_contents_of(&self, path: &Path) -> bool {
         let mut following = self.dependencies.range::<Path, _>((Bound::Included(path), Bound::Unbounded));
         following.next().is_some_and(|dependency| dependency.starts_with(path))
+            || self.searched_modules.iter().any(|module| path.starts_with(module))
     }
 
     /// Whether creating or deleting a path could change the result.

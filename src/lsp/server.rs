@@ -4,6 +4,7 @@ use std::{
     io::{self, BufRead, Write},
     panic::{AssertUnwindSafe, catch_unwind},
     path::PathBuf,
+    sync::Arc,
     time::{Duration, Instant},
 };
 
@@ -208,6 +209,7 @@ impl Server {
     }
 
     fn invalidate_on_open_or_close(&mut self, buffer: &Buffer) {
+        self.workspace.kept_modules.forget(&buffer.path);
         self.publisher.invalidate(|checked| checked.depends_on_existence_of(&buffer.key));
         self.publisher.invalidate_document(&buffer.key);
     }
@@ -225,6 +227,11 @@ impl Server {
     fn did_save(&mut self, params: &DidSaveTextDocumentParams) {
         self.did_change_on_disk(&params.text_document.uri, true);
         // Some editors do not report changes that other programs make, even if they offer to watch files.
+        self.invalidate_everything();
+    }
+
+    fn invalidate_everything(&mut self) {
+        self.workspace.kept_modules = Arc::default();
         self.publisher.invalidate(|_| true);
     }
 
@@ -233,6 +240,7 @@ impl Server {
         if let Some(buffer) = self.workspace.buffers.get_mut(&key) {
             buffer.detect_encoding();
         }
+        self.workspace.kept_modules.forget(&key);
         let is_stale = if is_content_only {
             CheckedDocument::depends_on_contents_of
         } else {
@@ -250,7 +258,7 @@ impl Server {
             event.removed.iter().all(|folder| uri::to_path(&folder.uri).as_ref() != Some(path))
         });
         roots.extend(event.added.iter().filter_map(|folder| uri::to_path(&folder.uri)));
-        self.publisher.invalidate(|_| true);
+        self.invalidate_everything();
     }
 }
 

@@ -16,6 +16,7 @@ use super::{
 use crate::{
     base::source::{Source, Span, normalize_path},
     base::vfs::{Disk, Memory},
+    input::assembly::{EditorTexts, KeptModules},
     workspace::project::spelling::PathSpeller,
 };
 
@@ -26,6 +27,7 @@ pub(super) struct Workspace {
     pub(super) buffers: BTreeMap<PathBuf, Buffer>,
     /// The path of the baseline file, relative to each workspace root.
     pub(super) baseline: Option<PathBuf>,
+    pub(super) kept_modules: Arc<KeptModules>,
 }
 
 impl Workspace {
@@ -83,6 +85,13 @@ impl OpenDocument<'_> {
         }
         files.insert(&self.buffer.path, self.buffer.encode(text));
         files
+    }
+
+    /// Returns the texts that a check of the document may reuse. One that is not a local file sees no other files.
+    pub(super) fn kept_texts(self) -> Arc<EditorTexts> {
+        let Workspace { buffers, kept_modules, .. } = self.workspace;
+        let kept = if self.buffer.is_local_file() { Arc::clone(kept_modules) } else { Arc::default() };
+        Arc::new(EditorTexts::new(kept, buffers.values().map(|buffer| buffer.path.clone()).collect()))
     }
 
     pub(super) fn baseline(self) -> Option<PathBuf> {

@@ -60,7 +60,7 @@ fn a_key_that_its_module_looks_up_is_neither_ignored_nor_renamed() {
     for (path, text, expected) in [
         ("app/beans.xml", r#"<entry key="max.poll.records" value="${max.poll.record}"/>"#, ""),
         ("app/run.sh", "start --batch ${max.poll.record:5}", ""),
-        ("app/src/main/java/A.java", r#"int n = Settings.number("max.poll.record");"#, ""),
+        ("app/src/main/java/A.java", r#"int n = Settings.number("max.poll.record");"#, "info"),
         ("app/beans.xml", r#"<entry key="max.poll.record" value="${max.poll.record}"/>"#, "warning"),
         ("app/src/main/java/A.java", "p.getProperty(\n  \"max.poll.record\"\n);", ""),
         (
@@ -71,7 +71,9 @@ fn a_key_that_its_module_looks_up_is_neither_ignored_nor_renamed() {
         ("app/beans.xml", "<entry key=\"max.poll.record\"\n  value=\"${max.poll.record}\"/>", "warning"),
         ("app/beans.xml", "<prop key=\"max.poll.record\">\n  ${max.poll.record}\n</prop>", "warning"),
         ("app/src/main/java/A.java", "p.put(\"max.poll.record\", 5);\nn = p.get(\"max.poll.record\");", ""),
-        ("app/src/main/java/A.java", r#"final String BATCH = "max.poll.record";"#, "warning"),
+        ("app/src/main/java/A.java", r#"final String BATCH = "max.poll.record";"#, "info"),
+        ("app/src/main/java/A.java", r#"builder.property("max.poll.record", "5");"#, "warning+fix"),
+        ("app/src/main/java/A.java", r#"name.equals("max.poll.record");"#, "warning+fix"),
         ("app/beans.xml", "<!-- ${max.poll.record} --> ${max.poll.records}", "warning+fix"),
         ("app/src/main/java/A.java", r#"map.put("max.poll.record", 5);"#, "warning+fix"),
         ("app/src/test/java/A.java", r#"map.get("max.poll.record");"#, "warning+fix"),

@@ -20,7 +20,8 @@ use super::{
     },
 };
 use crate::{
-    analysis::report::Report, base::vfs::FileSystem, input::document::Document, input::reader::is_candidate,
+    analysis::report::Report, base::vfs::FileSystem, input::assembly::EditorTexts, input::document::Document,
+    input::reader::is_candidate,
 };
 
 /// A file that is open in an editor. Unlike on the command line, a build file does not select its whole
@@ -53,6 +54,12 @@ impl SingleFile {
         request.inputs.push(input);
         request.lookup.roots = [path.into()].into();
         Ok(Self { request, settings: Some(settings) })
+    }
+
+    /// Lets the check reuse the texts of whole modules, instead of reading them again.
+    pub(crate) fn with_texts(mut self, texts: Arc<EditorTexts>) -> Self {
+        self.request.lookup.editor_texts = Some(texts);
+        self
     }
 
     /// The settings that apply to the file. `None` if it is excluded.

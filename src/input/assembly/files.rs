@@ -13,6 +13,7 @@ use std::{
 use super::{
     cache::Cache,
     declared::{ConfigServer, DeclaredService},
+    editor_texts::EditorTexts,
     inputs::InputKinds,
 };
 use crate::{
@@ -140,6 +141,11 @@ pub(crate) trait ProjectInfo: Send + Sync {
     /// guarantees.
     fn checked_keys(&self, _file: &Path) -> Vec<&'static str> {
         Vec::new()
+    }
+
+    /// Returns the texts that an editor kept from its earlier checks.
+    fn editor_texts(&self) -> Option<&EditorTexts> {
+        None
     }
 
     /// Whether a file is excluded or belongs to tests.

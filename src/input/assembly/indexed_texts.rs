@@ -1,7 +1,7 @@
 //! A set of files that is searched many times.
 
 use std::{
-    path::PathBuf,
+    path::{Path, PathBuf},
     sync::{
         OnceLock,
         atomic::{AtomicUsize, Ordering},
@@ -41,6 +41,15 @@ impl IndexedTexts {
 
     /// Returns at least the files in which a word ends like `word`, ignoring case and separators.
     pub(crate) fn with_word_ending(&self, word: &str, files: &Files) -> impl Iterator<Item = Source> {
+        self.paths_with_word_ending(word, files).map(|(_, source)| source)
+    }
+
+    /// Like [`Self::with_word_ending`], with the path of each file.
+    pub(crate) fn paths_with_word_ending(
+        &self,
+        word: &str,
+        files: &Files,
+    ) -> impl Iterator<Item = (&Path, Source)> {
         let is_worth_indexing = self.searches.fetch_add(1, Ordering::Relaxed) >= SEARCHES_BEFORE_INDEX;
         let indices = match ending_of(word.as_bytes()).filter(|_| is_worth_indexing) {
             Some(ending) => {
@@ -48,7 +57,11 @@ impl IndexedTexts {
             }
             None => (0..self.texts.len()).collect(),
         };
-        indices.into_iter().filter_map(|index| self.get(index, files))
+        indices.into_iter().filter_map(|index| Some((&*self.texts[index].0, self.get(index, files)?)))
+    }
+
+    pub(super) fn paths(&self) -> impl Iterator<Item = &Path> {
+        self.texts.iter().map(|(path, _)| &**path)
     }
 
     fn get(&self, index: usize, files: &Files) -> Option<Source> {

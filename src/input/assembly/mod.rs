@@ -3,19 +3,25 @@
 mod assembler;
 mod cache;
 mod declared;
+mod editor_texts;
 mod files;
 mod indexed_texts;
 mod inputs;
 mod merge;
+mod module_texts;
 
 pub(crate) use self::indexed_texts::IndexedTexts;
 pub(crate) use assembler::{Assembler, Assembly, WorkerLink};
 pub(crate) use declared::{ConfigServer, DeclaredService};
+pub(crate) use editor_texts::EditorTexts;
+#[cfg(feature = "lsp")]
+pub(crate) use editor_texts::KeptModules;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use files::WrittenDefault;
 pub(crate) use files::{Files, FrameworkVersion, NoProject, ProjectInfo};
 pub(crate) use inputs::{InputKind, InputKinds};
 pub(crate) use merge::{AssembledFile, merge, merge_into};
+pub(crate) use module_texts::ModuleTexts;
 
 /// Extensions of programming languages, whether or not they have a reader.
 pub(crate) const SOURCE_CODE: &[&str] = &[

@@ -37,7 +37,10 @@ pub(crate) fn without_comments(file_name: &str, bytes: &[u8]) -> String {
             0x80.. => (text[at], is_line_start) = (b'?', false),
             _ if byte.is_ascii_alphanumeric() && !is_line_start => {}
             _ => {
-                let (rest, follows_space) = (&text[at..], at == 0 || text[at - 1].is_ascii_whitespace());
+                let rest = &text[at..];
+                let ends_code =
+                    |byte: u8| is_code && !is_python && b";,{})".contains(&byte) && rest[0] == b'/';
+                let may_follow = at == 0 || text[at - 1].is_ascii_whitespace() || ends_code(text[at - 1]);
                 let block = block_at(rest, is_line_start, is_code, is_python);
                 if let Some((start, end)) =
                     block.filter(|(_, end)| quote.is_none() && !missing_ends.contains(end))
@@ -46,8 +49,7 @@ pub(crate) fn without_comments(file_name: &str, bytes: &[u8]) -> String {
                         Some(inner) => length = start.len() + inner + end.len(),
                         None => missing_ends.push(end),
                     }
-                } else if quote.is_none() && starts_line_comment(rest, is_line_start, follows_space, is_code)
-                {
+                } else if quote.is_none() && starts_line_comment(rest, is_line_start, may_follow, is_code) {
                     length = memchr::memchr2(b'\n', b'\r', rest).unwrap_or(rest.len());
                 } else if matches!(byte, b'"' | b'\'') && (at == 0 || text[at - 1] != b'\\') {
                     quote = if quote == Some(byte) { None } else { quote.or(Some(byte)) };
@@ -119,12 +121,13 @@ fn block_at(
     }
 }
 
-fn starts_line_comment(rest: &[u8], is_line_start: bool, follows_space: bool, is_code: bool) -> bool {
+/// `may_follow` is whether a comment may follow the character before `rest`.
+fn starts_line_comment(rest: &[u8], is_line_start: bool, may_follow: bool, is_code: bool) -> bool {
     let starts_with = |markers: &[&str]| markers.iter().any(|marker| rest.starts_with(marker.as_bytes()));
     let is_marked = if is_line_start {
         starts_with(&LINE_MARKERS) && !(is_code && matches!(rest[0], b'!' | b':'))
     } else {
-        follows_space && starts_with(&LINE_MARKERS[..2])
+        may_follow && starts_with(&LINE_MARKERS[..2])
     };
     is_marked && !starts_with(&NOT_COMMENTS)
 }

@@ -1,49 +1,94 @@
 //! Finds the lines that look a key up, and those that give a JVM its Kafka login.
 
-use super::{comments::without_comments, names::mentions, tools::is_not_a_client};
-use crate::{
-    base::{source::Source, text::is_key_char},
-    input::layout::is_source_code,
+use super::{
+    access::{Access, accesses_to_constant, accesses_to_key, declares},
+    comments::without_comments,
+    names::mentions,
+    tools::is_not_a_client,
 };
+use crate::{base::source::Source, input::layout::is_source_code};
 
 pub(crate) const LOGIN_SECTION: &str = "KafkaClient";
 pub(crate) const LOGIN_PROPERTY: &str = "java.security.auth.login.config";
 
-/// The starts of the names of calls whose first argument is a key that they write or remove.
-const WRITERS: [&str; 11] =
-    ["add", "entry", "mapOf", "of", "option", "Pair", "put", "remove", "set", "singletonMap", "with"];
-
 /// Parts of the settings and commands that start a broker or ZooKeeper, without separators.
 const SERVER_WORDS: &str = "advertisedlisteners brokerid cfglisteners kafkalisteners processroles serverjaas serverstart zookeeperclientport";
 
-/// How a file uses a key of a settings file. Renaming the key would break either use.
+/// How a file uses a key of a settings file. Renaming the key would break any of these uses.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum KeyUse {
-    /// A constant holds the key, or a statement reads and writes it under the same name. A client may still ignore it.
-    Mentioned,
+    /// The key is the value of a constant.
+    InConstant,
+    /// A statement reads the key and writes it under the same name, so a client may still ignore it.
+    Copied,
+    /// A call that is not known to be a getter receives the key.
+    Passed,
     LookedUp,
 }
 
-/// Finds `${KEY}`, `${KEY:…}`, constants, and calls whose first argument is the quoted key.
-pub(crate) fn find_key_use(source: &Source, key: &str) -> Option<KeyUse> {
-    let text = without_comments(source.file_name(), source.bytes());
-    let around = |at: &usize| (&text[..*at], &text[at + key.len()..]);
-    let mut places: Vec<_> = text.match_indices(key).map(|(at, _)| at).collect();
-    places.retain(|at| {
-        let (before, after) = around(at);
-        !before.ends_with(is_key_char) && !after.starts_with(is_key_char)
-    });
-    let statements = places.chunk_by(|first, next| is_one_statement(&text[*first..*next]));
-    let uses = statements.filter_map(|places| {
-        let (lookups, others): (Vec<_>, Vec<_>) =
-            places.iter().map(around).partition(|(before, after)| is_lookup(before, after));
-        if !lookups.is_empty() {
-            return Some(if others.is_empty() { KeyUse::LookedUp } else { KeyUse::Mentioned });
+/// The uses of a key, or of a constant that holds it, in one file.
+pub(crate) struct FileUses {
+    /// The strongest use, if the key has a dot.
+    with_dot: KeyUse,
+    without_dot: KeyUse,
+    /// The names that the file gives to the key.
+    pub(crate) constants: Vec<String>,
+    /// Whether the file defines the constant itself, or another one of the same name.
+    pub(crate) declares_constant: bool,
+}
+
+impl FileUses {
+    pub(crate) fn of_key(source: &Source, key: &str) -> Option<Self> {
+        let text = without_comments(source.file_name(), source.bytes());
+        let mut accesses = accesses_to_key(&text, key);
+        // Only code has constants. Elsewhere, `name="key"` is an attribute.
+        for (_, access) in accesses.iter_mut().filter(|_| !is_source_code(source.file_name())) {
+            if matches!(access, Access::Named(_)) {
+                *access = Access::Other;
+            }
         }
-        let is_constant = others.iter().any(|(before, _)| before_quote(before, '=').is_some());
-        (is_constant && is_source_code(source.file_name())).then_some(KeyUse::Mentioned)
-    });
-    uses.max()
+        Self::of(&text, &accesses)
+    }
+
+    pub(crate) fn of_constant(source: &Source, name: &str) -> Option<Self> {
+        let text = is_source_code(source.file_name())
+            .then(|| without_comments(source.file_name(), source.bytes()))?;
+        let uses = Self::of(&text, &accesses_to_constant(&text, name))?;
+        Some(Self { declares_constant: declares(&text, name), ..uses })
+    }
+
+    fn of(text: &str, accesses: &[(usize, Access<'_>)]) -> Option<Self> {
+        let statements = || accesses.chunk_by(|(first, _), (next, _)| is_one_statement(&text[*first..*next]));
+        let strongest = |has_dot| statements().filter_map(|own| use_in_statement(own, has_dot)).max();
+        let constants = accesses.iter().filter_map(|(_, access)| match access {
+            Access::Named(name) => Some((*name).to_owned()),
+            _ => None,
+        });
+        Some(Self {
+            with_dot: strongest(true)?,
+            without_dot: strongest(false)?,
+            constants: constants.collect(),
+            declares_constant: false,
+        })
+    }
+
+    pub(crate) fn strongest(&self, key: &str) -> KeyUse {
+        if key.contains('.') { self.with_dot } else { self.without_dot }
+    }
+}
+
+fn use_in_statement(accesses: &[(usize, Access<'_>)], has_dot: bool) -> Option<KeyUse> {
+    let of_access = |(_, access): &(usize, Access<'_>)| match access {
+        Access::Read => Some(KeyUse::LookedUp),
+        Access::Fetched if has_dot => Some(KeyUse::LookedUp),
+        Access::Fetched | Access::Passed => Some(KeyUse::Passed),
+        Access::Named(_) => Some(KeyUse::InConstant),
+        Access::Written(_) | Access::Other => None,
+    };
+    let strongest = accesses.iter().filter_map(of_access).max()?;
+    let is_copied =
+        strongest != KeyUse::InConstant && accesses.iter().any(|access| of_access(access).is_none());
+    Some(if is_copied { KeyUse::Copied } else { strongest })
 }
 
 /// Whether each line of `text` continues the one before it, as in a wrapped call, assignment or XML element.
@@ -52,23 +97,6 @@ fn is_one_statement(text: &str) -> bool {
     lines.clone().zip(lines.skip(1)).all(|(line, next)| {
         line.ends_with([',', '(', '=', ':', '"']) || line.ends_with("\">") || next.starts_with(['.', ','])
     })
-}
-
-/// Returns the text before `symbol`, if that symbol and an opening quote end `text`.
-fn before_quote(text: &str, symbol: char) -> Option<&str> {
-    text.strip_suffix(['"', '\''])?.trim_end().strip_suffix(symbol)
-}
-
-fn is_lookup(before: &str, after: &str) -> bool {
-    if before.ends_with("${") {
-        return after.starts_with(['}', ':']);
-    }
-    let call = before_quote(before, '(');
-    let Some((call, rest)) = call.zip(after.strip_prefix(['"', '\''])) else { return false };
-    let name = call.rsplit(|next: char| !next.is_alphanumeric() && next != '>').next().unwrap_or_default();
-    let is_writer =
-        |start: &&str| name.strip_prefix(start).is_some_and(|end| !end.starts_with(char::is_lowercase));
-    !name.is_empty() && rest.trim_start().starts_with([')', ',']) && !WRITERS.iter().any(is_writer)
 }
 
 /// Whether a file has a JAAS section for clients, or names a JAAS file outside a broker's definition.

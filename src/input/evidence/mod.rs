@@ -7,12 +7,14 @@
 //! |---|---|
 //! | `settings` | delivery settings, broker addresses, connector classes and bindings |
 //! | `assignments` | the lines that set a name which its caller gives |
+//! | `access` | whether the code around a key reads it, writes it or only names it |
 //! | `lookups` | the lines that read a key, or name a JAAS file |
 //! | `replicas` | the replication settings of topics and clusters |
 //! | `signatures` | the clients of the known `tools`, such as log shippers |
 //! | `uses` | code that uses a client from another package, with `imports` and `libraries` |
 //! | `dependencies` | Kafka libraries in build files |
 
+pub(crate) mod access;
 mod assignments;
 mod comments;
 #[cfg(feature = "system")]

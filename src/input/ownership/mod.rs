@@ -2,12 +2,14 @@
 
 #[cfg(feature = "tree-sitter")]
 mod defaults;
+mod module_search;
 mod owner;
 mod reach;
 mod search;
 
 #[cfg(feature = "tree-sitter")]
 pub(crate) use defaults::may_override;
+pub(crate) use module_search::search_module;
 pub(crate) use owner::{Owner, includes, service_of};
 pub(crate) use reach::{OwnedLine, Reach};
-pub(crate) use search::{ProjectSearch, evidence_in, preset_reports_doubt, search_module};
+pub(crate) use search::{ProjectSearch, evidence_in, preset_reports_doubt};

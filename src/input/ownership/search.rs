@@ -17,10 +17,7 @@ use crate::{
             Assignment, Evidence, SETTERS, SearchScope, Subject, find_assignments, is_documentation,
             is_searched, is_worth_searching, search, squash, word_before_address,
         },
-        layout::{
-            Walk, is_module_file, is_source_code, is_test_code, module_of, search_root, source_root,
-            split_words,
-        },
+        layout::{Walk, is_module_file, is_source_code, is_test_code, search_root, source_root, split_words},
         overlays::{find_overrides, touched_names},
         reader::is_read_as_code,
         vendored::kafka_python_version_file,
@@ -60,7 +57,7 @@ pub(crate) fn evidence_in(source: &Source, files: &Files) -> Arc<Vec<Evidence>> 
 }
 
 /// Returns a file's path in its project, unless it is documentation, test code or a copy of a library.
-fn searched_path<'p>(path: &'p Path, files: &Files) -> Option<&'p Path> {
+pub(super) fn searched_path<'p>(path: &'p Path, files: &Files) -> Option<&'p Path> {
     let (directory, name) = (path.parent()?, file_name(path));
     let relative = files.project().root(directory).and_then(|root| path.strip_prefix(root).ok());
     let is_test = is_source_code(name) && is_test_code(path, source_root(directory, files), files);
@@ -84,7 +81,7 @@ impl ProjectSearch {
         Self::below(&project_root(directory, files), files)
     }
 
-    fn below(root: &Path, files: &Files) -> Arc<Self> {
+    pub(super) fn below(root: &Path, files: &Files) -> Arc<Self> {
         files.cached(root, || {
             let (mut walk, mut paths) = (Walk::new(root, files, |_| true), Vec::new());
             for entries in walk.by_ref().map(|directory| files.list(&directory)) {
@@ -157,34 +154,9 @@ impl ProjectSearch {
     }
 }
 
-fn project_root(directory: &Path, files: &Files) -> PathBuf {
+pub(super) fn project_root(directory: &Path, files: &Files) -> PathBuf {
     let build = search_root(directory, files);
     files.project().root(directory).filter(|root| build.starts_with(root)).unwrap_or_else(|| build.into())
-}
-
-/// Returns the greatest result of `test` on the production files that contain `word`, with that file. It searches the
-/// module of `directory`, or else its project, and does so once for each word and type of result.
-pub(crate) fn search_module<T: Copy + Ord + Send + Sync + 'static>(
-    directory: &Path,
-    word: &str,
-    files: &Files,
-    test: impl Fn(&Source) -> Option<T>,
-) -> Option<(T, Source)> {
-    struct AllTexts(IndexedTexts);
-    let root = module_of(directory, files).map_or_else(|| project_root(directory, files), Path::to_owned);
-    let found = files.cached(&root.join(format!("\0{word}")), || {
-        let search = ProjectSearch::below(&root, files);
-        let sources = search.paths.iter().filter_map(|path| files.scan(path).ok());
-        let texts = files.cached(&root, || AllTexts(IndexedTexts::new(sources, files)));
-        let is_for_production =
-            |path: &Path| !files.project().is_excluded_or_test(path) && searched_path(path, files).is_some();
-        let candidates = texts
-            .0
-            .with_word_ending(word, files)
-            .filter(|source| source.contains_any(&[word]) && is_for_production(&files.path(source)));
-        candidates.filter_map(|source| Some((test(&source)?, source))).max_by_key(|(result, _)| *result)
-    });
-    (*found).clone()
 }
 
 fn has_words(words: &[&str]) -> impl Fn(&Source) -> bool + use<> {

@@ -130,6 +130,45 @@ fn disk_changes_are_picked_up_on_a_watcher_event_or_save() {
 }
 
 #[test]
+fn a_changed_source_file_changes_the_finding_of_a_misspelt_key() {
+    const SETTINGS: &str = "src/main/resources/consumer.properties";
+    const CODE: &str = "src/main/java/Batch.java";
+    let [reads, ignores] =
+        ["class Batch { int n = file.getProperty(\"max.poll.record\"); }", "class Batch {}"];
+    let (project, mut editor) = start_editor(&[("pom.xml", "<project/>"), (CODE, ignores)]);
+    let text = "bootstrap.servers=k:9092\ngroup.id=g\nmax.poll.record=5\n";
+    // The second check of an unchanged module does not read its files, but still depends on them.
+    let is_reported = |editor: &mut Editor| {
+        let before_edit = editor.diagnostic_codes(SETTINGS);
+        editor.change(SETTINGS, text);
+        assert_eq!(editor.diagnostic_codes(SETTINGS), before_edit);
+        before_edit.contains(&"misspelt-key".into())
+    };
+    editor.open(SETTINGS, text);
+    assert!(is_reported(&mut editor));
+    editor.open(CODE, ignores);
+    for code in [reads, ignores, reads] {
+        editor.change(CODE, code);
+        assert_eq!(is_reported(&mut editor), code == ignores, "{code} in the editor");
+    }
+    editor.close(CODE);
+    assert!(is_reported(&mut editor));
+    for (name, kind, code) in
+        [(CODE, 2, reads), (CODE, 2, ignores), ("src/main/java/new/Batch.java", 1, reads)]
+    {
+        project.write(name, code);
+        editor.notify(
+            "workspace/didChangeWatchedFiles",
+            &json!({ "changes": [{ "uri": editor.uri(name), "type": kind }] }),
+        );
+        assert_eq!(is_reported(&mut editor), code == ignores, "{code} on disk");
+    }
+    project.write("src/main/java/new/Batch.java", ignores);
+    editor.notify("textDocument/didSave", &json!({ "textDocument": { "uri": editor.uri(SETTINGS) } }));
+    assert!(is_reported(&mut editor));
+}
+
+#[test]
 fn an_invalid_project_file_is_reported_once_with_its_location() {
     for (text, marked) in
         [("\n  clinet = \"3.9.1\"\n", "clinet = \"3.9.1\""), ("\nclient = \"9\"\n", "client = \"9\"")]

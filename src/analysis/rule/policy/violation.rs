@@ -42,6 +42,8 @@ pub(crate) enum DowngradeReason<'a> {
     NewerRelease,
     /// A source file may set the missing key.
     SetInCode { key: &'a str, path: &'a str },
+    /// Source code names the ignored key, and may read it.
+    KeyInCode,
     /// A file of the project gives the JVM a login.
     LoginInFile { path: &'a str },
 }
@@ -61,6 +63,7 @@ impl Violation {
             DowngradeReason::NewerRelease => (Severity::Info, newer),
             DowngradeReason::RemovedSetting | DowngradeReason::AcceptedBy(_) => (Severity::Info, guessed),
             DowngradeReason::SetInCode { .. } => (Severity::Info, "source code uses the key"),
+            DowngradeReason::KeyInCode => (Severity::Info, "source code may read the key"),
             DowngradeReason::LoginInFile { .. } => (Severity::Info, "the project has a JAAS file"),
         };
         if finding.severity > highest {
@@ -102,7 +105,7 @@ impl Violation {
             DowngradeReason::LoginInFile { path } => {
                 finding.help = Some(format!("check that this client gets its login through {path}").into());
             }
-            DowngradeReason::OtherBrokers | DowngradeReason::RemovedSetting => {}
+            DowngradeReason::OtherBrokers | DowngradeReason::RemovedSetting | DowngradeReason::KeyInCode => {}
         }
     }
 }

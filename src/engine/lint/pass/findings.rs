@@ -36,6 +36,7 @@ use crate::{
         },
         window::{WindowResults, WindowViolation},
     },
+    input::assembly::Files,
     input::document::describe_environments,
     txn_window::inputs::BROKER_MAX_KEY,
 };
@@ -90,19 +91,7 @@ pub(crate) fn collect(
         let violations = if runs_rules { check_file(&files[index], index, context) } else { Vec::new() };
         let mut found = attribute_to_clients(violations, index, files);
         found.retain(|found| !assumptions.is_superseded(&found.violation.finding, found.client));
-        let (file, cache) = (&files[index], &inventory.cache);
-        found.retain_mut(|found| {
-            project_text::stands_despite_lookups(
-                &mut found.violation.finding,
-                file,
-                &file.parts()[found.client.part],
-                cache,
-            )
-        });
-        for found in &mut found {
-            project_text::downgrade_if_login_is_supplied(&mut found.violation, file, cache);
-            assumptions.downgrade_if_handled_in_code(&mut found.violation);
-        }
+        correct_by_code(&mut found, &files[index], &inventory.cache, &assumptions);
         found.extend(attribute_to_clients(
             check_requirements_and_gaps(inventory, index, has_requirements, lookup, context, &mut evaluation),
             index,
@@ -188,6 +177,22 @@ pub(crate) fn collect(
         findings
     });
     Collected { findings, evaluations, boundary }
+}
+
+/// Drops or lowers the findings of a file that the rest of its module contradicts.
+fn correct_by_code(
+    found: &mut Vec<ClientViolation>,
+    file: &LoadedFile,
+    cache: &Files,
+    assumptions: &Assumptions<'_>,
+) {
+    found.retain_mut(|ClientViolation { violation, client, .. }| {
+        project_text::stands_despite_lookups(violation, file, &file.parts()[client.part], cache)
+    });
+    for ClientViolation { violation, .. } in found {
+        project_text::downgrade_if_login_is_supplied(violation, file, cache);
+        assumptions.downgrade_if_handled_in_code(violation);
+    }
 }
 
 /// Drops the findings in a declared file whose clients are only loaded beside the requested ones. A merged finding

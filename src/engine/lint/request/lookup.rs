@@ -21,6 +21,7 @@ use crate::{
     base::version::Family,
     base::vfs::{Disk, FileSystem, Memory},
     engine::lint::{Error, Notices, notices::Detail},
+    input::assembly::EditorTexts,
     input::document::Document,
     input::layout::SourceSet,
     workspace::build_files::Evidence,
@@ -51,6 +52,7 @@ pub struct Lookup {
     pub(crate) renders: Arc<super::rendering::renders::Renders>,
     /// For a base revision, the lookup of the current one.
     pub(crate) current: Option<Arc<Self>>,
+    pub(crate) editor_texts: Option<Arc<EditorTexts>>,
     projects: Arc<Projects>,
     pub(super) detector: Arc<Mutex<Detector>>,
     /// The cached settings of the most recent directory, if they are the same for all its files.
@@ -126,6 +128,7 @@ impl Lookup {
             gate: GateOptions::default(),
             renders: Arc::default(),
             current: None,
+            editor_texts: None,
             roots: Arc::default(),
             exclusions: Arc::new(Gitignore::empty()),
             projects: Arc::new(Projects::new_in(Arc::clone(&file_system), working_dir, config, isolated)?),

@@ -15,7 +15,9 @@ use super::{
 use crate::{
     base::source::{Source, Span, file_name},
     engine::lint::notices::NoNotices,
-    input::assembly::{ConfigServer, DeclaredService, Files, FrameworkVersion, InputKinds, ProjectInfo},
+    input::assembly::{
+        ConfigServer, DeclaredService, EditorTexts, Files, FrameworkVersion, InputKinds, ProjectInfo,
+    },
     input::client::FileSpan,
     input::document::DeclaredReleases,
     input::overlays::varying_mention,
@@ -34,6 +36,10 @@ impl ProjectInfo for Lookup {
 
     fn frameworks(&self, file: &Path) -> Vec<FrameworkVersion> {
         self.query_build_files(file, Detector::frameworks).unwrap_or_default()
+    }
+
+    fn editor_texts(&self) -> Option<&EditorTexts> {
+        self.editor_texts.as_deref()
     }
 
     fn reads_build_files(&self) -> bool {

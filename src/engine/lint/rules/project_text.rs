@@ -1,29 +1,33 @@
 //! Corrects findings by the rest of their module's text, which may look a key up or supply a login.
 
+use std::path::Path;
+
 use crate::{
     analysis::{
-        finding::{Finding, Outcome, Severity},
+        finding::{Outcome, Severity},
         rule::{DowngradeReason, Edition, Violation, calls_key_unread, concerns_delivery_or_security},
     },
-    base::version::VersionSet,
+    base::{source::Source, version::VersionSet},
     engine::lint::load::loaded::LoadedFile,
     input::{
         assembly::Files,
         document::Document,
-        evidence::lookups::{KeyUse, LOGIN_PROPERTY, LOGIN_SECTION, find_key_use, supplies_login},
+        evidence::lookups::{FileUses, KeyUse, LOGIN_PROPERTY, LOGIN_SECTION, supplies_login},
         layout::{STDIN, is_source_code},
         ownership::search_module,
     },
     kafka::Role,
 };
 
-/// Returns whether a finding of `client` stands although the application may read its key, and removes its fix if so.
+/// Returns whether a finding of `client` stands although the application may read its key. If so, it loses its fix, and
+/// may be lowered.
 pub(crate) fn stands_despite_lookups(
-    finding: &mut Finding,
+    violation: &mut Violation,
     file: &LoadedFile,
     client: &Document,
     files: &Files,
 ) -> bool {
+    let finding = &mut violation.finding;
     let Some((span, key)) = finding.span.zip(finding.keys.first()).filter(|_| calls_key_unread(finding))
     else {
         return true;
@@ -35,23 +39,66 @@ pub(crate) fn stands_despite_lookups(
         return true;
     }
     let path = files.path(source);
-    let used = path
-        .parent()
-        .and_then(|directory| search_module(directory, key, files, |text| find_key_use(text, key)));
-    let Some((key_use, reader)) = used else { return true };
+    let Some((key_use, reader)) = path.parent().and_then(|directory| find_key_use(directory, key, files))
+    else {
+        return true;
+    };
     if finding.fix.take().is_some() {
-        finding.add_help(&format!("{} uses this key, so change it there too", reader.name()));
+        finding.add_help(&format!("{reader} uses this key, so change it there too"));
     }
     // Other libraries reject an unknown key. The Java client only misses the intended one, which code may set.
     let fails_to_start = finding.outcome == Outcome::RefusesToStart;
-    if key_use == KeyUse::Mentioned || fails_to_start && !finding.clients.overlaps(VersionSet::ALL) {
+    if key_use == KeyUse::Copied || fails_to_start && !finding.clients.overlaps(VersionSet::ALL) {
         return true;
     }
+    let is_costly = fails_to_start || concerns_delivery_or_security(finding);
+    if key_use == KeyUse::LookedUp {
+        return is_costly && reaches_client_whole(source, file, client);
+    }
+    let is_lowered =
+        key_use == KeyUse::Passed || file.task.applied.settings.preset.value.includes(Edition::V2027_4);
+    if is_lowered && !is_costly {
+        violation.downgrade(DowngradeReason::KeyInCode);
+    }
+    true
+}
+
+/// Returns the strongest use of a key in the module of `directory`, and the name of the file that has it.
+fn find_key_use(directory: &Path, key: &str, files: &Files) -> Option<(KeyUse, String)> {
+    /// The two searches have different results for the same word, so each needs a type of its own.
+    struct OfConstant(FileUses);
+    let with_key = search_module(
+        directory,
+        key,
+        files,
+        |source| FileUses::of_key(source, key),
+        |uses, name| Some((uses.strongest(key), uses.constants.clone(), name)),
+    );
+    let mut found = Vec::new();
+    for (key_use, constants, owner) in with_key {
+        for constant in &constants {
+            // A name in lower case is too common to follow into other files.
+            let is_visible = |uses: &FileUses, name: &str| {
+                name == owner || !uses.declares_constant && constant.starts_with(char::is_uppercase)
+            };
+            found.extend(search_module(
+                directory,
+                constant,
+                files,
+                |source| FileUses::of_constant(source, constant).map(OfConstant),
+                |OfConstant(uses), name| is_visible(uses, &name).then(|| (uses.strongest(key), name)),
+            ));
+        }
+        found.push((key_use, owner));
+    }
+    found.into_iter().max_by_key(|(key_use, _)| *key_use)
+}
+
+/// Whether every line of `source` is known to reach a client.
+fn reaches_client_whole(source: &Source, file: &LoadedFile, client: &Document) -> bool {
     let in_code = client.client().filter(|own| own.call.is_some()).into_iter().flat_map(|own| &own.layers);
-    let is_loaded_whole =
-        in_code.filter_map(|layer| layer.document.as_ref()).any(|own| own.source().name() == source.name());
-    (is_loaded_whole || file.is_declared || file.task.applied.complete)
-        && (fails_to_start || concerns_delivery_or_security(finding))
+    let mut loaded = in_code.filter_map(|layer| layer.document.as_ref());
+    file.is_declared || file.task.applied.complete || loaded.any(|own| own.source().name() == source.name())
 }
 
 /// Lowers a missing `sasl.jaas.config` to an info if the client's module has a JAAS file.
@@ -65,8 +112,9 @@ pub(crate) fn downgrade_if_login_is_supplied(violation: &mut Violation, file: &L
     else {
         return;
     };
-    let search = |word| search_module(directory, word, files, |text| supplies_login(text).then_some(()));
-    if let Some(((), supplier)) = search(LOGIN_SECTION).or_else(|| search(LOGIN_PROPERTY)) {
-        violation.downgrade(DowngradeReason::LoginInFile { path: supplier.name() });
+    let test = |text: &Source| supplies_login(text).then_some(());
+    let search = |word| search_module(directory, word, files, test, |(), name| Some(name)).pop();
+    if let Some(supplier) = search(LOGIN_SECTION).or_else(|| search(LOGIN_PROPERTY)) {
+        violation.downgrade(DowngradeReason::LoginInFile { path: &supplier });
     }
 }
