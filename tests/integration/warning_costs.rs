@@ -46,6 +46,7 @@ fn code_that_only_writes_the_weak_default_confirms_the_warning() {
         (r#"p.put("enable.auto.commit", true);"#, "warning"),
         (r#"p.put("enable.auto.commit", "false");"#, "info"),
         (r#"p.put("enable.auto.commit", args[1]);"#, "info"),
+        (r#"p.computeIfAbsent("enable.auto.commit", key -> "false");"#, "info"),
     ] {
         let code = consumer_code("new java.io.FileReader(args[0])", statement);
         let project = module("isolation.level=read_committed", ("app/src/main/java/Main.java", &code));

@@ -2,6 +2,8 @@
 
 use std::{collections::HashMap, sync::LazyLock};
 
+use crate::base::sort::sorted_unique;
+
 /// The value of a constant.
 #[derive(Clone, Copy)]
 pub(super) enum LibraryConstant {
@@ -44,6 +46,14 @@ fn parse_row(row: &'static str) -> Option<(&'static str, LibraryConstant)> {
 pub(super) fn constant(path: &str) -> Option<LibraryConstant> {
     let (class, name) = strip_shading_prefix(path).rsplit_once('.')?;
     CLASSES.get(class)?.get(name).copied()
+}
+
+/// Returns the simple names of the constants that hold a key.
+pub(super) fn names_of(key: &str) -> impl Iterator<Item = &'static str> {
+    let holds_key =
+        move |constant: &LibraryConstant| matches!(constant, LibraryConstant::String(text) if *text == key);
+    let all = CLASSES.values().flatten().filter(|(_, constant)| holds_key(constant));
+    sorted_unique(all.map(|(name, _)| *name)).into_iter()
 }
 
 /// Returns the qualified names of the classes that have constants.

@@ -127,7 +127,7 @@ impl<'a> Assumptions<'a> {
 #[cfg(feature = "tree-sitter")]
 fn setter_in_code(key: &str, file: &Source, top: &Path, cache: &Files) -> Option<(Source, bool)> {
     let code = cache.cached(&cache.path(file), || crate::input::code::CompletingCode::of(file, top, cache));
-    (*code).as_ref()?.find_key_setter(key).map(|(source, confirms)| (source.clone(), confirms))
+    (*code).as_ref()?.find_write(key).map(|write| (write.source, write.is_weak))
 }
 
 #[cfg(not(feature = "tree-sitter"))]

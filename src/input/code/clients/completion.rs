@@ -1,8 +1,10 @@
 //! Finds source code that may add a setting to those of a properties file.
+//!
+//! Where the evaluator followed code to a client, its values decide. Only the other files are read as text.
 
 use std::path::Path;
 
-use memchr::memmem;
+use foldhash::HashSet;
 
 use super::{
     accounting::UNRESOLVED,
@@ -11,18 +13,38 @@ use super::{
 use crate::{
     base::source::Source,
     input::assembly::Files,
-    input::client::LayeredClient,
-    input::code::{module::Module, source_file::SourceFile},
-    input::config_source::is_application_file,
-    input::evidence::without_comments,
+    input::client::{FileSpan, LayerSetting, LayerValue, LayeredClient},
+    input::code::{constants, module::Module, source_file::SourceFile},
+    input::config_source::{is_application_file, known_text},
+    input::evidence::{
+        access::{Access, accesses_to_constant, accesses_to_key},
+        lookups::{LOGIN_PROPERTY, supplies_login},
+        without_comments,
+    },
     input::layout::{is_source_tree, is_test_code},
 };
 
-/// The source files that may add settings to those loaded from a properties file.
+/// The defaults that the main checks warn of. Code that writes one confirms the finding.
+const WEAK_DEFAULTS: [(&str, &str); 2] =
+    [("enable.auto.commit", "true"), ("isolation.level", "read_uncommitted")];
+
+/// The code that may add settings to those loaded from a properties file.
 pub(crate) struct CompletingCode {
-    /// The source files, each with the keys that its clients set. A key may not appear literally in the file,
-    /// because a serializer can be passed as an object.
-    sources: Vec<(Source, Vec<String>)>,
+    /// The final settings of the clients that may get the file, each with the file that writes it.
+    evaluated: Vec<(Source, LayerSetting)>,
+    /// The calls that may change the settings of those clients in a way that the evaluator does not follow.
+    unknown_calls: Vec<FileSpan>,
+    /// The source files that may be on the class path.
+    sources: Vec<Source>,
+    /// The names of the files that the evaluator followed to a client.
+    followed: HashSet<String>,
+}
+
+/// A write of a key that a properties file lacks.
+pub(crate) struct CodeWrite {
+    pub(crate) source: Source,
+    /// Whether it only repeats the weak default.
+    pub(crate) is_weak: bool,
 }
 
 impl CompletingCode {
@@ -40,66 +62,128 @@ impl CompletingCode {
         let is_unresolved = |source: &Source| {
             code.assembly.gaps.iter().any(|(at, gap)| gap.kind == UNRESOLVED && at.name() == source.name())
         };
-        let injects = |source: &Source| is_application_file(file.file_name()) && contains(source, "@Value(");
-        let may_load =
-            |source: &Source| is_unresolved(source) || contains(source, file.file_name()) || injects(source);
+        let injects =
+            |source: &Source| is_application_file(file.file_name()) && has_in_code(source, "@Value(");
+        let may_load = |source: &Source| {
+            is_unresolved(source) || has_in_code(source, file.file_name()) || injects(source)
+        };
         let is_for_tests = is_test_code(&path, &root, files);
-        let visible = module.0.iter().filter(|code| is_for_tests || !code.is_test).map(|code| &code.source);
-        let sources = visible.clone().filter_map(|source| {
-            let clients = code.assembly.clients.iter().filter(|client| client.file.name() == source.name());
-            let (readers, others): (Vec<&LayeredClient>, Vec<&LayeredClient>) = clients.partition(|client| {
-                client.is_open() || client.sources().any(|read| read.name() == file.name())
-            });
-            let is_unrelated = readers.is_empty() && !others.is_empty() && !may_load(source);
-            let keys =
-                readers.into_iter().flat_map(LayeredClient::settings).map(|setting| setting.key.clone());
-            (!is_unrelated).then(|| (source.clone(), keys.collect()))
-        });
-        visible.clone().any(may_load).then(|| Self { sources: sources.collect() })
+        let visible = module.0.iter().filter(|code| is_for_tests || !code.is_test);
+        let sources: Vec<Source> = visible.map(|code| code.source.clone()).collect();
+        if !sources.iter().any(may_load) {
+            return None;
+        }
+        let names: HashSet<&str> = sources.iter().map(Source::name).collect();
+        let clients = code.assembly.clients.iter().filter(|client| names.contains(client.file.name()));
+        let may_get_file = |client: &&LayeredClient| {
+            client.is_open()
+                || client.sources().any(|read| read.name() == file.name())
+                || may_load(&client.file)
+        };
+        let evaluated = clients.clone().filter(may_get_file).flat_map(final_settings).collect();
+        let layers = clients.clone().filter(may_get_file).flat_map(|client| &client.layers);
+        // A map that reaches no known client is opened at its first key, and not at a call.
+        let is_call = |at: &FileSpan| at.source.text(at.span).contains('(');
+        let unknown_calls = layers.filter_map(|layer| layer.opened_at.clone()).filter(is_call).collect();
+        let writers = clients
+            .flat_map(|client| client.settings().map(|own| writer_of(own, client)).chain([&client.file]));
+        let followed = writers.map(|source| source.name().to_owned()).collect();
+        Some(Self { evaluated, unknown_calls, sources, followed })
     }
 
-    /// Returns a source file that sets `key`, or that mentions the key or its constant. Also returns whether all such
-    /// files only write the key's weak default, and so confirm what a finding assumes.
-    pub(crate) fn find_key_setter(&self, key: &str) -> Option<(&Source, bool)> {
-        let mut names = vec![format!("\"{key}\""), key.to_ascii_uppercase().replace('.', "_")];
-        names.extend((key == "sasl.jaas.config").then(|| "java.security.auth.login.config".into()));
-        let setters = self.sources.iter().filter(|(source, keys)| {
-            keys.iter().any(|set| set == key) || names.iter().any(|name| contains(source, name))
+    /// Returns a write of `key`. It is weak only if all writes are.
+    pub(crate) fn find_write(&self, key: &str) -> Option<CodeWrite> {
+        let evaluated = self.evaluated.iter().filter(|(_, setting)| setting.key == key);
+        let writes = evaluated.map(|(source, setting)| {
+            let value = known_text(setting).filter(|_| setting.variation.is_none());
+            CodeWrite { source: source.clone(), is_weak: value.is_some_and(|value| is_weak(key, value)) }
         });
-        setters
-            .map(|(source, _)| (source, writes_only_default(source, key, &names)))
-            .min_by_key(|(_, confirms)| *confirms)
+        let constants = self.constants_for(key);
+        writes
+            .chain(self.unknown_write(key, &constants))
+            .chain(self.writes_in_text(key, &constants))
+            .chain(self.login_through_jvm(key))
+            .min_by_key(|write| write.is_weak)
+    }
+
+    /// Returns the names of Kafka's constants for `key`, and of the module's own.
+    fn constants_for(&self, key: &str) -> Vec<String> {
+        let mut names: Vec<String> = constants::names_of(key).map(str::to_owned).collect();
+        for text in self.sources.iter().filter_map(|source| code_with(source, &[key])) {
+            names.extend(accesses_to_key(&text, key).into_iter().filter_map(|(_, access)| match access {
+                Access::Named(name) => Some(name.to_owned()),
+                _ => None,
+            }));
+        }
+        names
+    }
+
+    /// Finds a call such as `computeIfAbsent`, which gets both a client's settings and `key`.
+    fn unknown_write(&self, key: &str, constants: &[String]) -> Option<CodeWrite> {
+        let call = self.unknown_calls.iter().find(|FileSpan { source, span }| {
+            let text = without_comments(source.file_name(), source.text(*span).as_bytes());
+            let confirms =
+                |access: &Access<'_>| matches!(access, Access::Written(value) if is_weak(key, value));
+            !accesses(&text, key, constants).iter().all(confirms)
+        })?;
+        Some(CodeWrite { source: call.source.clone(), is_weak: false })
+    }
+
+    /// Returns the writes of `key` in the files that lead to no known client.
+    fn writes_in_text(&self, key: &str, constants: &[String]) -> Vec<CodeWrite> {
+        let words: Vec<&str> = constants.iter().map(String::as_str).chain([key]).collect();
+        let mut writes = Vec::new();
+        for source in self.sources.iter().filter(|source| !self.followed.contains(source.name())) {
+            let Some(text) = code_with(source, &words) else { continue };
+            for access in accesses(&text, key, constants) {
+                if let Access::Written(value) = access {
+                    writes.push(CodeWrite { source: source.clone(), is_weak: is_weak(key, value) });
+                }
+            }
+        }
+        writes
+    }
+
+    /// A system property stands in for `sasl.jaas.config`, and reaches every client.
+    fn login_through_jvm(&self, key: &str) -> Option<CodeWrite> {
+        let supplies = |source: &&Source| source.contains_any(&[LOGIN_PROPERTY]) && supplies_login(source);
+        let source = self.sources.iter().filter(|_| key == "sasl.jaas.config").find(supplies)?;
+        Some(CodeWrite { source: source.clone(), is_weak: false })
     }
 }
 
-/// Whether each use of `names` in a file is a call such as `put(ENABLE_AUTO_COMMIT_CONFIG, "true")`.
-fn writes_only_default(source: &Source, key: &str, names: &[String]) -> bool {
-    let default = match key {
-        "enable.auto.commit" => "true",
-        "isolation.level" => "read_uncommitted",
-        _ => return false,
-    };
-    let text = without_comments(source.file_name(), source.bytes());
-    let places = names.iter().flat_map(|name| text.match_indices(name.as_str()));
-    let mut uses = places
-        .map(|(at, _)| (text[..at].rsplit('\n').next().unwrap_or_default(), &text[at..]))
-        .filter(|(before, _)| !before.starts_with("import "))
-        .peekable();
-    uses.peek().is_some()
-        && uses.all(|(before, rest)| {
-            let is_setter = before
-                .rsplit_once('(')
-                .is_some_and(|(call, _)| call.ends_with("put") || call.ends_with("setProperty"));
-            let value =
-                rest.split(')').next().and_then(|arguments| arguments.split_once(',')).unwrap_or_default().1;
-            is_setter
-                && value.trim().trim_start_matches("Boolean.").trim_matches('"').eq_ignore_ascii_case(default)
-        })
+/// Returns the last setting of each key that a client gets, with the file that writes it.
+fn final_settings(client: &LayeredClient) -> Vec<(Source, LayerSetting)> {
+    let mut seen = HashSet::default();
+    let all: Vec<&LayerSetting> = client.settings().collect();
+    let last = all
+        .into_iter()
+        .rev()
+        .filter(|setting| seen.insert(&setting.key) && setting.value != LayerValue::Unset);
+    last.map(|setting| (writer_of(setting, client).clone(), setting.clone())).collect()
+}
+
+fn writer_of<'a>(setting: &'a LayerSetting, client: &'a LayeredClient) -> &'a Source {
+    setting.location().map_or(&client.file, |at| at.source())
+}
+
+fn accesses<'t>(text: &'t str, key: &str, constants: &[String]) -> Vec<Access<'t>> {
+    let of_constants = constants.iter().flat_map(|name| accesses_to_constant(text, name));
+    of_constants.chain(accesses_to_key(text, key)).map(|(_, access)| access).collect()
+}
+
+fn is_weak(key: &str, value: &str) -> bool {
+    WEAK_DEFAULTS.iter().any(|(name, weak)| *name == key && weak.eq_ignore_ascii_case(value))
 }
 
 /// The source files of a module, cached under its root.
 struct ModuleSources(Vec<SourceFile>);
 
-fn contains(source: &Source, text: &str) -> bool {
-    memmem::find(source.bytes(), text.as_bytes()).is_some()
+/// Returns a file's text without its comments, if it contains any of `words`.
+fn code_with(source: &Source, words: &[&str]) -> Option<String> {
+    source.contains_any(words).then(|| without_comments(source.file_name(), source.bytes()))
+}
+
+fn has_in_code(source: &Source, word: &str) -> bool {
+    code_with(source, &[word]).is_some_and(|text| text.contains(word))
 }
