@@ -64,15 +64,22 @@ pub(super) fn key_exists_in_another_release(input: &RuleInput<'_>, finding: &Fin
     }) && input.document.client().is_some_and(|client| client.release_source.is_assumed())
 }
 
-/// Whether an application-defined key, such as `idempotence` or `autoCommit`, probably supplies the key that
-/// seems to be missing.
+/// Whether an application-defined key below the client's prefix, such as `idempotence` or `autoCommit`, probably
+/// supplies the key that seems to be missing.
 pub(super) fn application_may_alias_the_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let letters = |name: &str| name.replace(|c: char| !c.is_alphanumeric(), "").to_lowercase();
+    let is_below_prefix = |name: &str| {
+        let mut known =
+            input.document.entries().filter_map(|entry| Some((entry.key, input.keys[entry.index]?)));
+        known.any(|(written, key)| name.starts_with(written.strip_suffix(key.name()).unwrap_or_default()))
+    };
     let has_alias = |absent: &str| {
         let Some(key) = unprefixed_key(absent) else { return false };
         let stem = letters(key.name().trim_start_matches("enable."));
         let mut custom = input.document.entries().filter(|entry| input.keys[entry.index].is_none());
-        custom.any(|entry| letters(entry.key).trim_end_matches("enabled").ends_with(&stem))
+        custom.any(|entry| {
+            letters(entry.key).trim_end_matches("enabled").ends_with(&stem) && is_below_prefix(entry.key)
+        })
     };
     is_about_client_behaviour(finding)
         && inference_for_finding(input, finding).is_some()

@@ -6,7 +6,7 @@ use super::participant::Participant;
 use crate::{
     analysis::rows::ListedClient,
     engine::lint::{Task, rules::deployed::DeployedClient},
-    input::document::Document,
+    input::{document::Document, evidence::without_comments},
     kafka::{DeliveryGuarantee, Role, Value, key},
 };
 
@@ -36,8 +36,13 @@ pub(crate) fn is_transactional(client: &DeployedClient) -> Option<bool> {
 /// Whether the file of a client that was read mentions a transactional id. Such a client may use transactions even if
 /// [`is_transactional`] cannot tell.
 pub(crate) fn mentions_transactional_id(listed: &ListedClient, document: &Document) -> bool {
-    let has_id = document.last("transactional.id").is_some()
-        || document.source().contains_any(&["transactional.id", "TRANSACTIONAL_ID"]);
+    const NAMES: [&str; 2] = ["transactional.id", "TRANSACTIONAL_ID"];
+    let source = document.source();
+    let is_outside_comments = || {
+        let text = without_comments(source.file_name(), source.bytes());
+        NAMES.iter().any(|name| text.contains(name))
+    };
+    let has_id = document.last(NAMES[0]).is_some() || source.contains_any(&NAMES) && is_outside_comments();
     has_id && listed.unread.is_none() && !listed.releases.is_empty()
 }
 

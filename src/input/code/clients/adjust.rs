@@ -142,7 +142,7 @@ fn adjust_spring_client(
         && in_code.iter().all(|other| other.is_test || other.role != Some(Role::Consumer));
     client.is_used_to_send =
         role == Some(Role::Producer) && usage.wiring.declared.uses(ClientKind::Producer) == Some(true);
-    usage.add_plugin_keys(client);
+    usage.add_written_keys(client);
     if !client.is_unused {
         usage.hooks.apply(client);
     }

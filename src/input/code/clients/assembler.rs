@@ -200,7 +200,7 @@ fn assemble_module(
             client.layers.extend(usage.external_change_reasons(code, module).map(ClientLayer::open));
         }
         if client.uses_application {
-            usage.add_plugin_keys(&mut client);
+            usage.add_written_keys(&mut client);
         }
         references::mark_shared_settings(&mut client, code, &receivers, module);
         assembly.gaps.extend(

@@ -1,13 +1,11 @@
 //! Detects how a module's code uses its framework's Kafka support, other than by constructing clients.
 
-use memchr::memmem;
-
 use super::{
     accounting::non_test_clients,
     annotations,
     listeners::Listeners,
     micronaut::Annotations,
-    property_reads::PropertyReads,
+    property_reads::{PropertyReads, names_read_at},
     scan::ScannedFile,
     wiring::{Activation, BeanIndex, DefaultTransaction, Hooks, UnfilledAckParameters, Wiring},
 };
@@ -18,10 +16,14 @@ use crate::{
     input::code::{
         ir::{Expr, ExprKind},
         jvm::{ALPAKKA, CHANGE_FACTORY, DERIVE_SETTINGS, FS2, SPRING},
+        keys::is_delivery_key,
         module::Module,
         site::{CodeClient, ConfigStep, OpenReason, Write, is_known},
+        source_file::SourceFile,
     },
     input::document::ClientKind,
+    input::evidence::without_comments,
+    input::layout::split_words,
     kafka::{KeyId, Role},
 };
 
@@ -43,8 +45,8 @@ pub(super) struct FrameworkUsage {
     /// The roles for which code derives fs2-kafka, Alpakka or Pekko settings from a settings object that was
     /// not traced.
     pub derived: Vec<Role>,
-    /// The writes to Spring Boot's `KafkaProperties`. Each is `Some(key)` if its key is known and is not a
-    /// Kafka setting.
+    /// The writes to Spring Boot's `KafkaProperties`. Each is `Some(key)` if its key is known and decides no
+    /// guarantee.
     property_writes: Vec<Option<String>>,
     pub micronaut: Annotations,
     pub quarkus: super::quarkus::ChannelUsage,
@@ -82,8 +84,9 @@ impl FrameworkUsage {
             ..Self::default()
         };
         for file in module.sources.iter().filter(|file| !file.is_test && file.front_end.dialect.is_jvm) {
-            let text = file.source.bytes();
-            memmem::find_iter(text, "afka").for_each(|at| usage.record_mention(text.split_at(at)));
+            if file.source.contains_any(&["afka"]) {
+                usage.record_mentions(&without_comments(file.source.file_name(), file.source.bytes()));
+            }
             usage.has_endpoint_options |= has_endpoint_with_delivery_option(&file.source);
         }
         for ScannedFile { file, evaluation, .. } in scanned.iter().filter(|scanned| !scanned.file.is_test) {
@@ -92,9 +95,8 @@ impl FrameworkUsage {
                 .iter()
                 .any(|call| CHANGE_FACTORY.contains(&&*call.name) && !usage.hooks.contains(&call.location))
             {
-                let named = FACTORIES
-                    .iter()
-                    .filter(|(_, name)| memmem::find(file.source.bytes(), name.as_bytes()).is_some());
+                let text = without_comments(file.source.file_name(), file.source.bytes());
+                let named = FACTORIES.iter().filter(|(_, name)| text.contains(name));
                 usage.updated.extend(named.map(|(role, _)| *role));
             }
             let is_called = |name: &str| evaluation.job_calls.iter().any(|call| *call.name == *name);
@@ -118,15 +120,20 @@ impl FrameworkUsage {
             .then_some(OpenReason::ChangedProperties)
     }
 
-    /// Adds the keys for serializers and other plugins that code puts into `KafkaProperties`.
-    pub(super) fn add_plugin_keys(&self, client: &mut LayeredClient) {
-        for key in self.property_writes.iter().flatten() {
-            let setting = LayerSetting::from_framework(
-                key,
-                LayerValue::Unknown,
-                OpenReason::ChangedProperties.describe(),
+    /// Adds the known keys that code writes to `KafkaProperties`. A key that Kafka lacks is for a serializer or
+    /// another plugin.
+    pub(super) fn add_written_keys(&self, client: &mut LayeredClient) {
+        let reason = OpenReason::ChangedProperties.describe();
+        let (settings, plugin_keys): (Vec<_>, Vec<_>) =
+            self.property_writes.iter().flatten().cloned().partition(|key| KeyId::named(key).is_some());
+        for key in plugin_keys {
+            client.layers.insert(
+                0,
+                ClientLayer::new([LayerSetting::from_framework(key, LayerValue::Unknown, reason)]),
             );
-            client.layers.insert(0, ClientLayer::new([setting]));
+        }
+        if !settings.is_empty() {
+            client.layers.push(ClientLayer::open_for(settings, reason));
         }
     }
 
@@ -229,16 +236,12 @@ impl FrameworkUsage {
         writes.filter(has_client).chain(parameters).collect()
     }
 
-    /// Records the framework usage implied by one occurrence of "Kafka" in source code. The source is split
-    /// into `before` and `rest` just after the `K` or `k`.
-    fn record_mention(&mut self, (before, rest): (&[u8], &[u8])) {
-        if before.ends_with(b"\"spring.k") || before.ends_with(b"{spring.k") {
-            let name = rest.split(|byte| b"\":}$\n".contains(byte)).next().unwrap_or_default();
-            self.mentioned_properties
-                .push(normalize_name(&format!("spring.k{}", String::from_utf8_lossy(name))));
-        }
-        self.uses_kafka_properties |= before.ends_with(b"K") && rest.starts_with(b"afkaProperties");
-        self.uses_quarkus_transactions |= before.ends_with(b"K") && rest.starts_with(b"afkaTransactions<");
+    /// Records the properties and classes of frameworks that a source file names outside its comments.
+    fn record_mentions(&mut self, text: &str) {
+        let names = text.match_indices("spring.kafka").flat_map(|(at, _)| names_read_at(text, at));
+        self.mentioned_properties.extend(names.map(|name| normalize_name(&name)));
+        self.uses_kafka_properties |= text.contains("KafkaProperties");
+        self.uses_quarkus_transactions |= text.contains("KafkaTransactions<");
     }
 
     /// Whether code reads a property, by its name or through a prefix.
@@ -273,15 +276,26 @@ fn kafka_properties_writes(module: &Module<'_>) -> Vec<Option<String>> {
     files.retain(|file| file.source.contains_any(&["autoconfigure.kafka", "kafka.autoconfigure"]));
     let mut writes = Vec::new();
     for file in files {
-        let plugin_key = |write: &Expr| {
-            let ExprKind::Call(_, arguments) = &write.kind else { return None };
-            let [key, _] = &arguments[..] else { return None };
-            Some(annotations::constant_text(file, &key.value))
-                .filter(|key| is_known(key) && KeyId::named(key).is_none())
-        };
         let classes = file.unit().into_iter().flat_map(|unit| unit.all_classes());
         let code = classes.flat_map(|class| class.expressions()).flat_map(Expr::descendants);
-        writes.extend(code.filter(|part| is_write(part)).map(plugin_key));
+        writes.extend(
+            code.filter(|part| is_write(part))
+                .map(|write| written_key(write, file).filter(|key| !is_delivery_key(key))),
+        );
     }
     writes
+}
+
+/// Returns the key that a call such as `put` is given, or that a setter or a field of `KafkaProperties` is named after.
+fn written_key(write: &Expr, file: &SourceFile) -> Option<String> {
+    let target = match &write.kind {
+        ExprKind::Call(_, arguments) if arguments.len() == 2 => {
+            return Some(annotations::constant_text(file, &arguments[0].value)).filter(|key| is_known(key));
+        }
+        ExprKind::Call(target, _) | ExprKind::Assign(target, _) => target,
+        _ => return None,
+    };
+    let ExprKind::Member(_, name) = &target.kind else { return None };
+    let words: Vec<_> = split_words(name.trim_start_matches("set")).map(str::to_lowercase).collect();
+    Some(words.join(".")).filter(|key| KeyId::named(key).is_some())
 }

@@ -1,14 +1,15 @@
 //! The framework properties that a module's code reads itself, by name or through a configuration class.
 
 use std::{
+    ops::Range,
     path::{Path, PathBuf},
     sync::Arc,
 };
 
 use foldhash::HashSet;
-use memchr::memmem;
 
 use crate::{
+    base::text::simple_name,
     input::assembly::Files,
     input::client::{LayeredClient, OtherReader},
     input::code::{
@@ -16,6 +17,7 @@ use crate::{
         module::Module,
     },
     input::config_source::relaxed_name,
+    input::evidence::without_comments,
     input::layout::{MAIN_SOURCES, Walk, is_source_code, search_root},
     input::spring::{UNKNOWN_TO_SPRING, documented_name},
     kafka::KeyId,
@@ -40,9 +42,15 @@ impl PropertyReads {
     pub(super) fn of(module: &Module<'_>) -> Self {
         let mut reads = Self::default();
         for file in module.sources.iter().filter(|file| !file.is_test && file.front_end.dialect.is_jvm) {
-            let text = file.source.bytes();
-            let mentions = NAME_PARTS.iter().flat_map(|part| memmem::find_iter(text, part));
-            let names: Vec<String> = mentions.filter_map(|at| quoted_name(text, at)).collect();
+            if !file.source.contains_any(&NAME_PARTS) {
+                continue;
+            }
+            let text = without_comments(file.source.file_name(), file.source.bytes());
+            let mentions = NAME_PARTS.iter().flat_map(|part| text.match_indices(part));
+            let names: Vec<String> = mentions
+                .filter_map(|(at, _)| quoted_name(&text, at))
+                .map(|name| relaxed_name(&text[name]))
+                .collect();
             if !names.is_empty() && BINDERS.iter().any(|binder| file.mentions(binder, |_| true)) {
                 let classes = file.unit().into_iter().flat_map(|unit| &unit.classes);
                 reads.bound.extend(classes.flat_map(|class| bound_names(class)));
@@ -113,11 +121,11 @@ impl SpringNames {
                 let readers = entries.iter().filter(|entry| {
                     is_source_code(entry.name()) || entry.path.extension().is_some_and(|end| end == "xml")
                 });
-                for source in readers.filter_map(|entry| files.scan(&entry.path).ok()) {
-                    names.extend(
-                        memmem::find_iter(source.bytes(), "spring.")
-                            .filter_map(|at| quoted_name(source.bytes(), at)),
-                    );
+                let sources = readers.filter_map(|entry| files.scan(&entry.path).ok());
+                for source in sources.filter(|source| source.contains_any(&["spring."])) {
+                    let text = without_comments(source.file_name(), source.bytes());
+                    let read = text.match_indices("spring.").flat_map(|(at, _)| names_read_at(&text, at));
+                    names.extend(read.map(|name| relaxed_name(&name)));
                 }
             }
             Self(names)
@@ -125,14 +133,46 @@ impl SpringNames {
     }
 }
 
-/// Returns the property name around an offset, if it starts a string literal or a placeholder.
-fn quoted_name(text: &[u8], at: usize) -> Option<String> {
+/// Returns the range of the property name around an offset, if it starts a string literal or a placeholder.
+fn quoted_name(text: &str, at: usize) -> Option<Range<usize>> {
     const MAX_LENGTH: usize = 256;
-    let is_in_name = |byte: &&u8| byte.is_ascii_alphanumeric() || b".-_".contains(byte);
-    let start = at - text[..at].iter().rev().take(MAX_LENGTH).take_while(is_in_name).count();
-    let end = at + text[at..].iter().take(MAX_LENGTH).take_while(is_in_name).count();
-    matches!(text[..start].last(), Some(b'"' | b'{'))
-        .then(|| relaxed_name(&String::from_utf8_lossy(&text[start..end])))
+    let is_in_name = |byte: &u8| byte.is_ascii_alphanumeric() || b".-_".contains(byte);
+    let start = at - text[..at].bytes().rev().take(MAX_LENGTH).take_while(is_in_name).count();
+    let end = at + text[at..].bytes().take(MAX_LENGTH).take_while(is_in_name).count();
+    text[..start].ends_with(['"', '{']).then_some(start..end)
+}
+
+/// Returns the properties that are read through the quoted name around an offset, in a text without comments. A prefix
+/// in an annotation reads only the names that the annotation or its class puts below it.
+pub(super) fn names_read_at(text: &str, at: usize) -> Vec<String> {
+    let Some(range) = quoted_name(text, at) else { return Vec::new() };
+    let name = &text[range.clone()];
+    let Some(members) = members_below_prefix(&text[..range.start], &text[range.end..]) else {
+        return vec![name.to_owned()];
+    };
+    members.into_iter().map(|member| format!("{}.{member}", name.trim_end_matches('.'))).collect()
+}
+
+/// Returns the names that an annotation binds below the prefix between `before` and `after`. Returns `None` if that is
+/// no prefix in an annotation, or if the members are in another file.
+fn members_below_prefix<'t>(before: &'t str, after: &'t str) -> Option<Vec<&'t str>> {
+    let (annotation, earlier) = before.strip_suffix('"')?.rsplit_once('@')?.1.split_once('(')?;
+    if earlier.contains(')') {
+        return None;
+    }
+    let (later, declaration) = after.split_once(')')?;
+    if !BINDERS.contains(&simple_name(annotation.trim())) {
+        let is_prefix = earlier.trim_end_matches([' ', '=']).ends_with("prefix");
+        let strings = earlier.split('"').skip(1).step_by(2).chain(later.split('"').skip(2).step_by(2));
+        return is_prefix.then(|| strings.collect());
+    }
+    let words = |text: &'t str| {
+        text.split(|char: char| !char.is_ascii_alphanumeric()).filter(|word| !word.is_empty())
+    };
+    let header = declaration.split('{').next()?;
+    let is_type = words(header).any(|word| matches!(word, "class" | "interface" | "record"));
+    let has_parent = words(header).any(|word| word == "extends") || header.contains(") :");
+    (is_type && !has_parent).then(|| words(declaration).map(|word| word.trim_start_matches("set")).collect())
 }
 
 /// Returns the property names that are bound to the members of a configuration class.
