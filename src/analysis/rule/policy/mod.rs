@@ -54,6 +54,8 @@ enum Action {
     Warning(&'static str),
     Info(&'static str),
     RemoveFix,
+    /// Replaces the help and removes the fix, because following them could do harm.
+    Advise(&'static str),
     /// Lowers the severity by one step.
     Lower(&'static str),
 }
@@ -72,6 +74,11 @@ const FILE_POLICY: &[(Reason, Action)] = &[
     (reasons::application_translates_the_section, Action::Info("code passes these settings on")),
     (reasons::application_may_translate_the_value, Action::Info("code may translate the value")),
     (reasons::is_scheme_in_localhost_fallback, Action::Info("the address is a local fallback")),
+    (reasons::own_provider_may_support_the_name, Action::Info("the client registers its own provider")),
+    (
+        reasons::own_provider_may_support_the_name,
+        Action::Advise("check that a provider in security.providers supports this name"),
+    ),
     (reasons::value_is_intentionally_blank, Action::Drop),
     (reasons::mixes_exclusive_branches, Action::Drop),
     (reasons::framework_runs_the_poll_loop, Action::Drop),
@@ -287,6 +294,11 @@ impl Action {
             Self::Drop => return false,
             Self::RemoveFix => {
                 finding.fix = None;
+                return true;
+            }
+            Self::Advise(help) => {
+                finding.fix = None;
+                finding.help = Some(help.into());
                 return true;
             }
             Self::DropByDefault => return options.reports_in_snippets(finding),

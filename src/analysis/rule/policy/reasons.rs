@@ -119,6 +119,14 @@ pub(super) fn application_may_translate_the_value(input: &RuleInput<'_>, finding
         && entries(finding, input.document).next().is_some_and(is_custom_value)
 }
 
+/// Whether a finding is about a TLS name that one of the client's own `security.providers` may support.
+pub(super) fn own_provider_may_support_the_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    let registers_provider = |entry: Entry<'_>| {
+        input.keys[entry.index] == Some(key::SECURITY_PROVIDERS) && !java_trim(entry.value).is_empty()
+    };
+    finding.rule == "tls-name-unknown" && input.document.entries().any(registers_provider)
+}
+
 /// Whether the finding is about an ignored URL scheme in a localhost fallback address, and
 /// `security.protocol` is set explicitly.
 pub(super) fn is_scheme_in_localhost_fallback(input: &RuleInput<'_>, finding: &Finding) -> bool {
