@@ -49,6 +49,7 @@ pub(in crate::analysis) struct RuleInput<'a> {
     pub(in crate::analysis) is_undecided: bool,
     /// Whether the file's role was inferred from weak evidence.
     pub(super) is_role_uncertain: bool,
+    pub(super) is_beside_streams: bool,
     /// Whether the file is for the Scala clients, which Kafka shipped up to 1.1.1.
     pub(in crate::analysis) is_scala: bool,
     classification: &'a Classification,
@@ -106,6 +107,7 @@ impl<'a> RuleInput<'a> {
             is_release_given: !options.as_named,
             is_role_given: target.is_role_given,
             is_test: target.is_test,
+            is_beside_streams: target.is_beside_streams,
             stage: target.stage,
             edition: target.edition,
             role,

@@ -48,6 +48,8 @@ pub(crate) struct CheckTarget<'a> {
     pub(crate) is_role_given: bool,
     /// Whether the file is in a directory of tests.
     pub(crate) is_test: bool,
+    /// Whether the file's module is known to use Kafka Streams.
+    pub(crate) is_beside_streams: bool,
     /// The stage that the file's path in its repository names.
     pub(crate) stage: Stage,
     /// The file's preset. Library functions without a preset parameter use `2026.3`.
@@ -62,6 +64,7 @@ impl<'a> CheckTarget<'a> {
             releases,
             is_role_given: true,
             is_test: false,
+            is_beside_streams: false,
             stage: Stage::Unnamed,
             edition: Edition::V2026_3,
         }

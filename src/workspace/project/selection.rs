@@ -40,6 +40,7 @@ pub struct Selection {
 
 /// The facts from a file's build that change how the rules treat the file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct BuildFacts {
     /// Whether the build or the settings name a newer release of kafka-clients than the rules know.
     pub(crate) is_release_newer: bool,
@@ -47,6 +48,8 @@ pub(crate) struct BuildFacts {
     pub(crate) is_invalid: bool,
     /// Whether a Gradle `Test` task runs the file's source set.
     pub(crate) is_run_by_test_task: bool,
+    /// Whether the file's module uses Kafka Streams. It is looked up only if a finding may depend on it.
+    pub(crate) uses_streams: bool,
 }
 
 impl Selection {

@@ -151,7 +151,8 @@ fn check_unknown_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, cli
         if file.is_prefixed() || may_be_for_streams && applies_to_streams(file.document, entry.index) {
             return;
         }
-        let is_for_streams = is_replication && (file.is_undecided || file.is_role_uncertain);
+        let is_for_streams =
+            is_replication && (file.is_undecided || file.is_role_uncertain || file.is_beside_streams);
         let rule = if is_for_streams { FileRule::StreamsKeyInClient } else { owner.reporting_rule() };
         let intended = intended.or_else(|| codec_level_key(file, name));
         let intended = intended.filter(|key| releases_with_key(*key, clients).overlaps(checked));

@@ -411,6 +411,11 @@ impl Inventory {
             // The release that a client logged is a fact, so it overrides `--client` and the project.
             Arc::make_mut(&mut applied).client_from = ReleaseOrigin::File;
         }
+        if classification.kind.is_client()
+            && super::streams_module::may_configure_streams(&document, &self.cache)
+        {
+            Arc::make_mut(&mut applied).selection.build.uses_streams = true;
+        }
         let task = Arc::new(Task { input, applied });
         let is_layer = is_claimed && document.parts().is_empty();
         let assigned = (!is_layer)

@@ -25,4 +25,5 @@ pub(super) mod settings_files;
 pub(super) mod skipped;
 #[cfg(feature = "tree-sitter")]
 mod stray_keys;
+mod streams_module;
 pub(super) mod unread;

@@ -170,6 +170,7 @@ impl Context {
         CheckTarget {
             is_role_given: task.applied.role.is_some(),
             is_test: task.is_test(&self.here),
+            is_beside_streams: task.applied.selection.build.uses_streams,
             stage: task.stage(&self.here),
             edition: task.applied.settings.preset.value.edition,
             ..CheckTarget::new(file, releases)

@@ -1,0 +1,35 @@
+//! Decides whether Kafka Streams may read a file that looks like the settings of a plain client.
+
+use crate::{
+    base::source::Source,
+    input::{
+        assembly::Files,
+        document::Document,
+        evidence::without_comments,
+        layout::{STDIN, is_source_code},
+        ownership::search_module,
+    },
+};
+
+/// The classes of which every Streams application uses one.
+const CLASSES: [&str; 3] = ["KafkaStreams", "KStream", "StreamsBuilder"];
+
+/// Whether a plain file sets `replication.factor`, and the code of its module uses Streams. Code often supplies the
+/// `application.id` that would show the file's role.
+pub(super) fn may_configure_streams(document: &Document, files: &Files) -> bool {
+    struct UsesStreams;
+    let source = document.source();
+    if source.name() == STDIN || !document.is_whole_file() || document.last("replication.factor").is_none() {
+        return false;
+    }
+    let path = files.path(source);
+    let Some(directory) = path.parent() else { return false };
+    CLASSES.iter().any(|class| {
+        let test = |code: &Source| {
+            let name = code.file_name();
+            (is_source_code(name) && without_comments(name, code.bytes()).contains(class))
+                .then_some(UsesStreams)
+        };
+        !search_module(directory, class, files, test, |_, _| Some(())).is_empty()
+    })
+}
