@@ -6,6 +6,7 @@ use crate::{base::source::Span, base::version::Version, kafka::Role};
 ///
 /// The reason is printed verbatim, so it may name keys but must not quote values.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct Gap {
     /// The location of the gap, or `None` for the whole file.
     pub(crate) span: Option<Span>,
@@ -24,6 +25,8 @@ pub(crate) struct Gap {
     pub(crate) is_outside: bool,
     /// Whether the gap may be a client of its own. It is not if it only overrides or mentions a listed one.
     pub(crate) has_row: bool,
+    /// Whether it is about a broker's address in code that leads to no known client.
+    pub(crate) is_address: bool,
     /// Whether it only says that its file is a template.
     pub(crate) is_whole_template: bool,
 }
@@ -62,6 +65,7 @@ impl Gap {
             digest: None,
             is_outside: false,
             has_row: true,
+            is_address: false,
             is_whole_template: false,
         }
     }

@@ -231,6 +231,7 @@ impl Inventory {
             }
         }
         super::unread::mark_imports_of_listed_clients(&mut self.files);
+        super::unread::mark_addresses_of_listed_clients(&mut self.files, &self.cache);
         let (mut overrides, foreign) = find_named_overrides(&self.files, &self.renders, &self.cache);
         let named: BTreeSet<_> = overrides
             .sources()

@@ -39,6 +39,8 @@ pub(crate) struct LoadedFile {
     pub(crate) real_clients: HashMap<usize, ClientId>,
     /// Whether an import in this file leaves the settings of a listed client open.
     pub(crate) opens_listed_client: bool,
+    /// Whether the file's code has a broker's address, and its service has a row.
+    pub(crate) is_in_listed_service: bool,
     /// The parts of the file that may hide a client. Set when the clients are assigned to services.
     pub(crate) unread_clients: OnceLock<Vec<(Gap, Arc<ClientIdentity>)>>,
 }
@@ -81,6 +83,7 @@ impl LoadedFile {
             is_mention: false,
             real_clients: HashMap::new(),
             opens_listed_client: false,
+            is_in_listed_service: false,
             unread_clients: OnceLock::new(),
         }
     }

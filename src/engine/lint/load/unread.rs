@@ -2,10 +2,15 @@
 
 use std::{collections::HashSet, sync::Arc};
 
-use super::{loaded::LoadedFile, skipped::file_gaps};
+use super::{
+    loaded::{LoadedFile, layered_clients},
+    skipped::file_gaps,
+};
 use crate::{
     base::source::Source,
     input::document::{ClientIdentity, Document, Gap},
+    input::{assembly::Files, ownership::service_of},
+    kafka::Role,
     workspace::project::preset::Edition,
 };
 
@@ -55,6 +60,26 @@ pub(super) fn mark_imports_of_listed_clients(files: &mut [LoadedFile]) {
     }
 }
 
+/// Marks the files in which an address only mentions the clients of their service, because that service has a row.
+pub(super) fn mark_addresses_of_listed_clients(files: &mut [LoadedFile], cache: &Files) {
+    let service = |source: &Source| service_of(&cache.path(source), cache);
+    let has_address = |file: &LoadedFile| file.document.gaps().iter().any(|gap| gap.is_address);
+    if !files.iter().any(has_address) {
+        return;
+    }
+    let listed = layered_clients(files).map(|(_, client)| client).filter(|client| {
+        client.has_code()
+            && client.role != Some(Role::Admin)
+            && !client.is_test
+            && !client.is_unused
+            && !client.is_unattached()
+    });
+    let with_rows: HashSet<_> = listed.map(|client| service(&client.file)).collect();
+    for file in files.iter_mut().filter(|file| has_address(file)) {
+        file.is_in_listed_service = with_rows.contains(&service(file.document.source()));
+    }
+}
+
 /// Returns the unchecked parts of a file that may contain an entire client, rather than just settings of a
 /// known one.
 pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
@@ -68,6 +93,7 @@ pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
     };
     let mut gaps = gaps_outside_tests(file);
     gaps.retain(|gap| gap.has_row && !(file.is_mention && gap.span.is_none()));
+    gaps.retain(|gap| !(gap.is_address && file.is_in_listed_service));
     gaps.retain(|gap| !(gap.is_outside && file.opens_listed_client));
     gaps.retain(|gap| !NON_HIDING_GAP_KINDS.contains(&gap.kind) && !belongs_to_listed_client(gap));
     gaps

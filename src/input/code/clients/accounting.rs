@@ -9,7 +9,7 @@ use crate::{
     base::source::{Source, Span},
     input::code::{
         ir::{CompilationUnit, Site},
-        keys::{TRANSACTIONAL_ID, is_delivery_key},
+        keys::{BOOTSTRAP_SERVERS, TRANSACTIONAL_ID, is_delivery_key},
         module::Module,
         site::{CodeClient, KeyForm, Location, Write},
     },
@@ -266,7 +266,10 @@ fn unattributed_site_gap(unit: &CompilationUnit, site: &Site) -> Gap {
         (None, None) => "in a form of code that is not evaluated".into(),
     };
     match site.key {
-        Some(key) => Gap::new("source-code", "source code", format!("{key} is set {cause}")).at(site.span),
+        Some(key) => Gap {
+            is_address: key == BOOTSTRAP_SERVERS && site.error.is_none(),
+            ..Gap::new("source-code", "source code", format!("{key} is set {cause}")).at(site.span)
+        },
         None => {
             unresolved_client_gap(
                 &Location { source: unit.source.clone(), span: site.span },
