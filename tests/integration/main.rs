@@ -24,6 +24,7 @@ mod families;
 mod formats;
 mod gate;
 mod guarantees;
+mod guesses;
 mod hook;
 mod layers;
 mod layout;
