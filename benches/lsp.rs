@@ -66,9 +66,10 @@ fn compare_workspace_sizes(binary: &str) {
     }
 }
 
-/// A misspelt key makes a check search the whole module for code that reads it.
+/// A misspelt key makes a check search the whole module for code that reads it. The file is not a resource, because a
+/// resource makes every check read that code anyway.
 fn compare_with_misspelt_key(binary: &str) {
-    const NAME: &str = "service0/src/main/resources/consumer.properties";
+    const NAME: &str = "service0/config/consumer.properties";
     let mut sessions = ["fetch.min.byts", "fetch.min.bytes"].map(|key| {
         let mut files = generate_workspace(1, 10_000, 0);
         let text = format!("bootstrap.servers=kafka:9092\ngroup.id=a\nenable.auto.commit=true\n{key}=1000\n");
