@@ -54,10 +54,16 @@ impl Task {
         classify::classify_as(document, *role, reason.clone())
     }
 
-    /// Whether a pipeline names the file as a client. One of Kafka's keys is then enough evidence.
+    /// Whether a pipeline names the file as a client. For a producer or a consumer, one of Kafka's keys is then enough
+    /// evidence.
     fn is_client_named_by_pipeline(&self, document: &Document) -> bool {
-        self.applied.role_in_pipeline().is_some_and(|role| role != Role::Broker)
-            && document.entries().any(|entry| KeyId::named(entry.key).is_some())
+        match self.applied.role_in_pipeline() {
+            None | Some(Role::Broker) => false,
+            Some(Role::Producer | Role::Consumer) => {
+                document.entries().any(|entry| KeyId::named(entry.key).is_some())
+            }
+            Some(_) => document.entries().next().is_some(),
+        }
     }
 
     /// Whether `--client` forces a file with librdkafka's keys to be checked as a Java client, for which
