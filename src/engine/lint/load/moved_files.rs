@@ -8,6 +8,7 @@ use std::{
 
 use super::reading::load_clients;
 use crate::{
+    analysis::rule::rule,
     base::{
         sort::group_by_key,
         source::{normalize_path, relative_path},
@@ -31,7 +32,7 @@ use crate::{
     model::classify::classify,
     workspace::{
         git::display_path_in,
-        project::{Pipeline, pipeline::role_key, preset::Edition},
+        project::{Pipeline, Selection, pipeline::role_key, preset::Edition},
     },
 };
 
@@ -164,7 +165,9 @@ pub(crate) fn verify_pipeline_files(request: &FileRequest, notices: &mut dyn Not
         if !request.covers(directory) {
             continue;
         }
-        let preset = project.settings(directory).preset.value;
+        let settings = project.settings(directory);
+        let checks_windows = rule("transaction-timeout-does-not-fit")
+            .is_some_and(|rule| Selection::of(&settings).rules.contains(rule));
         // A file that is extended from another directory may describe files that this checkout never has.
         let layers = project.layers.iter().filter(|layer| layer.folder == *directory);
         for layer in layers.filter(|layer| seen_layers.insert(Arc::clone(&layer.shown))) {
@@ -173,17 +176,15 @@ pub(crate) fn verify_pipeline_files(request: &FileRequest, notices: &mut dyn Not
                 let Some(cause) = MissingFile::error(pipeline, &pipeline.name, directory, lookup) else {
                     continue;
                 };
+                // The check of a saved window reports the missing file itself.
+                if checks_windows && pipeline.transaction.is_some() && pipeline.writers().next().is_some() {
+                    continue;
+                }
                 let error = layer.error(declared, format!("pipeline {}: {cause}", pipeline.name));
-                if preset.includes(Edition::V2027_4) {
+                if settings.preset.value.includes(Edition::V2027_4) {
                     return Err(error.into());
                 }
-                // The check of a saved window reports the missing file itself.
-                let has_checked_window = preset.includes(Edition::V2026_5)
-                    && pipeline.transaction.is_some()
-                    && pipeline.writers().next().is_some();
-                if !has_checked_window {
-                    notices.warning(&error.to_string());
-                }
+                notices.warning(&error.to_string());
             }
         }
     }
