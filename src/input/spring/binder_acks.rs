@@ -46,6 +46,7 @@ pub(super) fn undecided_default_caveats(versions: &Versions, property: &str) -> 
         "required-acks is not set, and the build does not show whether the binder defaults to 1 or to all";
     let caveat = |guarantee| Caveat {
         remedy: Some(format!("{property}=all")),
+        releases: VersionSet::ALL.difference(releases_defaulting_to_acks_1(versions)),
         ..Caveat::new(guarantee, reason, None)
     };
     DeliveryGuarantee::for_role(Role::Producer).map(caveat).collect()
