@@ -56,7 +56,7 @@ const COLLECTIONS: [&str; 5] = ["ImmutableList", "ImmutableSet", "List", "Set", 
 /// The number of bytes within which the bracket around a name is looked for.
 const MAX_BRACKET_DISTANCE: usize = 4000;
 
-/// What a text does with a name at one place.
+/// The use that code makes of a key, or of a constant that holds one, at one place.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Access<'t> {
     /// A placeholder or a getter reads it, whatever the key.
@@ -70,6 +70,24 @@ pub(crate) enum Access<'t> {
     /// It is the value of the constant or variable with this name.
     Named(&'t str),
     Other,
+}
+
+/// A constant or variable whose value is a key.
+pub(crate) struct KeyConstant {
+    pub(crate) name: String,
+    /// The name of the file that defines it.
+    pub(crate) file: String,
+}
+
+impl KeyConstant {
+    /// Whether its name means this constant in `file`. `declares_name` tells whether that file gives the name a value.
+    pub(crate) fn is_visible_in(&self, file: &str, declares_name: impl FnOnce() -> bool) -> bool {
+        if file == self.file {
+            return true;
+        }
+        // A name in lower case is too common to follow into other files.
+        self.name.starts_with(char::is_uppercase) && !declares_name()
+    }
 }
 
 /// Returns the offset and the access of each place where `key` stands in a text without comments.

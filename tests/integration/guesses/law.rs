@@ -225,3 +225,29 @@ fn a_write_lowers_a_main_check_exactly_if_it_cures_it_in_any_spelling() {
     }
     assert!(failures.is_empty(), "{} cases:\n{}", failures.len(), failures.join("\n"));
 }
+
+#[test]
+fn a_name_for_the_key_counts_only_in_the_files_that_can_see_it() {
+    let example = Example::new(
+        "read-committed-with-auto-commit",
+        "3.9.1",
+        "consumer",
+        "group.id=g\nisolation.level=read_committed",
+    );
+    for (definition, statement, stays) in [
+        ("static final String KEY", "settings.put(Keys.KEY, \"false\");", false),
+        ("static final String KEY", "String KEY = \"pool.size\"; settings.put(KEY, path);", true),
+        ("String key", "settings.forEach((key, value) -> System.getProperties().put(key, value));", true),
+    ] {
+        let project = Project::repository(&[
+            ("pom.xml", "<project><artifactId>m</artifactId></project>"),
+            ("src/main/resources/consumer.properties", &example.text),
+            ("src/main/java/Main.java", &example.loading_code("java", Place::OtherClass, "")),
+            ("src/main/java/Keys.java", &format!("class Keys {{ {definition} = \"enable.auto.commit\"; }}")),
+            ("src/main/java/Tuning.java", &tuning_code("java", statement)),
+        ]);
+        let findings = project.json("--client 3.9.1")["findings"].as_array().unwrap().clone();
+        let finding = findings.iter().find(|finding| finding["rule"] == example.rule).unwrap();
+        assert_eq!(finding["severity"] == "warning", stays, "{statement}");
+    }
+}

@@ -12,7 +12,10 @@ use crate::{
     input::{
         assembly::Files,
         document::Document,
-        evidence::lookups::{FileUses, KeyUse, LOGIN_PROPERTY, LOGIN_SECTION, supplies_login},
+        evidence::{
+            access::KeyConstant,
+            lookups::{FileUses, KeyUse, LOGIN_PROPERTY, LOGIN_SECTION, supplies_login},
+        },
         layout::{STDIN, is_source_code},
         ownership::search_module,
     },
@@ -76,17 +79,18 @@ fn find_key_use(directory: &Path, key: &str, files: &Files) -> Option<(KeyUse, S
     );
     let mut found = Vec::new();
     for (key_use, constants, owner) in with_key {
-        for constant in &constants {
-            // A name in lower case is too common to follow into other files.
-            let is_visible = |uses: &FileUses, name: &str| {
-                name == owner || !uses.declares_constant && constant.starts_with(char::is_uppercase)
-            };
+        for name in constants {
+            let constant = KeyConstant { name, file: owner.clone() };
             found.extend(search_module(
                 directory,
-                constant,
+                &constant.name,
                 files,
-                |source| FileUses::of_constant(source, constant).map(OfConstant),
-                |OfConstant(uses), name| is_visible(uses, &name).then(|| (uses.strongest(key), name)),
+                |source| FileUses::of_constant(source, &constant.name).map(OfConstant),
+                |OfConstant(uses), file| {
+                    constant
+                        .is_visible_in(&file, || uses.declares_constant)
+                        .then(|| (uses.strongest(key), file))
+                },
             ));
         }
         found.push((key_use, owner));

@@ -17,7 +17,7 @@ use crate::{
     input::code::{constants, module::Module, source_file::SourceFile},
     input::config_source::{is_application_file, known_text},
     input::evidence::{
-        access::{Access, accesses_to_constant, accesses_to_key},
+        access::{Access, KeyConstant, accesses_to_constant, accesses_to_key, declares},
         lookups::{LOGIN_PROPERTY, supplies_login},
         without_comments,
     },
@@ -106,36 +106,38 @@ impl CompletingCode {
             .min_by_key(|write| write.is_weak)
     }
 
-    /// Returns the names of Kafka's constants for `key`, and of the module's own.
-    fn constants_for(&self, key: &str) -> Vec<String> {
-        let mut names: Vec<String> = constants::names_of(key).map(str::to_owned).collect();
-        for text in self.sources.iter().filter_map(|source| code_with(source, &[key])) {
-            names.extend(accesses_to_key(&text, key).into_iter().filter_map(|(_, access)| match access {
-                Access::Named(name) => Some(name.to_owned()),
-                _ => None,
-            }));
+    /// Returns the module's own constants for `key`.
+    fn constants_for(&self, key: &str) -> Vec<KeyConstant> {
+        let mut constants = Vec::new();
+        for source in &self.sources {
+            let Some(text) = code_with(source, &[key]) else { continue };
+            for (_, access) in accesses_to_key(&text, key) {
+                if let Access::Named(name) = access {
+                    constants.push(KeyConstant { name: name.into(), file: source.name().into() });
+                }
+            }
         }
-        names
+        constants
     }
 
     /// Finds a call such as `computeIfAbsent`, which gets both a client's settings and `key`.
-    fn unknown_write(&self, key: &str, constants: &[String]) -> Option<CodeWrite> {
+    fn unknown_write(&self, key: &str, constants: &[KeyConstant]) -> Option<CodeWrite> {
         let call = self.unknown_calls.iter().find(|FileSpan { source, span }| {
             let text = without_comments(source.file_name(), source.text(*span).as_bytes());
             let confirms =
                 |access: &Access<'_>| matches!(access, Access::Written(value) if is_weak(key, value));
-            !accesses(&text, key, constants).iter().all(confirms)
+            !accesses(&text, key, &names_of_key(source, key, constants)).iter().all(confirms)
         })?;
         Some(CodeWrite { source: call.source.clone(), is_weak: false })
     }
 
     /// Returns the writes of `key` in the files that lead to no known client.
-    fn writes_in_text(&self, key: &str, constants: &[String]) -> Vec<CodeWrite> {
-        let words: Vec<&str> = constants.iter().map(String::as_str).chain([key]).collect();
+    fn writes_in_text(&self, key: &str, constants: &[KeyConstant]) -> Vec<CodeWrite> {
         let mut writes = Vec::new();
         for source in self.sources.iter().filter(|source| !self.followed.contains(source.name())) {
-            let Some(text) = code_with(source, &words) else { continue };
-            for access in accesses(&text, key, constants) {
+            let names = names_of_key(source, key, constants);
+            let Some(text) = code_with(source, &[&names[..], &[key]].concat()) else { continue };
+            for access in accesses(&text, key, &names) {
                 if let Access::Written(value) = access {
                     writes.push(CodeWrite { source: source.clone(), is_weak: is_weak(key, value) });
                 }
@@ -167,8 +169,20 @@ fn writer_of<'a>(setting: &'a LayerSetting, client: &'a LayeredClient) -> &'a So
     setting.location().map_or(&client.file, |at| at.source())
 }
 
-fn accesses<'t>(text: &'t str, key: &str, constants: &[String]) -> Vec<Access<'t>> {
-    let of_constants = constants.iter().flat_map(|name| accesses_to_constant(text, name));
+/// Returns the names that stand for `key` in `source`: Kafka's constants, and those of the module that it can see.
+fn names_of_key<'c>(source: &Source, key: &'c str, constants: &'c [KeyConstant]) -> Vec<&'c str> {
+    let declares_name = |name: &str| code_with(source, &[name]).is_some_and(|text| declares(&text, name));
+    let visible =
+        constants.iter().filter(|own| own.is_visible_in(source.name(), || declares_name(&own.name)));
+    let mut names: Vec<&str> = visible.map(|own| own.name.as_str()).collect();
+    for name in constants::names_of(key) {
+        names.push(name);
+    }
+    names
+}
+
+fn accesses<'t>(text: &'t str, key: &str, names: &[&str]) -> Vec<Access<'t>> {
+    let of_constants = names.iter().flat_map(|name| accesses_to_constant(text, name));
     of_constants.chain(accesses_to_key(text, key)).map(|(_, access)| access).collect()
 }
 
