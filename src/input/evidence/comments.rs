@@ -4,7 +4,7 @@
 
 use memchr::memmem;
 
-use crate::input::layout::FileType;
+use crate::{base::source::Source, input::layout::FileType};
 
 /// The markers that make a whole line a comment, if they start it.
 const LINE_MARKERS: [&str; 9] = ["#", "//", ";", "!", ":: ", "-- ", "% ", "REM ", "rem "];
@@ -13,6 +13,16 @@ const NOT_COMMENTS: [&str; 3] = ["#include", "#@", "#{"];
 /// The comments of XML and of template languages.
 const BLOCKS: [(&str, &str); 5] =
     [("<!--", "-->"), ("{{/*", "*/"), ("{{- /*", "*/"), ("{# ", "#}"), ("<%#", "%>")];
+
+/// Returns a file's text without its comments, unless the file has none of `words` anywhere.
+pub(crate) fn code_with(source: &Source, words: &[&str]) -> Option<String> {
+    source.contains_any(words).then(|| without_comments(source.file_name(), source.bytes()))
+}
+
+/// Whether a file has any of `words` outside its comments.
+pub(crate) fn has_outside_comments(source: &Source, words: &[&str]) -> bool {
+    code_with(source, words).is_some_and(|text| words.iter().any(|word| text.contains(word)))
+}
 
 /// Returns a text in ASCII with spaces in place of its comments. All offsets stay the same.
 pub(crate) fn without_comments(file_name: &str, bytes: &[u8]) -> String {

@@ -42,7 +42,7 @@ mod weak;
 pub(crate) use self::occurrence::for_each_name;
 pub(crate) use self::{
     assignments::{Assignment, SETTERS, find_assignments},
-    comments::without_comments,
+    comments::{code_with, has_outside_comments, without_comments},
     dependencies::is_camel_component,
     libraries::Support,
     local_values::only_configures_tests,

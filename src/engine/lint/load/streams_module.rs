@@ -5,7 +5,7 @@ use crate::{
     input::{
         assembly::Files,
         document::Document,
-        evidence::without_comments,
+        evidence::has_outside_comments,
         layout::{STDIN, is_source_code},
         ownership::search_module,
     },
@@ -26,9 +26,7 @@ pub(super) fn may_configure_streams(document: &Document, files: &Files) -> bool 
     let Some(directory) = path.parent() else { return false };
     CLASSES.iter().any(|class| {
         let test = |code: &Source| {
-            let name = code.file_name();
-            (is_source_code(name) && without_comments(name, code.bytes()).contains(class))
-                .then_some(UsesStreams)
+            (is_source_code(code.file_name()) && has_outside_comments(code, &[class])).then_some(UsesStreams)
         };
         !search_module(directory, class, files, test, |_, _| Some(())).is_empty()
     })

@@ -6,7 +6,7 @@ use super::participant::Participant;
 use crate::{
     analysis::rows::ListedClient,
     engine::lint::{Task, rules::deployed::DeployedClient},
-    input::{document::Document, evidence::without_comments},
+    input::{document::Document, evidence::has_outside_comments},
     kafka::{DeliveryGuarantee, Role, Value, key},
 };
 
@@ -37,12 +37,7 @@ pub(crate) fn is_transactional(client: &DeployedClient) -> Option<bool> {
 /// [`is_transactional`] cannot tell.
 pub(crate) fn mentions_transactional_id(listed: &ListedClient, document: &Document) -> bool {
     const NAMES: [&str; 2] = ["transactional.id", "TRANSACTIONAL_ID"];
-    let source = document.source();
-    let is_outside_comments = || {
-        let text = without_comments(source.file_name(), source.bytes());
-        NAMES.iter().any(|name| text.contains(name))
-    };
-    let has_id = document.last(NAMES[0]).is_some() || source.contains_any(&NAMES) && is_outside_comments();
+    let has_id = document.last(NAMES[0]).is_some() || has_outside_comments(document.source(), &NAMES);
     has_id && listed.unread.is_none() && !listed.releases.is_empty()
 }
 

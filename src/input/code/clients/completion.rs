@@ -18,6 +18,7 @@ use crate::{
     input::config_source::{is_application_file, known_text},
     input::evidence::{
         access::{Access, KeyConstant, accesses_to_constant, accesses_to_key, declares},
+        code_with, has_outside_comments,
         lookups::{LOGIN_PROPERTY, supplies_login},
         without_comments,
     },
@@ -62,10 +63,11 @@ impl CompletingCode {
         let is_unresolved = |source: &Source| {
             code.assembly.gaps.iter().any(|(at, gap)| gap.kind == UNRESOLVED && at.name() == source.name())
         };
-        let injects =
-            |source: &Source| is_application_file(file.file_name()) && has_in_code(source, "@Value(");
+        let injects = |source: &Source| {
+            is_application_file(file.file_name()) && has_outside_comments(source, &["@Value("])
+        };
         let may_load = |source: &Source| {
-            is_unresolved(source) || has_in_code(source, file.file_name()) || injects(source)
+            is_unresolved(source) || has_outside_comments(source, &[file.file_name()]) || injects(source)
         };
         let is_for_tests = is_test_code(&path, &root, files);
         let visible = module.0.iter().filter(|code| is_for_tests || !code.is_test);
@@ -192,12 +194,3 @@ fn is_weak(key: &str, value: &str) -> bool {
 
 /// The source files of a module, cached under its root.
 struct ModuleSources(Vec<SourceFile>);
-
-/// Returns a file's text without its comments, if it contains any of `words`.
-fn code_with(source: &Source, words: &[&str]) -> Option<String> {
-    source.contains_any(words).then(|| without_comments(source.file_name(), source.bytes()))
-}
-
-fn has_in_code(source: &Source, word: &str) -> bool {
-    code_with(source, &[word]).is_some_and(|text| text.contains(word))
-}
