@@ -96,3 +96,22 @@ fn an_address_in_code_is_no_client_if_its_service_has_a_row() {
     );
     project.run_line("--require idempotent").assert_status(0);
 }
+
+#[test]
+fn an_address_for_the_client_of_an_unknown_library_keeps_its_row() {
+    let project = Project::repository(&[
+        ("requirements.txt", "confluent-kafka==2.12.0\n"),
+        (
+            "inbox.py",
+            "from confluent_kafka import Consumer\n\
+             inbox = Consumer({'bootstrap.servers': 'k:9092', 'group.id': 'g', 'enable.auto.commit': False})\n",
+        ),
+    ]);
+    for (class, status) in [("Dashboard", 0), ("AlertConsumer", 1)] {
+        let code = format!(
+            "from sky.alerts import {class}\nalerts = {class}({{'bootstrap.servers': 'sky:9092'}})\n"
+        );
+        project.write("alerts.py", &code);
+        project.run_line("--require manual-commit").assert_status(status);
+    }
+}

@@ -267,7 +267,7 @@ fn unattributed_site_gap(unit: &CompilationUnit, site: &Site) -> Gap {
     };
     match site.key {
         Some(key) => Gap {
-            is_address: key == BOOTSTRAP_SERVERS && site.error.is_none(),
+            is_address: key == BOOTSTRAP_SERVERS && site.error.is_none() && !imports_unknown_client(unit),
             ..Gap::new("source-code", "source code", format!("{key} is set {cause}")).at(site.span)
         },
         None => {
@@ -278,4 +278,14 @@ fn unattributed_site_gap(unit: &CompilationUnit, site: &Site) -> Gap {
             .1
         }
     }
+}
+
+/// Whether a file imports a class such as `AlertConsumer` from a package that does not name Kafka. An address in that
+/// file may be the only sign of such a client.
+fn imports_unknown_client(unit: &CompilationUnit) -> bool {
+    let mut paths = unit.imports.iter().map(|import| &*import.path);
+    paths.any(|path| {
+        let is_client = path.ends_with("Consumer") || path.ends_with("Producer");
+        is_client && !path.starts_with("java.") && !path.contains("kafka")
+    })
 }
