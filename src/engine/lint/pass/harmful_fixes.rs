@@ -2,7 +2,7 @@
 
 use std::{cell::OnceCell, collections::HashMap, path::Path};
 
-use super::findings::FileFindings;
+use super::file_findings::FileFindings;
 use crate::{
     analysis::{
         finding::{Edit, Finding},

@@ -1,9 +1,12 @@
 //! Step 6: runs the earlier steps once, and merges their findings into a report.
 
 mod declared_scope;
+mod file_findings;
 pub(super) mod findings;
 pub(super) mod fixed_file;
 mod harmful_fixes;
 mod partly_checked;
+mod places;
 pub(super) mod run;
 pub(super) mod subjects;
+mod violations;

@@ -3,7 +3,8 @@
 use std::{collections::HashSet, sync::Arc};
 
 use super::{
-    findings::{self, Collected, FileFindings},
+    file_findings::FileFindings,
+    findings::{self, Collected},
     fixed_file::FixedFile,
     harmful_fixes,
 };

@@ -1,0 +1,116 @@
+//! Turns the violations in one file into its reported and suppressed findings.
+
+use super::violations::{ClientViolation, rendered_environment};
+use crate::{
+    analysis::{
+        finding::{FileId, Finding},
+        report::{Causes, FindingFacts, Reach},
+        rule::{Violation, with_profile_suffix},
+        suppress::{self, Suppressed},
+    },
+    base::sort::sorted_unique,
+    engine::lint::{
+        Detail,
+        load::{
+            loaded::{Interest, LoadedFile},
+            services,
+        },
+        rules::context::{self, Context},
+    },
+    input::document::describe_environments,
+};
+
+/// The findings in one file.
+#[derive(Default)]
+pub(crate) struct FileFindings {
+    pub(crate) reported: Vec<Finding>,
+    pub(crate) suppressed: Vec<Suppressed>,
+    /// Findings for clients that do not depend on any requested file.
+    pub(crate) unaffected: Vec<Finding>,
+    pub(crate) evidence: FindingFacts,
+    pub(crate) subjects: super::subjects::Subjects,
+}
+
+/// Adds the reason for a lowered severity to a finding's help. The project's own severities come last, and decide.
+fn explain_severity(finding: &mut Finding, lowered: Option<&str>, file: &LoadedFile) {
+    let mut adjusted = finding.clone();
+    file.task.applied.selection.adjust(&mut adjusted);
+    let configured = (adjusted.severity < finding.severity).then_some("ackward.toml or its preset says so");
+    if let Some(reason) = configured.or(lowered).filter(|_| adjusted.severity <= finding.severity) {
+        finding.add_help(&format!("the severity is lowered because {reason}"));
+    }
+}
+
+/// Applies a file's rule selection, suppression comments and severities to the findings in it.
+pub(super) fn apply_file_settings(
+    found: Vec<ClientViolation>,
+    index: usize,
+    files: &[LoadedFile],
+    context: &Context,
+    has_all_profiles: bool,
+    detail: Detail,
+) -> FileFindings {
+    let file = &files[index];
+    if file.interest == Interest::Excluded {
+        return FileFindings::default();
+    }
+    let (applied, is_requested) = (&file.task.applied, file.interest == Interest::Requested);
+    let (mut affected, mut unaffected) = (Vec::with_capacity(found.len()), Vec::new());
+    let mut subjects = super::subjects::Subjects::default();
+    let mut table = FindingFacts::default();
+    let mut patch_gaps = if found.is_empty() { Vec::new() } else { file.document.gaps() };
+    patch_gaps.retain(|gap| gap.digest.is_some());
+    for ClientViolation { violation, client, is_affected, also_in, problems, .. } in found {
+        let Violation { finding, evidence, shortfall, lowered, .. } = violation;
+        if applied.selection.is_selected(&finding) {
+            let mut finding = with_profile_suffix(finding, &files[client.file].parts()[client.part]);
+            let environments =
+                also_in.iter().chain([&client]).map(|id| rendered_environment(*id, files).cloned());
+            let environments = sorted_unique(environments.collect::<Option<Vec<_>>>().unwrap_or_default());
+            if !environments.is_empty() {
+                let names = describe_environments(&environments);
+                let (start, end) = if finding.message.ends_with('?') { (" (", ")") } else { (", ", "") };
+                finding.message = format!("{}{start}in {names}{end}", finding.message);
+            }
+            if detail == Detail::Full {
+                explain_severity(&mut finding, lowered, file);
+            }
+            context::add_use_locations(&mut finding, &file.document);
+            let clients = also_in.iter().chain([&client]).map(|id| &files[id.file].parts()[id.part]);
+            if shortfall.is_none() && finding.related.iter().any(|other| other.file != finding.file) {
+                finding.message.extend(services::served_suffix(&file.document, clients.clone()));
+            }
+            let scope = super::declared_scope::describe(clients.clone(), file.document.source().name());
+            finding.message.extend(scope.as_ref().map(|scope| format!(" ({scope})")));
+            let gaps = patch_gaps.iter().filter(|gap| finding.keys.is_empty() && gap.span == finding.span);
+            let unproved = clients.clone().filter(|_| finding.rule == "requirement-not-proved");
+            let patches =
+                unproved.filter_map(|part| part.client()).flat_map(|client| client.patch_digests.clone());
+            let patches = patches.chain(gaps.filter_map(|gap| gap.digest)).collect();
+            let causes = Causes { patches, problems };
+            subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
+            if let Some(mut shortfall) = shortfall {
+                shortfall.is_strict = applied.project.has_strict_requirements();
+                shortfall.qualify_client(&files[client.file].parts()[client.part], &environments, scope);
+                table.insert_shortfall(&finding, *shortfall);
+            }
+            let part = &files[client.file].parts()[client.part];
+            let reach =
+                Reach::of(clients).with_causes(causes).in_environments(environments, &finding.keys, part);
+            log::debug!("{}: {}: {evidence:?}", file.task.input.shown, finding.rule);
+            table.insert(&finding, evidence, reach);
+            if is_affected || is_requested { &mut affected } else { &mut unaffected }.push(finding);
+        }
+    }
+    let demands = |finding: &Finding| table.demands(finding);
+    // A comment is only known to be unused if all clients that read the file were checked.
+    let (mut reported, suppressed) =
+        if is_requested && has_all_profiles && (file.is_checked() || file.is_claimed) {
+            let (input, options) = (file.rule_input(index), context.options(&file.task));
+            suppress::apply_with_demands(&input, applied.clients, &options, affected, &demands)
+        } else {
+            suppress::silence_with_demands(&file.document, FileId(index), affected, &demands)
+        };
+    reported.iter_mut().chain(&mut unaffected).for_each(|finding| applied.selection.adjust(finding));
+    FileFindings { reported, suppressed, unaffected, evidence: table, subjects }
+}

@@ -1,0 +1,84 @@
+//! Moves a finding from its client's file to the place at which it is reported.
+
+use crate::{
+    analysis::{
+        finding::{FileId, Finding, Related},
+        rule::Violation,
+        suppress,
+    },
+    base::source::Span,
+    engine::lint::load::{
+        inventory::Inventory,
+        loaded::{ClientId, LoadedFile},
+    },
+};
+
+/// Moves a finding, its related locations and its edits from the client's file to the files that their spans
+/// point into.
+pub(super) fn relocate(finding: &mut Finding, inventory: &Inventory) {
+    let relocate = |file: &mut FileId, span: &mut Span| {
+        let (source, local) = inventory.files[file.0].document.locate(*span);
+        if local != *span {
+            (*file, *span) =
+                inventory.index_of(source).map_or((*file, *span), |index| (FileId(index), local));
+        }
+    };
+    if let Some(span) = &mut finding.span {
+        relocate(&mut finding.file, span);
+    }
+    for related in &mut finding.related {
+        relocate(&mut related.file, &mut related.span);
+    }
+    for edit in finding.fix.iter_mut().flat_map(|fix| &mut fix.edits) {
+        relocate(&mut edit.file, &mut edit.span);
+    }
+}
+
+/// Moves a finding from a shared file to its client's own file, such as a profile, if a comment there
+/// suppresses it.
+pub(super) fn move_to_suppressing_file(violation: &mut Violation, client_file: usize, files: &[LoadedFile]) {
+    let Violation { finding, shortfall, .. } = violation;
+    let (file, document) = (FileId(client_file), &files[client_file].document);
+    if finding.file == file || document.comments().next().is_none() {
+        return;
+    }
+    let span = finding.related.iter().find(|related| related.file == file).map(|related| related.span);
+    let demands = |_: &Finding| shortfall.as_ref().map(|facts| facts.demands().to_vec()).unwrap_or_default();
+    let (_, mut suppressed) = suppress::silence_with_demands(
+        document,
+        file,
+        vec![Finding { file, span, ..finding.clone() }],
+        &demands,
+    );
+    if let Some(moved) = suppressed.pop() {
+        *finding = moved.finding;
+    }
+}
+
+/// Moves a requirement's finding to the override that causes it, unless a comment suppresses it at the client or at
+/// the override's gap. The client's line stays as a related place, where baselines find it.
+pub(super) fn move_to_override(violation: &mut Violation, client: ClientId, inventory: &Inventory) {
+    let Some(facts) = &violation.shortfall else { return };
+    let (Some(place), demands) = (facts.overriding.clone(), facts.demands().to_vec()) else { return };
+    let Some(file) = inventory.index_named(&place.file).map(FileId) else { return };
+    violation.anchor_requirement(&inventory.files[client.file].parts()[client.part]);
+    let is_suppressed = |finding: &Finding| {
+        let document = &inventory.files[finding.file.0].document;
+        suppress::silence_with_demands(document, finding.file, vec![finding.clone()], &|_| demands.clone())
+            .0
+            .is_empty()
+    };
+    let finding = &mut violation.finding;
+    if is_suppressed(finding) {
+        return;
+    }
+    finding.related.push(Related {
+        file: finding.file,
+        span: finding.span.unwrap_or(Span::at(0)),
+        message: "the client".into(),
+    });
+    (finding.file, finding.span, finding.label) = (file, place.gap, Some("may override the client".into()));
+    if place.gap.is_none() || !is_suppressed(finding) {
+        finding.span = Some(place.span);
+    }
+}
