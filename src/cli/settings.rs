@@ -63,6 +63,8 @@ fn why_skipped(task: &Task, lookup: &Lookup, is_untracked: bool) -> Option<Strin
 struct LoadedClients {
     /// The classification of the file, unless it is only a layer.
     own: Option<Classification>,
+    /// The settings of the declared clients whose last own file it is.
+    declared: Option<Arc<FileSettings>>,
     /// The description of each client that takes settings from the file.
     clients: Vec<String>,
     /// The releases of those clients, each with its origin.
@@ -84,6 +86,8 @@ impl LoadedClients {
             loaded.gaps.extend(file.gaps().into_iter().map(|gap| gap.reason));
             if task.input.shown == input.shown {
                 loaded.own = Some(found);
+                let has_declared_client = file.parts().iter().any(|part| part.declared().is_some());
+                loaded.declared = has_declared_client.then(|| Arc::clone(&task.applied));
             }
         }
         Ok(loaded)
@@ -153,7 +157,10 @@ pub(super) fn run(
     )?
     .with_roots(&[file.into()]);
     let input = files::named_input(file, &working_dir);
-    let applied = lookup.settings_for(&input, terminal)?;
+    let of_file = lookup.settings_for(&input, terminal)?;
+    let mut loaded =
+        if file.is_file() { LoadedClients::of(&input, lookup.clone())? } else { LoadedClients::default() };
+    let applied = loaded.declared.take().unwrap_or(of_file);
     let settings = &applied.settings;
     let mut rows: Vec<[String; 3]> = Vec::new();
     let mut row = |name: &str, value: String, origin: String| rows.push([name.into(), value, origin]);
@@ -170,8 +177,6 @@ pub(super) fn run(
         row("excluded", excluded.value.clone(), excluded.by.to_string());
     }
     let task = Task { input: input.clone(), applied: Arc::clone(&applied) };
-    let mut loaded =
-        if file.is_file() { LoadedClients::of(&input, lookup.clone())? } else { LoadedClients::default() };
     if loaded.releases.is_empty() {
         loaded.releases.insert(describe_release(&applied.default_releases(), &applied));
     }

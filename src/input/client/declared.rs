@@ -1,6 +1,6 @@
 //! The facts about a client that a `[[properties]]` block declares.
 
-use std::{collections::BTreeSet, sync::Arc};
+use std::{collections::BTreeSet, path::Path, sync::Arc};
 
 use crate::{
     base::source::Source,
@@ -14,6 +14,8 @@ pub(crate) struct DeclaredClient {
     pub(crate) service: String,
     pub(crate) is_service_named: bool,
     pub(crate) name: Option<String>,
+    /// The directory of the configuration file that declares the client.
+    pub(crate) block_directory: Arc<Path>,
     /// The environments in which the client loads the same files.
     pub(crate) environments: Vec<Arc<RenderedEnvironment>>,
     /// The files in the order of loading, each with whether it is the client's own.
@@ -51,7 +53,7 @@ impl DeclaredClient {
         self.environments.iter().map(|own| own.name.clone()).collect()
     }
 
-    pub(crate) fn own_files(&self) -> impl Iterator<Item = &Source> {
+    pub(crate) fn own_files(&self) -> impl DoubleEndedIterator<Item = &Source> {
         self.files.iter().filter(|(_, is_own)| *is_own).map(|(source, _)| source)
     }
 

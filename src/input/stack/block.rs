@@ -1,6 +1,6 @@
 //! One validated `[[properties]]` block.
 
-use std::path::Path;
+use std::{path::Path, sync::Arc};
 
 use super::pattern::{ENV, NAME, Pattern, SERVICE};
 
@@ -8,6 +8,8 @@ use super::pattern::{ENV, NAME, Pattern, SERVICE};
 pub(crate) struct PropertiesBlock {
     /// The file and line of the block.
     pub(crate) origin: String,
+    /// The directory of that file.
+    pub(crate) directory: Arc<Path>,
     /// The offset of the block, which tells apart several on one line.
     pub(crate) offset: usize,
     /// The files in the order of loading.

@@ -1,5 +1,6 @@
 //! Loads `ackward.toml` with its pipelines, and resolves the settings that apply to each file.
 
+mod client_settings;
 pub mod config;
 #[cfg(feature = "system")]
 mod declarations;

@@ -78,6 +78,7 @@ impl Spanned<Properties> {
         let origin = format!("{}:{}", source.name(), source.line_at(self.span().start));
         Ok(Arc::new(PropertiesBlock {
             origin,
+            directory: directory.into(),
             offset: self.span().start,
             patterns: patterns.collect::<Result<_, _>>()?,
             prefixes: lists,

@@ -1,6 +1,6 @@
 //! Determines the enabled rules and their severities from a file's settings.
 
-use std::collections::HashSet;
+use std::{collections::HashSet, path::PathBuf};
 
 use super::{
     config::{Config, Spanned},
@@ -39,7 +39,7 @@ pub struct Selection {
 }
 
 /// The facts from a file's build that change how the rules treat the file.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct BuildFacts {
     /// Whether the build or the settings name a newer release of kafka-clients than the rules know.
@@ -50,6 +50,8 @@ pub(crate) struct BuildFacts {
     pub(crate) is_run_by_test_task: bool,
     /// Whether the file's module uses Kafka Streams. It is looked up only if a finding may depend on it.
     pub(crate) uses_streams: bool,
+    /// For a declared client, its own file in the deepest module. The build of that module gives the release.
+    pub(crate) file_in_module: Option<PathBuf>,
 }
 
 impl Selection {

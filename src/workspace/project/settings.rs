@@ -145,6 +145,15 @@ impl Project {
         settings
     }
 
+    /// Returns the settings of a file that no override or pipeline names.
+    pub(crate) fn general_settings(&self) -> Settings {
+        let mut settings = Settings::default();
+        for layer in self.layers.iter().rev() {
+            settings.apply_layer(layer);
+        }
+        settings
+    }
+
     /// Returns the `exclude` glob that matches `file`, unless an enclosing project has requirements for the file.
     pub fn excluded(&self, file: &Path) -> Option<Sourced<String>> {
         self.exclusion(file)

@@ -31,7 +31,7 @@ pub(super) fn assign_families(
             return None;
         }
         let path = files.path(document.source());
-        release_of(library, path.parent()?, files)
+        release_of(library, applied.built_file(&path).parent()?, files)
     };
     let finish = |client: &mut LayeredClient| {
         if client.library == ClientLibrary::Java {

@@ -12,7 +12,9 @@ use super::{
     assemble::{Assemblies, AssemblyUnit, assemble, assembly_units_for},
     coverage,
     declared::assemble_declared,
-    families, links,
+    families,
+    file_settings::{ParsedFile, runs_outside_application},
+    links,
     loaded::{ClientId, Interest, LoadedFile},
     overrides::find_named_overrides,
     oversized::enforce_limits,
@@ -23,7 +25,7 @@ use crate::{
     base::source::Source,
     base::version::Family,
     engine::lint::{
-        Error, Notices, ReleaseOrigin, parallel,
+        Error, Notices, parallel,
         request::{
             file_request::FileRequest,
             files::{self, Input, InputSource},
@@ -34,11 +36,10 @@ use crate::{
     },
     input::assembly::{AssembledFile, Files, InputKind},
     input::document::{ClientKind, Document, Gap, SourceMap, Syntax, unparsed_document},
-    input::flink::connector::runs_on_connector_of_cluster,
     input::ownership::evidence_in,
     input::reader,
     kafka::Role,
-    model::classify::{Classification, Kind, classify, is_framework_file, split_by_prefix},
+    model::classify::{Classification, Kind, classify, split_by_prefix},
     model::family::may_configure_librdkafka,
 };
 
@@ -390,33 +391,10 @@ impl Inventory {
     ) -> Result<(), Error> {
         let Ok(Some(parsed)) = parsed.map_err(|error| self.errors.push(*error)) else { return Ok(()) };
         let ParsedInput { input, interest, is_claimed, mut document, mut classification, .. } = *parsed;
-        let mut applied = request.lookup.settings_for(&input, notices)?;
-        if interest != Interest::Requested && request.lookup.has_role_flag() {
-            // `--role` describes the requested files only.
-            Arc::make_mut(&mut applied).role = None;
-        }
-        if matches!(applied.role_in_pipeline(), Some(Role::Producer | Role::Consumer))
-            && is_framework_file(&document, &classification)
-        {
-            // The pipeline only selects some of the clients that the framework creates.
-            Arc::make_mut(&mut applied).remove_role();
-        }
-        if runs_outside_application(&document, &classification)
-            || runs_on_connector_of_cluster(&document, &self.cache)
-        {
-            applied = request.lookup.without_application_release(&input, applied);
-        }
-        applied.assume_implied_release(&document);
-        request.lookup.assume_release_of_modules(&document, &mut applied);
-        if logs::has_started_client(&document) {
-            // The release that a client logged is a fact, so it overrides `--client` and the project.
-            Arc::make_mut(&mut applied).client_from = ReleaseOrigin::File;
-        }
-        if classification.kind.is_client()
-            && super::streams_module::may_configure_streams(&document, &self.cache)
-        {
-            Arc::make_mut(&mut applied).selection.build.uses_streams = true;
-        }
+        let is_requested = interest == Interest::Requested;
+        let parsed =
+            ParsedFile { input: &input, document: &document, classification: &classification, is_requested };
+        let applied = parsed.settings(&request.lookup, &self.cache, notices)?;
         let task = Arc::new(Task { input, applied });
         let is_layer = is_claimed && document.parts().is_empty();
         let assigned = (!is_layer)
@@ -448,7 +426,7 @@ impl Inventory {
         let mut file =
             LoadedFile { interest, is_claimed, ..LoadedFile::new_requested(task, document, classification) };
         file.is_declared = self.declared.contains(file.document.source().name());
-        file.affected.fill(interest == Interest::Requested);
+        file.affected.fill(is_requested);
         self.files.push(file);
         Ok(())
     }
@@ -559,16 +537,6 @@ fn unrequested_bases(opened: &[OpenedInput], request: &FileRequest, cache: &File
 /// typed it.
 fn cache_path(input: &Input, working_dir: &Path) -> PathBuf {
     if input.named { absolute_path(input, working_dir) } else { input.path(working_dir) }
-}
-
-/// Whether a file configures only Connect workers, connectors or containerised brokers.
-fn runs_outside_application(document: &Document, classification: &Classification) -> bool {
-    classification.is_checked()
-        && classification.roles().iter().all(|role| match role {
-            Role::Connector | Role::ConnectWorker => true,
-            Role::Broker => !document.parts().is_empty(),
-            _ => false,
-        })
 }
 
 /// Whether a file has a client that uses the kafka-clients release of the enclosing build.

@@ -4,6 +4,7 @@ mod assemble;
 pub(super) mod coverage;
 mod declared;
 mod families;
+mod file_settings;
 mod includes;
 pub(super) mod inventory;
 pub(super) mod links;

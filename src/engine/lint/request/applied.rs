@@ -132,6 +132,11 @@ impl FileSettings {
         role.value.filter(|_| is_from_pipeline && self.compares_all_pipeline_clients())
     }
 
+    /// Returns the file whose build gives the release to the clients of `file`.
+    pub(crate) fn built_file<'a>(&'a self, file: &'a Path) -> &'a Path {
+        self.selection.build.file_in_module.as_deref().unwrap_or(file)
+    }
+
     /// Lets the file's content decide its role.
     pub(crate) fn remove_role(&mut self) {
         self.role = None;

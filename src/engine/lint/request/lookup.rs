@@ -10,6 +10,7 @@ use ignore::gitignore::Gitignore;
 
 use super::{
     applied::{FileSettings, ReleaseOrigin},
+    deciding_files::DecidingFiles,
     files::Input,
     release_spec::ReleaseSpec,
     scope::Overrides,
@@ -21,7 +22,7 @@ use crate::{
     base::version::Family,
     base::vfs::{Disk, FileSystem, Memory},
     engine::lint::{Error, Notices, notices::Detail},
-    input::assembly::EditorTexts,
+    input::assembly::{EditorTexts, Files},
     input::document::Document,
     input::layout::SourceSet,
     workspace::build_files::Evidence,
@@ -164,17 +165,15 @@ impl Lookup {
     }
 
     /// Returns the release that the current revision names, if this one only guesses it from the same dependencies.
-    fn release_named_later(&self, path: &Path, project: &Project) -> Option<Sourced<String>> {
-        let (current, file) = (self.current.as_ref()?, self.here.join(path));
-        let now = current.projects.of(path).ok()?;
-        let is_guessed = |build: Option<Arc<Detected>>| {
+    fn release_named_later(&self, files: &DecidingFiles<'_>) -> Option<Sourced<String>> {
+        let current = self.current.as_ref()?;
+        let is_guessed = |lookup: &Self| {
+            let Ok(project) = lookup.projects.of(files.in_module) else { return false };
+            let build = lookup.detect_build(&self.here.join(files.in_module), &project);
             build.is_none_or(|build| matches!(build.says, DeclaredRelease::Unclear))
         };
-        Some(now.settings(path).client).filter(|named| {
-            named.value.trim() != "auto"
-                && is_guessed(self.detect_build(&file, project))
-                && is_guessed(current.detect_build(&file, &now))
-        })
+        let named = files.settings(&current.projects).ok()?.client;
+        (named.value.trim() != "auto" && is_guessed(self) && is_guessed(current)).then_some(named)
     }
 
     /// Returns a copy for loading single clients again, which renders nothing and keeps its notices to itself.
@@ -244,9 +243,24 @@ impl Lookup {
         {
             return Ok(Arc::clone(applied));
         }
-        let applied = Arc::new(self.resolve_settings(path, notices)?);
+        let applied = Arc::new(self.resolve_settings(&DecidingFiles::alone(path), notices)?);
         *last = (!applied.project.has_overrides()).then(|| (directory.into(), Arc::clone(&applied)));
         Ok(applied)
+    }
+
+    /// Returns the settings of a declared client. `own` has its own files in the order of loading, and its block is in
+    /// `block_directory`.
+    pub(crate) fn settings_for_declared(
+        &self,
+        own: &[PathBuf],
+        block_directory: &Path,
+        files: &Files,
+        notices: &mut dyn Notices,
+    ) -> Result<Option<Arc<FileSettings>>, Error> {
+        let Some(deciding) = DecidingFiles::declared(own, block_directory, files) else { return Ok(None) };
+        let mut applied = self.resolve_settings(&deciding, notices)?;
+        applied.selection.build.file_in_module = Some(deciding.in_module.into());
+        Ok(Some(Arc::new(applied)))
     }
 
     /// Returns the project that a directory belongs to.
@@ -262,19 +276,24 @@ impl Lookup {
         })
     }
 
-    fn resolve_settings(&self, path: &Path, notices: &mut dyn Notices) -> Result<FileSettings, Error> {
-        let project = self.projects.of(path)?;
+    fn resolve_settings(
+        &self,
+        files: &DecidingFiles<'_>,
+        notices: &mut dyn Notices,
+    ) -> Result<FileSettings, Error> {
+        let project = self.projects.of(files.last)?;
         for notice in &project.notices {
             self.notify_once(notice, |notice| notices.warning(notice));
         }
-        let mut settings = project.settings(path);
+        let mut settings = files.settings(&self.projects)?;
         if settings.client.value.trim() == "auto"
-            && let Some(named) = self.release_named_later(path, &project)
+            && let Some(named) = self.release_named_later(files)
         {
             settings.client = named;
         }
         let settings = self.overrides.apply_to(settings);
-        let (clients, client_from) = self.resolve_releases(&settings.client, &project, path, notices)?;
+        let (clients, client_from) =
+            self.resolve_releases(&settings.client, &project, files.in_module, notices)?;
         let role = settings.role.value.map(|role| {
             let because = match &settings.role.by {
                 SettingSource::Flag(flag) => format!("{flag} {role}"),
@@ -283,12 +302,13 @@ impl Lookup {
             (role, because)
         });
         let mut selection = Selection::of(&settings);
-        selection.build.is_run_by_test_task = self.is_run_by_test_task(&normalize_path(self.here.join(path)));
+        selection.build.is_run_by_test_task =
+            self.is_run_by_test_task(&normalize_path(self.here.join(files.last)));
         if client_from == ReleaseOrigin::Settings {
             selection.build.is_release_newer =
                 ReleaseSpec::is_newer_than_tables(&settings.client.value, Family::Java);
         } else if client_from == ReleaseOrigin::Unclear
-            && let Some(build) = self.detect_build(&self.here.join(path), &project)
+            && let Some(build) = self.detect_build(&self.here.join(files.in_module), &project)
         {
             selection.build.is_release_newer = build.is_newer_than_tables();
             selection.build.is_invalid = build.evidence.iter().any(Evidence::is_invalid);
@@ -426,7 +446,8 @@ impl Lookup {
         if self.isolated || !applied.partial.is_empty() {
             return;
         }
-        let Some(detected) = self.detect_build(&input.path(&self.here), &applied.project) else { return };
+        let path = input.path(&self.here);
+        let Some(detected) = self.detect_build(applied.built_file(&path), &applied.project) else { return };
         let built =
             ReleaseSpec::from_evidence(&detected, detected.format_evidence(&*self.file_system, &self.here));
         if !built.assumed && !built.set.overlaps(applied.clients) {

@@ -2,6 +2,7 @@
 
 pub(super) mod applied;
 pub(super) mod brokers;
+mod deciding_files;
 pub(super) mod documents;
 pub(super) mod file_request;
 pub mod files;

@@ -9,6 +9,7 @@ use crate::{
         rows::Requirement,
         rule::shortfall::Shortfall,
     },
+    base::source::{Source, normalize_path},
     base::version::{Family, VersionSet},
     engine::lint::{
         NoNotices,
@@ -21,7 +22,10 @@ use crate::{
     },
     input::document::{Document, Gap},
     model::classify::{classify, classify_as},
-    workspace::{build_files::bindings::release_of, project::SettingSource},
+    workspace::{
+        build_files::bindings::release_of,
+        project::{Project, SettingSource},
+    },
 };
 
 /// Reports each inherited requirement that no longer checks a client because of a nested `role`.
@@ -55,14 +59,16 @@ pub(super) fn overruled_releases(
     inventory: &Inventory,
     lookup: &Lookup,
 ) -> Option<(VersionSet, Vec<Arc<Requirement>>)> {
-    let (applied, path) = (&file.task.applied, Path::new(&file.task.input.shown));
+    let applied = &file.task.applied;
     let SettingSource::Line(..) = applied.settings.client.by else { return None };
-    let outer = applied.project.requiring_ancestor(path)?;
+    let (path, project) = find_nested_project(file, part, lookup)?;
+    let outer = project.requiring_ancestor(path)?;
     let spec =
         Some(outer.settings(path).client).filter(|spec| spec.value != applied.settings.client.value)?;
     let built = if part.family() == Family::Java {
         let auto = spec.clone().map(|_| "auto".to_owned());
-        let (found, client_from) = lookup.resolve_releases(&auto, outer, path, &mut NoNotices).ok()?;
+        let (found, client_from) =
+            lookup.resolve_releases(&auto, outer, applied.built_file(path), &mut NoNotices).ok()?;
         let found = FileSettings { clients: found.set, client_from, ..FileSettings::clone(applied) }
             .releases_for(part);
         match found.from {
@@ -72,10 +78,25 @@ pub(super) fn overruled_releases(
         }
     } else {
         let path = inventory.cache.path(file.document.source());
-        release_of(part.client()?.library, path.parent()?, &inventory.cache)
+        release_of(part.client()?.library, applied.built_file(&path).parent()?, &inventory.cache)
             .map(|found| found.release.releases)
     };
     let declared = || Some(ReleaseSpec::parse(&spec.value).ok().filter(|spec| !spec.assumed)?.set);
     let releases = built.or_else(declared)?.of_family(part.family());
     (!releases.overlaps(applied.releases_for(part).clients)).then(|| (releases, outer.requirements(path)))
+}
+
+/// Returns the last own file of a client that inherits requirements, with its project.
+fn find_nested_project<'a>(
+    file: &'a LoadedFile,
+    part: &'a Document,
+    lookup: &Lookup,
+) -> Option<(&'a Path, Arc<Project>)> {
+    let declared = part.declared().into_iter().flat_map(|client| client.own_files().rev());
+    let names = [file.task.input.shown.as_str()].into_iter().chain(declared.map(Source::name));
+    names.map(Path::new).find_map(|path| {
+        let project = lookup.project(normalize_path(lookup.here.join(path)).parent()?).ok()?;
+        project.requiring_ancestor(path)?;
+        Some((path, project))
+    })
 }

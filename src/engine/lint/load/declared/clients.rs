@@ -34,6 +34,7 @@ use crate::{
         Kind, PrefixedKeys, classify, clients_of_prefixes, may_tune_framework, read_for_role,
         role_of_own_lines, split_by_prefix,
     },
+    workspace::project::Project,
 };
 
 /// The parsed files of a client.
@@ -87,8 +88,12 @@ impl ClientBuilder<'_> {
         assembly: &mut Assembly,
     ) -> Result<(), Error> {
         let Some(last) = stack.own_files().next_back() else { return Ok(()) };
-        let (file, input) = (&documents[last], named_input(last, &self.lookup.here));
-        let task = Task { applied: self.lookup.settings_for(&input, &mut NoNotices)?, input };
+        let file = &documents[last];
+        let own: Vec<_> = stack.own_files().map(Path::to_owned).collect();
+        let applied =
+            self.lookup.settings_for_declared(&own, &self.block.directory, self.files, &mut NoNotices)?;
+        let Some(applied) = applied else { return Ok(()) };
+        let task = Task { applied, input: named_input(last, &self.lookup.here) };
         let role = task
             .applied
             .role
@@ -219,6 +224,19 @@ impl ClientBuilder<'_> {
         }
     }
 
+    /// Returns the name that a `[[service]]` gives the client. The last own file that one matches wins.
+    fn configured_service(&self, client: &ClientFiles, stack: &Stack, project: &Project) -> Option<String> {
+        let in_own_project = |path: &Path| {
+            let project = self.lookup.project(path.parent()?).ok()?;
+            let name = project.service_name(path)?;
+            let escapes_requirement = project.renames_required_service(path, name, || client.service.clone());
+            (!escapes_requirement).then(|| name.to_owned())
+        };
+        let declaring = project.declaring_project(&self.block.directory);
+        let in_declaring_project = |path: &Path| declaring.service_name(path).map(str::to_owned);
+        stack.own_files().rev().find_map(|path| in_own_project(path).or_else(|| in_declaring_project(path)))
+    }
+
     fn describe(
         &self,
         client: &ClientFiles,
@@ -227,7 +245,7 @@ impl ClientBuilder<'_> {
         documents: &Documents<'_>,
     ) -> DeclaredClient {
         let (project, last) = (&task.applied.project, task.input.path(&self.lookup.here));
-        let service = project.service_name(&last).map(str::to_owned).or_else(|| client.service.clone());
+        let service = self.configured_service(client, stack, project).or_else(|| client.service.clone());
         let path = slash_path(
             client.template.strip_prefix(project.root(&self.lookup.here)).unwrap_or(&client.template),
         );
@@ -258,6 +276,7 @@ impl ClientBuilder<'_> {
                 .or_else(|| Some(stem.into()))
                 .filter(|name| service.is_some() && !name.is_empty()),
             service: service.unwrap_or(path),
+            block_directory: Arc::clone(&self.block.directory),
             environments,
             files: stack
                 .files

@@ -1,0 +1,91 @@
+//! Decides the settings under which the clients of a parsed file are checked.
+
+use std::sync::Arc;
+
+use super::streams_module::may_configure_streams;
+use crate::{
+    engine::lint::{
+        Error, Notices, ReleaseOrigin,
+        request::{applied::FileSettings, files::Input, logs, lookup::Lookup},
+    },
+    input::{
+        assembly::Files, client::DeclaredClient, document::Document,
+        flink::connector::runs_on_connector_of_cluster,
+    },
+    kafka::Role,
+    model::classify::{Classification, is_framework_file},
+};
+
+/// A file with the clients that are listed under it.
+pub(super) struct ParsedFile<'a> {
+    pub(super) input: &'a Input,
+    pub(super) document: &'a Document,
+    pub(super) classification: &'a Classification,
+    pub(super) is_requested: bool,
+}
+
+impl ParsedFile<'_> {
+    /// Returns the settings of the project, corrected by what the file shows about its clients.
+    pub(super) fn settings(
+        &self,
+        lookup: &Lookup,
+        files: &Files,
+        notices: &mut dyn Notices,
+    ) -> Result<Arc<FileSettings>, Error> {
+        let Self { input, document, classification, is_requested } = *self;
+        let mut applied = match settings_of_declared_clients(document, lookup, files, notices)? {
+            Some(applied) => applied,
+            None => lookup.settings_for(input, notices)?,
+        };
+        if !is_requested && lookup.has_role_flag() {
+            // `--role` describes the requested files only.
+            Arc::make_mut(&mut applied).role = None;
+        }
+        if matches!(applied.role_in_pipeline(), Some(Role::Producer | Role::Consumer))
+            && is_framework_file(document, classification)
+        {
+            // The pipeline only selects some of the clients that the framework creates.
+            Arc::make_mut(&mut applied).remove_role();
+        }
+        if runs_outside_application(document, classification) || runs_on_connector_of_cluster(document, files)
+        {
+            applied = lookup.without_application_release(input, applied);
+        }
+        applied.assume_implied_release(document);
+        lookup.assume_release_of_modules(document, &mut applied);
+        if logs::has_started_client(document) {
+            // The release that a client logged is a fact, so it overrides `--client` and the project.
+            Arc::make_mut(&mut applied).client_from = ReleaseOrigin::File;
+        }
+        if classification.kind.is_client() && may_configure_streams(document, files) {
+            Arc::make_mut(&mut applied).selection.build.uses_streams = true;
+        }
+        Ok(applied)
+    }
+}
+
+/// Returns the settings of the declared clients whose last own file is `document`, if there are any. They are checked
+/// together, so only the own files that all of them load count.
+fn settings_of_declared_clients(
+    document: &Document,
+    lookup: &Lookup,
+    files: &Files,
+    notices: &mut dyn Notices,
+) -> Result<Option<Arc<FileSettings>>, Error> {
+    let clients: Vec<&DeclaredClient> = document.parts().iter().filter_map(Document::declared).collect();
+    let Some(first) = clients.first() else { return Ok(None) };
+    let common =
+        first.own_files().filter(|own| clients.iter().all(|client| client.position_of(own.name()).is_some()));
+    let own: Vec<_> = common.map(|source| files.path(source)).collect();
+    lookup.settings_for_declared(&own, &first.block_directory, files, notices)
+}
+
+/// Whether a file configures only Connect workers, connectors or containerised brokers.
+pub(super) fn runs_outside_application(document: &Document, classification: &Classification) -> bool {
+    classification.is_checked()
+        && classification.roles().iter().all(|role| match role {
+            Role::Connector | Role::ConnectWorker => true,
+            Role::Broker => !document.parts().is_empty(),
+            _ => false,
+        })
+}
