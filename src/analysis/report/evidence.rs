@@ -14,7 +14,7 @@ use super::{
     reach::{Reach, creating_function},
 };
 use crate::{
-    analysis::finding::Finding,
+    analysis::finding::{FileId, Finding, Severity},
     analysis::rule::shortfall::Shortfall,
     base::source::Span,
     input::{client::EvidenceLevel, document::Document},
@@ -31,6 +31,9 @@ impl FindingKey {
     }
 }
 
+/// The lowest severity that fails the run, or `None` if none does.
+pub(crate) type Threshold = Option<Severity>;
+
 /// A side table with the private data of one file's findings.
 #[derive(Default)]
 pub(crate) struct FindingFacts {
@@ -38,6 +41,8 @@ pub(crate) struct FindingFacts {
     evidence: HashMap<FindingKey, (EvidenceLevel, Reach)>,
     /// Behind a lock, because lost guarantees are added after the table is attached.
     shortfalls: Mutex<HashMap<FindingKey, Arc<Shortfall>>>,
+    /// For each finding of declared clients, the severity from which it fails the run. Also behind a lock.
+    thresholds: Mutex<HashMap<FindingKey, Threshold>>,
     /// The values in a chart or overlay that may be shown, because they become public settings.
     pub(crate) public: Vec<Span>,
     /// The run's partly checked files. All declared files share the list, because the report omits some of them.
@@ -60,6 +65,12 @@ impl FindingFacts {
         }
     }
 
+    pub(crate) fn insert_threshold(&self, finding: &Finding, threshold: Threshold) {
+        if let Ok(mut thresholds) = self.thresholds.lock() {
+            thresholds.insert(FindingKey::of(finding), threshold);
+        }
+    }
+
     fn shortfall(&self, finding: &Finding) -> Option<Arc<Shortfall>> {
         self.shortfalls.lock().ok().filter(|all| !all.is_empty())?.get(&FindingKey::of(finding)).cloned()
     }
@@ -74,6 +85,7 @@ impl FindingFacts {
             || !self.public.is_empty()
             || self.partly_checked.is_some()
             || self.shortfalls.lock().is_ok_and(|all| !all.is_empty())
+            || self.thresholds.lock().is_ok_and(|all| !all.is_empty())
         {
             *document = Arc::new(document.copy().with_backing(Arc::new(self)));
         }
@@ -111,20 +123,27 @@ impl Report {
         table.shortfall(finding)?.overriding.as_ref()?.gap
     }
 
-    pub(crate) fn record_shortfall(&mut self, finding: &Finding, shortfall: Shortfall) {
-        let document = &mut self.files[finding.file.0].document;
+    /// Returns the threshold of a finding whose clients, rather than its file, decide whether it fails the run.
+    pub(crate) fn threshold_of_clients(&self, finding: &Finding) -> Option<Threshold> {
+        let table = self.file(finding.file).document.backing::<FindingFacts>()?;
+        table.thresholds.lock().ok().filter(|all| !all.is_empty())?.get(&FindingKey::of(finding)).copied()
+    }
+
+    /// Adds facts to the table of a file after that has been attached.
+    pub(crate) fn record_facts(&mut self, file: FileId, record: impl FnOnce(&FindingFacts)) {
+        let document = &mut self.files[file.0].document;
         if let Some(table) = document.backing::<FindingFacts>() {
-            return table.insert_shortfall(finding, shortfall);
+            return record(table);
         }
         let table = FindingFacts::default();
-        table.insert_shortfall(finding, shortfall);
+        record(&table);
         table.attach_to(document);
     }
 
     /// Returns the edits that add comments to suppress `findings` in a file.
     pub(crate) fn suppression_edits(
         &self,
-        file: crate::analysis::finding::FileId,
+        file: FileId,
         findings: &[Finding],
         reason: &str,
     ) -> Vec<crate::analysis::finding::Edit> {

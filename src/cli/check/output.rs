@@ -142,10 +142,7 @@ fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a GateResult, report: &'a 
     let shows_all = args.show_info || args.verbose || args.statistics || !args.select.is_empty();
     let is_shown = |finding: &&Finding| {
         let task = &run.tasks[finding.file.0];
-        shows_all
-            || finding.severity != Severity::Info
-            || task.input.named
-            || task.applied.fail_on == Some(Severity::Info)
+        shows_all || finding.severity != Severity::Info || task.input.named || run.is_failed_by(finding)
     };
     let fails_requirement = |finding: &Finding| {
         Rule::reports_requirement(finding.rule) && run.report.shortfall(finding).is_some()

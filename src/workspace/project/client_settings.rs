@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use super::{
+    config::FailOn,
     layers::Project,
     settings::{RuleToggle, SettingSource, Settings, Sourced},
 };
@@ -21,6 +22,19 @@ impl Project {
         let Some(outer) = self.requiring_ancestor(file) else { return settings };
         let Settings { role, complete, .. } = outer.settings(file);
         Settings { role, complete, ..settings }
+    }
+
+    /// Whether the requirements of `file` fail the run although `source` says `fail-on = "never"`. Only the project
+    /// that has a requirement may disable it.
+    pub(crate) fn enforces_requirements_against(&self, source: &SettingSource, file: &Path) -> bool {
+        if self.is_enforced_from_above(file) {
+            return true;
+        }
+        let SettingSource::Line(name, _) = source else { return false };
+        if !self.has_strict_preset() || self.layers.iter().any(|layer| layer.shown == *name) {
+            return false;
+        }
+        !self.requirements(file).is_empty() && self.settings(file).fail_on.value != FailOn::Never
     }
 }
 

@@ -182,6 +182,7 @@ fn add_finding(WeakValue { file, span, weakening, .. }: &WeakValue, report: &mut
     };
     report.add(
         finding,
+        &[],
         UNDO_LINE,
         Shortfall {
             is_set: true,

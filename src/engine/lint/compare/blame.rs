@@ -338,7 +338,8 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
             "{remedy}; if this client loads {other} too, declare that with [[properties]] in ackward.toml"
         );
     }
-    report.add(finding, &remedy, shortfall);
+    let rows: Vec<_> = losses.iter().map(|loss| &loss.change.client.now).collect();
+    report.add(finding, &rows, &remedy, shortfall);
 }
 
 /// Returns what a client does while it has a guarantee.

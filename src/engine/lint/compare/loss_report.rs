@@ -13,7 +13,7 @@ use super::{
 use crate::{
     analysis::{
         finding::{FileId, Finding, Outcome, Severity},
-        report::GateNotice,
+        report::{FindingKey, GateNotice},
         rows::ListedClient,
         rule::{
             Rule,
@@ -29,7 +29,10 @@ use crate::{
         source::{Source, Span},
         version::VersionSet,
     },
-    engine::lint::{pass::run::Pass, request::task::Task},
+    engine::lint::{
+        pass::{finding_settings::FindingSettings, run::Pass},
+        request::task::Task,
+    },
     input::document::ClientIdentity,
     input::evidence::{guarantee_key, squash},
     input::layout::is_source_code,
@@ -45,6 +48,8 @@ pub(super) struct LossReport<'a> {
     pass: &'a mut Pass,
     ids: HashMap<String, FileId>,
     findings: Vec<Finding>,
+    /// The settings of the clients that each loss is about.
+    settings: HashMap<(FileId, FindingKey), FindingSettings>,
     pub(super) notices: Vec<GateNotice>,
     /// The file and line of each finding.
     lines: HashSet<(FileId, usize)>,
@@ -79,6 +84,7 @@ impl<'a> LossReport<'a> {
             pass,
             ids,
             findings: Vec::new(),
+            settings: HashMap::new(),
             notices: Vec::new(),
             lines: HashSet::new(),
             explained: HashSet::new(),
@@ -119,13 +125,20 @@ impl<'a> LossReport<'a> {
         let Some(&file) = self.ids.get(name).filter(|_| self.includes(name, Edition::V2026_5)) else {
             return false;
         };
-        let arguments =
-            [Argument::Client, Argument::Accepted, Argument::Fault].map(|name| (name, String::new()));
-        let details = Details { variant: Some(Variant::Lost), ..Details::new(arguments) };
-        let mut loss = engine_finding(FileRule::GuaranteeLost, file, None, &details);
-        let selection = &self.pass.run.tasks[file.0].applied.selection;
-        selection.adjust(&mut loss);
-        selection.is_selected(&loss) && self.pass.run.is_failed_by(&loss)
+        let mut loss = any_loss_in(file);
+        let settings = FindingSettings::of_file(&self.pass.run.tasks[file.0]);
+        settings.adjust(&mut loss);
+        settings.is_selected(&loss) && settings.fails_on(&loss)
+    }
+
+    /// Returns the settings for a finding in `file` that is about `rows`, unless there are none.
+    fn settings_of(&self, rows: &[&ListedClient], file: FileId) -> Option<FindingSettings> {
+        let task = &self.pass.run.tasks[file.0];
+        let of_row = |row: &&ListedClient| {
+            let listing = self.peek(&row.path).map_or(task, |(listing, _)| listing);
+            FindingSettings::of_client(row.stack.as_deref(), listing, task)
+        };
+        rows.iter().map(of_row).reduce(FindingSettings::and)
     }
 
     pub(super) fn releases_of(&self, file: FileId) -> VersionSet {
@@ -228,8 +241,15 @@ impl<'a> LossReport<'a> {
         }
     }
 
-    /// Adds a finding. Unless it has a help, it gets one with `remedy` and the comment that accepts the loss.
-    pub(super) fn add(&mut self, mut finding: Finding, remedy: &str, shortfall: Shortfall) {
+    /// Adds a finding about `rows`. Unless it has a help, it gets one with `remedy` and the comment that accepts the loss.
+    pub(super) fn add(
+        &mut self,
+        mut finding: Finding,
+        rows: &[&ListedClient],
+        remedy: &str,
+        shortfall: Shortfall,
+    ) {
+        let settings = self.settings_of(rows, finding.file);
         let run = &mut self.pass.run;
         let document = &run.report.file(finding.file).document;
         self.lines.extend(finding.span.map(|span| (finding.file, document.source().line_at(span.start))));
@@ -241,7 +261,13 @@ impl<'a> LossReport<'a> {
             .into()
         });
         let is_strict = run.tasks[finding.file.0].applied.project.has_strict_requirements();
-        run.report.record_shortfall(&finding, Shortfall { is_strict, ..shortfall });
+        run.report.record_facts(finding.file, |facts| {
+            facts.insert_shortfall(&finding, Shortfall { is_strict, ..shortfall });
+            if let Some(settings) = &settings {
+                facts.insert_threshold(&finding, settings.threshold(&finding));
+            }
+        });
+        self.settings.extend(settings.map(|settings| ((finding.file, FindingKey::of(&finding)), settings)));
         self.findings.push(finding);
     }
 
@@ -253,7 +279,10 @@ impl<'a> LossReport<'a> {
             group_by_key(self.findings.into_iter().map(|one| (one.file, one))).into_iter().collect();
         let removed: Vec<_> = old.reported().filter(|source| !self.ids.contains_key(source.name())).collect();
         for (index, task) in run.tasks.iter().enumerate() {
-            let (id, selection) = (FileId(index), &task.applied.selection);
+            let id = FileId(index);
+            let of_file = FindingSettings::of_file(task);
+            let settings =
+                |finding: &Finding| self.settings.get(&(id, FindingKey::of(finding))).unwrap_or(&of_file);
             let document = Arc::clone(&run.report.file(id).document);
             let mut findings = by_file.remove(&id).unwrap_or_default();
             let expired = if task.applied.settings.preset.value.includes(Edition::V2026_5) {
@@ -268,7 +297,7 @@ impl<'a> LossReport<'a> {
                     .filter(|_| expired.is_file_changed)
                     .map(|span| unneeded_comment(id, *span)),
             );
-            let disabled = findings.extract_if(.., |finding| !selection.is_selected(finding));
+            let disabled = findings.extract_if(.., |finding| !settings(finding).is_selected(finding));
             let notice =
                 |loss: &Finding| GateNotice::new(GUARANTEE_LOST, &task.input.shown, loss.message.clone());
             self.notices.extend(disabled.filter(|one| one.rule == GUARANTEE_LOST).map(|one| notice(&one)));
@@ -276,7 +305,7 @@ impl<'a> LossReport<'a> {
                 continue;
             }
             for finding in &mut findings {
-                selection.adjust(finding);
+                settings(finding).adjust(finding);
             }
             let (reported, suppressed) = suppress::silence_except(&document, id, findings, &expired.comments);
             let accepted = newly_accepted((id, &document), &run.report.suppressed, old, &removed);
@@ -297,4 +326,11 @@ impl<'a> LossReport<'a> {
         run.report.sort();
         sorted_unique(self.notices)
     }
+}
+
+/// Returns a loss without a line or details, to ask what would happen to one in `file`.
+fn any_loss_in(file: FileId) -> Finding {
+    let arguments = [Argument::Client, Argument::Accepted, Argument::Fault].map(|name| (name, String::new()));
+    let details = Details { variant: Some(Variant::Lost), ..Details::new(arguments) };
+    engine_finding(FileRule::GuaranteeLost, file, None, &details)
 }

@@ -1,10 +1,15 @@
 //! Turns the violations in one file into its reported and suppressed findings.
 
-use super::violations::{ClientViolation, rendered_environment};
+use std::collections::HashMap;
+
+use super::{
+    finding_settings::FindingSettings,
+    violations::{ClientViolation, rendered_environment},
+};
 use crate::{
     analysis::{
         finding::{FileId, Finding},
-        report::{Causes, FindingFacts, Reach},
+        report::{Causes, FindingFacts, FindingKey, Reach},
         rule::{Violation, with_profile_suffix},
         suppress::{self, Suppressed},
     },
@@ -32,16 +37,16 @@ pub(crate) struct FileFindings {
 }
 
 /// Adds the reason for a lowered severity to a finding's help. The project's own severities come last, and decide.
-fn explain_severity(finding: &mut Finding, lowered: Option<&str>, file: &LoadedFile) {
+fn explain_severity(finding: &mut Finding, lowered: Option<&str>, settings: &FindingSettings) {
     let mut adjusted = finding.clone();
-    file.task.applied.selection.adjust(&mut adjusted);
+    settings.adjust(&mut adjusted);
     let configured = (adjusted.severity < finding.severity).then_some("ackward.toml or its preset says so");
     if let Some(reason) = configured.or(lowered).filter(|_| adjusted.severity <= finding.severity) {
         finding.add_help(&format!("the severity is lowered because {reason}"));
     }
 }
 
-/// Applies a file's rule selection, suppression comments and severities to the findings in it.
+/// Applies the suppression comments of a file, and the configured severities, to the findings in it.
 pub(super) fn apply_file_settings(
     found: Vec<ClientViolation>,
     index: usize,
@@ -60,47 +65,53 @@ pub(super) fn apply_file_settings(
     let mut table = FindingFacts::default();
     let mut patch_gaps = if found.is_empty() { Vec::new() } else { file.document.gaps() };
     patch_gaps.retain(|gap| gap.digest.is_some());
-    for ClientViolation { violation, client, is_affected, also_in, problems, .. } in found {
+    let mut settings_by_finding = HashMap::<_, FindingSettings>::new();
+    for found in found {
+        let settings = found.settings(files);
+        let ClientViolation { violation, client, is_affected, also_in, problems, .. } = found;
         let Violation { finding, evidence, shortfall, lowered, .. } = violation;
-        if applied.selection.is_selected(&finding) {
-            let mut finding = with_profile_suffix(finding, &files[client.file].parts()[client.part]);
-            let environments =
-                also_in.iter().chain([&client]).map(|id| rendered_environment(*id, files).cloned());
-            let environments = sorted_unique(environments.collect::<Option<Vec<_>>>().unwrap_or_default());
-            if !environments.is_empty() {
-                let names = describe_environments(&environments);
-                let (start, end) = if finding.message.ends_with('?') { (" (", ")") } else { (", ", "") };
-                finding.message = format!("{}{start}in {names}{end}", finding.message);
-            }
-            if detail == Detail::Full {
-                explain_severity(&mut finding, lowered, file);
-            }
-            context::add_use_locations(&mut finding, &file.document);
-            let clients = also_in.iter().chain([&client]).map(|id| &files[id.file].parts()[id.part]);
-            if shortfall.is_none() && finding.related.iter().any(|other| other.file != finding.file) {
-                finding.message.extend(services::served_suffix(&file.document, clients.clone()));
-            }
-            let scope = super::declared_scope::describe(clients.clone(), file.document.source().name());
-            finding.message.extend(scope.as_ref().map(|scope| format!(" ({scope})")));
-            let gaps = patch_gaps.iter().filter(|gap| finding.keys.is_empty() && gap.span == finding.span);
-            let unproved = clients.clone().filter(|_| finding.rule == "requirement-not-proved");
-            let patches =
-                unproved.filter_map(|part| part.client()).flat_map(|client| client.patch_digests.clone());
-            let patches = patches.chain(gaps.filter_map(|gap| gap.digest)).collect();
-            let causes = Causes { patches, problems };
-            subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
-            if let Some(mut shortfall) = shortfall {
-                shortfall.is_strict = applied.project.has_strict_requirements();
-                shortfall.qualify_client(&files[client.file].parts()[client.part], &environments, scope);
-                table.insert_shortfall(&finding, *shortfall);
-            }
-            let part = &files[client.file].parts()[client.part];
-            let reach =
-                Reach::of(clients).with_causes(causes).in_environments(environments, &finding.keys, part);
-            log::debug!("{}: {}: {evidence:?}", file.task.input.shown, finding.rule);
-            table.insert(&finding, evidence, reach);
-            if is_affected || is_requested { &mut affected } else { &mut unaffected }.push(finding);
+        let mut finding = with_profile_suffix(finding, &files[client.file].parts()[client.part]);
+        let environments =
+            also_in.iter().chain([&client]).map(|id| rendered_environment(*id, files).cloned());
+        let environments = sorted_unique(environments.collect::<Option<Vec<_>>>().unwrap_or_default());
+        if !environments.is_empty() {
+            let names = describe_environments(&environments);
+            let (start, end) = if finding.message.ends_with('?') { (" (", ")") } else { (", ", "") };
+            finding.message = format!("{}{start}in {names}{end}", finding.message);
         }
+        if detail == Detail::Full {
+            explain_severity(&mut finding, lowered, &settings);
+        }
+        context::add_use_locations(&mut finding, &file.document);
+        let clients = also_in.iter().chain([&client]).map(|id| &files[id.file].parts()[id.part]);
+        if shortfall.is_none() && finding.related.iter().any(|other| other.file != finding.file) {
+            finding.message.extend(services::served_suffix(&file.document, clients.clone()));
+        }
+        let scope = super::declared_scope::describe(clients.clone(), file.document.source().name());
+        finding.message.extend(scope.as_ref().map(|scope| format!(" ({scope})")));
+        let gaps = patch_gaps.iter().filter(|gap| finding.keys.is_empty() && gap.span == finding.span);
+        let unproved = clients.clone().filter(|_| finding.rule == "requirement-not-proved");
+        let patches =
+            unproved.filter_map(|part| part.client()).flat_map(|client| client.patch_digests.clone());
+        let patches = patches.chain(gaps.filter_map(|gap| gap.digest)).collect();
+        let causes = Causes { patches, problems };
+        subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
+        if let Some(mut shortfall) = shortfall {
+            shortfall.is_strict = applied.project.has_strict_requirements();
+            shortfall.qualify_client(&files[client.file].parts()[client.part], &environments, scope);
+            table.insert_shortfall(&finding, *shortfall);
+        }
+        let part = &files[client.file].parts()[client.part];
+        let reach = Reach::of(clients).with_causes(causes).in_environments(environments, &finding.keys, part);
+        log::debug!("{}: {}: {evidence:?}", file.task.input.shown, finding.rule);
+        table.insert(&finding, evidence, reach);
+        if file.is_declared {
+            let key = FindingKey::of(&finding);
+            let all = settings_by_finding.remove(&key).into_iter().fold(settings, FindingSettings::and);
+            table.insert_threshold(&finding, all.threshold(&finding));
+            settings_by_finding.insert(key, all);
+        }
+        if is_affected || is_requested { &mut affected } else { &mut unaffected }.push(finding);
     }
     let demands = |finding: &Finding| table.demands(finding);
     // A comment is only known to be unused if all clients that read the file were checked.
@@ -111,6 +122,11 @@ pub(super) fn apply_file_settings(
         } else {
             suppress::silence_with_demands(&file.document, FileId(index), affected, &demands)
         };
-    reported.iter_mut().chain(&mut unaffected).for_each(|finding| applied.selection.adjust(finding));
+    for finding in reported.iter_mut().chain(&mut unaffected) {
+        match settings_by_finding.get(&FindingKey::of(finding)) {
+            Some(settings) => settings.adjust(finding),
+            None => applied.selection.adjust(finding),
+        }
+    }
     FileFindings { reported, suppressed, unaffected, evidence: table, subjects }
 }

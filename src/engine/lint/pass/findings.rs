@@ -113,10 +113,8 @@ pub(crate) fn collect(
         });
     }
     let public: Vec<_> = all.iter().flat_map(|found| found.public.iter().copied()).collect();
-    let selected = all.iter().map(|found| (found.client, &found.violation.finding));
-    let failed_starts = FailedStarts::of(
-        selected.filter(|(_, finding)| files[finding.file.0].task.applied.selection.is_selected(finding)),
-    );
+    all.retain(|found| found.settings(files).is_selected(&found.violation.finding));
+    let failed_starts = FailedStarts::of(all.iter().map(|found| (found.client, &found.violation.finding)));
     for found in all {
         by_file[found.violation.finding.file.0].push(found);
     }

@@ -2,6 +2,7 @@
 
 mod declared_scope;
 mod file_findings;
+pub(super) mod finding_settings;
 pub(super) mod findings;
 pub(super) mod fixed_file;
 mod harmful_fixes;

@@ -4,17 +4,17 @@ use std::{collections::HashSet, sync::Arc};
 
 use super::{
     file_findings::FileFindings,
+    finding_settings::FindingSettings,
     findings::{self, Collected},
     fixed_file::FixedFile,
     harmful_fixes,
 };
 use crate::engine::lint::{load::rendering::locations, request::rendering::renders::Renders};
 use crate::{
-    analysis::finding::{FileId, Finding, Severity},
+    analysis::finding::{FileId, Finding},
     analysis::report::{NotChecked, Report, ReportedFile},
     analysis::rows::ListedClient,
     analysis::rule::Evaluation,
-    analysis::rule::Rule,
     base::source::slash_path,
     base::version::VersionSet,
     engine::lint::{
@@ -46,7 +46,6 @@ use crate::{
     },
     input::document::{ClientMetadata, Document},
     model::classify::{Dialect, Kind},
-    workspace::project::SettingSource,
 };
 
 /// The result of a check: the report, and the settings and fixes of its files.
@@ -69,25 +68,16 @@ pub struct Run {
 }
 
 impl Run {
-    /// Whether any finding meets its file's `fail_on` threshold. From preset 2026.4, the finding of a requirement
-    /// meets every threshold, unless its rule has a configured severity.
+    /// Whether any finding meets the `fail_on` threshold of its file or its declared clients. From preset 2026.4, the
+    /// finding of a requirement meets every threshold, unless its rule has a configured severity.
     pub fn fails(&self) -> bool {
         self.report.findings.iter().any(|finding| self.is_failed_by(finding))
     }
 
     pub(crate) fn is_failed_by(&self, finding: &Finding) -> bool {
-        let Task { input, applied } = &*self.tasks[finding.file.0];
-        let is_required = Rule::reports_requirement(finding.rule)
-            && applied.project.has_strict_requirements()
-            && applied.selection.rules_with_severity_override().iter().all(|rule| rule.id != finding.rule);
-        // A nested project cannot switch off the requirements of an enclosing one.
-        let is_enforced = Rule::reports_requirement(finding.rule)
-            && matches!(applied.settings.fail_on.by, SettingSource::Line(..))
-            && applied.project.is_enforced_from_above(input.shown.as_ref());
-        applied
-            .fail_on
-            .or(is_enforced.then_some(Severity::Error))
-            .is_some_and(|threshold| is_required || finding.severity >= threshold)
+        let of_file = || FindingSettings::of_file(&self.tasks[finding.file.0]).threshold(finding);
+        let threshold = self.report.threshold_of_clients(finding).unwrap_or_else(of_file);
+        threshold.is_some_and(|threshold| finding.severity >= threshold)
     }
 }
 

@@ -5,6 +5,7 @@ use std::{
     path::Path,
 };
 
+use super::finding_settings::FindingSettings;
 use crate::{
     analysis::{
         finding::{Edit, FileId, Finding},
@@ -143,6 +144,16 @@ impl ClientViolation {
             public: Vec::new(),
             problems: BTreeSet::new(),
         }
+    }
+
+    /// Returns the settings that apply to the finding where it now is.
+    pub(super) fn settings(&self, files: &[LoadedFile]) -> FindingSettings {
+        let file = &files[self.violation.finding.file.0].task;
+        let of_client = |id: &ClientId| {
+            let listing = &files[id.file];
+            FindingSettings::of_client(listing.parts()[id.part].declared(), &listing.task, file)
+        };
+        self.also_in.iter().map(of_client).fold(of_client(&self.client), FindingSettings::and)
     }
 
     /// Whether this violation duplicates `first`. One client's findings for different roles or releases are
