@@ -64,6 +64,8 @@ enum Cause<'a> {
     Reason(&'a str, String),
     /// A change of release, for all files in which a loss fails the run.
     Release(String),
+    /// Any cause, if a comment in this own file accepts the losses of its declared client.
+    AcceptedIn(FileId),
 }
 
 pub(super) fn report_changes<'a>(
@@ -248,10 +250,17 @@ impl<'a> Loss<'a> {
         }
     }
 
+    fn accepting_file(&self, report: &LossReport<'_>) -> Option<FileId> {
+        report.file_accepting_losses(&self.change.client.now, &self.change.lines.bases[0])
+    }
+
     fn cause(&self, consequence: Consequence, report: &LossReport<'_>) -> Cause<'a> {
         let path = &self.change.client.now.path;
         if consequence != Consequence::Blocks {
             return Cause::Reason(path, String::new());
+        }
+        if let Some(file) = self.accepting_file(report) {
+            return Cause::AcceptedIn(file);
         }
         let line = self.changed_supplier(report).or_else(|| self.line());
         if let Some((path, span)) = line.filter(|(_, span)| !span.is_empty()) {
@@ -299,7 +308,8 @@ impl<'a> Loss<'a> {
 fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut LossReport<'_>) {
     let first = &losses[0];
     let (client @ ChangedClient { before, now, .. }, cell) = (first.change.client, first.cell());
-    let Some((file, span)) = first.place(report) else { return };
+    let accepted = first.accepting_file(report).map(|file| (file, None));
+    let Some((file, span)) = accepted.or_else(|| first.place(report)) else { return };
     let is_written = first.is_certain() && now.answers(first.change.guarantee) == [None, Some(false)];
     let details = Details {
         variant: Some(if first.is_certain() { Variant::Lost } else { Variant::Unknown }),

@@ -131,6 +131,19 @@ impl<'a> LossReport<'a> {
         settings.is_selected(&loss) && settings.fails_on(&loss)
     }
 
+    /// Returns the own file of a declared client in which the change adds or edits an `ignore-file` comment for losses.
+    pub(super) fn file_accepting_losses(&self, row: &ListedClient, old: &OldFiles<'_>) -> Option<FileId> {
+        let accepts = |file: &FileId| {
+            let document = &self.pass.run.report.file(*file).document;
+            let expired = expired_comments(document.source(), suppress::loss_comments(document), old, &[]);
+            suppress::silence_except(document, *file, vec![any_loss_in(*file)], &expired.comments)
+                .0
+                .is_empty()
+        };
+        let own = row.stack.iter().flat_map(|client| client.own_files().rev());
+        own.filter_map(|source| self.ids.get(source.name()).copied()).find(accepts)
+    }
+
     /// Returns the settings for a finding in `file` that is about `rows`, unless there are none.
     fn settings_of(&self, rows: &[&ListedClient], file: FileId) -> Option<FindingSettings> {
         let task = &self.pass.run.tasks[file.0];

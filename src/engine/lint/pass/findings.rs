@@ -97,7 +97,7 @@ pub(crate) fn collect(
     });
     for found in &mut all {
         relocate(&mut found.violation.finding, inventory);
-        move_to_suppressing_file(&mut found.violation, found.client.file, files);
+        move_to_suppressing_file(&mut found.violation, found.client, inventory);
         move_to_override(&mut found.violation, found.client, inventory);
     }
     #[cfg(feature = "tree-sitter")]

@@ -7,10 +7,7 @@ use crate::{
         suppress,
     },
     base::source::Span,
-    engine::lint::load::{
-        inventory::Inventory,
-        loaded::{ClientId, LoadedFile},
-    },
+    engine::lint::load::{inventory::Inventory, loaded::ClientId},
 };
 
 /// Moves a finding, its related locations and its edits from the client's file to the files that their spans
@@ -34,23 +31,29 @@ pub(super) fn relocate(finding: &mut Finding, inventory: &Inventory) {
     }
 }
 
-/// Moves a finding from a shared file to its client's own file, such as a profile, if a comment there
+/// Moves a finding from a shared file to one of its client's own files, such as a profile, if a comment there
 /// suppresses it.
-pub(super) fn move_to_suppressing_file(violation: &mut Violation, client_file: usize, files: &[LoadedFile]) {
+pub(super) fn move_to_suppressing_file(violation: &mut Violation, client: ClientId, inventory: &Inventory) {
     let Violation { finding, shortfall, .. } = violation;
-    let (file, document) = (FileId(client_file), &files[client_file].document);
-    if finding.file == file || document.comments().next().is_none() {
+    let demands = |_: &Finding| shortfall.as_ref().map(|facts| facts.demands().to_vec()).unwrap_or_default();
+    let suppressed_in = |index: usize| {
+        let file = FileId(index);
+        let document = &inventory.files[index].document;
+        document.comments().next()?;
+        let related = finding.related.iter().find(|related| related.file == file);
+        let span = if file == finding.file { finding.span } else { related.map(|related| related.span) };
+        let moved = vec![Finding { file, span, ..finding.clone() }];
+        suppress::silence_with_demands(document, file, moved, &demands).1.pop()
+    };
+    let declared = inventory.files[client.file].parts()[client.part].declared();
+    if declared.is_none() && finding.file.0 == client.file {
         return;
     }
-    let span = finding.related.iter().find(|related| related.file == file).map(|related| related.span);
-    let demands = |_: &Finding| shortfall.as_ref().map(|facts| facts.demands().to_vec()).unwrap_or_default();
-    let (_, mut suppressed) = suppress::silence_with_demands(
-        document,
-        file,
-        vec![Finding { file, span, ..finding.clone() }],
-        &demands,
-    );
-    if let Some(moved) = suppressed.pop() {
+    let own = declared.into_iter().flat_map(|client| client.own_files().rev());
+    // The finding's own file comes before the earlier ones, so that a comment on its line is not left unused.
+    let mut candidates =
+        [client.file, finding.file.0].into_iter().chain(own.filter_map(|source| inventory.index_of(source)));
+    if let Some(moved) = candidates.find_map(suppressed_in) {
         *finding = moved.finding;
     }
 }
