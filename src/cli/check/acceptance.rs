@@ -2,51 +2,87 @@
 
 use super::args::CheckArgs;
 use crate::{
-    analysis::{
-        finding::{Finding, Outcome},
-        suppress::IF_INTENDED,
-    },
+    analysis::finding::{Finding, Outcome},
     base::{
         sort::sorted_unique,
+        source::slash_path,
         text::{join_and, shell_word},
     },
-    engine::lint::Run,
-    render::check::Format,
+    engine::lint::{Run, StaleBaseline},
 };
 
-/// Returns the closing line of a comparison that fails, unless each help already says it.
-/// `typed` has the arguments of the command.
-pub(super) fn how_to_accept(args: &CheckArgs, typed: &[String], run: &Run) -> Option<String> {
-    if args.known.diff_base.is_none() || args.mend.add_suppressions.is_some() || run.incomplete {
-        return None;
+/// The flags that cannot be combined with `--add-suppressions`.
+const FIXING_FLAGS: [&str; 2] = ["--fix", "--unsafe-fixes"];
+
+/// Returns the closing lines of a comparison that fails. A command has a line of its own, so that it can be pasted.
+/// `typed` has the arguments of the run, which a hook hides.
+pub(super) fn how_to_accept(
+    args: &CheckArgs,
+    typed: &[String],
+    run: &Run,
+    stale: Option<&StaleBaseline>,
+) -> Vec<String> {
+    let blocking: Vec<_> = run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
+    if args.known.diff_base.is_none()
+        || args.mend.add_suppressions.is_some()
+        || run.incomplete
+        || blocking.is_empty()
+    {
+        return Vec::new();
     }
-    let merged = Format::Text.merged(&run.report);
-    let report = merged.as_ref().unwrap_or(&run.report);
-    let blocking = || report.findings.iter().filter(|finding| run.is_failed_by(finding));
-    let names_comment = |help: &str| help.contains(IF_INTENDED) || help.contains("ackward: ignore");
-    if blocking().all(|finding| finding.help.as_deref().is_some_and(names_comment)) {
-        return None;
+    if let Some(stale) = stale {
+        let lead =
+            format!("To accept these old findings again, run this and stage {}:", slash_path(&stale.path));
+        return vec![lead, write_baseline_command(typed, stale)];
     }
-    let takes_comment = |finding: &Finding| {
-        !report.suppression_edits(finding.file, std::slice::from_ref(finding), "REASON").is_empty()
-    };
     // A failure to start is never intended, so only a wrong finding should be suppressed.
-    let condition = if blocking().any(|finding| finding.outcome == Outcome::RefusesToStart) {
+    let condition = if blocking.iter().any(|finding| finding.outcome == Outcome::RefusesToStart) {
         "If this finding is wrong"
     } else {
         "If this is intended"
     };
-    if !blocking().all(takes_comment) {
-        let rules = run.report.findings.iter().filter(|finding| run.is_failed_by(finding));
-        let rules = join_and(&sorted_unique(rules.map(|finding| finding.rule)));
-        return Some(format!(
+    let takes_comment = |finding: &&Finding| {
+        !run.report.suppression_edits(finding.file, std::slice::from_ref(finding), "REASON").is_empty()
+    };
+    if !blocking.iter().all(takes_comment) {
+        let rules = join_and(&sorted_unique(blocking.iter().map(|finding| finding.rule)));
+        return vec![format!(
             "{condition}, ignore {rules} for these files with an [[override]] in ackward.toml."
-        ));
+        )];
     }
-    // A hook hides its command, and `--fix` cannot be combined with the flag.
-    let kept = typed.iter().filter(|word| !matches!(&***word, "--fix" | "--unsafe-fixes"));
-    let mut words: Vec<_> = kept.map(|word| shell_word(word)).collect();
-    let end = words.iter().position(|word| word == "--").unwrap_or(words.len());
-    words.insert(end, "--add-suppressions=\"REASON\"".into());
-    Some(format!("{condition}, run this and stage its comments: ackward {}", words.join(" ")))
+    let command = command_with(typed, &FIXING_FLAGS, &[], "--add-suppressions=\"REASON\"");
+    vec![format!("{condition}, run this and stage its comments:"), command]
+}
+
+/// Returns the command that writes a baseline with the same options as the run.
+fn write_baseline_command(typed: &[String], stale: &StaleBaseline) -> String {
+    let flags = [&FIXING_FLAGS[..], &["--tracked", "--quiet", "-q"]].concat();
+    // With a base, only the blocking findings are added. That keeps out those which belong in another baseline.
+    let options: &[&str] = if stale.is_only_one { &["--baseline", "--diff-base"] } else { &[] };
+    command_with(
+        typed,
+        &flags,
+        options,
+        &format!("--write-baseline={}", shell_word(&slash_path(&stale.path))),
+    )
+}
+
+/// Returns the indented command line with `added`, and without `flags` and the `options` that take a value.
+fn command_with(typed: &[String], flags: &[&str], options: &[&str], added: &str) -> String {
+    let (arguments, paths) =
+        typed.split_at(typed.iter().position(|word| word == "--").unwrap_or(typed.len()));
+    let mut arguments = arguments.iter();
+    let mut words = Vec::new();
+    while let Some(word) = arguments.next() {
+        if options.contains(&word.as_str()) {
+            arguments.next();
+        } else if !flags.contains(&word.as_str())
+            && word.split_once('=').is_none_or(|(name, _)| !options.contains(&name))
+        {
+            words.push(shell_word(word));
+        }
+    }
+    words.push(added.into());
+    words.extend(paths.iter().map(|word| shell_word(word)));
+    format!("  ackward {}", words.join(" "))
 }

@@ -84,12 +84,10 @@ pub(super) fn write(
         }
     }
     let is_text = |target: &FormatSpec| target.file.is_none() && target.format == Format::Text;
-    if targets.iter().any(is_text)
-        && !args.mend.diff
-        && run.piped.is_none()
-        && let Some(line) = how_to_accept(args, &terminal.arguments, run)
-    {
-        writeln!(terminal.out(), "{}", escaped(&line))?;
+    if targets.iter().any(is_text) && !args.mend.diff && run.piped.is_none() {
+        for line in how_to_accept(args, &terminal.arguments, run, result.stale_baseline.as_ref()) {
+            writeln!(terminal.out(), "{}", escaped(&line))?;
+        }
     }
     Ok(())
 }

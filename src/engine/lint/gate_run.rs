@@ -9,6 +9,7 @@ use super::{
     compare::{
         baseline::Coverage,
         diff_base,
+        newly_failing::StaleBaseline,
         review::{Comparison, review},
     },
     edit::suppressions,
@@ -43,6 +44,7 @@ pub(crate) struct GateResult {
     pub(crate) review: Review,
     /// The gaps that the base revision does not have.
     pub(crate) new_gaps: Vec<NotChecked>,
+    pub(crate) stale_baseline: Option<StaleBaseline>,
 }
 
 impl Check {
@@ -97,6 +99,7 @@ impl Check {
         }
         pass.emit_final_notices(&request, notices);
         let comparison = self.suppress_existing_findings(&mut pass, &request, notices)?;
+        let stale_baseline = comparison.uncovered.stale_baseline(&self.baselines, &request.lookup, &pass.run);
         let (review, new_gaps) = review(comparison, &self.baselines, &request, &mut pass);
         let met_as_written = count_met_as_written(&pass.clients, &pass.evaluations);
         let unapplied = unapplied_requirements(&pass, &request);
@@ -114,6 +117,7 @@ impl Check {
                 release_problem,
                 review,
                 new_gaps,
+                stale_baseline,
             },
         ))
     }

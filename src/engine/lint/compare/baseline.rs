@@ -1,7 +1,6 @@
 //! Suppresses the findings in baseline files, and writes new baselines.
 
 use std::{
-    collections::HashMap,
     io,
     path::{Path, PathBuf},
     sync::Arc,
@@ -9,7 +8,6 @@ use std::{
 
 use crate::{
     analysis::fix::write_new,
-    analysis::report::Report,
     analysis::report::{Baseline, BaselineRoot, DEFAULT_FILE, Known},
     analysis::rule::{RuleSet, rule},
     analysis::suppress::{Suppressed, SuppressedBy},
@@ -145,7 +143,7 @@ impl Baselines {
         Ok(())
     }
 
-    fn paths_to_read(&self, lookup: &Lookup, run: &Run) -> Vec<PathBuf> {
+    pub(super) fn paths_to_read(&self, lookup: &Lookup, run: &Run) -> Vec<PathBuf> {
         match &self.known {
             Some(named) => vec![named.clone()],
             None if lookup.gate.ignores_baseline => Vec::new(),
@@ -160,38 +158,8 @@ impl Baselines {
         }
     }
 
-    /// Clears `is_old` for each declared finding that only the base's baseline covers, because a plain run would fail.
-    pub(super) fn reopen_uncovered(
-        &self,
-        base: (&Lookup, &Run),
-        (lookup, run): (&Lookup, &mut Run),
-        is_old: &mut [bool],
-    ) {
-        let is_declared =
-            |report: &Report, index: usize| !report.declared_clients(&report.findings[index]).is_empty();
-        let declared: Vec<_> =
-            (0..is_old.len()).filter(|index| is_old[*index] && is_declared(&run.report, *index)).collect();
-        if declared.is_empty() {
-            return;
-        }
-        let mut was_covered = HashMap::new();
-        for (old, is_covered) in base.1.report.findings.iter().zip(self.covered(base.0, base.1)) {
-            *was_covered.entry((old.rule, old.severity)).or_insert(true) &= is_covered;
-        }
-        let is_covered = self.covered(lookup, run);
-        for index in declared.into_iter().filter(|index| !is_covered[*index]) {
-            let finding = &mut run.report.findings[index];
-            if was_covered.get(&(finding.rule, finding.severity)) == Some(&true) {
-                is_old[index] = false;
-                finding.add_help(
-                    "the baseline no longer covers this; to accept it again, run `ackward --write-baseline`",
-                );
-            }
-        }
-    }
-
     /// Returns, for each finding, whether a valid baseline covers it.
-    fn covered(&self, lookup: &Lookup, run: &Run) -> Vec<bool> {
+    pub(super) fn covered(&self, lookup: &Lookup, run: &Run) -> Vec<bool> {
         let files = BaselineFiles { file_system: Arc::clone(&lookup.file_system), working_dir: &lookup.here };
         let compare = |path: PathBuf| {
             Some(

@@ -18,6 +18,7 @@ use super::{
     guarantee_changes::{ChangedClient, compare, newly_listed_clients},
     line_users::LineUsers,
     loss_report::LossReport,
+    newly_failing::Uncovered,
     observed_peers::defer_to_observed_peers,
     offset_reset::OffsetReset,
     old_files::OldFiles,
@@ -59,11 +60,8 @@ pub(crate) fn apply(
     let Pairing { pairs, splits } = &pairing;
     remove_opt_outs(pairs, &pass.subjects, &mut pass.run.report.findings);
     let mut is_old = find_old(&old, pass, &BTreeMap::new(), &pairing);
-    baselines.reopen_uncovered(
-        (&old.request.lookup, &old.pass.run),
-        (&request.lookup, &mut pass.run),
-        &mut is_old,
-    );
+    let mut uncovered = Uncovered::default();
+    uncovered.reopen(baselines, &old, &request.lookup, &mut pass.run, &mut is_old);
     suppress_old_findings(&old, &is_old, &mut pass.run, notices);
     let mut removed = check_removed_applications(&history, &old, pairs, request, notices)?;
     let uncompared = UncomparedRenders::find(&history, &old, pass);
@@ -90,7 +88,8 @@ pub(crate) fn apply(
             inherited = since_fork.pairs;
         }
         theirs = pair_revisions(&merged.pass.clients, &pass.clients, &merged.renames);
-        let is_theirs = find_old(merged, pass, &BTreeMap::new(), &theirs);
+        let mut is_theirs = find_old(merged, pass, &BTreeMap::new(), &theirs);
+        uncovered.reopen(baselines, merged, &request.lookup, &mut pass.run, &mut is_theirs);
         suppress_old_findings(merged, &is_theirs, &mut pass.run, notices);
         changed = compare(&binding, &theirs.pairs, &inherited);
         removed.retain(|client| {
@@ -140,7 +139,7 @@ pub(crate) fn apply(
     }
     report.add_weaker_lines(weaker);
     let notices = report.finish(&files[0]);
-    Ok(Comparison { changed, notices, bases: other_parent.into_iter().chain([old]).collect() })
+    Ok(Comparison { changed, notices, uncovered, bases: other_parent.into_iter().chain([old]).collect() })
 }
 
 /// Returns the lines that are weaker than in each of `bases`. `old_files` has the files of each base.

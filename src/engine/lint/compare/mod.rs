@@ -17,6 +17,7 @@ mod hook_grid;
 mod line_users;
 mod loss_comments;
 mod loss_report;
+pub(super) mod newly_failing;
 mod observed_peers;
 mod offset_reset;
 mod old_files;

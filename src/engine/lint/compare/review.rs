@@ -12,6 +12,7 @@ use super::{
         RenamedFiles, ignored_requirements, kafka_files, services_by_file, summarize, weakenings,
     },
     guarantee_changes::ChangedClient,
+    newly_failing::Uncovered,
     verdict::is_worse,
 };
 use crate::{
@@ -30,6 +31,7 @@ use crate::{
 pub(crate) struct Comparison {
     pub(crate) changed: Vec<ChangedClient>,
     pub(crate) notices: Vec<GateNotice>,
+    pub(crate) uncovered: Uncovered,
     /// The checks of the base and, in a merge, of the other parent. Empty if no input differs.
     pub(crate) bases: Vec<BasePass>,
 }
@@ -41,7 +43,7 @@ pub(crate) fn review(
     request: &FileRequest,
     pass: &mut Pass,
 ) -> (Review, Vec<NotChecked>) {
-    let Comparison { changed, notices: of_clients, mut bases } = comparison;
+    let Comparison { changed, notices: of_clients, mut bases, .. } = comparison;
     let exceptions = baselines.exceptions(&request.lookup, &mut pass.run);
     let (report, same_names) = (&pass.run.report, RenamedFiles::new());
     let mut is_new_exception = vec![!bases.is_empty(); exceptions.len()];

@@ -1,0 +1,145 @@
+//! Finds the old findings that block a change because they would now fail a plain run.
+//!
+//! A finding stays old if its file moves or its profile is renamed. Its baseline entry does not follow, and the new
+//! place may have a stricter `fail-on`. If the hook let that pass, the main branch would fail afterwards.
+
+use std::{
+    collections::{BTreeMap, HashMap, HashSet},
+    path::PathBuf,
+};
+
+use super::{base_pass::BasePass, baseline::Baselines};
+use crate::{
+    analysis::{
+        finding::{FileId, Finding},
+        report::{FindingKey, match_in_place},
+    },
+    engine::lint::{pass::run::Run, request::lookup::Lookup},
+    workspace::git::display_path_in,
+};
+
+/// The effect that a finding had on a plain run, from the mildest to the worst.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Effect {
+    BelowThreshold,
+    InBaseline,
+    Failed,
+}
+
+/// The old findings that a baseline covered, and no longer covers.
+#[derive(Default)]
+pub(crate) struct Uncovered(HashSet<(FileId, FindingKey)>);
+
+/// The baseline that must be written again to accept all findings that block a change.
+pub(crate) struct StaleBaseline {
+    pub(crate) path: PathBuf,
+    /// Whether the run reads no other baseline.
+    pub(crate) is_only_one: bool,
+}
+
+/// The effects of the findings in a base revision.
+struct OldEffects {
+    each: Vec<Effect>,
+    /// The worst effect of each rule, among the findings that are no longer in their place.
+    moved: HashMap<&'static str, Effect>,
+    /// The worst effect of each rule.
+    by_rule: HashMap<&'static str, Effect>,
+    worst: Option<Effect>,
+}
+
+impl Uncovered {
+    /// Clears `is_old` for each finding that only the baseline of `base` covers, or that fails only the current run.
+    pub(super) fn reopen(
+        &mut self,
+        baselines: &Baselines,
+        base: &BasePass,
+        lookup: &Lookup,
+        run: &mut Run,
+        is_old: &mut [bool],
+    ) {
+        if !is_old.contains(&true) {
+            return;
+        }
+        let is_covered = baselines.covered(lookup, run);
+        let matches = match_in_place(
+            (&base.pass.run.report, &base.root, &base.renames),
+            (&run.report, &base.root, &BTreeMap::new()),
+        );
+        let effects = OldEffects::of(baselines, base, &matches);
+        for (index, matched) in matches.into_iter().enumerate() {
+            if !is_old[index] || is_covered[index] {
+                continue;
+            }
+            let finding = &run.report.findings[index];
+            let help = match effects.of_predecessor(finding, matched) {
+                Some(Effect::InBaseline) => {
+                    self.0.insert((finding.file, FindingKey::of(finding)));
+                    "the baseline no longer covers this old finding; to accept it again, use --write-baseline"
+                }
+                Some(Effect::BelowThreshold) if run.is_failed_by(finding) => {
+                    "this finding is old, but only now meets the `fail-on` threshold"
+                }
+                _ => continue,
+            };
+            is_old[index] = false;
+            run.report.findings[index].add_help(help);
+        }
+    }
+
+    /// Returns the baseline to write again, if that is the only step that the change needs.
+    pub(crate) fn stale_baseline(
+        &self,
+        baselines: &Baselines,
+        lookup: &Lookup,
+        run: &Run,
+    ) -> Option<StaleBaseline> {
+        let blocking: Vec<_> =
+            run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
+        if !blocking.iter().all(|finding| self.0.contains(&(finding.file, FindingKey::of(finding)))) {
+            return None;
+        }
+        let project = &run.tasks[blocking.first()?.file.0].applied.project;
+        let paths = baselines.paths_to_read(lookup, run);
+        let own = project.baseline().map(|path| display_path_in(&*lookup.file_system, path, &lookup.here));
+        let own = own.map(PathBuf::from).filter(|path| paths.contains(path));
+        Some(StaleBaseline { path: own.or_else(|| paths.first().cloned())?, is_only_one: paths.len() == 1 })
+    }
+}
+
+impl OldEffects {
+    /// `matches` has, for each current finding, the index of the same finding in the same place of `base`.
+    fn of(baselines: &Baselines, base: &BasePass, matches: &[Option<usize>]) -> Self {
+        let run = &base.pass.run;
+        let effect = |(finding, is_covered): (&Finding, bool)| match is_covered {
+            true => Effect::InBaseline,
+            false if run.is_failed_by(finding) => Effect::Failed,
+            false => Effect::BelowThreshold,
+        };
+        let is_covered = baselines.covered(&base.request.lookup, run);
+        let each: Vec<_> = run.report.findings.iter().zip(is_covered).map(effect).collect();
+        let in_place: HashSet<_> = matches.iter().flatten().collect();
+        let mut moved = HashMap::new();
+        let mut by_rule = HashMap::new();
+        for (index, (finding, effect)) in run.report.findings.iter().zip(&each).enumerate() {
+            keep_worst(&mut by_rule, finding.rule, *effect);
+            if !in_place.contains(&index) {
+                keep_worst(&mut moved, finding.rule, *effect);
+            }
+        }
+        Self { worst: each.iter().max().copied(), each, moved, by_rule }
+    }
+
+    /// Returns the effect that an old finding had. If it is not known which finding that was, the worst candidate
+    /// counts. A base that passed has no `Failed` one, so this never lets a passing run start to fail.
+    fn of_predecessor(&self, finding: &Finding, matched: Option<usize>) -> Option<Effect> {
+        if let Some(index) = matched {
+            return Some(self.each[index]);
+        }
+        self.moved.get(finding.rule).or(self.by_rule.get(finding.rule)).copied().or(self.worst)
+    }
+}
+
+fn keep_worst(effects: &mut HashMap<&'static str, Effect>, rule: &'static str, effect: Effect) {
+    let worst = effects.entry(rule).or_insert(effect);
+    *worst = effect.max(*worst);
+}
