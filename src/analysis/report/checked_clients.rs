@@ -1,16 +1,18 @@
-//! Records which declared clients a run checked, so that an exception for one service leaves the others alone.
+//! Records which clients a run checked, so that an exception for one service or profile leaves the others alone.
 
 use std::collections::{HashMap, HashSet};
 
-/// The files, by name, that declared clients outside the run may load too.
+/// The files, by name, that clients outside the run may load too.
 pub(crate) type PartlyCheckedFiles = HashMap<String, CheckedClients>;
 
-/// The declared clients whose findings in one file are all in the report. Each is named with one environment.
+/// The clients whose findings in one file are all in the report. A declared one is named with one environment.
 pub(crate) enum CheckedClients {
     /// The run does not know which other clients load the file.
     Only(HashSet<String>),
     /// The run knows all clients of the file, so any other name is checked or no longer exists.
     AllExcept(HashSet<String>),
+    /// The file is not declared, and only its clients in these profiles were checked.
+    InProfiles(Vec<String>),
 }
 
 impl CheckedClients {
@@ -18,6 +20,7 @@ impl CheckedClients {
         match self {
             Self::Only(checked) => checked.contains(client),
             Self::AllExcept(skipped) => !skipped.contains(client),
+            Self::InProfiles(_) => false,
         }
     }
 }

@@ -45,7 +45,7 @@ pub(crate) struct FindingFacts {
     thresholds: Mutex<HashMap<FindingKey, Threshold>>,
     /// The values in a chart or overlay that may be shown, because they become public settings.
     pub(crate) public: Vec<Span>,
-    /// The run's partly checked files. All declared files share the list, because the report omits some of them.
+    /// The run's partly checked files. All files share the list, because the report omits some of them.
     pub(crate) partly_checked: Option<Arc<PartlyCheckedFiles>>,
 }
 
@@ -93,7 +93,7 @@ impl FindingFacts {
 }
 
 impl Report {
-    /// Returns the files that may have unchecked declared clients, each with its checked ones.
+    /// Returns the files that may have unchecked clients, each with its checked ones.
     pub(crate) fn partly_checked_files(&self) -> impl Iterator<Item = (&str, &CheckedClients)> {
         let shared = self
             .files

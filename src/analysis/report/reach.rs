@@ -125,10 +125,34 @@ impl Reach {
         Some(part).filter(|part| !part.declared.is_empty())
     }
 
-    /// Adds the declared clients of another scope.
+    /// Whether the scope has only clients in some of `profiles`.
+    pub(super) fn is_limited_to(&self, profiles: &[String]) -> bool {
+        !self.profiles.is_empty() && self.profiles.iter().all(|name| profiles.contains(name))
+    }
+
+    /// Whether this scope may be that of some of the declared clients or profiles of `whole`.
+    pub(super) fn may_be_part_of(&self, whole: &Self) -> bool {
+        if !whole.declared.is_empty() {
+            return !self.declared.is_disjoint(&whole.declared);
+        }
+        self.declared.is_empty()
+            && self.functions == whole.functions
+            && self.environments == whole.environments
+    }
+
+    /// Adds the declared clients and the profiles of another scope.
     pub(super) fn joined(mut self, other: Self) -> Self {
         self.declared.extend(other.declared);
         self.declared_everywhere.extend(other.declared_everywhere);
+        // A scope without profiles has every profile that it does not except.
+        match (self.profiles.is_empty(), other.profiles.is_empty()) {
+            (false, false) => self.profiles.extend(other.profiles),
+            (true, false) => self.except_profiles = &self.except_profiles - &other.profiles,
+            (false, true) => {
+                self.except_profiles = &other.except_profiles - &std::mem::take(&mut self.profiles)
+            }
+            (true, true) => self.except_profiles = &self.except_profiles & &other.except_profiles,
+        }
         self
     }
 

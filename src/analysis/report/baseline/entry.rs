@@ -13,7 +13,7 @@ use crate::{
     analysis::finding::Finding,
     analysis::report::Reach,
     analysis::report::{
-        Report, SecretsCache,
+        CheckedClients, Report, SecretsCache,
         keys::{Values, short_digest},
     },
     base::source::{normalize_path, relative_path},
@@ -105,6 +105,9 @@ impl BaselineRoot {
             let Some(checked) = partly_checked.get(&entry.path) else {
                 return (!reported.contains(&entry.path) && self.file_exists(entry)).then(|| entry.clone());
             };
+            if let CheckedClients::InProfiles(profiles) = checked {
+                return (!entry.reach.is_limited_to(profiles)).then(|| entry.clone());
+            }
             // An entry without declared clients covers them all.
             if entry.reach.declared().is_empty() {
                 return Some(entry.clone());

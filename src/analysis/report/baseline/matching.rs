@@ -54,21 +54,18 @@ pub(super) fn match_findings(
                 })
             });
     }
-    // A shared line has one finding, but its services may have been accepted one at a time.
-    for (current, is_covered) in known
-        .iter()
-        .zip(&mut covered)
-        .filter(|(now, is_covered)| !**is_covered && now.reach.declared().len() > 1)
-    {
+    // A shared line has one finding, but its services or profiles may have been accepted one at a time.
+    for (current, is_covered) in known.iter().zip(&mut covered).filter(|(_, is_covered)| !**is_covered) {
         let entries =
             lookup_keys(current).next().and_then(|key| by_key.get(&[&*current.path, &current.rule, key]));
         let is_part = |index: &&usize| {
             let (entry, count) = &rest[**index];
-            **count > 0
-                && entry.keys == current.keys
-                && !entry.reach.declared().is_disjoint(current.reach.declared())
+            **count > 0 && entry.keys == current.keys && entry.reach.may_be_part_of(&current.reach)
         };
         let parts: Vec<_> = entries.into_iter().flatten().filter(is_part).collect();
+        if parts.len() < 2 {
+            continue;
+        }
         let joined = parts.iter().map(|index| rest[**index].0.reach.clone()).reduce(Reach::joined);
         *is_covered = joined.is_some_and(|reach| reach.covers(&current.reach, &functions))
             && parts.into_iter().all(|index| try_decrement(rest[*index].1));

@@ -119,7 +119,7 @@ pub(crate) fn collect(
         by_file[found.violation.finding.file.0].push(found);
     }
     let dependents = inventory.dependents();
-    let partly_checked = Arc::new(find_partly_checked(files, has_all_profiles));
+    let partly_checked = Arc::new(find_partly_checked(files, lookup.profiles.as_deref()));
     let findings = parallel::map(by_file.into_iter().enumerate().collect(), |(index, mut found)| {
         drop_unaffected_clients(&mut found, &files[index], lookup);
         let mut found = merge_duplicates(found, files);
@@ -135,8 +135,7 @@ pub(crate) fn collect(
         }
         let mut findings =
             apply_file_settings(found, index, files, context, has_all_profiles, lookup.gate.detail);
-        findings.evidence.partly_checked =
-            (files[index].is_declared && !partly_checked.is_empty()).then(|| Arc::clone(&partly_checked));
+        findings.evidence.partly_checked = (!partly_checked.is_empty()).then(|| Arc::clone(&partly_checked));
         findings.evidence.public =
             public.iter().filter(|(file, _)| file.0 == index).map(|(_, span)| *span).collect();
         if inventory.renders.file(&files[index].document).is_some() {

@@ -1,4 +1,4 @@
-//! Finds the declared files for which paths, exclusions or profiles left some clients out of a run.
+//! Finds the files for which paths, exclusions or profiles left some clients out of a run.
 
 use std::collections::{HashMap, HashSet};
 
@@ -14,14 +14,20 @@ struct ClientsOfFile {
     skipped: HashSet<String>,
 }
 
-pub(super) fn find_partly_checked(files: &[LoadedFile], has_all_profiles: bool) -> PartlyCheckedFiles {
+/// `profiles` are those that `--profile` selects.
+pub(super) fn find_partly_checked(files: &[LoadedFile], profiles: Option<&[String]>) -> PartlyCheckedFiles {
     let mut by_file = clients_by_file(files);
     let describe = |file: &LoadedFile| {
         let name = file.document.source().name();
-        let clients = checked_clients(file, by_file.remove(name).unwrap_or_default(), has_all_profiles)?;
+        let clients = if file.is_declared {
+            checked_clients(file, by_file.remove(name).unwrap_or_default(), profiles.is_none())?
+        } else {
+            // A plain file that is read alone is the same in every profile.
+            CheckedClients::InProfiles(profiles.filter(|_| file.standalone_role().is_none())?.to_vec())
+        };
         Some((name.to_owned(), clients))
     };
-    files.iter().filter(|file| file.is_declared).filter_map(describe).collect()
+    files.iter().filter_map(describe).collect()
 }
 
 fn clients_by_file(files: &[LoadedFile]) -> HashMap<&str, ClientsOfFile> {
