@@ -32,6 +32,13 @@ pub(crate) fn calls_key_unread(finding: &Finding) -> bool {
         )
 }
 
+/// Whether a finding says that its line has no effect, whatever its value.
+pub(crate) fn calls_line_ignored(finding: &Finding) -> bool {
+    finding.outcome == Outcome::Ignored
+        || calls_key_unread(finding)
+        || finding.rule == "setting-not-passed-on"
+}
+
 pub(crate) fn concerns_delivery_or_security(finding: &Finding) -> bool {
     is_about_delivery(finding)
         || finding.keys.iter().chain(&intended_key(finding)).any(|name| mentions(name, COSTLY_NAMES))

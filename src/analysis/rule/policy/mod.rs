@@ -23,7 +23,7 @@ use std::collections::HashMap;
 
 pub(in crate::analysis) use self::{evidence::client_evidence_level, profiles::edited_profiles};
 pub(crate) use self::{
-    ignored_keys::{calls_key_unread, concerns_delivery_or_security},
+    ignored_keys::{calls_key_unread, calls_line_ignored, concerns_delivery_or_security},
     keys::keys_assumed_absent,
     violation::{DowngradeReason, Violation},
 };

@@ -8,7 +8,7 @@ use crate::{
     analysis::{
         finding::Finding,
         report::{Causes, FindingKey},
-        rule::{rule, shortfall::Shortfall},
+        rule::{Rule, calls_line_ignored, rule, shortfall::Shortfall},
     },
     base::sort::sorted_unique,
     engine::lint::load::loaded::{ClientId, LoadedFile},
@@ -23,10 +23,30 @@ pub(crate) struct Mistake {
     rule: &'static str,
     /// The guarantee or setting that a requirement demands.
     demand: Option<String>,
-    /// The keys as the client receives them, with digests of their written values.
-    settings: Vec<(String, Option<u64>)>,
+    /// The keys as the client receives them, with their values.
+    settings: Vec<(String, Value)>,
     causes: Causes,
 }
+
+/// The value of a key, as far as it is part of a mistake.
+#[derive(PartialEq, Eq, PartialOrd, Ord, Hash)]
+enum Value {
+    Unset,
+    /// An id, or the value of an ignored line. With another one, the mistake is the same.
+    Irrelevant,
+    Digest(u64),
+}
+
+/// The endings of the keys whose value is an id, without separators.
+const ID_KEYS: [&str; 7] = [
+    "applicationid",
+    "clientid",
+    "groupid",
+    "groupinstanceid",
+    "transactionalid",
+    "transactionalidprefix",
+    "transactionidprefix",
+];
 
 impl Mistake {
     pub(crate) fn is_about_requirement(&self) -> bool {
@@ -42,7 +62,7 @@ impl Mistake {
     /// Whether the mistake is only about keys that are not set. Such a mistake cannot have been copied from
     /// elsewhere.
     pub(crate) fn is_omission(&self) -> bool {
-        !self.settings.is_empty() && self.settings.iter().all(|(_, value)| value.is_none())
+        !self.settings.is_empty() && self.settings.iter().all(|(_, value)| *value == Value::Unset)
     }
 }
 
@@ -85,7 +105,14 @@ impl Subjects {
             // A framework's prefixes select its clients, but an application's prefix is only a name.
             let drops_prefix = files[client.file].client(client).classification.kind.is_client();
             let settings = finding.keys.iter().map(|key| setting(key, drops_prefix, part(&client), flagged));
-            let settings = sorted_unique(settings.map(|(key, value)| (key, value.map(&mut digest))));
+            let settings = sorted_unique(settings.map(|(key, text)| {
+                let value = match text {
+                    None => Value::Unset,
+                    Some(_) if is_value_irrelevant(finding, &key) => Value::Irrelevant,
+                    Some(text) => Value::Digest(digest(text)),
+                };
+                (key, value)
+            }));
             let demand = shortfall.and_then(|own| Some(own.requirement.as_ref()?.condition.clone()));
             Subject {
                 mistake: Mistake { rule: finding.rule, demand, settings, causes: causes.clone() },
@@ -98,6 +125,14 @@ impl Subjects {
     pub(crate) fn get(&self, finding: &Finding) -> Option<&Subject> {
         self.by_finding.get(&FindingKey::of(finding))
     }
+}
+
+fn is_value_irrelevant(finding: &Finding, key: &str) -> bool {
+    // A requirement may ask for a certain id.
+    if Rule::reports_requirement(finding.rule) {
+        return false;
+    }
+    calls_line_ignored(finding) || ID_KEYS.iter().any(|ending| key.ends_with(ending))
 }
 
 /// Looks up a key in a client, or else in the entry that the finding points at. Case and separators are dropped,
