@@ -9,6 +9,7 @@
 //! | `assignments` | the lines that set a name which its caller gives |
 //! | `access` | whether the code around a key reads it, writes it or only names it |
 //! | `lookups` | the lines that read a key, or name a JAAS file |
+//! | `connections` | the containers of a file, and its addresses, groups and topics |
 //! | `replicas` | the replication settings of topics and clusters |
 //! | `signatures` | the clients of the known `tools`, such as log shippers |
 //! | `uses` | code that uses a client from another package, with `imports` and `libraries` |
@@ -17,6 +18,8 @@
 pub(crate) mod access;
 mod assignments;
 mod comments;
+#[cfg(feature = "system")]
+pub(crate) mod connections;
 #[cfg(feature = "system")]
 mod constants;
 mod dependencies;

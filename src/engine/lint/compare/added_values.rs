@@ -2,11 +2,14 @@
 //! overrides an existing service or chart.
 
 use std::{
+    cell::LazyCell,
     collections::{HashMap, HashSet},
     path::Path,
 };
 
 use super::{
+    base_pass::BasePass,
+    first_clients::{ChangedText, KafkaUsers},
     loss_report::{LossReport, UNDO_LINE},
     old_files::OldFiles,
 };
@@ -57,10 +60,10 @@ pub(super) fn compared_lines(pairs: &[[&ListedClient; 2]]) -> HashSet<(String, u
     settings.chain(overrides).collect()
 }
 
-/// Adds a finding for each of `values` that none of `bases` has. The first of those is the revision of `before`.
+/// Adds a finding for each of `values` that none of `bases` has. The first of those has the files of `base`.
 pub(super) fn report_added_values(
     values: &[WeakValue],
-    before: &[ListedClient],
+    base: &BasePass,
     compared: &HashSet<(String, usize)>,
     bases: &[OldFiles<'_>],
     report: &mut LossReport<'_>,
@@ -68,7 +71,8 @@ pub(super) fn report_added_values(
     if values.is_empty() {
         return;
     }
-    let rows = OldRows::new(before, &bases[0]);
+    let rows = OldRows::new(&base.pass.clients, &bases[0]);
+    let users = KafkaUsers::new(base, &bases[0]);
     let values = values.iter().filter(|value| !bases[0].splits.may_be_weaker(&value.file));
     for (name, values) in group_by_key(values.map(|value| (&*value.file, value))) {
         let Some((_, source)) = report.peek(name).filter(|_| report.includes(name, Edition::V2026_4)) else {
@@ -81,10 +85,14 @@ pub(super) fn report_added_values(
             .collect();
         let added: Vec<_> = old.iter().map(|old| added_spans(&source, old.as_ref())).collect();
         let has_own_clients = is_source_code(name) && !changes_spring_client(&source);
+        let text = LazyCell::new(|| ChangedText::new(bases[0].path(name), old[0].as_ref(), &source));
         for value in values {
             let is_added = added.iter().all(|spans| spans.contains(&value.span))
                 && !compared.contains(&(name.to_owned(), source.line_at(value.span.start)));
-            if is_added && rows.may_lose(value, old[0].is_none(), has_own_clients) {
+            if !is_added || !rows.may_lose(value, old[0].is_none(), has_own_clients) {
+                continue;
+            }
+            if !users.is_first_client(value, &text, &report.rows_in(name)) {
                 add_finding(value, report);
             }
         }

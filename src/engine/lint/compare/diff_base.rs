@@ -130,7 +130,7 @@ pub(crate) fn apply(
         &mut report,
     );
     drop(gained);
-    report_added_values(&weak_values, &old.pass.clients, &compared, &files, &mut report);
+    report_added_values(&weak_values, &old, &compared, &files, &mut report);
     for window in windows {
         window.report(&mut report);
     }

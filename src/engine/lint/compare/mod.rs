@@ -10,6 +10,7 @@ mod changed_files;
 mod changed_lines;
 mod client_pairs;
 pub(super) mod diff_base;
+mod first_clients;
 mod gate_notices;
 mod guarantee_changes;
 #[cfg(test)]

@@ -28,6 +28,8 @@ pub(crate) struct WeakValue {
     pub(crate) scopes: Vec<PathBuf>,
     /// Whether a row has it. It then counts only if that row is new and overrides one of the `scopes`.
     pub(crate) has_row: bool,
+    /// Whether it is an environment variable, which any program may read.
+    pub(crate) is_variable: bool,
 }
 
 /// Returns the weak values of a text, whether or not a reader understands them.
@@ -136,6 +138,17 @@ impl WeakValue {
         let mut scopes = Owner::of(source, evidence.span, &evidence.section, cache).modules().to_vec();
         scopes.extend(charts_around(&cache.path(source), cache).next().map(Path::to_owned));
         let weakening = evidence.weakening()?.clone();
-        Some(Self { file: source.name().into(), span: evidence.span, weakening, scopes, has_row })
+        let is_variable = matches!(
+            evidence.subject,
+            Subject::Setting { spelling: Spelling::Variable | Spelling::FrameworkVariable, .. }
+        );
+        Some(Self {
+            file: source.name().into(),
+            span: evidence.span,
+            weakening,
+            scopes,
+            has_row,
+            is_variable,
+        })
     }
 }

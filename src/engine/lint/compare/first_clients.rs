@@ -1,0 +1,125 @@
+//! Tells whether a weak value is for the first client of its owner. Such a client has no guarantee to lose.
+
+use std::{
+    cell::OnceCell,
+    collections::{HashMap, HashSet},
+    path::{Path, PathBuf},
+};
+
+use super::{base_pass::BasePass, old_files::OldFiles};
+use crate::{
+    analysis::rows::ListedClient,
+    base::source::Source,
+    engine::lint::load::coverage::WeakValue,
+    input::{
+        evidence::{
+            connections::{Connections, Container},
+            is_searched,
+        },
+        layout::is_source_code,
+    },
+};
+
+/// The owners that used Kafka in the base revision.
+pub(super) struct KafkaUsers<'a> {
+    base: &'a BasePass,
+    /// The files with a row or a gap, and the directories above them.
+    paths: HashSet<PathBuf>,
+    services: HashSet<&'a str>,
+    /// Each image, with whether one of its containers had an address, a group or a topic.
+    images: OnceCell<HashMap<String, bool>>,
+}
+
+/// The two texts of a file that gains a weak value.
+pub(super) struct ChangedText {
+    path: PathBuf,
+    /// Empty for a new file.
+    old: Connections,
+    now: Connections,
+}
+
+impl ChangedText {
+    pub(super) fn new(path: PathBuf, old: Option<&Source>, now: &Source) -> Self {
+        Self { path, old: old.map(Connections::of).unwrap_or_default(), now: Connections::of(now) }
+    }
+}
+
+impl<'a> KafkaUsers<'a> {
+    pub(super) fn new(base: &'a BasePass, files: &OldFiles<'_>) -> Self {
+        let rows = &base.pass.clients;
+        let gaps = base.pass.run.report.not_checked.iter().map(|gap| &gap.path);
+        let names = rows.iter().map(|row| &row.path).chain(gaps);
+        let paths: Vec<_> = names.flat_map(|name| files.current_paths(name)).collect();
+        Self {
+            base,
+            paths: paths.iter().flat_map(|path| path.ancestors()).map(Path::to_owned).collect(),
+            services: rows.iter().map(|row| row.identity.service_name().short).collect(),
+            images: OnceCell::new(),
+        }
+    }
+
+    /// Whether the owner of a value had no row, gap or address, and is new or gains an address, a group or a topic.
+    /// `rows` are the current rows of the value's file.
+    pub(super) fn is_first_client(
+        &self,
+        value: &WeakValue,
+        text: &ChangedText,
+        rows: &[&ListedClient],
+    ) -> bool {
+        if value.scopes.iter().any(|scope| self.paths.contains(scope)) {
+            return false;
+        }
+        if let Some(container) = text.now.container_at(value.span.start) {
+            return self.is_first_in_container(container, text, rows);
+        }
+        // Outside a container and a module, any client may get a variable.
+        if value.is_variable && value.scopes.is_empty() && !self.services.is_empty() {
+            return false;
+        }
+        if self.paths.contains(&text.path) || text.old.has_any() {
+            return false;
+        }
+        text.now.has_any()
+    }
+
+    fn is_first_in_container(
+        &self,
+        container: &Container,
+        text: &ChangedText,
+        rows: &[&ListedClient],
+    ) -> bool {
+        let mut own =
+            rows.iter().filter(|row| row.span.is_none_or(|span| container.span.contains(span.start)));
+        if own.any(|row| self.services.contains(row.identity.service_name().short)) {
+            return false;
+        }
+        if let Some(was_connected) = self.images().get(&container.image) {
+            return !was_connected && text.now.has_any_in(container.span);
+        }
+        // Otherwise an existing container may only have got another image.
+        text.now.containers.len() > text.old.containers.len()
+    }
+
+    fn images(&self) -> &HashMap<String, bool> {
+        self.images.get_or_init(|| {
+            let lookup = &self.base.request.lookup;
+            let mut images = HashMap::new();
+            for input in &self.base.request.inputs {
+                let name = input.shown.rsplit('/').next().unwrap_or_default();
+                if is_source_code(name) || !is_searched(name) {
+                    continue;
+                }
+                let Ok(bytes) = lookup.file_system.read(&input.path(&lookup.here)) else { continue };
+                let source = Source::new(&input.shown, bytes);
+                if !source.contains_any(&["image"]) {
+                    continue;
+                }
+                let found = Connections::of(&source);
+                for container in &found.containers {
+                    *images.entry(container.image.clone()).or_default() |= found.has_any_in(container.span);
+                }
+            }
+            images
+        })
+    }
+}
