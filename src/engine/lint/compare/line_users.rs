@@ -111,6 +111,12 @@ impl<'a> LineUsers<'a> {
         self.now.get(&(at.source.name(), at.line())).is_some_and(|rows| rows.iter().all(is_excused))
     }
 
+    /// Whether a new line has clients, and each of them is known to lack a guarantee as written.
+    pub(super) fn all_lack(&self, at: &FileSpan, guarantee: DeliveryGuarantee) -> bool {
+        let rows = self.now.get(&(at.source.name(), at.line()));
+        rows.is_some_and(|rows| rows.iter().all(|row| row.has_guarantee_as_written(guarantee) == Some(false)))
+    }
+
     /// Whether a file of the base revision configured a client.
     pub(super) fn had_client(&self, name: &str) -> bool {
         self.old_files.contains(name)

@@ -88,7 +88,9 @@ pub(super) fn weaker_lines<'a>(
             (Some("acks=0"), "acks=1") => {}
             (Some("acks=1"), "acks=0") => add(new, true, format!("line {line} lowers acks from 1 to 0")),
             (_, setting) => {
-                add(new, false, format!("line {line} sets {setting}, which can take `{name}` away"));
+                let effect = describe_consequence(new, &clients)
+                    .map_or_else(|| format!("which can take `{name}` away"), |effect| format!("so {effect}"));
+                add(new, false, format!("line {line} sets {setting}, {effect}"));
             }
         }
     }
@@ -119,6 +121,25 @@ pub(super) fn weaker_lines<'a>(
         }
     }
     found
+}
+
+/// Returns what follows from a weak value, if all clients that get it are known to lack its guarantee.
+fn describe_consequence(value: &Value, clients: &LineUsers<'_>) -> Option<&'static str> {
+    if !clients.all_lack(&value.at, value.guarantee) {
+        return None;
+    }
+    Some(match value.guarantee {
+        DeliveryGuarantee::AcksAll => "a broker's failure can lose records that were sent",
+        // Only a producer that retries can lose the order.
+        DeliveryGuarantee::Idempotent if clients.all_lack(&value.at, DeliveryGuarantee::Ordered) => {
+            "retries can write duplicates"
+        }
+        DeliveryGuarantee::Idempotent => "the producer is not idempotent",
+        DeliveryGuarantee::Ordered => "retries can reorder records",
+        DeliveryGuarantee::Transactional => "records are written outside transactions",
+        DeliveryGuarantee::ReadCommitted => "the consumer reads aborted records too",
+        DeliveryGuarantee::ManualCommit => "offsets can be committed before their records are processed",
+    })
 }
 
 /// Returns a notice for each file that loses its `sasl.jaas.config`, if the new finding about that is only an info.
