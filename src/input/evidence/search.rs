@@ -33,6 +33,8 @@ pub(crate) enum SearchScope {
     Whole,
     /// In code that mentions Kafka, a common word such as `acks` counts too. This is enough for a notice.
     Lenient,
+    /// The file is known to configure a client, so a common word counts even if nothing mentions Kafka.
+    OfClient,
 }
 
 /// Returns the evidence in a file, in order. `path` is its path in the project.
@@ -92,13 +94,15 @@ fn search_part(
         find_tools(&outline, &text)
     };
     Span::merge_overlapping(&mut blocks);
-    let names_kafka = mentions(name, "kafka") || text.contains("afka") || text.contains("AFKA");
+    let is_of_client = scope == SearchScope::OfClient;
+    let names_kafka =
+        is_of_client || mentions(name, "kafka") || text.contains("afka") || text.contains("AFKA");
     let settings = SettingSearch {
         outline: &outline,
         path,
         other_keys,
         names_kafka,
-        is_kafka_code: scope == SearchScope::Lenient && is_code && names_kafka,
+        is_kafka_code: is_of_client || scope == SearchScope::Lenient && is_code && names_kafka,
         mentions_kafka: names_kafka || text.contains("ootstrap") || text.contains("OOTSTRAP"),
         finds_addresses: !is_build && addresses_count_in(path, bytes),
     };

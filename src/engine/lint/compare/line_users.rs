@@ -111,6 +111,16 @@ impl<'a> LineUsers<'a> {
         self.now.get(&(at.source.name(), at.line())).is_some_and(|rows| rows.iter().all(is_excused))
     }
 
+    /// Whether a listed client got a line of the base revision.
+    pub(super) fn was_used(&self, at: &FileSpan) -> bool {
+        self.before.contains_key(&(at.source.name(), at.line()))
+    }
+
+    /// Whether a listed client gets a current line.
+    pub(super) fn is_used(&self, at: &FileSpan) -> bool {
+        self.now.contains_key(&(at.source.name(), at.line()))
+    }
+
     /// Whether a new line has clients, and each of them is known to lack a guarantee as written.
     pub(super) fn all_lack(&self, at: &FileSpan, guarantee: DeliveryGuarantee) -> bool {
         let rows = self.now.get(&(at.source.name(), at.line()));

@@ -12,7 +12,7 @@ use crate::{
     input::evidence::{squash, without_comments},
     input::{
         client::FileSpan,
-        evidence::{SearchScope, Subject, search, strong_value, written_keys},
+        evidence::{Evidence, SearchScope, Subject, search, strong_value, written_keys},
     },
     kafka::DeliveryGuarantee,
     model::resolve::take_known_matches,
@@ -54,17 +54,19 @@ pub(super) fn weaker_lines<'a>(
     files: &[ChangedFile],
     clients: impl FnOnce() -> LineUsers<'a>,
 ) -> BTreeSet<WeakerLine> {
+    let clients = std::cell::LazyCell::new(clients);
     let mut keys = [HashMap::new(), HashMap::new()];
     let all: [Vec<_>; 2] = [0, 1].map(|side| {
         let sources = files
             .iter()
             .zip(0..)
             .filter_map(|(file, index)| Some((index, [&file.old, &file.now][side].as_ref()?)));
-        sources.flat_map(|(index, source)| values_in(index, source, &mut keys[side])).collect()
+        let has_client = |at: &FileSpan| if side == 0 { clients.was_used(at) } else { clients.is_used(at) };
+        sources.flat_map(|(index, source)| values_in(index, source, &has_client, &mut keys[side])).collect()
     });
     let [mut removed, added] = differences(&all);
     removed.retain(|old| old.kind != Kind::Constant || keys[1].get(old.key) < keys[0].get(old.key));
-    let (clients, mut found) = (std::cell::LazyCell::new(clients), BTreeSet::new());
+    let mut found = BTreeSet::new();
     let replaced: HashMap<_, _> = removed.iter().map(|old| ((old.file, old.key), &*old.setting)).collect();
     let mut add = |value: &Value, is_lowered, message| {
         let path = files[value.file].now.as_ref().map(|now| now.name().to_owned());
@@ -162,17 +164,34 @@ pub(super) fn deleted_logins(files: &[ChangedFile], report: &Report) -> Vec<Weak
 
 /// Returns the places where the `old` text of a file had the weak value of a line, unless the file now has it more often.
 pub(super) fn earlier_places(at: &FileSpan, old: &Source) -> Option<Vec<FileSpan>> {
-    let [before, now] = [old, &at.source].map(|source| values_in(0, source, &mut HashMap::new()));
+    let [before, now] = [old, &at.source].map(|source| values_in(0, source, &|_| false, &mut HashMap::new()));
     let own = now.iter().find(|value| value.kind == Kind::Weak && value.at.line() == at.line())?;
     let places: Vec<_> =
         before.into_iter().filter(|value| value.setting == own.setting).map(|value| value.at).collect();
     (places.len() >= now.iter().filter(|value| value.setting == own.setting).count()).then_some(places)
 }
 
+/// Returns the settings that the search finds in a file, and those lines that a listed client is known to get.
+fn settings_in(source: &Source, has_client: &dyn Fn(&FileSpan) -> bool) -> Vec<Evidence> {
+    let mut found = search(source, source.name(), SearchScope::Lenient, &[]);
+    let known: HashSet<_> = found.iter().map(|one| one.span).collect();
+    let mut further = search(source, source.name(), SearchScope::OfClient, &[]);
+    further.retain(|one| {
+        !known.contains(&one.span) && has_client(&FileSpan { source: source.clone(), span: one.span })
+    });
+    found.extend(further);
+    found
+}
+
 /// Returns the weak values, strong values and constants of a file, and counts each of its delivery settings in `keys`.
-fn values_in(file: usize, source: &Source, keys: &mut HashMap<&'static str, usize>) -> Vec<Value> {
+fn values_in(
+    file: usize,
+    source: &Source,
+    has_client: &dyn Fn(&FileSpan) -> bool,
+    keys: &mut HashMap<&'static str, usize>,
+) -> Vec<Value> {
     let mut values = Vec::new();
-    for evidence in search(source, source.name(), SearchScope::Lenient, &[]) {
+    for evidence in settings_in(source, has_client) {
         let Subject::Setting { key, value, weakening, .. } = evidence.subject else { continue };
         let (kind, guarantee, setting) = match (weakening, strong_value(key, &value)) {
             (Some(weak), _) => (Kind::Weak, weak.guarantee, weak.setting),
