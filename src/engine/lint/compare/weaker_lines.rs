@@ -8,11 +8,13 @@ use crate::{
         finding::{Finding, Severity},
         report::Report,
     },
-    base::source::Source,
+    base::source::{Source, Span},
     input::evidence::{squash, without_comments},
     input::{
         client::FileSpan,
-        evidence::{Evidence, SearchScope, Subject, search, strong_value, written_keys},
+        evidence::{
+            Evidence, SearchScope, Subject, has_client_prefix, mentions, search, strong_value, written_keys,
+        },
     },
     kafka::DeliveryGuarantee,
     model::resolve::take_known_matches,
@@ -180,7 +182,21 @@ fn settings_in(source: &Source, has_client: &dyn Fn(&FileSpan) -> bool) -> Vec<E
         !known.contains(&one.span) && has_client(&FileSpan { source: source.clone(), span: one.span })
     });
     found.extend(further);
+    found.retain(|one| !names_placeholder_of_framework_key(one, source));
     found
+}
+
+/// Whether evidence is the name of a placeholder in the value of a framework's key. That key says what the line sets.
+fn names_placeholder_of_framework_key(evidence: &Evidence, source: &Source) -> bool {
+    let start = evidence.span.start;
+    let before = source.text(Span::new(source.whole_line(start).start, start));
+    if !before.ends_with("${") {
+        return false;
+    }
+    // The title ends with the keys above the line, from the innermost to the outermost.
+    let path =
+        evidence.section.title.lines().rev().chain([&*before]).collect::<String>().replace([':', ' '], "");
+    has_client_prefix(&path) || mentions(&path, "springcloudstream")
 }
 
 /// Returns the weak values, strong values and constants of a file, and counts each of its delivery settings in `keys`.
