@@ -15,6 +15,7 @@ use super::{
     changed_files::{changed_files, gained_settings},
     changed_lines::ChangedLines,
     client_pairs::{Pairing, pair_revisions},
+    deleted_logins::deleted_logins,
     guarantee_changes::{ChangedClient, compare, newly_listed_clients},
     line_users::LineUsers,
     loss_report::LossReport,
@@ -26,7 +27,7 @@ use super::{
     opt_outs::remove_opt_outs,
     replica_changes::lowered_replicas,
     review::Comparison,
-    weaker_lines::{WeakerLine, deleted_logins, weaker_lines},
+    weaker_lines::{WeakerLine, weaker_lines},
     window_changes::UncheckedWindow,
 };
 use crate::{
@@ -154,7 +155,7 @@ fn weaker_since_all(
         let users = || LineUsers::new([&base.pass.clients, &now.clients], pairing);
         let mut lines = weaker_lines(&files, users);
         lines.extend(lowered_replicas(&files));
-        lines.extend(deleted_logins(&files, &now.run.report));
+        lines.extend(deleted_logins(&files, &base.pass, now, &pairing.pairs));
         lines
     });
     each.reduce(|all, lines| all.into_iter().filter(|line| lines.contains(line)).collect())

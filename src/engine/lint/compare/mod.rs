@@ -9,6 +9,7 @@ mod blame;
 mod changed_files;
 mod changed_lines;
 mod client_pairs;
+mod deleted_logins;
 pub(super) mod diff_base;
 mod first_clients;
 mod gate_notices;

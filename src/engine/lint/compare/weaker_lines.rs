@@ -4,12 +4,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 
 use super::{changed_files::ChangedFile, line_users::LineUsers};
 use crate::{
-    analysis::{
-        finding::{Finding, Severity},
-        report::Report,
-    },
     base::source::{Source, Span},
-    input::evidence::{squash, without_comments},
     input::{
         client::FileSpan,
         evidence::{
@@ -144,24 +139,6 @@ fn describe_consequence(value: &Value, clients: &LineUsers<'_>) -> Option<&'stat
         DeliveryGuarantee::ReadCommitted => "the consumer reads aborted records too",
         DeliveryGuarantee::ManualCommit => "offsets can be committed before their records are processed",
     })
-}
-
-/// Returns a notice for each file that loses its `sasl.jaas.config`, if the new finding about that is only an info.
-pub(super) fn deleted_logins(files: &[ChangedFile], report: &Report) -> Vec<WeakerLine> {
-    let is_lowered = |one: &&Finding| one.rule == "jaas-config-missing" && one.severity == Severity::Info;
-    let Some(finding) = report.findings.iter().find(is_lowered) else { return Vec::new() };
-    let count = |source: &Option<Source>| {
-        source
-            .as_ref()
-            .map_or(0, |own| squash(&without_comments(own.file_name(), own.bytes())).matches("jaas").count())
-    };
-    let notice = |file: &ChangedFile| WeakerLine {
-        path: file.now.as_ref().unwrap_or(report.file(finding.file).source()).name().into(),
-        key: "sasl.jaas.config",
-        is_lowered: false,
-        message: "sasl.jaas.config is removed, so the client starts only if its JVM gets a JAAS file".into(),
-    };
-    files.iter().filter(|file| count(&file.now) < count(&file.old)).map(notice).collect()
 }
 
 /// Returns the places where the `old` text of a file had the weak value of a line, unless the file now has it more often.

@@ -1,0 +1,48 @@
+//! Finds the clients that lose their `sasl.jaas.config`, if the new finding about that is only an info.
+
+use std::collections::HashSet;
+
+use super::{changed_files::ChangedFile, weaker_lines::WeakerLine};
+use crate::{
+    analysis::{
+        finding::{Finding, Severity},
+        rows::ListedClient,
+    },
+    base::source::Source,
+    engine::lint::pass::run::Pass,
+    input::evidence::mentions,
+};
+
+/// Returns a notice for each file from which such a client got its login. `pairs` has the old and the current rows.
+pub(super) fn deleted_logins(
+    files: &[ChangedFile],
+    old: &Pass,
+    now: &Pass,
+    pairs: &[[&ListedClient; 2]],
+) -> Vec<WeakerLine> {
+    let is_lowered = |one: &&Finding| one.rule == "jaas-config-missing" && one.severity == Severity::Info;
+    let findings = now.run.report.findings.iter().filter(is_lowered);
+    let subjects = findings.filter_map(|finding| now.subjects.get(&finding.file)?.get(finding));
+    let without_login: HashSet<_> = subjects.flat_map(|subject| &subject.clients).collect();
+    let affected = pairs.iter().filter(|[_, row]| without_login.contains(&row.identity));
+    let notice = |[before, row]: &[&ListedClient; 2]| {
+        let name = file_with_login(before, old)?;
+        let file = files.iter().find(|file| file.old.as_ref().map(Source::name) == Some(name))?;
+        Some(WeakerLine {
+            path: file.now.as_ref().map_or(&*row.path, Source::name).into(),
+            key: "sasl.jaas.config",
+            is_lowered: false,
+            message: "sasl.jaas.config is removed, so the client starts only if its JVM gets a JAAS file"
+                .into(),
+        })
+    };
+    affected.filter_map(notice).collect()
+}
+
+/// Returns the name of the file that gives a row its JAAS setting.
+fn file_with_login<'a>(row: &ListedClient, pass: &'a Pass) -> Option<&'a str> {
+    let file = pass.run.report.files.iter().find(|file| file.source().name() == row.original_path())?;
+    let part = file.document.parts_or_self().get(row.part)?;
+    let login = part.entries().find(|entry| mentions(entry.key, "jaas"))?;
+    Some(part.locate(login.span()).0.name())
+}
