@@ -112,7 +112,7 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
             } else if !loaders.can_repeat(line, loader) {
                 "would be overridden, or change the value of another environment"
             } else {
-                copies.entry(file).or_default().insert(line.key, line.value);
+                copies.entry(file).or_default().insert(line.key, line);
                 continue;
             };
             notices.note(&format!(
@@ -123,14 +123,24 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
     let mut changed = Vec::new();
     for (file, lines) in copies {
         let source = report.file(file).source();
-        let append = |text: Source, (key, value)| {
+        let append = |text: Source, line: &Entry<'_>| {
+            let Entry { key, value, .. } = *line;
             let document = reader::read(text.clone());
             let change =
                 document.with_entry(document.entries().last(), NewEntry { key, value, because: "" })?;
             Some(Source::new(text.name(), apply_edits(&text, &[Edit::of(file, change)])?))
         };
-        if let Some(after) = lines.into_iter().try_fold(source.clone(), append) {
+        if let Some(after) = lines.values().try_fold(source.clone(), append) {
             write(&pass.run.tasks[file.0].input, source, &after)?;
+            for line in lines.values() {
+                notices.note(&format!(
+                    "{}: copied {}={} from {}, so that its comment covers no other client",
+                    source.name(),
+                    line.key,
+                    line.value,
+                    line.source().name()
+                ));
+            }
             changed.push(after);
         }
     }
