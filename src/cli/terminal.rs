@@ -125,7 +125,7 @@ impl Terminal {
         let style = if self.err_color { color.on_default().bold() } else { Style::new() };
         let mut line = format!("{style}{label}{style:#}: {}", escaped(text));
         if let Some(width) = self.err_width {
-            line = TextStyle { color: self.err_color, width }.fill(&line, "", "  ");
+            line = TextStyle { color: self.err_color, width }.fill_advice(&line, "", "  ");
         }
         let _ = writeln!(self.err, "{line}");
     }

@@ -67,6 +67,19 @@ impl TextStyle {
         textwrap::fill(text, options)
     }
 
+    /// Wraps text like `fill`, but gives each quoted comment or command of ackward a line of its own. That line is
+    /// never wrapped, so that it can be pasted.
+    pub(crate) fn fill_advice(self, text: &str, first: &str, rest: &str) -> String {
+        let Some(Dictation { before, quoted, after }) = Dictation::first_in(text) else {
+            return self.fill(text, first, rest);
+        };
+        let start = format!("{}\n{rest}  {quoted}", self.fill(before.trim_end(), first, rest));
+        match after.trim_start_matches([' ', ';', ',', '.']) {
+            "" => start,
+            after => format!("{start}\n{}", self.fill_advice(after, rest, rest)),
+        }
+    }
+
     /// Wraps text like `fill`, but never between a number and its unit.
     pub fn fill_prose(self, text: &str, first: &str, rest: &str) -> String {
         let mut glued = String::with_capacity(text.len());
@@ -82,6 +95,24 @@ impl TextStyle {
             }
         }
         self.fill(&glued, first, rest).replace('\u{a0}', " ")
+    }
+}
+
+/// A text that is split at a comment or command in backticks.
+struct Dictation<'a> {
+    before: &'a str,
+    quoted: &'a str,
+    after: &'a str,
+}
+
+impl<'a> Dictation<'a> {
+    fn first_in(text: &'a str) -> Option<Self> {
+        text.match_indices('`').step_by(2).find_map(|(start, _)| {
+            let (quoted, after) = text[start + 1..].split_once('`')?;
+            let is_command = quoted.starts_with("ackward ");
+            let is_comment = quoted.split(' ').nth(1) == Some("ackward:");
+            (is_command || is_comment).then(|| Self { before: &text[..start], quoted, after })
+        })
     }
 }
 

@@ -254,7 +254,7 @@ impl FindingBlock<'_> {
         let mut lead = format!("  {color}help{color:#}: ");
         if let Some(help) = &finding.help {
             let help = files.file(finding.file).secrets.clean(help);
-            writeln!(out, "{}", style.fill(&help, &lead, &" ".repeat(8)))?;
+            writeln!(out, "{}", style.fill_advice(&help, &lead, &" ".repeat(8)))?;
             lead = " ".repeat(8);
         }
         if self.hint {
