@@ -15,7 +15,10 @@ const CONNECTION_NAMES: [&str; 8] = [
     "zookeeperconnect",
 ];
 
-/// What a file says about the programs that it connects to Kafka.
+/// The keys with which a container imports variables. `: *` refers to a YAML anchor.
+const IMPORTS: [&str; 4] = ["envFrom", "env_file", "extends:", ": *"];
+
+/// The containers of a file, and its names of addresses, groups and topics.
 #[derive(Default)]
 pub(crate) struct Connections {
     /// The offsets of the names of addresses, groups and topics.
@@ -28,6 +31,8 @@ pub(crate) struct Container {
     /// The last part of the image's name, without its tag.
     pub(crate) image: String,
     pub(crate) span: Span,
+    /// Whether it takes variables from a file, a `ConfigMap`, a Secret or an anchor without naming them.
+    pub(crate) imports_variables: bool,
 }
 
 impl Connections {
@@ -44,7 +49,13 @@ impl Connections {
             let Some(image) = line.value_of("image").or_else(|| line.inline_image()) else { continue };
             let section = outline.section(index);
             if section.has_literal_image {
-                found.containers.push(Container { image: short_name(image).into(), span: section.span });
+                let own = &text[section.span.start..section.span.end];
+                let imports_variables = IMPORTS.iter().any(|marker| own.contains(marker));
+                found.containers.push(Container {
+                    image: short_name(image).into(),
+                    span: section.span,
+                    imports_variables,
+                });
             }
         }
         found

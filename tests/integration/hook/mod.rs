@@ -5,6 +5,7 @@ mod blame;
 mod changes;
 mod compared_clients;
 mod doubt;
+mod first_clients;
 mod losses;
 mod nothing_worse;
 mod property;

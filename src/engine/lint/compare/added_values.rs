@@ -92,7 +92,7 @@ pub(super) fn report_added_values(
             if !is_added || !rows.may_lose(value, old[0].is_none(), has_own_clients) {
                 continue;
             }
-            if !users.is_first_client(value, &text, &report.rows_in(name)) {
+            if !users.is_first_client(value, &text) {
                 add_finding(value, report);
             }
         }

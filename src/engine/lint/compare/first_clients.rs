@@ -8,7 +8,6 @@ use std::{
 
 use super::{base_pass::BasePass, old_files::OldFiles};
 use crate::{
-    analysis::rows::ListedClient,
     base::source::Source,
     engine::lint::load::coverage::WeakValue,
     input::{
@@ -25,8 +24,7 @@ pub(super) struct KafkaUsers<'a> {
     base: &'a BasePass,
     /// The files with a row or a gap, and the directories above them.
     paths: HashSet<PathBuf>,
-    services: HashSet<&'a str>,
-    /// Each image, with whether one of its containers had an address, a group or a topic.
+    /// Each image, with whether one of its containers had an address, a group or a topic, or may have imported one.
     images: OnceCell<HashMap<String, bool>>,
 }
 
@@ -53,27 +51,20 @@ impl<'a> KafkaUsers<'a> {
         Self {
             base,
             paths: paths.iter().flat_map(|path| path.ancestors()).map(Path::to_owned).collect(),
-            services: rows.iter().map(|row| row.identity.service_name().short).collect(),
             images: OnceCell::new(),
         }
     }
 
     /// Whether the owner of a value had no row, gap or address, and is new or gains an address, a group or a topic.
-    /// `rows` are the current rows of the value's file.
-    pub(super) fn is_first_client(
-        &self,
-        value: &WeakValue,
-        text: &ChangedText,
-        rows: &[&ListedClient],
-    ) -> bool {
+    pub(super) fn is_first_client(&self, value: &WeakValue, text: &ChangedText) -> bool {
         if value.scopes.iter().any(|scope| self.paths.contains(scope)) {
             return false;
         }
         if let Some(container) = text.now.container_at(value.span.start) {
-            return self.is_first_in_container(container, text, rows);
+            return self.is_first_in_container(container, text);
         }
         // Outside a container and a module, any client may get a variable.
-        if value.is_variable && value.scopes.is_empty() && !self.services.is_empty() {
+        if value.is_variable && value.scopes.is_empty() && !self.base.pass.clients.is_empty() {
             return false;
         }
         if self.paths.contains(&text.path) || text.old.has_any() {
@@ -82,21 +73,11 @@ impl<'a> KafkaUsers<'a> {
         text.now.has_any()
     }
 
-    fn is_first_in_container(
-        &self,
-        container: &Container,
-        text: &ChangedText,
-        rows: &[&ListedClient],
-    ) -> bool {
-        let mut own =
-            rows.iter().filter(|row| row.span.is_none_or(|span| container.span.contains(span.start)));
-        if own.any(|row| self.services.contains(row.identity.service_name().short)) {
-            return false;
-        }
+    fn is_first_in_container(&self, container: &Container, text: &ChangedText) -> bool {
         if let Some(was_connected) = self.images().get(&container.image) {
             return !was_connected && text.now.has_any_in(container.span);
         }
-        // Otherwise an existing container may only have got another image.
+        // The image is new. Unless the file gains a container, an existing one only got another image.
         text.now.containers.len() > text.old.containers.len()
     }
 
@@ -116,7 +97,8 @@ impl<'a> KafkaUsers<'a> {
                 }
                 let found = Connections::of(&source);
                 for container in &found.containers {
-                    *images.entry(container.image.clone()).or_default() |= found.has_any_in(container.span);
+                    let is_connected = found.has_any_in(container.span) || container.imports_variables;
+                    *images.entry(container.image.clone()).or_default() |= is_connected;
                 }
             }
             images

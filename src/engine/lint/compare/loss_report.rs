@@ -154,11 +154,6 @@ impl<'a> LossReport<'a> {
         rows.iter().map(of_row).reduce(FindingSettings::and)
     }
 
-    /// Returns the current rows that are listed under a file.
-    pub(super) fn rows_in(&self, name: &str) -> Vec<&ListedClient> {
-        self.pass.clients.iter().filter(|row| row.path == name).collect()
-    }
-
     pub(super) fn releases_of(&self, file: FileId) -> VersionSet {
         self.pass.run.report.file(file).clients
     }

@@ -1,0 +1,80 @@
+//! A weak value blocks unless it is for the first client of its owner.
+
+use super::outcome;
+
+fn compose(name: &str, image: &str, variables: &[&str]) -> String {
+    let lines: Vec<_> = variables.iter().map(|line| format!("      - {line}\n")).collect();
+    format!("  {name}:\n    image: {image}\n    environment:\n      - LOG_LEVEL=info\n{}", lines.concat())
+}
+
+fn blocks(before: &[(&str, &str)], after: &[(&str, &str)]) -> bool {
+    let outcome = outcome(before, after);
+    assert!(outcome.contains("guarantee-lost") || outcome.contains("weaker-line"), "silent: {after:?}");
+    outcome.contains("guarantee-lost")
+}
+
+const ADDRESS: &str = "KAFKA_BOOTSTRAP_SERVERS=kafka:9092";
+const WEAK: &str = "KAFKA_ACKS=1";
+
+#[test]
+fn a_container_loses_nothing_if_it_is_new_or_only_now_connects() {
+    let indexer = compose("indexer", "acme/indexer:4", &[ADDRESS]);
+    let cleaner = compose("cleaner", "acme/cleaner:1", &[]);
+    let old = format!("services:\n{indexer}{cleaner}");
+    let file = "search/docker-compose.yml";
+    let other = "harvest/docker-compose.yml";
+    for (path, containers, expected) in [
+        (other, compose("harvester", "acme/harvester:2", &[ADDRESS, WEAK]), false),
+        (other, compose("harvester", "acme/harvester:2", &[WEAK]), false),
+        (
+            file,
+            [&*indexer, &cleaner, &compose("harvester", "acme/harvester:2", &[ADDRESS, WEAK])].concat(),
+            false,
+        ),
+        (file, indexer.clone() + &compose("cleaner", "acme/cleaner:2", &[ADDRESS, WEAK]), false),
+        // Its address may come from a Secret.
+        (file, indexer.clone() + &compose("cleaner", "acme/cleaner:2", &[WEAK]), true),
+        (file, indexer.clone() + &compose("cleaner", "acme/sweeper:1", &[WEAK]), true),
+        // Another container of an image that already had a client.
+        (other, compose("indexer-eu", "registry.test/acme/indexer:5", &[ADDRESS, WEAK]), true),
+        (file, compose("indexer", "acme/indexer:4", &[ADDRESS, WEAK]) + &cleaner, true),
+    ] {
+        let new = format!("services:\n{containers}");
+        assert_eq!(blocks(&[(file, &old)], &[(path, &new)]), expected, "{path}:\n{new}");
+    }
+}
+
+#[test]
+fn a_container_that_imports_its_variables_may_have_had_a_client() {
+    let file = |variables| {
+        format!("services:\n{}    env_file: /etc/secrets.env\n", compose("a", "acme/a:1", variables))
+    };
+    let path = "docker-compose.yml";
+    assert!(blocks(&[(path, &file(&[]))], &[(path, &file(&["KAFKA_TOPIC=events", WEAK]))]));
+}
+
+#[test]
+fn a_settings_file_loses_nothing_if_it_only_now_connects() {
+    let other = format!("services:\n{}", compose("indexer", "acme/indexer:4", &[ADDRESS]));
+    let file = "persister/settings.yml";
+    let connected = "kafka:\n  groupId: metrics\n";
+    let weak = "  autoCommitEnable: true\n";
+    for (old, new, expected) in [
+        ("name: persister\n", format!("name: persister\n{connected}{weak}"), false),
+        ("name: persister\n", format!("name: persister\nkafka:\n{weak}"), true),
+        (connected, format!("{connected}  topic: events\n{weak}"), true),
+    ] {
+        assert_eq!(
+            blocks(&[("docker-compose.yml", &other), (file, old)], &[(file, &new)]),
+            expected,
+            "{new}"
+        );
+    }
+}
+
+#[test]
+fn a_variable_outside_a_container_may_reach_any_client() {
+    let other = format!("services:\n{}", compose("indexer", "acme/indexer:4", &[ADDRESS]));
+    let variables = format!("export {ADDRESS}\nexport {WEAK}\n");
+    assert!(blocks(&[("docker-compose.yml", &other)], &[("deploy/start.sh", &variables)]));
+}
