@@ -197,21 +197,24 @@ impl Report {
 
     /// Sorts the findings into output order: by path, position and rule.
     pub fn sort(&mut self) {
-        let files = &self.files;
-        self.findings.sort_by(|a, b| {
-            let sort_key = |finding: &Finding| {
-                (
-                    finding.span.map(|span| span.start),
-                    finding.rule,
-                    finding.role(),
-                    finding.span.map(|span| span.end),
-                )
-            };
-            let name = |finding: &Finding| files[finding.file.0].source().name();
-            name(a)
-                .cmp(name(b))
-                .then_with(|| sort_key(a).cmp(&sort_key(b)))
-                .then_with(|| a.message.cmp(&b.message))
-        });
+        let mut findings = std::mem::take(&mut self.findings);
+        findings.sort_by(|a, b| self.output_order(a, b));
+        self.findings = findings;
+    }
+
+    pub(crate) fn output_order(&self, a: &Finding, b: &Finding) -> std::cmp::Ordering {
+        let sort_key = |finding: &Finding| {
+            (
+                finding.span.map(|span| span.start),
+                finding.rule,
+                finding.role(),
+                finding.span.map(|span| span.end),
+            )
+        };
+        let name = |finding: &Finding| self.file(finding.file).source().name();
+        name(a)
+            .cmp(name(b))
+            .then_with(|| sort_key(a).cmp(&sort_key(b)))
+            .then_with(|| a.message.cmp(&b.message))
     }
 }

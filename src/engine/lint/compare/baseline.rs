@@ -8,6 +8,7 @@ use std::{
 
 use crate::{
     analysis::fix::write_new,
+    analysis::report::Report,
     analysis::report::{Baseline, BaselineRoot, DEFAULT_FILE, Known},
     analysis::rule::{RuleSet, rule},
     analysis::suppress::{Suppressed, SuppressedBy},
@@ -126,9 +127,12 @@ impl Baselines {
             BaselineFiles { file_system: Arc::clone(files), working_dir },
             coverage.fully_checked_rules(run),
         );
+        if baselines.is_empty() {
+            return Ok(());
+        }
         // Compare each baseline with all findings, so that an entry does not look stale because another
         // baseline covers it too.
-        let mut covered = vec![false; run.report.findings.len()];
+        let mut covered = restore_old_findings(&mut run.report);
         for path in &baselines {
             let missing =
                 || if self.known.is_some() { not_found_error(path) } else { not_written_error(path) };
@@ -264,6 +268,22 @@ impl Baselines {
         ));
         Ok(())
     }
+}
+
+/// Moves the findings that a base revision had back among the others, and returns for each finding whether it is one.
+///
+/// They must use up their baseline entries as in a plain run. Otherwise such an entry would cover a new copy.
+fn restore_old_findings(report: &mut Report) -> Vec<bool> {
+    let old = report.suppressed.extract_if(.., |one| one.by == SuppressedBy::Baseline);
+    let mut all: Vec<_> = old.map(|one| (one.finding, true)).collect();
+    if all.is_empty() {
+        return vec![false; report.findings.len()];
+    }
+    all.extend(report.findings.drain(..).map(|finding| (finding, false)));
+    all.sort_by(|(one, _), (other, _)| report.output_order(one, other));
+    let (findings, was_old) = all.into_iter().unzip();
+    report.findings = findings;
+    was_old
 }
 
 /// Returns the baselines that the run's `ackward.toml` files name.
