@@ -438,8 +438,8 @@ fn a_weak_patch_is_one_finding_that_its_comment_accepts() {
     );
     let out = project.run_line(&format!("{HOOK} --format concise")).out;
     assert!(out.lines().count() == 1 && out.contains("(also idempotence-silently-off)"), "{out}");
-    let help = project.run_line(HOOK).out.split_whitespace().collect::<Vec<_>>().join(" ");
-    let comment = help.split('`').find(|part| part.starts_with("# ackward:")).unwrap();
+    let help = project.run_line(HOOK).out;
+    let comment = help.lines().map(str::trim).find(|line| line.starts_with("# ackward:")).unwrap();
     let text = patch.replace("        - name: SPRING", &format!("        {comment}\n        - name: SPRING"));
     project.write("k8s/p.yaml", text);
     assert_eq!(project.run_line(HOOK).status, 0, "{help}");
@@ -554,7 +554,7 @@ fn the_closing_line_accepts_only_what_blocks() {
     let new = format!("{old}max.poll.interval.ms=20000\nclient.id=a\nclient.id=a\n");
     let project = staged(&[CLIENT, ("consumer.properties", old)], &[("consumer.properties", &new)]);
     let run = project.run_line(&format!("{HOOK} --quiet"));
-    let (_, command) = run.out.lines().last().unwrap().split_once(": ackward ").unwrap();
+    let command = run.out.lines().last().unwrap().strip_prefix("  ackward ").unwrap();
     project.run_line(&command.replace('"', ""));
     assert_eq!(project.read("consumer.properties").matches("ackward: ignore").count(), 1);
     assert_eq!([run.status, project.run_line(HOOK).status], [1, 0]);
@@ -562,5 +562,5 @@ fn the_closing_line_accepts_only_what_blocks() {
     let weak = format!("{PRODUCER}enable.idempotence=false\n");
     let run = staged(&[CLIENT, ("producer.properties", PRODUCER)], &[("producer.properties", &weak)])
         .run_line(HOOK);
-    assert!(run.out.contains("ignore[") && !run.out.contains("--add-suppressions"), "{}", run.out);
+    assert!(run.out.contains("ignore[") && run.out.contains("--add-suppressions"), "{}", run.out);
 }

@@ -8,6 +8,8 @@ mod doubt;
 mod first_clients;
 mod losses;
 mod nothing_worse;
+mod old_findings;
+mod pasted_steps;
 mod property;
 mod review;
 mod shared_ids;

@@ -277,3 +277,43 @@ fn a_shortened_name_needs_kafka_or_a_producer_in_its_own_path() {
         );
     }
 }
+
+#[test]
+fn a_notice_states_the_consequence_for_a_known_client() {
+    let old = [CLIENT, ("orders/producer.properties", "bootstrap.servers=k:9092\nacks=all\n")];
+    for (name, lines, expected) in [
+        ("producer", "enable.idempotence=false", "so retries can write duplicates"),
+        ("producer", "enable.idempotence=false\nretries=0", "so the producer is not idempotent"),
+        ("consumer", "group.id=a\nenable.auto.commit=true", "before their records are processed"),
+    ] {
+        let path = format!("refunds/{name}.properties");
+        let found = messages(&old, &[(&path, &format!("bootstrap.servers=k:9092\n{lines}\n"))]);
+        assert!(!found.is_empty() && found.iter().all(|text| text.ends_with(expected)), "{found:?}");
+    }
+}
+
+#[test]
+fn a_layer_without_an_address_gets_a_notice_for_lower_acks() {
+    let config =
+        "client = '3.9.1'\n[[properties]]\nfiles = ['common.properties', 'apps/{service}.properties']\n";
+    let layer = |acks| format!("# ackward: ignore[idempotence-silently-off] clicks\nacks={acks}\n");
+    let path = "apps/clicks.properties";
+    let old =
+        [("ackward.toml", config), ("common.properties", "bootstrap.servers=k:9092\n"), (path, &layer(1))];
+    assert_eq!(messages(&old, &[(path, &layer(0))]), ["line 2 lowers acks from 1 to 0"]);
+}
+
+#[test]
+fn a_placeholder_in_a_frameworks_key_is_no_setting() {
+    let old = "spring:\n  cloud:\n    stream:\n      kafka:\n        bindings:\n          a-in-0:\n            consumer:\n";
+    let new = format!("{old}              autoCommitOffset: ${{KAFKA_A_AUTO_COMMIT:true}}\n");
+    let old = format!("{old}              concurrency: 1\n");
+    assert_eq!(messages(&[("application.yml", &old)], &[("application.yml", &new)]), [""; 0]);
+}
+
+#[test]
+fn a_login_is_not_removed_from_a_file_that_no_client_loaded() {
+    let old = [CLIENT, ("jaas.conf", "KafkaClient {\n};\n"), ("start.sh", "cp jaas.conf /etc\nexec app\n")];
+    let client = "bootstrap.servers=k:9092\nacks=all\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\n";
+    assert_eq!(messages(&old, &[("producer.properties", client), ("start.sh", "exec app\n")]), [""; 0]);
+}

@@ -192,8 +192,8 @@ fn the_comment_in_the_help_names_every_rule_that_reports_the_line() {
     let (project, weak) = (service(STRONG, &[]), STRONG.replace("all", "1"));
     project.write(PROPERTIES, &weak);
     let gate = format!("{HOOK} --require idempotent");
-    let help = project.run_line(&gate).out.split_whitespace().collect::<Vec<_>>().join(" ");
-    let comment = help.split('`').find(|part| part.starts_with("# ackward")).unwrap();
+    let help = project.run_line(&gate).out;
+    let comment = help.lines().map(str::trim).find(|line| line.starts_with("# ackward")).unwrap();
     project.write(PROPERTIES, format!("{comment}\n{weak}"));
     assert_eq!(project.run_line(&gate).status, 0, "{comment}");
 }

@@ -1,0 +1,69 @@
+//! An old finding blocks only if its mistake changes, or if it would now fail a plain run.
+
+use super::{CLIENT, DELETED, HOOK, edit, outcome, staged};
+
+const WEAK: &str = "bootstrap.servers=k:9092\nclient.id=clicks\nacks=1\n";
+const OLD: &str = "clicks/producer.properties";
+
+#[test]
+fn another_id_or_another_value_of_an_ignored_line_is_the_same_mistake() {
+    let spring = "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.consumer.group-id=a\n";
+    let transactions = |prefix| format!("{spring}spring.kafka.producer.transaction-id-prefix={prefix}\n");
+    assert_eq!(edit("application.properties", &transactions("tx1."), &transactions("tx.")), "");
+    let misspelt = |value| format!("bootstrap.servers=k:9092\nacks=all\nlinger.mss={value}\n");
+    assert_eq!(edit(OLD, &misspelt(5), &misspelt(10)), "");
+    let invalid = |value| format!("bootstrap.servers=k:9092\nacks=all\nlinger.ms={value}\n");
+    assert!(edit(OLD, &invalid(-5), &invalid(-10)).ends_with("producer.properties:3"));
+}
+
+#[test]
+fn another_id_still_breaks_a_requirement_for_that_id() {
+    let config = ("ackward.toml", "client = '3.9.1'\n[[require]]\nsettings = { 'client.id' = 'shop' }\n");
+    let file = |id| format!("bootstrap.servers=k:9092\nacks=all\nclient.id={id}\n");
+    assert_eq!(
+        outcome(&[config, (OLD, &file("a"))], &[(OLD, &file("b"))]),
+        "requirement-not-met producer.properties:3"
+    );
+}
+
+#[test]
+fn an_old_finding_blocks_where_it_first_meets_the_threshold() {
+    let config =
+        "client = '3.9.1'\nfail-on = 'error'\n[[override]]\npaths = ['payments/**']\nfail-on = 'warning'\n";
+    for (new, status) in [("views/producer.properties", 0), ("payments/producer.properties", 1)] {
+        let project = staged(&[("ackward.toml", config), (OLD, WEAK)], &[(OLD, DELETED), (new, WEAK)]);
+        project.run_line("check").assert_status(status);
+        project.run_line(HOOK).assert_status(status);
+    }
+}
+
+#[test]
+fn a_finding_that_already_failed_may_move() {
+    assert_eq!(outcome(&[CLIENT, (OLD, WEAK)], &[(OLD, DELETED), ("views/producer.properties", WEAK)]), "");
+}
+
+#[test]
+fn a_stale_entry_blocks_although_another_finding_of_its_rule_already_failed() {
+    let project = staged(&[("ackward.toml", "client = '3.9.1'\nbaseline = 'b.json'\n"), (OLD, WEAK)], &[]);
+    project.run_line("--write-baseline").assert_status(0);
+    project.write("audit/producer.properties", WEAK.replace("clicks", "audit"));
+    project.commit();
+    project.git(&["mv", "clicks", "views"]);
+    let report = project.json(HOOK);
+    let paths: Vec<_> =
+        report["findings"].as_array().unwrap().iter().map(|finding| &finding["path"]).collect();
+    assert_eq!(paths, ["views/producer.properties"]);
+}
+
+#[test]
+fn the_entry_of_an_old_finding_does_not_cover_its_copy() {
+    let with_typos =
+        |count| format!("bootstrap.servers=k:9092\nacks=all\n{}", "linger.mss=5\n".repeat(count));
+    let config = ("ackward.toml", "client = '3.9.1'\nbaseline = 'b.json'\nignore = ['duplicate-key']\n");
+    let project = staged(&[config, (OLD, &with_typos(1))], &[]);
+    project.run_line("--write-baseline").assert_status(0);
+    project.commit();
+    project.write(OLD, with_typos(2));
+    project.run_line("check").assert_status(1);
+    project.run_line(HOOK).assert_status(1);
+}
