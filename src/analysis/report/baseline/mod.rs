@@ -17,6 +17,7 @@ pub(super) use self::entry::baseline_entries;
 pub use self::entry::{BaselineRoot, Known};
 use super::{Reach, Report, write_json};
 use crate::{
+    analysis::finding::Finding,
     analysis::suppress::{Suppressed, SuppressedBy},
     base::source::{Source, to_utf8},
 };
@@ -210,11 +211,7 @@ impl Baseline {
             *kept.entry(entry).or_default() += count;
         }
         // A finding that a kept entry covers needs no entry of its own.
-        let current = baseline_entries(report, base);
-        let covered = matching::match_findings(&mut kept.clone(), report, base, &current);
-        let repeated =
-            current.into_iter().zip(covered).filter_map(|(now, is_covered)| is_covered.then_some(now));
-        self = self.without(&repeated.collect::<Vec<_>>());
+        self = self.without(&covered_by(&kept, report, base));
         for (known, count) in kept {
             *self.entries.entry(known).or_default() += count;
         }
@@ -246,13 +243,37 @@ impl Baseline {
     }
 }
 
+/// Returns the entries for the findings of a report that the `kept` entries of unchecked clients cover too.
+fn covered_by(kept: &BTreeMap<Known, usize>, report: &Report, base: &BaselineRoot) -> Vec<Known> {
+    let current = baseline_entries(report, base);
+    let by_any = matching::match_findings(&mut kept.clone(), report, base, &current);
+    let mut of_profiles = kept.clone();
+    of_profiles.retain(|entry, _| entry.reach.profiles().next().is_some());
+    let by_profile = matching::match_findings(&mut of_profiles, report, base, &current);
+    let is_covered = |index: usize, entry: &Known| {
+        // A profile's line may repeat one of the base settings, which still needs the entry without profiles.
+        let is_repeat =
+            entry.reach.profiles().next().is_some() && repeats_earlier_key(&report.findings[index], report);
+        if is_repeat { by_profile[index] } else { by_any[index] }
+    };
+    let entries = current.into_iter().enumerate();
+    entries.filter(|(index, entry)| is_covered(*index, entry)).map(|(_, entry)| entry).collect()
+}
+
+/// Whether an earlier line of a finding's file sets the same key as the finding's line.
+fn repeats_earlier_key(finding: &Finding, report: &Report) -> bool {
+    let document = &report.file(finding.file).document;
+    let Some(own) = finding.span.and_then(|span| document.entry_at(span.start)) else { return false };
+    document.entries().any(|other| other.line < own.line && other.raw_key() == own.raw_key())
+}
+
 #[cfg(test)]
 mod tests {
     use std::path::Path;
 
     use super::*;
     use crate::{
-        analysis::finding::{FileId, Finding, Outcome, Severity},
+        analysis::finding::{FileId, Outcome, Severity},
         analysis::report::ReportedFile,
         base::source::Span,
         base::version::VersionSet,
