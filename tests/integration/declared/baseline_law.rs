@@ -4,7 +4,10 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::generator::{BLOCK, Dice, REQUIREMENT, Repository, Values, borrowed};
+use super::{
+    generator::{BLOCK, Dice, REQUIREMENT, Repository, Values, borrowed},
+    monorepo::Application,
+};
 use crate::{project::Project, sample::sample_size};
 
 /// One finding of one client in one environment.
@@ -77,4 +80,35 @@ fn a_baseline_is_rewritten_for_the_checked_clients_and_kept_for_the_others() {
     }
     assert!(wrong.is_empty(), "{} are wrong:\n{}", wrong.len(), wrong.join("\n"));
     assert!(mixed > cases / 4, "only {mixed} baselines mix old and new entries");
+}
+
+#[test]
+fn a_baseline_is_rewritten_for_the_selected_profile_and_kept_for_the_others() {
+    const VALUES: [Values; 4] = [Values::Mistaken, Values::Mistaken, Values::Strong, Values::Unset];
+    let cases = sample_size(10, 100);
+    let mut with_others = 0;
+    let mut wrong = Vec::new();
+    for seed in 0..cases {
+        let dice = &mut Dice::new(seed);
+        let mut application = Application::new(dice, &VALUES);
+        let flags = dice.pick(&["", "--require idempotent"]);
+        let project = Project::repository(&borrowed(&application.texts()));
+        project.run_line(&format!("{flags} --write-baseline=b.json")).assert_status(0);
+        with_others += u64::from(project.run_line(&format!("{flags} --profile prod")).status == 1);
+
+        let profile = dice.pick(&["dev", "dev", "prod"]);
+        application.profiles.insert(profile, dice.pick(&VALUES));
+        for (path, text) in application.texts() {
+            project.write(&path, &text);
+        }
+        project.run_line(&format!("{flags} --profile {profile} --write-baseline=b.json")).assert_status(0);
+        for selection in ["", "--profile dev", "--profile prod"] {
+            if project.run_line(&format!("{flags} {selection} --baseline b.json")).completed().status == 1 {
+                wrong
+                    .push(format!("seed {seed}: {flags} {selection} fails after {profile}: {application:?}"));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{} are wrong:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(with_others > cases / 4, "only {with_others} baselines have an entry for production");
 }

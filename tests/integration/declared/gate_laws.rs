@@ -1,8 +1,11 @@
-//! Two laws of the hook, on seeded repositories and changes.
+//! The laws of the hook, on seeded repositories and changes.
 
 use serde_json::Value;
 
-use super::generator::{BLOCK, Dice, Place, REQUIREMENT, Repository, Values, borrowed};
+use super::{
+    generator::{BLOCK, Dice, Place, REQUIREMENT, Repository, Values, borrowed},
+    monorepo::Monorepo,
+};
 use crate::{
     hook::{DELETED, HOOK, staged},
     project::Project,
@@ -56,6 +59,60 @@ fn a_change_that_passes_the_hook_keeps_a_plain_run_green() {
         turned_red += 1;
         if failures(&project, HOOK).is_empty() {
             missed.push(format!("seed {seed}: {config:?}\n{before:?}\n{after:?}"));
+        }
+    }
+    assert!(missed.is_empty(), "{} of {turned_red} passed:\n{}", missed.len(), missed.join("\n"));
+    assert!(turned_red > cases / 10, "only {turned_red} changes turned a plain run red");
+}
+
+/// Commits `before` with its baseline, and stages `after`. Returns `None` if a plain run fails on `before`.
+fn stage_on_green_base(before: &Monorepo, after: &Monorepo) -> Option<Project> {
+    let old = before.texts();
+    let project = Project::with(&borrowed(&old));
+    project.commit();
+    if before.has_baseline {
+        project.run_line("--write-baseline").assert_status(0);
+        project.commit();
+    } else if project.run_line("check").completed().status == 1 {
+        return None;
+    }
+    let new = after.texts();
+    for path in old.keys().filter(|path| !new.contains_key(*path)) {
+        project.git(&["rm", "-q", path]);
+    }
+    for (path, text) in &new {
+        project.write(path, text);
+    }
+    project.git(&["add", "."]);
+    Some(project)
+}
+
+#[test]
+fn the_hook_keeps_a_plain_run_green_under_any_baseline_and_policy() {
+    let cases = sample_size(40, 400);
+    let mut turned_red = 0;
+    let mut missed = Vec::new();
+    for seed in 0..cases {
+        let dice = &mut Dice::new(seed);
+        let before = Monorepo::new(dice);
+        let after = before.changed(dice);
+        let Some(project) = stage_on_green_base(&before, &after) else { continue };
+        if project.run_line("check").completed().status == 0 {
+            continue;
+        }
+        turned_red += 1;
+        if project.run_line(HOOK).completed().status == 1 {
+            continue;
+        }
+        // The law's exception is a weaker copy of a deleted file, for a stage before production.
+        let is_new_copy = |place: &Place| place.1 == "dev" && !before.declared.files.contains_key(place);
+        let has_deleted_file =
+            before.declared.files.keys().any(|place| !after.declared.files.contains_key(place));
+        let is_excused = has_deleted_file
+            && after.declared.files.keys().any(is_new_copy)
+            && project.run_line("check --exclude dev").completed().status == 0;
+        if !is_excused {
+            missed.push(format!("seed {seed}:\n{before:?}\n{after:?}"));
         }
     }
     assert!(missed.is_empty(), "{} of {turned_red} passed:\n{}", missed.len(), missed.join("\n"));

@@ -10,7 +10,7 @@ use proptest::{
 pub(super) const BLOCK: &str = "[[properties]]\nfiles = ['common/{name}.properties', 'apps/{service}/{name}.properties', \
                      'apps/{service}/{env}/{name}.properties']\n";
 pub(super) const REQUIREMENT: &str = "[[require]]\nguarantees = ['idempotent', 'read-committed']\n";
-const ENVIRONMENTS: [&str; 5] = ["dev", "prod", "prod-eu", "prod-us", "live"];
+pub(super) const ENVIRONMENTS: [&str; 5] = ["dev", "prod", "prod-eu", "prod-us", "live"];
 
 pub(super) struct Dice(TestRunner);
 
@@ -33,12 +33,28 @@ pub(super) enum Values {
     Mistaken,
 }
 
+impl Values {
+    pub(super) const ALL: [Self; 4] = [Self::Strong, Self::Unset, Self::Weak, Self::Mistaken];
+
+    pub(super) fn lines(self, role: &str) -> &'static str {
+        match (role, self) {
+            (_, Self::Unset) => "",
+            ("producer", Self::Strong) => "acks=all\nenable.idempotence=true\n",
+            ("producer", Self::Weak) => "enable.idempotence=false\n",
+            ("producer", Self::Mistaken) => "acks=1\n",
+            (_, Self::Strong) => "isolation.level=read_committed\nenable.auto.commit=false\n",
+            (_, Self::Weak) => "isolation.level=read_uncommitted\n",
+            (_, Self::Mistaken) => "isolation.level=read_committed\n",
+        }
+    }
+}
+
 /// The service and the environment of a file. Either is empty if the file is for all of them.
 pub(super) type Place = (&'static str, &'static str);
 
 #[derive(Clone, Debug)]
 pub(super) struct Repository {
-    role: &'static str,
+    pub(super) role: &'static str,
     /// The client's id and the values of each file.
     pub(super) files: BTreeMap<Place, (&'static str, Values)>,
 }
@@ -150,15 +166,7 @@ impl Repository {
                 if service.is_empty() { "common".into() } else { format!("apps/{service}/{environment}") };
             let key = if self.role == "producer" { "client.id" } else { "group.id" };
             let id = if id.is_empty() { String::new() } else { format!("{key}={id}\n") };
-            let lines = match (self.role, values) {
-                (_, Values::Unset) => "",
-                ("producer", Values::Strong) => "acks=all\nenable.idempotence=true\n",
-                ("producer", Values::Weak) => "enable.idempotence=false\n",
-                ("producer", Values::Mistaken) => "acks=1\n",
-                (_, Values::Strong) => "isolation.level=read_committed\nenable.auto.commit=false\n",
-                (_, Values::Weak) => "isolation.level=read_uncommitted\n",
-                (_, Values::Mistaken) => "isolation.level=read_committed\n",
-            };
+            let lines = values.lines(self.role);
             (
                 format!("{}/{}.properties", directory.trim_end_matches('/'), self.role),
                 format!("bootstrap.servers=kafka{environment}:9092\n{id}{lines}"),

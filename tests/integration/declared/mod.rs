@@ -9,6 +9,9 @@ mod generator;
 mod hook;
 mod law;
 mod layouts;
+mod monorepo;
+mod settings;
+mod settings_law;
 mod windows;
 
 use crate::project::Project;
