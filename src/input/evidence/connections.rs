@@ -1,6 +1,11 @@
 //! Finds the containers of a file, and the names that connect a program to Kafka: an address, a group or a topic.
 
-use super::{comments::without_comments, names::strip_ending, occurrence::for_each_name, outline::Outline};
+use super::{
+    comments::without_comments,
+    names::strip_ending,
+    occurrence::for_each_name,
+    outline::{Line, Outline},
+};
 use crate::base::source::{Source, Span};
 
 /// The endings of the names of an address, a group or a topic.
@@ -26,10 +31,12 @@ pub(crate) struct Connections {
     pub(crate) containers: Vec<Container>,
 }
 
-/// A container whose image is written out.
+/// A container in a Compose file or a manifest.
 pub(crate) struct Container {
-    /// The last part of the image's name, without its tag.
-    pub(crate) image: String,
+    /// The last part of the image's name without its tag, if the image is written out.
+    pub(crate) image: Option<String>,
+    /// The name of its Compose service or its workload. Another file may change the container under this name.
+    pub(crate) name: Option<String>,
     pub(crate) span: Span,
     /// Whether it takes variables from a file, a `ConfigMap`, a Secret or an anchor without naming them.
     pub(crate) imports_variables: bool,
@@ -46,17 +53,18 @@ impl Connections {
             for_each_name(line.code, index, is_connection, |_, offset| {
                 found.names.push(line.span.start + offset)
             });
-            let Some(image) = line.value_of("image").or_else(|| line.inline_image()) else { continue };
-            let section = outline.section(index);
-            if section.has_literal_image {
-                let own = &text[section.span.start..section.span.end];
-                let imports_variables = IMPORTS.iter().any(|marker| own.contains(marker));
-                found.containers.push(Container {
-                    image: short_name(image).into(),
-                    span: section.span,
-                    imports_variables,
-                });
+            let image = line.value_of("image").or_else(|| line.inline_image());
+            if image.is_none() && line.value_of("build").is_none() {
+                continue;
             }
+            let section = outline.section(index);
+            let own = &text[section.span.start..section.span.end];
+            found.containers.push(Container {
+                image: image.filter(|_| section.has_literal_image).map(|image| short_name(image).into()),
+                name: workload_name(&outline, index).map(Into::into),
+                span: section.span,
+                imports_variables: IMPORTS.iter().any(|marker| own.contains(marker)),
+            });
         }
         found
     }
@@ -69,10 +77,30 @@ impl Connections {
         self.names.iter().any(|offset| span.contains(*offset))
     }
 
-    /// Returns the container around an offset.
+    /// Returns the container around an offset, if its image is written out.
     pub(crate) fn container_at(&self, offset: usize) -> Option<&Container> {
-        self.containers.iter().rfind(|container| container.span.contains(offset))
+        self.containers.iter().rfind(|container| container.image.is_some() && container.span.contains(offset))
     }
+}
+
+impl Container {
+    /// Returns its image and its name. A container that shares either may be the same service.
+    pub(crate) fn labels(&self) -> impl Iterator<Item = &String> {
+        self.image.iter().chain(&self.name)
+    }
+}
+
+/// Returns the `metadata.name` of the document around a line, or else the key above the line.
+fn workload_name<'a>(outline: &Outline<'a>, index: usize) -> Option<&'a str> {
+    let own = &outline.lines[index];
+    let mut document = outline.lines[own.document..].iter().take_while(|line| line.document == own.document);
+    let is_in_metadata =
+        |line: &Line<'_>| line.parent.is_some_and(|parent| outline.lines[parent].code == "metadata:");
+    let is_manifest = outline.path(index).any(|line| line.code == "spec:");
+    if is_manifest {
+        return document.find_map(|line| line.value_of("name").filter(|_| is_in_metadata(line)));
+    }
+    outline.lines[own.parent?].code.split(':').next()
 }
 
 fn short_name(image: &str) -> &str {

@@ -45,6 +45,16 @@ fn a_container_loses_nothing_if_it_is_new_or_only_now_connects() {
 }
 
 #[test]
+fn an_override_with_another_image_changes_the_existing_service() {
+    let built = format!("services:\n  api:\n    build: .\n    environment:\n      - {ADDRESS}\n");
+    let pulled = format!("services:\n{}", compose("api", "acme/shop:1", &[ADDRESS]));
+    let production = format!("services:\n{}", compose("api", "acme/shop-prod:1", &[WEAK]));
+    for base in [built, pulled] {
+        assert!(blocks(&[("compose.yaml", &base)], &[("compose.prod.yaml", &production)]), "{base}");
+    }
+}
+
+#[test]
 fn a_container_that_imports_its_variables_may_have_had_a_client() {
     let file = |variables| {
         format!("services:\n{}    env_file: /etc/secrets.env\n", compose("a", "acme/a:1", variables))

@@ -24,8 +24,9 @@ pub(super) struct KafkaUsers<'a> {
     base: &'a BasePass,
     /// The files with a row or a gap, and the directories above them.
     paths: HashSet<PathBuf>,
-    /// Each image, with whether one of its containers had an address, a group or a topic, or may have imported one.
-    images: OnceCell<HashMap<String, bool>>,
+    /// The image and the name of each container, with whether one of those containers had an address, a group or a
+    /// topic, or may have imported one.
+    containers: OnceCell<HashMap<String, bool>>,
 }
 
 /// The two texts of a file that gains a weak value.
@@ -51,7 +52,7 @@ impl<'a> KafkaUsers<'a> {
         Self {
             base,
             paths: paths.iter().flat_map(|path| path.ancestors()).map(Path::to_owned).collect(),
-            images: OnceCell::new(),
+            containers: OnceCell::new(),
         }
     }
 
@@ -74,17 +75,18 @@ impl<'a> KafkaUsers<'a> {
     }
 
     fn is_first_in_container(&self, container: &Container, text: &ChangedText) -> bool {
-        if let Some(was_connected) = self.images().get(&container.image) {
+        if let Some(was_connected) = container.labels().filter_map(|label| self.containers().get(label)).max()
+        {
             return !was_connected && text.now.has_any_in(container.span);
         }
-        // The image is new. Unless the file gains a container, an existing one only got another image.
+        // Unless the file gains a container, an existing one was only renamed.
         text.now.containers.len() > text.old.containers.len()
     }
 
-    fn images(&self) -> &HashMap<String, bool> {
-        self.images.get_or_init(|| {
+    fn containers(&self) -> &HashMap<String, bool> {
+        self.containers.get_or_init(|| {
             let lookup = &self.base.request.lookup;
-            let mut images = HashMap::new();
+            let mut known = HashMap::new();
             for input in &self.base.request.inputs {
                 let name = input.shown.rsplit('/').next().unwrap_or_default();
                 if is_source_code(name) || !is_searched(name) {
@@ -92,16 +94,18 @@ impl<'a> KafkaUsers<'a> {
                 }
                 let Ok(bytes) = lookup.file_system.read(&input.path(&lookup.here)) else { continue };
                 let source = Source::new(&input.shown, bytes);
-                if !source.contains_any(&["image"]) {
+                if !source.contains_any(&["image", "build"]) {
                     continue;
                 }
                 let found = Connections::of(&source);
                 for container in &found.containers {
                     let is_connected = found.has_any_in(container.span) || container.imports_variables;
-                    *images.entry(container.image.clone()).or_default() |= is_connected;
+                    for label in container.labels() {
+                        *known.entry(label.clone()).or_default() |= is_connected;
+                    }
                 }
             }
-            images
+            known
         })
     }
 }
