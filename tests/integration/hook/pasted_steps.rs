@@ -91,6 +91,9 @@ fn the_closing_command_writes_only_the_baseline_of_the_finding() {
     }
     project.commit();
     project.git(&["mv", "shop/clicks", "shop/views"]);
+    project.git(&["mv", "bank/producer.properties", "bank/audit-producer.properties"]);
+    assert!(run_hook(&project, "").out.lines().last().unwrap().contains("--add-suppressions"));
+    project.git(&["mv", "bank/audit-producer.properties", "bank/producer.properties"]);
     let run = run_hook(&project, "");
     let command = run.out.lines().last().unwrap().trim().strip_prefix("ackward ").expect(&run.out);
     project.run_line(command).assert_status(0);

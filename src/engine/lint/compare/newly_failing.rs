@@ -14,6 +14,7 @@ use crate::{
         finding::{FileId, Finding},
         report::{FindingKey, match_in_place},
     },
+    base::sort::sorted_unique,
     engine::lint::{pass::run::Run, request::lookup::Lookup},
     workspace::git::display_path_in,
 };
@@ -98,11 +99,17 @@ impl Uncovered {
         if !blocking.iter().all(|finding| self.0.contains(&(finding.file, FindingKey::of(finding)))) {
             return None;
         }
-        let project = &run.tasks[blocking.first()?.file.0].applied.project;
         let paths = baselines.paths_to_read(lookup, run);
-        let own = project.baseline().map(|path| display_path_in(&*lookup.file_system, path, &lookup.here));
-        let own = own.map(PathBuf::from).filter(|path| paths.contains(path));
-        Some(StaleBaseline { path: own.or_else(|| paths.first().cloned())?, is_only_one: paths.len() == 1 })
+        let baseline_of = |finding: &&Finding| {
+            let mut projects = run.tasks[finding.file.0].applied.project.enclosing_layers();
+            let configured = projects.find_map(|(project, _)| project.baseline());
+            let shown =
+                configured.map(|path| display_path_in(&*lookup.file_system, path, &lookup.here).into());
+            baselines.known.clone().or(shown).filter(|path| paths.contains(path))
+        };
+        // One command writes one baseline.
+        let [path] = sorted_unique(blocking.iter().map(baseline_of)).try_into().ok()?;
+        Some(StaleBaseline { path: path?, is_only_one: paths.len() == 1 })
     }
 }
 
