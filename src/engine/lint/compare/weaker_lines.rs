@@ -82,15 +82,11 @@ pub(super) fn weaker_lines<'a>(
                 && !*deletes_client
     };
     for new in added.iter().filter(|new| new.kind == Kind::Weak && !is_excused(new)) {
-        let (line, name) = (new.at.line(), new.guarantee.name());
+        let line = new.at.line();
         match (replaced.get(&(new.file, new.key)).copied(), &*new.setting) {
             (Some("acks=0"), "acks=1") => {}
             (Some("acks=1"), "acks=0") => add(new, true, format!("line {line} lowers acks from 1 to 0")),
-            (_, setting) => {
-                let effect = describe_consequence(new, &clients)
-                    .map_or_else(|| format!("which can take `{name}` away"), |effect| format!("so {effect}"));
-                add(new, false, format!("line {line} sets {setting}, {effect}"));
-            }
+            _ => add(new, false, format!("line {line} {}", describe_weak_value(new, &clients))),
         }
     }
     let mut weakened: HashSet<_> =
@@ -122,12 +118,22 @@ pub(super) fn weaker_lines<'a>(
     found
 }
 
-/// Returns what follows from a weak value, if all clients that get it are known to lack its guarantee.
-fn describe_consequence(value: &Value, clients: &LineUsers<'_>) -> Option<&'static str> {
-    if !clients.all_lack(&value.at, value.guarantee) {
-        return None;
+/// Says what a line sets, and what follows from that.
+fn describe_weak_value(value: &Value, clients: &LineUsers<'_>) -> String {
+    let Value { key, setting, guarantee, at, .. } = value;
+    let consequence = describe_consequence(value, clients);
+    if clients.all_lack(at, *guarantee) {
+        return format!("sets {setting}, so {consequence}");
     }
-    Some(match value.guarantee {
+    // A framework's key has no value in `setting`, because its effect depends on the application.
+    if setting == key {
+        return format!("sets {setting}, which can take `{}` away", guarantee.name());
+    }
+    format!("sets {setting}; if a client gets that, {consequence}")
+}
+
+fn describe_consequence(value: &Value, clients: &LineUsers<'_>) -> &'static str {
+    match value.guarantee {
         DeliveryGuarantee::AcksAll => "a broker's failure can lose records that were sent",
         // Only a producer that retries can lose the order.
         DeliveryGuarantee::Idempotent if clients.all_lack(&value.at, DeliveryGuarantee::Ordered) => {
@@ -138,7 +144,7 @@ fn describe_consequence(value: &Value, clients: &LineUsers<'_>) -> Option<&'stat
         DeliveryGuarantee::Transactional => "records are written outside transactions",
         DeliveryGuarantee::ReadCommitted => "the consumer reads aborted records too",
         DeliveryGuarantee::ManualCommit => "offsets can be committed before their records are processed",
-    })
+    }
 }
 
 /// Returns the places where the `old` text of a file had the weak value of a line, unless the file now has it more often.
