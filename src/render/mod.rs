@@ -67,7 +67,7 @@ impl TextStyle {
         textwrap::fill(text, options)
     }
 
-    /// Wraps text like `fill`, but gives each quoted comment or command of ackward a line of its own. That line is
+    /// Wraps text like `fill`, but gives a suppression comment, or a command to run, a line of its own. That line is
     /// never wrapped, so that it can be pasted.
     pub(crate) fn fill_advice(self, text: &str, first: &str, rest: &str) -> String {
         let Some(Dictation { before, quoted, after }) = Dictation::first_in(text) else {
@@ -109,7 +109,8 @@ impl<'a> Dictation<'a> {
     fn first_in(text: &'a str) -> Option<Self> {
         text.match_indices('`').step_by(2).find_map(|(start, _)| {
             let (quoted, after) = text[start + 1..].split_once('`')?;
-            let is_command = quoted.starts_with("ackward ");
+            // A command that is only mentioned stays in its sentence.
+            let is_command = text[..start].ends_with("run ") && quoted.starts_with("ackward ");
             let is_comment = quoted.split(' ').nth(1) == Some("ackward:");
             (is_command || is_comment).then(|| Self { before: &text[..start], quoted, after })
         })

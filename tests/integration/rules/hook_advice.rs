@@ -22,7 +22,7 @@ const DELIVERY_WORDS: [&str; 9] = [
     "openrequests",
 ];
 
-const IF_INTENDED: &str = "; if this is intended, add `";
+const IF_INTENDED: &str = "; if this is intended, add ";
 
 /// A repository that has a rule's corrected example, and the bad one as a staged change.
 struct Change {
@@ -79,12 +79,13 @@ fn follow_hook(rule: &Rule, example: &Example) -> Result<(), String> {
 
 /// Adds the comment that a help dictates, where it says. Returns `None` if it dictates none.
 fn add_comment(project: &Project, place: &str, help: &str) -> Option<()> {
-    let (comment, position) = help.split_once(IF_INTENDED)?.1.split_once('`')?;
+    let (comment, position) = help.split_once(IF_INTENDED)?.1.split_once(" REASON ")?;
+    let comment = format!("{comment} REASON");
     let mut parts = place.split(':');
     let path = parts.next()?;
     let line = parts.next().filter(|_| position.contains("above")).map_or(1, |line| line.parse().unwrap());
     let mut lines: Vec<_> = project.read(path).lines().map(str::to_owned).collect();
-    lines.insert(line - 1, comment.into());
+    lines.insert(line - 1, comment);
     project.write(path, lines.join("\n") + "\n");
     Some(())
 }
