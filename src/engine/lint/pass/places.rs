@@ -39,20 +39,24 @@ pub(super) fn move_to_suppressing_file(violation: &mut Violation, client: Client
     let suppressed_in = |index: usize| {
         let file = FileId(index);
         let document = &inventory.files[index].document;
-        document.comments().next()?;
         let related = finding.related.iter().find(|related| related.file == file);
         let span = if file == finding.file { finding.span } else { related.map(|related| related.span) };
         let moved = vec![Finding { file, span, ..finding.clone() }];
         suppress::silence_with_demands(document, file, moved, &demands).1.pop()
     };
     let declared = inventory.files[client.file].parts()[client.part].declared();
-    if declared.is_none() && finding.file.0 == client.file {
+    let own = declared.into_iter().flat_map(|client| client.own_files().rev());
+    let mut others: Vec<_> =
+        [client.file].into_iter().chain(own.filter_map(|own| inventory.index_of(own))).collect();
+    others.retain(|index| {
+        *index != finding.file.0 && inventory.files[*index].document.comments().next().is_some()
+    });
+    if others.is_empty() {
         return;
     }
-    let own = declared.into_iter().flat_map(|client| client.own_files().rev());
     // The finding's own file comes before the earlier ones, so that a comment on its line is not left unused.
-    let mut candidates =
-        [client.file, finding.file.0].into_iter().chain(own.filter_map(|source| inventory.index_of(source)));
+    let last = others.first().copied().filter(|index| *index == client.file);
+    let mut candidates = last.into_iter().chain([finding.file.0]).chain(others);
     if let Some(moved) = candidates.find_map(suppressed_in) {
         *finding = moved.finding;
     }
