@@ -76,7 +76,7 @@ jobs:
       - name: Compare Quarkus applications with their recordings
         run: JAVA_HOME=$JAVA_HOME_17_X64 PATH=$JAVA_HOME_17_X64/bin:$PATH tests/harness/wiring/run quarkus
       - name: The library says what was recorded
-        run: 'cargo test --test integration brokers::'
+        run: 'tests/harness/cargo-test --test integration brokers::'
 
   installation:
     name: Every route of the installation page

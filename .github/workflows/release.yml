@@ -38,7 +38,7 @@ jobs:
             exit 1
           fi
       - name: Check that every preset is frozen
-        run: 'cargo test --locked --test integration presets:: -- --include-ignored'
+        run: 'tests/harness/cargo-test --test integration presets:: -- --include-ignored'
 
   build:
     name: ${{ matrix.target }}
