@@ -1,7 +1,7 @@
 //! Queries real Kafka releases with framework configurations, and saves or loads the results.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     error::Error,
     fs::{self, File},
     io::{self, Write as _},
@@ -10,7 +10,11 @@ use std::{
     thread,
 };
 
-use ackward::{kafka::KeyId, version::Version};
+use ackward::{
+    framework::FrameworkConfig,
+    kafka::{KeyId, Role},
+    version::Version,
+};
 use rayon::prelude::*;
 
 use crate::{
@@ -28,6 +32,40 @@ pub(crate) struct ReleaseResults {
     pub answers: Vec<FrameworkOutcome>,
 }
 
+impl ReleaseResults {
+    /// Fails if the harness lacked a framework that this release should have. A comparison would otherwise
+    /// skip the release, and a recording would lose it.
+    fn require_expected_frameworks(&self) -> Result<(), String> {
+        let pairs = self.setups.iter().zip(&self.answers);
+        let absent: BTreeSet<usize> = pairs
+            .filter(|(_, outcome)| **outcome == FrameworkOutcome::NoSuchFramework)
+            .map(|(setup, _)| setup.framework)
+            .collect();
+        match absent.into_iter().find(|&framework| is_expected(framework, self.version)) {
+            Some(framework) => Err(format!(
+                "the harness has no {} {}, and src/model/framework/unmeasured.tsv does not list it",
+                FRAMEWORKS[framework].0, self.version
+            )),
+            None => Ok(()),
+        }
+    }
+}
+
+/// Whether the harness can run a framework on this release, unless a download has failed.
+fn is_expected(framework: usize, version: Version) -> bool {
+    let setup = Setup::minimal(framework);
+    // These are the oldest releases for which `tests/harness/run` fetches each framework.
+    let oldest = match setup.role() {
+        Role::Streams => "0.10.0.0",
+        Role::MirrorMaker => "2.4.0",
+        _ => "1.0.0",
+    };
+    let oldest = Version::parse(oldest).expect("each of the three texts is a release");
+    let settings = setup.raw_settings();
+    let configs = FrameworkConfig::read(setup.role(), &settings);
+    version >= oldest && configs[0].is_measured(version)
+}
+
 /// Runs each release's configurations on a pool of JVMs, and passes each release's results to `process`.
 pub(crate) fn query_releases<T: Send>(
     queries: Vec<(Version, Vec<Setup>)>,
@@ -40,7 +78,9 @@ pub(crate) fn query_releases<T: Send>(
         let mut jvm = Jvm::start("inside", ClassPath::Bare)?;
         while let Some((version, setups)) = next() {
             let answers = query_release(&mut jvm, version, &setups)?;
-            let output = process(ReleaseResults { version, setups, answers })?;
+            let results = ReleaseResults { version, setups, answers };
+            results.require_expected_frameworks().map_err(io::Error::other)?;
+            let output = process(results)?;
             processed.lock().map_err(|_| io::Error::other("a worker panicked"))?.push(output);
         }
         Ok(())
@@ -118,7 +158,9 @@ fn parse_results_line(line: &str) -> Result<ReleaseResults, String> {
         answers.push(outcome.apply_to(first));
         setups.push(setup);
     }
-    Ok(ReleaseResults { version, setups, answers })
+    let results = ReleaseResults { version, setups, answers };
+    results.require_expected_frameworks()?;
+    Ok(results)
 }
 
 /// Removes the settings that have no value or that no client recognises.
