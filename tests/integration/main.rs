@@ -32,6 +32,7 @@ mod library;
 #[cfg(feature = "lsp")]
 mod lsp;
 mod model;
+mod mutants;
 mod oracle;
 mod packaging;
 mod policy;
