@@ -207,21 +207,21 @@ fn a_container_runs_with_each_profile_that_maven_may_choose() {
 fn a_comment_in_a_library_creates_no_listener() {
     let build = "plugins { id 'org.springframework.boot' version '3.4.4' }\n\
                  dependencies { implementation project(':lib'); implementation 'org.springframework.kafka:spring-kafka' }";
-    let project = Project::repository(&[
-        ("settings.gradle", "include 'app', 'lib'"),
-        ("lib/build.gradle", ""),
-        ("app/build.gradle", build),
-        (
-            "lib/src/main/java/a/Topics.java",
-            "package a;\n/** For a {@code @KafkaListener}. */\nclass Topics {}",
-        ),
-        (
-            "app/src/main/java/a/App.java",
-            "package a;\nimport org.springframework.boot.autoconfigure.*;\n@SpringBootApplication class App {}",
-        ),
-        ("app/src/main/resources/application.properties", "spring.application.name=app"),
-    ]);
-    assert!(
-        project.json("guarantees")["clients"].as_array().unwrap().iter().all(|row| row["role"] != "consumer")
-    );
+    let has_consumer = |library_class: &str| {
+        let project = Project::repository(&[
+            ("settings.gradle", "include 'app', 'lib'"),
+            ("lib/build.gradle", ""),
+            ("app/build.gradle", build),
+            ("lib/src/main/java/a/Topics.java", &format!("package a;\n{library_class}")),
+            (
+                "app/src/main/java/a/App.java",
+                "package a;\nimport org.springframework.boot.autoconfigure.*;\n@SpringBootApplication class App {}",
+            ),
+            ("app/src/main/resources/application.properties", "spring.application.name=app"),
+        ]);
+        let report = project.json("guarantees");
+        report["clients"].as_array().unwrap().iter().any(|row| row["role"] == "consumer")
+    };
+    assert!(has_consumer(r#"class Topics { @KafkaListener(topics = "t") void read(String value) {} }"#));
+    assert!(!has_consumer("/** For a {@code @KafkaListener}. */\nclass Topics {}"));
 }

@@ -1,7 +1,15 @@
 //! The spelling of a path changes no finding and no exit status.
 
-use std::path::Path;
+use std::{
+    io,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
+use ackward::{
+    lint::{Check, NoNotices, Scope},
+    vfs::{DirEntry, FileKind, FileSystem, Memory},
+};
 use proptest::{prelude::*, sample::Index, test_runner::RngSeed};
 
 use crate::{
@@ -127,6 +135,57 @@ fn a_pattern_with_a_leading_dot_matches_only_at_the_top() {
             answer(&Project::repository(&files), "", &[]).1,
             ["b.properties idempotence-silently-off"]
         );
+    }
+}
+
+/// Files in memory whose names match in any case, as on the default disks of Windows and macOS.
+#[derive(Debug)]
+struct CaseInsensitiveFiles(Memory);
+
+impl CaseInsensitiveFiles {
+    /// Returns `path` with each existing name in the case in which it was stored.
+    fn stored_path(&self, path: &Path) -> PathBuf {
+        let Some((parent, name)) = path.parent().zip(path.file_name()) else { return path.into() };
+        let entries = self.0.list(&self.stored_path(parent)).unwrap_or_default();
+        let stored = entries.into_iter().find(|entry| name.eq_ignore_ascii_case(entry.name()));
+        stored.map_or_else(|| path.into(), |entry| entry.path)
+    }
+}
+
+impl FileSystem for CaseInsensitiveFiles {
+    fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.0.read(&self.stored_path(path))
+    }
+
+    fn list(&self, directory: &Path) -> io::Result<Vec<DirEntry>> {
+        let entries = self.0.list(&self.stored_path(directory))?;
+        let as_requested =
+            |entry: &DirEntry| DirEntry { path: directory.join(entry.name()), kind: entry.kind };
+        Ok(entries.iter().map(as_requested).collect())
+    }
+
+    fn kind(&self, path: &Path) -> Option<FileKind> {
+        self.0.kind(&self.stored_path(path))
+    }
+}
+
+#[test]
+fn a_pipeline_finds_its_file_on_a_disk_that_ignores_case() {
+    for spelling in ["Conf/p.properties", "conf/P.properties"] {
+        let config = format!(
+            "[[pipeline]]\nname = 'p'\nproducer = '{spelling}'\n\
+             transaction = {{ commit-interval = '30s', commit-latency = '12s', restart = '180s' }}"
+        );
+        let mut files = Memory::default();
+        files.insert("/shop/ackward.toml", config);
+        files.insert("/shop/Conf/p.properties", "bootstrap.servers=kafka:9092\ntransactional.id=p\n");
+        let scope = Scope { here: "/shop".into(), ..Scope::default() };
+        let check = Check { scope, ..Check::default() };
+        let report = check.run_in(Arc::new(CaseInsensitiveFiles(files)), &mut NoNotices).unwrap().report;
+        let misfits =
+            report.findings.iter().filter(|finding| finding.rule == "transaction-timeout-does-not-fit");
+        let names: Vec<_> = misfits.map(|finding| report.file(finding.file).source().name()).collect();
+        assert_eq!(names, ["Conf/p.properties"], "{spelling}");
     }
 }
 

@@ -10,7 +10,6 @@ use import_graph::{Edge, ImportGraph};
 /// The modules in dependency order, lowest layer first.
 const ORDER: &[&str] = &[
     "base/placeholder",
-    "base/sample",
     "base/sort",
     "base/stage",
     "base/spelling",
@@ -119,6 +118,13 @@ fn every_module_is_assigned_to_a_layer() {
             "{module} has no place in the order"
         );
     }
+}
+
+#[test]
+fn every_layer_is_an_existing_module() {
+    let modules: BTreeSet<_> = source_files().iter().map(|file| module_of(file)).collect();
+    let missing: Vec<_> = ORDER.iter().filter(|module| !modules.contains(**module)).collect();
+    assert!(missing.is_empty(), "these modules do not exist: {missing:?}");
 }
 
 #[test]
