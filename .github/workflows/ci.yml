@@ -23,7 +23,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        runner: [ubuntu-24.04, macos-15, windows-2025]
+        # The job `checks` runs the tests on Linux.
+        runner: [macos-15, windows-2025]
     steps:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
@@ -34,8 +35,8 @@ jobs:
           # Windows cannot run the wrapper, which is a shell script.
           RUSTC_WORKSPACE_WRAPPER: ${{ runner.os != 'Windows' && format('{0}/.ci/optimize-library', github.workspace) || '' }}
 
-  lint:
-    name: Format, lint, and the oldest compiler
+  checks:
+    name: The checks of .ci/run
     runs-on: ubuntu-24.04
     permissions:
       contents: read
@@ -44,11 +45,22 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0
-      - run: cargo fmt --check
-      - run: cargo clippy --locked --all-targets -- -D warnings
-      - run: tests/harness/lint-scripts/run
+      - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
+        with:
+          python-version: '3.11'
+      - run: .ci/pin-rust
+      - run: JAVA_HOME=$JAVA_HOME_17_X64 PATH=$JAVA_HOME_17_X64/bin:$PATH .ci/run
+
+  dependencies:
+    name: The dependencies and the oldest compiler
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
       - run: tests/harness/dependencies/run advisories
-      - run: tests/harness/semver/run
       - name: Check with the compiler that Cargo.toml names
         run: |
           oldest=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
