@@ -30,14 +30,50 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0
+      # Old releases of the Python clients, such as confluent-kafka 2.0.2, have no wheels for a later Python.
+      - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
+        with:
+          python-version: '3.11'
+      - run: .ci/pin-rust
       - name: Install micromamba
         run: |
           "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba
           sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/
       - run: JAVA_HOME=$JAVA_HOME_17_X64 PATH=$JAVA_HOME_17_X64/bin:$PATH .ci/full "$PART"
 
-  harness:
-    name: What the releases say
+  tables:
+    name: The key tables
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      - name: The key tables are those of the releases
+        run: JAVA_HOME=$JAVA_HOME_17_X64 tests/harness/run tables check
+
+  mutants:
+    name: The mutants
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    permissions:
+      contents: read
+    env:
+      CARGO_TERM_COLOR: always
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
+        with:
+          python-version: '3.11'
+      - name: Every small mistake is caught by what was recorded
+        run: tests/harness/mutants/run
+
+  comparison:
+    name: A million pairs against the real clients
     runs-on: ubuntu-24.04
     timeout-minutes: 350
     permissions:
@@ -48,10 +84,6 @@ jobs:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           persist-credentials: false
-      - name: The key tables are those of the releases
-        run: JAVA_HOME=$JAVA_HOME_17_X64 tests/harness/run tables check
-      - name: Every small mistake is caught by what was recorded
-        run: tests/harness/mutants/run
       - name: The library says what the releases do
         run: |
           export JAVA_HOME=$JAVA_HOME_17_X64
@@ -71,6 +103,9 @@ jobs:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           persist-credentials: false
+      - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
+        with:
+          python-version: '3.11'
       - name: Every scenario, recorded anew
         run: JAVA_HOME=$JAVA_HOME_17_X64 PATH=$JAVA_HOME_17_X64/bin:$PATH tests/harness/brokers/run
       - name: Compare Quarkus applications with their recordings
@@ -89,4 +124,7 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0
+      - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
+        with:
+          python-version: '3.11'
       - run: tests/harness/hooks/install --build
