@@ -83,6 +83,18 @@ fn a_settings_file_loses_nothing_if_it_only_now_connects() {
 }
 
 #[test]
+fn a_dependency_alone_is_no_client() {
+    let pom = "<project><artifactId>a</artifactId><dependencies><dependency><groupId>org.apache.kafka</groupId>\
+               <artifactId>kafka-clients</artifactId><version>3.9.1</version></dependency></dependencies></project>";
+    let file = "src/main/resources/settings.yml";
+    let base = [("pom.xml", pom), ("src/main/java/A.java", "class A {}"), (file, "name: a\n")];
+    for (lines, expected) in [("  groupId: metrics\n", false), ("", true)] {
+        let new = format!("name: a\nkafka:\n{lines}  autoCommitEnable: true\n");
+        assert_eq!(blocks(&base, &[(file, &new)]), expected, "{new}");
+    }
+}
+
+#[test]
 fn a_variable_outside_a_container_may_reach_any_client() {
     let other = format!("services:\n{}", compose("indexer", "acme/indexer:4", &[ADDRESS]));
     let variables = format!("export {ADDRESS}\nexport {WEAK}\n");

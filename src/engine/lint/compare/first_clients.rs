@@ -8,14 +8,14 @@ use std::{
 
 use super::{base_pass::BasePass, old_files::OldFiles};
 use crate::{
-    base::source::Source,
+    base::source::{Source, file_name},
     engine::lint::load::coverage::WeakValue,
     input::{
         evidence::{
             connections::{Connections, Container},
             is_searched,
         },
-        layout::is_source_code,
+        layout::{is_module_file, is_source_code},
     },
 };
 
@@ -48,6 +48,8 @@ impl<'a> KafkaUsers<'a> {
         let rows = &base.pass.clients;
         let gaps = base.pass.run.report.not_checked.iter().map(|gap| &gap.path);
         let names = rows.iter().map(|row| &row.path).chain(gaps);
+        // The row of a build file stands for a dependency on a library, of which no use was found.
+        let names = names.filter(|name| !is_module_file(file_name(Path::new(name))));
         let paths: Vec<_> = names.flat_map(|name| files.current_paths(name)).collect();
         Self {
             base,
